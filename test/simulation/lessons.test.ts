@@ -15,8 +15,8 @@ import { safetyProblems } from './resolved.ts';
 import { finished } from '../support/finished.ts';
 import { claimHolds } from '../../viz/model/lessonTask.ts';
 
-test('there are sixteen, with names of their own, and each is listed', () => {
-  expect(new Set(lessons.map(({ name }) => name)).size).toBe(16);
+test('there are 23, with names of their own, and each is listed', () => {
+  expect(new Set(lessons.map(({ name }) => name)).size).toBe(23);
   for (const { name, scenario } of lessons) expect(scenario.name).toBe(`lessons/${name}`);
 });
 

@@ -6,6 +6,7 @@ import { element, find } from '../ui/dom.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 import type { FollowedWrite } from '../model/mechanism/cards.ts';
+import type { Flight } from '../model/story/flights.ts';
 import { Caption } from '../board/caption.ts';
 import { OneStage, type Staged } from '../board/oneStage.ts';
 import { BoardView } from '../board/board.ts';
@@ -29,28 +30,36 @@ export class BoardPlayer {
   /** The stages of two runs that take the place of the whiteboard. */
   private compared: readonly OneStage[] = [];
   private story: readonly StoryMoment[] = [];
+  /** Of the lesson, for each run that is shown from now on. */
+  diagram: BoardSource['diagram'];
 
   constructor(events: BoardPlayerEvents) {
     const room = element('div', { id: 'whiteboard' });
     find('picture', HTMLElement).append(this.caption.root, room, this.both);
     this.pause = events.pause;
     this.board = new BoardView(room, events);
+    room.before(this.board.switches);
   }
 
   show(source: BoardSource): void {
     this.story = source.board.story;
-    this.board.show(source);
+    this.board.show({ ...source, ...(this.diagram && { diagram: this.diagram }) });
   }
 
   /** Shows these runs side by side; with none, the whiteboard again. */
   compare(runs: readonly Staged[]): void {
     this.compared = runs.map((run) => {
       const stage = new OneStage(this.pause);
-      stage.show(run);
+      stage.show(run, this.diagram);
       return stage;
     });
     this.both.replaceChildren(...this.compared.map(({ root }) => root));
     document.body.toggleAttribute('data-compared', runs.length > 0);
+  }
+
+  /** Draws and labels these messages, whatever their kind. */
+  feature(messages: readonly Flight[]): void {
+    this.board.featured = messages;
   }
 
   follow(write: FollowedWrite): void {

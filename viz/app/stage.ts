@@ -66,7 +66,7 @@ export class Stage {
   /** A lane is about to be shown in the node's panel. */
   onInspected: (name: string) => void = () => undefined;
   private readonly session: Session;
-  private readonly boardPlayer: BoardPlayer;
+  readonly boardPlayer: BoardPlayer;
   private readonly overview: Overview;
   private readonly range: RangePanel;
   private readonly node = element('section', { id: 'node', 'aria-live': 'polite', 'aria-label': text('dock.node') });

@@ -5,12 +5,11 @@
 import { type BoardSource, type BoardState, Board as Times } from '../model/story/boardState.ts';
 import type { FaultSpan } from '../model/faults.ts';
 import type { FollowedWrite } from '../model/mechanism/cards.ts';
-import { shardsAt } from '../model/mechanism/clusterElections.ts';
 import { type Voters, votersOf } from '../model/mechanism/voters.ts';
 import type { Flight } from '../model/story/flights.ts';
 import { text } from '../texts/text.ts';
 import { shortNames } from '../ui/shortNames.ts';
-import { Keyed, set, svg } from '../ui/svg.ts';
+import { Keyed, say, set, svg } from '../ui/svg.ts';
 import { newClient, updateClient } from './boardClients.ts';
 import { type BoardLayout, type CardBox, layOutBoard } from './boardLayout.ts';
 import { askedBy, linksOf, newLink, updateLink, votesOf } from './boardLinks.ts';
@@ -23,6 +22,9 @@ import { newTally, talliesOf, updateTally } from './boardTallies.ts';
 import { Labels, boxAround, widthOf } from './labels.ts';
 import { type MessageAction, MessageSheet } from './messageSheet.ts';
 import { Routes } from './routes.ts';
+import { shardFrames } from './shardFrames.ts';
+import { SlotBar, ownerClass, slotBarHeight } from './slotBar.ts';
+import { StatusTable } from './statusTable.ts';
 
 export interface BoardEvents {
   /** A node or a client was chosen. */
@@ -35,6 +37,8 @@ export interface BoardEvents {
 }
 
 const TOOTH = 11;
+/** In a lower stage, a table opens only on request. */
+const TABLE_ROOM_MIN = 300;
 const SCALE_STEP = 0.1;
 /** The room that a tally leaves for the name of its side. */
 const SIDE_NAME_WIDTH = 210;
@@ -43,24 +47,30 @@ export class BoardView {
   private readonly root: SVGSVGElement;
   private readonly keyed;
   private readonly sheet = new MessageSheet();
+  private readonly slotBar = new SlotBar();
+  private readonly table = new StatusTable(() => this.draw(this.now, this.speed));
+  /** The buttons that open the tables, for the page to place. */
+  readonly switches: HTMLElement = this.table.switches;
   private source: BoardSource | null = null;
   private slow: readonly Flight[] = [];
   private dots: readonly Dot[] = [];
-  private followed: FollowedWrite | null = null;
   private times: Times | null = null;
   private machineOf: ReadonlyMap<string, string> = new Map();
   private names: ReadonlyMap<string, string> = new Map();
   private laidOut: { readonly layout: BoardLayout; readonly routes: Routes } | null = null;
   private partition: FaultSpan | null = null;
-  private size = { width: 0, height: 0, scaleMax: 1, isProjected: false };
+  private size = { width: 0, height: 0, scaleMax: 1, isProjected: false, hasRoom: false };
   private now = 0;
   private speed = 1;
   isCovered = false;
+  /** The messages that a lesson speaks of now. They are always drawn, with their labels. */
+  featured: readonly Flight[] = [];
 
   constructor(parent: HTMLElement, events: BoardEvents) {
     this.root = svg('svg', { class: 'board', role: 'group', 'aria-label': text('board.label') });
     const layer = (name: string): SVGGElement => this.root.appendChild(svg('g', { class: name }));
-    parent.append(this.root, this.sheet.root);
+    parent.append(this.root, this.table.root, this.sheet.root);
+    this.root.append(this.slotBar.root);
     const named =
       <Made extends SVGElement>(make: () => Made) =>
       (key: string): Made => {
@@ -72,6 +82,7 @@ export class BoardView {
     this.keyed = {
       sides: new Keyed(layer('sides'), () => svg('g', {}, svg('rect', { rx: 14 }), svg('text'))),
       tears: new Keyed(layer('tears'), () => svg('path', { class: 'tear' }, svg('title', {}, text('sign.tear')))),
+      shards: new Keyed(layer('shards'), () => svg('rect', { rx: 10 }, svg('title'))),
       links: new Keyed(layer('links'), newLink),
       dots: new Keyed(layer('dots'), newDot),
       clients: new Keyed(layer('clients'), named(newClient)),
@@ -81,6 +92,7 @@ export class BoardView {
       tallies: new Keyed(layer('tallies'), newTally),
     };
     new ResizeObserver(() => this.measure(parent)).observe(parent);
+    new ResizeObserver(() => this.measure(parent)).observe(this.table.root);
     this.listen(events);
   }
 
@@ -100,7 +112,6 @@ export class BoardView {
 
   /** Shows on each node whether it has this write, from the next drawing on. */
   follow(write: FollowedWrite | null): void {
-    this.followed = write;
     this.times = this.source === null ? null : new Times(this.source, write);
   }
 
@@ -125,15 +136,17 @@ export class BoardView {
     const tallies = talliesOf(isTorn ? layout.sides : [whole], state.servers);
     this.drawSides(layout, state, isTorn, labels);
     this.drawCards(layout, state, labels);
+    this.drawCluster(source, layout, state);
+    this.table.draw(source, state, size.hasRoom, this.shortOf);
     const row = { top: layout.tallyTop, nameWidth: isTorn ? SIDE_NAME_WIDTH : 0 };
     keyed.tallies.sync(
       tallies,
       ({ side }) => String(side.left),
       (group, tally) => updateTally(group, tally, row, this.shortOf, labels),
     );
-    const { machineOf, slow } = this;
-    this.dots = dotsAt({ source, slow, layout, routes, tallies, machineOf }, state, now, speed);
-    const isLabelled = labelledOf(this.dots, source, this.followed?.command ?? '');
+    const { slow, featured, machineOf } = this;
+    this.dots = dotsAt({ source, slow, featured, layout, routes, tallies, machineOf }, state, now, speed);
+    const isLabelled = labelledOf(this.dots, source);
     keyed.dots.sync(
       this.dots,
       ({ key }) => key,
@@ -157,10 +170,12 @@ export class BoardView {
   /** At the largest scale that leaves nothing out. On a projector, large text matters more than room for the links. */
   private layOut(source: BoardSource): BoardLayout {
     const { width, height, scaleMax, isProjected } = this.size;
+    const above = slotBarHeight(source);
     for (let scale = scaleMax; ; scale = Math.max(1, scale - SCALE_STEP)) {
-      const layout = layOutBoard(source, this.partition, width / scale, height / scale);
+      const layout = layOutBoard(source, this.partition, width / scale, height / scale - above);
       if (!(isProjected ? layout.isWhole : layout.isRoomy) && scale > 1) continue;
-      set(this.root, { width, height: layout.height * scale, viewBox: `0 0 ${layout.width} ${layout.height}` });
+      const whole = above + layout.height;
+      set(this.root, { width, height: whole * scale, viewBox: `0 ${-above} ${layout.width} ${whole}` });
       return layout;
     }
   }
@@ -171,7 +186,7 @@ export class BoardView {
     const nameOf = ({ name }: { readonly name: string }): string => name;
     const ofKind = (wanted: string): BoardState['servers'] => servers.filter(({ kind }) => kind === wanted);
     keyed.servers.sync(ofKind('data'), nameOf, (group, one) =>
-      updateServer(group, one, boxOf(one.name), detail, shortOf(one.name)),
+      updateServer(group, one, boxOf(one.name), detail, shortOf),
     );
     keyed.eyes.sync(ofKind('sentinel'), nameOf, (group, one) =>
       updateSentinel(group, one, boxOf(one.name), cards.get(one.holds ?? ''), shortOf),
@@ -183,14 +198,25 @@ export class BoardView {
     for (const box of cards.values()) labels.reserve(boxAround(box, box.width / 2, box.height / 2));
   }
 
-  private drawSides(layout: BoardLayout, { servers }: BoardState, isTorn: boolean, labels: Labels): void {
+  private drawCluster(source: BoardSource, layout: BoardLayout, state: BoardState): void {
+    this.slotBar.draw(source, state, layout.width, source.diagram?.keys ?? [], this.shortOf);
+    this.keyed.shards.sync(
+      shardFrames(source, state, layout, this.now),
+      ({ members }) => members.join(),
+      (rect, { owner, members, left, top, right, bottom }) => {
+        set(rect, { class: ownerClass(source, owner), x: left, y: top, width: right - left, height: bottom - top });
+        say(rect.firstElementChild as Element, text('slots.shard', { owner, members: members.join(', ') }));
+      },
+    );
+  }
+
+  private drawSides(layout: BoardLayout, state: BoardState, isTorn: boolean, labels: Labels): void {
     const { keyed } = this;
-    const shards = isTorn ? shardsAt(this.source?.board.slots ?? [], this.now) : 0;
     keyed.sides.sync(
       layout.sides,
       ({ left }) => String(left),
       (group, side) => {
-        const voters = isTorn ? votersOf(side.names, servers, shards) : null;
+        const voters = isTorn ? votersOf(side.names, state) : null;
         set(group, {
           transform: `translate(${side.left.toFixed(1)},0)`,
           class: isTorn ? `side torn ${voters?.isMajority === true ? 'major' : 'minor'}` : 'side',
@@ -216,7 +242,9 @@ export class BoardView {
   private measure(parent: HTMLElement): void {
     const scaleMax = Number(getComputedStyle(parent).getPropertyValue('--board-scale')) || 1;
     const isProjected = parent.closest('[data-projector]') !== null;
-    this.size = { width: parent.clientWidth, height: parent.clientHeight, scaleMax, isProjected };
+    const { clientWidth: width, clientHeight: height } = parent;
+    const hasRoom = height >= TABLE_ROOM_MIN;
+    this.size = { width, height: height - this.table.root.offsetHeight, scaleMax, isProjected, hasRoom };
     this.laidOut = null;
     this.draw(this.now, this.speed);
   }

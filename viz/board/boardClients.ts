@@ -9,7 +9,7 @@ export const newClient = (): SVGGElement => newCard(...texts('name', 'told', 'lo
 
 /** `short`: its name where the whole does not fit. */
 export const updateClient = (group: SVGGElement, client: BoardClient, box: CardBox, short: string): void => {
-  const { name, told: fate, server, app, lock } = client;
+  const { name, told: fate, server, app, lock, error } = client;
   // A request for a lock that another client holds gets a reply, but no OK.
   const told = lock === '' && fate === 'acknowledged' ? 'noLock' : (fate ?? 'silent');
   const state = app === 'dead' || app === 'silent' ? app : told;
@@ -24,6 +24,12 @@ export const updateClient = (group: SVGGElement, client: BoardClient, box: CardB
   );
   const brief = state === 'lost' || state === 'unknown' ? [text(`board.${state}Short`)] : [];
   writeRow(part(group, 'name'), inside, 0, nameWordings(name, short), { isBold: true });
-  writeRow(part(group, 'told'), inside, 1, hasRows ? [said, ...brief] : [], { isBold: true });
+  writeRow(
+    part(group, 'told'),
+    inside,
+    1,
+    hasRows ? [...(state === 'failed' && error !== undefined ? [error] : []), said, ...brief] : [],
+    { isBold: true },
+  );
   writeRow(part(group, 'lock'), inside, 2, holds, { isBold: true });
 };

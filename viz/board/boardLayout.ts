@@ -7,7 +7,16 @@
 import type { FaultSpan } from '../model/faults.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import { type Cast, attachedSentinels, castsOf } from './boardSides.ts';
-import { type Detail, HEAD, PROXY_HEIGHT, clientRowsOf, dataHeightOf, detailsOf, heightOf } from './cardSizes.ts';
+import {
+  type Detail,
+  HEAD,
+  PROXY_HEIGHT,
+  clientRowsOf,
+  dataHeightOf,
+  detailsOf,
+  heightOf,
+  sentinelRowsOf,
+} from './cardSizes.ts';
 
 export interface Place {
   readonly x: number;
@@ -49,9 +58,9 @@ const [SIDE_GAP, SIDE_GAP_NARROW] = [36, 16];
 /** A card is widened to `good` before the gaps beside it grow. */
 const WIDTHS = {
   data: { min: 71, good: 124, max: 176 },
-  sentinel: { min: 58, good: 88, max: 132 },
+  sentinel: { min: 58, good: 104, max: 132 },
   proxy: { min: 56, good: 130, max: 190 },
-  client: { min: 44, good: 72, max: 84 },
+  client: { min: 44, good: 72, max: 124 },
 } as const;
 const [GAP_X_MIN, GAP_X_GOOD] = [6, 56];
 const [GAP_MIN, GAP_GOOD, GAP_MAX] = [12, 28, 110];
@@ -157,6 +166,7 @@ function* arrangements(casts: readonly Cast[], width: number): Generator<Arrange
 interface Heights {
   readonly details: readonly Detail[];
   readonly attached: number;
+  readonly sentinel: number;
   readonly client: number;
   readonly hasTop: boolean;
   readonly isParted: boolean;
@@ -181,7 +191,7 @@ const spend = (arrangement: Arrangement, heights: Heights, room: number): Spendi
   const tallyTop = isParted && sides.some(({ width }) => width < SIDE_WIDTH_SHARED) ? TOP_ROW - 3 : 0;
   const top = hasTop ? tallyTop + TOP_ROW : 0;
   const gaps = sentinels.rows + data.rows + proxies.rows + clients.rows;
-  const fixed = top + sentinels.rows * heightOf(1) + proxies.rows * PROXY_HEIGHT + clients.rows * client + 2;
+  const fixed = top + sentinels.rows * heights.sentinel + proxies.rows * PROXY_HEIGHT + clients.rows * client + 2;
   const left = (detail: Detail, gap: number): number =>
     room - fixed - data.rows * (dataHeightOf(detail) + attached) - gaps * gap;
   // The first two lines and the strip matter more than room for the links.
@@ -195,7 +205,7 @@ const spend = (arrangement: Arrangement, heights: Heights, room: number): Spendi
   };
   // Attached sentinels need the room above their row for an election.
   const rises = {
-    sentinels: rise(sentinels, heightOf(1) + 8),
+    sentinels: rise(sentinels, heights.sentinel + 8),
     data: attached > 0 ? 0 : rise(data, dataHeightOf(detail) * 0.7),
   };
   const gap = Math.max(GAP_MIN, Math.min(GAP_MAX, GAP_GOOD + spare / gaps));
@@ -227,6 +237,7 @@ export const layOutBoard = (
   const heights: Heights = {
     details: detailsOf(source),
     attached: sentinelOf.size === 0 ? 0 : HEAD + 1,
+    sentinel: heightOf(sentinelRowsOf(source)),
     client: heightOf(clientRowsOf(source)),
     isParted: partition !== null,
     hasTop: partition !== null || source.lanes.some(({ kind }) => kind === 'sentinel') || source.board.slots.length > 0,
@@ -250,7 +261,7 @@ export const layOutBoard = (
       }
     }
   };
-  place(sentinels, heightOf(1), 0, rises.sentinels);
+  place(sentinels, heights.sentinel, 0, rises.sentinels);
   place(data, dataHeightOf(detail), heights.attached, rises.data);
   place(proxies, PROXY_HEIGHT, 0, 0);
   place(clients, heights.client, 0, 0);

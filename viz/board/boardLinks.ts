@@ -11,7 +11,7 @@ import { type Route, headOf, onRoute, pathOf } from './routes.ts';
 export interface Link {
   readonly from: string;
   readonly to: string;
-  /** Its classes. A `vote` and an `order` are arrows. */
+  /** Its classes. `vote`, `order` and `protocol` are arrows. */
   readonly kind: string;
   readonly isCut: boolean;
   readonly label?: string;
@@ -56,16 +56,29 @@ const ASKED_MICROS = 1_500_000;
 
 /**
  * Clients of a cluster talk to several nodes: a pale line to each that they asked a moment ago, since there are many.
+ * A lesson's diagram has only the last.
  */
-export const askedBy = ({ board: { flights } }: BoardSource, { clients }: BoardState, now: number): readonly Link[] => {
+export const askedBy = (
+  { board: { flights }, diagram }: BoardSource,
+  { clients }: BoardState,
+  now: number,
+): readonly Link[] => {
   const free = new Map(clients.filter(({ server }) => server === null).map((client) => [client.name, client]));
   const found = new Map<string, Link>();
   if (free.size === 0) return [];
-  const [first, end] = [now - ASKED_MICROS, now].map((time) => firstNot(flights, ({ at }) => at <= time));
-  for (const { from, to } of flights.slice(first, end)) {
+  const [first, end] = [now - ASKED_MICROS, now + ASKED_MICROS].map((time) =>
+    firstNot(flights, ({ at }) => at <= time),
+  );
+  const sent = flights.slice(first, end).filter(({ from, sentAt }) => sentAt <= now && free.has(from));
+  for (const { from, to } of diagram === undefined ? sent : sent.slice(-1)) {
     const client = free.get(from);
     if (client !== undefined)
-      found.set(`${from} ${to}`, { from, to, kind: `asks several ${client.told ?? 'silent'}`, isCut: false });
+      found.set(`${from} ${to}`, {
+        from,
+        to,
+        kind: `asks ${diagram === undefined ? 'several ' : ''}${client.told ?? 'silent'}`,
+        isCut: false,
+      });
   }
   return [...found.values()];
 };
@@ -87,7 +100,7 @@ export const updateLink = (group: SVGGElement, link: Link, route: Route, isTorn:
   const cross = `M${(middle.x - 5).toFixed(1)} ${(middle.y - 5).toFixed(1)}l10 10m0 -10l-10 10`;
   set(path, { d: pathOf(route), class: `${kind}${isCut ? ' cut' : ''}` });
   set(mark, {
-    d: isCrossed ? cross : kind === 'vote' || kind === 'order' ? headOf(route) : '',
+    d: isCrossed ? cross : ['vote', 'order', 'protocol'].includes(kind) ? headOf(route) : '',
     class: isCrossed ? 'tear' : kind,
   });
   const spots = [0.5, 0.7, 0.3].map((share) => onRoute(route, share));

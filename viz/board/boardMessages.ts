@@ -1,6 +1,8 @@
 /**
  * The messages on the whiteboard: a dot for each, which passes beneath the cards, and a label while there are few. A
  * dot can be clicked and read.
+ *
+ * Always holds: a dot is on its way only while its message is. Afterwards it rests at the receiver for a moment.
  */
 import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import type { Flight } from '../model/story/flights.ts';
@@ -22,30 +24,39 @@ export interface Dot extends Place {
   readonly flight: Flight;
   /** A card covers it. */
   readonly isHidden: boolean;
+  readonly hasArrived: boolean;
+  /** A lesson speaks of it. */
+  readonly isFeatured: boolean;
+  /** It is an error, or the request of a client whose requests fail. */
+  readonly isFailing: boolean;
+  /** Where its label may stand instead. */
+  readonly middle: Place;
 }
 
-/** A message that arrives within a frame is shown afterwards, for so many seconds of the viewer's time. */
+/** A fast message rests at its receiver for so many seconds of the viewer's time. */
 const SEEN_SECONDS = 0.9;
 /** However fast the time runs, an older message would look like part of what happens now. */
-const SEEN_MICROS_MAX = 2_000_000;
-/** A slower one is shown where it really is. */
+const SEEN_MICROS_MAX = 500_000;
+/** A slower one can be seen on its way. */
 const SLOW_MICROS = 100_000;
-/** The part of its way on which a dot is clear of both cards. */
-const [SHARE_FIRST, SHARE_LAST] = [0.2, 0.8];
 const RADIUS = 5;
 const DOTS_MAX = 60;
 const REACH = 12;
 const LABELLED_MAX = 8;
 /** With more messages in a run, labels would change faster than they can be read. */
 const FLIGHTS_CALM_MAX = 300;
-const LABEL_LENGTH_MAX = 24;
+const [LABEL_LENGTH_MAX, FEATURED_LENGTH_MAX] = [24, 44];
 
 export const isSlow = ({ sentAt, at }: Flight): boolean => at - sentAt >= SLOW_MICROS;
+
+const isSame = (one: Flight, other: Flight): boolean =>
+  one.at === other.at && one.from === other.from && one.to === other.to;
 
 export interface DotRoom {
   readonly source: BoardSource;
   /** The flights for which `isSlow` holds. */
   readonly slow: readonly Flight[];
+  readonly featured: readonly Flight[];
   readonly layout: BoardLayout;
   readonly routes: Routes;
   readonly tallies: readonly SideTally[];
@@ -54,34 +65,55 @@ export interface DotRoom {
 
 /** `speed`: simulated seconds in one of the viewer's. Nothing crosses a cut, or comes from or goes to a dead node. */
 export const dotsAt = (
-  { source, slow, layout, routes, tallies, machineOf }: DotRoom,
-  { cuts, servers }: BoardState,
+  { source, slow, featured, layout, routes, tallies, machineOf }: DotRoom,
+  { cuts, servers, clients }: BoardState,
   now: number,
   speed: number,
 ): readonly Dot[] => {
   const { flights } = source.board;
   const span = Math.min(SEEN_MICROS_MAX, Math.max(20_000, SEEN_SECONDS * speed * 1e6));
-  const [first, end] = [now - span, now].map((time) => firstNot(flights, ({ at }) => at <= time));
-  const seen = [
+  const [first, end] = [now - span, now + SLOW_MICROS].map((time) => firstNot(flights, ({ at }) => at <= time));
+  const usual = [
     ...slow.filter(({ sentAt, at }) => sentAt <= now && now < at),
     ...flights.slice(first, end).filter((flight) => !isSlow(flight)),
   ];
+  const told = featured
+    .filter(({ at }) => at > now - span)
+    .map((one) => usual.find((other) => isSame(one, other)) ?? one);
+  // The newest come first, and hide the earlier ones on their link.
+  const seen = (
+    told.length > 0
+      ? [...new Set([...told, ...usual.filter(({ kind }) => kind !== 'vote' && kind !== 'order')])]
+      : usual
+  )
+    .filter(({ sentAt }) => sentAt <= now)
+    .sort((one, other) => other.at - one.at);
+  const failing = new Set(clients.filter((one) => one.told === 'failed').map(({ name }) => name));
   const dead = new Set(servers.filter(({ state }) => state === 'dead').map(({ name }) => name));
   const named = (node: string): readonly string[] => [node, machineOf.get(node) ?? ''];
   const nodes = [...layout.cards.values()];
-  const last = new Map<string, number>();
+  const resting = new Set<string>();
   const dots = seen.flatMap((flight) => {
     const { from, to, kind, sentAt, at } = flight;
     const route = routes.between(from, to);
     if (route === undefined || dead.has(from) || dead.has(to) || isOvertaken(flight, tallies)) return [];
     const link = `${from} ${to} ${kind}`;
-    const alike = seen.length > LABELLED_MAX ? link : `${link} ${flight.text}`;
-    if (isParted(cuts, named(from), named(to)) || at - (last.get(alike) ?? -Infinity) < span / 2) return [];
-    last.set(alike, at);
-    const done = isSlow(flight) ? (now - sentAt) / (at - sentAt) : (now - at) / span;
-    const share = SHARE_FIRST + done * (SHARE_LAST - SHARE_FIRST);
-    const { x, y } = onRoute(route, share);
-    return [{ key: `${link} ${at}`, flight, x, y, isHidden: nodes.some((card) => covers(card, { x, y }, 0)) }];
+    const hasArrived = at <= now;
+    if (isParted(cuts, named(from), named(to)) || resting.has(link)) return [];
+    if (hasArrived) resting.add(link);
+    // It stops where it touches the card.
+    const touching = Math.max(0.6, 1 - RADIUS / (3 * Math.hypot(route[3].x - route[2].x, route[3].y - route[2].y)));
+    const place = onRoute(route, hasArrived ? touching : (touching * (now - sentAt)) / (at - sentAt));
+    return {
+      ...place,
+      key: `${link} ${at}`,
+      flight,
+      middle: onRoute(route, 0.5),
+      hasArrived,
+      isHidden: nodes.some((card) => covers(card, place, 0)),
+      isFeatured: told.includes(flight),
+      isFailing: flight.isError === true || failing.has(from),
+    };
   });
   return dots.slice(0, DOTS_MAX);
 };
@@ -96,7 +128,7 @@ const isOvertaken = (flight: Flight, tallies: readonly SideTally[]): boolean => 
 /** An arrow under each message that has no lasting link to travel on. */
 export const arrowsOf = (dots: readonly Dot[]): readonly Link[] =>
   dots.flatMap(({ flight: { from, to, kind } }) =>
-    kind === 'vote' || kind === 'order' ? [{ from, to, kind, isCut: false }] : [],
+    kind === 'vote' || kind === 'order' || kind === 'protocol' ? [{ from, to, kind, isCut: false }] : [],
   );
 
 /** Protocol messages get plain words. */
@@ -118,14 +150,18 @@ export const newDot = (): SVGGElement =>
     svg('text'),
   );
 
-/** Which dots get a label. `followed` is the command of the write that is followed. */
-export const labelledOf = (dots: readonly Dot[], source: BoardSource, followed: string): ((dot: Dot) => boolean) => {
+/** Which dots get a label. */
+export const labelledOf = (dots: readonly Dot[], source: BoardSource): ((dot: Dot) => boolean) => {
   const isBusy = !source.isLive && source.board.flights.length > FLIGHTS_CALM_MAX;
   const votes = dots.filter(({ flight }) => flight.kind === 'vote' || flight.kind === 'order');
   return (dot) => {
     const { flight, isHidden } = dot;
     if (isHidden) return false;
-    if (flight.text === followed || flight.text === SNAPSHOT_TEXT) return true;
+    if (flight.text === SNAPSHOT_TEXT) return true;
+    if (dot.isFeatured)
+      return (
+        dot === dots.find((one) => !one.isHidden && one.flight.text === flight.text && one.flight.kind === flight.kind)
+      );
     // Votes come in bursts, which are labelled once and must not take the labels of writes.
     if (flight.kind === 'vote')
       return dot === votes.find((one) => !one.isHidden && labelOf(one.flight) === labelOf(flight));
@@ -133,18 +169,31 @@ export const labelledOf = (dots: readonly Dot[], source: BoardSource, followed: 
   };
 };
 
+const shortened = (said: string, lengthMax: number): string =>
+  said.length > lengthMax ? `${said.slice(0, lengthMax - 1)}…` : said;
+
 export const updateDot = (group: SVGGElement, dot: Dot, isLabelled: boolean, labels: Labels): void => {
-  const { x, y, key, flight } = dot;
+  const { x, y, key, flight, middle, hasArrived, isFeatured, isFailing } = dot;
   const { kind, from, to } = flight;
   const said = labelOf(flight);
-  set(group, { transform: `translate(${x.toFixed(1)},${y.toFixed(1)})`, class: 'message', 'data-message': key });
-  set(group.children[2] as Element, { class: kind });
+  set(group, {
+    transform: `translate(${x.toFixed(1)},${y.toFixed(1)})`,
+    class: hasArrived ? 'message arrived' : 'message',
+    'data-message': key,
+  });
+  set(group.children[2] as Element, { class: isFailing ? `${kind} failing` : kind });
   callIt(group, text('message.label', { said, kind: text(flightText(kind)), from, to }).trim());
   labels.reserve(boxAround(dot, RADIUS, RADIUS));
   labels.add({
     element: group.lastElementChild as SVGElement,
     origin: dot,
-    wordings: isLabelled ? [said.length > LABEL_LENGTH_MAX ? `${said.slice(0, LABEL_LENGTH_MAX - 1)}…` : said] : [],
+    wordings: isLabelled
+      ? [
+          shortened(said, isFeatured ? FEATURED_LENGTH_MAX : LABEL_LENGTH_MAX),
+          shortened(said, LABEL_LENGTH_MAX),
+          said.split(' ')[0] ?? '',
+        ]
+      : [],
     spots: [
       // Clients stand below their servers, so the room beside their line is free.
       ...(kind === 'ask' || kind === 'reply' ? [{ x: 10, y: 4, anchor: 'start' } as const] : []),
@@ -154,8 +203,11 @@ export const updateDot = (group: SVGGElement, dot: Dot, isLabelled: boolean, lab
       { x: 0, y: 20 },
       { x: 10, y: -10, anchor: 'start' },
       { x: -10, y: -10, anchor: 'end' },
+      { x: 10, y: 16, anchor: 'start' },
+      { x: -10, y: 16, anchor: 'end' },
+      ...(isFeatured ? [-8, 18, -44, -60] : [-8, 18]).map((down) => ({ x: middle.x - x, y: middle.y - y + down })),
     ],
-    rank: kind === 'vote' || kind === 'order' ? 4 : 3,
+    rank: isFeatured ? 1 : kind === 'vote' || kind === 'order' ? 4 : 3,
     isBold: true,
   });
 };

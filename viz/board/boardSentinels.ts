@@ -8,7 +8,7 @@ import { set, svg } from '../ui/svg.ts';
 import type { CardBox, Place } from './boardLayout.ts';
 import { podText } from './boardServers.ts';
 import { callIt, drawFrame, joined, nameWordings, newCard, part, runDown, texts, writeRow } from './card.ts';
-import { HEAD } from './cardSizes.ts';
+import { HEAD, heightOf } from './cardSizes.ts';
 
 const EYE = 'M-8 0Q0 -9 8 0Q0 9 -8 0Z';
 const EYE_WIDTH = 21;
@@ -26,23 +26,27 @@ export const newSentinel = (): SVGGElement =>
       svg('circle', { class: 'pupil', r: 2.6 }),
       svg('path', { class: 'cross', d: 'M-6 -5L6 5M6 -5L-6 5' }),
     ),
-    ...texts('name', 'sees'),
+    ...texts('name', 'sees', 'peers'),
   );
 
 /** What a sentinel thinks, from the longest wording to the shortest. */
-const thoughtsOf = ({ holds, state, suspicion }: BoardServer, shortOf: (name: string) => string): readonly string[] => {
+const thoughtsOf = (
+  { holds, state, suspicion, isWaiting }: BoardServer,
+  shortOf: (name: string) => string,
+): readonly string[] => {
   const suspect = suspicion?.suspect ?? null;
-  const about = (key: 'board.sees' | 'board.suspects' | 'board.odown', primary: string): readonly string[] => [
-    ...nameWordings(primary, shortOf(primary))
-      .slice(0, -1)
-      .map((one) => text(key, { primary: one })),
+  const about = (
+    key: 'board.sees' | 'board.waits' | 'board.suspects' | 'board.odown',
+    primary: string,
+  ): readonly string[] => [
+    ...[primary, shortOf(primary)].map((one) => text(key, { primary: one })),
     text(`${key}.short`, { primary: shortOf(primary) }),
   ];
   if (state === 'leader') return [text('board.leader')];
   if (state !== 'sentinel' || holds === null) return [text(`state.${state}`)];
   if (suspicion?.election === 'running') return [text('board.asksVotes'), text('state.candidate')];
   return suspect === null
-    ? about('board.sees', holds)
+    ? about(isWaiting === true ? 'board.waits' : 'board.sees', holds)
     : about(suspicion?.isOdown === true ? 'board.odown' : 'board.suspects', suspect);
 };
 
@@ -54,7 +58,7 @@ export const updateSentinel = (
   seen: Place | undefined,
   shortOf: (name: string) => string,
 ): void => {
-  const { name, state, suspicion } = server;
+  const { name, state, suspicion, peers } = server;
   const thoughts = thoughtsOf(server, shortOf);
   const mark = (suspicion?.suspect ?? null) === null ? '' : suspicion?.isOdown === true ? 'odown' : 'suspects';
   const inside = drawFrame(group, box, ['eye', state, mark]);
@@ -68,4 +72,8 @@ export const updateSentinel = (
   const names = isAttached ? [] : nameWordings(name, shortOf(name));
   writeRow(part(group, 'name'), inside, 0, names, { isBold: true, indent: EYE_WIDTH });
   writeRow(part(group, 'sees'), inside, isAttached ? 0 : 1, thoughts, { indent: isAttached ? EYE_WIDTH : 0 });
+  const known = peers?.map(shortOf).join(', ') ?? '';
+  const knows =
+    known === '' ? [text('board.knowsNone'), text('status.none')] : [text('board.knows', { peers: known }), known];
+  writeRow(part(group, 'peers'), inside, 2, peers !== undefined && box.height > heightOf(1) ? knows : []);
 };

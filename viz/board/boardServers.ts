@@ -11,8 +11,10 @@ import { callIt, drawFrame, joined, nameWordings, newCard, part, runDown, texts,
 import { type Detail, FOOT, HEAD, SHOWN_AS_STATE, STRIP_HEIGHT } from './cardSizes.ts';
 import { cardText, drawDataLines } from './dataLines.ts';
 import { countWordings, newStrip, stripText, updateStrip, warningWordings } from './writeStrip.ts';
+import { isKey } from '../model/mechanism/cards.ts';
 
 const BADGE_RADIUS = 7;
+const CLUSTERDOWN = 'CLUSTERDOWN';
 
 /** Each has its own outline, so that they differ without colour too. */
 const BADGES = {
@@ -54,14 +56,34 @@ const troubleText = (kind: string): string => {
 
 /** From the longest wording to the shortest. A replica whose link is down is a replica: the link shows its own state. */
 const roleWordings = (server: BoardServer): readonly string[] => {
-  const { state, slots, condition, holds } = server;
+  const { state, slots, condition, holds, cluster } = server;
+  if (state === 'dead' && slots !== '') return [joined(text('state.dead'), slots), text('state.dead')];
   if (state === 'dead' || (state === 'starting' && condition === undefined)) return [text(`state.${state}`)];
   const role = isPrimary(server) ? text('state.primary') : holds === null ? '' : text('state.replica');
   const isSpecial = state === 'paused' || state === 'syncing' || state === 'candidate';
   const special = condition === undefined ? (isSpecial ? text(`state.${state}`) : '') : text(`board.${condition}`);
   if (special !== '') return [joined(role, special), special];
+  if (cluster?.isAlone === true && !cluster.isOk) return [text('slots.alone'), text('slots.alone.short')];
+  if (cluster?.isOk === false) return [joined(role, CLUSTERDOWN), CLUSTERDOWN, text('slots.down.short')];
+  if (cluster !== undefined && state === 'primary' && slots === '') return [joined(role, text('slots.none')), role];
   const owned = [slots, slots.replace(/-.*/, '-…')].map((some) => `${role} ${some}`);
   return state === 'primary' && slots !== '' ? [...owned, role] : [role || text('state.replica')];
+};
+
+/** The nodes that it suspects or sees as failed, and the slots that it is moving; from the longest wording on. */
+const clusterWordings = ({ cluster }: BoardServer, shortOf: (name: string) => string): readonly string[] => {
+  const parts = (['failed', 'suspected', 'migrating', 'importing'] as const).flatMap((kind) => {
+    const list = (cluster?.[kind] ?? []).map((one) => shortOf(String(one)));
+    return list.length === 0
+      ? []
+      : [{ kind, list: list.join(', '), brief: list.length > 1 ? `×${list.length}` : list.join() }];
+  });
+  if (parts.length === 0) return [];
+  return [
+    joined(...parts.map(({ kind, list }) => text(`slots.${kind}`, { list }))),
+    joined(...parts.map(({ kind, list }) => text(`slots.${kind}.short`, { list }))),
+    joined(...parts.map(({ kind, brief }) => text(`slots.${kind}.short`, { list: brief }))),
+  ];
 };
 
 const troublesOf = (server: BoardServer): readonly string[] => {
@@ -84,22 +106,24 @@ const badgeOf = (server: BoardServer): keyof typeof BADGES | null => {
   return condition ?? (isEmptyNode(server) ? 'empty' : readiness);
 };
 
-/** `short`: its name where the whole does not fit. */
+/** `shortOf`: the name of a node where the whole does not fit. */
 export const updateServer = (
   group: SVGGElement,
   server: BoardServer,
   box: CardBox,
-  { lines, hasStrip }: Detail,
-  short: string,
+  { lines, hasStrip, hasBusPort }: Detail,
+  shortOf: (name: string) => string,
 ): void => {
-  const { name, state, card, condition, timeLeft, pod } = server;
+  const { name, state, card, condition, timeLeft, pod, cluster } = server;
+  const view = clusterWordings(server, shortOf);
+  const down = cluster?.isOk === false && !cluster.isAlone ? 'cluster-down' : '';
   const [isDead, badge, roles, troubles] = [
     state === 'dead',
     badgeOf(server),
     roleWordings(server),
     troublesOf(server),
   ];
-  const inside = drawFrame(group, box, ['server', isPrimary(server) ? 'primary' : '', state, condition ?? '']);
+  const inside = drawFrame(group, box, ['server', isPrimary(server) ? 'primary' : '', state, condition ?? '', down]);
   set(group, { 'data-pod': pod ?? '', 'data-badge': badge ?? '' });
   // What it will have is not known until it has loaded.
   const holding =
@@ -111,12 +135,13 @@ export const updateServer = (
     state === 'waiting' ? text('board.linkDown') : '',
     holding === null ? '' : stripText(holding, isDead),
     card === undefined ? '' : cardText(card),
+    view[0] ?? '',
     ...troubles,
     pod === 'ready' ? podText(server) : '',
   );
   callIt(group, text('board.server', { name, said }));
   const corner = badge === null && timeLeft === null ? 0 : 2 * BADGE_RADIUS + 2;
-  writeRow(part(group, 'name'), { ...inside, width: inside.width - corner }, 0, nameWordings(name, short), {
+  writeRow(part(group, 'name'), { ...inside, width: inside.width - corner }, 0, nameWordings(name, shortOf(name)), {
     isBold: true,
   });
   set(part(group, 'corner'), { transform: `translate(${(box.width / 2 - 11).toFixed(1)},${inside.top + HEAD / 2})` });
@@ -124,11 +149,16 @@ export const updateServer = (
   runDown(part(group, 'timer'), BADGE_RADIUS, timeLeft);
   writeRow(part(group, 'role'), inside, 1, roles);
   // Where the keys are listed, the number of writes adds nothing.
-  const isListed = card !== undefined && (card.keys !== null || (isDead && card.data.some(isKey)));
+  const isListed = card !== undefined && (card.keys !== null || (isDead && card.data.some(({ what }) => isKey(what))));
   const data = {
     count: holding === null || isListed ? [] : countWordings(holding, isDead),
     warning: holding === null || isDead ? [] : warningWordings(holding),
     card,
+    view,
+    busPort:
+      hasBusPort === true && cluster !== undefined
+        ? [text('slots.busPort', { port: String(cluster.busPort) }), `@${cluster.busPort}`]
+        : [],
     troubles: troubles.length === 0 ? [] : [joined(...troubles), troubles[0] ?? ''],
   };
   drawDataLines(part(group, 'data'), data, inside, lines);
@@ -136,5 +166,3 @@ export const updateServer = (
   if (server.holding !== undefined)
     updateStrip(part(group, 'holding'), server.holding, inside.width, box.height / 2 - FOOT - STRIP_HEIGHT + 2);
 };
-
-const isKey = ({ what }: { readonly what: unknown }): boolean => typeof what !== 'string';

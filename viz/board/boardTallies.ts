@@ -42,8 +42,12 @@ export const updateTally = (
   labels: Labels,
 ): void => {
   const { stage, name, count, needed, voters } = tally;
+  const said = text(stage === 'suspected' && count === needed ? 'tally.agreed' : `tally.${stage}`, {
+    name,
+    count,
+    needed,
+  });
   const named = (nameOf: typeof shortOf): string => {
-    const said = text(`tally.${stage}`, { name, count, needed });
     return stage === 'forced' || count === 0 ? said : `${said} (${voters.map(nameOf).join(', ')})`;
   };
   const full = named(String);
@@ -52,8 +56,8 @@ export const updateTally = (
     [full, pips],
     [named(shortOf), pips],
     [named(shortOf), 0],
-    [text(`tally.${stage}`, { name, count, needed }), pips],
-    [text(`tally.${stage}`, { name, count, needed }), 0],
+    [said, pips],
+    [said, 0],
     [text(`tally.${stage}.short`, { count, needed }), 0],
   ] as const;
   const wide = ([words, shown]: readonly [string, number]): number => widthOf(words, true) + shown * PIP + 2 * PADDING;

@@ -1,5 +1,6 @@
 /** The heights of the cards on the whiteboard, in pixels. They are fixed for a whole run. */
 import { type BoardSource, PRIORITY_DEFAULT } from '../model/story/boardState.ts';
+import { isSummarised } from '../model/mechanism/contents.ts';
 
 /** The row with the name, and each row below it. */
 export const HEAD = 21;
@@ -18,6 +19,7 @@ export const SHOWN_AS_STATE: readonly string[] = ['pause', 'power', 'kill', 'par
 export interface Detail {
   readonly lines: number;
   readonly hasStrip: boolean;
+  readonly hasBusPort?: boolean;
 }
 
 export const heightOf = (rows: number): number => HEAD + rows * ROW + (rows === 0 ? 0 : FOOT);
@@ -27,11 +29,15 @@ export const dataHeightOf = ({ lines, hasStrip }: Detail): number =>
 
 /** From the least to all that the nodes of this run have to show. */
 export const detailsOf = (source: BoardSource): readonly Detail[] => {
-  const hasStrip = source.isLive === true || source.board.writes.acknowledged.some(({ length }) => length > 0);
+  const { diagram, isLive, board } = source;
+  const hasStrip =
+    diagram?.shows.includes('writes') ??
+    (isLive === true || board.writes.acknowledged.some(({ length }) => length > 0));
+  const hasBusPort = diagram?.shows.includes('busPort') === true;
   return [
     { lines: 0, hasStrip: false },
     { lines: 1, hasStrip: false },
-    ...Array.from({ length: linesWanted(source) }, (_, more) => ({ lines: 1 + more, hasStrip })),
+    ...Array.from({ length: linesWanted(source) }, (_, more) => ({ lines: 1 + more, hasStrip, hasBusPort })),
   ];
 };
 
@@ -43,9 +49,17 @@ const linesWanted = ({ board: { contents, lost, locks, conditions }, faults, isL
     conditions.some(({ pod, priority }) => pod.length > 0 || priority.some(({ value }) => value !== PRIORITY_DEFAULT));
   const keys = Math.min(KEY_LINES_MAX, Math.max(1, ...changes.map(({ count }) => count)));
   const summary = 1 + Number(lost.length > 0) + Number(locks.length > 0);
-  const data = changes.some(({ isSummary }) => isSummary) ? summary : keys;
-  return data + Number(lost.length > 0) + Number(hasTroubles);
+  const data = isSummarised(contents) ? summary : keys;
+  const hasClusterNotes = contents.some(({ statuses }) =>
+    statuses.cluster.values.some(
+      (view) => view !== null && view.suspected.length + view.failed.length + view.migrating.length > 0,
+    ),
+  );
+  return data + Number(lost.length > 0) + Number(hasTroubles) + Number(hasClusterNotes);
 };
+
+/** The rows below the name of a sentinel: what it thinks, and the others that it knows. */
+export const sentinelRowsOf = ({ diagram }: BoardSource): number => (diagram?.shows.includes('peers') === true ? 2 : 1);
 
 /** The rows below the name of a client: its last reply, and the lock that it holds. */
 export const clientRowsOf = ({ board: { told, apps, locks }, isLive }: BoardSource): number =>

@@ -4,8 +4,8 @@
  */
 import type { KeyPreview } from '../../engine/keyspace/preview.ts';
 import { decoded } from '../../sim/trace/commandText.ts';
-import type { Card, Datum } from '../model/mechanism/cards.ts';
-import { text } from '../texts/text.ts';
+import { type Card, type Datum, isKey } from '../model/mechanism/cards.ts';
+import { number, text } from '../texts/text.ts';
 import { say, set, svg } from '../ui/svg.ts';
 import { type Inside, baselineOf, fitted } from './card.ts';
 import { widthOf } from './labels.ts';
@@ -15,12 +15,12 @@ const DISK_WIDTH = 13;
 const DISK = 'M0 -7a4.5 1.8 0 1 0 9 0a4.5 1.8 0 1 0-9 0v6a4.5 1.8 0 0 0 9 0v-6';
 
 /** Controls would be drawn as nothing. */
-const shown = (word: string): string => decoded(word).replaceAll(/\p{C}/gu, '·');
+export const printable = (word: string): string => decoded(word).replaceAll(/\p{C}/gu, '·');
 
 /** From the longest wording to the shortest. */
-const keyWordings = ({ database, key, type, size, items }: KeyPreview): readonly string[] => {
-  const name = database === 0 ? shown(key) : `db${database} ${shown(key)}`;
-  const values = items.map(shown).join(', ');
+export const keyWordings = ({ database, key, type, size, items }: KeyPreview): readonly string[] => {
+  const name = database === 0 ? printable(key) : `db${database} ${printable(key)}`;
+  const values = items.map(printable).join(', ');
   if (type === 'string') return [`${name} = ${size === 0 ? '""' : values}${size > (items[0]?.length ?? 0) ? '…' : ''}`];
   const counted = text('card.collection', { key: name, count: size });
   return items.length === 0
@@ -28,10 +28,12 @@ const keyWordings = ({ database, key, type, size, items }: KeyPreview): readonly
     : [type === 'list' ? `${name} = [${values}]` : `${name} = {${values}}`, counted];
 };
 
-const wordingsOf = ({ what }: Datum): readonly string[] =>
-  typeof what === 'string'
-    ? [what, text('card.followed', { value: what.slice(what.lastIndexOf(' ') + 1) })]
-    : keyWordings(what);
+const wordingsOf = ({ what }: Datum): readonly string[] => {
+  if (isKey(what)) return keyWordings(what);
+  if (what.acknowledgedMs === null) return [what.command];
+  const seconds = number(what.acknowledgedMs / 1000, 1);
+  return [text('card.followed', { seconds }), text('report.seconds', { seconds })];
+};
 
 /** All that a card lists, for the tooltip and for screen readers. */
 export const cardText = ({ data }: Card): string =>
@@ -58,10 +60,17 @@ export interface DataSaid {
   readonly count: readonly string[];
   readonly warning: readonly string[];
   readonly card: Card | undefined;
+  /** Of the cluster. */
+  readonly view: readonly string[];
+  readonly busPort: readonly string[];
   readonly troubles: readonly string[];
 }
 
-const linesOf = ({ count, warning, card, troubles }: DataSaid, room: number, width: number): readonly Line[] => {
+const linesOf = (
+  { count, warning, card, view, busPort, troubles }: DataSaid,
+  room: number,
+  width: number,
+): readonly Line[] => {
   const { data = [], keys = null } = card ?? {};
   // Two words that do not fit one line take two.
   const isWrapped = room > 1 && warning.length > 0 && widthOf(warning[0] ?? '') > width;
@@ -70,10 +79,12 @@ const linesOf = ({ count, warning, card, troubles }: DataSaid, room: number, wid
     { wordings: count, look: 'writes', rank: 3 },
     ...warnings.map((wordings) => ({ wordings, look: 'writes warning', rank: 1 })),
     ...data.slice(0, room).map((datum, index) => {
-      const isFollowed = typeof datum.what === 'string';
+      const isFollowed = !isKey(datum.what);
       const look = `datum ${datum.state}${isFollowed ? ' followed' : ''}`;
       return { wordings: wordingsOf(datum), look, rank: index === 0 && !isFollowed ? 0 : 4, isOnDisk: datum.isOnDisk };
     }),
+    { wordings: view, look: 'warning view', rank: -1 },
+    { wordings: view.length === 0 ? busPort : [], look: 'bus-port', rank: 5 },
     { wordings: troubles, look: 'warning', rank: 2 },
   ].filter(({ wordings }) => wordings.length > 0);
   const kept = new Set(all.toSorted((one, other) => one.rank - other.rank).slice(0, room));

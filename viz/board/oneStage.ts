@@ -1,5 +1,6 @@
 /** One of two runs that are shown side by side: its name, its verdict, its caption and its whiteboard. */
 import type { RunView } from '../model/runStore.ts';
+import type { BoardSource } from '../model/story/boardState.ts';
 import { verdictPills } from './verdictPills.ts';
 import { element } from '../ui/dom.ts';
 import { BoardView } from './board.ts';
@@ -26,11 +27,11 @@ export class OneStage {
     this.board = new BoardView(room, { chosen: () => undefined, menu: () => undefined, pause });
   }
 
-  show({ letter, name, view }: Staged): void {
+  show({ letter, name, view }: Staged, diagram?: BoardSource['diagram']): void {
     this.view = view;
     this.heading.textContent = `${letter} ${name}`;
     this.verdict.replaceChildren(...verdictPills(view.report, true));
-    this.board.show(view);
+    this.board.show({ ...view, ...(diagram && { diagram }) });
   }
 
   seek(now: number, rate: number): void {

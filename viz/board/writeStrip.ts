@@ -10,7 +10,7 @@ const BAR = 8;
 /** Up to so many writes are drawn as separate cells. */
 const CELLS_MAX = 12;
 const CELLS_MIN = 4;
-const COLOURS = 5;
+const COLOURS = 6;
 /** A few diverged writes stay visible among thousands. */
 const DIVERGED_WIDTH_MIN = 4;
 /** A replica that lacks at most this many writes may have them on their way. */
@@ -19,12 +19,14 @@ const IN_FLIGHT_MAX = 5;
 /** Created once: every strip is labelled in every frame. */
 const { format: number } = new Intl.NumberFormat(language);
 
+export const termClass = (term: number): string => `term-${term % COLOURS}`;
+
 export const newStrip = (): SVGGElement =>
   svg(
     'g',
     { class: 'holding' },
     svg('rect', { class: 'track', height: BAR, rx: 1.5 }),
-    ...Array.from({ length: COLOURS }, (_, term) => svg('path', { class: `term-${term}` })),
+    ...Array.from({ length: COLOURS }, (_, term) => svg('path', { class: termClass(term) })),
     ...['cells', 'diverged', 'divergence', 'disk'].map((name) => svg('path', { class: name })),
   );
 
@@ -37,7 +39,7 @@ export const updateStrip = (strip: SVGElement, holding: Holding, width: number, 
   set(part('track'), { width });
   for (let colour = 0; colour < COLOURS; colour++) {
     const own = parts.filter(({ term }) => term % COLOURS === colour);
-    set(part(`term-${colour}`), { d: own.map(({ from, to }) => bar(xOf(from), xOf(to))).join('') });
+    set(part(termClass(colour)), { d: own.map(({ from, to }) => bar(xOf(from), xOf(to))).join('') });
   }
   const cells = Array.from({ length: scale <= CELLS_MAX ? count : 0 }, (_, cell) => `M${xOf(cell + 1)} 0V${BAR}`);
   set(part('cells'), { d: cells.join('') });

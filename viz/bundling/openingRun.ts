@@ -29,10 +29,10 @@ const pair = topologyOf('a primary and a replica', [
 ]);
 const ZONES = ['zone-a', 'zone-b', 'zone-c'] as const;
 
-const app = scriptedClient(CLIENT, pair, 1, [
-  [FROM_MS + 800, 0, 'SET a 1'],
-  [FROM_MS + 6500, 0, 'SET x 5'],
-  [FROM_MS + 14_000, 1, 'GET x'],
+const app = scriptedClient(CLIENT, pair, Infinity, [
+  [FROM_MS + 800, 'n1', 'SET a 1'],
+  [FROM_MS + 6500, 'n1', 'SET x 5'],
+  [FROM_MS + 14_000, 'n2', 'GET x'],
 ]);
 
 const scenario: ResolvedScenario = {
@@ -104,6 +104,7 @@ export const openingRun = (): BoardSource => {
     nodes,
     endAt,
     hasNoSides: true,
+    diagram: { shows: [] },
     board: { ...board, story, told: [], apps: [], lost: [], writes: { ...board.writes, acknowledged: [] } },
   };
 };

@@ -5,7 +5,7 @@
  * Always holds: nothing behind the question's event is shown, played to or opened before there is an answer.
  */
 import type { Lesson } from '../../scenarios/catalog/lessons/lesson.ts';
-import { chapters, lessons } from '../../scenarios/catalog/lessons/index.ts';
+import { lessons } from '../../scenarios/catalog/lessons/index.ts';
 import { lessonAddress } from './lessonList.ts';
 import { listenToRemote, selectedAnswer } from './remote.ts';
 import { shuffled } from './shuffled.ts';
@@ -19,9 +19,8 @@ import type { Session } from '../app/session.ts';
 import { type TaskGrade, gradeTask, taskScenario } from '../model/lessonTask.ts';
 import { changeText } from '../panels/forkTree.ts';
 import { text } from '../texts/text.ts';
+import { type Leg, legsOf } from './legs.ts';
 
-/** How long the picture takes from one step to the next. */
-const PLAY_SECONDS = 0.8;
 /** The introduction shows the deployment this long before the first step. */
 const INTRO_MICROS = 500_000;
 
@@ -65,12 +64,13 @@ export class LessonPlay {
   /** Rejects with what the worker says went wrong. */
   async start(): Promise<void> {
     const { client } = this.stage;
-    const { scenario, staged, seed, steps } = this.lesson;
+    const { scenario, staged, seed, steps, diagram } = this.lesson;
     // Nothing is to be seen before it is known what may be.
     this.stage.cover(0);
     document.body.dataset['lesson'] = 'opening';
     document.body.dataset['covered'] = '';
-    document.body.toggleAttribute('data-plain', chapters[0]?.lessons.includes(this.lesson) === true);
+    document.body.toggleAttribute('data-plain', diagram !== undefined);
+    this.stage.boardPlayer.diagram = diagram;
     this.root.hidden = false;
     this.draw();
     const a = await (staged === undefined
@@ -149,6 +149,8 @@ export class LessonPlay {
     this.writeAddress();
     if (this.stage.timeline.evidence !== null) this.stage.isFull = false;
     this.stage.timeline.showWhole();
+    const told = this.places[place.kind === 'question' ? at - 1 : at];
+    this.stage.boardPlayer.feature(told?.kind === 'step' ? (this.anchors[told.index]?.messages ?? []) : []);
     this.stage.compare([]);
     document.body.toggleAttribute('data-task', place.kind === 'task');
     const report = (error: unknown): void => this.stage.say(error instanceof Error ? error.message : String(error));
@@ -193,7 +195,11 @@ export class LessonPlay {
     if (anchor === undefined || anchor === null || step === undefined) return;
     const { player } = this.stage;
     this.stage.timeline.highlight([anchor.node, ...(step.about ?? [])]);
-    player.playTo(anchor.at, prefersStillness() ? 0 : PLAY_SECONDS, () => this.open());
+    const play = ([leg, ...later]: readonly Leg[]): void =>
+      leg === undefined ? this.open() : player.playTo(leg.at, prefersStillness() ? 0 : leg.seconds, () => play(later));
+    const flights =
+      this.lesson.diagram === undefined ? [] : [...(this.a?.board.flights ?? []), ...(anchor.messages ?? [])];
+    play(legsOf(flights, player.now, anchor.at));
   }
 
   private open(isAsked = false): void {

@@ -15,6 +15,7 @@ import { lessonsEnglish } from '../texts/lessonsEnglish.ts';
 import { lessonsKorean } from '../texts/lessonsKorean.ts';
 import { language, number, text, textOf } from '../texts/text.ts';
 import { lessonAddress, lessonTitle } from './lessonList.ts';
+import { loadTimeText } from '../board/statusRows.ts';
 
 /** Where one is in a lesson, in this order but for the question, which stands behind one of the steps. */
 export type Place =
@@ -138,8 +139,7 @@ const stepBody = ({ lesson, stepAt }: PanelState, index: number, events: PanelEv
     {},
     ...(stepAt === null ? [] : [element('b', {}, text('lessons.stepAt', { seconds: number(stepAt / 1e6, 3) })), ' ']),
     say(lesson, `step.${lesson.steps[index]?.key ?? ''}`),
-    ' ',
-    why,
+    ...(lesson.diagram === undefined ? [' ', why] : []),
   );
 };
 
@@ -235,7 +235,7 @@ const compareBody = (state: PanelState): readonly HTMLElement[] => {
         element('tbody', {}, ...rows),
       ),
     ),
-    ...(difference === null
+    ...(difference === null || lesson.diagram !== undefined
       ? []
       : [
           element(
@@ -264,7 +264,8 @@ const taskBody = ({ lesson, grade, at }: PanelState, events: PanelEvents): reado
 const shown = (run: RunView, figure: LessonFigure): string => {
   const value = figureOf(run, figure);
   if (value === null) return text('figure.nobody');
-  return typeof value === 'string' ? value : number(value);
+  if (typeof value === 'string') return value;
+  return figure === 'loadMs' ? loadTimeText(value) : number(value);
 };
 
 const movesBar = (state: PanelState, events: PanelEvents): HTMLElement => {

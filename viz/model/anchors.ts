@@ -7,6 +7,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { EventPattern } from '../../sim/scenario.ts';
 import type { TraceDetail } from '../../sim/trace/traceEvent.ts';
 import { KIND } from '../../sim/time/kinds.ts';
+import type { Flight } from './story/flights.ts';
 import type { Recording } from './recording.ts';
 
 export interface FoundAnchor {
@@ -14,10 +15,15 @@ export interface FoundAnchor {
   /** The simulated time, in microseconds. */
   readonly at: number;
   readonly node: string;
+  /** If the record is a message: that, and its copies to other nodes. */
+  readonly messages?: readonly Flight[];
 }
 
 /** Value of `b` in the record of a plan entry that took effect: see `sim/fault/planRunner.ts`. */
 const INJECTED = 1;
+
+/** Messages that arrive this close to each other were sent together. */
+const TOGETHER_MICROS = 1000;
 
 /** One for each anchor; null where the run has no such place. */
 export const findAnchors = (
@@ -35,11 +41,41 @@ export const findAnchors = (
     });
   }
   return found.map((anchor, index) => {
-    const afterMs = anchors[index]?.afterMs;
+    const { afterMs, isInFlight = false } = anchors[index] as LessonAnchor;
+    if (anchor !== null && recording.kindName(anchor.row) === 'segment') {
+      const { sentAt, at } = recording.message(recording.rows.message[anchor.row] as number);
+      return {
+        ...anchor,
+        at: isInFlight ? Math.floor((sentAt + at) / 2) : at,
+        messages: withCopies(recording, anchor),
+      };
+    }
     if (anchor === null || afterMs === undefined) return anchor;
     const row = Math.min(recording.count - 1, recording.firstAt(anchor.at + afterMs * MICROS_PER_MS));
     return { ...anchor, at: recording.rows.at[row] as number };
   });
+};
+
+/** Epochs are left out: no lesson explains those in a message. */
+const textOf = (recording: Recording, message: number): string =>
+  recording.withNames(recording.text(message)).replaceAll(/ (?:config-)?epoch=\d+/g, '');
+
+const withCopies = (recording: Recording, { row, at: time }: FoundAnchor): readonly Flight[] => {
+  const { from: sender } = recording.messages;
+  const own = recording.rows.message[row] as number;
+  const isCopy = (other: number): boolean =>
+    sender[other] === sender[own] && textOf(recording, other) === textOf(recording, own);
+  return [
+    ...recording.rows.message.subarray(
+      recording.firstAt(time - TOGETHER_MICROS),
+      recording.firstAt(time + TOGETHER_MICROS),
+    ),
+  ]
+    .filter((other) => other >= 0 && isCopy(other))
+    .map((message) => {
+      const { sentAt, at, from, to } = recording.message(message);
+      return { sentAt, at, from, to, kind: 'protocol', text: textOf(recording, message) };
+    });
 };
 
 const isAt = (recording: Recording, row: number, anchor: LessonAnchor): boolean => {
@@ -57,6 +93,11 @@ const matches = (recording: Recording, row: number, { kind, node, fields = {} }:
   const isNote = recording.rows.kind[row] === KIND.note;
   if (isNote ? kind !== `note.${recording.word(row)}` : kind !== recording.kindName(row)) return false;
   if (node !== undefined && node !== recording.nodeName(row)) return false;
+  if (kind === 'segment') {
+    const message = recording.rows.message[row] as number;
+    const { from } = recording.message(message);
+    return from === (fields['from'] ?? from) && textOf(recording, message).includes(String(fields['text'] ?? ''));
+  }
   const detail = recording.detail(row);
   const said = isNote ? (detail?.['note'] as TraceDetail | undefined) : detail;
   return Object.entries(fields).every(

@@ -3,15 +3,40 @@
  */
 import type { LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
 import { refusedMsOf } from '../../sim/outcome/releasedFigures.ts';
+import type { StoredFile } from './mechanism/cards.ts';
+import type { SlotRange } from './story/ownedSlots.ts';
 import type { RunView } from './runStore.ts';
-
-type Figured = Pick<RunView, 'report' | 'moments' | 'names'>;
+import { Board, type BoardState } from './story/boardState.ts';
 
 /** What became of a failover that came to its end: see `FailoverReport` and `ClusterFailoverReport`. */
 const SUCCEEDED: readonly string[] = ['switched', 'serves'];
 
-/** A count, virtual ms for `unavailable`, or a name for `chosen`; null there: nobody was promoted. */
-export const figureOf = ({ report, moments, names }: Figured, figure: LessonFigure): number | string | null => {
+/** The stage just before the recovery phase. */
+export const lastState = (run: RunView): BoardState => new Board(run).stateAt(run.recoveryAt - 1);
+
+/** Counts the replies to clients that are one of these errors. */
+export const errorsOf = ({ board }: RunView, codes: readonly string[]): number =>
+  board.flights.filter(({ kind, text }) => kind === 'reply' && codes.some((code) => text.startsWith(`${code} `)))
+    .length;
+
+const loadedFile = (run: RunView): StoredFile | null =>
+  lastState(run)
+    .servers.flatMap(({ files }) => Object.values(files ?? {}))
+    .find((file) => file !== null && file.loadMs !== null) ?? null;
+
+/** Those that their first owner no longer has. */
+const movedSlots = ({ board }: RunView): number => {
+  const count = (ranges: readonly SlotRange[] = []): number =>
+    ranges.reduce((sum, { first, last }) => sum + last - first + 1, 0);
+  return board.slots.reduce(
+    (sum, { changes }) => sum + Math.max(0, count(changes[0]?.value.ranges) - count(changes.at(-1)?.value.ranges)),
+    0,
+  );
+};
+
+/** A count, a size, a time in simulated ms, or a name for `chosen`. Null: there is none. */
+export const figureOf = (run: RunView, figure: LessonFigure): number | string | null => {
+  const { report, moments, names } = run;
   const succeeded = (report.failovers ?? []).filter(({ outcome }) => SUCCEEDED.includes(outcome));
   switch (figure) {
     case 'acknowledged':
@@ -28,6 +53,20 @@ export const figureOf = ({ report, moments, names }: Figured, figure: LessonFigu
       return moments.filter(({ kind }) => kind === 'leader').length;
     case 'failovers':
       return succeeded.length;
+    case 'fullSyncs':
+      return report.syncs.full;
+    case 'partialSyncs':
+      return report.syncs.partialOk;
+    case 'fileBytes':
+      return loadedFile(run)?.bytes ?? null;
+    case 'loadMs':
+      return loadedFile(run)?.loadMs ?? null;
+    case 'knownSentinels':
+      return Math.max(...lastState(run).servers.map(({ peers = [] }) => peers.length));
+    case 'redirects':
+      return errorsOf(run, ['MOVED', 'ASK']);
+    case 'movedSlots':
+      return movedSlots(run);
     case 'chosen': {
       const last = succeeded.at(-1);
       if (last === undefined) return null;

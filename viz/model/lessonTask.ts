@@ -1,7 +1,7 @@
 /** The run in which a student does a lesson's task, and the grade of a fork of it. */
 import { type Lesson, stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { LessonTask, TaskClaim } from '../../scenarios/catalog/lessons/tasks.ts';
-import { figureOf } from './figures.ts';
+import { errorsOf, figureOf, lastState } from './figures.ts';
 import type { ForkChange, RunView } from './runStore.ts';
 import { Board } from './story/boardState.ts';
 
@@ -27,7 +27,11 @@ const mostBehind = (run: RunView): number => {
   return Math.max(0, ...running.map(({ holding }) => holding?.behind ?? 0));
 };
 
-const valueOf = (run: RunView, { figure }: TaskClaim): number | string | null => {
+const valueOf = (run: RunView, claim: TaskClaim): number | string | null => {
+  const { figure } = claim;
+  if (figure === 'keys') return lastState(run).servers.find(({ name }) => name === claim.on)?.card?.keys ?? 0;
+  if (figure === 'runningSentinels') return lastState(run).servers.filter(({ state }) => state === 'sentinel').length;
+  if (figure === 'asks') return errorsOf(run, ['ASK']);
   if (figure === 'behind') return mostBehind(run);
   if (figure !== 'lossSpan') return figureOf(run, figure);
   const { data } = run.report.outcome ?? {};

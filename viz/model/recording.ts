@@ -255,6 +255,8 @@ export class Recording implements TraceSink {
     const note = kind === 'note' ? (detail?.['note'] as Note | undefined) : undefined;
     this.gauges.sample(at);
     this.contents.touch(at, node, kind === 'start' || (note?.kind === 'history' && REPLACING.includes(note.reason)));
+    if (kind === 'log') this.contents.readLog(at, node, String(detail?.['message']));
+    else if (kind === 'power' || kind === 'fault' || kind === 'action') this.contents.touchAll(at);
   }
 
   private indexOfWord(word: string): number {

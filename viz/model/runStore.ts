@@ -113,6 +113,8 @@ export interface RunView {
   readonly names: readonly (readonly [string, string])[];
   /** Virtual microseconds of the last record. */
   readonly endAt: number;
+  /** When the recovery phase begins, which repairs what is left of the faults. */
+  readonly recoveryAt: number;
   /** Times of records at equal distances in their order, first and last included. */
   readonly steps: Float64Array;
   readonly board: BoardFacts;
@@ -433,6 +435,7 @@ export class RunStore {
       planted,
       nodes: recording.nodes,
       words: recording.words,
+      recoveryAt: scenario.durationMs * 1000,
       records: recording.count,
       steps: stepsOf(recording),
       board: buildBoard(played, operations.columns, told),

@@ -139,7 +139,7 @@ const sampleOf = (name: string, drawn: string): SVGElement => {
   const made = isEye ? newSentinel() : newServer();
   const box = { x: CENTRE, y: CENTRE, width: SIDE - 2, height: isEye ? HEAD : heightOf(1) - 10 };
   if (isEye) updateSentinel(made, server, box, undefined, String);
-  else updateServer(made, server, box, { lines: 0, hasStrip: false }, '');
+  else updateServer(made, server, box, { lines: 0, hasStrip: false }, String);
   for (const attribute of ['tabindex', 'role']) made.removeAttribute(attribute);
   for (const words of made.querySelectorAll('text, title')) words.remove();
   return made;

@@ -46,6 +46,7 @@ export class SceneView {
       chosen: (name) => this.menu.open(this.placeOf(name), ...besideNode(name)),
       menu: (name, x, y) => this.menu.open(this.placeOf(name), x, y),
     });
+    faults.append(this.board.switches);
     this.menu = new Menu(document.body, {
       isLive: true,
       chosen: (entries) => entries.forEach(({ when: _when, ...step }) => this.inject(step)),

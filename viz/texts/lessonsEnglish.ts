@@ -3,11 +3,15 @@
  * `step.KEY`, `question`, `option.KEY`, `reveal`, `change`, `conclusion` and `task`. Each statement is true of the lesson's own
  * run; see `lesson.ts` there.
  */
-export const lessonsEnglish = {
+import { clusterLessonsEnglish } from './clusterLessonsEnglish.ts';
+
+export const lessonsEnglish: Readonly<Record<string, string>> = {
   'lesson.one-write.intro':
     'The upper card is a Redis server, n1. It shows its name, its role and its data, and it has no data yet. The lower card is your application.',
+  'lesson.one-write.step.request':
+    'The app sends SET x 5. The request is still on its way, so n1 has no data, and the app has no reply.',
   'lesson.one-write.step.write':
-    'The app sends SET x 5, and n1 replies OK. Its card now shows x = 5, and the strip below that has one cell for the write.',
+    'n1 has stored the value, and its OK has reached the app. Its card now shows x = 5, and the strip below that has one cell for the write.',
   'lesson.one-write.step.kill': 'The Redis process is killed, as in a crash. It will be restarted in two seconds.',
   'lesson.one-write.question': 'n1 replied OK. If it now crashes and restarts, where is x = 5?',
   'lesson.one-write.option.gone': 'Nowhere: it was only in memory.',
@@ -20,9 +24,36 @@ export const lessonsEnglish = {
   'lesson.one-write.change': 'The same run with appendonly yes: n1 logs every write to its append-only file (AOF).',
   'lesson.one-write.task': 'n1 has acknowledged a write. Make it lose that write.',
   'lesson.one-write.conclusion':
-    'With an AOF, x = 5 survives the restart; the cylinder shows that it is on disk. But that disk holds the only copy, and a request would have failed in the two seconds without n1. The next lesson adds a second server.',
+    'With an AOF, x = 5 survives the restart; the cylinder shows that it is on disk. The next lesson compares the AOF with the other file that Redis can write.',
+
+  'lesson.rdb-and-aof.intro':
+    'Redis can write two files. A snapshot (RDB) holds all keys as they were at one moment. The append-only file (AOF) lists every write. n1 uses both; the table shows what each holds.',
+  'lesson.rdb-and-aof.step.write':
+    'The app sets x = 1. n1 appends the command to its AOF before it replies. There is no snapshot yet.',
+  'lesson.rdb-and-aof.step.count':
+    'The app increments visits 5,000 times. That is one key in memory, but 5,000 commands in the AOF.',
+  'lesson.rdb-and-aof.step.snapshot':
+    'n1 saves a snapshot, here on BGSAVE; the setting save does so periodically. It stores each key once, so it is hundreds of times smaller than this AOF.',
+  'lesson.rdb-and-aof.step.later':
+    'The app sets x = 2. The AOF has it at once. The snapshot keeps x = 1 until the next one is saved.',
+  'lesson.rdb-and-aof.step.kill': 'n1 is killed. Its memory is gone, and both files remain.',
+  'lesson.rdb-and-aof.question': 'The two files disagree about x. What does n1 load when it restarts?',
+  'lesson.rdb-and-aof.option.snapshot': 'The snapshot, because that is faster: x = 1.',
+  'lesson.rdb-and-aof.option.aof': 'The whole AOF: x = 2.',
+  'lesson.rdb-and-aof.option.both': 'The snapshot, and then the last write of the AOF.',
+  'lesson.rdb-and-aof.reveal': 'With appendonly yes, Redis loads only the AOF, and ignores the snapshot.',
+  'lesson.rdb-and-aof.step.load':
+    'n1 is back with x = 2, after running every command of the AOF again. The table shows how long that took. A server refuses reads and writes while it loads.',
+  'lesson.rdb-and-aof.change': 'The same run with appendonly no: n1 has only its snapshot.',
+  'lesson.rdb-and-aof.task':
+    'n1 will restart soon. Make it load fewer than 1,000 bytes, and lose nothing. Choose Run a command… in its menu: do you need BGSAVE or BGREWRITEAOF?',
+  'lesson.rdb-and-aof.conclusion':
+    'The snapshot is smaller and loads faster, but x = 2 is lost. The AOF survives a crash whole; with the default appendfsync everysec, a power loss can take its last second or two. Redis keeps it short by rewriting it from memory.',
+
   'lesson.one-replica.intro':
-    'n1 is the primary: it accepts writes. n2 is its replica: it receives a copy of each. The app will set x to 1, 2, 3, 4 and then 5.',
+    "n1 is the primary: it accepts writes. n2 is its replica: it receives a copy of each. The protocol's words for them are master and slave, as in the output of INFO. The app will set x to 1, 2, 3, 4 and then 5.",
+  'lesson.one-replica.step.request': 'The app sends SET x 2. Until that arrives, both have x = 1.',
+  'lesson.one-replica.step.reply': 'n1 has x = 2, and its OK is on the way to the app. n2 still has x = 1.',
   'lesson.one-replica.step.copy':
     'n1 sends each write on to n2, which takes less than a millisecond here. Both now have x = 2.',
   'lesson.one-replica.step.cut':
@@ -40,7 +71,57 @@ export const lessonsEnglish = {
     'The same run with min-replicas-to-write 1: n1 rejects writes once its replica has been silent for more than 2 s.',
   'lesson.one-replica.task': 'Make n2 fall at least three writes behind, without stopping a server.',
   'lesson.one-replica.conclusion':
-    'Fewer writes depend on one server, but the client gets errors instead. And if n1 dies, n2 remains a replica: something has to promote it. That is the next lesson.',
+    'Fewer writes depend on one server, but the client gets errors instead. And if n1 dies, n2 remains a replica: something has to promote it. That is the subject of chapter 3.',
+
+  'lesson.offsets.intro':
+    'A primary sends its writes to its replicas as one stream of bytes. The replication ID names that stream, and the offset counts its bytes. The backlog keeps the newest of them: at least 16 KB here.',
+  'lesson.offsets.step.write':
+    'After SET x 1, n1 is at offset 50, and so is n2. The same ID and the same offset mean the same data.',
+  'lesson.offsets.step.behind':
+    'The connection breaks, and the app sets x = 2. That command has 27 bytes: n1 is at offset 77, while n2 is at offset 50.',
+  'lesson.offsets.step.asks':
+    'n2 reconnects, and sends PSYNC with its replication ID and the next byte that it needs, 51. That byte is in the backlog of n1.',
+  'lesson.offsets.step.partial':
+    'n1 replies CONTINUE, and sends only the missing 27 bytes. This is a partial resync. n2 is at offset 77.',
+  'lesson.offsets.step.overflow':
+    'The connection breaks again, and the app stores a photo of 60,000 bytes. The backlog of n1 has dropped its oldest bytes, and n2 is at offset 77.',
+  'lesson.offsets.question': 'n2 will ask for byte 78. What does n1 send?',
+  'lesson.offsets.option.missing': 'Only the key that n2 lacks.',
+  'lesson.offsets.option.backlog': 'What is left in the backlog.',
+  'lesson.offsets.option.snapshot': 'A snapshot of all its data.',
+  'lesson.offsets.reveal':
+    'The stream must have no gap, and a primary does not know which keys a replica lacks. Without that byte, it can only start over.',
+  'lesson.offsets.step.refused':
+    'Byte 78 is no longer in the backlog, so n1 replies FULLRESYNC and sends a snapshot. Until that is loaded, n2 is at offset 77.',
+  'lesson.offsets.step.full':
+    'n2 has replaced all its data: a full sync. Now n2 is at offset 60,111 too. With gigabytes of data, this can take minutes.',
+  'lesson.offsets.change': 'The same run with repl-backlog-size 1mb, the default, instead of 16kb.',
+  'lesson.offsets.task': 'Cause a full sync without any network fault. Watch the replication IDs.',
+  'lesson.offsets.conclusion':
+    'The backlog now covers both breaks. Size it for the bytes that you write during the longest break that you expect. The ID must match too: a primary takes a new one when it restarts or is promoted. After a promotion it also accepts its previous ID, so the other replicas can continue.',
+
+  'lesson.wait-is-not-consensus.intro':
+    'A primary and two replicas, with no sentinels: failover is manual. The clients send WAIT 1 after each write and treat the write as safe once a replica has confirmed it. The rows below the diagram show the same run over time.',
+  'lesson.wait-is-not-consensus.step.cut':
+    'The link between n1 and n3 is cut. Clients do not notice: n2 still confirms every write, so WAIT 1 returns 1. n3 falls behind.',
+  'lesson.wait-is-not-consensus.step.power':
+    'n1 and n2 lose power at the same time, as they would if they shared a rack. Only n3 is left. For every write in the last eight seconds, WAIT reported that one replica had it.',
+  'lesson.wait-is-not-consensus.question':
+    'The operator will promote n3. How many of the writes confirmed since the link was cut will survive?',
+  'lesson.wait-is-not-consensus.option.all-there': 'All: WAIT 1 guarantees that they are on a surviving replica.',
+  'lesson.wait-is-not-consensus.option.half': 'About half: n2 and n3 took turns confirming them.',
+  'lesson.wait-is-not-consensus.option.all-gone': 'None: n2 confirmed them, and n3 becomes the primary.',
+  'lesson.wait-is-not-consensus.reveal':
+    'WAIT only counts copies. It has no influence on which replica becomes the next primary. A consensus protocol elects only a node that has every confirmed write; Redis has no such rule.',
+  'lesson.wait-is-not-consensus.step.promoted': 'n3 is promoted with data that is eight seconds out of date.',
+  'lesson.wait-is-not-consensus.step.follows':
+    'n1 is back, empty, and the operator is about to make it a replica of n3. No copy of the lost writes remains.',
+  'lesson.wait-is-not-consensus.change': 'The same run with min-replicas-to-write 2 (max-lag 2 s) instead of 0.',
+  'lesson.wait-is-not-consensus.task':
+    'In eight seconds n1 and n2 lose power, and n3 is promoted. Make sure that writes which WAIT confirmed are lost.',
+  'lesson.wait-is-not-consensus.conclusion':
+    'A primary that requires both replicas rejects writes once n3 has been unreachable for max-lag. Far fewer writes are lost, but WAIT had still confirmed them. The downtime is also longer, because n3 has no replicas after its promotion and rejects writes. Neither setting provides consensus.',
+
   'lesson.one-failover.intro':
     'The three cards with an eye are sentinels: processes that hold no data and PING the primary every second. Two of them must agree that it is down; that number is called the quorum. The app writes ten times a second, and asks them which server is the primary.',
   'lesson.one-failover.step.kill':
@@ -53,10 +134,12 @@ export const lessonsEnglish = {
   'lesson.one-failover.option.agree': 'The sentinels agree and elect a leader, which promotes n2.',
   'lesson.one-failover.reveal':
     'One sentinel may be wrong: its own network may have failed. So a quorum must agree that the primary is down, and a majority must elect the one that acts.',
+  'lesson.one-failover.step.agree':
+    'A second sentinel suspects n1 too. Now 2 of the 2 that are needed agree. They learn this by asking each other.',
   'lesson.one-failover.step.odown':
-    'Enough sentinels agree to reach the quorum. n1 is now objectively down (ODOWN), and an election starts.',
+    's3 has learned that the quorum is reached. n1 is now objectively down (ODOWN), and s3 asks for votes, starting with its own.',
   'lesson.one-failover.step.leader':
-    'One sentinel has the votes of a majority, as the arrows show. It is the leader of this failover.',
+    's3 has the votes of a majority, as the arrows show. It is the leader of this failover.',
   'lesson.one-failover.step.promoted':
     'The leader promotes n2 with REPLICAOF NO ONE. The app will learn of the new primary from the sentinels; its new writes get a new colour.',
   'lesson.one-failover.step.rejoins':
@@ -65,8 +148,36 @@ export const lessonsEnglish = {
   'lesson.one-failover.task': 'Make the sentinels promote n2.',
   'lesson.one-failover.conclusion':
     'Most of the downtime is the timeout. A shorter one recovers sooner, but also mistakes shorter pauses for failures. The following lessons show what can go wrong at each of these steps.',
+
+  'lesson.discovery.intro':
+    'Three sentinels have just started. Each is configured with one address, that of the primary n1, under the name mymain. The app knows only that name and the addresses of the sentinels.',
+  'lesson.discovery.step.alone':
+    'Each sentinel monitors n1, and learns of its replicas from its reply to INFO. No sentinel knows another yet.',
+  'lesson.discovery.question': 'The sentinels must agree and vote. How do they find each other?',
+  'lesson.discovery.option.broadcast': 'They broadcast on the local network.',
+  'lesson.discovery.option.operator': 'An operator has to introduce them.',
+  'lesson.discovery.option.channel': 'They publish their addresses through n1.',
+  'lesson.discovery.reveal':
+    'Every sentinel subscribes to the Pub/Sub channel __sentinel__:hello on the primary and its replicas, and publishes there every two seconds.',
+  'lesson.discovery.step.hello':
+    's2 publishes a hello on n1. It contains the address of s2, and the primary that it sees.',
+  'lesson.discovery.step.relayed':
+    'n1 passes the hello to its subscribers. Now s1 and s3 know s2, and connect to it. Votes use these direct connections.',
+  'lesson.discovery.step.asks':
+    'All three know each other. The app asks s1 for the primary with SENTINEL get-master-addr-by-name mymain.',
+  'lesson.discovery.step.address':
+    's1 replies 10.0.0.1, the address of n1. The app will write there directly, because a sentinel is no proxy. It also subscribes to +switch-master on s1.',
+  'lesson.discovery.step.notified':
+    'Later, n1 is killed, and n2 is promoted. s1 notifies its subscribers of the new address. A client that does not subscribe must ask again when it reconnects.',
+  'lesson.discovery.step.write': 'The app connects to the new address, and n2 has x = 6.',
+  'lesson.discovery.change': 'The same run with PUBLISH renamed on n1 and n2, so that the sentinels cannot use it.',
+  'lesson.discovery.task':
+    'Keep the sentinels from finding each other, while all three keep running. Is it enough to stop n1?',
+  'lesson.discovery.conclusion':
+    'Without Pub/Sub, each sentinel stays alone, and cannot reach the quorum. Nothing looks wrong until the primary fails. Check num-other-sentinels in SENTINEL MASTER mymain.',
+
   'lesson.quorum-and-majority.intro':
-    'A primary, two replicas, and five sentinels with quorum 4. The quorum sets how many sentinels must agree that the primary is down. Whether one of them may replace it is a separate question, decided by a majority. The rows below the diagram show the same run over time.',
+    'A primary, two replicas, and five sentinels with quorum 4. The quorum sets how many sentinels must agree that the primary is down. Whether one of them may replace it is a separate question, decided by a majority.',
   'lesson.quorum-and-majority.step.two-die':
     'Two of the five sentinels, s4 and s5, are killed. Redis keeps running and clients are unaffected. Three sentinels are alive, which is still a majority of five.',
   'lesson.quorum-and-majority.step.primary-dies':
@@ -163,28 +274,6 @@ export const lessonsEnglish = {
     'min-replicas-max-lag is 5 s. Partition the network so that at least 15 s of writes are lost all the same. More… in the menu of a node lets you choose the sides.',
   'lesson.min-replicas.conclusion':
     'With 2, n1 stops accepting writes about five seconds into the partition, so max-lag limits the loss. The cost: the new primary also needs two replicas, and no client can write until they are replicating from it. The value must exceed the number of replicas that can be partitioned together with the primary.',
-
-  'lesson.wait-is-not-consensus.intro':
-    'A primary and two replicas, with no sentinels: failover is manual. The clients send WAIT 1 after each write and treat the write as safe once a replica has confirmed it.',
-  'lesson.wait-is-not-consensus.step.cut':
-    'The link between n1 and n3 is cut. Clients do not notice: n2 still confirms every write, so WAIT 1 returns 1. n3 falls behind.',
-  'lesson.wait-is-not-consensus.step.power':
-    'n1 and n2 lose power at the same time, as they would if they shared a rack. Only n3 is left. For every write in the last eight seconds, WAIT reported that one replica had it.',
-  'lesson.wait-is-not-consensus.question':
-    'The operator will promote n3. How many of the writes confirmed since the link was cut will survive?',
-  'lesson.wait-is-not-consensus.option.all-there': 'All: WAIT 1 guarantees that they are on a surviving replica.',
-  'lesson.wait-is-not-consensus.option.half': 'About half: n2 and n3 took turns confirming them.',
-  'lesson.wait-is-not-consensus.option.all-gone': 'None: n2 confirmed them, and n3 becomes the primary.',
-  'lesson.wait-is-not-consensus.reveal':
-    'WAIT only counts copies. It has no influence on which replica becomes the next primary. A consensus protocol elects only a node that has every confirmed write; Redis has no such rule.',
-  'lesson.wait-is-not-consensus.step.promoted': 'n3 is promoted with data that is eight seconds out of date.',
-  'lesson.wait-is-not-consensus.step.follows':
-    'n1 is back, empty, and the operator is about to make it a replica of n3. No copy of the lost writes remains.',
-  'lesson.wait-is-not-consensus.change': 'The same run with min-replicas-to-write 2 (max-lag 2 s) instead of 0.',
-  'lesson.wait-is-not-consensus.task':
-    'In eight seconds n1 and n2 lose power, and n3 is promoted. Make sure that writes which WAIT confirmed are lost.',
-  'lesson.wait-is-not-consensus.conclusion':
-    'A primary that requires both replicas rejects writes once n3 has been unreachable for max-lag. Far fewer writes are lost, but WAIT had still confirmed them. The downtime is also longer, because n3 has no replicas after its promotion and rejects writes. Neither setting provides consensus.',
 
   'lesson.unpersisted-primary.intro':
     'A primary and two replicas, none with snapshots or an AOF; a supervisor restarts any process that exits. Three sentinels wait 3 s before marking the primary down.',
@@ -301,6 +390,27 @@ export const lessonsEnglish = {
   'lesson.manual-failover.conclusion':
     'With this setting, a primary that has lost all its replicas rejects writes. n1 does so as soon as it notices, and its clients query the sentinels again. Only a tenth as many writes are lost: one setting greatly reduces the damage.',
 
+  'lesson.pods.intro':
+    'A StatefulSet with three pods, n1, n2 and n3. Each runs Redis and, as a sidecar, a sentinel; the quorum is 2. A tick means that Kubernetes reports the pod as ready.',
+  'lesson.pods.step.power':
+    'The Kubernetes node of n1 loses power for ten seconds. The primary and one sentinel go down together.',
+  'lesson.pods.question': 'What provides a new primary?',
+  'lesson.pods.option.kubernetes': 'Kubernetes: it starts n1 elsewhere at once.',
+  'lesson.pods.option.sentinels': 'The two remaining sentinels.',
+  'lesson.pods.option.nothing': 'Nothing: the sentinel of the primary is gone.',
+  'lesson.pods.reveal':
+    'Kubernetes takes most of a minute to notice a lost node, and knows nothing of primaries. Every sentinel monitors the primary, whichever pod it is in.',
+  'lesson.pods.step.leader':
+    'Two of three sentinels are a majority, so one of them is elected. There is no vote to spare.',
+  'lesson.pods.step.promoted':
+    'A replica is promoted. The primary is no longer in the first pod, so clients must ask the sentinels for it.',
+  'lesson.pods.step.rejoins': 'n1 is back with its volume, and a sentinel has made it a replica.',
+  'lesson.pods.change':
+    "The same run with down-after-milliseconds 60000, the default of Bitnami's Helm chart, instead of 3000.",
+  'lesson.pods.task': 'n1 is down. Prevent the failover with one more fault.',
+  'lesson.pods.conclusion':
+    'With that default there is no failover, and no primary until n1 returns. With either value, three pods survive the loss of only one. To survive two, run five pods with quorum 3.',
+
   'lesson.one-restart-at-a-time.intro':
     'A primary, two replicas and three sentinels. An operator restarts the machines one after another, as in a rolling update.',
   'lesson.one-restart-at-a-time.step.cut':
@@ -333,59 +443,5 @@ export const lessonsEnglish = {
   'lesson.one-restart-at-a-time.conclusion':
     'The first failover ended before the second restart. Between restarts, wait until no sentinel shows failover_in_progress.',
 
-  'lesson.lost-majority.intro':
-    'A Redis Cluster with three primaries, n1, n2 and n3, whose replicas are n5, n6 and n4 respectively. Only primaries vote; cluster-node-timeout is 5 s.',
-  'lesson.lost-majority.step.first': 'Primary n1 is killed. Its replica, n5, is alive and has the data.',
-  'lesson.lost-majority.step.second':
-    'Four seconds later, n2 is killed too. n1 has not been replaced yet, because it has been unreachable for less than 5 s.',
-  'lesson.lost-majority.step.pfail':
-    'n3 has had no reply from n1 for the node timeout and marks it PFAIL, which is only a local suspicion. Both replicas, n5 and n6, are alive.',
-  'lesson.lost-majority.question':
-    'Two primaries are dead, each has a live replica, and n3 is healthy. Which of the dead primaries are replaced, until an operator intervenes?',
-  'lesson.lost-majority.option.both': 'Both: n3 votes for each of the two replicas.',
-  'lesson.lost-majority.option.one': 'Only n1, because it failed first.',
-  'lesson.lost-majority.option.none': 'Neither, and n3 stops serving its own slots.',
-  'lesson.lost-majority.reveal':
-    'Two of the three primaries must agree that a node has failed, and two must vote for its replica. Only n3 is left, and replicas cannot vote. A primary that cannot reach a majority also stops serving.',
-  'lesson.lost-majority.step.down':
-    'Now n2 has timed out as well. The only primary that n3 can reach is itself, so it reports the cluster as down, including its own slots. Both replicas wait.',
-  'lesson.lost-majority.step.returns':
-    'n1 is restarted. Two of three primaries are a majority again, and n1 resumes serving two seconds later, because it was never replaced.',
-  'lesson.lost-majority.step.fail':
-    'Neither n1 nor n3 has had a reply from n2 for the node timeout, so n2 is marked FAIL. It can now be replaced.',
-  'lesson.lost-majority.step.elected': "n6 wins two votes and takes over n2's slots. All slots are served.",
-  'lesson.lost-majority.change': 'The same run with cluster-node-timeout 1000 instead of 5000.',
-  'lesson.lost-majority.task':
-    'n1 is down, and is about to be replaced. With one more kill, keep the cluster down until n1 is restarted.',
-  'lesson.lost-majority.conclusion':
-    'With a 1 s timeout, n5 replaces n1 before n2 dies and can then vote, so the cluster survives both failures. How many failures a cluster survives depends on the time between them.',
-
-  'lesson.coverage-and-validity.intro':
-    'A Redis Cluster with three primaries, each with one replica; cluster-node-timeout and the ping period are 1 s, and cluster-replica-validity-factor is 5 (the defaults are 15 s, 10 s and 10). n5 is the replica of n1.',
-  'lesson.coverage-and-validity.step.cut':
-    "The link between n1 and n5 is cut. n1 keeps serving, and all other nodes can reach both. n5's data becomes increasingly stale.",
-  'lesson.coverage-and-validity.step.kill':
-    'Eleven seconds later, n1 is killed. n2 and n3 are a majority, and n5 is alive.',
-  'lesson.coverage-and-validity.question':
-    'Which slots does the cluster serve after n1 dies, until an operator intervenes?',
-  'lesson.coverage-and-validity.option.takes-over': "All: n5 is elected and takes over n1's slots.",
-  'lesson.coverage-and-validity.option.two-thirds': 'Two thirds: n2 and n3 serve their own slots.',
-  'lesson.coverage-and-validity.option.nothing':
-    'None: n5 is too stale to be elected, and one missing range takes all slots down.',
-  'lesson.coverage-and-validity.reveal':
-    'Two rules combine. cluster-replica-validity-factor: a replica that has been disconnected from its primary for that many node timeouts (plus one ping period) does not start an election. cluster-require-full-coverage: while any slot has no live owner, no node serves any slot.',
-  'lesson.coverage-and-validity.step.fail':
-    'A majority of the primaries cannot reach n1, so it is marked FAIL. n5 may start an election if its data is recent enough.',
-  'lesson.coverage-and-validity.step.down':
-    'n2 sees the cluster as down and replies CLUSTERDOWN, even to requests for its own slots. n3 does the same.',
-  'lesson.coverage-and-validity.step.too-old':
-    'n5 finds that its data is too stale and does not start an election. All the others would have voted for it.',
-  'lesson.coverage-and-validity.step.returns':
-    'An operator restarts n1, which loads its AOF. The other slots are available again at once, and its own two seconds later. Nothing was lost.',
-  'lesson.coverage-and-validity.change':
-    'The same run with cluster-replica-validity-factor 0 instead of 5: a replica is eligible however stale it is.',
-  'lesson.coverage-and-validity.task':
-    'n1 will be killed in eleven seconds. Keep n5 from replacing it, with a network fault alone.',
-  'lesson.coverage-and-validity.conclusion':
-    "n5 is elected, and all slots are served again within a few seconds, but the writes to n1's slots that n5 never received are lost. The factor is a trade-off between downtime and data loss.",
-} as const;
+  ...clusterLessonsEnglish,
+};

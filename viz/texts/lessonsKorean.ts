@@ -1,11 +1,14 @@
 /** What the lessons say, in Korean. Redis's own words (SDOWN, WAIT, names of settings and events) stay as they are. */
 import type { lessonsEnglish } from './lessonsEnglish.ts';
+import { clusterLessonsKorean } from './clusterLessonsKorean.ts';
 
 export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>> = {
   'lesson.one-write.intro':
     '위쪽 카드는 Redis 서버 n1입니다. 이름, 역할, 데이터를 보여 주며, 아직 데이터는 없습니다. 아래쪽 카드는 여러분의 애플리케이션입니다.',
+  'lesson.one-write.step.request':
+    '앱이 SET x 5를 보냅니다. 요청이 아직 가는 중이므로 n1에는 데이터가 없고, 앱도 응답을 받지 못했습니다.',
   'lesson.one-write.step.write':
-    '앱이 SET x 5를 보내고 n1이 OK로 응답합니다. 이제 카드에 x = 5가 보이고, 그 아래 띠에는 이 쓰기가 한 칸으로 표시됩니다.',
+    'n1이 값을 저장했고, OK가 앱에 도착했습니다. 이제 카드에 x = 5가 보이고, 그 아래 띠에는 이 쓰기가 한 칸으로 표시됩니다.',
   'lesson.one-write.step.kill': 'Redis 프로세스가 크래시처럼 강제 종료됩니다. 2초 뒤에 재시작됩니다.',
   'lesson.one-write.question': 'n1은 OK로 응답했습니다. 지금 n1이 다운되었다가 재시작하면 x = 5는 어디에 있을까요?',
   'lesson.one-write.option.gone': '어디에도 없다. 메모리에만 있었다.',
@@ -19,9 +22,36 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
     '같은 실행에서 appendonly yes로 바꿉니다. n1은 모든 쓰기를 AOF(append-only file)에 기록합니다.',
   'lesson.one-write.task': 'n1이 쓰기에 OK로 응답했습니다. 그 쓰기를 잃게 만드세요.',
   'lesson.one-write.conclusion':
-    'AOF가 있으면 x = 5는 재시작 후에도 남습니다. 원통은 디스크에 있다는 표시입니다. 하지만 사본은 그 디스크에 하나뿐이고, n1이 없던 2초 동안 요청을 보냈다면 실패했을 것입니다. 다음 레슨에서는 서버를 하나 더 둡니다.',
+    'AOF가 있으면 x = 5는 재시작 후에도 남습니다. 원통은 디스크에 있다는 표시입니다. 다음 레슨에서는 Redis가 쓰는 또 다른 파일과 AOF를 비교합니다.',
+
+  'lesson.rdb-and-aof.intro':
+    'Redis는 두 가지 파일을 쓸 수 있습니다. 스냅샷(RDB)은 한 시점의 모든 키를 담고, AOF는 모든 쓰기를 차례로 기록합니다. n1은 둘 다 사용하며, 표는 각각의 내용을 보여 줍니다.',
+  'lesson.rdb-and-aof.step.write':
+    '앱이 x를 1로 설정합니다. n1은 응답하기 전에 이 명령을 AOF에 덧붙입니다. 스냅샷은 아직 없습니다.',
+  'lesson.rdb-and-aof.step.count':
+    '앱이 visits를 5,000번 증가시킵니다. 메모리에서는 키 하나지만, AOF에서는 명령 5,000개입니다.',
+  'lesson.rdb-and-aof.step.snapshot':
+    'n1이 스냅샷을 저장합니다. 여기서는 BGSAVE 명령을 썼고, save 설정을 쓰면 주기적으로 저장합니다. 키마다 한 번만 기록하므로 크기가 이 AOF의 수백 분의 일입니다.',
+  'lesson.rdb-and-aof.step.later':
+    '앱이 x를 2로 설정합니다. AOF에는 바로 기록되지만, 스냅샷은 다음 저장 때까지 x = 1입니다.',
+  'lesson.rdb-and-aof.step.kill': 'n1이 강제 종료됩니다. 메모리의 내용은 사라지고 두 파일만 남습니다.',
+  'lesson.rdb-and-aof.question': '두 파일의 x 값이 다릅니다. n1은 재시작할 때 무엇을 로드할까요?',
+  'lesson.rdb-and-aof.option.snapshot': '더 빠른 스냅샷. x = 1이 된다.',
+  'lesson.rdb-and-aof.option.aof': 'AOF 전체. x = 2가 된다.',
+  'lesson.rdb-and-aof.option.both': '스냅샷을 로드한 뒤 AOF의 마지막 쓰기.',
+  'lesson.rdb-and-aof.reveal': 'appendonly yes이면 Redis는 AOF만 로드하고 스냅샷은 무시합니다.',
+  'lesson.rdb-and-aof.step.load':
+    'n1이 AOF의 모든 명령을 다시 실행하고 x = 2로 돌아왔습니다. 걸린 시간은 표에 있습니다. 서버는 로드하는 동안 읽기와 쓰기를 거부합니다.',
+  'lesson.rdb-and-aof.change': '같은 실행에서 appendonly no로 바꿉니다. n1에는 스냅샷만 있습니다.',
+  'lesson.rdb-and-aof.task':
+    'n1은 곧 재시작됩니다. 아무것도 잃지 않고 1,000바이트 미만만 로드하게 만드세요. n1의 메뉴에서 명령을 실행할 수 있습니다. BGSAVE와 BGREWRITEAOF 중 무엇이 필요할까요?',
+  'lesson.rdb-and-aof.conclusion':
+    '스냅샷은 더 작고 빨리 로드되지만 x = 2가 유실됩니다. AOF는 크래시에도 온전히 남습니다. 다만 기본값인 appendfsync everysec에서는 정전 때 마지막 1~2초를 잃을 수 있습니다. Redis는 메모리의 내용으로 AOF를 다시 써서 크기를 줄입니다.',
+
   'lesson.one-replica.intro':
-    'n1은 쓰기를 받는 프라이머리이고, n2는 모든 쓰기의 사본을 받는 복제본입니다. 앱은 x를 차례로 1, 2, 3, 4, 5로 설정합니다.',
+    'n1은 쓰기를 받는 프라이머리이고, n2는 모든 쓰기의 사본을 받는 복제본(레플리카)입니다. 프로토콜에서는 INFO 출력에서처럼 master(마스터)와 slave(슬레이브)라고 부릅니다. 앱은 x를 차례로 1, 2, 3, 4, 5로 설정합니다.',
+  'lesson.one-replica.step.request': '앱이 SET x 2를 보냅니다. 이 요청이 도착할 때까지는 둘 다 x = 1입니다.',
+  'lesson.one-replica.step.reply': 'n1은 x = 2가 되었고, OK가 앱으로 가는 중입니다. n2는 아직 x = 1입니다.',
   'lesson.one-replica.step.copy':
     'n1은 쓰기마다 n2로 전달하며, 여기서는 1밀리초도 걸리지 않습니다. 이제 둘 다 x = 2입니다.',
   'lesson.one-replica.step.cut':
@@ -39,7 +69,56 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
     '같은 실행에서 min-replicas-to-write 1로 바꿉니다. 복제본이 2초 넘게 응답하지 않으면 n1은 쓰기를 거부합니다.',
   'lesson.one-replica.task': '서버를 멈추지 않고 n2가 쓰기 세 건 이상 뒤처지게 만드세요.',
   'lesson.one-replica.conclusion':
-    '서버 하나에만 있는 쓰기는 줄지만, 대신 클라이언트가 오류를 받습니다. 그리고 n1이 다운되어도 n2는 복제본으로 남습니다. 누군가 승격해 주어야 합니다. 다음 레슨의 주제입니다.',
+    '서버 하나에만 있는 쓰기는 줄지만, 대신 클라이언트가 오류를 받습니다. 그리고 n1이 다운되어도 n2는 복제본으로 남습니다. 누군가 승격해 주어야 합니다. 3장의 주제입니다.',
+
+  'lesson.offsets.intro':
+    '프라이머리는 쓰기를 하나의 바이트 스트림으로 복제본에 보냅니다. 복제 ID는 그 스트림의 이름이고, 오프셋은 지금까지의 바이트 수입니다. 백로그는 가장 최근 부분을 보관하며, 여기서는 최소 16KB입니다.',
+  'lesson.offsets.step.write': 'SET x 1 뒤에 n1과 n2의 오프셋은 모두 50입니다. ID와 오프셋이 같으면 데이터도 같습니다.',
+  'lesson.offsets.step.behind':
+    '연결이 끊기고, 앱이 x를 2로 설정합니다. 이 명령은 27바이트이므로 n1의 오프셋은 77이 되고, n2는 50에 머뭅니다.',
+  'lesson.offsets.step.asks':
+    'n2가 다시 연결하고, 복제 ID와 다음에 필요한 바이트인 51을 PSYNC로 보냅니다. 이 바이트는 n1의 백로그에 있습니다.',
+  'lesson.offsets.step.partial':
+    'n1은 CONTINUE로 응답하고 빠진 27바이트만 보냅니다. 이것이 부분 재동기화입니다. n2의 오프셋은 77이 됩니다.',
+  'lesson.offsets.step.overflow':
+    '연결이 다시 끊기고, 앱이 60,000바이트짜리 사진을 저장합니다. n1의 백로그는 오래된 바이트를 버렸고, n2의 오프셋은 여전히 77입니다.',
+  'lesson.offsets.question': 'n2는 78번째 바이트를 요청할 것입니다. n1은 무엇을 보낼까요?',
+  'lesson.offsets.option.missing': 'n2에 없는 키만.',
+  'lesson.offsets.option.backlog': '백로그에 남아 있는 부분.',
+  'lesson.offsets.option.snapshot': '전체 데이터의 스냅샷.',
+  'lesson.offsets.reveal':
+    '스트림에는 빈틈이 있으면 안 되고, 프라이머리는 복제본에 어떤 키가 없는지 모릅니다. 그 바이트가 없으면 처음부터 다시 보낼 수밖에 없습니다.',
+  'lesson.offsets.step.refused':
+    '78번째 바이트가 백로그에 없으므로 n1은 FULLRESYNC로 응답하고 스냅샷을 보냅니다. 로드가 끝날 때까지 n2의 오프셋은 77입니다.',
+  'lesson.offsets.step.full':
+    'n2가 데이터를 통째로 교체했습니다. 이것이 전체 동기화입니다. 이제 n2의 오프셋도 60,111입니다. 데이터가 수 GB라면 몇 분이 걸릴 수 있습니다.',
+  'lesson.offsets.change': '같은 실행에서 repl-backlog-size를 16kb 대신 기본값인 1mb로 바꿉니다.',
+  'lesson.offsets.task': '네트워크 장애 없이 전체 동기화를 일으키세요. 복제 ID를 지켜보세요.',
+  'lesson.offsets.conclusion':
+    '이제 백로그가 두 번의 단절을 모두 감당합니다. 예상되는 가장 긴 단절 동안 쓰는 양에 맞춰 크기를 정하세요. ID도 맞아야 합니다. 프라이머리는 재시작하거나 승격되면 새 ID를 받습니다. 승격된 뒤에는 이전 ID도 인정하므로 다른 복제본은 이어서 복제할 수 있습니다.',
+
+  'lesson.wait-is-not-consensus.intro':
+    '프라이머리 하나와 복제본 둘이 있고, 센티널 없이 운영자가 승격합니다. 클라이언트는 쓰기마다 WAIT 1을 보내고, 복제본 하나가 확인하면 안전하다고 여깁니다. 그림 아래의 줄들은 같은 실행을 시간순으로 보여 줍니다.',
+  'lesson.wait-is-not-consensus.step.cut':
+    'n1과 n3 사이의 링크가 끊깁니다. n2가 모든 쓰기를 확인해 WAIT 1은 계속 1로 답하므로 아무도 눈치채지 못합니다. n3은 뒤처집니다.',
+  'lesson.wait-is-not-consensus.step.power':
+    'n1과 n2의 전원이 동시에 나갑니다. 같은 랙이면 충분히 일어나는 일입니다. n3만 남았습니다. 이 8초 동안의 모든 쓰기에 대해 WAIT는 복제본 하나가 가지고 있다고 답했습니다.',
+  'lesson.wait-is-not-consensus.question':
+    '운영자는 n3을 승격할 것입니다. 링크가 끊긴 뒤 OK로 응답한 쓰기는 얼마나 남아 있을까요?',
+  'lesson.wait-is-not-consensus.option.all-there': '전부. WAIT 1은 살아 있는 복제본에 있음을 보장한다.',
+  'lesson.wait-is-not-consensus.option.half': '절반쯤. n2와 n3이 번갈아 확인했다.',
+  'lesson.wait-is-not-consensus.option.all-gone': '하나도 없다. 확인한 것은 n2인데 프라이머리가 되는 것은 n3이다.',
+  'lesson.wait-is-not-consensus.reveal':
+    'WAIT는 사본의 수를 셉니다. 누구를 고르지도 않고, 다음 프라이머리를 그 사본에 묶어 두지도 않습니다. 합의 프로토콜이라면 OK로 응답한 쓰기를 모두 가진 노드만 리더가 될 수 있지만, Redis에는 그런 규칙이 없습니다.',
+  'lesson.wait-is-not-consensus.step.promoted': 'n3이 8초 전의 데이터로 승격됩니다.',
+  'lesson.wait-is-not-consensus.step.follows':
+    'n1이 빈 상태로 돌아왔고, 운영자가 곧 n3의 복제본으로 만듭니다. 유실된 쓰기의 사본은 이제 어디에도 없습니다.',
+  'lesson.wait-is-not-consensus.change': '같은 실행에서 min-replicas-to-write만 0에서 2로 바꿉니다(max-lag 2초).',
+  'lesson.wait-is-not-consensus.task':
+    '8초 뒤 n1과 n2의 전원이 나가고 n3이 승격됩니다. WAIT가 확인한 쓰기가 유실되게 만드세요.',
+  'lesson.wait-is-not-consensus.conclusion':
+    '복제본 둘을 요구하는 프라이머리는 n3이 max-lag만큼 조용해지면 쓰기를 거부합니다. 유실은 훨씬 줄지만, 그래도 유실된 쓰기는 WAIT가 확인해 준 것입니다. 게다가 승격된 n3도 혼자서는 쓰기를 받지 않으므로 중단이 길어집니다. 어느 설정도 합의를 만들어 주지 않습니다.',
+
   'lesson.one-failover.intro':
     '눈이 그려진 카드 세 개는 센티널입니다. 데이터 없이 1초마다 프라이머리에 PING을 보내는 프로세스입니다. 둘이 동의해야 프라이머리가 다운된 것으로 보며, 이 수를 쿼럼이라고 합니다. 앱은 1초에 열 번 쓰고, 어느 서버가 프라이머리인지 센티널에게 묻습니다.',
   'lesson.one-failover.step.kill':
@@ -52,10 +131,11 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
   'lesson.one-failover.option.agree': '센티널들이 동의하고 리더를 선출하며, 리더가 n2를 승격한다.',
   'lesson.one-failover.reveal':
     '센티널 하나는 틀릴 수 있습니다. 자기 네트워크의 문제일 수도 있기 때문입니다. 그래서 쿼럼만큼이 다운에 동의하고, 과반수가 행동할 하나를 선출해야 합니다.',
+  'lesson.one-failover.step.agree':
+    '두 번째 센티널도 n1을 의심합니다. 필요한 2개 중 2개가 동의합니다. 센티널은 서로에게 물어서 이 사실을 알게 됩니다.',
   'lesson.one-failover.step.odown':
-    '쿼럼을 채울 만큼의 센티널이 동의합니다. n1은 이제 객관적 다운(ODOWN)이고, 선거가 시작됩니다.',
-  'lesson.one-failover.step.leader':
-    '화살표가 보여 주듯 한 센티널이 과반수의 표를 얻었습니다. 이 페일오버의 리더입니다.',
+    's3가 쿼럼이 채워졌음을 알았습니다. n1은 이제 객관적 다운(ODOWN)이고, s3는 자신에게 먼저 투표한 뒤 표를 요청합니다.',
+  'lesson.one-failover.step.leader': '화살표가 보여 주듯 s3가 과반수의 표를 얻었습니다. 이 페일오버의 리더입니다.',
   'lesson.one-failover.step.promoted':
     '리더가 REPLICAOF NO ONE으로 n2를 승격합니다. 앱은 센티널에게서 새 프라이머리를 알게 되고, 새 쓰기는 다른 색으로 그려집니다.',
   'lesson.one-failover.step.rejoins':
@@ -64,8 +144,35 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
   'lesson.one-failover.task': '센티널이 n2를 승격하게 만드세요.',
   'lesson.one-failover.conclusion':
     '중단 시간의 대부분은 타임아웃입니다. 짧게 하면 빨리 복구되지만, 짧은 멈춤도 장애로 오인합니다. 이어지는 레슨에서는 이 각 단계에서 무엇이 잘못될 수 있는지 봅니다.',
+
+  'lesson.discovery.intro':
+    '센티널 세 개가 방금 시작했습니다. 각 설정에는 mymain이라는 이름으로 프라이머리 n1의 주소 하나만 있습니다. 앱은 이 이름과 센티널들의 주소만 압니다.',
+  'lesson.discovery.step.alone':
+    '각 센티널은 n1을 감시하며, n1의 INFO 응답으로 복제본을 알아냅니다. 아직 다른 센티널을 아는 센티널은 없습니다.',
+  'lesson.discovery.question': '센티널은 서로 동의하고 투표해야 합니다. 어떻게 서로를 찾을까요?',
+  'lesson.discovery.option.broadcast': '로컬 네트워크에 브로드캐스트한다.',
+  'lesson.discovery.option.operator': '운영자가 서로를 알려 줘야 한다.',
+  'lesson.discovery.option.channel': 'n1을 통해 자기 주소를 발행한다.',
+  'lesson.discovery.reveal':
+    '모든 센티널은 프라이머리와 복제본의 Pub/Sub 채널 __sentinel__:hello를 구독하고, 2초마다 그 채널에 발행합니다.',
+  'lesson.discovery.step.hello':
+    's2가 n1에 hello를 발행합니다. s2 자신의 주소와, s2가 알고 있는 프라이머리가 들어 있습니다.',
+  'lesson.discovery.step.relayed':
+    'n1이 hello를 구독자들에게 전달합니다. 이제 s1과 s3는 s2를 알고 직접 연결합니다. 투표에는 이 직접 연결을 씁니다.',
+  'lesson.discovery.step.asks':
+    '셋 모두 서로를 압니다. 앱이 SENTINEL get-master-addr-by-name mymain으로 s1에 프라이머리를 묻습니다.',
+  'lesson.discovery.step.address':
+    's1이 n1의 주소인 10.0.0.1로 응답합니다. 센티널은 프록시가 아니므로 앱은 그 주소에 직접 씁니다. 또 s1의 +switch-master 채널을 구독합니다.',
+  'lesson.discovery.step.notified':
+    '얼마 뒤 n1이 강제 종료되고 n2가 승격됩니다. s1은 구독자에게 새 주소를 알립니다. 구독하지 않는 클라이언트는 다시 연결할 때 새로 물어야 합니다.',
+  'lesson.discovery.step.write': '앱이 새 주소로 연결하고, n2는 x = 6이 됩니다.',
+  'lesson.discovery.change': '같은 실행에서 n1과 n2의 PUBLISH 명령 이름을 바꿔 센티널이 쓰지 못하게 합니다.',
+  'lesson.discovery.task': '센티널 셋을 모두 실행 중인 채로 서로를 찾지 못하게 만드세요. n1만 멈추면 충분할까요?',
+  'lesson.discovery.conclusion':
+    'Pub/Sub이 없으면 각 센티널은 혼자 남아 쿼럼을 채우지 못합니다. 프라이머리가 다운되기 전까지는 문제가 드러나지 않습니다. SENTINEL MASTER mymain의 num-other-sentinels를 확인하세요.',
+
   'lesson.quorum-and-majority.intro':
-    '프라이머리(마스터) 하나, 복제본(레플리카) 둘, 그리고 쿼럼이 4인 센티널 다섯 대입니다. 쿼럼은 프라이머리가 다운되었다는 데 센티널 몇 대가 동의해야 하는지를 정합니다. 그중 하나가 프라이머리를 교체해도 되는지는 별개의 문제이고, 그것은 과반수가 정합니다. 그림 아래의 줄들은 같은 실행을 시간순으로 보여 줍니다.',
+    '프라이머리(마스터) 하나, 복제본(레플리카) 둘, 그리고 쿼럼이 4인 센티널 다섯 대입니다. 쿼럼은 프라이머리가 다운되었다는 데 센티널 몇 대가 동의해야 하는지를 정합니다. 그중 하나가 프라이머리를 교체해도 되는지는 별개의 문제이고, 그것은 과반수가 정합니다.',
   'lesson.quorum-and-majority.step.two-die':
     '센티널 다섯 대 중 s4와 s5가 다운됩니다. Redis는 아무 일 없다는 듯 동작하고 클라이언트도 눈치채지 못합니다. 남은 세 대는 여전히 다섯의 과반수입니다.',
   'lesson.quorum-and-majority.step.primary-dies': '이제 프라이머리 n1도 다운됩니다. 여기서부터 쓰기가 실패합니다.',
@@ -158,28 +265,6 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
     'min-replicas-max-lag는 5초입니다. 그래도 15초 이상의 쓰기가 유실되도록 네트워크를 단절하세요. 노드 메뉴의 더 보기에서 양쪽을 정할 수 있습니다.',
   'lesson.min-replicas.conclusion':
     '2로 두면 n1은 단절 후 약 5초 만에 멈추고 유실은 max-lag만큼으로 제한됩니다. 대가도 있습니다. 새 프라이머리에도 복제본 둘이 필요하므로, 복제본들이 따라올 때까지는 아무도 쓸 수 없습니다. 이 값은 프라이머리와 함께 고립될 수 있는 복제본 수보다 커야 합니다.',
-
-  'lesson.wait-is-not-consensus.intro':
-    '프라이머리 하나와 복제본 둘이 있고, 센티널 없이 운영자가 승격합니다. 클라이언트는 쓰기마다 WAIT 1을 보내고, 복제본 하나가 확인하면 안전하다고 여깁니다.',
-  'lesson.wait-is-not-consensus.step.cut':
-    'n1과 n3 사이의 링크가 끊깁니다. n2가 모든 쓰기를 확인해 WAIT 1은 계속 1로 답하므로 아무도 눈치채지 못합니다. n3은 뒤처집니다.',
-  'lesson.wait-is-not-consensus.step.power':
-    'n1과 n2의 전원이 동시에 나갑니다. 같은 랙이면 충분히 일어나는 일입니다. n3만 남았습니다. 이 8초 동안의 모든 쓰기에 대해 WAIT는 복제본 하나가 가지고 있다고 답했습니다.',
-  'lesson.wait-is-not-consensus.question':
-    '운영자는 n3을 승격할 것입니다. 링크가 끊긴 뒤 OK로 응답한 쓰기는 얼마나 남아 있을까요?',
-  'lesson.wait-is-not-consensus.option.all-there': '전부. WAIT 1은 살아 있는 복제본에 있음을 보장한다.',
-  'lesson.wait-is-not-consensus.option.half': '절반쯤. n2와 n3이 번갈아 확인했다.',
-  'lesson.wait-is-not-consensus.option.all-gone': '하나도 없다. 확인한 것은 n2인데 프라이머리가 되는 것은 n3이다.',
-  'lesson.wait-is-not-consensus.reveal':
-    'WAIT는 사본의 수를 셉니다. 누구를 고르지도 않고, 다음 프라이머리를 그 사본에 묶어 두지도 않습니다. 합의 프로토콜이라면 OK로 응답한 쓰기를 모두 가진 노드만 리더가 될 수 있지만, Redis에는 그런 규칙이 없습니다.',
-  'lesson.wait-is-not-consensus.step.promoted': 'n3이 8초 전의 데이터로 승격됩니다.',
-  'lesson.wait-is-not-consensus.step.follows':
-    'n1이 빈 상태로 돌아왔고, 운영자가 곧 n3의 복제본으로 만듭니다. 유실된 쓰기의 사본은 이제 어디에도 없습니다.',
-  'lesson.wait-is-not-consensus.change': '같은 실행에서 min-replicas-to-write만 0에서 2로 바꿉니다(max-lag 2초).',
-  'lesson.wait-is-not-consensus.task':
-    '8초 뒤 n1과 n2의 전원이 나가고 n3이 승격됩니다. WAIT가 확인한 쓰기가 유실되게 만드세요.',
-  'lesson.wait-is-not-consensus.conclusion':
-    '복제본 둘을 요구하는 프라이머리는 n3이 max-lag만큼 조용해지면 쓰기를 거부합니다. 유실은 훨씬 줄지만, 그래도 유실된 쓰기는 WAIT가 확인해 준 것입니다. 게다가 승격된 n3도 혼자서는 쓰기를 받지 않으므로 중단이 길어집니다. 어느 설정도 합의를 만들어 주지 않습니다.',
 
   'lesson.unpersisted-primary.intro':
     '프라이머리 하나와 복제본 둘 모두 스냅샷도 AOF도 쓰지 않고, 프로세스가 끝나면 슈퍼바이저가 다시 띄웁니다. 센티널 세 대는 3초를 기다린 뒤 다운으로 판정합니다.',
@@ -291,6 +376,26 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
   'lesson.manual-failover.conclusion':
     '이 설정이 있으면 복제본을 모두 잃은 프라이머리는 쓰기를 거부합니다. n1은 이를 알아채는 즉시 거부하고 클라이언트는 센티널에 다시 묻습니다. 유실은 10분의 1이 됩니다. 설정 하나로 이 실수의 피해가 크게 줄어듭니다.',
 
+  'lesson.pods.intro':
+    '파드 n1, n2, n3로 이루어진 StatefulSet입니다. 파드마다 Redis와 사이드카 센티널이 실행되며 쿼럼은 2입니다. 체크 표시는 쿠버네티스가 그 파드를 준비 상태로 본다는 뜻입니다.',
+  'lesson.pods.step.power':
+    'n1이 있는 쿠버네티스 노드가 10초 동안 정전됩니다. 프라이머리와 센티널 하나가 함께 다운됩니다.',
+  'lesson.pods.question': '새 프라이머리는 누가 마련할까요?',
+  'lesson.pods.option.kubernetes': '쿠버네티스. n1을 곧바로 다른 곳에서 시작한다.',
+  'lesson.pods.option.sentinels': '남은 센티널 두 개.',
+  'lesson.pods.option.nothing': '아무도 못 한다. 프라이머리의 센티널이 없다.',
+  'lesson.pods.reveal':
+    '쿠버네티스는 노드의 장애를 알아채는 데 1분 가까이 걸리고, 프라이머리가 무엇인지도 모릅니다. 센티널은 어느 파드에 있든 모두 프라이머리를 감시합니다.',
+  'lesson.pods.step.leader': '센티널 셋 중 둘은 과반수이므로 그중 하나가 선출됩니다. 여유 표는 하나도 없습니다.',
+  'lesson.pods.step.promoted':
+    '복제본 하나가 승격됩니다. 프라이머리가 더는 첫 번째 파드에 있지 않으므로 클라이언트는 센티널에 물어야 합니다.',
+  'lesson.pods.step.rejoins': 'n1이 자기 볼륨과 함께 돌아왔고, 센티널이 n1을 복제본으로 만들었습니다.',
+  'lesson.pods.change':
+    '같은 실행에서 down-after-milliseconds를 3000 대신 Bitnami Helm 차트의 기본값인 60000으로 바꿉니다.',
+  'lesson.pods.task': 'n1이 다운되었습니다. 장애를 하나만 더 일으켜 페일오버를 막으세요.',
+  'lesson.pods.conclusion':
+    '이 기본값에서는 페일오버가 일어나지 않아 n1이 돌아올 때까지 프라이머리가 없습니다. 어느 값이든 파드 셋은 하나의 장애만 견딥니다. 둘을 견디려면 파드 다섯 개와 쿼럼 3이 필요합니다.',
+
   'lesson.one-restart-at-a-time.intro':
     '프라이머리 하나, 복제본 둘, 센티널 세 대입니다. 업데이트할 때처럼 서버를 하나씩 재시작합니다.',
   'lesson.one-restart-at-a-time.step.cut':
@@ -322,58 +427,5 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
   'lesson.one-restart-at-a-time.conclusion':
     '두 번째 재시작 전에 첫 페일오버가 끝났습니다. 다음 서버를 재시작하기 전에, failover_in_progress를 표시하는 센티널이 없을 때까지 기다리세요.',
 
-  'lesson.lost-majority.intro':
-    'Redis Cluster입니다. 프라이머리 n1, n2, n3에 복제본이 하나씩 있습니다(n5는 n1, n6은 n2, n4는 n3의 복제본). 투표는 프라이머리가 하고 cluster-node-timeout은 5초입니다.',
-  'lesson.lost-majority.step.first': '프라이머리 n1이 다운됩니다. 복제본 n5는 살아 있고 데이터도 있습니다.',
-  'lesson.lost-majority.step.second':
-    '4초 뒤 n2도 다운됩니다. n1은 아직 교체되지 않았습니다. n1의 응답이 끊긴 지 5초가 안 됐기 때문입니다.',
-  'lesson.lost-majority.step.pfail':
-    'n3이 노드 타임아웃 동안 n1의 응답을 받지 못해 PFAIL로 의심합니다. 복제본 n5와 n6은 둘 다 살아 있습니다.',
-  'lesson.lost-majority.question':
-    '프라이머리 둘이 다운되었고 각각 살아 있는 복제본이 있으며 n3은 정상입니다. 운영자가 개입하기 전까지 다운된 둘 중 누가 교체될까요?',
-  'lesson.lost-majority.option.both': '둘 다. n3이 두 복제본에 모두 투표한다.',
-  'lesson.lost-majority.option.one': '먼저 다운된 n1만.',
-  'lesson.lost-majority.option.none': '아무도. 게다가 n3도 자기 슬롯의 서비스를 멈춘다.',
-  'lesson.lost-majority.reveal':
-    '노드를 FAIL로 판정하려면 프라이머리 셋 중 둘이 동의해야 하고, 복제본이 선출되려면 두 표가 필요합니다. 남은 것은 n3뿐이고 복제본에는 투표권이 없습니다. 과반수를 잃은 프라이머리는 서비스도 멈춥니다.',
-  'lesson.lost-majority.step.down':
-    '이제 n3은 n2의 응답도 받지 못합니다. 셋 중 응답하는 프라이머리는 자기 하나뿐이므로, n3이 보기에 자기 슬롯까지 포함해 클러스터는 다운입니다. 두 복제본은 기다립니다.',
-  'lesson.lost-majority.step.returns':
-    'n1이 다시 시작됩니다. 셋 중 둘이 되어 과반수가 돌아왔고, 교체된 적이 없는 n1 자신도 2초 뒤에 다시 서비스합니다.',
-  'lesson.lost-majority.step.fail':
-    'n1과 n3이 모두 노드 타임아웃 동안 n2의 응답을 받지 못했습니다. FAIL. 이제 n2를 교체할 수 있습니다.',
-  'lesson.lost-majority.step.elected': 'n6이 두 표를 얻어 n2의 슬롯을 넘겨받습니다. 모든 슬롯이 서비스됩니다.',
-  'lesson.lost-majority.change': '같은 실행에서 cluster-node-timeout만 5000에서 1000으로 바꿉니다.',
-  'lesson.lost-majority.task':
-    'n1이 다운되었고 곧 교체됩니다. 강제 종료를 한 번 더 해서, n1이 재시작될 때까지 클러스터가 복구되지 못하게 하세요.',
-  'lesson.lost-majority.conclusion':
-    '1초면 n2가 다운되기 전에 n5가 n1의 자리를 넘겨받아 투표할 수 있으므로 클러스터는 두 장애를 모두 견딥니다. 클러스터가 몇 번의 장애를 견디는지는 장애 사이의 간격에 달려 있습니다.',
-
-  'lesson.coverage-and-validity.intro':
-    '프라이머리 셋과 복제본 하나씩으로 된 Redis Cluster이고 cluster-node-timeout과 PING 주기는 1초, cluster-replica-validity-factor는 5입니다(기본값은 15초, 10초, 10). n5는 n1의 복제본입니다.',
-  'lesson.coverage-and-validity.step.cut':
-    'n1과 n5 사이의 링크가 끊깁니다. n1은 계속 서비스하고 다른 노드들은 둘 다 볼 수 있습니다. n5의 데이터는 점점 오래됩니다.',
-  'lesson.coverage-and-validity.step.kill': '11초 뒤 n1이 다운됩니다. n2와 n3은 과반수이고 n5는 살아 있습니다.',
-  'lesson.coverage-and-validity.question':
-    'n1이 다운된 뒤 누군가 조치할 때까지 클러스터는 어느 슬롯의 요청을 처리할까요?',
-  'lesson.coverage-and-validity.option.takes-over': '전부. n5가 선출되어 n1의 슬롯을 넘겨받는다.',
-  'lesson.coverage-and-validity.option.two-thirds': '3분의 2. n2와 n3이 자기 슬롯을 서비스한다.',
-  'lesson.coverage-and-validity.option.nothing':
-    '하나도 처리하지 못한다. n5는 데이터가 너무 오래되어 투표를 요청하지 않고, 슬롯 일부가 빠지면 전체가 멈춘다.',
-  'lesson.coverage-and-validity.reveal':
-    '두 규칙이 만납니다. cluster-replica-validity-factor: 노드 타임아웃에 이 값을 곱한 시간(과 PING 주기 한 번) 동안 프라이머리의 응답을 받지 못한 복제본은 투표를 요청하지 않습니다. cluster-require-full-coverage: 살아 있는 소유자가 없는 슬롯이 하나라도 있으면 아무도 어떤 슬롯도 서비스하지 않습니다.',
-  'lesson.coverage-and-validity.step.fail':
-    '프라이머리의 과반수가 n1의 응답을 받지 못했습니다. FAIL. 데이터가 충분히 최신이라면 n5는 투표를 요청할 수 있습니다.',
-  'lesson.coverage-and-validity.step.down':
-    'n2가 보기에 클러스터는 다운입니다. 자기 슬롯에 대한 요청에도 CLUSTERDOWN으로 답합니다. n3도 마찬가지입니다.',
-  'lesson.coverage-and-validity.step.too-old':
-    'n5는 자기 데이터가 너무 오래된 것을 확인하고 투표를 요청하지 않습니다. 요청했다면 나머지 모두가 투표했을 것입니다.',
-  'lesson.coverage-and-validity.step.returns':
-    '누군가 AOF를 가진 n1을 다시 띄웁니다. 나머지 슬롯은 곧바로, n1의 슬롯은 2초 뒤에 돌아옵니다. 유실은 없습니다.',
-  'lesson.coverage-and-validity.change':
-    '같은 실행에서 cluster-replica-validity-factor만 5에서 0으로 바꿉니다. 복제본이 얼마나 오래되었든 상관하지 않습니다.',
-  'lesson.coverage-and-validity.task':
-    '11초 뒤 n1이 강제 종료됩니다. 네트워크 장애만으로 n5가 n1을 대신하지 못하게 하세요.',
-  'lesson.coverage-and-validity.conclusion':
-    'n5가 선출되어 몇 초 안에 모든 슬롯이 다시 서비스됩니다. 대신 n5가 받지 못한 n1 슬롯의 쓰기는 유실됩니다. 이 계수로 중단과 유실 중 하나를 고르게 됩니다.',
+  ...clusterLessonsKorean,
 };

@@ -52,6 +52,7 @@ const DOTS: Table<FlightKind> = {
   copy: ['copy', 'flight.copy'],
   vote: ['vote', 'flight.vote'],
   order: ['order', 'flight.order'],
+  protocol: ['protocol', 'flight.protocol'],
 };
 
 const LANES: Table<LaneState, Pattern> = {

@@ -1,17 +1,20 @@
-/** The first three lessons, for someone new to Redis: one write, one replica, and one successful failover. */
+/** The lessons that open the first three chapters: one write, one replica, and one successful failover. */
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, client, command, kill, partition, start } from '../../authoring/plan.ts';
-import { type ScriptedCommand, scriptedClient } from '../../../sim/app/outside/scriptedClient.ts';
 import { topologyOf } from '../../authoring/topologies.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { clientsOf, watched } from '../sentinel/deployment.ts';
-import { LESSON_SEED, type Lesson, onDown, onNote, onStep } from './lesson.ts';
-
-/** Its data directory outlives the process, so that an AOF can help. */
-const withDisks = (topology: Topology): Topology => ({
-  ...topology,
-  processes: topology.processes.map((process) => ({ ...process, persistentData: true })),
-});
+import {
+  LESSON_SEED,
+  type Lesson,
+  onArrival,
+  onDown,
+  onFlight,
+  onNote,
+  onStep,
+  scriptedApp,
+  withDisks,
+} from './lesson.ts';
 
 const writer = (fromMs: number, untilMs: number): Lesson['scenario']['workload'] => ({
   clients: [{ ...client('C1', 'setAdd', { server: 'n1:6379', operationsPerSecond: 1 }), fromMs, untilMs }],
@@ -22,10 +25,11 @@ const writer = (fromMs: number, untilMs: number): Lesson['scenario']['workload']
 const app = (
   topology: Topology,
   values: readonly (readonly [ms: number, x: number])[],
-): Lesson['scenario']['workload'] => {
-  const commands = values.map(([ms, x]): ScriptedCommand => [ms, 0, `SET x ${x}`]);
-  return { clients: [], probes: [], outside: [scriptedClient('app', topology, 1000, commands)] };
-};
+): Lesson['scenario']['workload'] =>
+  scriptedApp(
+    topology,
+    values.map(([ms, x]) => [ms, 'n1', `SET x ${x}`]),
+  );
 
 const alone = withDisks(topologyOf('one server', [{ name: 'n1' }]));
 
@@ -44,6 +48,7 @@ const oneWriteScenario: Lesson['scenario'] = {
 export const oneWrite: Lesson = {
   name: 'one-write',
   seed: LESSON_SEED,
+  diagram: { shows: ['writes'] },
   scenario: oneWriteScenario,
   staged: {
     ...oneWriteScenario,
@@ -52,6 +57,7 @@ export const oneWrite: Lesson = {
     expects: { verdicts: { 'ledger-no-bugs': 'holds' } },
   },
   steps: [
+    { key: 'request', when: onFlight('app', 'n1', 'SET x 5') },
     { key: 'write', when: { event: { kind: 'complete' } }, about: ['app', 'n1'] },
     { key: 'kill', when: onStep(0), about: ['n1'] },
     { key: 'restart', when: onNote('history', { reason: 'start' }, 2), about: ['n1'] },
@@ -96,6 +102,7 @@ const oneReplicaScenario: Lesson['scenario'] = {
 export const oneReplica: Lesson = {
   name: 'one-replica',
   seed: LESSON_SEED,
+  diagram: { shows: ['writes'] },
   scenario: oneReplicaScenario,
   staged: {
     ...oneReplicaScenario,
@@ -110,7 +117,9 @@ export const oneReplica: Lesson = {
     plan: [partition(at(6000), [['n1', 'app'], ['n2']], 7000), command(at(20_000), 'n2', 'ROLE')],
   },
   steps: [
-    { key: 'copy', when: { event: { kind: 'complete' }, nth: 2, afterMs: 1 }, about: ['n1', 'n2'] },
+    { key: 'request', when: onFlight('app', 'n1', 'SET x 2') },
+    { key: 'reply', when: onFlight('n1', 'app', 'OK', 2) },
+    { key: 'copy', when: onArrival('n1', 'n2', 'SET x 2') },
     { key: 'cut', when: onStep(0), about: ['n1', 'n2'] },
     { key: 'behind', when: { event: { kind: 'complete' }, nth: 5 }, about: ['n1', 'n2'] },
     { key: 'heals', when: { event: { kind: 'heal' } }, about: ['n1', 'n2'] },
@@ -154,7 +163,9 @@ const oneFailoverScenario: Lesson['scenario'] = {
 /** Everything goes right. */
 export const oneFailover: Lesson = {
   name: 'one-failover',
-  seed: LESSON_SEED,
+  // With seed 1, two sentinels ask for votes at the same time.
+  seed: 2,
+  diagram: { shows: ['writes'] },
   scenario: oneFailoverScenario,
   staged: {
     ...oneFailoverScenario,
@@ -162,8 +173,9 @@ export const oneFailover: Lesson = {
     workload: { clients: clients.slice(0, 1).map((one) => ({ ...one, name: 'app' })), probes },
   },
   steps: [
-    { key: 'kill', when: onStep(0), about: ['n1'] },
+    { key: 'kill', when: { ...onStep(0), afterMs: 700 }, about: ['n1'] },
     { key: 'sdown', when: onDown() },
+    { key: 'agree', when: onDown(2) },
     { key: 'odown', when: onNote('odown') },
     { key: 'leader', when: onNote('leader') },
     { key: 'promoted', when: onNote('role', { role: 'primary' }, 1, 'n2') },

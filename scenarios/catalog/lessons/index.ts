@@ -11,26 +11,34 @@ import { manualFailover, whichReplica } from './promotion.ts';
 import { oneRestartAtATime } from './restarts.ts';
 import { minReplicas, splitBrain } from './splitBrain.ts';
 import { failoverTimeout, slowCommand } from './timing.ts';
+import { clusterFailover, resharding, slots } from './clusterBasics.ts';
+import { discovery } from './discovery.ts';
+import { offsets } from './offsets.ts';
+import { rdbAndAof } from './persistence.ts';
+import { pods } from './pods.ts';
 
 /** The chapters of the course. Their titles are the texts `chapter.NAME`. */
 export const chapters: readonly { readonly name: string; readonly lessons: readonly Lesson[] }[] = [
-  { name: 'basics', lessons: [oneWrite, oneReplica, oneFailover] },
+  { name: 'standalone', lessons: [oneWrite, rdbAndAof] },
+  { name: 'replication', lessons: [oneReplica, offsets, waitIsNotConsensus] },
   {
-    name: 'losses',
-    lessons: [quorumAndMajority, twoSentinels, splitBrain, minReplicas, waitIsNotConsensus, unpersistedPrimary],
-  },
-  {
-    name: 'operations',
+    name: 'sentinel',
     lessons: [
+      oneFailover,
+      discovery,
+      quorumAndMajority,
+      twoSentinels,
+      splitBrain,
+      minReplicas,
+      unpersistedPrimary,
       slowCommand,
       failoverTimeout,
       whichReplica,
       manualFailover,
-      oneRestartAtATime,
-      lostMajority,
-      coverageAndValidity,
     ],
   },
+  { name: 'cluster', lessons: [slots, clusterFailover, resharding, lostMajority, coverageAndValidity] },
+  { name: 'kubernetes', lessons: [pods, oneRestartAtATime] },
 ];
 
 /** The lessons of the web UI, in recommended order. */

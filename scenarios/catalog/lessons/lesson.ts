@@ -6,6 +6,8 @@
  * Always holds, and `test/simulation/lessons.test.ts` runs each lesson to see it: every anchor is found, in the order
  * of the steps; the prediction's answer is what the report proves; A and B differ as told.
  */
+import { type ScriptedCommand, scriptedClient } from '../../../sim/app/outside/scriptedClient.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
 import type { EventPattern, PlanEntry, Scenario } from '../../../sim/scenario.ts';
 
 /**
@@ -15,6 +17,8 @@ import type { EventPattern, PlanEntry, Scenario } from '../../../sim/scenario.ts
 export type LessonAnchor = ({ readonly strike: number } | { readonly event: EventPattern; readonly nth?: number }) & {
   /** The stage shows the first record this much later, by which time the effect can be seen. */
   readonly afterMs?: number;
+  /** For a message: the stage shows it halfway, before it has had any effect. */
+  readonly isInFlight?: boolean;
 };
 
 export interface LessonStep {
@@ -35,6 +39,13 @@ export const LESSON_FIGURES = [
   'leaders',
   'failovers',
   'chosen',
+  'fullSyncs',
+  'partialSyncs',
+  'fileBytes',
+  'loadMs',
+  'knownSentinels',
+  'redirects',
+  'movedSlots',
 ] as const;
 
 export type LessonFigure = (typeof LESSON_FIGURES)[number];
@@ -75,12 +86,22 @@ export interface LessonComparison {
   readonly b: Omit<LessonClaim, 'figure'>;
 }
 
+/** What the diagram of a lesson shows beside names, roles and keys. */
+export interface LessonDiagram {
+  /** `writes`: the strip of writes. `offsets` and `files`: the tables. `peers`: the sentinels that each one knows. */
+  readonly shows: readonly ('writes' | 'offsets' | 'files' | 'peers' | 'busPort')[];
+  /** Keys whose slots are marked even before they exist. */
+  readonly keys?: readonly string[];
+}
+
 export interface Lesson {
   /** The lesson name. Its scenario is `lessons/NAME`. */
   readonly name: string;
   readonly scenario: Scenario & { readonly plan: readonly PlanEntry[] };
   /** What the web UI runs in place of `scenario`, with simpler clients. The other fields describe this run. */
   readonly staged?: Lesson['scenario'];
+  /** If present, the web UI shows only this diagram and the narration. */
+  readonly diagram?: LessonDiagram;
   readonly seed: number;
   readonly steps: readonly LessonStep[];
   readonly prediction: LessonPrediction;
@@ -102,6 +123,33 @@ export const onNote = (
   nth: number = 1,
   node?: string,
 ): LessonAnchor => ({ event: { kind: `note.${kind}`, fields, ...(node === undefined ? {} : { node }) }, nth });
+
+/** The arrival of the first message that contains this text. `from` and `to` may be `any`. */
+export const onArrival = (from: string, to: string, text: string, nth: number = 1): LessonAnchor => ({
+  event: { kind: 'segment', fields: { text, ...(from !== 'any' && { from }) }, ...(to !== 'any' && { node: to }) },
+  nth,
+});
+
+/** That message on its way. */
+export const onFlight = (...message: Parameters<typeof onArrival>): LessonAnchor => ({
+  ...onArrival(...message),
+  isInFlight: true,
+});
+
+const CONNECT_LEAD_MS = 90;
+
+/** One client, `app`, which sends these commands whatever the replies are. */
+export const scriptedApp = (topology: Topology, commands: readonly ScriptedCommand[]): Scenario['workload'] => ({
+  clients: [],
+  probes: [],
+  outside: [scriptedClient('app', topology, CONNECT_LEAD_MS, commands)],
+});
+
+/** Data directories outlive their processes, so that their files can help. */
+export const withDisks = (topology: Topology): Topology => ({
+  ...topology,
+  processes: topology.processes.map((process) => ({ ...process, persistentData: true })),
+});
 
 /** The first primary of a topology that was built, as sentinels name it. */
 export const FIRST_PRIMARY = '10.0.0.1:6379';

@@ -8,7 +8,10 @@
 import type { LessonClaim } from './lesson.ts';
 
 /** `behind`: the most writes that a running replica lacks. `lossSpan`: from the first lost write to the last, in ms. */
-export type TaskClaim = LessonClaim | { readonly figure: 'behind' | 'lossSpan'; readonly min: number };
+export type TaskClaim =
+  | LessonClaim
+  | { readonly figure: 'behind' | 'lossSpan' | 'runningSentinels' | 'asks'; readonly min: number }
+  | { readonly figure: 'keys'; readonly on: string; readonly min: number };
 
 export interface LessonTask {
   /** The steps of the plan that are left out, by index. */
@@ -33,6 +36,39 @@ export const LESSON_TASKS: Readonly<Record<string, LessonTask>> = {
   'one-write': { without: [0, 1], from: 'kill', by: CRASH, goal: [LOSS] },
   'one-replica': { without: [0], from: 'cut', by: NETWORK, goal: [{ figure: 'behind', min: 3 }] },
   'one-failover': { without: [0, 1], from: 'kill', by: ANY_FAULT, goal: [FAILOVER] },
+  'rdb-and-aof': {
+    without: [],
+    from: 'later',
+    by: ['bgrewriteaof', 'config', 'save', 'bgsave'],
+    goal: [
+      { figure: 'fileBytes', max: 999 },
+      { figure: 'lost', max: 0 },
+    ],
+  },
+  offsets: {
+    without: [0, 1, 2, 3],
+    from: 'behind',
+    by: [...CRASH, 'promote', 'replicaof', 'slaveof'],
+    goal: [{ figure: 'fullSyncs', min: 2 }],
+  },
+  discovery: {
+    without: [0, 1],
+    from: 'alone',
+    by: ANY_FAULT,
+    goal: [
+      { figure: 'knownSentinels', max: 0 },
+      { figure: 'runningSentinels', min: 3 },
+    ],
+  },
+  slots: { without: [0, 1], from: 'tag', by: ['mset', 'set'], goal: [{ figure: 'keys', on: 'n2', min: 3 }] },
+  'cluster-failover': {
+    without: [0, 1],
+    from: 'kill',
+    by: [...ANY_FAULT, 'cluster'],
+    goal: [{ figure: 'chosen', is: 'n6' }],
+  },
+  resharding: { without: [], from: 'open', by: ['set', 'del'], goal: [{ figure: 'asks', min: 2 }] },
+  pods: { without: [], from: 'power', by: ANY_FAULT, goal: [NO_FAILOVER] },
   'quorum-and-majority': { without: [0, 1], from: 'two-die', by: ANY_FAULT, goal: [{ figure: 'odown', max: 0 }] },
   'two-sentinels': {
     without: [0, 1],

@@ -216,6 +216,16 @@ export const teachesKorean: Readonly<Record<string, string>> = {
     '대상만 자신이 슬롯의 소유자임을 압니다. 대상의 에포크로 다른 노드들도 알게 되고, fix는 원본에 열려 있던 슬롯을 정리합니다.',
   'cluster/resharding-crash-mover-source': '원본과 대상이 모두 새 소유자를 압니다. redis-cli는 더 필요하지 않습니다.',
   'lessons/one-write': 'OK는 쓰기가 메모리에 있다는 뜻입니다. 영속성이 없으면 재시작할 때 사라집니다.',
+  'lessons/rdb-and-aof':
+    '스냅샷은 작고 빨리 로드되지만 그 뒤의 쓰기가 없습니다. AOF는 그 쓰기도 담고, 쓸 때마다 커집니다.',
+  'lessons/offsets': '다시 연결한 복제본은, 백로그에 남아 있다면 빠진 바이트만 받습니다.',
+  'lessons/discovery': '센티널은 데이터 노드의 Pub/Sub으로 서로를 찾고, 클라이언트는 센티널에 프라이머리를 묻습니다.',
+  'lessons/slots': '키는 슬롯 16,384개 중 하나에 속합니다. 그 슬롯의 소유자가 아닌 노드는 MOVED로 응답합니다.',
+  'lessons/cluster-failover':
+    '응답 없는 프라이머리의 소식이 가십으로 퍼지고, 프라이머리의 과반수가 FAIL로 표시한 뒤 그 복제본을 선출합니다.',
+  'lessons/resharding': '슬롯은 키 단위로 새 노드에 옮겨집니다. 그동안 ASK가 클라이언트를 옮겨진 키로 안내합니다.',
+  'lessons/pods':
+    '파드가 다운되면 Redis와 센티널이 함께 다운되므로, 파드 셋은 하나의 장애는 견디지만 둘은 견디지 못합니다.',
   'lessons/one-replica':
     '프라이머리는 복제본을 기다리지 않고 OK를 응답합니다. 단절되었던 복제본은 나중에 따라잡습니다.',
   'lessons/one-failover': '센티널은 프라이머리의 장애를 감지하고, 서로 동의하고, 리더를 선출한 뒤 복제본을 승격합니다.',

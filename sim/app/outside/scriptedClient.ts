@@ -4,31 +4,38 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Arrival, OutsideSpec } from './arrivals.ts';
 import type { Topology } from '../../topology/topology.ts';
 
-const PORT = 6379;
+/** The words of `line` are separated by spaces. It is sent `times` times in one pipeline; by default once. */
+export type ScriptedCommand = readonly [ms: number, server: string, line: string, times?: number];
 
-/** The time in ms, the index of the machine, and the command, whose words are separated by spaces. */
-export type ScriptedCommand = readonly [ms: number, machine: number, line: string];
-
-/** It connects to each of its machines at `connectMs`, and never again. */
+/** It connects to each of its servers `leadMs` before the first command for it, and never again. */
 export const scriptedClient = (
   name: string,
-  { machines }: Topology,
-  connectMs: number,
+  { machines, processes }: Topology,
+  leadMs: number,
   commands: readonly ScriptedCommand[],
 ): OutsideSpec => {
-  const used = [...new Set(commands.map(([, machine]) => machine))];
-  const connect = (machine: number, connection: number): Arrival => [
-    connectMs * MICROS_PER_MS,
-    'connect',
-    connection,
-    bytes(machines[machine]?.address ?? ''),
-    PORT,
-  ];
-  const send = ([ms, machine, line]: ScriptedCommand): Arrival => [
+  const used = [...new Set(commands.map(([, server]) => server))];
+  const connect = (server: string, connection: number): Arrival => {
+    const process = processes.find((one) => one.name === server);
+    const machine = machines.find((one) => one.name === process?.machine);
+    const firstMs = commands.find(([, to]) => to === server)?.[0] ?? 0;
+    return [
+      Math.max(1, firstMs - leadMs) * MICROS_PER_MS,
+      'connect',
+      connection,
+      bytes(machine?.address ?? ''),
+      process?.port ?? 0,
+    ];
+  };
+  const send = ([ms, server, line, times = 1]: ScriptedCommand): Arrival => [
     ms * MICROS_PER_MS,
     'write',
-    used.indexOf(machine),
-    encodeCommand(line.split(' ').map((word) => bytes(word))),
+    used.indexOf(server),
+    bytes(encodeCommand(line.split(' ').map((word) => bytes(word))).repeat(times)),
   ];
-  return { name, zone: machines[0]?.zone ?? '', arrivals: [...used.map(connect), ...commands.map(send)] };
+  return {
+    name,
+    zone: machines[0]?.zone ?? '',
+    arrivals: [...used.map(connect), ...commands.map(send)].sort(([one], [other]) => one - other),
+  };
 };

@@ -1,18 +1,12 @@
 /** The elections of a cluster's replicas, from the requests and votes on its bus. */
 import type { Flight } from '../story/flights.ts';
-import type { OwnedSlots } from '../story/ownedSlots.ts';
+import { type OwnedSlots, ownersAt, votersIn } from '../story/ownedSlots.ts';
 import type { Change } from './gauges.ts';
 import type { Suspicion, Suspicions } from './suspicions.ts';
 import { BUS_TEXTS } from '../../../engine/cluster/busText.ts';
 
 /** An election stays on the stage for this long. Requests within it are one election. */
 const SHOWN_MICROS = 3_000_000;
-
-/** The number of different ranges of slots that nodes claim at a time. */
-export const shardsAt = (slots: readonly OwnedSlots[], time: number): number => {
-  const claimed = slots.map(({ changes }) => changes.findLast(({ at }) => at <= time)?.slots ?? '');
-  return new Set(claimed.filter((ranges) => ranges !== '')).size;
-};
 
 export const buildClusterElections = (
   flights: readonly Flight[],
@@ -29,7 +23,7 @@ export const buildClusterElections = (
   return [...elections].map(([node, own]) => ({
     node,
     changes: own.flatMap(({ at, votes }): readonly Change<Suspicion>[] => {
-      const needed = Math.floor(shardsAt(slots, at) / 2) + 1;
+      const needed = Math.floor(votersIn(ownersAt(slots, at)).length / 2) + 1;
       const state = (election: Suspicion['election'], count: number): Suspicion => ({
         suspect: null,
         isOdown: false,
@@ -41,7 +35,9 @@ export const buildClusterElections = (
       });
       const wonAt = slots
         .find((one) => one.node === node)
-        ?.changes.find((change) => change.at >= at && change.at < at + SHOWN_MICROS && change.slots !== '')?.at;
+        ?.changes.find(
+          (change) => change.at >= at && change.at < at + SHOWN_MICROS && change.value.ranges.length > 0,
+        )?.at;
       const stateAt = (time: number): Change<Suspicion> => ({
         at: time,
         value: state(time >= (wonAt ?? Infinity) ? 'won' : 'running', votes.filter((vote) => vote.at <= time).length),

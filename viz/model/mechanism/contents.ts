@@ -4,6 +4,7 @@
  */
 import type { DataPreview, KeyPreview } from '../../../engine/keyspace/preview.ts';
 import type { DataGauge } from '../../../sim/trace/traceEvent.ts';
+import { StatusReader, type Statuses } from './statuses.ts';
 
 export interface Content extends DataPreview {
   /** The simulated time from which it applies, in microseconds. */
@@ -17,9 +18,11 @@ export interface Content extends DataPreview {
 export interface NodeContents {
   readonly node: string;
   readonly changes: readonly Content[];
+  readonly statuses: Statuses;
 }
 
-interface Watched extends NodeContents {
+interface Watched {
+  readonly reader: StatusReader;
   readonly gauge: DataGauge;
   readonly changes: Content[];
   digest: number | null;
@@ -36,6 +39,10 @@ export const isSameKey = (one: KeyPreview, other: KeyPreview): boolean =>
 export const isSameValue = (one: KeyPreview, other: KeyPreview): boolean =>
   isSameKey(one, other) && one.size === other.size && one.items.join() === other.items.join();
 
+/** Either all cards of a run list their keys, or none does. */
+export const isSummarised = (contents: readonly NodeContents[]): boolean =>
+  contents.some(({ changes }) => changes.at(-1)?.isSummary === true);
+
 export class Contents {
   /** The number of changes of a node that are kept with all their keys. */
   detailedMax = 60;
@@ -44,7 +51,14 @@ export class Contents {
   private touchedAt = 0;
 
   add(gauge: DataGauge): void {
-    this.watched.set(gauge.name, { node: gauge.name, gauge, changes: [], digest: null, reads: 0, isReplaced: false });
+    this.watched.set(gauge.name, {
+      reader: new StatusReader(),
+      gauge,
+      changes: [],
+      digest: null,
+      reads: 0,
+      isReplaced: false,
+    });
   }
 
   /** Something is about to happen at a node. */
@@ -57,15 +71,33 @@ export class Contents {
     if (!this.touched.includes(watched)) this.touched.push(watched);
   }
 
+  /** A fault may change the disk of any node. */
+  touchAll(at: number): void {
+    for (const node of this.watched.keys()) this.touch(at, node, false);
+  }
+
+  readLog(at: number, node: string, message: string): void {
+    this.watched.get(node)?.reader.readLog(at, message);
+  }
+
   /** Of the nodes that have run a data server. */
   all(): readonly NodeContents[] {
     this.read();
-    return [...this.watched.values()].flatMap(({ node, changes }) => (changes.length === 0 ? [] : [{ node, changes }]));
+    return [...this.watched].flatMap(
+      ([
+        node,
+        {
+          changes,
+          reader: { statuses },
+        },
+      ]) => (changes.length === 0 ? [] : [{ node, changes, statuses }]),
+    );
   }
 
   private read(): void {
     for (let watched = this.touched.pop(); watched !== undefined; watched = this.touched.pop()) {
       const { gauge, changes, isReplaced } = watched;
+      watched.reader.read(this.touchedAt, gauge);
       const digest = gauge.digest();
       if (digest === watched.digest && !isReplaced) continue;
       watched.digest = digest;

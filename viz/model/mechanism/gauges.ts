@@ -3,6 +3,7 @@
  * not affect its trace hash.
  */
 import type { Gauge } from '../../../sim/trace/traceEvent.ts';
+import { firstNot } from '../sorted.ts';
 
 /** A value that applies from `at` (simulated microseconds) until the next change. */
 export interface Change<Value> {
@@ -12,7 +13,7 @@ export interface Change<Value> {
 
 /** The value at a time; `undefined` before the first change. */
 export const valueAt = <Value>(changes: readonly Change<Value>[] | undefined, time: number): Value | undefined =>
-  changes?.findLast(({ at }) => at <= time)?.value;
+  changes?.[firstNot(changes, ({ at }) => at <= time) - 1]?.value;
 
 /** The resolution, in simulated microseconds. */
 const SAMPLE_MICROS = 20_000;

@@ -44,12 +44,18 @@ export interface Holder {
   readonly since: number;
 }
 
-export const holdingsAt = (tree: WriteTree, holders: readonly Holder[], time: number): ReadonlyMap<string, Holding> => {
+/** `owners`: the primaries of a cluster, in the order of their colours. */
+export const holdingsAt = (
+  tree: WriteTree,
+  holders: readonly Holder[],
+  time: number,
+  owners: readonly string[],
+): ReadonlyMap<string, Holding> => {
   const { branches, nodes } = tree;
   const countOf = (position: Position): number => acknowledgedIn(tree, position);
   const longest = positionAt(tree.longest, time);
   const tracks = new Map(nodes.map((one) => [one.node, one]));
-  const terms = [...new Set(branches.map(({ author }) => author))].filter((author) => author !== '');
+  const terms = [...new Set([...owners, ...branches.map(({ author }) => author)])].filter((author) => author !== '');
   const all = holders.map((holder) => {
     const own = tracks.get(holder.name);
     const at = (part: 'memory' | 'disk'): Position => (own === undefined ? NO_WRITES : positionAt(own[part], time));

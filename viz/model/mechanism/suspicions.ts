@@ -1,4 +1,5 @@
 /** What each sentinel thinks of its primary over time: whether it is down, and how an election is going. */
+import type { SentinelNote } from '../../../engine/core/notes.ts';
 import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { domainEventsOf } from './domainEvents.ts';
@@ -18,6 +19,8 @@ export interface Suspicion {
   readonly epoch: number;
   /** Those that voted for it in that election. */
   readonly voters: readonly string[];
+  /** The `address:port` of each other sentinel that it knows. */
+  readonly peers?: readonly string[];
 }
 
 export interface Suspicions {
@@ -30,7 +33,8 @@ const CALM = { suspect: null, isOdown: false, election: 'none', epoch: -1, voter
 /** A sentinel's state for one monitored primary. */
 interface Watch {
   state: Suspicion;
-  readonly peers: Set<string>;
+  /** Their addresses, by ID. */
+  readonly peers: Map<string, string>;
 }
 
 export const buildSuspicions = (recording: Recording, { topology }: ExpandedScenario): readonly Suspicions[] => {
@@ -50,11 +54,11 @@ export const buildSuspicions = (recording: Recording, { topology }: ExpandedScen
     const sentinel = sentinels.get(event.kind === 'voted' ? (nodeOfId.get(event.candidate) ?? '') : event.node);
     if (sentinel === undefined || monitored === undefined) continue;
     const watch = sentinel.watches.get(monitored) ?? newWatch(sentinel.directives, monitored);
-    countPeers(watch.peers, event);
+    countPeers(watch.peers, event, recording);
     const change = changeOf(watch, event);
     if (change === null) continue;
     sentinel.watches.set(monitored, watch);
-    const changed = { ...watch.state, ...change };
+    const changed = { ...watch.state, ...change, peers: [...watch.peers.values()] };
     watch.state = { ...changed, needed: Math.max(changed.quorum, Math.floor((watch.peers.size + 1) / 2) + 1) };
     // Of several monitored primaries, one that is in trouble is shown.
     const states = [...sentinel.watches.values()].map(({ state }) => state);
@@ -67,10 +71,10 @@ export const buildSuspicions = (recording: Recording, { topology }: ExpandedScen
 
 const newWatch = (directives: readonly (readonly string[])[], name: string): Watch => ({
   state: { ...CALM, quorum: 0, needed: 1 },
-  peers: new Set(
+  peers: new Map(
     directives
       .filter(([, what, primary]) => what === 'known-sentinel' && primary === name)
-      .map((words) => words[5] ?? ''),
+      .map(([, , , host, port, id = '']) => [id, `${host}:${port}`]),
   ),
 });
 
@@ -110,9 +114,10 @@ const changeOf = (watch: Watch, event: DomainEvent): Partial<Suspicion> | null =
   }
 };
 
-const countPeers = (peers: Set<string>, event: DomainEvent): void => {
+const countPeers = (peers: Map<string, string>, event: DomainEvent, recording: Recording): void => {
+  const note = recording.detail(event.event - 1)?.['note'] as SentinelNote | undefined;
   // Discovering a known peer again means that the sentinel has restarted without its configuration.
   if (event.kind === 'reset' || (event.kind === 'sentinelFound' && peers.has(event.id))) peers.clear();
-  if (event.kind === 'sentinelFound') peers.add(event.id);
+  if (event.kind === 'sentinelFound') peers.set(event.id, note?.instance ?? '');
   else if (event.kind === 'sentinelDropped') peers.delete(event.id);
 };

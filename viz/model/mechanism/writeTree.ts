@@ -38,14 +38,23 @@ export interface Track {
   readonly count: readonly number[];
 }
 
+export interface NodeTracks {
+  readonly node: string;
+  readonly memory: Track;
+  /** What is in its RDB file or fsynced to its AOF. */
+  readonly disk: Track;
+  readonly rdb: Track;
+  /** What is written to its AOF, whether fsynced or not. */
+  readonly aof: Track;
+}
+
 export interface WriteTree {
   readonly branches: readonly Branch[];
   /** For each branch: the `count` of each write in it that the ledger counts as acknowledged, ascending. */
   readonly acknowledged: readonly (readonly number[])[];
   /** The most writes that any node has had so far. */
   readonly longest: Track;
-  /** `disk`: what is in its RDB file or fsynced to its AOF. */
-  readonly nodes: readonly { readonly node: string; readonly memory: Track; readonly disk: Track }[];
+  readonly nodes: readonly NodeTracks[];
   /** The positions of the writes that were asked for. */
   readonly located: readonly Position[];
 }
@@ -130,11 +139,16 @@ class OpenNode {
   readonly disk: OpenTrack = new OpenTrack();
   history: History | null = null;
   isReplica = false;
-  rdb: Position = NO_WRITES;
-  aof: Position = NO_WRITES;
+  readonly rdb: OpenTrack = new OpenTrack();
+  readonly aof: OpenTrack = new OpenTrack();
+  readonly synced: OpenTrack = new OpenTrack();
 }
 
-const SYNCED = hashText('synced');
+const [WRITTEN, SYNCED] = [hashText('written'), hashText('synced')];
+
+/** Branches are numbered in the order of their creation, so the later position has the larger number. */
+const laterOf = (one: Position, other: Position): Position =>
+  (one.branch - other.branch || one.count - other.count) > 0 ? one : other;
 
 class Builder {
   readonly branches: Branch[] = [];
@@ -147,14 +161,18 @@ class Builder {
     const word = recording.word(row);
     if (word === 'write') this.write(node, recording.nodeName(row), at, offset);
     else if (word === 'stream' && node.isReplica) node.memory.move(at, resolve(node.history, offset));
-    else if (word === 'logged' && recording.rows.b[row] === SYNCED) node.aof = resolve(node.history, offset);
+    else if (word === 'logged' && recording.rows.b[row] === WRITTEN) node.aof.move(at, resolve(node.history, offset));
+    else if (word === 'logged' && recording.rows.b[row] === SYNCED) {
+      node.synced.move(at, resolve(node.history, offset));
+      // A rewritten AOF may hold other data than the file that it replaces.
+      if (node.synced.last.count > node.aof.last.count || node.synced.last.count === node.memory.last.count)
+        node.aof.move(at, node.synced.last);
+    }
     const note = recording.detail(row)?.['note'] as Note | undefined;
     if (note?.kind === 'role') node.isReplica = note.role === 'replica';
-    else if (note?.kind === 'saved') node.rdb = resolve(this.histories.get(note.id), note.offset);
+    else if (note?.kind === 'saved') node.rdb.move(at, resolve(this.histories.get(note.id), note.offset));
     else if (note?.kind === 'history') this.adopt(node, at, note);
-    // Branches are numbered in the order of their creation, so the later file has the larger number.
-    const { rdb, aof } = node;
-    node.disk.move(at, (rdb.branch - aof.branch || rdb.count - aof.count) > 0 ? rdb : aof);
+    node.disk.move(at, laterOf(node.rdb.last, node.synced.last));
   }
 
   /** `offsets`: of writes, by replication ID. Returns their counts by branch. */
@@ -200,8 +218,8 @@ class Builder {
     node.memory.move(at, position);
     // A start shows what the files really held.
     if (reason !== 'start' && reason !== 'load') return;
-    for (const file of ['rdb', 'aof'] as const)
-      if (sharedPosition(this.branches, node[file], position).count < node[file].count) node[file] = position;
+    for (const file of [node.rdb, node.aof, node.synced])
+      if (sharedPosition(this.branches, file.last, position).count < file.last.count) file.move(at, position);
   }
 }
 
@@ -229,7 +247,13 @@ export const buildWriteTree = (
     branches: builder.branches,
     acknowledged: builder.countsOf(recording.acknowledged),
     longest: closed(builder.longest),
-    nodes: [...nodes].map(([node, { memory, disk }]) => ({ node, memory: closed(memory), disk: closed(disk) })),
+    nodes: [...nodes].map(([node, { memory, disk, rdb, aof }]) => ({
+      node,
+      memory: closed(memory),
+      disk: closed(disk),
+      rdb: closed(rdb),
+      aof: closed(aof),
+    })),
     located: places.map((place) => builder.locate(place)),
   };
 };

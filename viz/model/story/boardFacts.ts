@@ -82,6 +82,7 @@ export const buildBoard = (
   const lost = losses
     .map(({ write, row }, index) => ({
       command: operationText(write.operation),
+      acknowledgedMs: isTyped(write) === 1 ? null : write.acknowledgedMs,
       row,
       position: writes.located[index] as Position,
     }))

@@ -2,20 +2,26 @@
  * How things stand at one time, as people draw them on a whiteboard: who is what, who follows whom, whom the sentinels
  * look at, what clients were told last. A pure function of what the page was told of the run.
  */
+import type { ClusterStatus, ReplicationStatus } from '../../../engine/server/observe/status.ts';
+import type { LessonDiagram } from '../../../scenarios/catalog/lessons/lesson.ts';
+import type { Flight } from './flights.ts';
 import type { Belief } from '../beliefs.ts';
 import type { FaultSpan } from '../faults.ts';
 import { type Lane, type LaneState, isDeployed } from '../lanes.ts';
-import { type Card, Cards, type FollowedWrite } from '../mechanism/cards.ts';
+import { type Card, Cards, type FollowedWrite, type StoredFile } from '../mechanism/cards.ts';
 import type { PodState } from '../mechanism/conditions.ts';
 import { valueAt } from '../mechanism/gauges.ts';
 import { type Holding, holdingsAt } from '../mechanism/holdings.ts';
 import type { Suspicion } from '../mechanism/suspicions.ts';
-import { FATES, type Fate } from '../operations.ts';
+import { type Fate } from '../operations.ts';
 import { firstNot } from '../sorted.ts';
 import type { TimerSpan } from '../timers.ts';
 import type { RunView } from '../runStore.ts';
-import { HEARD_MICROS, columnAt, toldLast } from './told.ts';
+import { toldAt } from './told.ts';
 import { BETWEEN_SERVERS } from '../../../sim/proxy/proxyConfig.ts';
+import { type OwnedRange, ownersAt, rangesText } from './ownedSlots.ts';
+import { type FileKind, replicationAt, seriesAt } from '../mechanism/statuses.ts';
+import { isSummarised } from '../mechanism/contents.ts';
 
 /** What a whiteboard is drawn from: of a run, or of one that was recorded. */
 export type BoardSource = Pick<
@@ -26,6 +32,8 @@ export type BoardSource = Pick<
   readonly isLive?: true;
   /** A partition is drawn as a cut link, since the client reaches both sides. */
   readonly hasNoSides?: true;
+  /** Of a lesson that shows only some things. */
+  readonly diagram?: LessonDiagram;
 };
 
 export interface BoardServer {
@@ -36,7 +44,7 @@ export interface BoardServer {
   readonly holds: string | null;
   /** Of a proxy: the servers to which it sends new connections. */
   readonly routes?: readonly string[];
-  /** Of a cluster's node: the slots that it holds to be its own. */
+  /** Of a cluster's node: the slots that it claims. Of a dead one: those that no other has taken over. */
   readonly slots: string;
   /** Kinds of faults that stand on it. */
   readonly troubles: readonly string[];
@@ -46,6 +54,14 @@ export interface BoardServer {
   readonly holding?: Holding;
   /** Of a data node whose data can be observed: its keys and values. */
   readonly card?: Card;
+  readonly replication?: ReplicationStatus | undefined;
+  readonly files?: Readonly<Record<FileKind, StoredFile | null>>;
+  /** With names in place of IDs. */
+  readonly cluster?: ClusterStatus;
+  /** Of a running sentinel: the others that it knows. */
+  readonly peers?: readonly string[];
+  /** Of a running sentinel: its primary does not reply. */
+  readonly isWaiting?: boolean;
   /** Of a running sentinel, or a candidate in a cluster; its `suspect` is the name of a node. */
   readonly suspicion?: Suspicion;
   /** Why a running process does not reply. */
@@ -60,6 +76,8 @@ export interface BoardClient {
   /** Whom it talks to; null: it does not know. */
   readonly server: string | null;
   readonly told: Fate | null;
+  /** The first word of its last reply, if that is an error, such as `MOVED`. */
+  readonly error?: string;
   /** The key of the lock that it believes it holds; empty if it holds none. Null: it asks for no locks. */
   readonly lock: string | null;
   /** An instance of an application: its process may be dead, or played from a tape that has an end. */
@@ -71,6 +89,8 @@ export interface BoardState {
   readonly clients: readonly BoardClient[];
   /** Partitions that stand. */
   readonly cuts: readonly FaultSpan[];
+  /** Of a cluster. */
+  readonly slots: readonly OwnedRange[];
 }
 
 export const PRIORITY_DEFAULT = 100;
@@ -98,17 +118,23 @@ export class Board {
   private readonly cards: ReadonlyMap<string, Cards>;
   /** The server of each client that asks no other; null if it asks several. */
   private readonly asked: Map<string, string | null> = new Map();
+  /** The requests and replies of each client. */
+  private readonly exchanges: Map<string, Flight[]> = new Map();
 
   /** `followed`: the write to follow among many. */
   constructor(source: BoardSource, followed: FollowedWrite | null = null) {
     const { contents, locks, writes: tree } = source.board;
     const lockKeys = new Set(locks.map(({ key }) => key));
+    const isSummary = isSummarised(contents);
     this.source = source;
-    this.cards = new Map(contents.map((own) => [own.node, new Cards({ ...own, tree, lockKeys, followed })]));
+    this.cards = new Map(contents.map((own) => [own.node, new Cards({ ...own, tree, lockKeys, followed, isSummary })]));
     this.names = new Map(source.names);
     this.beliefs = new Map(source.beliefs.map((belief) => [belief.believer, belief]));
     for (const { kind, from, to } of source.board.flights)
       if (kind === 'ask') this.asked.set(from, this.asked.has(from) && this.asked.get(from) !== to ? null : to);
+    for (const { kind, to } of source.board.flights) if (kind === 'reply') this.exchanges.set(to, []);
+    for (const flight of source.board.flights)
+      (this.exchanges.get(flight.from) ?? this.exchanges.get(flight.to))?.push(flight);
   }
 
   /** `isCovered`: what is lost only later is not told yet. */
@@ -119,12 +145,28 @@ export class Board {
     const holders = servers
       .filter(({ kind }) => kind === 'data')
       .map((server) => ({ ...server, since: at(this.beliefs.get(server.name)?.spans ?? [], time)?.from ?? 0 }));
-    const holdings = holdingsAt(this.source.board.writes, holders, time);
+    const { writes, slots: claims } = this.source.board;
+    const holdings = holdingsAt(
+      writes,
+      holders,
+      time,
+      claims.map(({ node }) => node),
+    );
+    const slots = ownersAt(claims, time);
+    const isSilent = (name: string | null): boolean =>
+      servers.some((one) => one.name === name && (one.state === 'dead' || one.state === 'paused'));
     return {
       servers: servers.map((server) => {
-        const holding = holdings.get(server.name);
-        return holding === undefined ? server : { ...server, holding };
+        const { name, kind, state, holds, timeLeft } = server;
+        const holding = holdings.get(name);
+        return {
+          ...server,
+          ...(holding !== undefined && { holding }),
+          ...(state === 'dead' && { slots: rangesText(slots.filter(({ owner }) => owner === name)) }),
+          ...(kind === 'sentinel' && { isWaiting: timeLeft !== null || isSilent(holds) }),
+        };
       }),
+      slots,
       clients: lanes.filter(({ kind }) => kind === 'client').map((lane) => this.client(lane, time, isCovered)),
       cuts: standing.filter(({ groups }) => groups.length > 1),
     };
@@ -153,6 +195,13 @@ export class Board {
     );
     const holds = state === 'dead' ? null : this.holds(name, time);
     const changes = this.source.board.slots.find(({ node }) => node === name)?.changes ?? [];
+    const troubles = [
+      ...new Set(
+        standing
+          .filter(({ groups, names }) => groups.length === 0 && (names.includes(name) || names.includes(machine)))
+          .map((fault) => fault.kind),
+      ),
+    ];
     return {
       name,
       kind: kind === 'sentinel' || kind === 'proxy' ? kind : 'data',
@@ -160,17 +209,30 @@ export class Board {
       holds,
       ...(card === null ? {} : { card }),
       ...(kind === 'proxy' ? { routes: holds?.split(BETWEEN_SERVERS) ?? [] } : {}),
-      slots: changes.findLast((change) => change.at <= time)?.slots ?? '',
-      troubles: [
-        ...new Set(
-          standing
-            .filter(({ groups, names }) => groups.length === 0 && (names.includes(name) || names.includes(machine)))
-            .map((fault) => fault.kind),
-        ),
-      ],
+      slots: rangesText(valueAt(changes, time)?.ranges ?? []),
+      troubles,
       timeLeft: timer === undefined ? null : (timer.to - time) / (timer.to - this.beginOf(timer)),
       ...this.conditionsOf(name, state, holds, time),
+      ...this.statusOf(name, time, troubles.includes('power')),
     };
+  }
+
+  private statusOf(name: string, time: number, isOff: boolean): Partial<BoardServer> {
+    const cards = this.cards.get(name);
+    const statuses = this.source.board.contents.find(({ node }) => node === name)?.statuses;
+    if (cards === undefined || statuses === undefined) return {};
+    const cluster = seriesAt(statuses.cluster, time);
+    return {
+      replication: replicationAt(statuses, time),
+      files: { rdb: cards.fileAt('rdb', time, isOff), aof: cards.fileAt('aof', time, isOff) },
+      ...(cluster !== null && {
+        cluster: { ...cluster, suspected: this.named(cluster.suspected), failed: this.named(cluster.failed) },
+      }),
+    };
+  }
+
+  private named(places: readonly string[]): readonly string[] {
+    return places.map((place) => this.names.get(place) ?? place).sort();
   }
 
   private conditionsOf(name: string, state: LaneState, holds: string | null, time: number): Partial<BoardServer> {
@@ -187,7 +249,10 @@ export class Board {
       ...(isBusy ? { condition: isLoading ? 'loading' : 'blocked' } : {}),
       ...(suspicion === undefined || holds === null
         ? {}
-        : { suspicion: { ...suspicion, suspect: this.names.get(suspect ?? '') ?? suspect } }),
+        : {
+            suspicion: { ...suspicion, suspect: this.names.get(suspect ?? '') ?? suspect },
+            peers: this.named(suspicion.peers ?? []),
+          }),
     };
   }
 
@@ -201,10 +266,7 @@ export class Board {
 
   private client({ name, spans }: Lane, time: number, isCovered: boolean): BoardClient {
     const told = this.source.board.told.find(({ client }) => client === name);
-    // A column holds all that happens in its time, so the first would show replies before any request.
-    const isEarly = this.source.isLive !== true && columnAt(time, this.source.endAt) === 0;
-    const last = told === undefined || isEarly ? 0 : toldLast(told, this.source.endAt, time - HEARD_MICROS, time);
-    const fate = FATES[last - 1] ?? null;
+    const { fate, error } = toldAt(told, this.exchanges.get(name) ?? [], this.source, time);
     const holds = this.source.board.locks.filter(({ client }) => client === name);
     const app = this.source.board.apps.find((one) => one.name === name);
     return {
@@ -212,6 +274,7 @@ export class Board {
       server: this.beliefs.has(name) ? this.holds(name, time) : (this.asked.get(name) ?? null),
       lock: holds.length === 0 ? null : (holds.find(({ from, to }) => from <= time && time < to)?.key ?? ''),
       told: isCovered && fate === 'lost' ? 'acknowledged' : fate,
+      ...(error !== undefined && { error }),
       app:
         app === undefined
           ? null

@@ -11,7 +11,8 @@ import type { Recording } from '../recording.ts';
 import { electionText, isSnapshot, replyLine, requestText } from './messageText.ts';
 import { SNAPSHOT_TEXT } from '../../../sim/trace/messageDecoder.ts';
 
-export const FLIGHT_KINDS = ['ask', 'reply', 'copy', 'vote', 'order'] as const;
+/** `protocol`: any other message, which is drawn only if a lesson speaks of it. */
+export const FLIGHT_KINDS = ['ask', 'reply', 'copy', 'vote', 'order', 'protocol'] as const;
 export type FlightKind = (typeof FLIGHT_KINDS)[number];
 
 export interface Flight {
@@ -23,6 +24,7 @@ export interface Flight {
   readonly kind: FlightKind;
   /** Its commands or its reply; only their name if its bytes were not kept. */
   readonly text: string;
+  readonly isError?: true;
 }
 
 /** A message of the trace. `payload`: its first bytes, or empty. */
@@ -56,7 +58,7 @@ const OF_CHECKS: readonly string[] = ['', 'bytes', 'PING'];
 export const flightKindOf = (word: string, payload: string, from: LaneKind, to: LaneKind): FlightKind | null => {
   if (word === VOTE) return 'vote';
   if (word === 'bus') return electionText(payload) === '' ? null : 'vote';
-  if (word === '') return null;
+  if (word === '' || (word === 'bytes' && from === 'client')) return null;
   if (to === 'client') return from === 'data' || from === 'proxy' ? 'reply' : null;
   if (from === 'client') return to === 'data' || to === 'proxy' ? 'ask' : null;
   if (to !== 'data') return null;
@@ -97,7 +99,15 @@ export const buildFlights = (
   const distance = Math.max(DISTANCE_MICROS, recording.endAt / ALIKE_MAX);
   const flightOf = (kind: FlightKind, message: Message): Flight => {
     const { sentAt, at, from, to } = message;
-    return { sentAt, at, from, to, kind, text: textOf(kind, message) };
+    return {
+      sentAt,
+      at,
+      from,
+      to,
+      kind,
+      text: textOf(kind, message),
+      ...(message.payload.startsWith('-') && { isError: true }),
+    };
   };
   const arrived = [...alike.values()].flatMap(({ kind, indexes }) => {
     let lastAt = -Infinity;

@@ -2,8 +2,10 @@
  * What each client was told, over the whole run: the gravest answer in each of equal parts of it. The whiteboard writes
  * it below the client, and the timeline draws it.
  */
-import { type OperationColumns, gravestByColumn } from '../operations.ts';
+import { FATES, type Fate, type OperationColumns, gravestByColumn } from '../operations.ts';
+import type { Flight } from './flights.ts';
 import type { Recording } from '../recording.ts';
+import { firstNot } from '../sorted.ts';
 
 export interface Told {
   readonly client: string;
@@ -68,4 +70,24 @@ export const toldLast = ({ strip }: Told, endAt: number, from: number, to: numbe
   for (let place = columnAt(to, endAt); place >= columnAt(from, endAt); place--)
     if (strip[place] !== 0) return strip[place] as number;
   return 0;
+};
+
+/** How a client's last request has ended by `time`. `exchanges`: its requests and replies, if the run keeps them all. */
+export const toldAt = (
+  told: Told | undefined,
+  exchanges: readonly Flight[],
+  { endAt, isLive }: { readonly endAt: number; readonly isLive?: true },
+  time: number,
+): { readonly fate: Fate | null; readonly error?: string | undefined } => {
+  const next = firstNot(exchanges, ({ at }) => at <= time);
+  const last = exchanges[next - 1];
+  if (told === undefined) return { fate: null };
+  if ((exchanges[next]?.sentAt ?? Infinity) <= time) return { fate: 'unknown' };
+  if (last?.isError === true && last.at > time - HEARD_MICROS)
+    return { fate: 'failed', error: last.text.split(' ')[0] };
+  // A column also holds replies that are still to come.
+  const isReplied = isLive === true || (last?.kind === 'reply' && columnAt(last.at, endAt) === columnAt(time, endAt));
+  const until = isReplied ? time : time - (endAt + 1) / TOLD_COLUMNS;
+  const fate = until < 0 ? null : (FATES[toldLast(told, endAt, time - HEARD_MICROS, until) - 1] ?? null);
+  return { fate };
 };

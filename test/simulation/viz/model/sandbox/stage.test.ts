@@ -1,7 +1,6 @@
 /** What the stage draws and tells of a session: data, messages, voters, and what is pending. */
 import { describe, expect, test } from 'vitest';
 import { InteractiveRun } from '../../../../../sim/live/interactiveRun.ts';
-import { shardsAt } from '../../../../../viz/model/mechanism/clusterElections.ts';
 import { tallyOf } from '../../../../../viz/model/mechanism/tallies.ts';
 import { votersOf } from '../../../../../viz/model/mechanism/voters.ts';
 import { forecast, latestOf, pendingOf } from '../../../../../viz/model/sandbox/forecast.ts';
@@ -12,15 +11,18 @@ import { Board } from '../../../../../viz/model/story/boardState.ts';
 import type { Flight } from '../../../../../viz/model/story/flights.ts';
 import { HEAL, isolate, kill, playOn, played, restart } from '../../../../unit/viz/model/sandbox/playing.ts';
 
-const serversOf = (sandbox: Sandbox) => new Board(sandbox.frames.scene().board).stateAt(sandbox.run.nowMicros).servers;
+const stateOf = (sandbox: Sandbox) => new Board(sandbox.frames.scene().board).stateAt(sandbox.run.nowMicros);
+const serversOf = (sandbox: Sandbox) => stateOf(sandbox).servers;
 const flightsOf = (sandbox: Sandbox) => sandbox.frames.scene().board.board.flights;
 const cardOf = (sandbox: Sandbox, node: string) =>
   serversOf(sandbox)
     .find(({ name }) => name === node)
     ?.card?.data.map(({ what, state, isOnDisk }) =>
-      [typeof what === 'string' ? what : `${what.key}=${what.items.join()}`, state, ...(isOnDisk ? ['disk'] : [])].join(
-        ' ',
-      ),
+      [
+        'command' in what ? what.command : `${what.key}=${what.items.join()}`,
+        state,
+        ...(isOnDisk ? ['disk'] : []),
+      ].join(' '),
     );
 const lastReply = (sandbox: Sandbox) => sandbox.frames.scene().exchanges.at(-1)?.reply;
 
@@ -107,27 +109,26 @@ describe('a message', () => {
 describe('voters', () => {
   test('the majority of a cluster is that of its primaries, not of its machines', () => {
     const sandbox = played(STARTS.cluster, isolate('n1', 'n2'), 1);
-    const shards = shardsAt(sandbox.frames.scene().board.board.slots, sandbox.run.nowMicros);
     expect(
       [
         ['n1', 'n2'],
         ['n3', 'n4', 'n5', 'n6'],
-      ].map((side) => votersOf(side, serversOf(sandbox), shards)),
+      ].map((side) => votersOf(side, stateOf(sandbox))),
     ).toEqual([
       { kind: 'primaries', count: 2, all: 3, isMajority: true },
       { kind: 'primaries', count: 1, all: 3, isMajority: false },
     ]);
   });
 
+  test('a primary that has been replaced no longer counts on its side', () => {
+    const state = stateOf(played(STARTS.cluster, isolate('n1'), 10));
+    expect([['n1'], ['n2', 'n3', 'n4', 'n5', 'n6']].map((side) => votersOf(side, state)?.count)).toEqual([0, 3]);
+  });
+
   test('a dead sentinel is no voter, and without sentinels nobody is', () => {
-    const servers = serversOf(played(STARTS.sentinel, kill('s2')));
-    expect(votersOf(['n3', 's2', 's3'], servers, 0)).toEqual({
-      kind: 'sentinels',
-      count: 1,
-      all: 3,
-      isMajority: false,
-    });
-    expect(votersOf(['n1'], serversOf(played(STARTS.replication)), 0)).toBeNull();
+    const state = stateOf(played(STARTS.sentinel, kill('s2')));
+    expect(votersOf(['n3', 's2', 's3'], state)).toEqual({ kind: 'sentinels', count: 1, all: 3, isMajority: false });
+    expect(votersOf(['n1'], stateOf(played(STARTS.replication)))).toBeNull();
   });
 
   test("a cluster's election names who voted", () => {

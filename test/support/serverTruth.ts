@@ -1,0 +1,101 @@
+/** What the servers of a run report, and what their disks hold, at one instant. It uses nothing of the web UI. */
+import { type Bytes, bytes } from '../../engine/index.ts';
+import { partition } from '../../scenarios/authoring/plan.ts';
+import { topologyOf } from '../../scenarios/authoring/topologies.ts';
+import { consoleProgram, newConsoleAnswers } from '../../sim/client/console.ts';
+import type { DataDirectory } from '../../sim/disk/dataDirectory.ts';
+import { Visit, ask } from '../../sim/run/visit.ts';
+import type { ExpandedScenario } from '../../sim/scenario.ts';
+import { passwordOf } from '../../sim/topology/topology.ts';
+
+/** A server that is paused or busy does not reply in this time. */
+const REPLY_MICROS = 20_000;
+
+const fieldsOf = (reply: unknown): Record<string, string> =>
+  Object.fromEntries([...String(reply).matchAll(/^(\w+):(.*?)\r?$/gm)].map(([, name, value]) => [name, value]));
+
+const bytesOf = (directory: DataDirectory, pattern: RegExp): number | null => {
+  const files = directory.paths().flatMap((path) => (pattern.test(path) ? (directory.find(path) ?? []) : []));
+  return files.length === 0 ? null : files.reduce((sum, { size }) => sum + size, 0);
+};
+
+/** Starts another server on a copy of the files, and returns its strings as `key = value`. */
+export const keysOnDisk = (directory: DataDirectory, file: 'rdb' | 'aof'): string[] => {
+  const topology = topologyOf('copy', [{ name: 'n', directives: [['appendonly', file === 'aof' ? 'yes' : 'no']] }]);
+  const times = { durationMs: 5000, settlingMs: 1000 };
+  const rest = {
+    name: 'copy',
+    teaches: '',
+    workload: { clients: [], probes: [] },
+    plan: [],
+    expects: { verdicts: {} },
+  };
+  const visit = new Visit({ ...rest, ...times, topology }, 1);
+  visit.world.process('n')?.directory.copyFrom(directory);
+  visit.advance(1e6);
+  const keys = ask(visit.world, 'n', [['KEYS', '*']]).replies[0] as Bytes[];
+  return keys
+    .map((key) => `${key} = ${(ask(visit.world, 'n', [['GET', key]]).replies[0] as string).slice(0, 40)}`)
+    .sort();
+};
+
+export interface ServerTruth {
+  readonly name: string;
+  readonly directory: DataDirectory;
+  readonly rdbBytes: number | null;
+  readonly aofBytes: number | null;
+  /** The fields of INFO and CLUSTER INFO. Empty if the server does not reply. */
+  readonly info: Record<string, string>;
+  /** The lines of CLUSTER NODES. */
+  readonly nodes: readonly { name: string; flags: string[]; busPort: number; epoch: number; slots: string[] }[];
+}
+
+/** All links are cut after `at`, so that no message on its way changes the replies. */
+export const truthAt = (scenario: ExpandedScenario, seed: number, at: number): ServerTruth[] => {
+  const { topology, workload, plan } = scenario;
+  const everyone = [...topology.machines, ...workload.clients, ...workload.probes, ...(workload.outside ?? [])];
+  const cut = partition(
+    { atMicros: at + 1 },
+    everyone.map(({ name }) => [name]),
+  );
+  const visit = new Visit({ ...scenario, plan: [...plan, cut] }, seed);
+  const { world } = visit;
+  visit.advance(at);
+  const nameAt = (place: string) => world.observers.places.node(bytes(place))?.name ?? place;
+  const asked = topology.processes.map((spec) => {
+    const { directory, machine } = world.process(spec.name)!;
+    const answers = newConsoleAnswers();
+    const commands = [['INFO'], ['CLUSTER', 'INFO'], ['CLUSTER', 'NODES']];
+    const program = consoleProgram(
+      { host: machine.address, port: spec.port },
+      passwordOf(spec) ?? undefined,
+      commands,
+      answers,
+    );
+    const { zone } = topology.machines.find(({ name }) => name === spec.machine)!;
+    world.addClientProcess(world.freeName('console'), zone, program).start();
+    const sizes = {
+      rdbBytes: bytesOf(directory, /^dump\.rdb$/),
+      aofBytes: bytesOf(directory, /\/appendonly\.aof\.\d/),
+    };
+    return { name: spec.name, directory, ...sizes, answers };
+  });
+  visit.advance(at + REPLY_MICROS);
+  return asked.map(
+    ({
+      answers: {
+        replies: [info, cluster, nodes],
+      },
+      ...server
+    }) => ({
+      ...server,
+      info: nodes === undefined ? {} : { ...fieldsOf(info), ...fieldsOf(cluster) },
+      nodes: (typeof nodes === 'string' ? nodes.trim().split('\n') : []).map((line) => {
+        const [, address = '', flags = '', , , , epoch, , ...slots] = line.split(' ');
+        const [place = '', bus = ''] = address.split('@');
+        const name = flags.includes('myself') ? server.name : nameAt(place);
+        return { name, flags: flags.split(','), busPort: parseInt(bus), epoch: Number(epoch), slots };
+      }),
+    }),
+  );
+};

@@ -1,0 +1,109 @@
+/** The bar of a cluster's 16,384 slots, coloured by owner, with the slots of a few keys marked below it. */
+import { SLOTS, keySlot } from '../../engine/cluster/slots.ts';
+import { bytes } from '../../engine/core/bytes.ts';
+import { isKey } from '../model/mechanism/cards.ts';
+import { isSummarised } from '../model/mechanism/contents.ts';
+import type { BoardSource, BoardState } from '../model/story/boardState.ts';
+import { rangesText } from '../model/story/ownedSlots.ts';
+import { text } from '../texts/text.ts';
+import { Keyed, say, set, svg } from '../ui/svg.ts';
+import { callIt } from './card.ts';
+import { printable } from './dataLines.ts';
+import { Labels, widthOf } from './labels.ts';
+import { termClass } from './writeStrip.ts';
+
+const [BAR, GAP, KEY_ROW] = [19, 3, 20];
+/** A single slot stays visible. */
+const RANGE_WIDTH_MIN = 5;
+const MARKS_MAX = 8;
+
+/** 0 unless the run has a cluster. */
+export const slotBarHeight = ({ board: { slots, contents } }: BoardSource): number =>
+  slots.length === 0 ? 0 : BAR + GAP + (isSummarised(contents) ? 0 : KEY_ROW);
+
+/** The class that gives an owner's colour to its slots, its shard and its writes. */
+export const ownerClass = ({ board }: BoardSource, owner: string): string =>
+  termClass(board.slots.findIndex(({ node }) => node === owner));
+
+const keysBySlot = ({ servers }: BoardState, further: readonly string[]): readonly (readonly [number, string[]])[] => {
+  const held = servers.flatMap(({ card }) =>
+    (card?.data ?? []).flatMap(({ what, state }) => (state === 'held' && isKey(what) ? [what.key] : [])),
+  );
+  const found = new Map<number, string[]>();
+  for (const key of new Set([...further, ...held])) {
+    const slot = keySlot(bytes(key));
+    found.set(slot, [...(found.get(slot) ?? []), printable(key)].sort());
+  }
+  return [...found].slice(0, MARKS_MAX);
+};
+
+export class SlotBar {
+  private readonly track = svg('rect', { class: 'track', height: BAR });
+  private readonly layers = [svg('g'), svg('g'), svg('g')] as const;
+  readonly root: SVGGElement = svg('g', { class: 'slot-bar' }, this.track, ...this.layers);
+  /** Narrow ranges are widened, so they lie on top of the others. */
+  private readonly ranges = this.layers
+    .slice(0, 2)
+    .map(
+      (layer) =>
+        new Keyed(layer, () => svg('g', {}, svg('title'), svg('rect', { height: BAR }), svg('text', { y: 14 }))),
+    );
+  private readonly marks = new Keyed(this.layers[2], () =>
+    svg('g', { class: 'slot-key' }, svg('title'), svg('path', { d: `M0 ${BAR - 1}l-5 7h10Z` }), svg('text')),
+  );
+
+  /** It stands above the origin. `keys` are marked in addition to those on the cards. */
+  draw(
+    source: BoardSource,
+    state: BoardState,
+    width: number,
+    keys: readonly string[],
+    shortOf: (name: string) => string,
+  ): void {
+    const height = slotBarHeight(source);
+    const xOf = (slot: number): number => (width * slot) / SLOTS;
+    set(this.root, { display: height === 0 ? 'none' : 'inline', transform: `translate(0,${-height})` });
+    set(this.track, { width });
+    for (const [layer, ranges] of this.ranges.entries())
+      ranges.sync(
+        state.slots.filter(({ first, last }) => Number(xOf(last + 1 - first) < RANGE_WIDTH_MIN) === layer),
+        ({ first }) => String(first),
+        (group, range) => {
+          const { first, last, owner } = range;
+          const wide = Math.max(RANGE_WIDTH_MIN, xOf(last + 1 - first));
+          const slots = rangesText([range]);
+          const said = text('slots.range', { owner, slots });
+          const isDead = state.servers.some((one) => one.name === owner && one.state === 'dead');
+          const wordings = [said, `${shortOf(owner)}: ${slots}`, shortOf(owner)];
+          set(group, { class: `slot-range ${ownerClass(source, owner)}${isDead ? ' unserved' : ''}` });
+          callIt(group, said);
+          set(group.children[1] as Element, { x: Math.min(xOf(first), width - wide), width: wide });
+          set(group.children[2] as Element, { x: xOf(first) + wide / 2 });
+          say(group.children[2] as Element, wordings.find((one) => widthOf(one, true) < wide - 8) ?? '');
+        },
+      );
+    const labels = new Labels();
+    this.marks.sync(
+      height > BAR + GAP ? keysBySlot(state, keys) : [],
+      ([slot]) => String(slot),
+      (group, [slot, names]) => {
+        const said = text('slots.key', { keys: names.join(', '), slot: String(slot) });
+        set(group, { transform: `translate(${xOf(slot).toFixed(1)},0)` });
+        callIt(group, said);
+        const y = BAR + 18;
+        labels.add({
+          element: group.lastElementChild as SVGElement,
+          origin: { x: xOf(slot), y: 0 },
+          wordings: [said, `${names[0]}: ${slot}`, String(slot)],
+          spots: [
+            { x: 0, y },
+            { x: -5, y, anchor: 'start' },
+            { x: 5, y, anchor: 'end' },
+          ],
+          rank: 0,
+        });
+      },
+    );
+    labels.place(width, height);
+  }
+}

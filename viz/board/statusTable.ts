@@ -1,0 +1,81 @@
+/** The table below the diagram, which shows offsets or files, and the two buttons that open it. */
+import type { BoardSource, BoardState } from '../model/story/boardState.ts';
+import { text } from '../texts/text.ts';
+import { button, element } from '../ui/dom.ts';
+import { type Cell, fileRows, offsetRows } from './statusRows.ts';
+
+const TABLES = { offsets: offsetRows, files: fileRows } as const;
+type TableName = keyof typeof TABLES;
+const NAMES = Object.keys(TABLES) as readonly TableName[];
+
+/** With more data nodes, the diagram needs the room. */
+const OPEN_NODES_MAX = 3;
+
+/** A lesson's own table; else the files of a single server, or the offsets of plain replication. */
+const usualTable = ({ diagram, lanes, board }: BoardSource): TableName | null => {
+  if (diagram !== undefined) return NAMES.find((name) => diagram.shows.includes(name)) ?? null;
+  const nodes = board.contents.length;
+  if (nodes > OPEN_NODES_MAX || board.slots.length > 0 || lanes.some(({ kind }) => kind === 'sentinel')) return null;
+  return nodes === 1 ? 'files' : 'offsets';
+};
+
+const cellOf = ({ text: said, note, isWarning, bars }: Cell, isHeading: boolean): HTMLElement => {
+  const made = element(isHeading ? 'th' : 'td', isWarning === true ? { class: 'warn' } : {}, element('span', {}, said));
+  if (note !== undefined) made.append(element('small', {}, note));
+  if (bars === undefined) return made;
+  const track = made.appendChild(element('div', { class: 'gauge' }));
+  for (const { kind, from, to } of bars.filter((bar) => bar.to > bar.from)) {
+    const { style } = track.appendChild(element('i', { class: kind }));
+    style.left = `${100 * from}%`;
+    style.width = `${100 * (to - from)}%`;
+  }
+  return made;
+};
+
+export class StatusTable {
+  readonly root: HTMLElement = element('div', { class: 'status-table', role: 'region', tabindex: '0', hidden: '' });
+  /** Where they are not in the page, only a lesson opens the table. */
+  readonly switches: HTMLElement = element('div', { class: 'status-switches', hidden: '' });
+  /** Undefined: the user has not chosen. */
+  private chosen: TableName | null | undefined;
+  private open: TableName | null = null;
+  private drawn = '';
+
+  /** `changed` hears that the user has opened or closed a table. */
+  constructor(changed: () => void) {
+    for (const name of NAMES) {
+      const made = button(text(`status.${name}`), text(`status.${name}`), () => {
+        this.chosen = this.open === name ? null : name;
+        changed();
+      });
+      this.switches.append(made);
+    }
+  }
+
+  /** `hasRoom`: the stage is large enough for a table that nobody has asked for. */
+  draw(source: BoardSource, { servers }: BoardState, hasRoom: boolean, shortOf: (name: string) => string): void {
+    const isKnown = source.board.contents.length > 0;
+    const isLesson = source.diagram !== undefined;
+    const usual = isLesson || (hasRoom && this.switches.isConnected) ? usualTable(source) : null;
+    const open = isKnown ? (this.chosen === undefined ? usual : this.chosen) : null;
+    const rows =
+      open === null
+        ? []
+        : TABLES[open](
+            servers.filter(({ kind }) => kind === 'data'),
+            shortOf,
+          );
+    const drawn = JSON.stringify([isKnown, isLesson, rows]);
+    if (drawn === this.drawn) return;
+    [this.open, this.drawn] = [open, drawn];
+    this.switches.hidden = !isKnown || isLesson;
+    NAMES.forEach((name, index) => this.switches.children[index]?.setAttribute('aria-pressed', String(name === open)));
+    this.root.hidden = open === null;
+    if (open === null) return;
+    this.root.setAttribute('aria-label', text(`status.${open}`));
+    const lines = rows.map((cells, row) =>
+      element('tr', {}, ...cells.map((cell, column) => cellOf(cell, row === 0 || column === 0))),
+    );
+    this.root.replaceChildren(element('table', { 'data-table': open }, ...lines));
+  }
+}
