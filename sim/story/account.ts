@@ -133,6 +133,8 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
   const firstViolation = steps.find(
     (step) => isOneOf(step, ['violated']) && step.tone === 'loss' && step.weight > WEIGHT.repeated,
   );
+  // It causes no loss, but explains why an isolated primary loses no more.
+  const firstFenced = steps.find((step) => isOneOf(step, ['clusterDown']));
   // The headline says what was lost before the faults, and the loss is all that a group without failures suffered.
   const redundant = [
     course.last(['doomed'], justBefore(disturbedMs(course))),
@@ -152,7 +154,7 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
     if (redundant.includes(step)) return -1;
     const isLasting = isOneOf(step, ['served']) || tone === 'loss';
     if (weight < WEIGHT.major && !isPlanned && !isLasting) return weight - WEIGHT.major;
-    if (causes.has(step) || isLasting) return weight + BONUS.cause;
+    if (causes.has(step) || isLasting || step === firstFenced) return weight + BONUS.cause;
     return part === 'blocker' ? weight - BONUS.cause : weight;
   };
   const events = steps.flatMap((step, index): readonly AccountEvent[] => {

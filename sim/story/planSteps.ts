@@ -146,17 +146,22 @@ const sidesOf = (course: Course, { sides = [] }: Injected): Record<'left' | 'rig
   return { left, right: others.flat() };
 };
 
-/** `n1, 1 sentinel and 2 clients`. */
+/** `n1 and 2 clients`, or `n1 and n2 (with 1 sentinel and 2 clients)`. */
 const membersOf = (course: Course, machines: readonly string[]): Phrase => {
   const names = course.withProcesses(machines);
   const among = (some: readonly string[]): readonly string[] => some.filter((name) => names.includes(name));
   const [sentinels, clients] = [among(course.sentinels), among(course.clients)];
-  const members = [
-    ...among([...course.dataNodes, ...course.proxies]),
+  const servers = among([...course.dataNodes, ...course.proxies]);
+  const [first, second] = [
     ...(sentinels.length === 0 ? [] : [phrase('story.sentinels', { count: sentinels.length })]),
     ...(clients.length === 0 ? [] : [clientsPhrase(clients)]),
   ];
-  return namesPhrase(members.length === 0 ? machines : members);
+  if (first === undefined) return namesPhrase(servers.length === 0 ? machines : servers);
+  const others = second === undefined ? first : phrase('story.pair', { first, second });
+  if (servers.length === 0) return others;
+  return servers.length === 1 && second === undefined
+    ? phrase('story.pair', { first: namesPhrase(servers), second: others })
+    : phrase('story.side', { servers: namesPhrase(servers), others });
 };
 
 const partition = (course: Course, one: Injected): Sentence => {

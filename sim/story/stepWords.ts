@@ -1,6 +1,7 @@
 /** A step as messages: what happened, a detail or reason, and for a fault, the clause that names it as a cause. */
 import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
 import { duration } from '../text/wording.ts';
+import { plainReason } from './plainReason.ts';
 import type { ExplanationStep, StepValue } from './step.ts';
 
 export interface StepPhrases {
@@ -16,7 +17,7 @@ const NAMES_SHOWN = 3;
 export const stepPhrases = ({ code, values }: Pick<ExplanationStep, 'code' | 'values'>): StepPhrases => {
   const shown = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, wordsOf(name, value)]));
   const of = (suffix: string): Phrase => ({ code: `story.${code}${suffix}`, values: shown });
-  return { title: of(''), reason: of('.why'), clause: of('.past') };
+  return { title: of(''), reason: plainReason(code, shown) ?? of('.why'), clause: of('.past') };
 };
 
 export const sentences = (parts: readonly Wording[]): Wording =>

@@ -263,7 +263,7 @@ export const OUTCOME = {
     '{lost,} of {acknowledged,} acknowledged writes {lost|is|are} lost, and {count,} more could not be read back',
   'unmeasured.unfollowed': 'the write ledger does not track the writes of {clients}; see the invariants',
   'unmeasured.noWrites': 'no tracked write was acknowledged',
-  'unmeasured.noClients': 'no client wrote anything',
+  'unmeasured.noClients': 'that needs a workload that keeps writing',
   'unmeasured.noPrimary': 'no primary serves clients at the end',
   'unmeasured.tooShort': 'the run was too short',
   'unmeasured.split': 'two primaries remain, and the sentinels disagree on which one clients should use',

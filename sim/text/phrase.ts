@@ -13,6 +13,7 @@ import { EXCUSES, FAILURES } from './judgementPhrases.ts';
 import { LOSS_CAUSES, LOSS_RULES, LOSS_STEPS } from './lossPhrases.ts';
 import { MOMENTS } from './momentPhrases.ts';
 import { OUTCOME } from './outcomePhrases.ts';
+import { PLAIN } from './plainPhrases.ts';
 import { SIZE } from './sizePhrases.ts';
 import { STEPS } from './stepPhrases.ts';
 import { STEP_OUTCOMES } from './planPhrases.ts';
@@ -29,6 +30,7 @@ type Phrases = typeof LOSS_CAUSES &
   typeof MOMENTS &
   typeof JOINED &
   typeof OUTCOME &
+  typeof PLAIN &
   typeof SIZE &
   typeof STEPS &
   typeof GATE;
@@ -48,6 +50,7 @@ export const ENGLISH: Phrases = {
   ...MOMENTS,
   ...JOINED,
   ...OUTCOME,
+  ...PLAIN,
   ...SIZE,
   ...STEPS,
   ...GATE,

@@ -481,8 +481,12 @@ const differences = (): void => {
     expect(
       onBoth(pair(), ['redis-7.4', 'redis-6.2'], [{ ...kill(at(18_000), 'n1'), forMs: 500 }], read, { workload }),
     ).toEqual([
-      expect.stringContaining('n2 keeps failing to sync with n1. Reason: snapshot cannot be loaded'),
-      expect.stringContaining("n2 keeps failing to sync with n1. Reason: Can't handle RDB format version 12"),
+      expect.stringContaining(
+        'n2 keeps failing to sync with n1. The last attempt ends with "snapshot cannot be loaded',
+      ),
+      expect.stringContaining(
+        'n2 keeps failing to sync with n1. The last attempt ends with "Can\'t handle RDB format version 12',
+      ),
     ]);
   });
 

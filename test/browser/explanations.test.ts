@@ -38,7 +38,7 @@ describeInChromium('explanations', () => {
     await page.waitForSelector('#inspector h2', { state: 'attached' });
     const steps = page.locator('#why .steps .go');
     expect(await steps.locator('b').allTextContents()).toEqual([
-      'A network split cuts off n1, n2, 2 sentinels and 2 clients from the rest.',
+      'A network split cuts off n1 and n2 (with 2 sentinels and 2 clients) from the rest.',
       'n3-sentinel marks n1 as down (SDOWN).',
       'The sentinels agree that n1 is down.',
       'n3-sentinel is elected to lead the failover.',

@@ -12,6 +12,7 @@ import { compareDowntime } from '../../viz/model/comparison.ts';
 import { figureOf } from '../../viz/model/figures.ts';
 import { type RunView, RunStore } from '../../viz/model/runStore.ts';
 import { safetyProblems } from './resolved.ts';
+import { storyFlaws } from '../support/plainStory.ts';
 import { finished } from '../support/finished.ts';
 import { claimHolds } from '../../viz/model/lessonTask.ts';
 
@@ -32,6 +33,10 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', (_n
     b = finished(runStore.fork(a.id, lesson.change));
     expect(b.report.ledger).toMatchObject({ bugs: 0, unknown: 0 });
     expect(runStore.difference(a.id, b.id)).not.toBeNull();
+    for (const { explanation } of [a.report, b.report]) {
+      expect(storyFlaws(explanation?.steps ?? [])).toEqual([]);
+      expect(explanation?.account?.headline.map(({ text }) => text).join(' ')).not.toContain('no client wrote');
+    }
   });
 
   test('every step is tied to an event, one after the other', () => {

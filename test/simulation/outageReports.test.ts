@@ -412,7 +412,7 @@ describe('a name that moves to a replica', () => {
 
   test('does not make the primary unavailable', () => {
     const text = textOf([], 20_000);
-    expect(text).toContain('convergence is violated. Finding: clients find no primary');
+    expect(text).toContain('convergence is violated. It reports "clients find no primary');
     expect(text).not.toContain('no server serves');
   });
 });

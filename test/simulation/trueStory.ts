@@ -7,6 +7,7 @@ import { CHAIN_MAX, whyOf } from '../../sim/story/why.ts';
 import type { ResolvedScenario, RunReport } from '../../sim/index.ts';
 import { downtimeMsOf } from '../../sim/outcome/figures.ts';
 import { inWords } from '../../sim/text/phrase.ts';
+import { storyFlaws } from '../support/plainStory.ts';
 import { readingProblems } from '../support/readableReport.ts';
 import { falseSteps } from '../support/stepFacts.ts';
 import { fewerInCi } from '../support/tiers.ts';
@@ -37,6 +38,7 @@ export const expectTrueStory = (scenario: ResolvedScenario, report: RunReport): 
     expect(falseSteps(scenario, report)).toEqual([]);
   expect(steps.map(({ atMs }) => atMs)).toEqual(steps.map(({ atMs }) => atMs).sort((left, right) => left - right));
   expect(readingProblems(scenario, report)).toEqual([]);
+  expect(storyFlaws(steps)).toEqual([]);
   for (const [index, step] of steps.entries()) {
     expect(step.causes.filter((cause) => cause >= index)).toEqual([]);
     const { title, reason } = stepPhrases(step);

@@ -14,9 +14,6 @@ export const readingProblems = (scenario: ResolvedScenario, report: RunReport): 
   const prose = lines.filter((line) => !line.includes('npx --no -- faultline'));
   return [
     ...(lines.length > (why ? 40 : 30) ? [`${lines.length} lines:\n${lines.join('\n')}`] : []),
-    // A violation is quoted as its check reports it, and may name the probe that met it.
-    ...prose.filter(
-      (line) => stringWidth(line) > 100 || (report.ok && INTERNAL.test(line.replace(/Finding: P\d+/, ''))),
-    ),
+    ...prose.filter((line) => stringWidth(line) > 100 || (report.ok && INTERNAL.test(line))),
   ];
 };

@@ -119,6 +119,7 @@ const fixView = ({ paragraphs, steps }: FixWords, speak: Speak): readonly HTMLEl
 const findingView = (finding: Finding, isOpen: boolean, speak: Speak, link: HTMLElement | null): HTMLElement => {
   const { id, severity, says, where, proof, mend, phrases } = finding;
   const said = (english: string): string => speak((phrases?.[english] ?? english) as Sentence);
+  const failure = text('story.runCalled', { name: said(proof.failure) });
   const title = severity === undefined ? id : `${id} (${speak(severityLabel(severity))})`;
   return element(
     'details',
@@ -128,7 +129,7 @@ const findingView = (finding: Finding, isOpen: boolean, speak: Speak, link: HTML
     element(
       'p',
       {},
-      text('check.shown', { failure: said(proof.failure), seed: proof.seed, evidence: said(proof.evidence) }),
+      text('check.shown', { failure, seed: proof.seed, evidence: said(proof.evidence) }),
       ...(link === null ? [] : [' ', link]),
     ),
     ...fixView(fixWords(finding), speak),

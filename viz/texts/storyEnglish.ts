@@ -4,6 +4,7 @@ export const storyEnglish = {
   'story.injected': 'you',
   'story.fork': 'What if: {changes}',
   'story.forkAt': 'Your fork at {at}: {action}',
+  'story.runCalled': 'the run "{name}"',
   'story.sources': 'Reported at:',
   'why.outcome': 'Why the run ended this way',
   'why.step': 'What led to this',

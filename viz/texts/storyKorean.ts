@@ -6,6 +6,7 @@ export const storyKorean: Readonly<Record<keyof typeof storyEnglish, string>> = 
   'story.injected': '직접',
   'story.fork': '만약에: {changes}',
   'story.forkAt': '{at}에서 직접 만든 분기: {action}',
+  'story.runCalled': '"{name}" 실행',
   'story.sources': '보고된 곳:',
   'why.outcome': '이런 결과가 나온 이유',
   'why.step': '여기에 이른 과정',

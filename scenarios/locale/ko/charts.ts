@@ -1,4 +1,6 @@
 /** Helm charts and Kubernetes operators in Korean, by the English of each sentence. */
+import { operatedKorean } from './outcome.ts';
+
 export const chartsKorean: Readonly<Record<string, string>> = {
   "--chart: '{0}' is not a version such as 18.6.3 or 18.x": "--chart: '{0}': 18.6.3이나 18.x 같은 버전이 아닙니다",
   'is a Markdown code fence; remove it': 'Markdown 코드 펜스입니다. 이 줄을 지우세요',
@@ -23,7 +25,7 @@ export const chartsKorean: Readonly<Record<string, string>> = {
   'version {0} of {1} determines the default image; start scripts, probes and hooks are those of version {2}':
     '기본 이미지는 {1} {0} 버전을 따르고, 시작 스크립트와 프로브, 훅은 {2} 버전을 따릅니다',
   'the start scripts and hooks of {0} are modelled from its documentation; its periodic repair of replicas that follow another replica is not modelled':
-    '{0}의 시작 스크립트와 훅은 문서를 바탕으로 모델링했습니다. 다른 레플리카를 복제하는 레플리카를 주기적으로 바로잡는 동작은 모델링하지 않습니다',
+    '{0}의 시작 스크립트와 훅은 문서를 바탕으로 모델링했습니다. 다른 복제본을 복제하는 복제본을 주기적으로 바로잡는 동작은 모델링하지 않습니다',
   'has no effect: the chart runs sentinels only with architecture: replication':
     '효과가 없습니다. 이 차트는 architecture: replication일 때만 센티널을 실행합니다',
   "refers to a ConfigMap that is not in the values; pass it together with the output of 'helm template'":
@@ -92,31 +94,19 @@ export const operatorsKorean: Readonly<Record<string, string>> = {
   'must be RedisCluster for a cluster, and only for a cluster':
     '클러스터이면 RedisCluster여야 하고, 클러스터가 아니면 RedisCluster일 수 없습니다',
   '{0} needs sentinels, but the deployment has none': '{0}에는 센티널이 필요한데 배포에 센티널이 없습니다',
-  '{0} manages exactly one primary with its replicas': '{0:은} 프라이머리 하나와 그 레플리카만 관리합니다',
+  '{0} manages exactly one primary with its replicas': '{0:은} 프라이머리 하나와 그 복제본만 관리합니다',
   'needs a machine for each server, since each runs in its own pod':
     '서버마다 자기 파드에서 실행되므로 서버가 하나씩 필요합니다',
   "'{0}' must be an alias of the primary, outside a cluster":
     "'{0}': 클러스터가 아닌 배포에서 프라이머리의 별칭이어야 합니다",
 
-  'promoted {0}, {1}': '{0} 승격({1})',
-  'the only pod': '유일한 파드',
-  'the oldest reachable pod, because the sentinels had no quorum':
-    '센티널에 쿼럼이 없어 연결되는 파드 중 가장 오래된 것을 선택',
-  'the oldest reachable pod, because all servers had restarted':
-    '모든 서버가 재시작해 연결되는 파드 중 가장 오래된 것을 선택',
-  'made {0} a replica of {1}': '{0:을} {1}의 레플리카로 지정',
+  ...operatedKorean,
+  'made {0} a replica of {1}': '{0:을} {1}의 복제본으로 지정',
   'added {0} to the Service {1}': '{0:을} 서비스 {1}에 추가',
   'removed {0} from the Service {1}': '{0:을} 서비스 {1}에서 제거',
-  'deleted {0} to update it': '업데이트하려고 {0} 삭제',
-  'deleted {0}, the primary, to update it': '업데이트하려고 프라이머리 {0} 삭제',
   'pointed {0} at {1}': '{0:이} {1:을} 감시하도록 설정',
   'removed the primary from {0}, and found none to monitor':
     '{0}에서 프라이머리를 제거했으나 감시할 프라이머리를 찾지 못함',
-  'reset {0}: {1}': '{0} 재설정: {1}',
-  'it knew {0} {0|replica|replicas} instead of {1}': '레플리카를 {1}개가 아닌 {0}개로 알고 있었음',
-  'it knew {0} {0|sentinel|sentinels} instead of {1}': '센티널을 {1}개가 아닌 {0}개로 알고 있었음',
-  'it reported the primary as down': '프라이머리가 다운이라고 보고했음',
-  'every pass of a RedisSentinel does so': 'RedisSentinel은 조정할 때마다 재설정함',
   'introduced {0} to {1} at its current address': '{0}의 현재 주소를 {1}에 알림',
   'sent CLUSTER REPLICATE to {0}': '{0}에 CLUSTER REPLICATE 전송',
 
@@ -135,13 +125,13 @@ export const operatorsKorean: Readonly<Record<string, string>> = {
   '{0} did not reply to {1}': '{0:이} {1} 명령에 응답하지 않았습니다',
   'there is no primary, and it leaves the election to the sentinels': '프라이머리가 없으며, 선출은 센티널에 맡깁니다',
   'there is no primary, and it never promotes a replica':
-    '프라이머리가 없으며, 오퍼레이터는 레플리카를 승격하지 않습니다',
+    '프라이머리가 없으며, 오퍼레이터는 복제본을 승격하지 않습니다',
   'no server reports that it is a primary': '프라이머리라고 보고하는 서버가 없습니다',
   'both {0} and {1} are primaries': '{0}, {1} 둘 다 프라이머리입니다',
   'no server could be promoted': '어느 서버도 승격하지 못했습니다',
   'a server could not be attached to {0}': '서버 하나를 {0}에 연결하지 못했습니다',
   'several servers are primaries, and none of them has a connected replica':
-    '프라이머리가 여럿이고 어느 것에도 연결된 레플리카가 없습니다',
+    '프라이머리가 여럿이고 어느 것에도 연결된 복제본이 없습니다',
   '{0} lists {1} {1|node|nodes} instead of {2}': '{0}의 노드 목록이 {2}개가 아닌 {1}개입니다',
   '{0} still lists {1} failed {1|node|nodes}': '{0}의 목록에 장애 노드가 아직 {1}개 있습니다',
   '{0} of {1} nodes have failed, so it asks for a manual repair':
@@ -149,9 +139,9 @@ export const operatorsKorean: Readonly<Record<string, string>> = {
   '{0}: only a managed service has a failover delay; see docs/guides/managed.md':
     '{0}: 페일오버 지연은 관리형 서비스에만 있습니다. docs/guides/managed.md를 보세요',
   'needs exactly one primary and its replicas, all on the same port, and no sentinels':
-    '같은 포트를 쓰는 프라이머리 하나와 그 레플리카만 있어야 하며 센티널은 없어야 합니다',
+    '같은 포트를 쓰는 프라이머리 하나와 그 복제본만 있어야 하며 센티널은 없어야 합니다',
   'cannot be combined with a cluster, an operator or proxies': '클러스터, 오퍼레이터, 프록시와 함께 쓸 수 없습니다',
-  '{0} made {1} a replica of {2}': '{0:이} {1:을} {2}의 레플리카로 만들었습니다',
+  '{0} made {1} a replica of {2}': '{0:이} {1:을} {2}의 복제본으로 만들었습니다',
   '{0} promoted {1}': '{0:이} {1:을} 승격했습니다',
   'a managed service runs only in the simulation; use run without --world real':
     '관리형 서비스는 시뮬레이션에서만 실행됩니다. --world real 없이 run을 쓰세요',

@@ -1,6 +1,7 @@
 /** The outcome of a run, in Korean. */
 import type { EVIDENCE } from '../../../sim/text/evidencePhrases.ts';
 import type { OUTCOME } from '../../../sim/text/outcomePhrases.ts';
+import type { PLAIN } from '../../../sim/text/plainPhrases.ts';
 
 export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'unit.seconds': '{value}초',
@@ -206,7 +207,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
     'OK로 응답한 쓰기 {acknowledged,}건 중 {lost,}건이 유실되었고 {count,}건은 읽어 확인하지 못함',
   'unmeasured.unfollowed': '쓰기 원장이 {clients}의 쓰기를 추적하지 않음. 불변 조건을 참고',
   'unmeasured.noWrites': '추적하는 쓰기 중 OK로 응답한 것이 없음',
-  'unmeasured.noClients': '쓰기를 보낸 클라이언트가 없음',
+  'unmeasured.noClients': '계속 쓰기를 보내는 워크로드가 필요함',
   'unmeasured.tooShort': '실행이 너무 짧음',
   'unmeasured.split': '프라이머리가 둘 남았고, 클라이언트가 어느 쪽을 써야 하는지 센티널들의 의견이 다름',
   'unmeasured.takingEnded': '{app:이} {at}의 중단까지 {key} 키를 기다렸고 그 뒤로는 기다리지 않음',
@@ -366,4 +367,92 @@ export const evidenceKorean: Readonly<Record<keyof typeof EVIDENCE, string>> = {
   'seen.endsReplica': '끝날 때 {node:은} {primary}에 연결된 복제본이고, 위치는 {place}입니다.',
   'seen.endsUnlinked': '끝날 때 {node:은} {primary}의 복제본이지만 연결되어 있지 않습니다.',
   'seen.endsWatching': '끝날 때 {node:은} {primary:을} {name}의 프라이머리로 봅니다({state}). 에포크는 {epoch}입니다.',
+};
+
+/** The details of steps as whole sentences. */
+export const plainKorean: Readonly<Record<keyof typeof PLAIN, string>> = {
+  'plain.reply': '응답은 "{reply}"입니다.',
+  'plain.accepted': '서버가 OK로 응답합니다.',
+  'plain.wrote': '클라이언트 {client:이} 보낸 쓰기입니다.',
+  'plain.began': '{clause} 뒤로 이어지던 장애입니다.',
+  'plain.more': '{first} 위반이 {count,}건 더 있습니다.',
+
+  'plain.strike.clock': '시각이 {ms,}ms만큼 바뀝니다.',
+  'plain.strike.booted': '전원이 켜진 서버마다 프로세스 {count,}개가 시작됩니다.',
+  'plain.strike.noPower': 'boot 단계로 서버의 전원을 켜기 전에는 프로세스를 시작할 수 없습니다.',
+  'plain.strike.runsAlready': '프로세스가 이미 실행 중입니다.',
+  'plain.strike.started': '지금까지는 프로세스가 실행 중이 아니었습니다.',
+  'plain.strike.unanswered': '아직 응답이 없습니다.',
+  'plain.strike.noAnswer': '응답이 없습니다.',
+  'plain.strike.closed': '서버가 연결을 닫습니다. 이 명령은 성공하면 응답이 없습니다.',
+  'plain.strike.exited': '서버가 상태 {status:으로} 종료됩니다. 이 명령은 성공하면 응답이 없습니다.',
+  'plain.strike.sent': '이 명령은 응답이 없습니다.',
+  'plain.strike.reset': '연결 {count,}개가 끊깁니다.',
+  'plain.strike.unresolved': '{name:이} 조회되지 않습니다.',
+  'plain.strike.resolves': '{name:을} 조회하면 {machine}의 주소인 {address:이} 나옵니다.',
+  'plain.strike.stoppedForGood': '프로세스가 SIGKILL로 종료되며, 재시작 정책은 적용되지 않습니다.',
+  'plain.strike.notRunning': '프로세스가 실행 중이 아닙니다.',
+  'plain.strike.upgraded': '새 버전은 {version}입니다.',
+  'plain.strike.terminating': 'SIGTERM은 프로세스에 종료를 요청합니다.',
+  'plain.strike.endedInTime': '프로세스가 SIGTERM을 받고 {ms,}ms 뒤에 상태 {status:으로} 종료됩니다.',
+  'plain.strike.outOfTime': '프로세스가 SIGTERM을 받고 {ms,}ms가 지나도 끝나지 않아 강제 종료됩니다.',
+  'plain.strike.replaced': '새 컨테이너가 그 자리를 대신합니다.',
+  'plain.strike.replacedOnVolume': '파일은 볼륨에 남습니다.',
+  'plain.strike.replacedWithout': '디스크가 지워집니다.',
+  'plain.strike.newAddress': '새 주소는 {address}입니다.',
+  'plain.strike.sameAddress': '{address:은} 이미 쓰이고 있어 원래 주소로 돌아옵니다.',
+  'plain.strike.podReplaced': '{seconds}초 만에 파드가 교체됩니다.',
+  'plain.strike.podsReplaced': '{seconds}초 만에 파드 {count,}개가 교체됩니다.',
+  'plain.strike.podsWaiting': '쿠버네티스가 파드 {count,}개를 교체하고 {others:을} 계속 기다립니다.',
+  'plain.strike.scaled': '파드가 {count,}개가 됩니다.',
+  'plain.strike.scaling': '목표는 {count,}개이지만 쿠버네티스가 {others:을} 계속 기다립니다.',
+  'plain.strike.noPod': '{name:은} 전원이 꺼져 있거나 이미 교체되는 중입니다.',
+  'plain.strike.notUpdated':
+    '업데이트 전략이 OnDelete이거나 partition이 모든 파드를 제외해서 교체되는 파드가 없습니다.',
+  'plain.strike.notEvicted': '중단 예산이 축출을 허용하지 않아 드레인이 끝나지 않습니다.',
+  'plain.strike.flipped': '{file}의 비트 하나가 뒤집힙니다.',
+  'plain.strike.noFile': '{file:이} 없어 아무것도 손상되지 않습니다.',
+  'plain.strike.begun': '실행이 끝날 때까지 완료되지 않습니다.',
+  'plain.strike.slotsMigrated': '슬롯 {slots,}개를 원자적으로 옮깁니다.',
+  'plain.strike.slotsMoved': '슬롯 {slots,}개와 키 {keys,}개를 옮깁니다.',
+  'plain.strike.fixed': '열린 슬롯 {slots,}개를 고칩니다.',
+  'plain.strike.covered': '소유자가 없던 슬롯 {slots,}개를 할당합니다.',
+  'plain.strike.joined': '노드가 슬롯 없는 프라이머리로 합류합니다.',
+  'plain.strike.joinedAs': '노드가 복제본으로 합류합니다.',
+  'plain.strike.followsNow': '노드가 지정된 프라이머리의 복제본이 됩니다.',
+  'plain.strike.forgotten': '노드 {count,}개가 이 노드를 목록에서 지웁니다.',
+  'plain.strike.failed': '이 작업은 "{why}" 오류로 실패합니다.',
+
+  'plain.reads.stale': '{client:이} {staleMs} 지난 값을 읽습니다.',
+  'plain.reads.older': '{client:이} 이미 보여야 할 값보다 오래된 값을 읽습니다.',
+  'plain.reads.lower': '{client:이} 보는 카운터가 {known}에서 {value:으로} 되돌아갑니다.',
+  'plain.reads.noOrder': '한 키에 대한 호출 {all,}건 중 {count,}건은 어떤 순서로도 설명되지 않습니다.',
+  'plain.reads.noOrderAs':
+    '{client:이} 받은 응답 때문에, 한 키에 대한 호출 {all,}건 중 {count,}건은 어떤 순서로도 설명되지 않습니다.',
+  'plain.values.elementsGone':
+    '큐에서 OK로 응답한 원소 {all,}개 중 {missing,}개가 사라집니다. 그중 {open,}개는 응답을 받지 못한 요청이 꺼냈을 수 있습니다.',
+  'plain.values.deliveredAgain': '큐가 같은 원소를 {count,}번 전달합니다.',
+  'plain.values.stillThere': '이미 전달된 원소가 큐에 다시 들어 있습니다.',
+  'plain.values.miscounted':
+    '카운터의 마지막 값은 {value,}인데, OK로 응답한 증가분의 합은 {sure,}이고 결과를 모르는 증가분의 합은 {perhaps,}입니다.',
+  'plain.slots.strayKey': '{node:이} 자기 것이 아닌 슬롯 {slot}의 키를 가지고 있습니다.',
+  'plain.slots.missingKey': '{node}에 있어야 할 키가 없습니다.',
+  'plain.slots.redirectedOften': '한 클라이언트가 슬롯 {slot}에 대해 {count,}번 연속으로 리디렉션됩니다.',
+};
+
+/** The actions of Kubernetes operators that are steps. The web UI needs them before it loads other inline messages. */
+export const operatedKorean: Readonly<Record<string, string>> = {
+  'promoted {0}, {1}': '{0:을} 승격했습니다. {1}',
+  'the only pod': '파드가 이것 하나뿐입니다',
+  'the oldest reachable pod, because the sentinels had no quorum':
+    '센티널에 쿼럼이 없어, 연결되는 파드 중 가장 오래된 것을 골랐습니다',
+  'the oldest reachable pod, because all servers had restarted':
+    '모든 서버가 재시작해, 연결되는 파드 중 가장 오래된 것을 골랐습니다',
+  'deleted {0} to update it': '업데이트하려고 {0:을} 삭제했습니다',
+  'deleted {0}, the primary, to update it': '업데이트하려고 프라이머리 {0:을} 삭제했습니다',
+  'reset {0}: {1}': '{0:을} 재설정했습니다. {1}',
+  'it knew {0} {0|replica|replicas} instead of {1}': '복제본을 {1}개가 아닌 {0}개로 알고 있었기 때문입니다',
+  'it knew {0} {0|sentinel|sentinels} instead of {1}': '센티널을 {1}개가 아닌 {0}개로 알고 있었기 때문입니다',
+  'it reported the primary as down': '프라이머리가 다운이라고 보고했기 때문입니다',
+  'every pass of a RedisSentinel does so': 'RedisSentinel은 조정할 때마다 재설정합니다',
 };

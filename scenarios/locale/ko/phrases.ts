@@ -5,14 +5,16 @@
  */
 import type { GATE } from '../../../sim/text/gatePhrases.ts';
 import type { PhraseCode } from '../../../sim/text/phrase.ts';
-import { evidenceKorean, outcomeKorean } from './outcome.ts';
+import { evidenceKorean, operatedKorean, outcomeKorean, plainKorean } from './outcome.ts';
 import { sizePhrasesKorean } from './sizes.ts';
 import { stallsKorean, stepsKorean } from './steps.ts';
 
 /** Without those of `check`, which the web UI loads only for a check. */
 export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GATE>, string>> = {
   ...evidenceKorean,
+  ...operatedKorean,
   ...outcomeKorean,
+  ...plainKorean,
   ...sizePhrasesKorean,
   ...stallsKorean,
   ...stepsKorean,
@@ -79,48 +81,50 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'step.removed': '{command} 명령을 실행함',
   'step.noEvent': '가지고 있던 쓰기가 아무 이벤트 없이 사라짐',
 
-  'rule.memoryOnly': '메모리는 프로세스와 함께 사라지고, 디스크의 스냅샷에도 이 쓰기가 없었음',
-  'rule.aofNotRead': 'appendonly를 실행 중에만 켰음: 다음 시작 때 읽는 스냅샷에는 이 쓰기가 없었음',
-  'rule.snapshotNotRead': 'appendonly yes로 시작한 서버는 AOF만 불러오고 스냅샷은 무시함',
+  'rule.memoryOnly': '메모리는 프로세스와 함께 사라지고, 디스크의 스냅샷에도 이 쓰기가 없었습니다',
+  'rule.aofNotRead': 'appendonly를 실행 중에만 켜서, 다음 시작 때 읽는 스냅샷에는 이 쓰기가 없었습니다',
+  'rule.snapshotNotRead': 'appendonly yes로 시작한 서버는 AOF만 불러오고 스냅샷은 무시합니다',
   'rule.aofOfOtherVersion':
-    '이 AOF를 읽지 않는 버전으로 다시 시작함: Redis 6.2는 파일 하나를, 이후 버전은 디렉터리를 사용함',
-  'rule.volumeShared': '새 파드가 공유 볼륨을 읽을 때 이 서버는 아직 실행 중이었고 그 쓰기를 저장하기 전이었음',
-  'rule.notStarted': '디스크에는 있었지만 노드가 다시 실행되지 않음',
+    '이 AOF를 읽지 않는 버전으로 다시 시작했습니다. Redis 6.2는 파일 하나를, 이후 버전은 디렉터리를 사용합니다',
+  'rule.volumeShared': '새 파드가 공유 볼륨을 읽을 때 이 서버는 아직 실행 중이었고 그 쓰기를 저장하기 전이었습니다',
+  'rule.notStarted': '디스크에는 있었지만 노드가 다시 실행되지 않습니다',
   'rule.everysecPower':
-    'appendfsync everysec: 마지막 동기화가 시작된 뒤의 쓰기는 아직 디스크에 없음, 보통 1~2초분이고 디스크가 느리면 더 많음',
-  'rule.everysecKill': 'appendfsync everysec: 동기화하는 동안에는 쓰기 자체가 2~3초까지 메모리에서 기다림',
+    'appendfsync everysec에서는 마지막 동기화가 시작된 뒤의 쓰기가 아직 디스크에 없습니다. 보통 1~2초분이고 디스크가 느리면 더 많습니다',
+  'rule.everysecKill': 'appendfsync everysec에서는 동기화하는 동안 쓰기 자체가 2~3초까지 메모리에서 기다립니다',
   'rule.writeFailed':
-    '디스크가 쓰기를 거부함: 이 쓰기는 OK로 응답한 뒤 메모리에 남았고, 다음 쓰기부터 MISCONF로 거절됨',
-  'rule.noSync': 'appendfsync no: 커널이 30~35초 뒤에 알아서 디스크에 씀',
-  'rule.syncSuspended': 'no-appendfsync-on-rewrite: 자식 프로세스가 쓰는 동안에는 동기화하지 않음',
-  'rule.aofStopped': 'CONFIG SET 때문에, 또는 전체 동기화 뒤 다시 쓸 때까지 AOF가 멈춰 디스크에는 이전 파일이 있었음',
-  'rule.saveUndone': '정전으로 이전 파일이 되돌아옴: 새 파일의 이름을 바꾼 뒤 디렉터리가 아직 동기화되지 않았음',
-  'rule.openTransaction': '이전 시작에서 AOF가 트랜잭션 도중에 끝난 채로 남아, 이번 시작에서 그 뒤의 내용이 버려짐',
-  'rule.diskLied': '디스크가 하지 않은 동기화를 했다고 알렸음',
-  'rule.syncFailed': '동기화가 실패했음: 커널이 그 페이지를 포기해서 이후의 동기화에도 들어가지 않음',
-  'rule.diskDamaged': '디스크가 파일을 손상시킴',
-  'rule.removedByScript': '쓰기가 디스크에 있었지만 시작 스크립트가 그 파일을 지움',
-  'rule.containerReplaced': '데이터 디렉터리가 볼륨에 없어서 컨테이너와 함께 사라짐',
-  'rule.resynchronised': '전체 재동기화 때 복제본은 자기 데이터를 버리고 프라이머리의 데이터를 받음',
+    '디스크가 쓰기를 거부했습니다. 이 쓰기는 OK로 응답한 뒤 메모리에 남았고, 다음 쓰기부터 MISCONF로 거절됩니다',
+  'rule.noSync': 'appendfsync no에서는 커널이 30~35초 뒤에 알아서 디스크에 씁니다',
+  'rule.syncSuspended': 'no-appendfsync-on-rewrite를 켜면 자식 프로세스가 쓰는 동안에는 동기화하지 않습니다',
+  'rule.aofStopped':
+    'CONFIG SET 때문에, 또는 전체 동기화 뒤 다시 쓸 때까지 AOF가 멈춰 디스크에는 이전 파일이 있었습니다',
+  'rule.saveUndone':
+    '정전으로 이전 파일이 되돌아왔습니다. 새 파일의 이름을 바꾼 뒤 디렉터리가 아직 동기화되지 않았습니다',
+  'rule.openTransaction': '이전 시작에서 AOF가 트랜잭션 도중에 끝난 채로 남아, 이번 시작에서 그 뒤의 내용이 버려집니다',
+  'rule.diskLied': '디스크가 하지 않은 동기화를 했다고 알렸습니다',
+  'rule.syncFailed': '동기화가 실패하면 커널이 그 페이지를 포기해서 이후의 동기화에도 들어가지 않습니다',
+  'rule.diskDamaged': '디스크가 파일을 손상시켰습니다',
+  'rule.removedByScript': '쓰기가 디스크에 있었지만 시작 스크립트가 그 파일을 지웠습니다',
+  'rule.containerReplaced': '데이터 디렉터리가 볼륨에 없어서 컨테이너와 함께 사라집니다',
+  'rule.resynchronised': '전체 재동기화 때 복제본은 자기 데이터를 버리고 프라이머리의 데이터를 받습니다',
   'rule.emptied':
-    '스냅샷을 받는 대로 읽어 들이거나 그 파일을 저장하거나 읽지 못한 복제본은 그때 이미 자기 데이터를 지운 상태임',
-  'rule.notServing': '현재 프라이머리는 다른 노드이고, 그 노드에는 이 쓰기가 없음',
-  'rule.notResynchronised': '서비스 중인 프라이머리와 아직 재동기화하지 않음',
-  'rule.asynchronous': '복제는 비동기임: 복제본은 그때까지 받은 데이터로 승격됨',
-  'rule.notTold': '교체된 프라이머리는 센티널이 복제본으로 바꿀 때까지 계속 쓰기를 받음',
+    '스냅샷을 받는 대로 읽어 들이거나 그 파일을 저장하거나 읽지 못한 복제본은 그때 이미 자기 데이터를 지운 상태입니다',
+  'rule.notServing': '현재 프라이머리는 다른 노드이고, 그 노드에는 이 쓰기가 없습니다',
+  'rule.notResynchronised': '서비스 중인 프라이머리와 아직 재동기화하지 않았습니다',
+  'rule.asynchronous': '복제는 비동기이므로 복제본은 그때까지 받은 데이터로 승격됩니다',
+  'rule.notTold': '교체된 프라이머리는 센티널이 복제본으로 바꿀 때까지 계속 쓰기를 받습니다',
   'rule.minority':
-    '교체된 프라이머리는 교체된 것을 알게 되거나 노드 타임아웃 동안 과반수와 연락이 끊길 때까지 계속 쓰기를 받음',
-  'rule.migrated': 'MIGRATE는 상대 노드가 응답하면 키를 삭제하고, 그 노드의 복제본은 기다리지 않음',
-  'rule.overwritten': 'REPLACE를 쓴 MIGRATE는 상대 노드의 값을 덮어씀: 슬롯을 옮기는 쪽이 요청한 것임',
-  'rule.slotTaken': '슬롯의 새 소유자를 알게 된 노드는 거기 있던 키를 삭제함',
+    '교체된 프라이머리는 교체된 것을 알게 되거나 노드 타임아웃 동안 과반수와 연락이 끊길 때까지 계속 쓰기를 받습니다',
+  'rule.migrated': 'MIGRATE는 상대 노드가 응답하면 키를 삭제하고, 그 노드의 복제본은 기다리지 않습니다',
+  'rule.overwritten': 'REPLACE를 쓴 MIGRATE는 상대 노드의 값을 덮어씁니다. 슬롯을 옮기는 쪽이 요청한 것입니다',
+  'rule.slotTaken': '슬롯의 새 소유자를 알게 된 노드는 거기 있던 키를 삭제합니다',
   'rule.moveForgotten':
-    '이동 중에 승격된 노드는 이동을 모름(Redis 7.0): 키는 가져온 노드에 남고 클라이언트는 그리로 안내되지 않음',
+    '이동 중에 승격된 노드는 이동을 모르므로(Redis 7.0), 키는 가져온 노드에 남고 클라이언트는 그리로 안내되지 않습니다',
   'rule.leftOut':
-    'replica-ignore-maxmemory no: 메모리가 가득 찬 복제본은 프라이머리의 쓰기를 거부하고도 적용한 것으로 셈',
-  'rule.evicted': 'maxmemory-policy: 메모리가 가득 찬 프라이머리는 키를 삭제하고, 복제본도 이를 따름',
-  'rule.evictedOwn': 'replica-ignore-maxmemory no: 메모리가 가득 찬 복제본은 프라이머리에 있는 키도 삭제함',
-  'rule.commanded': '데이터를 지우거나 덮어쓰는 명령도 다른 쓰기처럼 복제되고 디스크에 기록됨',
-  'rule.replacedWhileDown': '중단된 프라이머리는 마지막 쓰기를 받지 못한 복제본으로 교체될 수 있음',
+    'replica-ignore-maxmemory no에서는 메모리가 가득 찬 복제본이 프라이머리의 쓰기를 거부하고도 적용한 것으로 셉니다',
+  'rule.evicted': 'maxmemory-policy에 따라 메모리가 가득 찬 프라이머리는 키를 삭제하고, 복제본도 이를 따릅니다',
+  'rule.evictedOwn': 'replica-ignore-maxmemory no에서는 메모리가 가득 찬 복제본이 프라이머리에 있는 키도 삭제합니다',
+  'rule.commanded': '데이터를 지우거나 덮어쓰는 명령도 다른 쓰기처럼 복제되고 디스크에 기록됩니다',
+  'rule.replacedWhileDown': '중단된 프라이머리는 마지막 쓰기를 받지 못한 복제본으로 교체될 수 있습니다',
 
   'strike.neverCame': '그 시점이 오지 않음',
   'strike.noTarget': '시험되지 않음: 대상이 없음',

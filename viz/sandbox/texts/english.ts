@@ -65,7 +65,7 @@ export const english = {
   gone: 'This write was never acknowledged, and no node has it.',
   lostCount: '{count} acknowledged {count|write|writes} lost',
   events: 'Events',
-  acted: 'Your move: {what}. The clock waits while its consequences are computed.',
+  acted: 'The clock waits while the consequences of your move are computed.',
   eventsPending: 'The latest events are still being computed.',
   noEvents: 'No faults or failovers yet.',
   play: 'Play',

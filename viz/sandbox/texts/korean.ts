@@ -68,7 +68,7 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   gone: 'OK를 받지 못한 쓰기이며 어느 노드에도 없습니다.',
   lostCount: 'OK로 응답한 쓰기 {count}건 유실',
   events: '이벤트',
-  acted: '방금 한 일: {what}. 그 결과를 계산하는 동안 시계가 기다립니다.',
+  acted: '방금 한 일의 결과를 계산하는 동안 시계가 기다립니다.',
   eventsPending: '최근 이벤트를 아직 계산하고 있습니다.',
   noEvents: '아직 장애나 페일오버가 없습니다.',
   play: '재생',

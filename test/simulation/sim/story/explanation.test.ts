@@ -117,7 +117,7 @@ describe('a run with little to measure', () => {
     const scenario = { ...split, plan, workload: { clients, probes: [] } };
     const report = runScenario(scenario, 1);
     expect(report.ledger).toMatchObject({ acknowledged: 1, lost: 1 });
-    expect(textsOf(report)).toMatch(/n1 replies OK to a write that will be lost\. C1 has sent SADD/);
+    expect(textsOf(report)).toMatch(/n1 replies OK to a write that will be lost\. The write comes from the client C1/);
     expect(whyOf(report).at(-1)?.text).toContain('discards 1 acknowledged write.');
     expect(falseSteps(scenario, report)).toEqual([]);
   });

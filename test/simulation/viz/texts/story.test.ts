@@ -34,7 +34,7 @@ const TOLD: Readonly<Record<string, string>> = {
   'operator/promotes-empty-pod': 'kill operated promoted.empty discarded ends.lost',
   'sentinel/haproxy-two-primaries': 'promoted routed.several discarded ends.lost',
   'replication/wait-and-still-lost': 'doomed.waited destroyed promoted discarded.both ends.lost',
-  'cluster/minority-partition': 'partition promoted.rival.slots discarded ends.lost',
+  'cluster/minority-partition': 'partition clusterDown promoted.rival.slots discarded ends.lost',
   'sentinel/primary-paused': 'command.slow promoted.rival.two demoted ends',
   'size/resync-loop': 'recreate overflowed loop.buffer ends.degraded',
   'incidents/charts-5418': 'newAddress promoted back.rival doomed stranded ends.lost',

@@ -10,6 +10,7 @@ import { ENGLISH } from '../../../../sim/text/phrase.ts';
 import { causesKorean } from '../../../../scenarios/locale/ko/causes.ts';
 import { CAUSE_WORDS } from '../../../../sim/text/causeWords.ts';
 import { gateKorean } from '../../../../scenarios/locale/ko/gate.ts';
+import { operatedKorean } from '../../../../scenarios/locale/ko/outcome.ts';
 import { phrasesKorean } from '../../../../scenarios/locale/ko/phrases.ts';
 import { sentencesEnglish } from '../../../../viz/texts/sentencesEnglish.ts';
 import { sentencesKorean } from '../../../../viz/texts/sentencesKorean.ts';
@@ -24,6 +25,9 @@ import { courseEnglish } from '../../../../viz/texts/courseEnglish.ts';
 import { storyEnglish } from '../../../../viz/texts/storyEnglish.ts';
 import { useEnglish } from '../../../../viz/texts/useEnglish.ts';
 import { TABLES, textOf } from '../../../../viz/texts/text.ts';
+
+/** Inline messages, whose code is their English. */
+const OPERATED = Object.fromEntries(Object.keys(operatedKorean).map((code) => [code, code]));
 
 const placesOf = (template: string): readonly string[] =>
   [...template.matchAll(/\{(\w+),?(?::[가-힣]+)?\}/g)].map(([, name = '']) => name).sort();
@@ -79,7 +83,7 @@ const APART: readonly (readonly [string, Readonly<Record<string, string>>, Reado
   ['lessons', lessonsEnglish, lessonsKorean],
   ['the sandbox', sandboxEnglish, sandboxKorean],
   ['causes', CAUSE_WORDS, causesKorean],
-  ['phrases', ENGLISH, { ...phrasesKorean, ...gateKorean }],
+  ['phrases', { ...ENGLISH, ...OPERATED }, { ...phrasesKorean, ...gateKorean }],
 ];
 /** Templates that are all places and signs. */
 const NO_WORDS: readonly string[] = ['{sentence}', '+odown {name}'];

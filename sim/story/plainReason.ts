@@ -1,0 +1,53 @@
+/**
+ * The detail of a step as a plain sentence, where its values are a terse message or names from a built-in workload.
+ * The step itself keeps the exact values, for programs and for the evidence.
+ */
+import { ENGLISH, type Phrase, type PhraseTable, phrase } from '../text/phrase.ts';
+import { duration } from '../text/wording.ts';
+
+type Value = Phrase['values'][string] | undefined;
+
+const TEMPLATES: PhraseTable = ENGLISH;
+/** The outcome of these steps is a server's reply, unless it is a message. */
+const COMMANDS: readonly string[] = ['command', 'promote', 'follow'];
+/** The keys of `sim/client/work/keys.ts` and of availability probes. Those of an application are worth naming. */
+const BUILT_IN_KEY = /^(?:set|register|shared|queue|counter|lock|multi):(?:\{.*\})?(?:[A-Z]\d*)?[\d:]*$|^probe:/;
+
+/** Undefined: the step's own detail is used. */
+export const plainReason = (code: string, values: Phrase['values']): Phrase | undefined => {
+  const { outcome, nodes = 1, client = '', command, detail, began } = values;
+  if (code === 'violated') return findingOf(detail);
+  if (code === 'doomed' || code === 'doomed.only')
+    return String(command).includes(` ${String(client)}:`) ? phrase('plain.wrote', { client }) : undefined;
+  if (code === 'over' && typeof began === 'object') {
+    const clause = ifKnown(`${began.code}.past`, began.values);
+    return clause && phrase('plain.began', { clause });
+  }
+  return TEMPLATES[`story.${code}.why`]?.includes('{outcome}') ? outcomeOf(code, outcome, nodes) : undefined;
+};
+
+const ifKnown = (code: string, values: Phrase['values']): Phrase | undefined =>
+  Object.hasOwn(TEMPLATES, code) ? { code, values } : undefined;
+
+const outcomeOf = (code: string, outcome: Value, nodes: NonNullable<Value>): Phrase | undefined => {
+  if (typeof outcome === 'string' && COMMANDS.includes(code))
+    return outcome === 'OK'
+      ? phrase('plain.accepted', { nodes })
+      : phrase('plain.reply', { reply: outcome.replace(/\.$/, '') });
+  if (typeof outcome !== 'object') return undefined;
+  // Targets that fared differently are joined by `both`, which has no sentence: it does not say which is which.
+  return ifKnown(`plain.${outcome.code}`, { ...outcome.values, nodes });
+};
+
+const findingOf = (finding: Value): Phrase | undefined => {
+  if (typeof finding !== 'object') return undefined;
+  const { code, values } = finding;
+  const { key, staleMs, count = 0 } = values;
+  if (code === 'slots.inARow') return findingOf(values['found']);
+  if (code === 'found.more') {
+    const first = findingOf(values['first']);
+    return first && phrase('plain.more', { first, count });
+  }
+  if (key !== undefined && !BUILT_IN_KEY.test(String(key))) return undefined;
+  return ifKnown(`plain.${code}`, { ...values, ...(staleMs !== undefined && { staleMs: duration(Number(staleMs)) }) });
+};

@@ -1,0 +1,34 @@
+/** The details of steps that no built-in scenario has. `test/simulation/trueStory.ts` judges the others. */
+import { expect, test } from 'vitest';
+import type { ExplanationStep } from '../../../../sim/story/step.ts';
+import { stepPhrases } from '../../../../sim/story/stepWords.ts';
+import { ENGLISH, type PhraseTable, inWords, phrase } from '../../../../sim/text/phrase.ts';
+import { PLAIN } from '../../../../sim/text/plainPhrases.ts';
+
+const reasonOf = (code: string, values: ExplanationStep['values']): string =>
+  inWords(stepPhrases({ code, values }).reason);
+
+const placesOf = (template: string): readonly string[] => template.match(/(?<=\{)\w+/g) ?? [];
+
+test('a sentence needs only the values of the message that it restates', () => {
+  const templates: PhraseTable = ENGLISH;
+  for (const [code, sentence] of Object.entries(PLAIN).filter(([key]) => key.split('.').length > 2)) {
+    const restated = templates[code.replace('plain.', '')];
+    expect(restated, code).toBeDefined();
+    expect(['nodes', ...placesOf(restated ?? '')], code).toEqual(expect.arrayContaining([...placesOf(sentence)]));
+  }
+});
+
+test("the user's own commands and keys are named", () => {
+  expect(reasonOf('doomed.only', { client: 'app', command: 'SET x 5' })).toBe('app has sent SET x 5.');
+  const detail = phrase('slots.strayKey', { node: 'n1', key: 'queue:mail', slot: 7 });
+  expect(reasonOf('violated', { detail })).toContain('queue:mail');
+});
+
+test('replies, and findings of custom invariants, are quoted', () => {
+  expect(reasonOf('command', { nodes: ['n1', 'n2'], outcome: 'OK' })).toBe('The servers reply OK.');
+  expect(reasonOf('command', { outcome: 'ERR No failover in progress.' })).toBe(
+    'The reply is "ERR No failover in progress".',
+  );
+  expect(reasonOf('violated', { detail: 'too many' })).toBe('It reports "too many".');
+});
