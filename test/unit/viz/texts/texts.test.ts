@@ -10,6 +10,7 @@ import { ENGLISH } from '../../../../sim/text/phrase.ts';
 import { causesKorean } from '../../../../scenarios/locale/ko/causes.ts';
 import { CAUSE_WORDS } from '../../../../sim/text/causeWords.ts';
 import { gateKorean } from '../../../../scenarios/locale/ko/gate.ts';
+import { korean } from '../../../../scenarios/locale/ko/index.ts';
 import { operatedKorean } from '../../../../scenarios/locale/ko/outcome.ts';
 import { phrasesKorean } from '../../../../scenarios/locale/ko/phrases.ts';
 import { sentencesEnglish } from '../../../../viz/texts/sentencesEnglish.ts';
@@ -66,6 +67,10 @@ describe('the tables', () => {
     ];
     const avoided = /분할|파티션|이야기|죽|머신|장애 조치|(?:승인|확인)된 쓰기/;
     expect(all.flatMap((table) => Object.values(table)).filter((said) => avoided.test(String(said)))).toEqual([]);
+    // A text may name a synonym only to explain our term.
+    const texts = [...all, korean].flatMap((table) => Object.values(table).map(String));
+    expect(texts.filter((said) => /레플리카|슬레이브/.test(said) && !said.includes('복제본'))).toEqual([]);
+    expect(texts.filter((said) => said.includes('마스터') && !said.includes('프라이머리'))).toEqual([]);
   });
 
   test('Korean sentences are Korean', () => {
