@@ -107,7 +107,7 @@ describeInChromium('the ways in', () => {
   test('the course starts with one button', async () => {
     await page.goto(server.address);
     await page.click('[data-way=learn]');
-    expect(await page.locator('#lessons h3').count()).toBe(3);
+    expect(await page.locator('#lessons h3').count()).toBe(5);
     await page.keyboard.press('Enter');
     await page.waitForURL(/lesson=one-write/);
   });
@@ -117,7 +117,7 @@ describeInChromium('the ways in', () => {
     await page.click('.more summary');
     expect(await page.isVisible('[data-choice=report]')).toBe(false);
     await page.click('[data-choice=projector]');
-    await page.keyboard.press('PageDown');
+    for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
     expect(await page.textContent('[data-name=n1] .datum')).toBe('x = 5');
     await press('ArrowRight', '.prediction');
     expect(await page.locator('.erased').count()).toBe(0);
@@ -130,8 +130,9 @@ describeInChromium('the ways in', () => {
     await page.keyboard.press('PageDown');
     await page.waitForSelector('[data-grade=open]');
     await page.keyboard.press('PageDown');
-    await page.waitForURL(/lesson=one-replica/);
+    await page.waitForURL(/lesson=rdb-and-aof/);
     await page.waitForSelector('body[data-lesson=open][data-projector]');
+    await lesson('one-replica');
     await press('PageDown', '.prediction');
     await page.check('.prediction [value=ok]');
     await page.keyboard.press('PageDown');

@@ -21,6 +21,7 @@ interface PageGlobals {
 /** A figure as the table shows it: `1,234`, `4.9 s`, `n2`. */
 const holds = (shown: string, { min, max, is }: Omit<LessonClaim, 'figure'>, isMs: boolean): boolean => {
   if (is !== undefined) return shown === is;
+  if (shown === 'under 1 ms') return max === 0;
   const value = Number.parseFloat(shown.replaceAll(',', '')) * (shown.includes(' s') ? 1000 : 1);
   // The table rounds to a tenth of a second.
   const slack = isMs ? 50 : 0;

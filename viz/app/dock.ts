@@ -87,7 +87,8 @@ export class Dock {
     document.body.dataset['panel'] = name;
     for (const [each, panel] of this.panels) {
       const isShown = each === name;
-      panel.hidden = !isShown;
+      // A lesson's task and its grade stay in view above the console.
+      panel.hidden = !isShown && !(each === 'story' && name === 'node' && document.body.hasAttribute('data-task'));
       const tab = this.tabs.get(each) as HTMLButtonElement;
       tab.setAttribute('aria-selected', String(isShown));
       tab.tabIndex = isShown ? 0 : -1;

@@ -38,7 +38,7 @@ export interface BoardEvents {
 
 const TOOTH = 11;
 /** In a lower stage, a table opens only on request. */
-const TABLE_ROOM_MIN = 300;
+const TABLE_ROOM_MIN = 240;
 const SCALE_STEP = 0.1;
 /** The room that a tally leaves for the name of its side. */
 const SIDE_NAME_WIDTH = 210;
@@ -200,8 +200,13 @@ export class BoardView {
 
   private drawCluster(source: BoardSource, layout: BoardLayout, state: BoardState): void {
     this.slotBar.draw(source, state, layout.width, source.diagram?.keys ?? [], this.shortOf);
+    const frames = shardFrames(source, state, layout, this.now);
+    for (const card of frames.length === 0 ? [] : this.root.querySelectorAll<SVGElement>('.server')) {
+      const owner = frames.find(({ members }) => members.includes(card.dataset['name'] ?? ''))?.owner;
+      card.classList.add(owner === undefined ? 'no-shard' : ownerClass(source, owner));
+    }
     this.keyed.shards.sync(
-      shardFrames(source, state, layout, this.now),
+      frames,
       ({ members }) => members.join(),
       (rect, { owner, members, left, top, right, bottom }) => {
         set(rect, { class: ownerClass(source, owner), x: left, y: top, width: right - left, height: bottom - top });

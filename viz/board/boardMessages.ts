@@ -134,7 +134,7 @@ export const arrowsOf = (dots: readonly Dot[]): readonly Link[] =>
 /** Protocol messages get plain words. */
 export const labelOf = ({ kind, text: said }: Flight): string => {
   if (said === SNAPSHOT_TEXT) return text('message.snapshot');
-  if (kind !== 'vote') return said;
+  if (kind !== 'vote') return said.replace(/^\[(?:message )?(.*)\]$/, '$1');
   if (said === BUS_TEXTS['auth-ack']) return text('message.vote');
   if (said === BUS_TEXTS.fail) return said;
   return text(said === BUS_TEXTS['auth-req'] || / \w{40}$/.test(said) ? 'message.asksVote' : 'message.isDown');
@@ -196,8 +196,11 @@ export const updateDot = (group: SVGGElement, dot: Dot, isLabelled: boolean, lab
       : [],
     spots: [
       // Clients stand below their servers, so the room beside their line is free.
-      ...(kind === 'ask' || kind === 'reply' ? [{ x: 10, y: 4, anchor: 'start' } as const] : []),
+      ...(kind === 'ask' || kind === 'reply'
+        ? [4, 10, -2].map((down) => ({ x: 10, y: down, anchor: 'start' }) as const)
+        : []),
       { x: 0, y: -10 },
+      { x: middle.x - x, y: middle.y - y - 9 },
       { x: 10, y: 4, anchor: 'start' },
       { x: -10, y: 4, anchor: 'end' },
       { x: 0, y: 20 },
@@ -205,7 +208,7 @@ export const updateDot = (group: SVGGElement, dot: Dot, isLabelled: boolean, lab
       { x: -10, y: -10, anchor: 'end' },
       { x: 10, y: 16, anchor: 'start' },
       { x: -10, y: 16, anchor: 'end' },
-      ...(isFeatured ? [-8, 18, -44, -60] : [-8, 18]).map((down) => ({ x: middle.x - x, y: middle.y - y + down })),
+      ...(isFeatured ? [18, -44, -60] : [18]).map((down) => ({ x: middle.x - x, y: middle.y - y + down })),
     ],
     rank: isFeatured ? 1 : kind === 'vote' || kind === 'order' ? 4 : 3,
     isBold: true,

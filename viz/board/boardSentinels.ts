@@ -74,6 +74,8 @@ export const updateSentinel = (
   writeRow(part(group, 'sees'), inside, isAttached ? 0 : 1, thoughts, { indent: isAttached ? EYE_WIDTH : 0 });
   const known = peers?.map(shortOf).join(', ') ?? '';
   const knows =
-    known === '' ? [text('board.knowsNone'), text('status.none')] : [text('board.knows', { peers: known }), known];
+    known === ''
+      ? [text('board.knowsNone'), text('board.knowsNone.short')]
+      : [text('board.knows', { peers: known }), known];
   writeRow(part(group, 'peers'), inside, 2, peers !== undefined && box.height > heightOf(1) ? knows : []);
 };

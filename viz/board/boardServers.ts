@@ -66,8 +66,7 @@ const roleWordings = (server: BoardServer): readonly string[] => {
   if (cluster?.isAlone === true && !cluster.isOk) return [text('slots.alone'), text('slots.alone.short')];
   if (cluster?.isOk === false) return [joined(role, CLUSTERDOWN), CLUSTERDOWN, text('slots.down.short')];
   if (cluster !== undefined && state === 'primary' && slots === '') return [joined(role, text('slots.none')), role];
-  const owned = [slots, slots.replace(/-.*/, '-…')].map((some) => `${role} ${some}`);
-  return state === 'primary' && slots !== '' ? [...owned, role] : [role || text('state.replica')];
+  return state === 'primary' && slots !== '' ? [`${role} ${slots}`, role] : [role || text('state.replica')];
 };
 
 /** The nodes that it suspects or sees as failed, and the slots that it is moving; from the longest wording on. */

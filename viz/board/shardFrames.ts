@@ -9,7 +9,8 @@ export interface ShardFrame extends Box {
   readonly members: readonly string[];
 }
 
-const PADDING = 5;
+/** Half of the least gap between two cards. */
+const PADDING = 3;
 
 /** A dead node stays in its last shard, and a replaced primary in that of its successor. */
 const ownerOf = (

@@ -24,6 +24,8 @@ export type Rows = readonly (readonly Cell[])[];
 
 const ID_LENGTH = 8;
 const KEYS_MAX = 3;
+/** A small file has a short bar, even if it is the only one. */
+const FULL_BAR_BYTES_MIN = 100_000;
 /** A larger size is rounded. */
 const EXACT_BYTES_MAX = 999_999;
 
@@ -60,9 +62,12 @@ export const offsetRows = (servers: readonly BoardServer[], shortOf: (name: stri
   ];
 };
 
+/** Keeps `x = 5` on one line. */
+export const unbroken = (said: string): string => said.replaceAll(' = ', '\u00a0=\u00a0');
+
 const keysText = (keys: readonly KeyPreview[], count: number = keys.length): string => {
   const listed = keys
-    .map((key) => keyWordings(key).at(-1) ?? '')
+    .map((key) => unbroken(keyWordings(key).at(-1) ?? ''))
     .sort()
     .slice(0, KEYS_MAX);
   return count === 0
@@ -98,7 +103,10 @@ const fileCell = (file: StoredFile | null, scale: number): Cell => {
 };
 
 export const fileRows = (servers: readonly BoardServer[], shortOf: (name: string) => string): Rows => {
-  const scale = Math.max(1, ...servers.flatMap(({ files }) => [files?.rdb?.bytes ?? 0, files?.aof?.bytes ?? 0]));
+  const scale = Math.max(
+    FULL_BAR_BYTES_MIN,
+    ...servers.flatMap(({ files }) => [files?.rdb?.bytes ?? 0, files?.aof?.bytes ?? 0]),
+  );
   return [
     (['node', 'memory', 'rdb', 'aof'] as const).map((name) => ({ text: text(`status.${name}`) })),
     ...servers.map((server) => [

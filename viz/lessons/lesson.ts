@@ -152,6 +152,7 @@ export class LessonPlay {
     const told = this.places[place.kind === 'question' ? at - 1 : at];
     this.stage.boardPlayer.feature(told?.kind === 'step' ? (this.anchors[told.index]?.messages ?? []) : []);
     this.stage.compare([]);
+    if (document.body.hasAttribute('data-task')) this.stage.dock.show('story');
     document.body.toggleAttribute('data-task', place.kind === 'task');
     const report = (error: unknown): void => this.stage.say(error instanceof Error ? error.message : String(error));
     if (place.kind !== 'task') this.show(this.a);
@@ -241,7 +242,7 @@ export class LessonPlay {
     };
     root.replaceChildren(
       ...lessonPanel(
-        { lesson, options, places, at, furthest, stepAt: anchor?.at ?? null, answer, a, compared, grade: this.grade },
+        { lesson, options, places, at, furthest, anchor: anchor ?? null, answer, a, compared, grade: this.grade },
         events,
       ),
     );

@@ -6,6 +6,8 @@ import { lessons } from '../../scenarios/catalog/lessons/index.ts';
 import type { Lesson, LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
 import { button, element } from '../ui/dom.ts';
 import { compareDowntime } from '../model/comparison.ts';
+import type { FoundAnchor } from '../model/anchors.ts';
+import type { Flight } from '../model/story/flights.ts';
 import type { Difference } from '../model/difference.ts';
 import { figureOf } from '../model/figures.ts';
 import type { TaskGrade } from '../model/lessonTask.ts';
@@ -15,7 +17,7 @@ import { lessonsEnglish } from '../texts/lessonsEnglish.ts';
 import { lessonsKorean } from '../texts/lessonsKorean.ts';
 import { language, number, text, textOf } from '../texts/text.ts';
 import { lessonAddress, lessonTitle } from './lessonList.ts';
-import { loadTimeText } from '../board/statusRows.ts';
+import { loadTimeText, unbroken } from '../board/statusRows.ts';
 
 /** Where one is in a lesson, in this order but for the question, which stands behind one of the steps. */
 export type Place =
@@ -38,8 +40,8 @@ export interface PanelState {
   readonly at: number;
   /** The last place that may be gone to. */
   readonly furthest: number;
-  /** Virtual microseconds of the current step; null where there is none, or where it is not known yet. */
-  readonly stepAt: number | null;
+  /** Of the current step; null where there is none, or where it is not known yet. */
+  readonly anchor: FoundAnchor | null;
   /** Null: the question is open. Empty: the answer was revealed without a prediction. */
   readonly answer: string | null;
   /** Null: it is still under way, and the introduction is all there is to see. */
@@ -58,7 +60,10 @@ export interface PanelEvents {
 
 const NARRATION: Readonly<Record<string, string>> = language === 'ko' ? lessonsKorean : lessonsEnglish;
 
-const say = (lesson: Lesson, part: string): string => NARRATION[`lesson.${lesson.name}.${part}`] ?? '';
+/** A shorter message is read from its label. */
+const LABEL_LENGTH = 12;
+
+const say = (lesson: Lesson, part: string): string => unbroken(NARRATION[`lesson.${lesson.name}.${part}`] ?? '');
 
 export const lessonPanel = (state: PanelState, events: PanelEvents): readonly HTMLElement[] => {
   const { lesson } = state;
@@ -119,7 +124,7 @@ const placeBody = (state: PanelState, events: PanelEvents): readonly HTMLElement
   const place = state.places[state.at];
   switch (place?.kind) {
     case 'step':
-      return [stepBody(state, place.index, events)];
+      return [stepBody(state, place.index, events), ...messageBody(state.anchor?.messages ?? [])];
     case 'question':
       return questionBody(state, events);
     case 'compare':
@@ -131,16 +136,29 @@ const placeBody = (state: PanelState, events: PanelEvents): readonly HTMLElement
   }
 };
 
-const stepBody = ({ lesson, stepAt }: PanelState, index: number, events: PanelEvents): HTMLElement => {
+const stepBody = ({ lesson, anchor }: PanelState, index: number, events: PanelEvents): HTMLElement => {
   const why = element('button', { type: 'button', class: 'link' }, text('lessons.why'));
   why.addEventListener('click', () => events.open());
   return element(
     'p',
     {},
-    ...(stepAt === null ? [] : [element('b', {}, text('lessons.stepAt', { seconds: number(stepAt / 1e6, 3) })), ' ']),
+    ...(anchor === null
+      ? []
+      : [element('b', {}, text('lessons.stepAt', { seconds: number(anchor.at / 1e6, 3) })), ' ']),
     say(lesson, `step.${lesson.steps[index]?.key ?? ''}`),
     ...(lesson.diagram === undefined ? [' ', why] : []),
   );
+};
+
+/** The whole of the step's message, for which the diagram may have no room. */
+const messageBody = (messages: readonly Flight[]): readonly HTMLElement[] => {
+  const [first] = messages;
+  if (first === undefined || first.text.length <= LABEL_LENGTH) return [];
+  const receivers = messages
+    .map(({ to }) => to)
+    .sort()
+    .join(', ');
+  return [element('p', { class: 'sent' }, `${first.from} → ${receivers}: `, element('code', {}, first.text))];
 };
 
 const questionBody = (state: PanelState, events: PanelEvents): readonly HTMLElement[] => {

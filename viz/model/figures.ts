@@ -4,7 +4,6 @@
 import type { LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
 import { refusedMsOf } from '../../sim/outcome/releasedFigures.ts';
 import type { StoredFile } from './mechanism/cards.ts';
-import type { SlotRange } from './story/ownedSlots.ts';
 import type { RunView } from './runStore.ts';
 import { Board, type BoardState } from './story/boardState.ts';
 
@@ -23,16 +22,6 @@ const loadedFile = (run: RunView): StoredFile | null =>
   lastState(run)
     .servers.flatMap(({ files }) => Object.values(files ?? {}))
     .find((file) => file !== null && file.loadMs !== null) ?? null;
-
-/** Those that their first owner no longer has. */
-const movedSlots = ({ board }: RunView): number => {
-  const count = (ranges: readonly SlotRange[] = []): number =>
-    ranges.reduce((sum, { first, last }) => sum + last - first + 1, 0);
-  return board.slots.reduce(
-    (sum, { changes }) => sum + Math.max(0, count(changes[0]?.value.ranges) - count(changes.at(-1)?.value.ranges)),
-    0,
-  );
-};
 
 /** A count, a size, a time in simulated ms, or a name for `chosen`. Null: there is none. */
 export const figureOf = (run: RunView, figure: LessonFigure): number | string | null => {
@@ -65,8 +54,6 @@ export const figureOf = (run: RunView, figure: LessonFigure): number | string | 
       return Math.max(...lastState(run).servers.map(({ peers = [] }) => peers.length));
     case 'redirects':
       return errorsOf(run, ['MOVED', 'ASK']);
-    case 'movedSlots':
-      return movedSlots(run);
     case 'chosen': {
       const last = succeeded.at(-1);
       if (last === undefined) return null;

@@ -34,11 +34,11 @@ const fateOf = ({ state, copies }: Shown): readonly [tone: string, said: string]
 };
 
 const linesOf = (exchange: Shown): readonly HTMLElement[] => {
-  const { client, node, argv, redirects, state } = exchange;
+  const { client, node, argv, redirects, slot = '', state } = exchange;
   const fate = fateOf(exchange);
   return [
     element('p', { class: 'typed' }, `${client} → ${node}> ${commandText(argv)}`),
-    ...redirects.map((owner) => element('p', { class: 'quiet' }, words('redirected', { node: owner }))),
+    ...redirects.map((owner) => element('p', { class: 'quiet' }, words('redirected', { node: owner, slot }))),
     element('pre', { class: { ok: '', waiting: 'quiet', error: 'warn', closed: 'warn' }[state] }, replyOf(exchange)),
     ...(fate === null ? [] : [element('p', { class: `fate ${fate[0]}` }, fate[1])]),
   ];

@@ -1,5 +1,4 @@
 /** Keeps the forecast of a session current, on a worker of its own. The stage waits for it only after a fault. */
-import { targetText } from '../texts/actionTexts.ts';
 import type { Forecast } from '../model/sandbox/forecast.ts';
 import { END_MICROS, type Script } from '../model/sandbox/script.ts';
 import type { Speak } from '../texts/spoken.ts';
@@ -36,14 +35,9 @@ export class Forecaster {
     const times = [script, this.script].map((one) => one?.moves[first - 1]?.at ?? Infinity);
     const changedAt = first === 0 ? 0 : Math.min(...times);
     const last = script.moves.at(-1);
-    const fault =
-      last !== undefined && 'step' in last && last.at === changedAt
-        ? { ...last.step, when: { atMicros: last.at } }
-        : null;
-    this.isBehind = fault !== null;
+    this.isBehind = last !== undefined && 'step' in last && last.at === changedAt;
     if (last === undefined) this.narrator.tell([]);
-    else
-      this.narrator.forgetFrom(changedAt, fault && words('acted', { what: `${fault.do} ${targetText(fault)}`.trim() }));
+    else this.narrator.forgetFrom(changedAt, this.isBehind ? words('acted') : null);
     this.changedAt = Math.min(this.changedAt, changedAt);
     this.parts = parts;
     this.until = script.moves.length === 0 ? END_MICROS : 0;

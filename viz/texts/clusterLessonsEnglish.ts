@@ -32,7 +32,7 @@ export const clusterLessonsEnglish = {
     'n2 sends PING to the bus port of n1, as all nodes do to each other. Each PING and PONG also says what its sender knows of a few other nodes. This is called gossip.',
   'lesson.cluster-failover.step.kill': 'n1 is killed. It still owns its slots, but cannot serve them.',
   'lesson.cluster-failover.step.pfail':
-    'n2 has waited for a PONG for cluster-node-timeout, 2 s here. n2 marks n1 PFAIL, possibly failed. That is only its own suspicion.',
+    'n2 has waited for a PONG for cluster-node-timeout, 2 s here. n2 marks n1 PFAIL, possibly failed. Each node reaches that suspicion by itself, and it changes nothing yet.',
   'lesson.cluster-failover.question': 'Who decides that n5 replaces n1?',
   'lesson.cluster-failover.option.itself': 'n5 alone, once it suspects n1.',
   'lesson.cluster-failover.option.everyone': 'A majority of all six nodes.',
@@ -74,11 +74,11 @@ export const clusterLessonsEnglish = {
     'The last key has moved, and the tool assigns the slot. Now b is in slot 3300, which n4 owns: the thin stripe in the bar.',
   'lesson.resharding.step.moved':
     'From now on n1 replies MOVED, which tells the app to use n4 for this slot permanently. No write was lost.',
-  'lesson.resharding.change': 'The same run with no free memory on n4.',
+  'lesson.resharding.change': 'At the end of the run, n4 restarts. In B, it was added with appendonly no.',
   'lesson.resharding.task':
     'The slot is migrating, but no key has moved yet. Send n1 a SET to which it must reply ASK: choose Run a command… in its menu.',
   'lesson.resharding.conclusion':
-    'n4 refuses the first key, and the tool stops. Nothing is lost, because n1 deletes a key only after n4 has stored it. But the slot stays open until an operator runs redis-cli --cluster fix. To remove a node, move its slots away in the same way.',
+    'n1 keeps no copy of a slot that has moved, so both keys are lost. Give a new node the same persistence and replicas as the others before it gets slots. To remove a node, move its slots away in the same way, and then run del-node.',
 
   'lesson.lost-majority.intro':
     'A Redis Cluster with three primaries, n1, n2 and n3, whose replicas are n5, n6 and n4 respectively. Only primaries vote; cluster-node-timeout is 5 s.',

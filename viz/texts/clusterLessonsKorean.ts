@@ -34,7 +34,7 @@ export const clusterLessonsKorean: Readonly<Record<keyof typeof clusterLessonsEn
     'n2가 n1의 버스 포트로 PING을 보냅니다. 모든 노드가 서로 이렇게 합니다. PING과 PONG에는 보낸 노드가 아는 다른 노드 몇 개의 상태도 실립니다. 이것을 가십이라고 합니다.',
   'lesson.cluster-failover.step.kill': 'n1이 강제 종료됩니다. 슬롯은 여전히 n1의 것이지만 요청을 처리할 수 없습니다.',
   'lesson.cluster-failover.step.pfail':
-    'n2가 cluster-node-timeout(여기서는 2초) 동안 PONG을 기다렸습니다. n2는 n1을 PFAIL(장애 의심)로 표시합니다. 아직은 n2 혼자의 의심입니다.',
+    'n2가 cluster-node-timeout(여기서는 2초) 동안 PONG을 기다렸습니다. n2는 n1을 PFAIL(장애 의심)로 표시합니다. 노드마다 따로 내리는 판단이며, 아직 바뀌는 것은 없습니다.',
   'lesson.cluster-failover.question': 'n5가 n1을 대신할지는 누가 결정할까요?',
   'lesson.cluster-failover.option.itself': 'n1을 의심하게 된 n5 혼자.',
   'lesson.cluster-failover.option.everyone': '여섯 노드의 과반수.',
@@ -76,11 +76,11 @@ export const clusterLessonsKorean: Readonly<Record<keyof typeof clusterLessonsEn
     '마지막 키가 옮겨지고, 도구가 슬롯의 소유자를 바꿉니다. b가 속한 슬롯 3300은 이제 n4의 것입니다. 막대의 가는 줄이 그 슬롯입니다.',
   'lesson.resharding.step.moved':
     '이제부터 n1은 MOVED로 응답합니다. 이 슬롯에는 앞으로 계속 n4를 쓰라는 뜻입니다. 유실된 쓰기는 없습니다.',
-  'lesson.resharding.change': '같은 실행에서 n4에 여유 메모리가 없게 합니다.',
+  'lesson.resharding.change': '실행이 끝날 무렵 n4가 재시작됩니다. B에서는 n4를 appendonly no로 추가했습니다.',
   'lesson.resharding.task':
     '슬롯은 이동 중이지만 아직 옮겨진 키는 없습니다. n1의 메뉴에서 명령을 실행해, n1이 ASK로 응답할 수밖에 없는 SET을 보내세요.',
   'lesson.resharding.conclusion':
-    'n4가 첫 번째 키를 거부하고 도구가 멈춥니다. n1은 n4가 저장한 뒤에만 키를 삭제하므로 유실은 없습니다. 하지만 운영자가 redis-cli --cluster fix를 실행할 때까지 슬롯은 이동 중인 채로 남습니다. 노드를 제거할 때도 같은 방법으로 슬롯을 먼저 옮깁니다.',
+    'n1은 옮긴 슬롯의 사본을 남기지 않으므로 두 키가 모두 유실됩니다. 새 노드에 슬롯을 주기 전에 다른 노드와 같은 영속성 설정과 복제본을 마련하세요. 노드를 제거할 때는 같은 방법으로 슬롯을 옮긴 뒤 del-node를 실행합니다.',
 
   'lesson.lost-majority.intro':
     'Redis Cluster입니다. 프라이머리 n1, n2, n3에 복제본이 하나씩 있습니다(n5는 n1, n6은 n2, n4는 n3의 복제본). 투표는 프라이머리가 하고 cluster-node-timeout은 5초입니다.',

@@ -238,7 +238,6 @@ export const english = {
   'figure.loadMs': 'load time',
   'figure.knownSentinels': 'other sentinels found',
   'figure.redirects': 'redirections',
-  'figure.movedSlots': 'slots moved',
   'figure.nobody': 'none',
 
   'check.title': 'What {topology} survives, and what it loses',

@@ -240,7 +240,6 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   'figure.loadMs': '로드 시간',
   'figure.knownSentinels': '발견한 다른 센티널',
   'figure.redirects': '리다이렉트',
-  'figure.movedSlots': '이동한 슬롯',
   'figure.nobody': '없음',
 
   'check.title': '{topology}: 무엇을 견디고 무엇을 잃는가',

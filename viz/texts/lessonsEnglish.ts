@@ -37,7 +37,7 @@ export const lessonsEnglish: Readonly<Record<string, string>> = {
   'lesson.rdb-and-aof.step.later':
     'The app sets x = 2. The AOF has it at once. The snapshot keeps x = 1 until the next one is saved.',
   'lesson.rdb-and-aof.step.kill': 'n1 is killed. Its memory is gone, and both files remain.',
-  'lesson.rdb-and-aof.question': 'The two files disagree about x. What does n1 load when it restarts?',
+  'lesson.rdb-and-aof.question': 'The two files disagree about x. If n1 crashes now, what does it load?',
   'lesson.rdb-and-aof.option.snapshot': 'The snapshot, because that is faster: x = 1.',
   'lesson.rdb-and-aof.option.aof': 'The whole AOF: x = 2.',
   'lesson.rdb-and-aof.option.both': 'The snapshot, and then the last write of the AOF.',
@@ -76,7 +76,7 @@ export const lessonsEnglish: Readonly<Record<string, string>> = {
   'lesson.offsets.intro':
     'A primary sends its writes to its replicas as one stream of bytes. The replication ID names that stream, and the offset counts its bytes. The backlog keeps the newest of them: at least 16 KB here.',
   'lesson.offsets.step.write':
-    'After SET x 1, n1 is at offset 50, and so is n2. The same ID and the same offset mean the same data.',
+    'The stream begins with SELECT 0 and SET x 1. n1 is at offset 50, and so is n2. The same ID and the same offset mean the same data.',
   'lesson.offsets.step.behind':
     'The connection breaks, and the app sets x = 2. That command has 27 bytes: n1 is at offset 77, while n2 is at offset 50.',
   'lesson.offsets.step.asks':
@@ -164,11 +164,11 @@ export const lessonsEnglish: Readonly<Record<string, string>> = {
   'lesson.discovery.step.relayed':
     'n1 passes the hello to its subscribers. Now s1 and s3 know s2, and connect to it. Votes use these direct connections.',
   'lesson.discovery.step.asks':
-    'All three know each other. The app asks s1 for the primary with SENTINEL get-master-addr-by-name mymain.',
+    'All three know each other. The app asks s2 for the primary with SENTINEL get-master-addr-by-name mymain.',
   'lesson.discovery.step.address':
-    's1 replies 10.0.0.1, the address of n1. The app will write there directly, because a sentinel is no proxy. It also subscribes to +switch-master on s1.',
+    's2 replies 10.0.0.1, the address of n1. The app will write there directly, because a sentinel is no proxy. It also subscribes to +switch-master on s2.',
   'lesson.discovery.step.notified':
-    'Later, n1 is killed, and n2 is promoted. s1 notifies its subscribers of the new address. A client that does not subscribe must ask again when it reconnects.',
+    'Later, n1 is killed, and n2 is promoted. s2 notifies its subscribers of the new address. A client that does not subscribe must ask again when it reconnects.',
   'lesson.discovery.step.write': 'The app connects to the new address, and n2 has x = 6.',
   'lesson.discovery.change': 'The same run with PUBLISH renamed on n1 and n2, so that the sentinels cannot use it.',
   'lesson.discovery.task':

@@ -35,7 +35,7 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
   'lesson.rdb-and-aof.step.later':
     '앱이 x를 2로 설정합니다. AOF에는 바로 기록되지만, 스냅샷은 다음 저장 때까지 x = 1입니다.',
   'lesson.rdb-and-aof.step.kill': 'n1이 강제 종료됩니다. 메모리의 내용은 사라지고 두 파일만 남습니다.',
-  'lesson.rdb-and-aof.question': '두 파일의 x 값이 다릅니다. n1은 재시작할 때 무엇을 로드할까요?',
+  'lesson.rdb-and-aof.question': '두 파일의 x 값이 다릅니다. 지금 n1이 다운되면 무엇을 로드할까요?',
   'lesson.rdb-and-aof.option.snapshot': '더 빠른 스냅샷. x = 1이 된다.',
   'lesson.rdb-and-aof.option.aof': 'AOF 전체. x = 2가 된다.',
   'lesson.rdb-and-aof.option.both': '스냅샷을 로드한 뒤 AOF의 마지막 쓰기.',
@@ -73,7 +73,8 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
 
   'lesson.offsets.intro':
     '프라이머리는 쓰기를 하나의 바이트 스트림으로 복제본에 보냅니다. 복제 ID는 그 스트림의 이름이고, 오프셋은 지금까지의 바이트 수입니다. 백로그는 가장 최근 부분을 보관하며, 여기서는 최소 16KB입니다.',
-  'lesson.offsets.step.write': 'SET x 1 뒤에 n1과 n2의 오프셋은 모두 50입니다. ID와 오프셋이 같으면 데이터도 같습니다.',
+  'lesson.offsets.step.write':
+    '스트림은 SELECT 0과 SET x 1로 시작합니다. n1과 n2의 오프셋은 모두 50입니다. ID와 오프셋이 같으면 데이터도 같습니다.',
   'lesson.offsets.step.behind':
     '연결이 끊기고, 앱이 x를 2로 설정합니다. 이 명령은 27바이트이므로 n1의 오프셋은 77이 되고, n2는 50에 머뭅니다.',
   'lesson.offsets.step.asks':
@@ -160,11 +161,11 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
   'lesson.discovery.step.relayed':
     'n1이 hello를 구독자들에게 전달합니다. 이제 s1과 s3는 s2를 알고 직접 연결합니다. 투표에는 이 직접 연결을 씁니다.',
   'lesson.discovery.step.asks':
-    '셋 모두 서로를 압니다. 앱이 SENTINEL get-master-addr-by-name mymain으로 s1에 프라이머리를 묻습니다.',
+    '셋 모두 서로를 압니다. 앱이 SENTINEL get-master-addr-by-name mymain으로 s2에 프라이머리를 묻습니다.',
   'lesson.discovery.step.address':
-    's1이 n1의 주소인 10.0.0.1로 응답합니다. 센티널은 프록시가 아니므로 앱은 그 주소에 직접 씁니다. 또 s1의 +switch-master 채널을 구독합니다.',
+    's2가 n1의 주소인 10.0.0.1로 응답합니다. 센티널은 프록시가 아니므로 앱은 그 주소에 직접 씁니다. 또 s2의 +switch-master 채널을 구독합니다.',
   'lesson.discovery.step.notified':
-    '얼마 뒤 n1이 강제 종료되고 n2가 승격됩니다. s1은 구독자에게 새 주소를 알립니다. 구독하지 않는 클라이언트는 다시 연결할 때 새로 물어야 합니다.',
+    '얼마 뒤 n1이 강제 종료되고 n2가 승격됩니다. s2는 구독자에게 새 주소를 알립니다. 구독하지 않는 클라이언트는 다시 연결할 때 새로 물어야 합니다.',
   'lesson.discovery.step.write': '앱이 새 주소로 연결하고, n2는 x = 6이 됩니다.',
   'lesson.discovery.change': '같은 실행에서 n1과 n2의 PUBLISH 명령 이름을 바꿔 센티널이 쓰지 못하게 합니다.',
   'lesson.discovery.task': '센티널 셋을 모두 실행 중인 채로 서로를 찾지 못하게 만드세요. n1만 멈추면 충분할까요?',

@@ -46,10 +46,12 @@ export const statusOf = (
 
 const clusterStatus = ({ isOk, nodes, myself, migratingTo, importingFrom }: ClusterState): ClusterStatus => {
   const [suspected, failed]: [string[], string[]] = [[], []];
-  for (const { name, isPfail, isFail } of nodes.values()) {
+  let known = 0;
+  for (const { name, isPfail, isFail, isHandshake } of nodes.values()) {
+    if (!isHandshake) known++;
     if (isPfail) suspected.push(name);
     if (isFail) failed.push(name);
   }
   const [migrating, importing] = [[...migratingTo.keys()], [...importingFrom.keys()]];
-  return { isOk, isAlone: nodes.size === 1, busPort: myself.busPort, suspected, failed, migrating, importing };
+  return { isOk, isAlone: known === 1, busPort: myself.busPort, suspected, failed, migrating, importing };
 };

@@ -14,7 +14,7 @@ const three = threeAndThree({ ...common, replicasEach: 0 });
 export const slots: Lesson = {
   name: 'slots',
   seed: LESSON_SEED,
-  diagram: { shows: [], keys: ['b', 'x'] },
+  diagram: { shows: [], keys: ['b', 'c', 'x'] },
   scenario: {
     name: 'lessons/slots',
     teaches: 'Each key belongs to one of 16,384 slots. A node that does not own the slot replies MOVED.',
@@ -117,8 +117,10 @@ export const resharding: Lesson = {
     plan: [
       addNode(at(7000), 'n4', 'n1'),
       moveSlots(at(12_000), 'n1', 'n4', `${SLOT_OF_B}-${SLOT_OF_B}`, { perMigrate: 1, pauseMs: 2000 }),
+      kill(at(29_000), 'n4'),
+      start(at(29_100), 'n4'),
     ],
-    durationMs: 30_000,
+    durationMs: 32_000,
     settlingMs: 3000,
     expects,
   },
@@ -140,9 +142,6 @@ export const resharding: Lesson = {
       { figure: 'lost', max: 0 },
     ],
   },
-  change: { kind: 'setting', process: 'n4', directive: 'maxmemory', value: '1' },
-  comparisons: [
-    { figure: 'movedSlots', a: { min: 1, max: 1 }, b: { max: 0 } },
-    { figure: 'lost', a: { max: 0 }, b: { max: 0 } },
-  ],
+  change: { kind: 'setting', process: 'n4', directive: 'appendonly', value: 'no' },
+  comparisons: [{ figure: 'lost', a: { max: 0 }, b: { min: 2 } }],
 };

@@ -45,7 +45,6 @@ export const LESSON_FIGURES = [
   'loadMs',
   'knownSentinels',
   'redirects',
-  'movedSlots',
 ] as const;
 
 export type LessonFigure = (typeof LESSON_FIGURES)[number];

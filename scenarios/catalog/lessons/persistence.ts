@@ -38,7 +38,7 @@ export const rdbAndAof: Lesson = {
     { key: 'load', when: { ...onNote('history', { reason: 'load' }), afterMs: 50 } },
   ],
   prediction: {
-    after: 'kill',
+    after: 'later',
     options: ['snapshot', 'aof', 'both'],
     answer: 'aof',
     proof: [

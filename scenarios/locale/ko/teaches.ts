@@ -12,7 +12,7 @@ export const teachesKorean: Readonly<Record<string, string>> = {
   'upgrade/failover-too-early':
     '처음 올린 노드로 너무 일찍 페일오버했습니다. 돌아온 옛 프라이머리는 읽지 못할 스냅샷을 받으려고 제 데이터를 비우고, 끝없이 다시 요청합니다.',
   'sentinel/coordinated-failover':
-    'Valkey 9의 SENTINEL FAILOVER … COORDINATED: 프라이머리가 모든 데이터를 가진 레플리카에 스스로 역할을 넘기므로 쓰기를 하나도 잃지 않습니다.',
+    'Valkey 9의 SENTINEL FAILOVER … COORDINATED: 프라이머리가 모든 데이터를 가진 복제본에 스스로 역할을 넘기므로 쓰기를 하나도 잃지 않습니다.',
   'upgrade/mixed-sentinels':
     'Redis 7.0, 8.2와 Valkey 9의 센티널은 서로에게 투표합니다. 어떤 순서로 업그레이드해도 되고, 그 사이의 페일오버도 다르지 않습니다.',
   'upgrade/slots-to-an-older-node':
@@ -122,9 +122,9 @@ export const teachesKorean: Readonly<Record<string, string>> = {
   'sentinel/helm-primary-hangs':
     '멈춘 프라이머리는 센티널이 포기할 무렵인 1분쯤 뒤에 활성 프로브가 다시 시작합니다. 둘이 겹치면 쓰기를 잃습니다.',
   'operator/promotes-empty-pod':
-    '센티널에 쿼럼이 없는 동안 spotahome의 오퍼레이터는 방금 빈 채로 재시작한 가장 오래된 파드를 승격합니다. 두 레플리카는 데이터를 모두 버립니다.',
+    '센티널에 쿼럼이 없는 동안 spotahome의 오퍼레이터는 방금 빈 채로 재시작한 가장 오래된 파드를 승격합니다. 두 복제본은 데이터를 모두 버립니다.',
   'operator/reset-before-failure':
-    '센티널 하나가 재시작하자 OT-CONTAINER-KIT의 오퍼레이터가 셋을 모두 재설정합니다. 센티널이 레플리카를 다시 찾기 전에 프라이머리가 다운되어 페일오버가 일어나지 않습니다.',
+    '센티널 하나가 재시작하자 OT-CONTAINER-KIT의 오퍼레이터가 셋을 모두 재설정합니다. 센티널이 복제본을 다시 찾기 전에 프라이머리가 다운되어 페일오버가 일어나지 않습니다.',
   'managed/closes':
     '관리형 서비스의 이전 프라이머리가 연결을 닫습니다. 클라이언트는 엔드포인트가 옮겨진 뒤 처음 재연결할 때 복구됩니다.',
   'managed/silent':
@@ -137,9 +137,9 @@ export const teachesKorean: Readonly<Record<string, string>> = {
   'cluster/primary-killed':
     '프라이머리가 다운되면 다른 프라이머리 둘이 노드 타임아웃 동안 응답을 받지 못하고 그 복제본을 선출할 때까지, 그 슬롯은 응답하지 않습니다.',
   'cluster/interrupted-slot-move':
-    '슬롯 이동 중에 원본 노드가 다운됩니다. Redis에서는 레플리카가 이동을 몰라 이미 옮긴 키를 잃고, Valkey에서는 레플리카가 그 키로 리디렉션합니다.',
+    '슬롯 이동 중에 원본 노드가 다운됩니다. Redis에서는 복제본이 이동을 몰라 이미 옮긴 키를 잃고, Valkey에서는 복제본이 그 키로 리디렉션합니다.',
   'cluster/second-failover':
-    '승격된 레플리카가 선출 직후 다운됩니다. Redis에서는 남은 레플리카가 첫 선거 뒤 노드 타임아웃의 네 배를 기다리지만 Valkey에서는 기다리지 않습니다.',
+    '승격된 복제본이 선출 직후 다운됩니다. Redis에서는 남은 복제본이 첫 선거 뒤 노드 타임아웃의 네 배를 기다리지만 Valkey에서는 기다리지 않습니다.',
   'cluster/three-primaries-at-once':
     '프라이머리 일곱 중 셋이 다운됩니다. Redis에서는 표가 갈려 노드 타임아웃의 네 배를 기다릴 수 있고, Valkey 8.1부터는 차례로 선거합니다.',
   'cluster/repeated-manual-failover':

@@ -22,6 +22,8 @@ export interface Exchange extends Typed {
   sentAt: number | null;
   /** The nodes that MOVED replies sent it to. */
   readonly redirects: string[];
+  /** The slot that they named. */
+  slot?: string;
   /** As redis-cli prints it. A subscription's messages are appended. */
   reply: string;
   /** `closed`: the connection failed or ended first, so the command may or may not have been executed. */
@@ -111,9 +113,11 @@ export class Consoles {
     if (exchange === null) return;
     line.last = exchange;
     this.write(line);
-    const moved = reply instanceof ErrorReply && reply.code === 'MOVED' ? (reply.text.split(' ')[2] ?? '') : '';
+    const [, slot = '', moved = ''] =
+      reply instanceof ErrorReply && reply.code === 'MOVED' ? reply.text.split(' ') : [];
     const owner = moved === '' ? null : this.run.world.observers.places.node(bytes(moved));
     if (owner !== null && exchange.redirects.length < REDIRECTS_MAX) {
+      exchange.slot = slot;
       exchange.redirects.push(owner.name);
       return this.send(exchange, owner.name);
     }

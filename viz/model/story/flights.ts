@@ -11,7 +11,7 @@ import type { Recording } from '../recording.ts';
 import { electionText, isSnapshot, replyLine, requestText } from './messageText.ts';
 import { SNAPSHOT_TEXT } from '../../../sim/trace/messageDecoder.ts';
 
-/** `protocol`: any other message, which is drawn only if a lesson speaks of it. */
+/** `protocol`: a key that is migrated, or any other message that a lesson speaks of. */
 export const FLIGHT_KINDS = ['ask', 'reply', 'copy', 'vote', 'order', 'protocol'] as const;
 export type FlightKind = (typeof FLIGHT_KINDS)[number];
 
@@ -99,15 +99,11 @@ export const buildFlights = (
   const distance = Math.max(DISTANCE_MICROS, recording.endAt / ALIKE_MAX);
   const flightOf = (kind: FlightKind, message: Message): Flight => {
     const { sentAt, at, from, to } = message;
-    return {
-      sentAt,
-      at,
-      from,
-      to,
-      kind,
-      text: textOf(kind, message),
-      ...(message.payload.startsWith('-') && { isError: true }),
-    };
+    const text = textOf(kind, message);
+    // A key that moves between shards travels on no replication link, and its value is binary.
+    const [moved] = /^RESTORE-ASKING \S+/.exec(text) ?? [];
+    if (moved !== undefined) return { sentAt, at, from, to, kind: 'protocol', text: moved };
+    return { sentAt, at, from, to, kind, text, ...(message.payload.startsWith('-') && { isError: true }) };
   };
   const arrived = [...alike.values()].flatMap(({ kind, indexes }) => {
     let lastAt = -Infinity;

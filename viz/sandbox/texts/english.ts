@@ -42,7 +42,7 @@ export const english = {
   to: 'To',
   hangUp: 'Disconnect',
   cutOff: 'A partition separates {client} from {node}.',
-  redirected: '-> Redirected to {node}',
+  redirected: '-> Redirected to slot {slot} on {node}',
   waiting: '(waiting for a reply)',
   connecting: '(not sent yet: waiting for the connection)',
   notSent: 'Not sent: no connection ({problem}).',

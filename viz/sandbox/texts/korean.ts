@@ -45,7 +45,7 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   to: '노드',
   hangUp: '연결 끊기',
   cutOff: '네트워크 단절로 {client:와} {node} 사이가 끊겨 있습니다.',
-  redirected: '-> {node} 노드로 리다이렉트됨',
+  redirected: '-> 슬롯 {slot}의 소유자인 {node} 노드로 리다이렉트됨',
   waiting: '(응답을 기다리는 중)',
   connecting: '(아직 보내지 않음: 연결을 기다리는 중)',
   notSent: '보내지 못함: 연결 없음({problem}).',

@@ -53,7 +53,7 @@ const compare = (store: RunStore, run: RunView, at: number, where: string): numb
       myself.slots.filter((one) => one.includes(arrow)).map((one) => parseInt(one.slice(1)));
     same('cluster', drawn.cluster, {
       isOk: info['cluster_state'] === 'ok',
-      isAlone: nodes.length === 1,
+      isAlone: nodes.length - flagged('handshake').length === 1,
       busPort: myself.busPort,
       suspected: flagged('fail?'),
       failed: flagged('fail'),

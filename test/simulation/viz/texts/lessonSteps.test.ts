@@ -1,5 +1,8 @@
 /** What each step of a lesson says is what the stage shows at its time. */
 import { expect, test } from 'vitest';
+import { bytes, keySlot } from '../../../../engine/index.ts';
+import { isKey } from '../../../../viz/model/mechanism/cards.ts';
+import type { Flight } from '../../../../viz/model/story/flights.ts';
 import { lessons } from '../../../../scenarios/index.ts';
 import type { ResolvedScenario } from '../../../../sim/scenario.ts';
 import { findAnchors } from '../../../../viz/model/anchors.ts';
@@ -9,13 +12,23 @@ import { Board, type BoardServer, type BoardState } from '../../../../viz/model/
 import { lessonsEnglish } from '../../../../viz/texts/lessonsEnglish.ts';
 import { finished } from '../../../support/finished.ts';
 
-const seenIn = ({ servers, cuts }: BoardState) => {
+const seenIn = ({ servers, clients, cuts, slots }: BoardState, messages: readonly Flight[]) => {
   const of = (name = '') => servers.find((one) => one.name === name) as BoardServer;
   const count = (holds: (server: BoardServer) => boolean) => servers.filter((one) => holds(one)).length;
   return {
     of,
     count,
     cuts,
+    app: clients[0],
+    has: (name = '', key = '', value = '') =>
+      of(name).card?.data.some(
+        ({ what, state }) => state === 'held' && isKey(what) && what.key === key && what.items[0] === value,
+      ) === true,
+    stored: (file: 'rdb' | 'aof') => of('n1').files?.[file]?.keys?.find(({ key }) => key === 'x')?.items[0],
+    size: (file: 'rdb' | 'aof') => of('n1').files?.[file]?.bytes ?? NaN,
+    backlogFrom: of('n1').replication?.backlogFrom ?? NaN,
+    ownerOf: (slot: number) => slots.find(({ first, last }) => first <= slot && slot <= last)?.owner,
+    sends: (name = '', words = '') => messages.some(({ from, text }) => from === name && text.includes(words)),
     valueOn: (name = '') => (of(name).card?.data[0]?.what as { items: readonly string[] } | undefined)?.items[0],
     tally: tallyOf(servers),
     isDead: (name = '') => of(name).state === 'dead',
@@ -50,7 +63,7 @@ const RULES: readonly Rule[] = [
   [/partition ends|so is the link/, (s) => s.cuts.length === 0],
   [/\b(n\d) is (?:back|restarted)|restarts (n\d)|machine (n\d) boots/, (s, ...n) => !s.isDead(n.find(Boolean))],
   [/it is empty|back, empty|its dataset is empty/, (s) => s.of('n1').card?.isEmpty === true],
-  [/The app sends SET x 5/, (s) => s.of('n1').card?.keys === 1 && s.of('n1').card?.data[0]?.isOnDisk === false],
+  [/n1 has stored the value/, (s) => s.of('n1').card?.keys === 1 && s.of('n1').card?.data[0]?.isOnDisk === false],
   [/sends each write on|both have x = 5/, (s) => s.of('n2').holding?.count !== 0 && s.of('n2').holding?.behind === 0],
   [/(?:Both now have|n2 still has|both have) x = (\d)/, (s, x) => s.valueOn('n2') === x],
   [/n1 has x = 5.*Three acknowledged/, (s) => s.valueOn('n1') === '5' && s.of('n2').holding?.behind === 3],
@@ -83,9 +96,53 @@ const RULES: readonly Rule[] = [
   ],
   [/leaves no primary/, (s) => s.primaries === 0],
   [/The next election/, (s) => s.tally !== null || s.primaries === 1],
-  [/marks it PFAIL|Now n2 has timed out/, (s) => s.isDead('n1') && s.isDead('n2') && s.primaries === 1],
-  [/(n\d) is marked FAIL|reach (n\d), so it is marked FAIL/, (s, ...n) => s.isDead(n.find(Boolean))],
-  [/replies CLUSTERDOWN|n5 finds that its data is too stale/, (s) => s.isDead('n1') && s.primaries === 2],
+  [/marks it PFAIL/, (s) => s.of('n3').cluster?.suspected.join() === 'n1'],
+  [/Now n2 has timed out/, (s) => s.of('n3').cluster?.suspected.join() === 'n1,n2' && !s.of('n3').cluster?.isOk],
+  [
+    /(n\d) is marked FAIL|reach (n\d), so it is marked FAIL/,
+    (s, ...n) => s.count(({ cluster }) => cluster?.failed.join() === n.find(Boolean)) > 0,
+  ],
+  [/(n\d) (?:sees the cluster as down and )?replies CLUSTERDOWN/, (s, name) => s.of(name).cluster?.isOk === false],
+  [/The app sends (SET x \d)/, (s, command) => s.sends('app', command) && s.app?.told === 'unknown'],
+  [/n1 has no data/, (s) => s.of('n1').card?.keys === 0],
+  [/(n\d) (?:has|is back with) (\S+) = (\d)/, (s, name, key, value) => s.has(name, key, value)],
+  [/([ns]\d) (?:replies|sends|reconnects, and sends) ([A-Z]{3,}|10[.\d]+\d)/, (s, name, word) => s.sends(name, word)],
+  [/n1 replies (MOVED|ASK|CROSSSLOT|CLUSTERDOWN)/, (s, error) => s.app?.error === error],
+  [/There is no snapshot yet/, (s) => s.stored('aof') === '1' && s.of('n1').files?.rdb === null],
+  [/increments visits 5,000 times/, (s) => s.has('n1', 'visits', '5000')],
+  [/hundreds of times smaller/, (s) => s.size('aof') > 200 * s.size('rdb')],
+  [/snapshot keeps x = 1|both files remain/, (s) => s.stored('rdb') === '1' && s.stored('aof') === '2'],
+  [/shows how long that took/, (s) => (s.of('n1').files?.aof?.loadMs ?? 0) > 0],
+  [
+    /(n\d) is at offset (\d+),?(\d*)/,
+    (s, name, ...digits) => s.of(name).replication?.offset === Number(digits.join('')),
+  ],
+  [/needs, 51\. That byte is in the backlog/, (s) => s.sends('n2', ' 51') && s.backlogFrom <= 51],
+  [/dropped its oldest bytes|Byte 78 is no longer/, (s) => s.backlogFrom > 78],
+  [/and writes fail/, (s) => s.app?.told === 'failed' && s.count(({ isWaiting }) => isWaiting === true) === 3],
+  [/2 of the 2/, (s) => s.tally?.stage === 'suspected' && s.tally.count === 2 && s.tally.needed === 2],
+  [
+    /(s\d) (?:asks for|has the) votes/,
+    (s, name) => s.tally?.name === name && s.count(({ suspicion }) => (suspicion?.epoch ?? 0) > 0) === 1,
+  ],
+  [/No sentinel knows another/, (s) => s.count(({ peers }) => peers?.length === 0) === 3],
+  [/(s\d) publishes a hello/, (s, name) => s.sends(name, 'hello')],
+  [/s1 and s3 know s2/, (s) => s.count(({ peers }) => peers?.join() === 's2') === 2],
+  [/All three know each other/, (s) => s.count(({ peers }) => peers?.length === 2) === 3],
+  [/(s\d) notifies/, (s, name) => s.sends(name, '+switch-master')],
+  [
+    /(\S+) is in slot (\d+), which (n\d) owns/,
+    (s, key, slot, name) => keySlot(bytes(key)) === Number(slot) && s.ownerOf(Number(slot)) === name,
+  ],
+  [/(n\d) marks n1 (P?)FAIL/, (s, name, p) => s.of(name).cluster?.[p === '' ? 'failed' : 'suspected'].join() === 'n1'],
+  [/n5 asks all nodes/, (s) => s.tally?.name === 'n5' && s.tally.stage === 'running'],
+  [/cluster serves again/, (s) => s.count(({ cluster }) => cluster?.isOk === true) === 5],
+  [
+    /importing on n4, and as migrating on n1/,
+    (s) => s.of('n4').cluster?.importing[0] === 3300 && s.of('n1').cluster?.migrating[0] === 3300,
+  ],
+  [/primary and one sentinel go down/, (s) => s.isDead('n1') && s.deadSentinels === 1],
+  [/n5 finds that its data is too stale/, (s) => s.isDead('n1') && s.primaries === 2],
 ];
 
 test.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
@@ -99,12 +156,14 @@ test.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
       steps.map(({ when }) => when),
     );
     const wrong = steps.flatMap(({ key }, index) => {
-      const said = (lessonsEnglish as Record<string, string>)[`lesson.${name}.step.${key}`] ?? '';
-      const seen = seenIn(board.stateAt(anchors[index]?.at ?? NaN));
-      const checked = RULES.flatMap(([phrase, holds]) => {
-        const [words, ...names] = phrase.exec(said) ?? [];
-        return words === undefined ? [] : [{ words, isShown: holds(seen, ...names) }];
-      });
+      const said = lessonsEnglish[`lesson.${name}.step.${key}`] ?? '';
+      const seen = seenIn(board.stateAt(anchors[index]?.at ?? NaN), anchors[index]?.messages ?? []);
+      const checked = RULES.flatMap(([phrase, holds]) =>
+        [...said.matchAll(new RegExp(phrase, 'g'))].map(([words, ...names]) => ({
+          words,
+          isShown: holds(seen, ...names),
+        })),
+      );
       if (checked.length === 0) return [`${key}: no rule checks this step`];
       return checked.filter(({ isShown }) => !isShown).map(({ words }) => `${key}: ${words}`);
     });

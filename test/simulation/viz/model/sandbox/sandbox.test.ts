@@ -94,7 +94,7 @@ describe('a console', () => {
 
   test('keeps its connection, follows MOVED, and receives messages', () => {
     expect(last(played(STARTS.standalone, 'n1 MULTI', 'n1 INCR a', 'n1 EXEC'))?.reply).toBe('1) (integer) 1');
-    expect(last(played(STARTS.cluster, 'n1 SET a 1'))).toMatchObject({ reply: 'OK', redirects: ['n3'] });
+    expect(last(played(STARTS.cluster, 'n1 SET a 1'))).toMatchObject({ reply: 'OK', redirects: ['n3'], slot: '15495' });
     const { exchanges } = played(STARTS.replication, 'n2 SUBSCRIBE c', 'cli2 n1 PUBLISH c hi').frames.scene();
     expect(exchanges[0]?.reply).toMatch(/"subscribe"[^]*"message"[^]*"hi"/);
   });

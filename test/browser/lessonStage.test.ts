@@ -1,0 +1,124 @@
+/**
+ * At each step of a lesson, the page prints what the servers report and their disks hold, the nodes that the text names
+ * are in view, and no message is drawn on its way after its arrival. Needs `dist/page` (npm run build) and chromium.
+ */
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
+import { lessons } from '../../scenarios/index.ts';
+import type { ResolvedScenario } from '../../sim/scenario.ts';
+import { findAnchors } from '../../viz/model/anchors.ts';
+import { play } from '../../viz/model/play.ts';
+import { namesOf } from '../../viz/model/processNames.ts';
+import { finished } from '../support/finished.ts';
+import { describeInChromium, launchChromium } from '../support/inChromium.ts';
+import { type PageServer, servePage } from '../support/pageServer.ts';
+import { type ServerTruth, truthAt } from '../support/serverTruth.ts';
+
+const grouped = (value: unknown): string => Number(value).toLocaleString('en');
+
+describeInChromium('the stage of a lesson', () => {
+  let server: PageServer;
+  let browser: Browser;
+  let page: Page;
+
+  beforeAll(async () => {
+    server = await servePage();
+    browser = await launchChromium();
+    page = await browser.newPage({ reducedMotion: 'reduce', locale: 'en-GB', viewport: { width: 1280, height: 720 } });
+    page.setDefaultTimeout(120_000);
+  });
+
+  afterAll(async () => {
+    await browser.close();
+    server.close();
+  });
+
+  const texts = (selector: string) => page.locator(`#whiteboard ${selector}`).allTextContents();
+
+  /** The card is inside the stage, and the table does not cover it. */
+  const isInView = (name: string) =>
+    page.evaluate(`{
+      const [card, room, table] = ['[data-name="${name}"] .body', '', '.status-table'].map((part) =>
+        document.querySelector('#whiteboard ' + part).getBoundingClientRect());
+      card.top >= room.top && card.bottom <= room.bottom - table.height + 1 && card.left >= room.left && card.right <= room.right;
+    }`);
+
+  const compare = async ({ name, info, nodes, rdbBytes, aofBytes }: ServerTruth, shows: readonly string[]) => {
+    const row = `tr:has(th :text-is("${name}"))`;
+    if (shows.includes('files'))
+      expect((await texts(`${row} small`)).map((note) => note.split(' ')[0])).toEqual(
+        [rdbBytes, aofBytes].map((size) => (size === null ? '' : grouped(size))),
+      );
+    if (shows.includes('offsets')) {
+      const [offset, first] = [info['master_repl_offset'], info['repl_backlog_first_byte_offset']].map(grouped);
+      const backlog = info['repl_backlog_histlen'] === '0' ? 'empty' : `${first}–${offset}`;
+      expect(await texts(`${row} td`)).toEqual([info['master_replid']?.slice(0, 8), offset, '', backlog]);
+    }
+    if (nodes.length < 3) return;
+    const card = (await texts(`[data-name=${name}] text`)).join('\n');
+    if (!card.includes('candidate')) expect(card.includes('CLUSTERDOWN'), card).toBe(info['cluster_state'] === 'fail');
+    for (const [flag, word] of [
+      ['fail?', 'PFAIL'],
+      ['fail', 'FAIL'],
+    ] as const) {
+      const marked = nodes.flatMap((node) => (node.flags.includes(flag) ? [node.name] : [])).sort();
+      expect(new RegExp(`(n\\d(?:, n\\d)*)(?: down.)? ${word}`).exec(card)?.[1] ?? '', card).toBe(marked.join(', '));
+    }
+    for (const range of nodes.find((node) => node.name === name)?.slots.filter((one) => !one.startsWith('[')) ?? []) {
+      expect(await texts('.slot-range title')).toContain(`${name}: slots ${range}`);
+      expect((await texts('.shards title')).join()).toContain(`The shard of ${name}`);
+    }
+  };
+
+  test.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', async (name, lesson) => {
+    const { steps, seed, diagram } = lesson;
+    await page.goto(`${server.address}?lesson=${name}&step=${steps.length + 1}`);
+    const played = finished(play(stagedScenario(lesson) as ResolvedScenario, seed));
+    played.recording.names = new Map(namesOf(played));
+    const anchors = findAnchors(
+      played.recording,
+      steps.map(({ when }) => when),
+    );
+    const shows = diagram?.shows ?? [];
+    const hasValues =
+      played.scenario.topology.cluster !== undefined || shows.includes('files') || shows.includes('offsets');
+    await page.waitForSelector('body[data-lesson=open]');
+    for (const part of ['#verdict', '#source', '#tab-why'])
+      expect(await page.isVisible(part), part).toBe(diagram === undefined);
+    for (const [index, { key, when }] of steps.entries()) {
+      const { at } = anchors[index]!;
+      await page.locator('.places [data-kind=step]').nth(index).click();
+      for (const node of new Set((await page.textContent('.narration'))?.match(/\b(?:[nsC]\d(?:-sentinel)?|app)\b/g)))
+        await expect.poll(() => isInView(node), { message: `${key}: ${node} is in view`, timeout: 10_000 }).toBe(true);
+      const arrivals = await page
+        .locator('#whiteboard .message:not(.arrived)')
+        .evaluateAll((dots) => dots.map((dot) => Number(dot.getAttribute('data-message')?.split(' ').at(-1))));
+      expect(
+        arrivals.filter((arrival) => arrival <= at),
+        key,
+      ).toEqual([]);
+      if (when.isInFlight) expect(arrivals, key).not.toEqual([]);
+      for (const truth of hasValues ? truthAt(played.scenario, seed, at) : []) await compare(truth, shows);
+    }
+  });
+
+  test('a task is solved in the console, with its grade in view', async () => {
+    await page.goto(`${server.address}?lesson=slots&step=10`);
+    await page.waitForSelector('[data-grade=open]');
+    await page.press('#whiteboard [data-name=n2]', 'Enter');
+    await page.getByRole('menuitem', { name: 'Run a command…' }).click();
+    await page.keyboard.type('MSET c 1 {c}1 1 {c}2 1\n');
+    await page.waitForSelector('.fate.good');
+    expect(await page.isVisible('[data-grade=solved]')).toBe(true);
+  });
+
+  test('a story opens the table that fits its deployment, and the buttons change it', async () => {
+    await page.goto(`${server.address}?scenario=claims/offset-moves`);
+    await page.waitForSelector('[data-table=offsets]');
+    await page.click('.status-switches :text("Files")');
+    await page.waitForSelector('[data-table=files]');
+    await page.click('.status-switches :text("Files")');
+    expect(await page.isVisible('.status-table')).toBe(false);
+  });
+});

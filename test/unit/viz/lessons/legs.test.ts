@@ -1,0 +1,29 @@
+/** The way from one step of a lesson to the next. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { legsOf } from '../../../../viz/lessons/legs.ts';
+
+const flight = (sentAt: number, takes: number) =>
+  ({ sentAt, at: sentAt + takes, from: 'a', to: 'b', kind: 'ask', text: '' }) as const;
+
+test('a request and its reply are played slowly, after a quick approach', () => {
+  expect(legsOf([flight(2e6, 10), flight(2e6 + 10, 10)], 0, 2e6 + 20)).toEqual([
+    { at: 2e6, seconds: 0.8 },
+    { at: 2e6 + 20, seconds: 1.6 },
+  ]);
+});
+
+test('the legs ascend, and end at the step', () => {
+  const time = fc.nat(5000);
+  fc.assert(
+    fc.property(fc.array(fc.tuple(time, fc.nat(1500))), time, time, (flights, from, to) => {
+      const times = legsOf(
+        flights.map(([sentAt, takes]) => flight(sentAt, takes)),
+        from,
+        to,
+      ).map(({ at }) => at);
+      expect(times).toEqual([...new Set(times)].sort((one, other) => one - other));
+      expect(times.at(-1)).toBe(to);
+    }),
+  );
+});
