@@ -14,6 +14,12 @@ import type { QuorumCell } from '../quorum/cells.ts';
 import type { QuorumRow } from '../quorum/table.ts';
 import type { SeenRun } from './seen.ts';
 
+/** The seed of a case's first run. */
+export const CLAIM_SEED = 1;
+
+/** Whether the scenario of this name exists only to test claims. */
+export const isClaimScenario = (name: string): boolean => name.startsWith('claims/');
+
 export const CLAIM_GROUPS = ['standalone', 'replication', 'sentinel', 'cluster', 'persistence', 'kubernetes'] as const;
 
 export type ClaimGroup = (typeof CLAIM_GROUPS)[number];

@@ -41,10 +41,10 @@ const cell = (primaries: number, failed: number, order: ClusterCell['order']): C
 });
 
 const SERVED: Readonly<Record<ClusterRow['state'], Said>> = {
-  all: said`all slots served`,
-  part: said`some slots served`,
-  nothing: said`no slots served`,
-  mixed: said`all or no slots served, depending on the seed`,
+  all: said`all slots were served`,
+  part: said`some slots were served`,
+  nothing: said`no slots were served`,
+  mixed: said`all or no slots were served, depending on the seed`,
 };
 const ORDERS: Readonly<Record<ClusterRow['order'], Said>> = {
   'at once': said`at once`,
@@ -52,7 +52,7 @@ const ORDERS: Readonly<Record<ClusterRow['order'], Said>> = {
 };
 
 const served = (row: ClusterRow): Said =>
-  said`${row.failed} of ${row.primaries} failed ${ORDERS[row.order]}: ${SERVED[row.state]}`;
+  said`after ${row.failed} of ${row.primaries} primaries failed ${ORDERS[row.order]}, ${SERVED[row.state]}`;
 
 /** How the other ranges and the one of the dead primary fared. */
 const outages = (run: SeenRun): { readonly own: number; readonly others: number } => ({
@@ -131,7 +131,7 @@ export const clusterClaims: readonly Claim[] = [
           const pings = Number(field(asksInfo(run, 0), 'cluster_stats_messages_ping_sent'));
           return {
             holds: second === places.length && second === run.topology.processes.length && pings > 0,
-            evidence: said`${second} of ${places.length} nodes listen on 6379@16379; one of them sent ${pings} PINGs over the bus in 25 s`,
+            evidence: said`${second} of ${places.length} nodes listen on port 6379 for clients and on 16379 for the bus; one of them sent ${pings} PINGs over the bus in 25 s`,
           };
         },
       },
@@ -149,7 +149,7 @@ export const clusterClaims: readonly Claim[] = [
         scenario: primaryComesBackLate,
         observe: (run) => ({
           holds: nodeOf(run, FIRST)?.role === 'replica',
-          evidence: said`restarted after 20 s, when ${SECOND} already owned its slots: ${FIRST} ended up as a ${roleOf(run, FIRST)}`,
+          evidence: said`restarted after 20 s, when ${SECOND} already owned its slots, ${FIRST} ended up as a ${roleOf(run, FIRST)}`,
         }),
       },
       {
@@ -157,7 +157,7 @@ export const clusterClaims: readonly Claim[] = [
         scenario: primaryComesBackSoon,
         observe: (run) => ({
           holds: nodeOf(run, FIRST)?.role === 'replica',
-          evidence: said`restarted after 1.5 s, before any election: ended up as a ${roleOf(run, FIRST)}`,
+          evidence: said`restarted after 1.5 s, before any election, the node ended up as a ${roleOf(run, FIRST)}`,
         }),
       },
     ],
@@ -169,15 +169,15 @@ export const clusterClaims: readonly Claim[] = [
     statement: said`Slots can be moved while serving: nodes are added and removed without downtime.`,
     cases: (
       [
-        [said`slots moved`, resharding],
-        [said`node added`, addingANode],
-        [said`node removed`, removingANode],
+        [said`moving slots`, resharding],
+        [said`adding a node`, addingANode],
+        [said`removing a node`, removingANode],
       ] as const
     ).map(([what, scenario]) => ({
       scenario,
       observe: ({ report: { unavailableMs, ledger } }: SeenRun) => ({
         holds: unavailableMs === 0 && ledger.lost === 0,
-        evidence: said`${what}: ${seconds(unavailableMs)} of downtime, ${ledger.lost} of ${ledger.acknowledged} writes lost`,
+        evidence: said`${what} caused ${seconds(unavailableMs)} of downtime, and lost ${ledger.lost} of ${ledger.acknowledged} writes`,
       }),
     })),
   },
@@ -237,7 +237,7 @@ export const clusterClaims: readonly Claim[] = [
           const [moved, there] = [answer(run, FIRST, 'GET foo'), answer(run, 'n3', 'GET foo')];
           return {
             holds: moved === 'MOVED 12182 10.0.0.3:6379' && there === 'bar',
-            evidence: said`GET foo on ${FIRST}: ${moved ?? ''}; on 10.0.0.3: ${there ?? ''}`,
+            evidence: said`GET foo on ${FIRST} returned ${moved ?? ''}; on 10.0.0.3, it returned ${there ?? ''}`,
           };
         },
       },
@@ -284,7 +284,7 @@ export const clusterClaims: readonly Claim[] = [
               field(well, 'cluster_state') === 'ok' &&
               field(ill, 'cluster_state') === 'fail' &&
               answer(run, 'n2', 'CLUSTER KEYSLOT foo') === '12182',
-            evidence: said`all ${INFO_LINES.length} lines present, with message types ${kinds.join(', ')}; foo hashes to slot ${answer(run, 'n2', 'CLUSTER KEYSLOT foo')}; slots ok, pfail and fail are ${inTurn(counts(well))}, state ${field(well, 'cluster_state')}; with a primary and its replica dead they are ${inTurn(counts(ill))}, state ${field(ill, 'cluster_state')}`,
+            evidence: said`all ${INFO_LINES.length} lines are present, with message types ${kinds.join(', ')}; the key foo hashes to slot ${answer(run, 'n2', 'CLUSTER KEYSLOT foo')}; slots ok, pfail and fail are ${inTurn(counts(well))}, and the state is ${field(well, 'cluster_state')}; with a primary and its replica dead they are ${inTurn(counts(ill))}, and the state is ${field(ill, 'cluster_state')}`,
           };
         },
       },

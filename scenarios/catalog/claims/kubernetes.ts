@@ -38,7 +38,7 @@ export const kubernetesClaims: readonly Claim[] = [
           return {
             holds:
               pods.length === 3 && pods.every((pod) => pod.join(' ') === BOTH) && primaries === 1 && roles.length === 3,
-            evidence: said`${pods.length} pods (${inSeries(kinds)}); ${primaries} primary, ${roles.length - primaries} replicas`,
+            evidence: said`there were ${pods.length} pods (${inSeries(kinds)}), with ${primaries} primary and ${roles.length - primaries} replicas`,
           };
         },
       },

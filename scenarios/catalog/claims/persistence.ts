@@ -37,7 +37,7 @@ export const persistenceClaims: readonly Claim[] = [
         scenario: powerLossSnapshots,
         observe: ({ report: { ledger } }) => ({
           holds: ledger.lost > 0,
-          evidence: said`power loss a few seconds after a snapshot: ${ledger.lost} of ${ledger.acknowledged} writes lost`,
+          evidence: said`when the power failed a few seconds after a snapshot, ${ledger.lost} of ${ledger.acknowledged} writes were lost`,
         }),
       },
       {
@@ -66,7 +66,7 @@ export const persistenceClaims: readonly Claim[] = [
         scenario: persistedRestart,
         observe: ({ report: { ledger } }) => ({
           holds: ledger.lost === 0,
-          evidence: said`killed and restarted: ${ledger.lost} of ${ledger.acknowledged} writes lost`,
+          evidence: said`a server that was killed and restarted lost ${ledger.lost} of ${ledger.acknowledged} writes`,
         }),
       },
       {
@@ -100,7 +100,7 @@ export const persistenceClaims: readonly Claim[] = [
         scenario: unpersistedPrimaryReborn,
         observe: (run) => ({
           holds: run.report.ledger.lost === 0,
-          evidence: said`the primary restarted empty before it was marked down: ${switches(run)} {0|failover|failovers}, ${outage(run)}, and ${run.report.ledger.lost} of ${run.report.ledger.acknowledged} acknowledged writes lost on every node`,
+          evidence: said`the primary restarted empty before it was marked down; with ${switches(run)} {0|failover|failovers} and ${outage(run)}, ${run.report.ledger.lost} of ${run.report.ledger.acknowledged} acknowledged writes were lost on every node`,
         }),
       },
     ],

@@ -46,7 +46,7 @@ export const replicationClaims: readonly Claim[] = [
           const read = REPLICAS.map((replica) => answer(run, replica, 'GET greeting', 0));
           return {
             holds: read.every((value) => value === 'hello'),
-            evidence: said`0.5 s after SET hello, the replicas returned ${inTurn(read)}`,
+            evidence: said`0.5 s after SET greeting hello on the primary, GET greeting on the two replicas returned ${inTurn(read)}`,
           };
         },
       },
@@ -57,7 +57,7 @@ export const replicationClaims: readonly Claim[] = [
           const [cut, linked] = REPLICAS.map((replica) => answer(run, replica, 'GET greeting', 1));
           return {
             holds: cut === 'goodbye',
-            evidence: said`after SET goodbye, the partitioned replica returned ${cut ?? ''} and the other returned ${linked ?? ''}`,
+            evidence: said`after SET greeting goodbye, a replica that was partitioned from the primary returned ${cut ?? ''}, and the other returned ${linked ?? ''}`,
           };
         },
       },
@@ -73,7 +73,7 @@ export const replicationClaims: readonly Claim[] = [
         scenario: replicaPowerLoss,
         observe: ({ report }) => ({
           holds: report.ledger.lost === 0,
-          evidence: said`a replica lost power: ${report.ledger.lost} of ${report.ledger.acknowledged} acknowledged writes lost`,
+          evidence: said`when a replica lost power, ${report.ledger.lost} of ${report.ledger.acknowledged} acknowledged writes were lost`,
         }),
       },
       {
@@ -83,7 +83,7 @@ export const replicationClaims: readonly Claim[] = [
           const lost = runs.map(({ report }) => report.ledger.lost);
           return {
             holds: lost.every((count) => count === 0),
-            evidence: said`the primary lost power: ${inTurn(lost)} acknowledged writes lost with three seeds`,
+            evidence: said`when the primary lost power, three runs lost ${inTurn(lost)} acknowledged writes`,
           };
         },
       },
@@ -102,7 +102,7 @@ export const replicationClaims: readonly Claim[] = [
           const byHandMs = injectedMs(run, 1);
           return {
             holds: first !== undefined && first.atMs >= byHandMs,
-            evidence: said`no promotion for ${seconds(byHandMs - injectedMs(run, 0))} after the primary died; a replica was promoted only by the operator's command, after ${seconds(run.report.unavailableMs)} of downtime`,
+            evidence: said`nothing was promoted for ${seconds(byHandMs - injectedMs(run, 0))} after the primary died; a replica was promoted only by the operator's command, after ${seconds(run.report.unavailableMs)} of downtime`,
           };
         },
       },
@@ -123,7 +123,7 @@ export const replicationClaims: readonly Claim[] = [
           const { full } = run.report.syncs;
           return {
             holds: again !== undefined && isOne && full === REPLICAS.length,
-            evidence: said`after a 75 s partition, a replica reconnected with the same ID at offset ${again?.note.offset ?? 0} and received only the missing data; all nodes ended with ID ${shortId(ids[0]?.replicationId ?? undefined)} at offset ${ids[0]?.offset ?? 0}; no full sync after the initial ${full}`,
+            evidence: said`after a 75 s partition, a replica reconnected with the same ID at offset ${again?.note.offset ?? 0} and received only the missing data; all nodes ended with ID ${shortId(ids[0]?.replicationId ?? undefined)} at offset ${ids[0]?.offset ?? 0}; there was no full sync after the initial ${full}`,
           };
         },
       },
@@ -142,7 +142,7 @@ export const replicationClaims: readonly Claim[] = [
           const { id, parent } = promoted?.note ?? { id: '', parent: '' };
           return {
             holds: id !== '' && id !== parent,
-            evidence: said`after a promotion, ${shortId(parent ?? '')} changed to ${shortId(id)}`,
+            evidence: said`the ID changed from ${shortId(parent ?? '')} to ${shortId(id)} after a promotion`,
           };
         },
       },
@@ -155,7 +155,7 @@ export const replicationClaims: readonly Claim[] = [
           const [before, after] = [idsOf(run, MAIN)[1], starts[1]?.note.id];
           return {
             holds: after !== undefined && before !== after,
-            evidence: said`after an empty restart, ${shortId(before)} changed to ${shortId(after)}`,
+            evidence: said`the ID changed from ${shortId(before)} to ${shortId(after)} after an empty restart`,
           };
         },
       },
@@ -204,21 +204,21 @@ export const replicationClaims: readonly Claim[] = [
         scenario: linkCut,
         observe: (run) => ({
           holds: run.report.syncs.full > 0 && resumed(run) > 0,
-          evidence: said`replica with a cut link: ${snapshots(run.report.syncs.full)} at startup, then ${resumed(run)} partial {1|resync|resyncs}`,
+          evidence: said`after ${snapshots(run.report.syncs.full)} at startup, a replica whose link was cut caught up with ${resumed(run)} partial {1|resync|resyncs}`,
         }),
       },
       {
         scenario: slowReplicaDropped,
         observe: ({ report: { syncs } }) => ({
           holds: syncs.full > REPLICAS.length - 1 && syncs.partialRefused > 0,
-          evidence: said`replica further behind than the backlog covers: ${counted(syncs.partialRefused, said`1 request`, said`${syncs.partialRefused} requests`)} for a partial resync refused, ${snapshots(syncs.full)}`,
+          evidence: said`when a replica fell further behind than the backlog covers, the primary refused ${counted(syncs.partialRefused, said`1 request`, said`${syncs.partialRefused} requests`)} for a partial resync; the run had ${snapshots(syncs.full)} in all`,
         }),
       },
       {
         scenario: chainedSubtree,
         observe: ({ report: { syncs } }) => ({
           holds: syncs.partialOk > 0,
-          evidence: said`replicas of a promoted replica: ${syncs.partialOk} partial {0|resync|resyncs} under its new ID`,
+          evidence: said`the replicas of a promoted replica continued with ${syncs.partialOk} partial {0|resync|resyncs} under its new ID`,
         }),
       },
     ],

@@ -9,24 +9,58 @@ import { runClusterCell } from '../quorum/clusterCellRun.ts';
 import { clusterRow } from '../quorum/clusterTable.ts';
 import { runCell } from '../quorum/cellRun.ts';
 import { quorumRow } from '../quorum/table.ts';
-import { type CaseResult, type Claim, type ClaimCase, type ClaimResult, type Observation, judge } from './claim.ts';
+import {
+  CLAIM_SEED,
+  type CaseResult,
+  type Claim,
+  type ClaimCase,
+  type ClaimResult,
+  type Observation,
+  judge,
+} from './claim.ts';
 import { type SeenRun, see } from './seen.ts';
 
 /** Of each cell: the whole table is `faultline quorum`. */
 const CELL_SEEDS = 3;
 const CLUSTER_CELL_SEEDS = 1;
-/** The usual one: claims need no special one. */
-const SEED = 1;
 
 const overSeeds = <Run>(seeds: number, run: (seed: number) => Run): readonly Run[] =>
   Array.from({ length: seeds }, (_, index) => run(index + 1));
 
-/** Throws `ScenarioError` where a deployment file cannot be used. */
-export const runClaim = (claim: Claim, readText: ReadText): ClaimResult => {
+/** The number of distinct runs that a claim needs. */
+const runCount = ({ cases }: Claim): number => {
+  const runs = new Set<string>();
+  let cellRuns = 0;
+  for (const one of cases) {
+    if (one.sentinelCells !== undefined) cellRuns += one.sentinelCells.length * CELL_SEEDS;
+    else if (one.clusterCells !== undefined) cellRuns += one.clusterCells.length * CLUSTER_CELL_SEEDS;
+    else {
+      overSeeds(one.seeds ?? 1, (seed) => runs.add(keyOf(one.scenario, seed)));
+      if (one.against !== undefined) runs.add(keyOf(one.against, CLAIM_SEED));
+    }
+  }
+  return runs.size + cellRuns;
+};
+
+const keyOf = ({ name }: Scenario, seed: number): string => `${name} ${seed}`;
+
+/**
+ * `onProgress` receives the fraction of the runs that is done. Throws `ScenarioError` where a deployment file cannot be
+ * used.
+ */
+export const runClaim = (claim: Claim, readText: ReadText, onProgress?: (fraction: number) => void): ClaimResult => {
+  const total = runCount(claim);
+  let done = 0;
+  const advance = (ofRun: number): void => onProgress?.((done + ofRun) / total);
+  const finished = <Run>(run: Run): Run => {
+    advance(1);
+    done++;
+    return run;
+  };
   const seen = new Map<string, SeenRun>();
   const runOf = (scenario: Scenario, seed: number): SeenRun => {
-    const key = `${scenario.name} ${seed}`;
-    const run = seen.get(key) ?? see(resolve(scenario, readText), seed);
+    const key = keyOf(scenario, seed);
+    const run = seen.get(key) ?? finished(see(resolve(scenario, readText), seed, advance));
     seen.set(key, run);
     return run;
   };
@@ -38,7 +72,7 @@ export const runClaim = (claim: Claim, readText: ReadText): ClaimResult => {
     return english;
   };
   const cases = claim.cases.map((one): CaseResult => {
-    const { holds, evidence } = observe(one, runOf);
+    const { holds, evidence } = observe(one, runOf, finished);
     return {
       ...(one.condition === undefined ? {} : { condition: one.condition }),
       holds,
@@ -61,13 +95,17 @@ export const runClaim = (claim: Claim, readText: ReadText): ClaimResult => {
   };
 };
 
-const observe = (one: ClaimCase, runOf: (scenario: Scenario, seed: number) => SeenRun): Observation => {
+const observe = (
+  one: ClaimCase,
+  runOf: (scenario: Scenario, seed: number) => SeenRun,
+  finished: <Run>(run: Run) => Run,
+): Observation => {
   if (one.sentinelCells !== undefined) {
     return one.observe(
       one.sentinelCells.map((cell) =>
         quorumRow(
           cell,
-          overSeeds(CELL_SEEDS, (seed) => runCell(cell, seed)),
+          overSeeds(CELL_SEEDS, (seed) => finished(runCell(cell, seed))),
         ),
       ),
     );
@@ -77,14 +115,14 @@ const observe = (one: ClaimCase, runOf: (scenario: Scenario, seed: number) => Se
       one.clusterCells.map((cell) =>
         clusterRow(
           cell,
-          overSeeds(CLUSTER_CELL_SEEDS, (seed) => runClusterCell(cell, seed)),
+          overSeeds(CLUSTER_CELL_SEEDS, (seed) => finished(runClusterCell(cell, seed))),
         ),
       ),
     );
   }
-  const first = runOf(one.scenario, SEED);
+  const first = runOf(one.scenario, CLAIM_SEED);
   const runs = overSeeds(one.seeds ?? 1, (seed) => runOf(one.scenario, seed));
-  return one.observe(first, runs, one.against === undefined ? first : runOf(one.against, SEED));
+  return one.observe(first, runs, one.against === undefined ? first : runOf(one.against, CLAIM_SEED));
 };
 
 const replayOf = (one: ClaimCase): string => {
@@ -96,5 +134,5 @@ const replayOf = (one: ClaimCase): string => {
     const primaries = Math.max(...one.clusterCells.map((cell) => cell.primaries));
     return `${FAULTLINE} quorum --only cluster --primaries ${primaries} --seeds ${CLUSTER_CELL_SEEDS}`;
   }
-  return `${FAULTLINE} run ${one.scenario.name} --seed ${SEED}${one.seeds === undefined ? '' : ` --seeds ${one.seeds}`}`;
+  return `${FAULTLINE} run ${one.scenario.name} --seed ${CLAIM_SEED}${one.seeds === undefined ? '' : ` --seeds ${one.seeds}`}`;
 };

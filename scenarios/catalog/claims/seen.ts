@@ -8,7 +8,7 @@ import { lengthWithin } from '../../../sim/outcome/spans.ts';
 import { commandText } from '../../../sim/schema/commandWords.ts';
 import { INSTANCE_WORD } from '../../../sim/wireWords.ts';
 import type { NodeReport, Operation, ResolvedScenario, RunReport, Topology, TraceRecord } from '../../../sim/index.ts';
-import { runScenario } from '../../../sim/index.ts';
+import { runInSteps } from '../../../sim/run/run.ts';
 import { MICROS_PER_MS, msAsSeconds } from '../../../engine/core/units.ts';
 
 export interface SeenNote {
@@ -36,8 +36,11 @@ export interface SeenRun {
 /** One for each write, and not looked at. */
 const LEFT_OUT: ReadonlySet<string> = new Set<Note['kind']>(['stream', 'write', 'logged', 'moved', 'mark']);
 
-/** Runs the scenario and keeps what claims look at. Throws `ScenarioError` where it cannot be set up. */
-export const see = (scenario: ResolvedScenario, seed: number): SeenRun => {
+/**
+ * Runs the scenario and keeps what claims look at. `onProgress` receives the fraction of the run that is done. Throws
+ * `ScenarioError` where it cannot be set up.
+ */
+export const see = (scenario: ResolvedScenario, seed: number, onProgress: (fraction: number) => void): SeenRun => {
   const notes: SeenNote[] = [];
   const log: SeenLine[] = [];
   let operations: readonly Operation[] = [];
@@ -48,13 +51,16 @@ export const see = (scenario: ResolvedScenario, seed: number): SeenRun => {
       if (note !== undefined && !LEFT_OUT.has(note.kind)) notes.push({ atMs, node, note });
     } else if (kind === 'log') log.push({ atMs, node, message: String(detail?.['message']) });
   };
-  const report = runScenario(scenario, seed, {
+  const run = runInSteps(scenario, seed, {
     sink: { record },
     onEnd: ({ history }) => {
       ({ operations } = history);
     },
   });
-  return { seed, topology: scenario.topology, report, notes, log, operations };
+  let step = run.next();
+  for (; step.done !== true; step = run.next())
+    onProgress(Math.min(1, step.value / (scenario.durationMs + scenario.settlingMs)));
+  return { seed, topology: scenario.topology, report: step.value, notes, log, operations };
 };
 
 type NoteOf<Kind extends Note['kind']> = SeenNote & { readonly note: Extract<Note, { readonly kind: Kind }> };

@@ -73,7 +73,7 @@ export const sentinelClaims: readonly Claim[] = [
           return {
             holds:
               downMs > 0 && published === 3 && failedOver(run) && before !== after && run.report.unavailableMs < 10_000,
-            evidence: said`marked down after ${seconds(downMs)}, ${promoted(run)} promoted, ${SENTINEL_EVENT.switchPrimary} published by ${published} sentinels; they reported the primary's address as ${before ?? ''}, then ${after ?? ''}; writes resumed after ${seconds(run.report.unavailableMs)}`,
+            evidence: said`the sentinels marked the dead primary down after ${seconds(downMs)}, and promoted ${promoted(run)}; to notify subscribed clients, the new address was published on the Pub/Sub channel ${SENTINEL_EVENT.switchPrimary} by ${published} sentinels; asked for the primary's address, a sentinel replied ${before ?? ''} before and ${after ?? ''} afterwards; writes resumed after ${seconds(run.report.unavailableMs)}`,
           };
         },
       },
@@ -105,14 +105,14 @@ export const sentinelClaims: readonly Claim[] = [
     group: 'sentinel',
     statement: said`Only first-level replicas can be promoted, never a replica of a replica.`,
     expected: 'holds if',
-    condition: said`the primary never listed it: Sentinel discovers replicas from the primary's INFO and never forgets them`,
+    condition: said`the chained replica was never a direct replica: Sentinel discovers replicas from the primary's INFO and never forgets them`,
     cases: [
       {
         condition: 'met',
         scenario: secondLevelUnknown,
         observe: (run) => ({
           holds: !failedOver(run),
-          evidence: said`n3 replicated from n2 from the start, and n2 had priority 0: ${outcome(run)}`,
+          evidence: said`n3 replicated from the replica n2 from the start, and replica-priority 0 ruled out n2; when the primary died, ${outcome(run)}`,
         }),
       },
       {
@@ -120,7 +120,7 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: secondLevelKnown,
         observe: (run) => ({
           holds: promoted(run) !== 'n3',
-          evidence: said`n3 was a direct replica of the primary before it was chained behind n2: ${outcome(run)}`,
+          evidence: said`n3 was a direct replica of the primary before it was chained behind n2; when the primary died, ${outcome(run)}`,
         }),
       },
     ],
@@ -165,21 +165,21 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: besideEachRedis,
         observe: (run) => ({
           holds: failedOver(run),
-          evidence: said`three sentinels on three machines, one machine lost: ${outcome(run)}`,
+          evidence: said`with three sentinels on three machines and one machine lost, ${outcome(run)}`,
         }),
       },
       {
         scenario: twoSentinels,
         observe: (run) => ({
           holds: !failedOver(run),
-          evidence: said`two sentinels on two machines, one machine lost: ${outcome(run)}`,
+          evidence: said`with two sentinels on two machines and one machine lost, ${outcome(run)}`,
         }),
       },
       {
         scenario: sentinelsOnOneMachine,
         observe: (run) => ({
           holds: !failedOver(run),
-          evidence: said`three sentinels on the primary's machine, that machine lost: ${outcome(run)}`,
+          evidence: said`with three sentinels on the primary's machine and that machine lost, ${outcome(run)}`,
         }),
       },
     ],
@@ -204,7 +204,7 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: sentinelsWithoutPubSub,
         observe: (run) => ({
           holds: known(run).every((count) => count === '0'),
-          evidence: said`with PUBLISH disabled on the data nodes, they discovered ${inTurn(known(run))} peers`,
+          evidence: said`with PUBLISH disabled on the data nodes, the sentinels discovered ${inTurn(known(run))} peers`,
         }),
       },
       {
@@ -235,7 +235,7 @@ export const sentinelClaims: readonly Claim[] = [
           const lost = runs.map(({ report }) => report.ledger.lost);
           return {
             holds: lost.some((count) => count > 0),
-            evidence: said`power loss on a lossy network: ${inTurn(lost)} acknowledged writes lost with three seeds`,
+            evidence: said`when the primary lost power on a lossy network, three runs lost ${inTurn(lost)} acknowledged writes`,
           };
         },
       },
@@ -243,7 +243,7 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: primaryIsolated,
         observe: ({ report: { ledger } }) => ({
           holds: ledger.lost > 0,
-          evidence: said`primary partitioned together with one client: ${ledger.lost} of ${ledger.acknowledged} writes lost`,
+          evidence: said`when the primary was partitioned together with one client, ${ledger.lost} of ${ledger.acknowledged} writes were lost`,
         }),
       },
     ],
@@ -258,14 +258,14 @@ export const sentinelClaims: readonly Claim[] = [
         scenario: besideEachRedis,
         observe: (run) => ({
           holds: failedOver(run),
-          evidence: said`co-located with each Redis node: ${outcome(run)} after ${seconds(run.report.unavailableMs)}`,
+          evidence: said`with a sentinel on the machine of each Redis node, ${outcome(run)}; the downtime was ${seconds(run.report.unavailableMs)}`,
         }),
       },
       {
         scenario: primaryKilled,
         observe: (run) => ({
           holds: failedOver(run),
-          evidence: said`on separate machines: ${outcome(run)} after ${seconds(run.report.unavailableMs)}`,
+          evidence: said`with the sentinels on separate machines, ${outcome(run)}; the downtime was ${seconds(run.report.unavailableMs)}`,
         }),
       },
     ],
@@ -291,7 +291,7 @@ export const sentinelClaims: readonly Claim[] = [
               afterMs < 5000 &&
               agreed === 0 &&
               (run.report.failovers ?? []).length === 0,
-            evidence: said`${down?.node ?? ''} was partitioned for 40 s: SDOWN after ${seconds(afterMs)}, ${agreed} ODOWN, no failover`,
+            evidence: said`${down?.node ?? ''} was partitioned for 40 s, and reported SDOWN after ${seconds(afterMs)}; there were ${agreed} ODOWN events and no failover`,
           };
         },
       },
@@ -303,7 +303,7 @@ export const sentinelClaims: readonly Claim[] = [
           const refreshed = listed(answer(run, 's1', WATCHED), SENTINEL_FIELD.replicaCount);
           return {
             holds: down > 0,
-            evidence: said`every INFO rejected for a minute (${refreshed} replicas discovered): ${down} SDOWN`,
+            evidence: said`with every INFO rejected for a minute, the sentinels discovered ${refreshed} replicas, and reported SDOWN ${down} times`,
           };
         },
       },

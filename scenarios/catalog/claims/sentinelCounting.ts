@@ -9,11 +9,13 @@ import { counted, inSeries, nodeOf, promotions, seconds, injectedMs, switches } 
 
 const cell = (sentinels: number, quorum: number, failed: number): QuorumCell => ({ sentinels, quorum, failed });
 
-/** `quorum 2 of 5, 3 dead: held down, nobody promoted`. */
+/** How far the failover of one cell got. */
 const told = (row: QuorumRow): Said => {
-  const odown = row.odown ? 'ODOWN' : said`no ODOWN`;
-  const primary = row.failover ? said`new primary after ${seconds(row.failoverMs?.median ?? 0)}` : said`no new primary`;
-  return said`quorum ${row.quorum} of ${row.sentinels}, ${row.failed} dead: ${odown}, ${primary}`;
+  const odown = row.odown ? said`ODOWN was reached` : said`ODOWN was not reached`;
+  const primary = row.failover
+    ? said`a new primary after ${seconds(row.failoverMs?.median ?? 0)}`
+    : said`no new primary`;
+  return said`with quorum ${row.quorum} of ${row.sentinels} sentinels and ${row.failed} of them dead, ${odown}, and there was ${primary}`;
 };
 
 const tell = (rows: readonly QuorumRow[]): Sentence => inSeries(rows.map(told));
@@ -116,7 +118,7 @@ export const countingClaims: readonly Claim[] = [
           const { document, ok } = quorumReport(rows);
           return {
             holds: ok && document.every(({ verdict }) => verdict === 'right'),
-            evidence: said`measured: ${document.map(({ servers, quorum, measured }) => `(${servers}, ${quorum}, ${measured})`).join(', ')}`,
+            evidence: said`the measured table is ${document.map(({ servers, quorum, measured }) => `(${servers}, ${quorum}, ${measured})`).join(', ')}`,
           };
         },
       },
@@ -124,7 +126,7 @@ export const countingClaims: readonly Claim[] = [
         sentinelCells: [cell(5, 2, 3), cell(5, 4, 2)],
         observe: ([low, high]) => ({
           holds: low !== undefined && high !== undefined && low.odown && !low.failover && !high.odown && !high.failover,
-          evidence: said`where quorum and majority differ: ${tell([low, high].filter((row) => row !== undefined))}`,
+          evidence: said`the table does not apply where quorum and majority differ; ${tell([low, high].filter((row) => row !== undefined))}`,
         }),
       },
     ],
@@ -141,7 +143,7 @@ export const countingClaims: readonly Claim[] = [
         scenario: helmFivePods,
         observe: (run) => ({
           holds: switches(run) === 1,
-          evidence: said`five pods, quorum 3, two pods lost including the primary's: ${counted(switches(run), said`1 failover`, said`${switches(run)} failovers`)}, writes resumed after ${seconds(run.report.unavailableMs)}`,
+          evidence: said`five pods with quorum 3 lost two pods, including the primary's; with ${counted(switches(run), said`1 failover`, said`${switches(run)} failovers`)}, writes resumed after ${seconds(run.report.unavailableMs)}`,
         }),
       },
       {

@@ -21,7 +21,7 @@ export const standaloneClaims: readonly Claim[] = [
           const untilTheEnd = unavailableMs > virtualMs - injectedMs(run, 1) - 15_000;
           return {
             holds: copies === 0 && taken === 0 && untilTheEnd,
-            evidence: said`${copies} replicas; killed at ${seconds(injectedMs(run, 1))}, no node took over, and no write was acknowledged for the remaining ${seconds(unavailableMs)}`,
+            evidence: said`the node had ${copies} replicas, and was killed at ${seconds(injectedMs(run, 1))}; no node took over, and no write was acknowledged for the remaining ${seconds(unavailableMs)}`,
           };
         },
       },

@@ -93,6 +93,14 @@ describe('runs', () => {
     for (const { evidence, replay } of cases) expect(PAGE).toContain(`- ${evidence}. \`${replay}\``);
   });
 
+  test.each([2, 21])('the progress of claim %i rises to 1', (n) => {
+    const fractions: number[] = [];
+    runClaim(findClaim(n) as Claim, readSeed, (fraction) => fractions.push(fraction));
+    expect(fractions).toEqual([...fractions].sort((left, right) => left - right));
+    expect(fractions[0]).toBeLessThan(0.2);
+    expect(fractions.at(-1)).toBe(1);
+  });
+
   test('a case that shows something else changes the verdict', () => {
     const claim = findClaim(7) as Claim;
     const [scenario] = claim.cases.map((one) => one.scenario);
