@@ -1,4 +1,5 @@
 /** The cards of Explore: each scenario with its title, picture, tags and outcome. A few are recommended to start with. */
+import { isClaimScenario } from '../../scenarios/catalog/claims/claim.ts';
 import { scenarios } from '../../scenarios/index.ts';
 import { teachesKorean } from '../../scenarios/locale/ko/teaches.ts';
 import type { Scenario } from '../../sim/scenario.ts';
@@ -9,6 +10,7 @@ import { TABLES, language, number, teachesOf, text, textOf } from '../texts/text
 import { element } from '../ui/dom.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 import { Outcomes } from './outcomes.ts';
+import { searchIndex, searchWords } from './searchWords.ts';
 import { TAGS, type Tag, tagsOf } from './scenarioTags.ts';
 import { thumbnail } from './thumbnail.ts';
 
@@ -71,7 +73,9 @@ export class ScenarioCards {
 
   constructor(sheet: HTMLDialogElement, client: RunStoreClient, choose: (name: string) => void) {
     const topologyOf = topologiesFrom(client);
-    this.cards = scenarios.map((scenario) => cardOf(scenario, topologyOf(scenario), choose));
+    this.cards = scenarios
+      .filter(({ name }) => !isClaimScenario(name))
+      .map((scenario) => cardOf(scenario, topologyOf(scenario), choose));
     this.chips = new Map(
       TAGS.map((tag) => [tag, element('button', { type: 'button', 'data-tag': tag }, text(`tag.${tag}`))]),
     );
@@ -81,7 +85,7 @@ export class ScenarioCards {
         this.fill();
       });
     }
-    this.all.textContent = text('explore.all', { count: number(scenarios.length) });
+    this.all.textContent = text('explore.all', { count: number(this.cards.length) });
     this.all.addEventListener('click', () => {
       this.showsAll = true;
       this.fill();
@@ -114,7 +118,7 @@ export class ScenarioCards {
 
   private fill(): void {
     const { cards, tag } = this;
-    const words = this.search.toLowerCase().match(/\S+/g) ?? [];
+    const words = searchWords(this.search);
     const isStart = words.length === 0 && tag === null && !this.showsAll;
     const found = cards.filter(
       (card) => words.every((word) => card.words.includes(word)) && (tag === null || card.tags.includes(tag)),
@@ -182,5 +186,5 @@ const cardOf = (scenario: Scenario, deployed: Promise<Topology>, choose: (name: 
     ...tags.flatMap((tag) => [TABLES.en[`tag.${tag}`], TABLES.ko[`tag.${tag}`]]),
   ].join(' ');
   const also = ALSO.filter(([wanted]) => wanted.test(known)).map(([, word]) => word);
-  return { name, tags, made, outcome, words: [known, ...also].join(' ').toLowerCase() };
+  return { name, tags, made, outcome, words: searchIndex([known, ...also].join(' ')) };
 };
