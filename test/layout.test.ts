@@ -95,6 +95,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'viz/panels',
   'viz/explore',
   'viz/quorum',
+  'viz/claims',
   'viz/app',
   'viz/check',
   'viz/logs',

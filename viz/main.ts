@@ -29,6 +29,7 @@ import { AppController } from './app/appController.ts';
 import { lessonList, lessonTitle } from './lessons/lessonList.ts';
 import { openSheet, prepareSheets, sheet } from './ui/sheet.ts';
 import { QuorumSheet } from './quorum/quorumSheet.ts';
+import { ClaimsLoader } from './claims/claimsLoader.ts';
 import { isLogDocument } from '../sim/logs/logDocument.ts';
 import { LogsSheet } from './logs/logsSheet.ts';
 import { welcome } from './app/welcome.ts';
@@ -98,6 +99,7 @@ const testing = new Testing({
 use.testing = testing;
 const logs = new LogsSheet();
 use.logs = logs;
+use.claims = new ClaimsLoader(find('story', HTMLElement));
 const quorum = new QuorumSheet(client, (name, scenario, seed) => use.openFile(name, scenario, seed));
 
 /** A lesson that came with the link of its run: nothing of the run is to be seen before it is known what may be. */

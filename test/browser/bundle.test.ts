@@ -17,6 +17,8 @@ const ON_DEMAND: readonly (readonly [string, string])[] = [
   ['exportSvg', 'http://www.w3.org/2000/svg"'],
   ['sandbox', 'Lose a write without killing anything'],
   ['lessonPanel', 'The upper card is a Redis server'],
+  ['claimsPage', 'claims-score'],
+  ['measureClaim', 'One node: no redundancy'],
   ['exportPng', 'image/png'],
   ['checking', 'MULTILINE_IMPLICIT_KEY'],
   ['exportFilm', 'NETSCAPE2.0'],

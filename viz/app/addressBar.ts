@@ -19,7 +19,7 @@ import type { Branch, Opened, Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { text } from '../texts/text.ts';
 import type { Filter } from '../panels/filters.ts';
-import { currentPage, pageAddress, visit, withPage } from '../ui/pages.ts';
+import { currentPage, ownsAddress, pageAddress, visit, withPage } from '../ui/pages.ts';
 
 const REST_MS = 300;
 
@@ -188,7 +188,7 @@ export class AddressBar {
     const { stage } = this.parts;
     if (this.openings > 0) stage.client.stop();
     const isLesson = hasLesson(location.href);
-    const hidesRun = currentPage() === 'check' || currentPage() === 'quorum';
+    const hidesRun = currentPage() === 'check' || ownsAddress(currentPage());
     if (hidesRun || withPage(null) === this.written || (isLesson && hasLesson(this.written))) return;
     try {
       if (isLesson || (await linkIn(location.href)) === null) location.reload();

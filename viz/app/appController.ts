@@ -19,6 +19,7 @@ import type { Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
 import { storyWords } from '../texts/storyWords.ts';
 import { LANGUAGES, language, speak, text } from '../texts/text.ts';
+import type { ClaimsLoader } from '../claims/claimsLoader.ts';
 import type { LogsSheet } from '../logs/logsSheet.ts';
 import type { Testing } from '../check/testing.ts';
 import { StoppedError, type RunStoreClient } from '../worker/runStoreClient.ts';
@@ -70,6 +71,7 @@ export class AppController {
   /** Takes what is dropped on the page. */
   testing: Testing | null = null;
   logs: LogsSheet | null = null;
+  claims: ClaimsLoader | null = null;
 
   constructor({ stage, session, choice }: UseParts) {
     const { client, timeline, player, dock } = stage;
@@ -153,6 +155,7 @@ export class AppController {
     if (this.session.branches.length === 1) this.console.clear();
     clearAlert();
     this.choice.show(this.session.source?.kind === 'named' ? run.report.scenario : null, run.report.seed);
+    this.claims?.showRun(run.report, this.session.source?.kind === 'named' && run.fork === null);
     this.searching.forget();
     this.list.load(run.nodes, KIND_NAMES);
     this.forking.fillTree();

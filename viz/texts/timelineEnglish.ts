@@ -54,4 +54,6 @@ export const timelineEnglish = {
   'nav.test': 'Check',
   'nav.logs': 'Logs',
   'nav.quorum': 'Quorum',
+  'nav.claims': 'Quiz',
+  'claims.title': 'True or false?',
 } as const;

@@ -57,4 +57,6 @@ export const timelineKorean: Readonly<Record<keyof typeof timelineEnglish, strin
   'nav.test': '검사',
   'nav.logs': '로그',
   'nav.quorum': '쿼럼',
+  'nav.claims': '퀴즈',
+  'claims.title': '참? 거짓?',
 };

@@ -4,7 +4,7 @@ import { element } from './dom.ts';
 import { isOneFile, pageAddress } from './pages.ts';
 import type { SheetName } from './sheet.ts';
 
-const NAMES = ['lessons', 'explore', 'sandbox', 'test', 'logs', 'quorum'] as const;
+const NAMES = ['lessons', 'explore', 'sandbox', 'test', 'logs', 'quorum', 'claims'] as const;
 
 /** `open` shows a page without loading it; without it, the links lead to the main document. */
 export const destinations = (open?: (name: SheetName) => void): HTMLElement => {

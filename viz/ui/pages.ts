@@ -16,13 +16,13 @@ export const openSandbox = (): void => location.assign(pageAddress('./sandbox.ht
 /** The page that lies over the run or the first screen, such as `?page=quorum`. */
 export const currentPage = (): string | null => new URLSearchParams(location.search).get('page');
 
-/** The choices of the quorum table belong to that page. A run has a `mode` of its own. */
-const QUORUM_PAGE = 'quorum';
+/** These pages have parameters of their own, so their address names no run. */
+export const ownsAddress = (page: string | null): boolean => page === 'quorum' || page === 'claims';
 
 /** This address with another page over it, or with none. */
 export const withPage = (page: string | null): string => {
   const address = new URL(
-    page === QUORUM_PAGE || currentPage() === QUORUM_PAGE ? pageAddress(location.pathname) : location.href,
+    ownsAddress(page) || ownsAddress(currentPage()) ? pageAddress(location.pathname) : location.href,
   );
   if (page === null) address.searchParams.delete('page');
   else address.searchParams.set('page', page);

@@ -6,7 +6,7 @@ import { element, find } from './dom.ts';
 import { text } from '../texts/text.ts';
 import { currentPage, openPage, visit, watchPage, withPage } from './pages.ts';
 
-export type SheetName = 'explore' | 'lessons' | 'test' | 'logs' | 'reports' | 'quorum';
+export type SheetName = 'explore' | 'lessons' | 'test' | 'logs' | 'reports' | 'quorum' | 'claims';
 
 export const sheet = (name: SheetName): HTMLDialogElement => find(name, HTMLDialogElement);
 
@@ -20,6 +20,7 @@ export const prepareSheets = (): void => {
     ['logs', 'welcome.logs'],
     ['reports', 'report.title'],
     ['quorum', 'quorum.title'],
+    ['claims', 'claims.title'],
   ] as const) {
     const made = sheet(name);
     const close = element('button', { type: 'button', class: 'close', 'aria-label': text('tool.close') }, '✕');

@@ -1,4 +1,5 @@
 /** What page and worker say to each other: plain data, copied or handed over on the way. */
+import type { ClaimResult } from '../../scenarios/catalog/claims/claim.ts';
 import type { LessonAnchor } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
 import type { RunReport } from '../../sim/report.ts';
@@ -85,6 +86,8 @@ export interface Questions {
   /** A cell of the quorum grid: what its run shows, and a scenario in which to watch it. */
   readonly quorumResult: { readonly ask: GridCell; readonly answer: GridResult };
   readonly quorumScenario: { readonly ask: GridCell; readonly answer: ResolvedScenario };
+  /** Measures a claim. The worker does nothing else meanwhile. */
+  readonly claim: { readonly ask: { readonly n: number }; readonly answer: ClaimResult };
   /** Ids of the runs that are still open. */
   readonly openRuns: { readonly ask: Readonly<Record<string, never>>; readonly answer: readonly number[] };
   readonly difference: {
@@ -111,4 +114,5 @@ export type Answer =
   /** The run was not made to its end, because the page said so. */
   | { readonly id: number; readonly kind: 'stopped' }
   | { readonly id: number; readonly kind: 'outline'; readonly outline: RunOutline }
-  | { readonly id: number; readonly kind: 'progress'; readonly virtualMs: number };
+  /** `done`: the virtual ms of a run, or the fraction of a claim. */
+  | { readonly id: number; readonly kind: 'progress'; readonly done: number };

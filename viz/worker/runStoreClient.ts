@@ -7,7 +7,7 @@ import { language, text } from '../texts/text.ts';
 interface Waiting {
   resolve(answer: Questions[QuestionName]['answer']): void;
   reject(error: Error): void;
-  readonly onProgress: ((virtualMs: number) => void) | undefined;
+  readonly onProgress: ((done: number) => void) | undefined;
   readonly isRun: boolean;
 }
 
@@ -53,7 +53,7 @@ export class RunStoreClient {
   ask<Name extends QuestionName>(
     name: Name,
     ask: Questions[Name]['ask'],
-    onProgress?: (virtualMs: number) => void,
+    onProgress?: (done: number) => void,
   ): Promise<Questions[Name]['answer']> {
     const id = ++this.questions;
     return new Promise((resolve, reject) => {
@@ -91,8 +91,8 @@ export class RunStoreClient {
     const opening = answer.id === this.openingId ? this.opening : null;
     if (answer.kind === 'outline') return opening?.outline(answer.outline);
     if (answer.kind === 'progress') {
-      opening?.advance(answer.virtualMs);
-      waiting.onProgress?.(answer.virtualMs);
+      opening?.advance(answer.done);
+      waiting.onProgress?.(answer.done);
       return;
     }
     this.waiting.delete(answer.id);

@@ -46,7 +46,9 @@ type ShortName = Exclude<QuestionName, LongName>;
 
 type Maybe<Made> = Made | Promise<Made>;
 
-type Handlers = { readonly [Name in ShortName]: (ask: Questions[Name]['ask']) => Maybe<Questions[Name]['answer']> };
+type Handlers = {
+  readonly [Name in ShortName]: (ask: Questions[Name]['ask'], id: number) => Maybe<Questions[Name]['answer']>;
+};
 
 type LongHandlers = { readonly [Name in LongName]: (ask: Questions[Name]['ask']) => Maybe<Opening> };
 
@@ -75,6 +77,8 @@ const handlers: Handlers = {
   topology: async ({ scenario }) => (await named(scenario)).topology,
   quorumResult: async (cell) => (await import('./quorumRuns.ts')).simulatedResult(cell),
   quorumScenario: async (cell) => (await import('./quorumRuns.ts')).watchedScenario(cell),
+  claim: async ({ n }, id) =>
+    (await import('./measureClaim.ts')).measureClaim(n, (done) => say({ id, kind: 'progress', done })),
   openRuns: () => runStore.openRuns(),
   speak: ({ language: chosen }) => {
     language = chosen;
@@ -132,7 +136,7 @@ const turn = (): void => {
     let step = run.next();
     while (step.done !== true && performance.now() < until) step = run.next();
     if (step.done === true) say({ id, kind: 'answer', answer: step.value });
-    else say({ id, kind: 'progress', virtualMs: step.value });
+    else say({ id, kind: 'progress', done: step.value });
     if (step.done === true) openings = openings.slice(1);
   } catch (error) {
     openings = openings.slice(1);
@@ -158,8 +162,8 @@ const hear = ({ id, name, ask }: Request): void => {
     else openings = [...openings, { id, run, again }];
     return;
   }
-  const handle = handlers[name] as (asked: Request['ask']) => Maybe<Questions[ShortName]['answer']>;
-  const answer = withLua(() => handle(ask));
+  const handle = handlers[name] as (asked: Request['ask'], id: number) => Maybe<Questions[ShortName]['answer']>;
+  const answer = withLua(() => handle(ask, id));
   if (answer instanceof Promise)
     answer.then(
       (made) => say({ id, kind: 'answer', answer: made }),

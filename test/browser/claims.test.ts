@@ -1,0 +1,128 @@
+/** "True or false?" against `faultline claims`, and the claim above the story of its runs. */
+import { afterEach, expect, test } from 'vitest';
+import type { ClaimResult } from '../../scenarios/catalog/claims/claim.ts';
+import { claims } from '../../scenarios/catalog/claims/index.ts';
+import { violations } from '../support/axe.ts';
+import { useHashPage } from '../support/hashInPage.ts';
+import { describeInChromium } from '../support/inChromium.ts';
+import { faultline } from '../support/inProcess.ts';
+import { choose } from '../support/pagePanels.ts';
+import { fewerInCi } from '../support/tiers.ts';
+
+const VERDICTS = { holds: 'True', 'holds if': 'Only under a condition', refuted: 'False' };
+/** The first three are quick, and have one verdict each. */
+const NUMBERS = [...new Set([7, 21, 34, ...claims.map(({ n }) => n)])];
+
+const fromCommand = async (n: number): Promise<ClaimResult> =>
+  (JSON.parse((await faultline('claims', '--only', String(n), '--json')).out) as [ClaimResult])[0];
+
+/** The page prints clauses as sentences. */
+const wordsOf = (text: string | null): string => (text ?? '').toLowerCase().replace(/`|[.;](?= |$)/g, '');
+
+describeInChromium('true or false', () => {
+  const { page, errors } = useHashPage();
+  const sees = (selector: string) => page().waitForSelector(selector, { timeout: 0 });
+  const texts = (selector: string) => page().locator(selector).allTextContents();
+  const open = async (query: string, language = 'en', width = 1280) => {
+    await page().setViewportSize({ width, height: 720 });
+    await page().emulateMedia({ reducedMotion: 'reduce', colorScheme: language === 'en' ? 'light' : 'dark' });
+    await page().evaluate('sessionStorage.clear()');
+    await page().goto(new URL(`?lang=${language}&${query}`, page().url()).href);
+  };
+  const guess = (n: number, verdict: string) => page().click(`#claim-${n} [data-guess="${verdict}"]`);
+  afterEach(() => expect(errors).toEqual([]));
+
+  test.each(fewerInCi(NUMBERS, 3))('claim %i has the verdict and figures of the command, after a guess', async (n) => {
+    await open(`page=claims&claim=${n}`);
+    await sees(`#claim-${n}:focus`);
+    const { statement, verdict, condition, cases } = await fromCommand(n);
+    expect(await texts(`#claim-${n} .claim-result`)).toEqual(['']);
+    await guess(n, 'holds');
+    await sees(`#claim-${n} .pill`);
+    expect(wordsOf(await page().textContent(`#claim-${n} h4`))).toBe(wordsOf(`${n}. ${statement}`));
+    expect(await texts('#claims .pill')).toEqual([VERDICTS[verdict]]);
+    expect(await texts('.claim-condition')).toEqual(condition === undefined ? [] : [`True if ${condition}.`]);
+    expect((await texts('.claim-evidence')).map(wordsOf)).toEqual(cases.map(({ evidence }) => wordsOf(evidence)));
+    expect(await page().textContent('#claims-score')).toContain(`${verdict === 'holds' ? 1 : 0} of 1 right`);
+    for (const [index, { replay }] of cases.entries()) {
+      const href = await page().locator('.claim-cases li').nth(index).locator('a').first().getAttribute('href');
+      const query = new URL(href ?? '').searchParams;
+      expect(replay).toContain(
+        query.has('page')
+          ? `quorum --only ${query.get('mode')}`
+          : `run ${query.get('scenario')} --seed ${query.get('seed')}`,
+      );
+    }
+  });
+
+  test('Back from a run returns to the claim and the score, and Start again clears them', async () => {
+    await open('');
+    await choose(page(), 'claims');
+    await guess(7, 'holds');
+    await sees('#claim-7 .pill');
+    expect(await texts('#claims h4')).toHaveLength(claims.length);
+    await page().click('#claim-7 .claim-cases a');
+    await sees('#tested-claims .pill');
+    await page().goBack();
+    await sees('#claim-7:focus-within .pill');
+    expect(await page().textContent('#claims-score')).toContain('1 of 1 right');
+    await page().getByRole('button', { name: 'Start again' }).click();
+    expect(await texts('#claims .pill')).toEqual([]);
+    await page().keyboard.press('Escape');
+    await page().waitForURL(({ search }) => search === '?lang=en');
+  });
+
+  test('a link to a run of a claim shows the claim above the story, and the next run does not', async () => {
+    await open('scenario=claims/offset-moves&seed=2');
+    const { statement, evidence } = await fromCommand(7);
+    await sees('#tested-claims:has(+ #story) .pill');
+    const shown = wordsOf(await page().textContent('#tested-claims'));
+    for (const part of [statement, 'True', evidence, 'with seed 1']) expect(shown).toContain(wordsOf(part));
+    expect(await violations(page())).toEqual([]);
+    await choose(page(), 'explore');
+    await page().fill('#scenario', 'lessons/one-write');
+    await page().keyboard.press('Enter');
+    await page().waitForSelector('#tested-claims', { state: 'hidden', timeout: 0 });
+  });
+
+  test.each([
+    ['en', 1280],
+    ['ko', 375],
+  ])('in %s at %i px, the page is accessible and shows its progress', async (language, width) => {
+    await open('page=claims&claim=nonsense', language, width);
+    await guess(7, 'refuted');
+    await sees('#claim-7 .pill');
+    await guess(27, 'holds');
+    await sees('#claim-27 progress[value^="0."]');
+    expect(await violations(page())).toEqual([]);
+    expect(await page().$eval('#claims', (sheet) => sheet.scrollWidth - sheet.clientWidth)).toBe(0);
+    expect(/(?:\b[a-z]+ ){4}/.test(await page().innerText('#claims'))).toBe(language === 'en');
+  });
+
+  test.each(['en', 'ko'])('in %s, the destinations fit in one row on a phone', async (language) => {
+    await open('', language, 375);
+    await sees('#pages [data-choice=claims]');
+    const tops = await page().$$eval('#pages a', (links) => links.map((link) => link.getBoundingClientRect().top));
+    expect(new Set(tops).size).toBe(1);
+  });
+
+  test('the gallery has no cards of claims, and its search knows the older names of the roles', async () => {
+    await open('page=explore');
+    await sees('#all-scenarios');
+    const found = async (search: string) => {
+      await page().fill('#scenario', search);
+      return texts('#explore .card b');
+    };
+    expect(await found('claims/')).toEqual([]);
+    for (const [term = '', ...others] of [
+      ['primary', 'Master', 'masters', 'primaries', '마스터', '프라이머리'],
+      ['replica', 'slave', 'slaves', '슬레이브', '레플리카', '복제본'],
+      ['min-replicas-to-write', 'min-slaves-to-write'],
+    ]) {
+      const cards = await found(term);
+      expect(cards).not.toEqual([]);
+      for (const other of others) expect(await found(other), other).toEqual(cards);
+    }
+    expect(await found('프라이')).toEqual(await found('primary'));
+  });
+});

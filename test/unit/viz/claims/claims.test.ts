@@ -1,0 +1,17 @@
+/** The lessons and the sentences of "True or false?". */
+import { expect, test } from 'vitest';
+import { findClaim } from '../../../../scenarios/catalog/claims/index.ts';
+import { findLesson } from '../../../../scenarios/index.ts';
+import { asSentences } from '../../../../viz/claims/asSentences.ts';
+import { LESSON_CLAIMS } from '../../../../viz/claims/lessonClaims.ts';
+
+test.each(Object.entries(LESSON_CLAIMS))('the lesson %s and its claims exist', (name, numbers) => {
+  expect(numbers.filter((n) => findClaim(n) === undefined)).toEqual([]);
+  expect(findLesson(name)).not.toBeNull();
+});
+
+test('clauses become sentences, and names keep their case', () => {
+  expect(asSentences('a replica died; n3 took over; redis-main returned; then, it synced')).toBe(
+    'A replica died. n3 took over. redis-main returned. Then, it synced.',
+  );
+});

@@ -1,0 +1,43 @@
+/** One claim of "True or false?". Its measurement stays hidden until the reader has guessed. */
+import type { Claim, ClaimVerdict } from '../../scenarios/catalog/claims/claim.ts';
+import type { Speak } from '../texts/spoken.ts';
+import { element } from '../ui/dom.ts';
+import { ClaimView } from './claimView.ts';
+import { claimAddress } from './links.ts';
+import type { Measurement } from './measurements.ts';
+import { words } from './words.ts';
+
+const VERDICTS: readonly ClaimVerdict[] = ['holds', 'holds if', 'refuted'];
+
+export class ClaimCard {
+  readonly root: HTMLElement;
+  private readonly view: ClaimView;
+  private readonly buttons: readonly HTMLElement[];
+
+  constructor(claim: Claim, speak: Speak, onGuess: (guess: ClaimVerdict) => void) {
+    const id = `claim-${claim.n}`;
+    this.view = new ClaimView(claim, speak);
+    this.buttons = VERDICTS.map((verdict) => {
+      const made = element('button', { type: 'button', 'data-guess': verdict }, words(`verdict.${verdict}`));
+      made.addEventListener('click', () => onGuess(verdict));
+      return made;
+    });
+    const link = element('a', { href: claimAddress(claim.n) }, `${claim.n}.`);
+    this.root = element(
+      'article',
+      { id, class: 'claim', tabindex: '-1' },
+      element('h4', { id: `${id}-statement` }, link, ' ', ...this.view.statement),
+      element('div', { class: 'row', role: 'group', 'aria-labelledby': `${id}-statement` }, ...this.buttons),
+      this.view.result,
+    );
+  }
+
+  show(guess: ClaimVerdict | undefined, measurement: Measurement): void {
+    for (const button of this.buttons) {
+      button.setAttribute('aria-pressed', String(button.dataset['guess'] === guess));
+      // A disabled button would lose the keyboard's focus.
+      button.setAttribute('aria-disabled', String(guess !== undefined));
+    }
+    this.view.show(guess === undefined ? null : measurement, guess);
+  }
+}

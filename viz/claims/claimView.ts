@@ -1,0 +1,79 @@
+/**
+ * The statement of a claim, and its measurement: the progress, and then the verdict with its evidence.
+ *
+ * Invariant: the verdict that is shown was measured. A claim's `expected` is never read.
+ */
+import type { Claim, ClaimCase, ClaimResult, ClaimVerdict } from '../../scenarios/catalog/claims/claim.ts';
+import type { Speak } from '../texts/spoken.ts';
+import { type Child, element } from '../ui/dom.ts';
+import { asSentences } from './asSentences.ts';
+import { caseLinks, lessonLinks } from './links.ts';
+import type { Measurement } from './measurements.ts';
+import { words } from './words.ts';
+
+const TONES: Readonly<Record<ClaimVerdict, string>> = { holds: 'good', 'holds if': 'outage', refuted: 'loss' };
+
+export class ClaimView {
+  readonly statement: readonly Child[];
+  readonly result: HTMLElement = element('div', { class: 'claim-result', 'aria-live': 'polite' });
+  private readonly progress = element('progress');
+  private readonly claim: Claim;
+  private readonly speak: Speak;
+  private readonly onStage: readonly ClaimCase[] | null;
+  private state: Measurement['state'] | undefined;
+
+  /** `onStage`: the cases of the run that is open. Only they are shown, and need no link. */
+  constructor(claim: Claim, speak: Speak, onStage: readonly ClaimCase[] | null = null) {
+    this.claim = claim;
+    this.speak = speak;
+    this.onStage = onStage;
+    this.statement = speak(claim.statement)
+      .split('`')
+      .map((part, index) => (index % 2 === 0 ? part : element('code', {}, part)));
+  }
+
+  /** Null hides the result. */
+  show(measurement: Measurement | null, guess?: ClaimVerdict): void {
+    this.progress.value = measurement?.state === 'running' ? measurement.fraction : 0;
+    if (measurement?.state === this.state) return;
+    this.state = measurement?.state;
+    if (measurement === null) this.result.replaceChildren();
+    else if (measurement.state === 'done') this.result.replaceChildren(...this.verdict(measurement.result, guess));
+    else if (measurement.state === 'failed')
+      this.result.replaceChildren(element('p', { class: 'bad' }, words('failed', { message: measurement.message })));
+    else this.result.replaceChildren(element('label', {}, words(measurement.state), this.progress));
+  }
+
+  private verdict(
+    { n, verdict, condition, cases, phrases }: ClaimResult,
+    guess?: ClaimVerdict,
+  ): readonly HTMLElement[] {
+    const translated = (english: string): string => this.speak(phrases[english] ?? english);
+    const headline = element(
+      'p',
+      { class: 'row' },
+      element('span', { class: `pill ${TONES[verdict]}` }, words(`verdict.${verdict}`)),
+    );
+    if (guess !== undefined)
+      headline.append(words(guess === verdict ? 'right' : 'wrong', { guess: words(`verdict.${guess}`) }));
+    const items = cases.flatMap(({ holds, evidence }, index) => {
+      const one = this.claim.cases[index];
+      if (one === undefined || this.onStage?.includes(one) === false) return [];
+      return element(
+        'li',
+        {},
+        ...(holds ? [] : [element('b', {}, words('counterexample')), ' ']),
+        element('span', { class: 'claim-evidence' }, asSentences(translated(evidence))),
+        ...(this.onStage === null ? caseLinks(one).flatMap((link) => [' ', link]) : []),
+      );
+    });
+    return [
+      headline,
+      ...(condition === undefined
+        ? []
+        : [element('p', { class: 'claim-condition' }, words('condition', { condition: translated(condition) }))]),
+      element('ul', { class: 'claim-cases' }, ...items),
+      ...lessonLinks(n).map((link) => element('p', {}, link)),
+    ];
+  }
+}

@@ -1,0 +1,38 @@
+/** The links of a claim: to itself, to the runs of its cases and to its lessons. */
+import { CLAIM_SEED, type ClaimCase } from '../../scenarios/catalog/claims/claim.ts';
+import { findLesson } from '../../scenarios/index.ts';
+import { textOf } from '../texts/text.ts';
+import { element } from '../ui/dom.ts';
+import { pageAddress } from '../ui/pages.ts';
+import { LESSON_CLAIMS } from './lessonClaims.ts';
+import { words } from './words.ts';
+
+const link = (query: string, label: string): HTMLElement => element('a', { href: pageAddress(`?${query}`) }, label);
+
+export const claimAddress = (n: number): string => pageAddress(`?page=claims&claim=${n}`);
+
+/** A case of several cells links to the table of its largest deployment, as the command's `replay` does. */
+export const caseLinks = (one: ClaimCase): readonly HTMLElement[] => {
+  if (one.sentinelCells !== undefined) {
+    const { sentinels, quorum } = one.sentinelCells.reduce((most, cell) =>
+      cell.sentinels > most.sentinels ? cell : most,
+    );
+    return [link(`page=quorum&mode=sentinel&sentinels=${sentinels}&quorum=${quorum}`, words('link.quorum'))];
+  }
+  if (one.clusterCells !== undefined) {
+    const primaries = Math.max(...one.clusterCells.map((cell) => cell.primaries));
+    return [link(`page=quorum&mode=cluster&primaries=${primaries}`, words('link.quorum'))];
+  }
+  const { scenario, against, seeds = 1 } = one;
+  return [
+    ...Array.from({ length: seeds }, (_, index) => CLAIM_SEED + index).map((seed) =>
+      link(`scenario=${scenario.name}&seed=${seed}`, words(seeds === 1 ? 'link.run' : 'link.seed', { seed })),
+    ),
+    ...(against === undefined ? [] : [link(`scenario=${against.name}&seed=${CLAIM_SEED}`, words('link.against'))]),
+  ];
+};
+
+export const lessonLinks = (n: number): readonly HTMLElement[] =>
+  Object.entries(LESSON_CLAIMS)
+    .filter(([name, numbers]) => numbers.includes(n) && findLesson(name) !== null)
+    .map(([name]) => link(`lesson=${name}`, words('link.lesson', { title: textOf(`lesson.${name}.title`) })));

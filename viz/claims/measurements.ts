@@ -1,0 +1,72 @@
+/** Measures claims one at a time. It has a worker of its own, because a claim blocks its worker until it is done. */
+import type { ClaimResult } from '../../scenarios/catalog/claims/claim.ts';
+import { RunStoreClient } from '../worker/runStoreClient.ts';
+import { TabStore } from './tabStore.ts';
+
+export type Measurement =
+  | { readonly state: 'waiting' }
+  | { readonly state: 'running'; readonly fraction: number }
+  | { readonly state: 'failed'; readonly message: string }
+  | { readonly state: 'done'; readonly result: ClaimResult };
+
+/** The address of this module contains the hash of the build, so another build measures again. */
+const results = new TabStore<ClaimResult>(`faultline.claims.results ${import.meta.url}`);
+
+export class Measurements {
+  private readonly onChange: (n: number) => void;
+  private readonly failures: Map<number, string> = new Map();
+  private client: RunStoreClient | null = null;
+  private wanted: readonly number[] = [];
+  private running: { readonly n: number; readonly fraction: number } | null = null;
+
+  constructor(onChange: (n: number) => void) {
+    this.onChange = onChange;
+  }
+
+  of(n: number): Measurement {
+    const [result, message] = [results.get(n), this.failures.get(n)];
+    if (result !== undefined) return { state: 'done', result };
+    if (message !== undefined) return { state: 'failed', message };
+    return this.running?.n === n ? { state: 'running', fraction: this.running.fraction } : { state: 'waiting' };
+  }
+
+  /** Measures these claims in this order. A running measurement is abandoned unless it comes first. */
+  want(numbers: readonly number[]): void {
+    this.wanted = numbers;
+    const next = numbers.find((n) => results.get(n) === undefined && !this.failures.has(n));
+    if (next === this.running?.n) return;
+    if (this.running !== null) this.endWorker();
+    if (next !== undefined) void this.measure(next);
+  }
+
+  /** Frees the worker. Failed claims are retried when they are wanted again. */
+  stop(): void {
+    this.endWorker();
+    this.failures.clear();
+  }
+
+  private endWorker(): void {
+    this.client?.end();
+    this.client = null;
+    this.running = null;
+  }
+
+  private async measure(n: number): Promise<void> {
+    const advance = (fraction: number): void => {
+      this.running = { n, fraction };
+      this.onChange(n);
+    };
+    advance(0);
+    try {
+      this.client ??= new RunStoreClient();
+      results.set(n, await this.client.ask('claim', { n }, advance));
+      this.running = null;
+    } catch (error) {
+      this.failures.set(n, error instanceof Error ? error.message : String(error));
+      this.endWorker();
+    }
+    // Another instance may have measured the other claims meanwhile.
+    for (const each of this.wanted) this.onChange(each);
+    this.want(this.wanted);
+  }
+}

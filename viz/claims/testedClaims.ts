@@ -1,0 +1,58 @@
+/** Above the story of a `claims/` run: the claims that it tests, their verdicts, and what it measured. */
+import { CLAIM_SEED } from '../../scenarios/catalog/claims/claim.ts';
+import { claims } from '../../scenarios/catalog/claims/index.ts';
+import type { Speak } from '../texts/spoken.ts';
+import { element } from '../ui/dom.ts';
+import { ClaimView } from './claimView.ts';
+import { claimAddress } from './links.ts';
+import { Measurements } from './measurements.ts';
+import { words } from './words.ts';
+
+export class TestedClaims {
+  private readonly root: HTMLElement;
+  private readonly speak: Speak;
+  private readonly views: Map<number, ClaimView> = new Map();
+  private readonly measurements: Measurements = new Measurements((n) =>
+    this.views.get(n)?.show(this.measurements.of(n)),
+  );
+
+  constructor(root: HTMLElement, speak: Speak) {
+    this.root = root;
+    this.speak = speak;
+  }
+
+  clear(): void {
+    this.measurements.stop();
+    this.views.clear();
+    this.root.replaceChildren();
+  }
+
+  /** `isMeasuredRun`: the run on the stage is the one that the figures come from. */
+  show(scenario: string, isMeasuredRun: boolean): void {
+    this.clear();
+    for (const claim of claims) {
+      const { n } = claim;
+      const cases = claim.cases.filter(
+        (one) => one.scenario !== undefined && [one.scenario.name, one.against?.name].includes(scenario),
+      );
+      if (cases.length === 0) continue;
+      const view = new ClaimView(claim, this.speak, cases);
+      view.show(this.measurements.of(n));
+      this.views.set(n, view);
+      this.root.append(
+        element(
+          'details',
+          { class: 'claim', open: '' },
+          element('summary', {}, words('tested', { n })),
+          element('p', {}, element('b', {}, ...view.statement)),
+          view.result,
+          ...(isMeasuredRun ? [] : [element('p', { class: 'quiet' }, words('otherRun', { seed: CLAIM_SEED }))]),
+          element('p', {}, element('a', { href: claimAddress(n) }, words('link.page'))),
+        ),
+      );
+    }
+    // A link to a late moment has scrolled the story down.
+    this.root.closest('.panels')?.scrollTo(0, 0);
+    this.measurements.want([...this.views.keys()]);
+  }
+}

@@ -1,0 +1,70 @@
+/** The texts of "True or false?". The claims themselves are translated with the command's messages. */
+import { type Phrase, inWords } from '../../sim/text/phrase.ts';
+import { language } from '../texts/text.ts';
+
+const english = {
+  intro:
+    'Here are {count} common statements about running Redis. Guess first. Your browser then simulates the statement, and shows what it measured.',
+  topics: 'Topics',
+  'group.standalone': 'Standalone',
+  'group.replication': 'Replication',
+  'group.sentinel': 'Sentinel',
+  'group.cluster': 'Cluster',
+  'group.persistence': 'Persistence',
+  'group.kubernetes': 'Kubernetes',
+  'verdict.holds': 'True',
+  'verdict.holds if': 'Only under a condition',
+  'verdict.refuted': 'False',
+  condition: 'True if {condition}.',
+  right: 'Your guess was right.',
+  wrong: 'Your guess was “{guess}”.',
+  score: '{right} of {judged} right, {left} to go',
+  reset: 'Start again',
+  waiting: 'Waiting for an earlier statement…',
+  running: 'Simulating…',
+  failed: 'The simulation failed. Reload the page to try again. {message}',
+  counterexample: 'Counterexample:',
+  tested: 'This run tests statement {n}',
+  otherRun: 'These figures are from the built-in scenario with seed {seed}. The run shown here may differ.',
+  'link.run': 'Watch the run',
+  'link.seed': 'Watch seed {seed}',
+  'link.against': 'Watch the second run',
+  'link.quorum': 'Open the quorum table',
+  'link.lesson': 'Lesson: {title}',
+  'link.page': 'Open in “True or false?”',
+};
+
+const korean: typeof english = {
+  intro:
+    'Redis 운영에 대해 흔히 하는 주장 {count}개입니다. 먼저 답을 골라 보세요. 브라우저가 그 주장을 시뮬레이션해서 측정한 결과를 보여 줍니다.',
+  topics: '주제',
+  'group.standalone': '단일 노드',
+  'group.replication': '복제',
+  'group.sentinel': '센티널',
+  'group.cluster': '클러스터',
+  'group.persistence': '영속성',
+  'group.kubernetes': '쿠버네티스',
+  'verdict.holds': '참',
+  'verdict.holds if': '조건부로 참',
+  'verdict.refuted': '거짓',
+  condition: '조건: {condition}.',
+  right: '정답입니다.',
+  wrong: '고른 답은 “{guess}”입니다.',
+  score: '{judged}개 중 {right}개 정답, {left}개 남음',
+  reset: '다시 풀기',
+  waiting: '앞의 시뮬레이션을 기다리는 중…',
+  running: '시뮬레이션 중…',
+  failed: '시뮬레이션에 실패했습니다. 페이지를 새로 고쳐 다시 시도하세요. {message}',
+  counterexample: '반례:',
+  tested: '이 실행은 {n}번 주장을 검증합니다',
+  otherRun: '기본 시나리오를 시드 {seed:으로} 실행해 측정한 값입니다. 지금 보는 실행과 다를 수 있습니다.',
+  'link.run': '실행 보기',
+  'link.seed': '시드 {seed} 보기',
+  'link.against': '비교한 실행 보기',
+  'link.quorum': '쿼럼 표 열기',
+  'link.lesson': '레슨: {title}',
+  'link.page': '“참? 거짓?”에서 보기',
+};
+
+export const words = (code: keyof typeof english, values: Phrase['values'] = {}): string =>
+  inWords({ code, values }, language === 'ko' ? korean : english);
