@@ -23,6 +23,7 @@ export type { MachineFigures } from './server/observe/machineInfo.ts';
 export type { DataServerHandle, ServerHandle } from './server/serverHandle.ts';
 export type { DataPreview, KeyPreview } from './keyspace/preview.ts';
 export { startServer } from './server/server.ts';
+export type { ServerStatus } from './server/observe/status.ts';
 export type { ServerOptions } from './server/serverOptions.ts';
 export { type SentinelOptions, sentinelConfig, startSentinel } from './server/sentinelServer.ts';
 export { NO_SENTINEL_BUGS, type SentinelBugs } from './sentinel/sentinel.ts';

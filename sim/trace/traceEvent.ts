@@ -4,8 +4,7 @@
  * Ids count 1, 2, 3… without a gap; a parent's id is smaller than its child's (0: it has no parent). Removing a field
  * or changing its meaning needs a new version; new fields and new kinds do not.
  */
-import type { DataPreview } from '../../engine/index.ts';
-import type { ServerStatus } from '../../engine/server/observe/status.ts';
+import type { DataPreview, ServerStatus } from '../../engine/index.ts';
 import type { KindName } from '../time/kinds.ts';
 
 /** A run with more cannot be shown in a browser, whose memory it would not leave. */

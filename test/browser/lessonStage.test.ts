@@ -87,7 +87,7 @@ describeInChromium('the stage of a lesson', () => {
     for (const part of ['#verdict', '#source', '#tab-why'])
       expect(await page.isVisible(part), part).toBe(diagram === undefined);
     for (const [index, { key, when }] of steps.entries()) {
-      const { at } = anchors[index]!;
+      const at = anchors[index]?.at ?? NaN;
       await page.locator('.places [data-kind=step]').nth(index).click();
       for (const node of new Set((await page.textContent('.narration'))?.match(/\b(?:[nsC]\d(?:-sentinel)?|app)\b/g)))
         await expect.poll(() => isInView(node), { message: `${key}: ${node} is in view`, timeout: 10_000 }).toBe(true);
@@ -111,6 +111,17 @@ describeInChromium('the stage of a lesson', () => {
     await page.keyboard.type('MSET c 1 {c}1 1 {c}2 1\n');
     await page.waitForSelector('.fate.good');
     expect(await page.isVisible('[data-grade=solved]')).toBe(true);
+  });
+
+  test('in the sandbox, the table stands below the cards', async () => {
+    await page.goto(`${server.address}sandbox.html`);
+    await page.click('.status-switches :text("Offsets")');
+    await page.waitForSelector('[data-table=offsets]');
+    const [room, table] = await Promise.all(
+      ['#whiteboard', '.status-table'].map((one) => page.locator(one).boundingBox()),
+    );
+    expect(table?.y).toBeGreaterThan((room?.y ?? NaN) + (room?.height ?? NaN) / 2);
+    await expect.poll(() => isInView('n1'), { timeout: 10_000 }).toBe(true);
   });
 
   test('a story opens the table that fits its deployment, and the buttons change it', async () => {

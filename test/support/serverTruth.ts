@@ -4,6 +4,7 @@ import { partition } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { consoleProgram, newConsoleAnswers } from '../../sim/client/console.ts';
 import type { DataDirectory } from '../../sim/disk/dataDirectory.ts';
+import type { SimProcess } from '../../sim/machine/simProcess.ts';
 import { Visit, ask } from '../../sim/run/visit.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
 import { passwordOf } from '../../sim/topology/topology.ts';
@@ -63,7 +64,7 @@ export const truthAt = (scenario: ExpandedScenario, seed: number, at: number): S
   visit.advance(at);
   const nameAt = (place: string) => world.observers.places.node(bytes(place))?.name ?? place;
   const asked = topology.processes.map((spec) => {
-    const { directory, machine } = world.process(spec.name)!;
+    const { directory, machine } = world.process(spec.name) as SimProcess;
     const answers = newConsoleAnswers();
     const commands = [['INFO'], ['CLUSTER', 'INFO'], ['CLUSTER', 'NODES']];
     const program = consoleProgram(
@@ -72,7 +73,7 @@ export const truthAt = (scenario: ExpandedScenario, seed: number, at: number): S
       commands,
       answers,
     );
-    const { zone } = topology.machines.find(({ name }) => name === spec.machine)!;
+    const zone = topology.machines.find(({ name }) => name === spec.machine)?.zone ?? '';
     world.addClientProcess(world.freeName('console'), zone, program).start();
     const sizes = {
       rdbBytes: bytesOf(directory, /^dump\.rdb$/),

@@ -37,8 +37,6 @@ export interface BoardEvents {
 }
 
 const TOOTH = 11;
-/** In a lower stage, a table opens only on request. */
-const TABLE_ROOM_MIN = 240;
 const SCALE_STEP = 0.1;
 /** The room that a tally leaves for the name of its side. */
 const SIDE_NAME_WIDTH = 210;
@@ -59,7 +57,7 @@ export class BoardView {
   private names: ReadonlyMap<string, string> = new Map();
   private laidOut: { readonly layout: BoardLayout; readonly routes: Routes } | null = null;
   private partition: FaultSpan | null = null;
-  private size = { width: 0, height: 0, scaleMax: 1, isProjected: false, hasRoom: false };
+  private size = { width: 0, height: 0, scaleMax: 1, isProjected: false, tableRoom: 0 };
   private now = 0;
   private speed = 1;
   isCovered = false;
@@ -137,7 +135,7 @@ export class BoardView {
     this.drawSides(layout, state, isTorn, labels);
     this.drawCards(layout, state, labels);
     this.drawCluster(source, layout, state);
-    this.table.draw(source, state, size.hasRoom, this.shortOf);
+    this.table.draw(source, state, size.tableRoom, this.shortOf);
     const row = { top: layout.tallyTop, nameWidth: isTorn ? SIDE_NAME_WIDTH : 0 };
     keyed.tallies.sync(
       tallies,
@@ -248,8 +246,8 @@ export class BoardView {
     const scaleMax = Number(getComputedStyle(parent).getPropertyValue('--board-scale')) || 1;
     const isProjected = parent.closest('[data-projector]') !== null;
     const { clientWidth: width, clientHeight: height } = parent;
-    const hasRoom = height >= TABLE_ROOM_MIN;
-    this.size = { width, height: height - this.table.root.offsetHeight, scaleMax, isProjected, hasRoom };
+    const tableRoom = isProjected || parent.closest('[data-lesson]') !== null ? 0 : height;
+    this.size = { width, height: height - this.table.root.offsetHeight, scaleMax, isProjected, tableRoom };
     this.laidOut = null;
     this.draw(this.now, this.speed);
   }

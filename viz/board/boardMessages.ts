@@ -27,7 +27,7 @@ export interface Dot extends Place {
   readonly hasArrived: boolean;
   /** A lesson speaks of it. */
   readonly isFeatured: boolean;
-  /** It is an error, or the request of a client whose requests fail. */
+  /** It is an error, or a request from a failing client or to a node that refuses it. */
   readonly isFailing: boolean;
   /** Where its label may stand instead. */
   readonly middle: Place;
@@ -88,6 +88,7 @@ export const dotsAt = (
   )
     .filter(({ sentAt }) => sentAt <= now)
     .sort((one, other) => other.at - one.at);
+  const refusing = new Set(servers.filter(({ cluster }) => cluster?.isOk === false).map(({ name }) => name));
   const failing = new Set(clients.filter((one) => one.told === 'failed').map(({ name }) => name));
   const dead = new Set(servers.filter(({ state }) => state === 'dead').map(({ name }) => name));
   const named = (node: string): readonly string[] => [node, machineOf.get(node) ?? ''];
@@ -112,7 +113,7 @@ export const dotsAt = (
       hasArrived,
       isHidden: nodes.some((card) => covers(card, place, 0)),
       isFeatured: told.includes(flight),
-      isFailing: flight.isError === true || failing.has(from),
+      isFailing: flight.isError === true || failing.has(from) || (kind === 'ask' && refusing.has(to)),
     };
   });
   return dots.slice(0, DOTS_MAX);

@@ -10,10 +10,13 @@ const NAMES = Object.keys(TABLES) as readonly TableName[];
 
 /** With more data nodes, the diagram needs the room. */
 const OPEN_NODES_MAX = 3;
+/** In pixels. Typed keys and lost writes must still fit on the cards. */
+const [ROOM_MIN, ROOM_WITH_DATA_MIN] = [240, 340];
 
 /** A lesson's own table; else the files of a single server, or the offsets of plain replication. */
-const usualTable = ({ diagram, lanes, board }: BoardSource): TableName | null => {
+const usualTable = ({ diagram, lanes, board, isLive }: BoardSource, room: number): TableName | null => {
   if (diagram !== undefined) return NAMES.find((name) => diagram.shows.includes(name)) ?? null;
+  if (room < (isLive === true || board.lost.length > 0 ? ROOM_WITH_DATA_MIN : ROOM_MIN)) return null;
   const nodes = board.contents.length;
   if (nodes > OPEN_NODES_MAX || board.slots.length > 0 || lanes.some(({ kind }) => kind === 'sentinel')) return null;
   return nodes === 1 ? 'files' : 'offsets';
@@ -43,6 +46,8 @@ export class StatusTable {
 
   /** `changed` hears that the user has opened or closed a table. */
   constructor(changed: () => void) {
+    // The sandbox takes a drag on its stage for a partition.
+    this.root.addEventListener('pointerdown', (event) => event.stopPropagation());
     for (const name of NAMES) {
       const made = button(text(`status.${name}`), text(`status.${name}`), () => {
         this.chosen = this.open === name ? null : name;
@@ -52,11 +57,11 @@ export class StatusTable {
     }
   }
 
-  /** `hasRoom`: the stage is large enough for a table that nobody has asked for. */
-  draw(source: BoardSource, { servers }: BoardState, hasRoom: boolean, shortOf: (name: string) => string): void {
+  /** `room`: the height of the stage, or 0 if a table may open only on request. */
+  draw(source: BoardSource, { servers }: BoardState, room: number, shortOf: (name: string) => string): void {
     const isKnown = source.board.contents.length > 0;
     const isLesson = source.diagram !== undefined;
-    const usual = isLesson || (hasRoom && this.switches.isConnected) ? usualTable(source) : null;
+    const usual = usualTable(source, this.switches.isConnected ? room : 0);
     const open = isKnown ? (this.chosen === undefined ? usual : this.chosen) : null;
     const rows =
       open === null

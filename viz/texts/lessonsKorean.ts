@@ -168,7 +168,7 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
     '얼마 뒤 n1이 강제 종료되고 n2가 승격됩니다. s2는 구독자에게 새 주소를 알립니다. 구독하지 않는 클라이언트는 다시 연결할 때 새로 물어야 합니다.',
   'lesson.discovery.step.write': '앱이 새 주소로 연결하고, n2는 x = 6이 됩니다.',
   'lesson.discovery.change': '같은 실행에서 n1과 n2의 PUBLISH 명령 이름을 바꿔 센티널이 쓰지 못하게 합니다.',
-  'lesson.discovery.task': '센티널 셋을 모두 실행 중인 채로 서로를 찾지 못하게 만드세요. n1만 멈추면 충분할까요?',
+  'lesson.discovery.task': '센티널 셋이 모두 실행 중인 채로 서로를 찾지 못하게 만드세요. n1만 멈추면 될까요?',
   'lesson.discovery.conclusion':
     'Pub/Sub이 없으면 각 센티널은 혼자 남아 쿼럼을 채우지 못합니다. 프라이머리가 다운되기 전까지는 문제가 드러나지 않습니다. SENTINEL MASTER mymain의 num-other-sentinels를 확인하세요.',
 

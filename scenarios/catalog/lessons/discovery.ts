@@ -2,6 +2,7 @@
 import { at, kill, start } from '../../authoring/plan.ts';
 import { PERSISTED, watched } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onArrival, onFlight, onNote, scriptedApp } from './lesson.ts';
+import { SENTINEL_COMMAND, SENTINEL_EVENT } from '../../../engine/index.ts';
 
 const topology = watched({ replicas: 1, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
 
@@ -14,9 +15,9 @@ export const discovery: Lesson = {
     teaches: 'Sentinels find each other through Pub/Sub on the data nodes, and clients ask them for the primary.',
     topology,
     workload: scriptedApp(topology, [
-      [11_000, 's2', 'SENTINEL get-master-addr-by-name mymain'],
+      [11_000, 's2', `SENTINEL ${SENTINEL_COMMAND.primaryAddress} mymain`],
       [11_500, 'n1', 'SET x 5'],
-      [12_000, 's2', 'SUBSCRIBE +switch-master'],
+      [12_000, 's2', `SUBSCRIBE ${SENTINEL_EVENT.switchPrimary}`],
       [20_000, 'n2', 'SET x 6'],
     ]),
     plan: [kill(at(13_000), 'n1'), start(at(21_000), 'n1')],
@@ -28,7 +29,7 @@ export const discovery: Lesson = {
     { key: 'alone', when: { ...onNote('sentinel', { event: '+monitor' }, 3), afterMs: 1500 } },
     { key: 'hello', when: onFlight('any', 'n1', 'hello from=') },
     { key: 'relayed', when: onArrival('n1', 's3', 'hello from=') },
-    { key: 'asks', when: onFlight('app', 's2', 'get-master-addr') },
+    { key: 'asks', when: onFlight('app', 's2', SENTINEL_COMMAND.primaryAddress) },
     { key: 'address', when: onArrival('s2', 'app', '10.0.0.1') },
     { key: 'notified', when: onArrival('s2', 'app', '10.0.0.2') },
     { key: 'write', when: onArrival('n2', 'app', 'OK') },

@@ -3,6 +3,7 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { at, boot, power } from '../../authoring/plan.ts';
 import { PERSISTED, watched } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onNote, onStep, scriptedApp } from './lesson.ts';
+import { SENTINEL_EVENT } from '../../../engine/index.ts';
 
 const beside = watched({
   replicas: 2,
@@ -32,7 +33,7 @@ export const pods: Lesson = {
   steps: [
     { key: 'power', when: { ...onStep(0), afterMs: 500 } },
     { key: 'leader', when: onNote('leader') },
-    { key: 'promoted', when: onNote('sentinel', { event: '+switch-master' }, 2) },
+    { key: 'promoted', when: onNote('sentinel', { event: SENTINEL_EVENT.switchPrimary }, 2) },
     { key: 'rejoins', when: onNote('history', { reason: 'full-sync' }, 1, 'n1') },
   ],
   prediction: {

@@ -6,6 +6,7 @@
  * be reached from the stage's menu or console.
  */
 import type { LessonClaim } from './lesson.ts';
+import { COMMAND_SLAVEOF } from '../../../engine/index.ts';
 
 /** `behind`: the most writes that a running replica lacks. `lossSpan`: from the first lost write to the last, in ms. */
 export type TaskClaim =
@@ -48,7 +49,7 @@ export const LESSON_TASKS: Readonly<Record<string, LessonTask>> = {
   offsets: {
     without: [0, 1, 2, 3],
     from: 'behind',
-    by: [...CRASH, 'promote', 'replicaof', 'slaveof'],
+    by: [...CRASH, 'promote', 'replicaof', COMMAND_SLAVEOF],
     goal: [{ figure: 'fullSyncs', min: 2 }],
   },
   discovery: {

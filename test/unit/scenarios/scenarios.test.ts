@@ -32,6 +32,7 @@ describe('scenarios', () => {
         ...allProcesses(resolved.topology).flatMap((process) => [process.name, ...process.aliases]),
         ...resolved.workload.clients.map((client) => client.name),
         ...resolved.workload.probes.map((probe) => probe.name),
+        ...(resolved.workload.outside ?? []).map((client) => client.name),
         // What actions start.
         'redis-cli',
         resolved.topology.managed?.endpoint,

@@ -5,11 +5,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stagedScenario } from '../../../../scenarios/catalog/lessons/lesson.ts';
-import { lessons } from '../../../../scenarios/index.ts';
+import { type Lesson, lessons } from '../../../../scenarios/index.ts';
 import type { ResolvedScenario } from '../../../../sim/scenario.ts';
 import { findAnchors } from '../../../../viz/model/anchors.ts';
 import { type RunView, RunStore } from '../../../../viz/model/runStore.ts';
-import { Board } from '../../../../viz/model/story/boardState.ts';
+import { Board, type BoardServer } from '../../../../viz/model/story/boardState.ts';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import { finished } from '../../../support/finished.ts';
 import { keysOnDisk, truthAt } from '../../../support/serverTruth.ts';
@@ -23,7 +23,7 @@ const compare = (store: RunStore, run: RunView, at: number, where: string): numb
   const { servers, slots } = new Board(run).stateAt(at);
   const all = truthAt(scenario, seed, at);
   for (const { name, info, nodes, directory, rdbBytes, aofBytes } of all) {
-    const drawn = servers.find((one) => one.name === name)!;
+    const drawn = servers.find((one) => one.name === name) as BoardServer;
     const same = (what: string, value: unknown, truth: unknown) =>
       expect.soft(value, `${where}: ${what} of ${name}`).toEqual(truth);
     same('sizes', [drawn.files?.rdb?.bytes ?? null, drawn.files?.aof?.bytes ?? null], [rdbBytes, aofBytes]);
@@ -80,7 +80,7 @@ test.each(lessons.map((lesson) => [lesson.name, lesson] as const))('at each step
     lesson.steps.map(({ when }) => when),
   );
   for (const [index, { key }] of lesson.steps.entries()) {
-    const { at } = anchors[index]!;
+    const at = anchors[index]?.at ?? NaN;
     const running = new Board(run).stateAt(at).servers.filter(({ state, condition }) => state !== 'dead' && !condition);
     expect.soft(compare(store, run, at, key), `${key}: servers that replied`).toBeGreaterThanOrEqual(running.length);
   }
@@ -108,7 +108,7 @@ test.each(
   const run = finished(store.open(scenario, 1));
   const { rows } = store.recording(run.id);
   // A server's own timer could change its state before it has replied.
-  const isQuiet = (at: number) => rows.at[store.recording(run.id).firstAt(at)]! > at + 2000;
+  const isQuiet = (at: number) => (rows.at[store.recording(run.id).firstAt(at)] ?? 0) > at + 2000;
   const times = fc.sample(
     fc.noBias(fc.integer({ min: 1e6, max: scenario.durationMs * 1000 - 1e4 })).filter(isQuiet),
     12,
@@ -117,7 +117,7 @@ test.each(
 });
 
 test.each(['one-write', 'one-replica'])('in %s, a value and an OK appear when their messages arrive', (name) => {
-  const lesson = lessons.find((one) => one.name === name)!;
+  const lesson = lessons.find((one) => one.name === name) as Lesson;
   const run = finished(new RunStore().open(stagedScenario(lesson) as ResolvedScenario, lesson.seed));
   const board = new Board(run);
   const flights = run.board.flights.filter(({ text }) => /^(?:OK|SET x \d)$/.test(text));

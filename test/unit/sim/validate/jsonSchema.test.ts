@@ -48,8 +48,8 @@ const visit = (scenario: unknown, path: Path, value: unknown): void => {
     .map((part) => (typeof part === 'number' ? '[]' : part))
     .join('.')
     .replace(/(verdicts|phrases|fields)\..*/, '$1.*')}`;
-  // What an importer keeps for other languages is read by itself.
-  if (path.at(-1) === 'phrases') return;
+  // Only programs write these two, and the schema leaves them to their own readers.
+  if (path.at(-1) === 'phrases' || path.at(-1) === 'outside') return;
   if (!fields.has(name)) fields.set(name, { scenario, path, value });
   if (typeof value !== 'object' || value === null) return;
   for (const [part, one] of Object.entries(value))

@@ -148,7 +148,7 @@ test('messages on the whiteboard are few, in the order of their arrival, and of 
   expect(times.length).toBeLessThan(20_000);
   expect(times).toEqual(times.toSorted((one, other) => one - other));
   // Replies are left out of a busy run.
-  expect(new Set([...split.board.flights.map(({ kind }) => kind), 'reply'])).toEqual(new Set(FLIGHT_KINDS));
+  expect(new Set([...split.board.flights.map(({ kind }) => kind), 'reply', 'protocol'])).toEqual(new Set(FLIGHT_KINDS));
 });
 
 test('among many writes, the first that is lost is followed to its erasure', () => {
