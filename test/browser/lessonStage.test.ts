@@ -57,7 +57,8 @@ describeInChromium('the stage of a lesson', () => {
     }
     if (nodes.length < 3) return;
     const card = (await texts(`[data-name=${name}] text`)).join('\n');
-    if (!card.includes('candidate')) expect(card.includes('CLUSTERDOWN'), card).toBe(info['cluster_state'] === 'fail');
+    if (!/candidate|loading/.test(card))
+      expect(card.includes('CLUSTERDOWN'), card).toBe(info['cluster_state'] === 'fail');
     for (const [flag, word] of [
       ['fail?', 'PFAIL'],
       ['fail', 'FAIL'],

@@ -66,7 +66,7 @@ export const columnAt = (at: number, endAt: number): number =>
   Math.min(TOLD_COLUMNS - 1, Math.max(0, Math.floor((at / (endAt + 1)) * TOLD_COLUMNS)));
 
 /** Place in `FATES` and one more of what it heard last, from one time to another, virtual microseconds; 0: nothing. */
-export const toldLast = ({ strip }: Told, endAt: number, from: number, to: number): number => {
+const toldLast = ({ strip }: Told, endAt: number, from: number, to: number): number => {
   for (let place = columnAt(to, endAt); place >= columnAt(from, endAt); place--)
     if (strip[place] !== 0) return strip[place] as number;
   return 0;
