@@ -87,6 +87,8 @@ describeInChromium('the stage of a lesson', () => {
     await page.waitForSelector('body[data-lesson=open]');
     for (const part of ['#verdict', '#source', '#tab-why'])
       expect(await page.isVisible(part), part).toBe(diagram === undefined);
+    await page.click('.places [data-kind=intro]');
+    expect(await texts('.dead'), 'the setup shows no fault').toEqual([]);
     for (const [index, { key, when }] of steps.entries()) {
       const at = anchors[index]?.at ?? NaN;
       await page.locator('.places [data-kind=step]').nth(index).click();

@@ -18,6 +18,7 @@ import { type Labels, boxAround } from './labels.ts';
 import { type Routes, covers, onRoute } from './routes.ts';
 import { SNAPSHOT_TEXT } from '../../sim/trace/messageDecoder.ts';
 import { BUS_TEXTS } from '../../engine/cluster/busText.ts';
+import { isSummarised } from '../model/mechanism/contents.ts';
 
 export interface Dot extends Place {
   readonly key: string;
@@ -123,6 +124,7 @@ export const dotsAt = (
 const isOvertaken = (flight: Flight, tallies: readonly SideTally[]): boolean => {
   const stage = tallies.find(({ side }) => side.names.includes(flight.from))?.tally.stage;
   if (flight.kind !== 'vote' || isSlow(flight)) return false;
+  if (stage === undefined) return flight.text !== BUS_TEXTS.fail;
   return stage === 'won' || stage === 'forced' || (stage === 'running' && labelOf(flight) === text('message.isDown'));
 };
 
@@ -153,7 +155,8 @@ export const newDot = (): SVGGElement =>
 
 /** Which dots get a label. */
 export const labelledOf = (dots: readonly Dot[], source: BoardSource): ((dot: Dot) => boolean) => {
-  const isBusy = !source.isLive && source.board.flights.length > FLIGHTS_CALM_MAX;
+  const isBusy =
+    !source.isLive && (source.board.flights.length > FLIGHTS_CALM_MAX || isSummarised(source.board.contents));
   const votes = dots.filter(({ flight }) => flight.kind === 'vote' || flight.kind === 'order');
   return (dot) => {
     const { flight, isHidden } = dot;
@@ -192,7 +195,7 @@ export const updateDot = (group: SVGGElement, dot: Dot, isLabelled: boolean, lab
       ? [
           shortened(said, isFeatured ? FEATURED_LENGTH_MAX : LABEL_LENGTH_MAX),
           shortened(said, LABEL_LENGTH_MAX),
-          said.split(' ')[0] ?? '',
+          kind === 'vote' ? '' : (said.split(' ')[0] ?? ''),
         ]
       : [],
     spots: [

@@ -12,6 +12,7 @@ import { type Detail, FOOT, HEAD, SHOWN_AS_STATE, STRIP_HEIGHT } from './cardSiz
 import { cardText, drawDataLines } from './dataLines.ts';
 import { countWordings, newStrip, stripText, updateStrip, warningWordings } from './writeStrip.ts';
 import { isKey } from '../model/mechanism/cards.ts';
+import { widthOf } from './labels.ts';
 
 const BADGE_RADIUS = 7;
 const CLUSTERDOWN = 'CLUSTERDOWN';
@@ -146,7 +147,9 @@ export const updateServer = (
   set(part(group, 'corner'), { transform: `translate(${(box.width / 2 - 11).toFixed(1)},${inside.top + HEAD / 2})` });
   set(part(group, 'badge').lastElementChild as Element, { d: badge === null ? '' : BADGES[badge] });
   runDown(part(group, 'timer'), BADGE_RADIUS, timeLeft);
-  writeRow(part(group, 'role'), inside, 1, roles);
+  // Either all primaries have room for their slots, or only the bar shows them.
+  const hasRanges = server.slots === '' || widthOf(`${text('state.primary')} 10923-16383`) <= inside.width;
+  writeRow(part(group, 'role'), inside, 1, hasRanges ? roles : roles.filter((one) => !one.endsWith(server.slots)));
   // Where the keys are listed, the number of writes adds nothing.
   const isListed = card !== undefined && (card.keys !== null || (isDead && card.data.some(({ what }) => isKey(what))));
   const data = {

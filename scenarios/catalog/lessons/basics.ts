@@ -173,7 +173,7 @@ export const oneFailover: Lesson = {
     workload: { clients: clients.slice(0, 1).map((one) => ({ ...one, name: 'app' })), probes },
   },
   steps: [
-    { key: 'kill', when: { ...onStep(0), afterMs: 700 }, about: ['n1'] },
+    { key: 'kill', when: { ...onStep(0), afterMs: 300 }, about: ['n1'] },
     { key: 'sdown', when: onDown() },
     { key: 'agree', when: onDown(2) },
     { key: 'odown', when: onNote('odown') },

@@ -48,7 +48,7 @@ export const LESSON_TASKS: Readonly<Record<string, LessonTask>> = {
   },
   offsets: {
     without: [0, 1, 2, 3],
-    from: 'behind',
+    from: 'write',
     by: [...CRASH, 'promote', 'replicaof', COMMAND_SLAVEOF],
     goal: [{ figure: 'fullSyncs', min: 2 }],
   },

@@ -4,6 +4,7 @@ import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { domainEventsOf } from './domainEvents.ts';
 import type { Recording } from '../recording.ts';
+import type { Message } from '../story/flights.ts';
 import type { Change } from './gauges.ts';
 
 export interface Suspicion {
@@ -17,7 +18,7 @@ export interface Suspicion {
   readonly election: 'none' | 'running' | 'won' | 'forced' | 'lost';
   /** Larger for a later election. */
   readonly epoch: number;
-  /** Those that voted for it in that election. */
+  /** Those whose votes it has received in that election. */
   readonly voters: readonly string[];
   /** The `address:port` of each other sentinel that it knows. */
   readonly peers?: readonly string[];
@@ -49,7 +50,7 @@ export const buildSuspicions = (recording: Recording, { topology }: ExpandedScen
   const nodeOfId = new Map<string, string>();
   const events = domainEventsOf(recording).filter(({ node }) => sentinels.has(node));
   for (const event of events) if (event.kind === 'voted') nodeOfId.set(event.voter, event.node);
-  for (const event of events) {
+  for (const event of withVotesOnArrival(recording, events, nodeOfId)) {
     const { monitored } = event;
     const sentinel = sentinels.get(event.kind === 'voted' ? (nodeOfId.get(event.candidate) ?? '') : event.node);
     if (sentinel === undefined || monitored === undefined) continue;
@@ -67,6 +68,35 @@ export const buildSuspicions = (recording: Recording, { topology }: ExpandedScen
       sentinel.changes.push({ at: recording.rows.at[event.event - 1] as number, value });
   }
   return [...sentinels].map(([node, { changes }]) => ({ node, changes }));
+};
+
+/** The decoded reply of a sentinel that has voted contains this. */
+export const VOTE_TEXT = 'vote=';
+
+/** Moves each vote to the record in which it reaches its candidate, and leaves out one that never does. */
+const withVotesOnArrival = (
+  recording: Recording,
+  events: readonly DomainEvent[],
+  nodeOfId: ReadonlyMap<string, string>,
+): readonly DomainEvent[] => {
+  if (nodeOfId.size === 0) return events;
+  const { messages, messageCount, rows } = recording;
+  const replies: (Message & { readonly event: number })[] = [];
+  for (let index = 0; index < messageCount; index++)
+    if (messages.isDropped[index] === 0 && recording.text(index).includes(VOTE_TEXT))
+      replies.push({ ...recording.message(index), event: (messages.row[index] as number) + 1 });
+  // A trace file has only the names of messages.
+  if (replies.length === 0 && recording.contents.all().length === 0) return events;
+  return events
+    .flatMap((event) => {
+      if (event.kind !== 'voted' || event.voter === event.candidate) return [event];
+      const reply = replies.find(
+        ({ from, to, sentAt }) =>
+          from === event.node && to === nodeOfId.get(event.candidate) && sentAt >= (rows.at[event.event - 1] as number),
+      );
+      return reply === undefined ? [] : [{ ...event, event: reply.event }];
+    })
+    .sort((one, other) => one.event - other.event);
 };
 
 const newWatch = (directives: readonly (readonly string[])[], name: string): Watch => ({

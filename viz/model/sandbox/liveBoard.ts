@@ -10,7 +10,7 @@ import { buildFaults } from '../faults.ts';
 import { type LaneKind, buildLanes } from '../lanes.ts';
 import { buildClusterElections } from '../mechanism/clusterElections.ts';
 import { buildConditions } from '../mechanism/conditions.ts';
-import { buildSuspicions } from '../mechanism/suspicions.ts';
+import { VOTE_TEXT, buildSuspicions } from '../mechanism/suspicions.ts';
 import { buildWriteTree } from '../mechanism/writeTree.ts';
 import { FATES } from '../operations.ts';
 import { namesOf } from '../processNames.ts';
@@ -34,6 +34,9 @@ const DRAWN: ReadonlySet<string> = new Set([
   'note',
 ]);
 
+/** Whether the primary is down, and then the ID of a candidate. This recording decodes nothing else. */
+const VOTE_REPLY = /\*3\r\n:[01]\r\n\$40\r\n/;
+
 /**
  * Keeps only the records that the board draws: it is rebuilt several times a second, and nearly all records are timers
  * and pings. Rows are renumbered, so causes cannot be followed.
@@ -56,7 +59,9 @@ export class BoardRecording extends Recording {
   }
 
   override record(record: TraceRecord): void {
-    if (this.isDrawn(record)) super.record({ ...record, id: this.count + 1, parent: 0 });
+    const isVote = this.kinds.get(record.node) === 'sentinel' && VOTE_REPLY.test(record.payload ?? '');
+    const detail = isVote ? { ...record.detail, text: VOTE_TEXT } : record.detail;
+    if (isVote || this.isDrawn(record)) super.record({ ...record, detail, id: this.count + 1, parent: 0 });
     else this.sample(record);
   }
 

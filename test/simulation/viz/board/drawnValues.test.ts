@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { stagedScenario } from '../../../../scenarios/catalog/lessons/lesson.ts';
+import { onArrival, stagedScenario } from '../../../../scenarios/catalog/lessons/lesson.ts';
 import { type Lesson, lessons } from '../../../../scenarios/index.ts';
 import type { ResolvedScenario } from '../../../../sim/scenario.ts';
 import { findAnchors } from '../../../../viz/model/anchors.ts';
@@ -14,6 +14,7 @@ import { scenarioWithFile } from '../../../../viz/worker/files.ts';
 import { finished } from '../../../support/finished.ts';
 import { keysOnDisk, truthAt } from '../../../support/serverTruth.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
+import { tallyOf } from '../../../../viz/model/mechanism/tallies.ts';
 
 const PING_BYTES = 14;
 
@@ -130,4 +131,13 @@ test.each(['one-write', 'one-replica'])('in %s, a value and an OK appear when th
     };
     expect([hasEffect(at - 1), hasEffect(at + 50)], `${text} to ${to}`).toEqual([false, true]);
   }
+});
+
+test('a vote counts when it has reached its candidate', () => {
+  const { scenario } = lessons.find(({ name }) => name === 'one-failover') as Lesson;
+  const store = new RunStore();
+  const run = finished(store.open(scenario as ResolvedScenario, 2));
+  const [vote] = findAnchors(store.recording(run.id), [onArrival('any', 'any', 'vote=')]);
+  const countAt = (micros: number) => tallyOf(new Board(run).stateAt((vote?.at ?? NaN) + micros).servers)?.count;
+  expect([countAt(-1), countAt(0)]).toEqual([1, 2]);
 });
