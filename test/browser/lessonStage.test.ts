@@ -116,6 +116,18 @@ describeInChromium('the stage of a lesson', () => {
     expect(await page.isVisible('[data-grade=solved]')).toBe(true);
   });
 
+  test('ASKING applies to the next command, and the result of a task can be watched', async () => {
+    await page.goto(`${server.address}?lesson=resharding&step=10`);
+    await page.waitForSelector('[data-grade=open]');
+    await page.press('#whiteboard [data-name=n4]', 'Enter');
+    await page.getByRole('menuitem', { name: 'Run a command…' }).click();
+    await page.keyboard.type('ASKING\nSET {b}new 1\n');
+    await page.waitForSelector('.fate');
+    expect(await page.locator('.transcript pre').allTextContents()).toEqual(['OK', 'OK']);
+    await page.getByRole('button', { name: 'Watch the result' }).click();
+    expect(await texts('.slot-range title')).toContain('n4: slots 3300');
+  });
+
   test('in the sandbox, the table stands below the cards', async () => {
     await page.goto(`${server.address}sandbox.html`);
     await page.click('.status-switches :text("Offsets")');

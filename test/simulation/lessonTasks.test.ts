@@ -75,6 +75,7 @@ test.each([
   ['one-failover', ['kill s1'], 'missed'],
   ['rdb-and-aof', ['n1> BGSAVE'], 'missed'],
   ['discovery', ['kill s1', 'kill s2'], 'missed'],
+  ['resharding', ['n1> DEL b'], 'missed'],
   ['slots', ['n2> MSET c 1 d 1 e 1'], 'missed'],
   ['resharding', ['n1> SET b 9', 'n1> SET x 1'], 'missed'],
   ['quorum-and-majority', ['kill s1'], 'missed'],

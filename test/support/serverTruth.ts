@@ -3,7 +3,7 @@ import { type Bytes, bytes } from '../../engine/index.ts';
 import { partition } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
 import { consoleProgram, newConsoleAnswers } from '../../sim/client/console.ts';
-import type { DataDirectory } from '../../sim/disk/dataDirectory.ts';
+import { DataDirectory } from '../../sim/disk/dataDirectory.ts';
 import type { SimProcess } from '../../sim/machine/simProcess.ts';
 import { Visit, ask } from '../../sim/run/visit.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
@@ -64,7 +64,9 @@ export const truthAt = (scenario: ExpandedScenario, seed: number, at: number): S
   visit.advance(at);
   const nameAt = (place: string) => world.observers.places.node(bytes(place))?.name ?? place;
   const asked = topology.processes.map((spec) => {
-    const { directory, machine } = world.process(spec.name) as SimProcess;
+    const { directory: changing, machine } = world.process(spec.name) as SimProcess;
+    const directory = new DataDirectory(spec.name);
+    directory.copyFrom(changing);
     const answers = newConsoleAnswers();
     const commands = [['INFO'], ['CLUSTER', 'INFO'], ['CLUSTER', 'NODES']];
     const program = consoleProgram(

@@ -16,6 +16,7 @@ import type { ForkChange } from '../model/runStore.ts';
 import type { Filter } from '../panels/filters.ts';
 import { MESSAGE_FAMILIES } from '../ui/palette.ts';
 import type { TimeMode } from '../timeline/timeMap.ts';
+import { type Commands, EARLIER_MAX } from '../model/console/connectionState.ts';
 
 /** Characters of a compressed part, and of what it may hold. */
 export const PACKED_LENGTH_MAX = 100_000;
@@ -274,6 +275,9 @@ const isCommand = (argv: unknown): argv is readonly string[] =>
   argv.every((word) => typeof word === 'string') &&
   argv.join(' ').length <= COMMAND_LENGTH_MAX;
 
+const areCommands = (value: unknown): value is Commands =>
+  Array.isArray(value) && value.length <= EARLIER_MAX && value.every(isCommand);
+
 const readChange = (value: unknown, index: number): ForkChange => {
   const {
     kind,
@@ -284,12 +288,13 @@ const readChange = (value: unknown, index: number): ForkChange => {
     node,
     at,
     argv,
+    earlier = [],
   } = (value ?? {}) as { readonly [name: string]: unknown };
   const isText = (one: unknown): one is string => typeof one === 'string' && one.length <= TEXT_MAX;
   // The entries themselves are validated with the scenario that they make.
   if (kind === 'plan' && Array.isArray(entries)) return { kind, entries };
-  if (kind === 'console' && isText(node) && Number.isSafeInteger(at) && isCommand(argv))
-    return { kind, node, at: at as number, argv };
+  if (kind === 'console' && isText(node) && Number.isSafeInteger(at) && isCommand(argv) && areCommands(earlier))
+    return { kind, node, at: at as number, argv, ...(earlier.length > 0 && { earlier }) };
   if (kind === 'setting' && isText(process) && isText(directive) && isText(set))
     return { kind, process, directive, value: set };
   throw new ScenarioError(said`link: fork ${index + 1} must be a plan or a setting`);

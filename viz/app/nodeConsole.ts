@@ -12,6 +12,13 @@ import { button, element } from '../ui/dom.ts';
 import type { Forking } from './forking.ts';
 import type { Session } from './session.ts';
 import { type Stage, messageOf } from './stage.ts';
+import {
+  type Commands,
+  EARLIER_MAX,
+  executedBy,
+  needsOwnConnection,
+  stateAfter,
+} from '../model/console/connectionState.ts';
 
 /** After a command, the stage shows this much later, so that the next command sees its effect. */
 const AFTER_MICROS = 5000;
@@ -26,6 +33,8 @@ export class NodeConsole {
   private readonly session: Session;
   private readonly forking: Forking;
   private node = '';
+  /** The state of the connection to each node. */
+  private readonly states: Map<string, Commands> = new Map();
   /** Commands run in the order in which they were typed. */
   private last: Promise<void> = Promise.resolve();
 
@@ -49,6 +58,7 @@ export class NodeConsole {
   /** Another scenario is shown. */
   clear(): void {
     this.log.replaceChildren();
+    this.states.clear();
     this.root.hidden = true;
   }
 
@@ -66,17 +76,29 @@ export class NodeConsole {
   }
 
   private async send(node: string, argv: readonly string[], reply: HTMLElement): Promise<void> {
+    const earlier = this.states.get(node) ?? [];
+    if (needsOwnConnection(argv) || stateAfter(earlier, argv, false).length > EARLIER_MAX) {
+      reply.replaceWith(element('p', { class: 'warn' }, text('prompt.needsSandbox')));
+      return;
+    }
+    await this.execute(node, earlier, argv, reply);
+    this.states.set(node, stateAfter(earlier, argv, /^(?:\(error\)|no reply)/.test(reply.textContent ?? '')));
+  }
+
+  private async execute(node: string, earlier: Commands, argv: readonly string[], reply: HTMLElement): Promise<void> {
     const { stage, session } = this;
     const { client, player } = stage;
     player.pause();
     const at = Math.floor(player.now);
     const { categoriesOf } = await import('../model/console/commandWords.ts');
-    if (categoriesOf(argv).length === 0) {
-      const [answer = ''] = await session.ask((run) => client.ask('console', { run, at, node, commands: [argv] }));
-      reply.textContent = answer;
+    if (executedBy(earlier, argv).flatMap(categoriesOf).length === 0) {
+      const answers = await session.ask((run) =>
+        client.ask('console', { run, at, node, commands: [...earlier, argv] }),
+      );
+      reply.textContent = answers.at(-1) ?? '';
       return;
     }
-    const change: ConsoleChange = { kind: 'console', node, at, argv };
+    const change: ConsoleChange = { kind: 'console', node, at, argv, ...(earlier.length > 0 && { earlier }) };
     const branch = await session.fork(change, session.current, (ms) => stage.running(ms)).finally(() => stage.say(''));
     await this.forking.showBranch(branch, at + AFTER_MICROS);
     await stage.ask(node, at + AFTER_MICROS);

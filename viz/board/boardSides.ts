@@ -5,6 +5,7 @@
 import type { FaultSpan } from '../model/faults.ts';
 import type { Lane } from '../model/lanes.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
+import { shardsOf } from '../model/mechanism/shards.ts';
 
 /** The names of those on one side. */
 export interface Cast {
@@ -62,34 +63,21 @@ export const castsOf = (source: BoardSource, partition: FaultSpan | null): reado
   const groups = partition?.groups.map((names) => lanes.filter((lane) => isOf(lane, names))) ?? [lanes];
   const strays = lanes.filter((lane) => !groups.some((group) => group.includes(lane)));
   const attached = [...attachedSentinels(lanes).values()];
-  const primaryOf = firstPrimaries(source);
+  const shards = shardsOf(source);
   return groups
     .map((group, index) => (index === groups.length - 1 ? [...group, ...strays] : group))
     .filter((group) => group.length > 0)
     .map((group) => {
       const named = (wanted: Lane['kind']): readonly string[] =>
         group.filter(({ kind }) => kind === wanted).map(({ name }) => name);
-      const shards = new Map<string, string[]>();
-      for (const name of named('data')) {
-        const shard = shards.get(primaryOf(name)) ?? [];
-        shards.set(primaryOf(name), primaryOf(name) === name ? [name, ...shard] : [...shard, name]);
-      }
       return {
         names: group.map(({ name }) => name),
-        shards: [...shards.values()],
+        shards: shards
+          .map((shard) => shard.filter((lane) => group.includes(lane)).map(({ name }) => name))
+          .filter(({ length }) => length > 0),
         sentinels: named('sentinel').filter((name) => !attached.includes(name)),
         proxies: named('proxy'),
         clients: named('client'),
       };
     });
-};
-
-/** The primary of a node just before the first fault, when a cluster has assigned its replicas. */
-const firstPrimaries = ({ beliefs, names, board, faults, endAt }: BoardSource): ((node: string) => string) => {
-  const at = faults.length === 0 ? (board.story[0]?.at ?? endAt - 1) : Math.min(...faults.map(({ from }) => from)) - 1;
-  const known = new Map(names);
-  return (node) => {
-    const spans = beliefs.find(({ believer }) => believer === node)?.spans;
-    return known.get(spans?.find(({ from, to }) => from <= at && at < to)?.primary ?? '') ?? node;
-  };
 };

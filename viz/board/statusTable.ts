@@ -3,6 +3,7 @@ import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import { text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';
 import { type Cell, fileRows, offsetRows } from './statusRows.ts';
+import { shardsOf } from '../model/mechanism/shards.ts';
 
 const TABLES = { offsets: offsetRows, files: fileRows } as const;
 type TableName = keyof typeof TABLES;
@@ -67,7 +68,9 @@ export class StatusTable {
       open === null
         ? []
         : TABLES[open](
-            servers.filter(({ kind }) => kind === 'data'),
+            shardsOf(source)
+              .flat()
+              .flatMap((lane) => servers.filter(({ name }) => name === lane.name)),
             shortOf,
           );
     const drawn = JSON.stringify([isKnown, isLesson, rows]);

@@ -23,6 +23,7 @@ import { type Leg, legsOf } from './legs.ts';
 
 /** The introduction shows the deployment this long before the first step. */
 const INTRO_MICROS = 500_000;
+const WATCH_SECONDS = 6;
 
 const prefersStillness = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
@@ -190,6 +191,11 @@ export class LessonPlay {
     this.draw();
   }
 
+  private watch(): void {
+    const end = (this.stage.current()?.recoveryAt ?? 0) - 1;
+    this.stage.player.playTo(end, prefersStillness() ? 0 : WATCH_SECONDS, () => undefined);
+  }
+
   private playTo(index: number): void {
     const anchor = this.anchors[index];
     const step = this.lesson.steps[index];
@@ -239,6 +245,7 @@ export class LessonPlay {
       go: (next) => this.go(next),
       answered: (option) => this.settle(option),
       open: () => this.open(true),
+      watch: () => this.watch(),
     };
     root.replaceChildren(
       ...lessonPanel(

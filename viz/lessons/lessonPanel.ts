@@ -56,6 +56,8 @@ export interface PanelEvents {
   answered(option: string): void;
   /** Records of the current step. */
   open(): void;
+  /** Plays the task's run to its end. */
+  watch(): void;
 }
 
 const NARRATION: Readonly<Record<string, string>> = language === 'ko' ? lessonsKorean : lessonsEnglish;
@@ -276,7 +278,16 @@ const taskBody = ({ lesson, grade, at }: PanelState, events: PanelEvents): reado
   grade === null
     ? element('p', { role: 'status' }, text('page.running'))
     : element('p', { class: `grade ${GRADE_TONES[grade]}`, 'data-grade': grade }, text(`task.${grade}`)),
-  ...(grade === null || grade === 'open' ? [] : [button(text('task.again'), text('task.again'), () => events.go(at))]),
+  ...(grade === null || grade === 'open'
+    ? []
+    : [
+        element(
+          'p',
+          { class: 'row' },
+          button(text('task.watch'), text('task.watch'), () => events.watch()),
+          button(text('task.again'), text('task.again'), () => events.go(at)),
+        ),
+      ]),
 ];
 
 const shown = (run: RunView, figure: LessonFigure): string => {

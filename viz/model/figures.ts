@@ -13,10 +13,9 @@ const SUCCEEDED: readonly string[] = ['switched', 'serves'];
 /** The stage just before the recovery phase. */
 export const lastState = (run: RunView): BoardState => new Board(run).stateAt(run.recoveryAt - 1);
 
-/** Counts the replies to clients that are one of these errors. */
-export const errorsOf = ({ board }: RunView, codes: readonly string[]): number =>
-  board.flights.filter(({ kind, text }) => kind === 'reply' && codes.some((code) => text.startsWith(`${code} `)))
-    .length;
+/** The replies to clients that are one of these errors. */
+export const errorsOf = ({ board }: RunView, codes: readonly string[]): RunView['board']['flights'] =>
+  board.flights.filter(({ kind, text }) => kind === 'reply' && codes.some((code) => text.startsWith(`${code} `)));
 
 const loadedFile = (run: RunView): StoredFile | null =>
   lastState(run)
@@ -53,7 +52,7 @@ export const figureOf = (run: RunView, figure: LessonFigure): number | string | 
     case 'knownSentinels':
       return Math.max(...lastState(run).servers.map(({ peers = [] }) => peers.length));
     case 'redirects':
-      return errorsOf(run, ['MOVED', 'ASK']);
+      return errorsOf(run, ['MOVED', 'ASK']).length;
     case 'chosen': {
       const last = succeeded.at(-1);
       if (last === undefined) return null;

@@ -31,7 +31,7 @@ const valueOf = (run: RunView, claim: TaskClaim): number | string | null => {
   const { figure } = claim;
   if (figure === 'keys') return lastState(run).servers.find(({ name }) => name === claim.on)?.card?.keys ?? 0;
   if (figure === 'runningSentinels') return lastState(run).servers.filter(({ state }) => state === 'sentinel').length;
-  if (figure === 'asks') return errorsOf(run, ['ASK']);
+  if (figure === 'asks') return errorsOf(run, ['ASK']).filter(({ to }) => to !== 'app').length;
   if (figure === 'behind') return mostBehind(run);
   if (figure !== 'lossSpan') return figureOf(run, figure);
   const { data } = run.report.outcome ?? {};

@@ -43,7 +43,7 @@ export const clusterLessonsEnglish = {
   'lesson.cluster-failover.step.fail':
     'Two of three primaries agree, so n3 marks n1 FAIL, and sends FAIL to all nodes. Each then refuses requests with CLUSTERDOWN, until the slots of n1 have a new owner.',
   'lesson.cluster-failover.step.request':
-    'After a short random delay, n5 asks all nodes for their votes. Only primaries reply.',
+    'After a short random delay, n5 asks all nodes for their votes, in a new epoch: a numbered round, in which each primary votes once. Only the primaries, n2 and n3, reply.',
   'lesson.cluster-failover.step.elected':
     'n5 wins two votes, and takes over the slots. The cluster serves again, and b is in slot 3300, which n5 owns now.',
   'lesson.cluster-failover.step.rejoins':

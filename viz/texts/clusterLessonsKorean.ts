@@ -45,7 +45,7 @@ export const clusterLessonsKorean: Readonly<Record<keyof typeof clusterLessonsEn
   'lesson.cluster-failover.step.fail':
     '프라이머리 셋 중 둘이 동의하므로 n3는 n1을 FAIL로 표시하고 모든 노드에 알립니다. 그러면 각 노드는 n1의 슬롯에 새 소유자가 생길 때까지 CLUSTERDOWN으로 요청을 거부합니다.',
   'lesson.cluster-failover.step.request':
-    '짧은 무작위 지연 뒤에 n5가 모든 노드에 표를 요청합니다. 프라이머리만 응답합니다.',
+    '짧은 무작위 지연 뒤에 n5가 새 에포크에서 모든 노드에 표를 요청합니다. 에포크는 선거의 회차이며, 프라이머리는 회차마다 한 번만 투표합니다. 프라이머리인 n2와 n3만 응답합니다.',
   'lesson.cluster-failover.step.elected':
     'n5가 두 표를 얻어 슬롯을 넘겨받습니다. 클러스터가 다시 요청을 처리하며, b가 속한 슬롯 3300은 이제 n5의 것입니다.',
   'lesson.cluster-failover.step.rejoins':

@@ -218,10 +218,11 @@ export const english = {
   'lessons.differenceAtOnce': 'The two runs diverge from the start, because the setting is in the configuration files.',
   'lessons.original': 'as in the lesson',
   'task.title': 'Your turn',
-  'task.open': 'Click a node to act at this moment. The run then plays on.',
+  'task.open': 'Click a node to act at this moment. The grade is for the whole run, to its end.',
   'task.missed': 'Not yet. Add another action, or start again.',
   'task.otherMeans': 'It happened, but by other means than this lesson is about.',
   'task.solved': 'Solved, and your actions are the cause: without them, the result is different.',
+  'task.watch': 'Watch the result',
   'task.again': 'Start again',
   'lessons.last': 'That was the last lesson.',
 

@@ -220,10 +220,11 @@ export const korean: Readonly<Record<keyof typeof english, string>> = {
   'lessons.differenceAtOnce': '설정 파일에 들어 있는 값이라 두 실행은 처음부터 갈라집니다.',
   'lessons.original': '원래 설정',
   'task.title': '직접 해 보기',
-  'task.open': '노드를 클릭하면 이 시점에 조작할 수 있습니다. 실행은 그 뒤로 이어집니다.',
+  'task.open': '노드를 클릭하면 이 시점에 조작할 수 있습니다. 채점은 실행의 끝까지를 봅니다.',
   'task.missed': '아직 아닙니다. 조작을 더하거나 다시 시작하세요.',
   'task.otherMeans': '결과는 맞지만, 이 강의에서 다룬 방법이 아닙니다.',
   'task.solved': '성공했습니다. 원인은 직접 한 조작입니다. 조작을 빼면 결과가 달라집니다.',
+  'task.watch': '결과 보기',
   'task.again': '다시 시작',
   'lessons.last': '마지막 레슨이었습니다.',
 

@@ -35,7 +35,7 @@ export const lessonsEnglish: Readonly<Record<string, string>> = {
   'lesson.rdb-and-aof.step.snapshot':
     'n1 saves a snapshot, here on BGSAVE; the setting save does so periodically. It stores each key once, so it is hundreds of times smaller than this AOF.',
   'lesson.rdb-and-aof.step.later':
-    'The app sets x = 2. The AOF has it at once. The snapshot keeps x = 1 until the next one is saved.',
+    'The app sets x = 2. The AOF has it at once, and an fsync will force it to disk within about a second; then it gets its cylinder. The snapshot keeps x = 1 until the next one is saved.',
   'lesson.rdb-and-aof.step.kill': 'n1 is killed. Its memory is gone, and both files remain.',
   'lesson.rdb-and-aof.question': 'The two files disagree about x. If n1 crashes now, what does it load?',
   'lesson.rdb-and-aof.option.snapshot': 'The snapshot, because that is faster: x = 1.',
@@ -96,7 +96,8 @@ export const lessonsEnglish: Readonly<Record<string, string>> = {
   'lesson.offsets.step.full':
     'n2 has replaced all its data: a full sync. Now n2 is at offset 60,111 too. With gigabytes of data, this can take minutes.',
   'lesson.offsets.change': 'The same run with repl-backlog-size 1mb, the default, instead of 16kb.',
-  'lesson.offsets.task': 'Cause a full sync without any network fault. Watch the replication IDs.',
+  'lesson.offsets.task':
+    'Cause a full sync without any network fault. Watch the replication IDs. Note that n2 has saved its ID and offset in the snapshot of its first sync.',
   'lesson.offsets.conclusion':
     'The backlog now covers both breaks. Size it for the bytes that you write during the longest break that you expect. The ID must match too: a primary takes a new one when it restarts or is promoted. After a promotion it also accepts its previous ID, so the other replicas can continue.',
 

@@ -33,7 +33,7 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
   'lesson.rdb-and-aof.step.snapshot':
     'n1이 스냅샷을 저장합니다. 여기서는 BGSAVE 명령을 썼고, save 설정을 쓰면 주기적으로 저장합니다. 키마다 한 번만 기록하므로 크기가 이 AOF의 수백 분의 일입니다.',
   'lesson.rdb-and-aof.step.later':
-    '앱이 x를 2로 설정합니다. AOF에는 바로 기록되지만, 스냅샷은 다음 저장 때까지 x = 1입니다.',
+    '앱이 x를 2로 설정합니다. AOF에는 바로 기록되고, 약 1초 안에 fsync로 디스크에 확정되면 원통 표시가 붙습니다. 스냅샷은 다음 저장 때까지 x = 1입니다.',
   'lesson.rdb-and-aof.step.kill': 'n1이 강제 종료됩니다. 메모리의 내용은 사라지고 두 파일만 남습니다.',
   'lesson.rdb-and-aof.question': '두 파일의 x 값이 다릅니다. 지금 n1이 다운되면 무엇을 로드할까요?',
   'lesson.rdb-and-aof.option.snapshot': '더 빠른 스냅샷. x = 1이 된다.',
@@ -94,7 +94,8 @@ export const lessonsKorean: Readonly<Record<keyof typeof lessonsEnglish, string>
   'lesson.offsets.step.full':
     'n2가 데이터를 통째로 교체했습니다. 이것이 전체 동기화입니다. 이제 n2의 오프셋도 60,111입니다. 데이터가 수 GB라면 몇 분이 걸릴 수 있습니다.',
   'lesson.offsets.change': '같은 실행에서 repl-backlog-size를 16kb 대신 기본값인 1mb로 바꿉니다.',
-  'lesson.offsets.task': '네트워크 장애 없이 전체 동기화를 일으키세요. 복제 ID를 지켜보세요.',
+  'lesson.offsets.task':
+    '네트워크 장애 없이 전체 동기화를 일으키세요. 복제 ID를 지켜보세요. n2는 첫 동기화 때 받은 스냅샷에 ID와 오프셋을 저장해 두었습니다.',
   'lesson.offsets.conclusion':
     '이제 백로그가 두 번의 단절을 모두 감당합니다. 예상되는 가장 긴 단절 동안 쓰는 양에 맞춰 크기를 정하세요. ID도 맞아야 합니다. 프라이머리는 재시작하거나 승격되면 새 ID를 받습니다. 승격된 뒤에는 이전 ID도 인정하므로 다른 복제본은 이어서 복제할 수 있습니다.',
 

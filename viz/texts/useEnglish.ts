@@ -47,6 +47,7 @@ export const useEnglish = {
   'prompt.long': 'A command can have at most {count} characters.',
   'prompt.replies': 'Commands and replies',
   'prompt.forks': 'A command that changes something forks the run; the original is kept.',
+  'prompt.needsSandbox': 'Not sent: this needs a connection that stays open. Use the console of the sandbox.',
   'prompt.noReply': '(no reply)',
   'prompt.kept': 'This write is not lost by the end of the run.',
   'prompt.unknown': 'Some data could not be read back at the end, so this write is not verified.',

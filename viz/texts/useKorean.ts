@@ -46,6 +46,7 @@ export const useKorean: Readonly<Record<keyof typeof useEnglish, string>> = {
   'prompt.long': '명령은 {count}자까지 입력할 수 있습니다.',
   'prompt.replies': '명령과 응답',
   'prompt.forks': '무언가를 바꾸는 명령은 실행을 분기합니다. 원래 실행은 그대로 남습니다.',
+  'prompt.needsSandbox': '보내지 않았습니다. 계속 열려 있는 연결이 필요한 명령입니다. 샌드박스의 콘솔을 사용하세요.',
   'prompt.noReply': '(응답 없음)',
   'prompt.kept': '이 쓰기는 실행이 끝날 때까지 유실되지 않습니다.',
   'prompt.unknown': '마지막에 일부 데이터를 다시 읽지 못해 이 쓰기는 확인되지 않았습니다.',

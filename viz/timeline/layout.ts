@@ -5,7 +5,7 @@ import { type Lane, type LaneSpan, byText, isDeployed } from '../model/lanes.ts'
 import type { RunView } from '../model/runStore.ts';
 import { type BandSpan, buildBands } from '../model/story/bands.ts';
 import { text } from '../texts/text.ts';
-import { shardsOf } from './shards.ts';
+import { shardsOf } from '../model/mechanism/shards.ts';
 
 export interface RowContent {
   readonly kind: 'heading' | 'server' | 'clients' | 'belief' | 'steps';

@@ -105,6 +105,7 @@ export const resharding: Lesson = {
     teaches: 'A slot moves to a new node key by key. Meanwhile, ASK sends clients to the keys that have moved.',
     topology: four,
     workload: scriptedApp(four, [
+      [4900, 'n1', 'SET hello 1'],
       [5000, 'n1', 'SET {b}c 1'],
       [5100, 'n1', 'SET b 1'],
       [16_500, 'n1', 'SET b 2'],
@@ -129,7 +130,7 @@ export const resharding: Lesson = {
     { key: 'open', when: onNote('step', { step: 'migrating' }) },
     { key: 'first', when: onNote('step', { step: 'keys' }) },
     { key: 'ask', when: onArrival('n1', 'app', 'ASK') },
-    { key: 'both', when: onArrival('n1', 'app', 'OK', 3) },
+    { key: 'both', when: onArrival('n1', 'app', 'OK', 4) },
     { key: 'owner', when: onNote('step', { step: 'source' }) },
     { key: 'moved', when: onArrival('n1', 'app', 'MOVED') },
   ],

@@ -8,7 +8,10 @@
 import type { LessonClaim } from './lesson.ts';
 import { COMMAND_SLAVEOF } from '../../../engine/index.ts';
 
-/** `behind`: the most writes that a running replica lacks. `lossSpan`: from the first lost write to the last, in ms. */
+/**
+ * `behind`: the most writes that a running replica lacks. `lossSpan`: from the first lost write to the last, in ms.
+ * `asks`: the ASK replies to the student's own commands.
+ */
 export type TaskClaim =
   | LessonClaim
   | { readonly figure: 'behind' | 'lossSpan' | 'runningSentinels' | 'asks'; readonly min: number }
@@ -68,7 +71,7 @@ export const LESSON_TASKS: Readonly<Record<string, LessonTask>> = {
     by: [...ANY_FAULT, 'cluster'],
     goal: [{ figure: 'chosen', is: 'n6' }],
   },
-  resharding: { without: [], from: 'open', by: ['set', 'del'], goal: [{ figure: 'asks', min: 2 }] },
+  resharding: { without: [], from: 'open', by: ['set', 'del'], goal: [{ figure: 'asks', min: 1 }] },
   pods: { without: [], from: 'power', by: ANY_FAULT, goal: [NO_FAILOVER] },
   'quorum-and-majority': { without: [0, 1], from: 'two-die', by: ANY_FAULT, goal: [{ figure: 'odown', max: 0 }] },
   'two-sentinels': {

@@ -12,6 +12,7 @@ import type { StrikeReport } from '../../../sim/report.ts';
 import type { ExpandedScenario, PlanEntry } from '../../../sim/scenario.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
 import { passwordOf } from '../../../sim/topology/topology.ts';
+import type { Commands } from './connectionState.ts';
 import type { Played } from '../play.ts';
 import { replyText } from '../replyText.ts';
 
@@ -21,6 +22,8 @@ export interface ConsoleChange {
   /** Simulated microseconds. */
   readonly at: number;
   readonly argv: readonly string[];
+  /** Sent first, to restore the state of the connection. */
+  readonly earlier?: Commands;
 }
 
 /** What came of the command. */
@@ -38,7 +41,10 @@ const REPLY_MICROS = 10_000_000;
 const consoleOf = (node: string): string => `cli-${node}`;
 
 /** Throws `ScenarioError` if there is no such node, or if clients have stopped by then. */
-export const withCommand = ({ scenario, report }: Played, { node, at, argv }: ConsoleChange): ExpandedScenario => {
+export const withCommand = (
+  { scenario, report }: Played,
+  { node, at, argv, earlier = [] }: ConsoleChange,
+): ExpandedScenario => {
   const { topology, workload, durationMs } = scenario;
   const spec = topology.processes.find(({ name }) => name === node);
   const machine = topology.machines.find(({ name }) => name === spec?.machine);
@@ -57,7 +63,7 @@ export const withCommand = ({ scenario, report }: Played, { node, at, argv }: Co
   const known = workload.outside?.find((client) => client.name === name);
   const connection = known?.arrivals.filter(([, what]) => what === 'connect').length ?? 0;
   const password = passwordOf(spec);
-  const commands = [...(password === null ? [] : [['AUTH', password]]), argv];
+  const commands = [...(password === null ? [] : [['AUTH', password]]), ...earlier, argv];
   const chunk = commands.map((words) => encodeCommand(words.map((word) => bytes(word)))).join('');
   const added: readonly Arrival[] = [
     [at + 1, 'connect', connection, bytes(machine.address), spec.port],
@@ -81,7 +87,11 @@ const beside = (entry: PlanEntry, step: StrikeReport | undefined, machine: strin
 };
 
 /** `visit`: the forked run, just before the command. */
-export const resultOf = ({ scenario, report }: Played, visit: Visit, { node, at }: ConsoleChange): ConsoleResult => {
+export const resultOf = (
+  { scenario, report }: Played,
+  visit: Visit,
+  { node, at, earlier = [] }: ConsoleChange,
+): ConsoleResult => {
   const { applications, history } = visit.world;
   const name = consoleOf(node);
   const arrivals = scenario.workload.outside?.find((client) => client.name === name)?.arrivals ?? [];
@@ -102,7 +112,7 @@ export const resultOf = ({ scenario, report }: Played, visit: Visit, { node, at 
       onWritable: nothing,
       onClose: nothing,
     });
-  const wanted = hasPassword ? 1 : 0;
+  const wanted = Number(hasPassword) + earlier.length;
   for (let time = at; replies.length <= wanted && time < at + REPLY_MICROS; time += CONNECT_MICROS) visit.advance(time);
   const reply = replies[wanted];
   const sentAt = at + CONNECT_MICROS;

@@ -8,6 +8,8 @@ import { partitionAt } from '../../../../viz/board/boardSides.ts';
 import { Routes, covers } from '../../../../viz/board/routes.ts';
 import { shortNames } from '../../../../viz/ui/shortNames.ts';
 import { finished } from '../../../support/finished.ts';
+import { shardFrames } from '../../../../viz/board/shardFrames.ts';
+import { Board } from '../../../../viz/model/story/boardState.ts';
 
 const runs: ReadonlyMap<string, RunView> = new Map(
   ['sentinel/minority-primary', 'cluster/minority-partition', 'sentinel/haproxy-two-primaries'].map((name) => [
@@ -52,4 +54,14 @@ test('names lose what all of them share, unless nothing would be left of one', (
   expect([...shortNames(['n1-sentinel', 'n2-sentinel']).values()]).toEqual(['n1', 'n2']);
   expect([...shortNames(['redis-1', 'redis-2']).values()]).toEqual(['redis-1', 'redis-2']);
   expect([...shortNames(['n1', 'n2']).values()]).toEqual(['n1', 'n2']);
+});
+
+test('three shards have three frames, also in a run whose only event is a manual failover', () => {
+  const store = new RunStore();
+  const calm = finished(store.open({ ...scenarioWithFile('lessons/cluster-failover'), plan: [] }, 1));
+  const run = finished(store.fork(calm.id, { kind: 'console', node: 'n6', at: 8e6, argv: ['CLUSTER', 'FAILOVER'] }));
+  for (const at of [7e6, 12e6]) {
+    const frames = shardFrames(run, new Board(run).stateAt(at), layOutBoard(run, null, 800, 500), at);
+    expect(frames.map(({ members }) => members.join())).toEqual(['n1,n5', 'n2,n6', 'n3,n4']);
+  }
 });

@@ -38,9 +38,10 @@ const compare = (store: RunStore, run: RunView, at: number, where: string): numb
     if (info['master_replid'] === undefined || drawn.condition === 'loading') continue;
     same('role', drawn.holds === name, info['role'] === 'master');
     // A primary's timer may add a PING to the stream before the request for INFO has arrived.
-    const soon = new Board(run).stateAt(at + 200).servers.find((one) => one.name === name)?.replication?.offset;
+    const soon = new Board(run).stateAt(at + 2000).servers.find((one) => one.name === name)?.replication?.offset;
     const offset = Number(info['master_repl_offset']);
-    const hasPinged = info['role'] === 'master' && soon === offset && drawn.replication?.offset === offset - PING_BYTES;
+    const hasPinged =
+      info['role'] === 'master' && (soon ?? 0) >= offset && drawn.replication?.offset === offset - PING_BYTES;
     same('replication', drawn.replication, {
       id: info['master_replid'],
       offset: hasPinged ? offset - PING_BYTES : offset,

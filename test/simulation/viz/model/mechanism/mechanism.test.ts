@@ -175,10 +175,13 @@ describe('conditions', () => {
   );
 });
 
-test('a value that is overwritten after a restart is not shown as erased by it', () => {
+test('a value that was only out of date is not shown as erased by a restart or a full sync', () => {
+  const run = open('lessons/cluster-failover');
+  const states = [9, 16.5, 18].flatMap((seconds) => serverAt(run, seconds, 'n1')?.card?.data.map(({ state }) => state));
+  expect(states).toEqual(['held', 'held', 'held']);
+});
+
+test('in a busy run, no card lists the keys of the workload', () => {
   const run = open('lessons/lost-majority');
-  const states = [19, 20.2, 20.6].flatMap((seconds) =>
-    serverAt(run, seconds, 'n1')?.card?.data.map(({ state }) => state),
-  );
-  expect(new Set(states)).toEqual(new Set(['held']));
+  expect(['n1', 'n3', 'n5'].map((node) => serverAt(run, 17, node)?.card?.data)).toEqual([[], [], []]);
 });

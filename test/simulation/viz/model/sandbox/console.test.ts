@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { categoriesOf, completionsOf } from '../../../../../viz/model/console/commandWords.ts';
 import type { ConsoleChange } from '../../../../../viz/model/console/consoleFork.ts';
@@ -5,6 +6,7 @@ import { Board } from '../../../../../viz/model/story/boardState.ts';
 import { RunStore } from '../../../../../viz/model/runStore.ts';
 import { resolvedScenario } from '../../../resolved.ts';
 import { finished } from '../../../../support/finished.ts';
+import { type Commands, executedBy, stateAfter } from '../../../../../viz/model/console/connectionState.ts';
 
 describe('a command that is typed into a finished run', () => {
   const runStore = new RunStore();
@@ -65,4 +67,29 @@ test('completion offers the commands and subcommands of that kind of server', ()
   expect(completionsOf('cluster no', false)).toEqual(['CLUSTER NODES ']);
   expect(completionsOf('se', true)).toEqual(['SENTINEL ']);
   expect(completionsOf('SET a', false)).toEqual([]);
+});
+
+test.each([
+  ['lessons/one-write', 'n1', 1, ['SELECT 1', 'SELECT 99', 'SELECT 0', 'INCR b', 'NOSUCH']],
+  ['lessons/resharding', 'n4', 14.5, ['ASKING', 'ASKING', 'INCR b']],
+  ['lessons/cluster-failover', 'n5', 7, ['READONLY', 'READWRITE']],
+])('in %s, the console gets the replies of a single connection', (name, node, seconds, lines) => {
+  const store = new RunStore();
+  const command = fc.constantFrom(...lines, 'GET b', 'MULTI', 'EXEC', 'DISCARD').map((line) => line.split(' '));
+  for (const commands of fc.sample(fc.array(fc.noBias(command), { minLength: 12, maxLength: 12 }), 3)) {
+    let run = finished(store.open(resolvedScenario(name), 1)).id;
+    let earlier: Commands = [];
+    const expected = store.ask(run, seconds * 1e6, node, commands);
+    const replies = commands.map((argv, index) => {
+      const change: ConsoleChange = { kind: 'console', node, at: seconds * 1e6 + index * 5000, argv, earlier };
+      const isFork = executedBy(earlier, argv).flatMap(categoriesOf).length > 0;
+      if (isFork) run = finished(store.fork(run, change)).id;
+      const reply = isFork
+        ? store.consoleResult(run, change).reply
+        : store.ask(run, change.at, node, [...earlier, argv]).at(-1);
+      earlier = stateAfter(earlier, argv, reply?.startsWith('(error)') === true);
+      return reply;
+    });
+    expect(replies, commands.join('; ')).toEqual(expected);
+  }
 });

@@ -1,9 +1,13 @@
 /** Groups the data nodes of a run by the primary that they replicate from at first. */
-import { type Lane, byText } from '../model/lanes.ts';
-import type { RunView } from '../model/runStore.ts';
+import { type Lane, byText } from '../lanes.ts';
+import type { RunView } from '../runStore.ts';
 
 /** Each shard begins with that primary. */
-export const shardsOf = ({ lanes, beliefs, names }: RunView): readonly (readonly Lane[])[] => {
+export const shardsOf = ({
+  lanes,
+  beliefs,
+  names,
+}: Pick<RunView, 'lanes' | 'beliefs' | 'names'>): readonly (readonly Lane[])[] => {
   const nameOf = new Map(names);
   const servers = lanes.filter(({ kind }) => kind === 'data').sort((left, right) => byText(left.name, right.name));
   const links = beliefs

@@ -1,0 +1,39 @@
+/**
+ * The console of a finished run sends each command on a new connection, because the clock may have moved. It first
+ * repeats the earlier commands that still apply to the connection, such as SELECT, ASKING or an open transaction.
+ */
+export type Commands = readonly (readonly string[])[];
+
+/** By the part of a connection's state that they replace. */
+const LASTING: ReadonlyMap<string, string> = new Map([
+  ['select', 'database'],
+  ['readonly', 'reads'],
+  ['readwrite', 'reads'],
+]);
+
+/** Their result depends on what has happened to the connection since an earlier time. */
+const UNREPEATABLE: readonly string[] = ['watch', 'wait', 'waitaof'];
+
+export const EARLIER_MAX = 100;
+
+const nameOf = ([name = '']: readonly string[]): string => name.toLowerCase();
+
+export const needsOwnConnection = (argv: readonly string[]): boolean => UNREPEATABLE.includes(nameOf(argv));
+
+const isInTransaction = (earlier: Commands): boolean => earlier.some((argv) => nameOf(argv) === 'multi');
+
+/** The commands that take effect when `argv` follows `earlier`. */
+export const executedBy = (earlier: Commands, argv: readonly string[]): Commands =>
+  isInTransaction(earlier) ? (nameOf(argv) === 'exec' ? earlier : []) : [argv];
+
+/** What the next command must be preceded by. */
+export const stateAfter = (earlier: Commands, argv: readonly string[], isError: boolean): Commands => {
+  const name = nameOf(argv);
+  if (name === 'reset' || name === 'quit') return [];
+  const multi = earlier.findIndex((one) => nameOf(one) === 'multi');
+  if (multi < 0 ? name === 'multi' && !isError : name !== 'exec' && name !== 'discard') return [...earlier, argv];
+  const executed = multi >= 0 && (name === 'discard' || isError) ? earlier.slice(0, multi) : earlier;
+  const lasting = executed.filter((one) => LASTING.has(nameOf(one)));
+  if (isError || (name !== 'asking' && !LASTING.has(name))) return lasting;
+  return [...lasting.filter((one) => LASTING.get(nameOf(one)) !== LASTING.get(name)), argv];
+};
