@@ -94,7 +94,8 @@ export class SlotBar {
         labels.add({
           element: group.lastElementChild as SVGElement,
           origin: { x: xOf(slot), y: 0 },
-          wordings: [said, `${names[0]}: ${slot}`, String(slot)],
+          // The spaces keep two labels from reading as one.
+          wordings: [said, `${names[0]}: ${slot}`, String(slot)].map((one) => `  ${one}  `),
           spots: [
             { x: 0, y },
             { x: -5, y, anchor: 'start' },

@@ -81,10 +81,10 @@ export const toldAt = (
 ): { readonly fate: Fate | null; readonly error?: string | undefined } => {
   const next = firstNot(exchanges, ({ at }) => at <= time);
   const last = exchanges[next - 1];
-  if (told === undefined) return { fate: null };
-  if ((exchanges[next]?.sentAt ?? Infinity) <= time) return { fate: 'unknown' };
+  if (told !== undefined && (exchanges[next]?.sentAt ?? Infinity) <= time) return { fate: 'unknown' };
   if (last?.isError === true && last.at > time - HEARD_MICROS)
     return { fate: 'failed', error: last.text.split(' ')[0] };
+  if (told === undefined) return { fate: null };
   // A column also holds replies that are still to come.
   const isReplied = isLive === true || (last?.kind === 'reply' && columnAt(last.at, endAt) === columnAt(time, endAt));
   const until = isReplied ? time : time - (endAt + 1) / TOLD_COLUMNS;
