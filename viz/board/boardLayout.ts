@@ -222,7 +222,7 @@ const choose = (all: readonly Spending[], details: readonly Detail[]): Spending 
     good.find(fits(1)) ??
     least.find(fits(1)) ??
     least.find(fits(0)) ??
-    least[0] ??
+    least.toSorted((one, other) => other.spare - one.spare)[0] ??
     (all.at(-1) as Spending)
   );
 };
