@@ -3,6 +3,7 @@
  * use these names. Apart from `index.ts`, so that a scenario's data do not bring the simulator along.
  */
 export {
+  COMMAND_SLAVEOF,
   INFO_REPLICATION,
   INSTANCE_WORD,
   SENTINEL_COMMAND,

@@ -2,7 +2,7 @@
 import { at, kill, start } from '../../authoring/plan.ts';
 import { PERSISTED, watched } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onArrival, onFlight, onNote, scriptedApp } from './lesson.ts';
-import { SENTINEL_COMMAND, SENTINEL_EVENT } from '../../../engine/index.ts';
+import { SENTINEL_COMMAND, SENTINEL_EVENT } from '../../../sim/wireWords.ts';
 
 const topology = watched({ replicas: 1, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
 

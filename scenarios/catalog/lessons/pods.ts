@@ -3,7 +3,7 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { at, boot, power } from '../../authoring/plan.ts';
 import { PERSISTED, watched } from '../sentinel/deployment.ts';
 import { LESSON_SEED, type Lesson, onNote, onStep, scriptedApp } from './lesson.ts';
-import { SENTINEL_EVENT } from '../../../engine/index.ts';
+import { SENTINEL_EVENT } from '../../../sim/wireWords.ts';
 
 const beside = watched({
   replicas: 2,

@@ -6,7 +6,7 @@
  * be reached from the stage's menu or console.
  */
 import type { LessonClaim } from './lesson.ts';
-import { COMMAND_SLAVEOF } from '../../../engine/index.ts';
+import { COMMAND_SLAVEOF } from '../../../sim/wireWords.ts';
 
 /**
  * `behind`: the most writes that a running replica lacks. `lossSpan`: from the first lost write to the last, in ms.
