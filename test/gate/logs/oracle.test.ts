@@ -125,7 +125,7 @@ const oracle = (): void => {
     test('the cause is named for the faults that leave a trace', () => {
       const { causes } = tally;
       if (IS_NIGHTLY) expectAtLeast(0.8, causes);
-      else expect(`${causes.filter(Boolean).length} of ${causes.length}`).toMatchInlineSnapshot(`"8 of 8"`);
+      else expect(`${causes.filter(Boolean).length} of ${causes.length}`).toMatchInlineSnapshot(`"11 of 11"`);
     });
   });
 
