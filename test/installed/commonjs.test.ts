@@ -11,6 +11,8 @@ import { fewerInCi } from '../support/tiers.ts';
 
 const SOURCES = join(import.meta.dirname, 'commonjs');
 const INSTALL_MS = 600_000;
+/** `.ci/install` has downloaded the packages. Without the first flag, npm asks the registry about each of them again. */
+const FROM_CACHE = ['--prefer-offline', '--fetch-timeout=60000', '--no-audit', '--no-fund'];
 
 describe('a service in CommonJS', () => {
   const project = join(inject('fromTarball'), '../commonjs');
@@ -25,8 +27,8 @@ describe('a service in CommonJS', () => {
 
   beforeAll(async () => {
     cpSync(SOURCES, project, { recursive: true });
-    await npm('ci', '--no-audit', '--no-fund');
-    await npm('install', '--no-save', '--no-audit', '--no-fund', inject('tarball'));
+    await npm('ci', ...FROM_CACHE);
+    await npm('install', '--no-save', ...FROM_CACHE, inject('tarball'));
   }, INSTALL_MS);
 
   test('compiles', async () => void (await npm('run', 'types')));
