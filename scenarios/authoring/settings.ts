@@ -2,7 +2,7 @@
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type ProcessSpec, type Topology, VERSION_DEFAULT } from '../../sim/topology/topology.ts';
 import { refusedDirectives } from '../../sim/validate/checkDirectives.ts';
-import { editLines, withDirective } from '../../sim/why/change.ts';
+import { editLines, withDirective } from '../../sim/topology/editProcess.ts';
 
 /**
  * Directives of redis.conf, such as `{ appendonly: 'yes' }`. `quorum`, `down-after-milliseconds`, `failover-timeout`,

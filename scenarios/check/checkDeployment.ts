@@ -16,26 +16,25 @@ import { type SizeChoice, applySize } from '../../sim/importers/deployment/apply
 import { applyPlacement } from '../../sim/importers/deployment/placement.ts';
 import { redactTopology } from '../../sim/secrets/placeholders.ts';
 import { SourceTexts } from '../../sim/importers/secrets/sourceTexts.ts';
-import { type DecisionTools, decideFixes } from './findings/decisions.ts';
+import { decideFixes } from './findings/decisions.ts';
 import { formedInTime } from './largeClusters.ts';
 import { type Dns, withDns } from '../../sim/topology/dns.ts';
 import { OMISSION_NAMES, type OmissionName, type ReadText, type Topology } from '../../sim/topology/topology.ts';
 import type { PlacedApp } from './failures.ts';
-import { type FindingsTools, type Found, findFindings } from './findings/findFindings.ts';
-import { type Finding, type Rollout } from './findings/finding.ts';
+import { type FindingsTools, findFindings } from './findings/findFindings.ts';
+import type { Finding, Rollout } from './findings/finding.ts';
 import { type Judgement, judgeRequirements, needsPairs, parseRequirements, type Requirements } from './requirements.ts';
 import { findHeadroom } from './headroom.ts';
 import { skippedFileWarnings, withSupervisor } from './skippedFiles.ts';
 import type { CheckReport } from './table.ts';
 import { type CheckProgress, FaultTable, type TablePlan, type Seeds, selectedFaults } from './faultTable.ts';
 import { type CheckRunner, Runs } from './runs.ts';
-import { type Deployment, withFixes } from './findings/fixes.ts';
 import { FINDING_RULES } from './findings/findingRules.ts';
 import type { RequirementSearch } from './findings/meetRequirements.ts';
 import { platformOf } from './findings/platform.ts';
-import type { ShownLoss } from './findings/rollout.ts';
 import { type SideEffect, sideEffectsOf } from './findings/sideEffects.ts';
 import { chooseFixes } from './findings/chooseFixes.ts';
+import type { Deployment } from '../../sim/importers/fix/withFix.ts';
 
 /** Options for loading deployment files. */
 export interface LoadOptions extends DeploymentChoice, SizeChoice {
@@ -168,21 +167,21 @@ export const checkDeployment = async (
     seeds: plan.singles,
     isCache: options.cache === true,
     platform: platformOf(files, topology, options, redactor),
-    lossesOfTable: () => lossesIn(table.adopt()),
+    table,
     placeFile: options.place === undefined || options.place.isExcerpt === true ? null : options.place.file,
   };
   const given = { deployment, topology };
   const found = wantsFindings
-    ? await decideFixes(await findFindings(deployment, tools), {
+    ? await decideFixes(await findFindings(given, tools), {
         table,
-        tableWith: (fixes, scope) => tableOf(withFixes(given, fixes, load).topology, plan, scope),
+        tableOf: (changed, isThorough) => tableOf(changed, plan, isThorough),
         asked: options.finding,
         accepted: options.acceptedFindings ?? [],
       })
-    : NOTHING_FOUND;
-  const { findings } = found;
+    : undefined;
+  const findings = found?.findings ?? [];
   const { fixed, search } =
-    options.fix === true && wantsFindings
+    options.fix === true && found !== undefined
       ? await chooseFixes({ ...given, report: table.report() }, found, options.migrate === true, plan, tools)
       : { fixed: null, search: null };
   const worse = fixed === null ? [] : await sideEffectsOf(table, fixed.report);
@@ -213,20 +212,15 @@ export const checkDeployment = async (
   };
 };
 
-const lossesIn = ({ faults }: CheckReport): readonly ShownLoss[] =>
-  faults.flatMap(({ cell, outcome: { data } }) =>
-    data.measured && data.value.extent !== 'none' ? [{ fault: cell, loss: data.value }] : [],
-  );
-
 /** Null if the topology has none of the faults. A number of seeds that was given stays. */
 const tableOf = async (
   topology: Topology,
   { onProgress: _onProgress, ...plan }: TablePlan,
-  { names, isThorough = false }: Parameters<DecisionTools['tableWith']>[1],
+  isThorough: boolean,
 ): Promise<CheckReport | null> => {
   const few = (seeds: Seeds): Seeds =>
     isThorough || seeds.isExact ? seeds : { ...seeds, max: Math.min(1, seeds.max) };
-  const own = { ...plan, singles: few(plan.singles), pairs: few(plan.pairs), ...(names && { names }) };
+  const own = { ...plan, singles: few(plan.singles), pairs: few(plan.pairs) };
   return selectedFaults(topology, own).length === 0 ? null : new FaultTable(topology, own).run();
 };
 
@@ -247,8 +241,6 @@ export const loadDeployment = ({ files, place, variables }: Deployment, options:
   const { unplaced: _unplaced, ...spread } = placed;
   return withDns(options.spread === true ? spread : placed, options.dns);
 };
-
-const NOTHING_FOUND: Found = { findings: [], fixes: [], unfinished: [], shown: [] };
 
 /** Throws `ConfigError`. */
 const planOf = (

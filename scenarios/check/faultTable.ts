@@ -24,7 +24,7 @@ import type { Found } from './findings/findFindings.ts';
 import { type Twin, twinsOf } from './interchangeable.ts';
 import { findMarginal } from './marginal.ts';
 import { type Requirements, appliesTo } from './requirements.ts';
-import { type RaceSample, sampleRaces } from './races.ts';
+import { type RaceSample, type VariedOutcome, lossRunsOf, sampleRaces } from './races.ts';
 import { type CheckPhase, type Runs, isComplete } from './runs.ts';
 import { seedsNeeded } from './seedsNeeded.ts';
 import { type CheckReport, type CheckRow, rowOf, twinRow } from './table.ts';
@@ -63,6 +63,19 @@ export interface TablePlan {
   readonly onProgress?: ((progress: CheckProgress) => void) | undefined;
 }
 
+/** A row with its runs. */
+export interface Measured {
+  readonly faultCase: FaultCase;
+  readonly row: CheckRow;
+  readonly runs: readonly VariedOutcome[];
+}
+
+const measuredOf = (faultCase: FaultCase, sample: RaceSample): Measured => ({
+  faultCase,
+  row: rowOf(faultCase, sample.outcomes, sample.race),
+  runs: lossRunsOf(sample),
+});
+
 /** A verdict that at most this fraction of the seeds show may be absent from the seeds of a twin. */
 const RARE = 1 / 3;
 
@@ -96,7 +109,7 @@ export class FaultTable {
   readonly cells: readonly FaultCase[];
   /** Why the deployment does not form, or serves no client, even without a fault. */
   unserved: Unserved | null = null;
-  private readonly topology: Topology;
+  readonly topology: Topology;
   private readonly plan: TablePlan;
   private readonly all: number;
   private readonly withinMs: number;
@@ -160,6 +173,32 @@ export class FaultTable {
     );
   }
 
+  /** The faults that were run. */
+  measured(): readonly Measured[] {
+    return [...this.samples].flatMap(([one, sample]) => (sample.outcomes.length === 0 ? [] : measuredOf(one, sample)));
+  }
+
+  /** Runs faults outside the table, on any topology. With a `race`, their variants are run too. */
+  async repeat(
+    wanted: readonly { topology: Topology; cell: string; seeds: number; race?: CheckRow['race'] }[],
+  ): Promise<readonly (Measured | 'absent' | 'unfinished')[]> {
+    const { plan } = this;
+    const lists = new Map([...new Set(wanted.map((one) => one.topology))].map((one) => [one, allFaults(one, plan)]));
+    const jobs = wanted.map(({ topology, cell, seeds, race }) => {
+      const faultCase = lists.get(topology)?.find(({ name }) => name === cell);
+      if (faultCase === undefined) return null;
+      const scenario = caseScenario(topology, faultCase, plan.withinMs ?? withinOf(topology), plan.apps);
+      return { faultCase, scenario, seeds: () => seeds, isExact: true, isDecided: () => race === undefined };
+    });
+    const present = jobs.filter((job) => job !== null);
+    const samples = await sampleRaces(plan.runs, present, (plan.apps ?? []).length > 0 ? 'faults' : 'findings');
+    return jobs.map((job) => {
+      if (job === null) return 'absent';
+      const sample = samples[present.indexOf(job)] as RaceSample;
+      return isComplete(sample) ? measuredOf(job.faultCase, sample) : 'unfinished';
+    });
+  }
+
   /** Takes over the further seeds that findings have run, where they show more than a row does. */
   adopt(): CheckReport {
     const kindOf = ({ verdict, availability, outcome: { data } }: CheckRow): string =>
@@ -188,7 +227,7 @@ export class FaultTable {
   }
 
   report(
-    { findings, unfinished }: Pick<Found, 'findings' | 'unfinished'> = NOTHING_FOUND,
+    { findings = [], unfinished = [], untested = [], inherent }: Partial<Found> = {},
     headroom?: CheckReport['headroom'],
   ): CheckReport {
     const { topology, plan, cells, withinMs, unserved } = this;
@@ -210,6 +249,7 @@ export class FaultTable {
       notRun,
       partlyRun: begun.filter(({ sample }) => !isComplete(sample)).map(({ cell }) => cell.name),
       unfinishedFindings: unfinished,
+      ...(untested.length > 0 && { untestedFindings: untested }),
     };
     return {
       topology: topology.name,
@@ -228,6 +268,7 @@ export class FaultTable {
       withinMs,
       seeds: { singles: plan.singles.max, pairs: plan.pairs.max, ...(plan.singles.isExact ? {} : { asNeeded: true }) },
       faults: rows,
+      ...(inherent && { inherent }),
       ...(plan.isCache === true ? { isCache: true } : {}),
       ...(headroom === undefined ? {} : { headroom }),
       ...(unserved !== null ? { unserved: unserved.text } : notRun.length === 0 ? {} : { leftOut: notRun }),
@@ -300,8 +341,6 @@ export class FaultTable {
     return failures.length === 1 || this.plan.pairs.max === 0 ? this.plan.singles : this.plan.pairs;
   }
 }
-
-const NOTHING_FOUND = { findings: [], unfinished: [] } as const;
 
 const checkApps = ({ apps = [] }: CaseOutcome, placed: readonly PlacedApp[]): void => {
   // One instance may do all the work, as the holder of a lock does.

@@ -129,7 +129,7 @@ export const worstRows = (rows: readonly CheckRow[]): EarlierRows | null => {
 };
 
 /** The differences of `now`, which messages call `name`. */
-export const rowChanges = (then: EarlierRows, now: CheckRow, name: Wording): readonly RowChange[] =>
+export const rowChanges = (then: EarlierRows | CheckRow, now: CheckRow, name: Wording): readonly RowChange[] =>
   (
     [
       ['loss', lossChange],
@@ -137,6 +137,6 @@ export const rowChanges = (then: EarlierRows, now: CheckRow, name: Wording): rea
       ['invariant', invariantChange],
     ] as const
   ).flatMap(([kind, changeOf]) => {
-    const change = changeOf(then[kind], now, name);
+    const change = changeOf('cell' in then ? then : then[kind], now, name);
     return change === null ? [] : [{ kind, ...change }];
   });

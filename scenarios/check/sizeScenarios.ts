@@ -8,8 +8,9 @@ import { replicasPerShard } from '../../sim/topology/sizeProblem.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../sim/topology/topology.ts';
 import { FAULT_MS } from './caseScenario.ts';
 import type { Proof } from './findings/finding.ts';
-import { clusterPrimariesOf, planProof, primaryOf } from './findings/proofs.ts';
+import { planProof } from './findings/proofs.ts';
 import { replicationsOf } from './replications.ts';
+import { clusterPrimariesOf, primaryOf } from '../../sim/importers/roles.ts';
 
 const BACKLOG_BYTES_DEFAULT = 1_048_576;
 /** A disconnection is long enough to outrun the backlog, and never longer than this. */

@@ -5,7 +5,7 @@ import { isManifest } from '../../sim/importers/kubernetes/manifests.ts';
 import { omitted } from '../../sim/importers/omitted.ts';
 import { withWarnings } from '../../sim/importers/warnings.ts';
 import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
-import { isAssumedUnsupervised } from './findings/proofs.ts';
+import { isAssumedUnsupervised } from '../../sim/importers/roles.ts';
 
 const NAMED_MAX = 4;
 

@@ -3,7 +3,13 @@
  *
  * Always holds: a row is as bad as its worst run, and names the seed that shows it.
  */
-import { type Downtime, type Measurement, type RunOmission, measured } from '../../sim/outcome/outcome.ts';
+import {
+  type Downtime,
+  type Measurement,
+  type RunOmission,
+  type Statement,
+  measured,
+} from '../../sim/outcome/outcome.ts';
 import {
   type Severity,
   compareSeverity,
@@ -314,6 +320,8 @@ export interface CheckReport {
   /** Seeds per fault. With `asNeeded` these are upper limits, and `runs` has the number for each row. */
   readonly seeds: { readonly singles: number; readonly pairs: number; readonly asNeeded?: true };
   readonly faults: readonly CheckRow[];
+  /** Harms that every deployment of this kind has, with their faults. Findings cover all others. Absent without a search. */
+  readonly inherent?: readonly (Statement & { readonly faults: readonly string[] })[];
   /** The number of files that were passed, if there are several. `topology` names only one. */
   readonly files?: number;
   /** Set if the data was declared to be a cache, which can be rebuilt. */

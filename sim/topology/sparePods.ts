@@ -10,6 +10,7 @@ import { addressAt, isAddress } from './addresses.ts';
 import type { Pod } from './platform.ts';
 import type { MachineSpec, ProcessSpec, Topology } from './topology.ts';
 import { allProcesses } from './proxies.ts';
+import { without } from './editProcess.ts';
 
 /** The topology itself if the set has no pods, or their names no ordinals. */
 export const withSparePods = (topology: Topology, set: string, count: number): Topology => {
@@ -22,6 +23,35 @@ export const withSparePods = (topology: Topology, set: string, count: number): T
     name: `${stem}${Number(ordinal) + index + 1}`,
   }));
   return withSpares(topology, spares, likeness);
+};
+
+/** Adds running copies of a server, each on a machine of its own. A pod is copied with all its containers. */
+export const withCopies = (topology: Topology, server: ProcessSpec, count: number): Topology => {
+  const like = topology.machines.find(({ name }) => name === server.machine) as MachineSpec;
+  const [, stem = `${like.name}-`, ordinal = '1'] = /^(.*\D)(\d{1,4})$/.exec(like.name) ?? [];
+  const taken = new Set([...topology.machines, ...topology.processes].map(({ name }) => name));
+  const names = Array.from({ length: taken.size + count }, (_, index) => stem + (Number(ordinal) + index + 1))
+    .filter((name) => !taken.has(name))
+    .slice(0, count);
+  const copied =
+    like.pod === undefined ? topology.processes.filter(({ name }) => name === server.name) : topology.processes;
+  const { machines, processes } = withSpares(
+    { ...topology, processes: copied },
+    names.map((name) => ({ like, name })),
+    (process, from, to) => {
+      const copy = likeness(process, from, to);
+      return like.pod === undefined ? { ...copy, name: to.name, aliases: [to.name] } : copy;
+    },
+  );
+  const { unplaced = [] } = topology;
+  return {
+    ...topology,
+    machines: machines.map((one) =>
+      names.includes(one.name) ? { ...without(like, 'host'), name: one.name, address: one.address } : one,
+    ),
+    processes: [...topology.processes, ...processes.slice(copied.length)],
+    ...(unplaced.includes(like.name) && { unplaced: [...unplaced, ...names] }),
+  };
 };
 
 const SUCCESSOR = '-new';

@@ -1,5 +1,4 @@
 /** One change that an experiment makes to a scenario, and the edits that changes are made of. */
-import { configName } from '../../engine/index.ts';
 import type { Sentence } from '../../engine/core/said.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
@@ -7,8 +6,7 @@ import type { Wording } from '../text/phrase.ts';
 import { listed } from '../text/wording.ts';
 import type { ProcessSpec, Topology } from '../topology/topology.ts';
 import type { Harm } from './observation.ts';
-
-export type Words = readonly string[];
+import type { Words } from '../topology/editProcess.ts';
 
 /**
  * - `step`: a step of the plan is removed.
@@ -59,12 +57,6 @@ export interface Evidence {
   tells(code: RegExp): boolean;
 }
 
-export const dataNodesIn = ({ processes }: Topology): readonly ProcessSpec[] =>
-  processes.filter(({ kind }) => kind === 'redis');
-
-export const sentinelsIn = ({ processes }: Topology): readonly ProcessSpec[] =>
-  processes.filter(({ kind }) => kind === 'sentinel');
-
 export const namesOf = (processes: readonly ProcessSpec[]): Wording => listed(processes.map(({ name }) => name));
 
 export const editTopology =
@@ -84,31 +76,4 @@ export const editProcesses = (
     processes: all(topology.processes),
     ...(topology.proxies === undefined ? {} : { proxies: all(topology.proxies) }),
   }));
-};
-
-/** Edits the directives of a process, and those of its next definition. */
-export const editLines = (process: ProcessSpec, edit: (lines: readonly Words[]) => readonly Words[]): ProcessSpec => ({
-  ...process,
-  directives: edit(process.directives),
-  ...(process.next === undefined ? {} : { next: { ...process.next, directives: edit(process.next.directives) } }),
-});
-
-const beginsWith = ([name = '', ...rest]: Words, [wanted = '', ...others]: Words): boolean =>
-  configName(name.toLowerCase()) === configName(wanted) &&
-  others.every((word, index) => rest[index]?.toLowerCase() === word.toLowerCase());
-
-/** The last line that begins with these words counts, as in a configuration file. */
-export const lineOf = ({ directives }: Pick<ProcessSpec, 'directives'>, start: Words): Words | undefined =>
-  directives.findLast((words) => beginsWith(words, start));
-
-/** The new line takes the place of the last one with its `start`, since some directives must precede others. */
-export const withDirective = (process: ProcessSpec, start: Words, values: Words): ProcessSpec =>
-  editLines(process, (lines) => {
-    const index = lines.findLastIndex((words) => beginsWith(words, start));
-    return index < 0 ? [...lines, [...start, ...values]] : lines.with(index, [...start, ...values]);
-  });
-
-export const without = <Fields extends object>(fields: Fields, name: keyof Fields): Fields => {
-  const { [name]: _removed, ...rest } = fields;
-  return rest as Fields;
 };

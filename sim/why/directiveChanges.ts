@@ -16,7 +16,9 @@ import { groupBy } from '../groupBy.ts';
 import { mapDirective } from '../secrets/passwordPlaces.ts';
 import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../topology/sentinelDirectives.ts';
 import type { ProcessSpec, Topology } from '../topology/topology.ts';
-import { type Change, type Words, dataNodesIn, editLines, editProcesses, namesOf, sentinelsIn } from './change.ts';
+import { type Change, editProcesses, namesOf } from './change.ts';
+import { dataNodesOf, sentinelsOf } from '../importers/roles.ts';
+import { type Words, editLines } from '../topology/editProcess.ts';
 
 /** They say what the deployment is. Without them it would be another one. */
 const DEFINING: readonly string[] = [
@@ -65,7 +67,7 @@ interface Holder {
 
 export const directiveChanges = (topology: Topology): readonly Change[] => [
   ...revisionChanges(topology.processes),
-  ...[dataNodesIn(topology), sentinelsIn(topology)].flatMap((processes) =>
+  ...[dataNodesOf(topology), sentinelsOf(topology)].flatMap((processes) =>
     keysIn(processes.flatMap(({ directives }) => directives))
       .filter((key) => (!DEFINING.includes(key) || isSharedId(key, processes)) && !INERT.has(key))
       .flatMap((key) => removals(key, processes)),

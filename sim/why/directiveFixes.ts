@@ -7,18 +7,10 @@ import { duration } from '../text/wording.ts';
 import { renamedUnknown } from '../topology/renamedCommands.ts';
 import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from '../topology/sentinelDirectives.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf, sentinelTimeoutOf } from '../topology/topology.ts';
-import {
-  type Change,
-  type Evidence,
-  type Words,
-  dataNodesIn,
-  editProcesses,
-  lineOf,
-  namesOf,
-  sentinelsIn,
-  withDirective,
-} from './change.ts';
+import { type Change, type Evidence, editProcesses, namesOf } from './change.ts';
 import { quoted } from './directiveChanges.ts';
+import { dataNodesOf, sentinelsOf } from '../importers/roles.ts';
+import { type Words, lineOf, withDirective } from '../topology/editProcess.ts';
 
 type Fits = (evidence: Evidence) => boolean;
 
@@ -40,9 +32,9 @@ const syncsBadly: Fits = ({ has, tells, report }) =>
 
 export const directiveFixes = (topology: Topology): readonly Change[] => [
   ...passwordFixes(topology),
-  ...peerPasswordFixes(sentinelsIn(topology)),
+  ...peerPasswordFixes(sentinelsOf(topology)),
   ...renameFixes(topology),
-  ...sentinelFixes(sentinelsIn(topology)),
+  ...sentinelFixes(sentinelsOf(topology)),
   ...dataFixes(topology),
 ];
 
@@ -76,7 +68,7 @@ const setTo = (
 };
 
 const dataFixes = (topology: Topology): readonly Change[] => {
-  const nodes = dataNodesIn(topology);
+  const nodes = dataNodesOf(topology);
   const [first = { directives: [] }] = nodes;
   const numberOf = (name: string, otherwise: number): number => Number(directiveOf(first, name)?.[0] ?? otherwise);
   const set = (name: string, value: string | number, otherwise: string | number, fits: Fits, cost?: Sentence) =>
@@ -211,7 +203,7 @@ const isMonitor = ([name, option]: Words): boolean => name === 'sentinel' && opt
 
 /** Replicas and sentinels get the password of the data nodes, if these share one. */
 const passwordFixes = (topology: Topology): readonly Change[] => {
-  const [password = null, ...others] = new Set(dataNodesIn(topology).map(passwordOf));
+  const [password = null, ...others] = new Set(dataNodesOf(topology).map(passwordOf));
   if (password === null || others.length > 0) return [];
   const fix = (id: string, all: readonly ProcessSpec[], startOf: (one: ProcessSpec) => Words): readonly Change[] => {
     const meant = all.filter((one) => lineOf(one, startOf(one))?.at(-1) !== password);
@@ -227,10 +219,10 @@ const passwordFixes = (topology: Topology): readonly Change[] => {
       },
     ];
   };
-  const nodes = dataNodesIn(topology);
+  const nodes = dataNodesOf(topology);
   return [
     ...fix('masterauth', nodes.length > 1 ? nodes : [], () => ['masterauth']),
-    ...fix('auth-pass', sentinelsIn(topology), ({ directives }) => [
+    ...fix('auth-pass', sentinelsOf(topology), ({ directives }) => [
       'sentinel',
       'auth-pass',
       directives.find(isMonitor)?.[2] ?? '',
@@ -258,9 +250,9 @@ const peerPasswordFixes = (sentinels: readonly ProcessSpec[]): readonly Change[]
 /** Sentinels learn the new names of the commands that all data nodes have renamed. */
 const renameFixes = (topology: Topology): readonly Change[] => {
   const renamed = renamedUnknown(topology).filter(
-    ({ to, nodes }) => to !== '' && nodes.length === dataNodesIn(topology).length,
+    ({ to, nodes }) => to !== '' && nodes.length === dataNodesOf(topology).length,
   );
-  const sentinels = sentinelsIn(topology);
+  const sentinels = sentinelsOf(topology);
   if (renamed.length === 0) return [];
   const commands = renamed.map(({ command }) => command).join(', ');
   return [

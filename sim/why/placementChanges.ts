@@ -9,7 +9,8 @@ import { groupBy } from '../groupBy.ts';
 import type { ExpandedScenario } from '../scenario.ts';
 import { freeAddress } from '../topology/proxies.ts';
 import { type MachineSpec, type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
-import { type Change, editTopology, namesOf, sentinelsIn } from './change.ts';
+import { type Change, editTopology, namesOf } from './change.ts';
+import { sentinelsOf } from '../importers/roles.ts';
 
 const SENTINELS = 3;
 const ZONES = 3;
@@ -70,7 +71,7 @@ const moveOut = (scenario: ExpandedScenario, { name, machine, port }: ProcessSpe
 
 /** Copies of the last sentinel, without the directives that identify it. */
 const moreSentinels = (topology: Topology): readonly Change[] => {
-  const sentinels = sentinelsIn(topology);
+  const sentinels = sentinelsOf(topology);
   const model = sentinels.at(-1);
   if (model === undefined || sentinels.length >= SENTINELS) return [];
   const { entrypoint: _entrypoint, next: _next, ...plain } = model;

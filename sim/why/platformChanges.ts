@@ -6,7 +6,9 @@ import type { Wording } from '../text/phrase.ts';
 import { amountText, rateText } from '../text/wording.ts';
 import { allProcesses } from '../topology/proxies.ts';
 import { type ProcessSpec, type Topology, VERSION_DEFAULT, configFileOf } from '../topology/topology.ts';
-import { type Change, dataNodesIn, editProcesses, editTopology, namesOf, sentinelsIn, without } from './change.ts';
+import { type Change, editProcesses, editTopology, namesOf } from './change.ts';
+import { dataNodesOf, sentinelsOf } from '../importers/roles.ts';
+import { without } from '../topology/editProcess.ts';
 
 /** A change of all processes that have something. */
 interface OfProcesses extends Pick<Change, 'id' | 'kind' | 'cost' | 'isProtective' | 'fits'> {
@@ -149,7 +151,7 @@ const removal = (id: string, label: Wording, edit: (topology: Topology) => Topol
 });
 
 const graceFix = (topology: Topology): readonly Change[] => {
-  const nodes = dataNodesIn(topology);
+  const nodes = dataNodesOf(topology);
   const ofPods = editTopology((one) => ({
     ...one,
     machines: one.machines.map(({ pod, ...machine }) => ({
@@ -171,7 +173,7 @@ const graceFix = (topology: Topology): readonly Change[] => {
 };
 
 const versionChanges = (topology: Topology): readonly Change[] =>
-  [dataNodesIn(topology), sentinelsIn(topology)].flatMap((processes): readonly Change[] => {
+  [dataNodesOf(topology), sentinelsOf(topology)].flatMap((processes): readonly Change[] => {
     const version = processes[0]?.version ?? VERSION_DEFAULT;
     const others = processes.filter((process) => (process.version ?? VERSION_DEFAULT) !== version);
     if (others.length === 0) return [];

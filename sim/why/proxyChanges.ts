@@ -9,8 +9,10 @@ import { isAddress } from '../topology/addresses.ts';
 import { writeBackendsOf } from '../topology/proxies.ts';
 import { type ProcessSpec, type Topology, passwordOf } from '../topology/topology.ts';
 import { roleCheck } from '../topology/writtenProxies.ts';
-import { type Change, type Words, dataNodesIn, editProcesses, namesOf } from './change.ts';
+import { type Change, editProcesses, namesOf } from './change.ts';
 import { quoted } from './directiveChanges.ts';
+import { dataNodesOf } from '../importers/roles.ts';
+import type { Words } from '../topology/editProcess.ts';
 
 const REMOVABLE = /^(?:timeout|retries|balance|use-server|hold|hard-stop-after|option (?:redispatch|allbackups))\b/;
 const SERVER_LINES: readonly string[] = ['server', 'server-template', 'default-server'];
@@ -43,7 +45,7 @@ export const proxyChanges = (topology: Topology): readonly Change[] => {
   const lines = proxies.flatMap(({ directives }) => directives);
   const backends = proxies.flatMap(writeBackendsOf);
   const names = namesOf(proxies);
-  const [node] = dataNodesIn(topology);
+  const [node] = dataNodesOf(topology);
   return [
     ...distinct(lines.filter((line) => REMOVABLE.test(line.join(' ')))).map((words) =>
       removal(words, (line) => (String(line) === String(words) ? [] : [line])),

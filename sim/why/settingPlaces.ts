@@ -1,7 +1,7 @@
 /** Finds the lines of a deployment's files that spell a directive: in a configuration file, a command or a JSON list. */
 import { configAlias, configName } from '../../engine/index.ts';
 import type { DeploymentFile } from '../importers/deployment/importDeployment.ts';
-import type { Words } from './change.ts';
+import type { Words } from '../topology/editProcess.ts';
 
 /** What may stand between two words: spaces, quotes, and the commas and dashes of lists. */
 const BETWEEN = `(?:[ \\t"',]+|["']?,?[ \\t]*\\r?\\n[ \\t]*(?:-[ \\t]+["']?|["']))`;

@@ -43,19 +43,19 @@ const plantedIn = ({
   needsReplica,
 }: Settings): [string, RegExp][] => {
   const all: [boolean, string, RegExp][] = [
-    [persistence === 'none' && restart === 'always', 'restarts-empty', /^Fix: .*appendonly yes/],
-    [!hasVolumes && persistence !== 'none', 'no-volume', /^Fix: mount a volume/],
+    [persistence === 'none', 'restarts-empty', /^Fix: .*appendonly yes/],
+    [!hasVolumes, 'no-volume', /^Fix: mount a volume/],
     [restart === 'no', 'no-restart-policy', /^Fix: set restart: unless-stopped/],
     [kind === 'sentinel' && !needsReplica && replicas === 2, 'min-replicas-unset', /^Fix: set min-replicas-to-write 1/],
     [
       kind === 'sentinel' && !needsReplica && replicas === 1,
       'min-replicas-unset',
-      /^Suggestion: add a second replica, then set/,
+      /^Fix: set min-replicas-to-write 1; also run 2 replicas.* \(by hand\)/,
     ],
     [
       kind !== 'cluster' && needsReplica === true && replicas === 1,
       'min-replicas-needs-every-replica',
-      /^Suggestion: add a second replica/,
+      /^Fix: run 2 replicas.* \(by hand\)/,
     ],
   ];
   return all.flatMap(([isPlanted, id, says]) => (isPlanted ? [[id, says]] : []));
@@ -75,7 +75,7 @@ const holds = async (settings: Settings): Promise<void> => {
   const sentence = openingOf({ ...result, wasSearched: true }).find(({ topic }) => topic === 'change')?.text ?? '';
   const first = usable.find(({ id }) => sentence.includes(`[${id}]`));
   if (plantedIn(settings).length > 0) expect(sentence).toMatch(/^Change first: /);
-  if (first === undefined) return;
+  if (first === undefined || first.mend?.isManual) return;
   const text = applyPatch(file.text, first.mend?.diff ?? '') || expect.fail('the diff does not apply');
   const fixed = { ...file, text };
   const after = await tableOf(fixed);
@@ -121,14 +121,14 @@ test('when time runs out, no untested change comes first, and none is suggested 
   const suspect = suspectsOf(topology).find(({ id }) => id === 'min-replicas-unset') ?? expect.fail('no suspect');
   const proof = await runFaultCase(suspect.proof.scenario, 1);
   const finding = { ...(findingOf(suspect, [proof]) ?? expect.fail('no finding')), mend: null };
-  expect(inWords(briefFixWords(finding))).toMatch(/^Suggestion: add a second replica, then set/);
+  expect(inWords(briefFixWords(finding))).toMatch(/^Suggestion: set min-replicas-to-write 1; also run 2 replicas/);
   const tools = {
-    table: { report: () => report } as FaultTable,
-    tableWith: async () => null,
+    table: { report: () => report, cells: [] } as unknown as FaultTable,
+    tableOf: async () => null,
     asked: undefined,
     accepted: [],
   };
   const firstIn = async (unfinished: string[]) =>
-    (await decideFixes({ findings: [finding], fixes: [], shown: [], unfinished }, tools)).findings[0]?.first;
+    (await decideFixes({ findings: [finding], fixes: [], shown: [], covered: [], inherent: [], untested: [], unfinished }, tools)).findings[0]?.first;
   expect([await firstIn([]), await firstIn(['no-volume'])]).toEqual([{}, undefined]);
 });

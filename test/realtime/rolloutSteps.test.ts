@@ -16,7 +16,6 @@ import {
 import { checkDeployment } from '../../scenarios/check/checkHere.ts';
 import { changeOf } from '../../scenarios/check/findings/change.ts';
 import type { Rollout } from '../../scenarios/check/findings/finding.ts';
-import { withFixes } from '../../scenarios/check/findings/fixes.ts';
 import { platformOf } from '../../scenarios/check/findings/platform.ts';
 import { proceduresOf } from '../../scenarios/check/findings/procedures.ts';
 import { instructionOf } from '../../scenarios/check/findings/steps.ts';
@@ -33,6 +32,7 @@ import { WRITTEN_KEY, Writer } from '../support/rollout/writer.ts';
 import { REAL_VERSIONS, requireVersions } from '../support/versionPrograms.ts';
 import { reportMissing } from '../support/requireTool.ts';
 import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
+import { withFixes } from '../../sim/importers/fix/withFix.ts';
 
 /** Its primary is `main`, which sentinels monitor as `shop`. */
 interface Given {
@@ -183,7 +183,7 @@ const withWritersStopped: Adviser = (given, { topology }) => {
   const [files, fixes] = [filesOf(given), [{ kind: 'appendOnly' }] satisfies Fix[]];
   const fixed = withFixes({ deployment: { files, place: null }, topology }, fixes, (deployment) =>
     loadDeployment(deployment, given.options),
-  );
+  ) ?? expect.fail('the fix is impossible');
   const change = changeOf(topology, fixed.topology);
   const platform = platformOf(files, topology, given.options, new SourceTexts(files, noOtherFiles).redactor(topology));
   const procedure = proceduresOf(change, fixes, null).find((steps) => steps.some(({ kind }) => kind === 'stopWriters'));

@@ -6,11 +6,11 @@ import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { dnsScopePhrases } from '../../scenarios/check/summary/dnsSummary.ts';
 import { type Suspect, findingOf, suspectsOf, verificationOf } from '../../scenarios/check/findings/findingRules.ts';
-import { withFix } from '../../scenarios/check/findings/fixes.ts';
 import { slowDns } from '../../scenarios/check/findings/slowDns.ts';
 import { type RunReport, type Topology, runScenario } from '../../sim/index.ts';
 import { type Dns, ownNamesOf } from '../../sim/topology/dns.ts';
 import { must } from '../unit/sim/echo.ts';
+import { withFix } from '../../sim/importers/fix/withFix.ts';
 
 const seed = (file: string): string => readFileSync(new URL(`../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
 const deploymentOf = (text: string) => ({ files: [{ file: 'a.yaml', text }], place: null });

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { suspectsOf } from '../../scenarios/check/findings/findingRules.ts';
-import { withFixes } from '../../scenarios/check/findings/fixes.ts';
 import { findHeadroom } from '../../scenarios/check/headroom.ts';
 import { Runs } from '../../scenarios/check/runs.ts';
 import { checkDeployment } from '../../scenarios/index.ts';
 import type { WrittenSize } from '../../sim/topology/sizeFields.ts';
 import { fewerInCi } from '../support/tiers.ts';
+import { withFixes } from '../../sim/importers/fix/withFix.ts';
 
 const MB = 1024 * 1024;
 const SPEEDS = { save: '100MB/s', load: '100MB/s', flush: '1GB/s' };
@@ -108,7 +108,7 @@ test.each<[string, string, Partial<WrittenSize>, RegExp]>(
   if (suspect === undefined || suspect.suspicion.mend === null) throw new Error('not suspected');
   const { isBad, proof, mend, alongWith = [] } = suspect.suspicion;
   expect(isBad(runFaultCase(suspect.proof.scenario, 1))).toBe(true);
-  const after = withFixes({ deployment, topology: load(deployment) }, [mend, ...alongWith], load);
+  const after = withFixes({ deployment, topology: load(deployment) }, [mend, ...alongWith], load) ?? expect.fail('the fix is impossible');
   expect(after.deployment.files[0]?.text).toMatch(fixed);
   const outcome = runFaultCase((proof(after.topology) ?? suspect.proof).scenario, 1);
   expect([isBad(outcome), outcome.problems]).toEqual([false, []]);

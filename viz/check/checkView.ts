@@ -22,6 +22,7 @@ import { headroomView } from './headroomView.ts';
 import { summaryView } from '../panels/summary.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import { type FixWords, fixWords, rolloutWords, severityLabel } from '../../scenarios/check/findings/fixWords.ts';
+import { caseProof } from '../../scenarios/check/findings/proofs.ts';
 
 /** Opens the run of a cell: its scenario as JSON. */
 export type OpenRun = (name: string, scenario: string, seed: number) => void;
@@ -99,12 +100,14 @@ export const checkView = (
 
 /** Opens the run that demonstrates a finding. Null: that run was of other files, or its rule no longer exists. */
 const evidenceLink = (
-  { id, proof, marginal, afterMends }: Finding,
+  { id, proof, marginal, afterMends, covers }: Finding,
   topology: Topology,
   open: OpenRun,
 ): HTMLElement | null => {
   const suspect = afterMends === true ? undefined : suspectsOf(topology).find((one) => one.id === id);
-  const scenario = (marginal === 'slower' ? suspect?.atSpeed?.(SLOWER) : suspect)?.proof.scenario;
+  const own = (marginal === 'slower' ? suspect?.atSpeed?.(SLOWER) : suspect)?.proof;
+  const isOfTable = marginal !== 'slower' && covers?.includes(proof.failure) === true;
+  const scenario = (isOfTable ? caseProof(...proof.failure.split(' + '))(topology) : own)?.scenario;
   if (scenario === undefined) return null;
   const made = element('button', { type: 'button', class: 'link evidence-run' }, text('test.evidence'));
   made.addEventListener('click', () => open(`${id}.json`, JSON.stringify(varied(scenario, proof.variant)), proof.seed));
@@ -133,7 +136,9 @@ const findingView = (finding: Finding, isOpen: boolean, speak: Speak, link: HTML
       ...(link === null ? [] : [' ', link]),
     ),
     ...fixView(fixWords(finding), speak),
-    ...(mend?.verified === true ? [element('pre', { tabindex: '0' }, mend.diff ?? editsText(mend.edits))] : []),
+    ...(mend?.verified === true && !mend.isManual
+      ? [element('pre', { tabindex: '0' }, mend.diff ?? editsText(mend.edits))]
+      : []),
   );
 };
 

@@ -6,13 +6,13 @@ import { type CheckDeploymentOptions, checkDeployment, loadDeployment } from '..
 import { type CheckDocument, checkDocument } from '../../scenarios/check/checkDocument.ts';
 import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
 import type { Rollout } from '../../scenarios/check/findings/finding.ts';
-import { changedFiles } from '../../scenarios/check/findings/fixes.ts';
 import type { ChangedFile } from '../../sim/importers/fix/unifiedDiff.ts';
 import type { FaultCase } from '../../scenarios/check/failures.ts';
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
 import { describing, readerAmong } from './deploymentFiles.ts';
 import { RunPool } from '../worker/runPool.ts';
 import type { CheckRunner } from '../../scenarios/check/runs.ts';
+import { changedFiles } from '../../sim/importers/fix/withFix.ts';
 
 export interface CheckState {
   readonly document: CheckDocument;

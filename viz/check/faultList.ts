@@ -4,7 +4,7 @@ import {
   type HarmWords,
   bySubject,
   faultLines,
-  survivedWords,
+  closingWords,
   withoutLine,
 } from '../../scenarios/check/summary/faultLines.ts';
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
@@ -44,12 +44,12 @@ export const faultList = (
     made.addEventListener('click', () => watch(worst));
     return element('li', {}, made);
   };
-  const survived = survivedWords(withoutLine(report.faults, lines), report);
+  const closing = closingWords(withoutLine(report.faults, lines), report, topology);
   return [
     ...bySubject(lines).flatMap((own) => [
       element('h3', {}, speak(own[0].subject)),
       element('ul', { class: 'fault-list' }, ...own.map(lineView)),
     ]),
-    ...(survived === null ? [] : [element('p', { class: 'survived' }, speak(survived))]),
+    ...closing.map((sentence) => element('p', { class: 'survived' }, speak(sentence))),
   ];
 };

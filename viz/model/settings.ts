@@ -6,8 +6,8 @@ import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { ProcessSpec } from '../../sim/topology/topology.ts';
-import { withDirective } from '../../sim/why/change.ts';
 import type { ForkChange } from './runStore.ts';
+import { withDirective } from '../../sim/topology/editProcess.ts';
 
 export interface Preset {
   /** As people call it: `quorum`, `down-after-milliseconds`. */

@@ -12,6 +12,7 @@ import {
   configFileOf,
   hostOf,
 } from '../../../sim/topology/topology.ts';
+import { isPod } from '../../../sim/importers/roles.ts';
 
 export interface Change {
   readonly before: Topology;
@@ -111,7 +112,7 @@ const revisionOf = (old: ProcessSpec, fresh: ProcessSpec, isMoved: boolean): Rev
  * The new topology with the names and addresses that its servers have in the old one. A Compose service that is scaled
  * up keeps its container, which the importer then numbers.
  */
-const aligned = (after: Topology, before: Topology): Topology => {
+export const aligned = (after: Topology, before: Topology): Topology => {
   const has = ({ machines }: Topology, wanted: string): boolean => machines.some(({ name }) => name === wanted);
   const taken = new Set(before.machines.map(({ address }) => address));
   const words = new Map<string, string>();
@@ -122,8 +123,8 @@ const aligned = (after: Topology, before: Topology): Topology => {
     taken.add(given);
     words.set(name, old?.name ?? name).set(address, given);
   }
-  const { machines, processes } = after;
-  const text = JSON.stringify({ machines, processes }).replace(/[\w.-]+/g, (word) => words.get(word) ?? word);
+  const { machines, processes, unplaced } = after;
+  const text = JSON.stringify({ machines, processes, unplaced }).replace(/[\w.-]+/g, (word) => words.get(word) ?? word);
   return { ...after, ...(JSON.parse(text) as Pick<Topology, 'machines' | 'processes'>) };
 };
 
@@ -132,9 +133,3 @@ const freeAddress = (wanted: string, taken: ReadonlySet<string>): string => {
   for (let index = 0; taken.has(free); index++) free = addressAt(index);
   return free;
 };
-
-export const isPod = ({ machines }: Topology, { machine }: ProcessSpec): boolean =>
-  machines.some(({ name, pod }) => name === machine && pod !== undefined);
-
-/** The Compose service of a process. */
-export const serviceOf = ({ origin, name }: ProcessSpec): string => /\bservices\.(\S+)$/.exec(origin)?.[1] ?? name;

@@ -1,15 +1,15 @@
 /** Chooses the changes that `--fix` writes, finds the rollout of all of them together, and checks the fixed files. */
 import { said } from '../../../engine/core/said.ts';
-import type { Fix } from '../../../sim/importers/fix/fix.ts';
+import { type Fix, distinctFixes } from '../../../sim/importers/fix/fix.ts';
 import { inWords, phrasesOf } from '../../../sim/text/phrase.ts';
 import { FaultTable, type TablePlan } from '../faultTable.ts';
 import { breachesOf } from '../requirements.ts';
 import type { CheckReport } from '../table.ts';
 import type { Found, FindingsTools, CombinedFix } from './findFindings.ts';
 import type { Rollout } from './finding.ts';
-import { type Loaded, withFixes } from './fixes.ts';
 import { type Checked, type RequirementSearch, type SearchTools, meetRequirements } from './meetRequirements.ts';
 import { findRollouts } from './rollout.ts';
+import { type Loaded, withFixes } from '../../../sim/importers/fix/withFix.ts';
 
 interface Chosen extends Loaded {
   readonly fixes: readonly CombinedFix[];
@@ -35,8 +35,10 @@ export const chooseFixes = async (
   const isAllowed = (rollout: Rollout | null = null): rollout is Rollout =>
     rollout !== null && (migrate || rollout.safety !== 'migration');
   const together = async (some: readonly CombinedFix[], more: readonly Fix[] = []): Promise<Chosen | null> => {
-    const all = [...some.flatMap((fix) => fix.fixes), ...more];
-    const { deployment, topology } = withFixes(given, all, load);
+    const all = distinctFixes([...some.flatMap((fix) => fix.fixes), ...more]);
+    const loaded = withFixes(given, all, load);
+    if (loaded === null || loaded.isManual) return null;
+    const { deployment, topology } = loaded;
     const release = { files: given.deployment.files, before: given.topology, after: topology, fixes: all };
     const [rollout] = await findRollouts([release], { ...tools, shown });
     if (!isAllowed(rollout)) return null;

@@ -4,16 +4,19 @@ import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import { type ProcessSpec, type Topology, hostOf } from '../../../sim/topology/topology.ts';
 import type { FindingRule } from './finding.ts';
 import {
+  WITHOUT_FAILOVER,
   caseProof,
   caseProofOf,
-  clusterPrimariesOf,
-  isDown,
   originsOf,
   placed,
   placedApart,
-  showsOutage,
+  primaryOff,
   zoneOf,
 } from './proofs.ts';
+import { clusterPrimariesOf } from '../../../sim/importers/roles.ts';
+import { HARM } from '../summary/harms.ts';
+import { isSplitBrain } from './harm.ts';
+import { nodeTimeoutMsOf } from '../caseScenario.ts';
 
 const PRIMARIES_WANTED = 3;
 
@@ -46,9 +49,7 @@ const tooFewPrimaries: FindingRule = {
     return {
       says: said`the cluster has only ${primaries.length} {0|primary|primaries}: if one fails, there is no majority left to elect a replacement`,
       where: originsOf(primaries),
-      proof: caseProof(`${hostOf(topology, first)}/power`),
-      isBad: isDown,
-      shows: showsOutage,
+      proof: primaryOff,
       mend: null,
       advice: said`run at least three primaries on separate machines, each with a replica`,
     };
@@ -68,9 +69,7 @@ const noReplicas: FindingRule = {
     return {
       says: said`the cluster has no replicas: if a primary fails, its slots are unavailable until it returns`,
       where: originsOf(primaries),
-      proof: caseProof(`${hostOf(topology, first)}/power`),
-      isBad: isDown,
-      shows: showsOutage,
+      ...WITHOUT_FAILOVER,
       mend: null,
       advice: said`give each primary a replica on another machine: --cluster-replicas 1`,
     };
@@ -89,8 +88,7 @@ const crowdedMachine: FindingRule = {
     return {
       says: said`${there.length} of ${primaries.length} primaries are on machine ${place}: if it fails, the remaining primaries are not a majority`,
       where: originsOf(there),
-      isBad: isDown,
-      shows: showsOutage,
+      control: caseProof(`${there[0]?.name}/pause`),
       mend: placedApart(topology, there),
       // Wherever the first of them is by then.
       proof: caseProofOf((one) =>
@@ -119,8 +117,7 @@ const crowdedZone: FindingRule = {
       says: said`${there.length} of ${primaries.length} primaries are in ${place}: if that zone fails, the remaining primaries are not a majority, and replicas cannot vote`,
       where: originsOf(there),
       proof: caseProof(`${place}/power`),
-      isBad: isDown,
-      shows: showsOutage,
+      control: caseProof(`${there[0]?.name}/pause`),
       mend: spread(topology, zones),
     };
   },
@@ -141,4 +138,29 @@ const spread = (topology: Topology, zones: readonly string[]): Fix => {
   });
 };
 
-export const CLUSTER_RULES: readonly FindingRule[] = [tooFewPrimaries, noReplicas, crowdedMachine, crowdedZone];
+const NODE_TIMEOUT_MS_WANTED = 5000;
+
+const slowTimeout: FindingRule = {
+  id: 'node-timeout-too-long',
+  severity: 'low',
+  meaning: 'The cluster waits so long before it reacts to a failed primary that the outage is needlessly long.',
+  fix: `Set \`cluster-node-timeout\` to ${NODE_TIMEOUT_MS_WANTED}.`,
+  suspect: (topology) => {
+    const ms = nodeTimeoutMsOf(topology);
+    if ((topology.cluster?.replicas ?? 0) === 0 || ms <= NODE_TIMEOUT_MS_WANTED) return null;
+    return {
+      says: said`cluster-node-timeout is ${ms}: a failover begins only after that time`,
+      where: originsOf(topology.processes),
+      mayCause: (harm) => harm.level < HARM.outage || isSplitBrain(harm),
+      mend: { kind: 'directive', words: ['cluster-node-timeout', String(NODE_TIMEOUT_MS_WANTED)] },
+    };
+  },
+};
+
+export const CLUSTER_RULES: readonly FindingRule[] = [
+  tooFewPrimaries,
+  noReplicas,
+  crowdedMachine,
+  crowdedZone,
+  slowTimeout,
+];

@@ -1,51 +1,34 @@
 /** What is wrong with data nodes: what they keep, what they accept, and from whom. */
 import { type Said, said } from '../../../engine/core/said.ts';
-import { directiveOf, hostOf, passwordOf, type Topology, type DataDirectory } from '../../../sim/topology/topology.ts';
+import { type ProcessSpec, directiveOf, hostOf, passwordOf } from '../../../sim/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { FAULT_MS } from '../caseScenario.ts';
-import { isPod } from './change.ts';
 import { sharedHosts } from '../components.ts';
-import type { FindingRule, Suspicion } from './finding.ts';
+import type { FindingRule } from './finding.ts';
+import { WITHOUT_FAILOVER, caseProof, caseProofOf, directiveFix, originsOf, planProof, showsLoss } from './proofs.ts';
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import { replicationsOf } from '../replications.ts';
 import {
-  caseProof,
-  caseProofOf,
   dataNodesOf,
-  directiveFix,
-  isDown,
-  lostShareOf,
-  originsOf,
-  planProof,
+  failsOver,
+  hasAof,
+  hasSavePoints,
+  isAssumedUnsupervised,
+  isPod,
+  primariesOf,
   primaryOf,
   replicasOf,
   runningNodesOf,
   sentinelsOf,
-  showsLoss,
-  showsOutage,
-  primariesOf,
-  isAssumedUnsupervised,
-} from './proofs.ts';
-import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { replicationsOf } from '../replications.ts';
+} from '../../../sim/importers/roles.ts';
+import { HARM, downtimeHarm, lossHarm } from '../summary/harms.ts';
+import { isLostAtRestart, isSplitBrain } from './harm.ts';
+import { allProcesses } from '../../../sim/topology/proxies.ts';
+import { listed } from '../../../sim/text/wording.ts';
 
-/** Of what was acknowledged before the failure: what no replication lag explains. */
-const SHARE_OF_EMPTIED = 0.5;
-/** A primary of a cluster has only its part of the writes. */
-const isEmptiedIn =
-  (topology: Topology) =>
-  ({ before, outcome: { data } }: CaseOutcome): boolean =>
-    (data.measured && data.value.extent === 'shard') ||
-    before.lost * primariesOf(topology).length > before.acknowledged * SHARE_OF_EMPTIED;
+const losesMuch = (run: CaseOutcome): boolean => lossHarm(run) > HARM.small;
 const showsEmptied = ({ before: { acknowledged, lost } }: CaseOutcome): Said =>
   said`${lost} of the ${acknowledged} writes from the ${FAULT_MS / MS_PER_SECOND} s before the fault were lost`;
-/** What an isolated primary may lose that refuses writes in time: a few seconds' worth. */
-const SHARE_OF_ISOLATED = 0.12;
-
-const keepsData = (process: Parameters<typeof directiveOf>[0]): boolean =>
-  directiveOf(process, 'appendonly')?.[0] === 'yes';
-
-/** Redis has save points where nothing is said; `save ""` takes them away. */
-const savesSnapshots = (process: Parameters<typeof directiveOf>[0]): boolean =>
-  (directiveOf(process, 'save') ?? ['3600', '1']).join('') !== '';
 
 /** A primary that comes back empty before anybody has noticed empties its replicas. */
 const restartsEmpty: FindingRule = {
@@ -55,20 +38,19 @@ const restartsEmpty: FindingRule = {
   meaning: 'A primary that crashes restarts empty or from an old snapshot, and its replicas copy that state.',
   fix: 'Set `appendonly yes`.',
   suspect: (topology) => {
-    const primary = primariesOf(topology).find(
-      (one) => !keepsData(one) && (one.restart !== 'no' || isAssumedUnsupervised(one)),
-    );
+    const primary = primariesOf(topology).find((one) => !hasAof(one));
     if (primary === undefined) return null;
     const hasReplicas = replicationsOf(topology).some((link) => link.primary === primary);
-    const comesBack = savesSnapshots(primary)
+    const comesBack = hasSavePoints(primary)
       ? said`AOF is off, so after a crash the primary restarts from its last snapshot, if it has one`
       : said`AOF and snapshots are off, so after a crash the primary restarts empty`;
     return {
       says: !hasReplicas ? comesBack : said`${comesBack}, and its replicas then copy that state`,
       where: originsOf([primary]),
       proof: caseProof(`${primary.name}/${primary.restart === 'no' && hasReplicas ? 'restart' : 'kill'}`),
-      isBad: isEmptiedIn(topology),
+      isBad: losesMuch,
       shows: showsEmptied,
+      mayCause: isLostAtRestart,
       mend: { kind: 'appendOnly' },
     };
   },
@@ -82,9 +64,9 @@ const noVolume: FindingRule = {
   meaning: 'The data directory is not on a volume, so replacing the container deletes its data.',
   fix: 'Mount a volume on the data directory.',
   suspect: (topology) => {
-    const primary = primariesOf(topology).find((one) => !one.persistentData && (keepsData(one) || savesSnapshots(one)));
+    const primary = primariesOf(topology).find((one) => !one.persistentData);
     // This operator enables the AOF only with a volume, so then it is nodes.conf that lacks one.
-    if (primary === undefined || (topology.operator?.resource === 'RedisCluster' && keepsData(primary))) return null;
+    if (primary === undefined || (topology.operator?.resource === 'RedisCluster' && hasAof(primary))) return null;
     // A pod may hand over to a replica before it is replaced.
     const areAllHit = isPod(topology, primary) && replicationsOf(topology).some((link) => link.primary === primary);
     const { path, unusedMount } = primary.dataDirectory ?? {};
@@ -104,23 +86,15 @@ const noVolume: FindingRule = {
             runningNodesOf(one).map(({ machine }) => ({ do: 'deletePod', target: machine })),
           )
         : caseProof(`${primary.name}/replace`),
-      isBad: isEmptiedIn(topology),
+      isBad: losesMuch,
       shows: showsEmptied,
-      ...volumeFix(primary.dataDirectory),
+      // A cluster node also loses its identity.
+      mayCause: (harm) => isLostAtRestart(harm) || (topology.cluster !== undefined && harm.level === HARM.endless),
+      mend: { kind: 'volume', ...(unusedMount === undefined ? path && { directory: path } : { mount: unusedMount }) },
+      alongWith: hasAof(primary) || hasSavePoints(primary) ? [] : [{ kind: 'appendOnly' }],
     };
   },
 };
-
-/** Nothing can be mounted at the root. */
-const volumeFix = (directory: DataDirectory | undefined): Pick<Suspicion, 'mend' | 'alongWith'> => {
-  if (directory === undefined) return { mend: { kind: 'volume' } };
-  if (directory.unusedMount !== undefined) return { mend: { kind: 'volume', mount: directory.unusedMount } };
-  return directory.path === '/'
-    ? { mend: { kind: 'volume' }, alongWith: [{ kind: 'directive', words: ['dir', '/data'] }] }
-    : { mend: { kind: 'volume', directory: directory.path } };
-};
-
-const isUnbounded = ({ outcome: { data } }: CaseOutcome): boolean => !data.measured || data.value.rpoMs === null;
 
 /** An isolated primary with clients beside it goes on accepting what will be thrown away. */
 const minReplicasUnset: FindingRule = {
@@ -139,18 +113,55 @@ const minReplicasUnset: FindingRule = {
       says: said`a primary that is cut off keeps accepting writes, which are all lost`,
       where: originsOf(dataNodesOf(topology)),
       proof: caseProof(`${hostOf(topology, primary)}/partition-with-clients`),
-      // With one replica, the fix also blocks the new primary, so that even a short loss is a large share.
-      isBad: (outcome) => lostShareOf(outcome) > SHARE_OF_ISOLATED && (replicas.length > 1 || isUnbounded(outcome)),
+      isBad: (outcome) => lossHarm(outcome) >= HARM.wide,
       shows: showsLoss,
+      mayCause: isSplitBrain,
       mend: directiveFix(topology, 'min-replicas-to-write', '1'),
-      ...(replicas.length > 1
-        ? {}
-        : { advice: said`${said`add a second replica`}, then ${said`set ${'min-replicas-to-write 1'}`}` }),
-      // A lag of 0 turns the feature off.
-      alongWith:
-        directiveOf(primary, 'min-replicas-max-lag')?.[0] === '0'
-          ? [directiveFix(topology, 'min-replicas-max-lag', '10')]
-          : [],
+      alongWith: [
+        // A promoted replica needs a replica of its own.
+        ...(replicas.length > 1 ? [] : [{ kind: 'replicas', count: 2 } as const]),
+        // A lag of 0 turns the feature off.
+        ...(maxLagOf(primary) === 0 ? [directiveFix(topology, 'min-replicas-max-lag', '10')] : []),
+      ],
+    };
+  },
+};
+
+const maxLagOf = (node: ProcessSpec): number => Number(directiveOf(node, 'min-replicas-max-lag')?.[0] ?? 10);
+const MAX_LAG_WANTED = 3;
+
+const maxLagTooLong: FindingRule = {
+  id: 'max-lag-too-long',
+  severity: 'low',
+  isAboutLoss: true,
+  meaning: 'A primary that is cut off accepts writes for `min-replicas-max-lag` seconds, which are all lost.',
+  fix: `Set \`min-replicas-max-lag\` to ${MAX_LAG_WANTED}.`,
+  suspect: (topology) => {
+    const primary = primariesOf(topology).find((one) => Number(directiveOf(one, 'min-replicas-to-write')?.[0]) > 0);
+    if (primary === undefined || (maxLagOf(primary) || Infinity) <= MAX_LAG_WANTED) return null;
+    return {
+      says: said`with min-replicas-max-lag ${maxLagOf(primary)}, a primary that is cut off does not reject writes in time`,
+      where: originsOf(dataNodesOf(topology)),
+      mayCause: isSplitBrain,
+      mend: directiveFix(topology, 'min-replicas-max-lag', String(MAX_LAG_WANTED)),
+    };
+  },
+};
+
+const noFsync: FindingRule = {
+  id: 'aof-not-synced',
+  severity: 'high',
+  isAboutLoss: true,
+  meaning: 'With `appendfsync no`, a power loss takes all writes that the kernel has not yet put on disk.',
+  fix: 'Set `appendfsync everysec`.',
+  suspect: (topology) => {
+    const nodes = dataNodesOf(topology).filter((node) => directiveOf(node, 'appendfsync')?.[0] === 'no');
+    if (nodes.length === 0) return null;
+    return {
+      says: said`appendfsync is no, so a power loss takes the writes that are not yet on disk`,
+      where: originsOf(nodes),
+      mayCause: isLostAtRestart,
+      mend: { kind: 'directive', words: ['appendfsync', 'everysec'] },
     };
   },
 };
@@ -175,10 +186,7 @@ const minReplicasNeedsAll: FindingRule = {
           .slice(0, 1)
           .map((replica) => `${hostOf(one, replica)}/power`),
       ),
-      isBad: isDown,
-      shows: showsOutage,
       mend: { kind: 'replicas', count: wanted + 1 },
-      advice: wanted === 1 ? said`add a second replica` : said`run ${wanted + 1} replicas`,
     };
   },
 };
@@ -196,9 +204,7 @@ const singleNode: FindingRule = {
     return {
       says: said`there is only one server, so nothing can take over if it fails`,
       where: originsOf([primary]),
-      proof: caseProof(`${hostOf(topology, primary)}/power`),
-      isBad: isDown,
-      shows: showsOutage,
+      ...WITHOUT_FAILOVER,
       mend: null,
       advice: said`add two replicas, and three sentinels on separate machines`,
     };
@@ -216,28 +222,25 @@ const noRestartPolicy: FindingRule = {
   isAdvisory: (topology) => primariesOf(topology).some(isAssumedUnsupervised),
   suspect: (topology) => {
     const [primary] = primariesOf(topology);
-    const sentinels = sentinelsOf(topology);
-    if (primary === undefined || [primary, ...sentinels].every(({ restart }) => restart !== 'no')) return null;
-    const failsOver = sentinels.length > 0 || topology.cluster !== undefined;
+    const stopped = allProcesses(topology).filter(({ restart }) => restart === 'no');
+    if (primary === undefined || stopped.length === 0) return null;
     const host = sharedHosts(topology).find(({ processes }) => processes.includes(primary.name));
-    if (failsOver && host === undefined) return null;
+    const isUnsupervised = isAssumedUnsupervised(primary);
     return {
-      says:
-        primary.restart !== 'no'
-          ? said`sentinels have no restart policy, so they do not start after a reboot`
-          : failsOver
+      says: isUnsupervised
+        ? said`unless a supervisor restarts it, a server that exits stays down`
+        : primary.restart !== 'no'
+          ? said`without a restart policy, ${listed(stopped.map(({ name }) => name))} will not start after a reboot`
+          : failsOver(topology)
             ? said`there is no restart policy, so nothing starts after a reboot`
-            : primary.isContainer === true
-              ? said`there is no restart policy, so a server that exits stays down`
-              : said`unless a supervisor restarts it, a server that exits stays down`,
-      where: originsOf(topology.processes.filter(({ restart }) => restart === 'no')),
-      proof: caseProof(failsOver ? `${host?.name}/power` : `${primary.name}/kill`),
-      isBad: (outcome) => (failsOver ? outcome.availability === 'not even repaired' : isDown(outcome)),
-      shows: showsOutage,
-      mend: { kind: 'restart' },
-      ...(primary.isContainer === true
-        ? {}
-        : { advice: said`run the servers under a supervisor, such as systemd with Restart=always` }),
+            : said`there is no restart policy, so a server that exits stays down`,
+      where: originsOf(stopped),
+      ...(primary.restart === 'no' && {
+        proof: caseProof(failsOver(topology) ? `${host?.name}/power` : `${primary.name}/kill`),
+      }),
+      isBad: (outcome) => downtimeHarm(outcome) === HARM.endless,
+      mayCause: ({ level }) => level === HARM.endless,
+      mend: { kind: 'restart', ...(isUnsupervised && { isSupervisor: true }) },
     };
   },
 };
@@ -284,11 +287,10 @@ const noMasterauth: FindingRule = {
   meaning: 'The primary has no `masterauth`, so it cannot rejoin as a replica after a failover.',
   fix: 'Set `masterauth` on every data node.',
   suspect: (topology) => {
-    const failsOver = topology.cluster !== undefined || sentinelsOf(topology).length > 0;
     const primary = replicationsOf(topology).find(
       (link) => passwordOf(link.replica) !== null && (directiveOf(link.primary, 'masterauth')?.[0] ?? '') === '',
     )?.primary;
-    if (!failsOver || primary === undefined) return null;
+    if (!failsOver(topology) || primary === undefined) return null;
     const isLeftOut = ({ outcome: { redundancy } }: CaseOutcome): boolean =>
       redundancy.measured && redundancy.value.state === 'degraded' && redundancy.value.missing.includes(primary.name);
     return {
@@ -296,6 +298,7 @@ const noMasterauth: FindingRule = {
       where: originsOf([primary]),
       proof: caseProof(`${primary.name}/pause`),
       isBad: isLeftOut,
+      mayCause: ({ level }) => level === HARM.endless,
       shows: (outcome) =>
         isLeftOut(outcome) ? said`${primary.name} never gets back in sync` : said`${primary.name} rejoins as a replica`,
       mend: { kind: 'masterauth' },
@@ -308,10 +311,12 @@ const noMasterauth: FindingRule = {
 
 export const DATA_RULES: readonly FindingRule[] = [
   singleNode,
-  restartsEmpty,
   noVolume,
+  restartsEmpty,
+  noFsync,
   noRestartPolicy,
   minReplicasUnset,
+  maxLagTooLong,
   minReplicasNeedsAll,
   noMasterauth,
   emptyPassword,

@@ -2,30 +2,27 @@
  * Decides each fix: it is recommended, a trade-off or rejected. Chooses the change to make first. Reports and `--fix`
  * only read the result.
  *
- * Always holds: a first fix that edits the files was compared with all selected faults, and `worse` lists each one that
+ * Always holds: a first fix that was simulated was compared with all selected faults, and `worse` lists each one that
  * it makes worse.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
-import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import { statement } from '../../../sim/outcome/outcome.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import { listed } from '../../../sim/text/wording.ts';
 import type { FaultTable } from '../faultTable.ts';
-import { rowChanges } from '../rowChanges.ts';
-import { HARM, harmOf, rankedRows } from '../summary/harms.ts';
+import { rankedRows } from '../summary/harms.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import type { Found } from './findFindings.ts';
 import type { Finding, FixDecision } from './finding.ts';
-import { wordsIn, isUsable, isInVain } from './fixWords.ts';
+import { wordsIn, isUsable } from './fixWords.ts';
 import { type SideEffect, sideEffectsOf } from './sideEffects.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import { severityOf } from './harm.ts';
 
 export interface DecisionTools {
   readonly table: FaultTable;
-  /** The table of the files with these changes: of the named faults, or of all. Unless `isThorough`, with one seed each. */
-  readonly tableWith: (
-    fixes: readonly Fix[],
-    scope: { readonly names?: readonly string[]; readonly isThorough?: boolean },
-  ) => Promise<CheckReport | null>;
+  /** The table of a fixed topology. Unless `isThorough`, with one seed for each fault. */
+  readonly tableOf: (topology: Topology, isThorough: boolean) => Promise<CheckReport | null>;
   /** The ID of a finding whose fix the user has asked about. */
   readonly asked: string | undefined;
   /** The IDs of the findings that the user has accepted. */
@@ -34,66 +31,48 @@ export interface DecisionTools {
 
 type Mend = NonNullable<Finding['mend']>;
 
-/** So many of the most harmful rows are searched for a fix that helps. */
-const ROWS_MAX = 3;
 const NAMED_MAX = 6;
 
-/** The findings with their decisions, and the fixes that are not rejected. */
+/** The findings with their decisions, and the fixes that `--fix` may write. */
 export const decideFixes = async (found: Found, tools: DecisionTools): Promise<Found> => {
   const decided = new Map(found.findings.map((finding) => [finding.id, withDecision(finding)]));
-  const changesOf = (id: string): readonly Fix[] => found.fixes.find((fix) => fix.id === id)?.fixes ?? [];
   const compare = async ({ id }: Finding): Promise<Finding> => {
     const finding = decided.get(id) as Finding;
-    if (!isUsable(finding.mend) || finding.mend.compared !== undefined) return finding;
-    const after = await tools.tableWith(changesOf(id), { isThorough: id === tools.asked });
+    const fix = found.fixes.find((one) => one.id === id);
+    if (fix === undefined || !isUsable(finding.mend) || finding.mend.compared !== undefined) return finding;
+    const after = await tools.tableOf(fix.fixed.topology, id === tools.asked);
     const compared = after === null ? finding : await withTable(finding, finding.mend, after, tools.table);
     decided.set(id, compared);
     return compared;
   };
-  for await (const { finding, row } of candidates(() => [...decided.values()], changesOf, tools)) {
+  const selected = tools.table.cells.map(({ name }) => name);
+  const harms = found.covered.filter(({ row }) => selected.includes(row.cell));
+  const lead = rankedRows(tools.table.report())[0]?.cell;
+  const candidates = [
+    ...harms
+      .filter((harm) => harm.row.cell === lead || severityOf(harm) !== 'low')
+      .flatMap(({ causes, row }) => causes.map(({ id }) => ({ id, first: { helps: row.cell } }))),
     // An undecided finding may be more severe.
-    if (row === undefined && found.unfinished.length > 0) break;
+    ...found.findings.flatMap(({ id, severity }) =>
+      severity === 'low' || found.unfinished.length > 0 ? [] : { id, first: {} },
+    ),
+  ];
+  for (const { id, first } of candidates) {
+    const finding = decided.get(id) as Finding;
+    // One server is a choice, and no defect.
+    if (finding.isAdvisory || tools.accepted.includes(id) || id === 'single-node') continue;
     const compared = await compare(finding);
-    if (row === undefined ? isInVain(compared.mend) : !isUsable(compared.mend)) continue;
-    decided.set(finding.id, { ...compared, first: row === undefined ? {} : { helps: row.cell } });
+    if (compared.mend === null ? compared.advice === undefined : !isUsable(compared.mend)) continue;
+    decided.set(id, { ...compared, first: compared.mend === null ? {} : first });
     break;
   }
   for (const finding of found.findings) if (finding.id === tools.asked) await compare(finding);
   return {
     ...found,
     findings: [...decided.values()],
-    fixes: found.fixes.filter(({ id }) => isUsable(decided.get(id)?.mend ?? null)),
+    fixes: found.fixes.filter(({ id, fixed }) => !fixed.isManual && isUsable(decided.get(id)?.mend ?? null)),
   };
 };
-
-/** The findings whose fixes help with the most harmful rows, and then all that need attention, the most severe first. */
-async function* candidates(
-  findings: () => readonly Finding[],
-  changesOf: (id: string) => readonly Fix[],
-  { table, tableWith, accepted }: DecisionTools,
-): AsyncGenerator<{ readonly finding: Finding; readonly row?: CheckRow }> {
-  const open = (): readonly Finding[] =>
-    findings().filter(({ id, isAdvisory }) => isAdvisory !== true && !accepted.includes(id));
-  const report = table.report();
-  const helps = async ({ id, proof }: Finding, row: CheckRow): Promise<boolean> => {
-    if (proof.failure === row.cell) return true;
-    const [after] = (await tableWith(changesOf(id), { names: [row.cell] }))?.faults ?? [];
-    if (after === undefined || harmOf(after, report) >= harmOf(row, report)) return false;
-    const changes = rowChanges({ loss: row, downtime: row, invariant: row }, after, row.cell);
-    return changes.some(({ direction }) => direction === 'better');
-  };
-  const serious = rankedRows(report).filter((row) => harmOf(row, report) > HARM.small);
-  for (const row of serious.slice(0, ROWS_MAX))
-    for (const finding of open().toSorted(
-      (left, right) => Number(right.proof.failure === row.cell) - Number(left.proof.failure === row.cell),
-    ))
-      if (isUsable(finding.mend) && (await helps(finding, row))) yield { finding, row };
-  for (const finding of open()) if (needsAttention(finding)) yield { finding };
-}
-
-/** One server is a choice, and no defect. */
-const needsAttention = ({ id, severity, mend, advice }: Finding): boolean =>
-  severity !== 'low' && id !== 'single-node' && (mend !== null || advice !== undefined);
 
 const decision = (kind: FixDecision['kind'], reason: Said): FixDecision => ({ kind, ...statement(reason) });
 
@@ -105,9 +84,8 @@ const withDecision = (finding: Finding): Finding => {
   if (mend === null) return finding;
   const words = wordsIn(phrases);
   const [worse] = mend.worse ?? [];
-  // Data that now reaches the disk is no less safe for lack of a volume.
   const grave = mend.folded?.find(
-    ({ id, isFixed, severity }) => !isFixed && id !== 'no-volume' && (severity === 'high' || severity === 'critical'),
+    ({ isFixed, severity }) => !isFixed && (severity === 'high' || severity === 'critical'),
   );
   const own = !mend.verified
     ? decision(

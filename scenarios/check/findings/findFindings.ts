@@ -1,6 +1,6 @@
 /**
- * Finds what is wrong with a deployment and how to fix it. A run must show each problem, a run of the fixed files must
- * show it no more, and a run of the rollout decides how the fix can be applied.
+ * Finds what is wrong with a deployment and how to fix it. A harm of the table or a rule's own run must show each
+ * problem, a run with the fix must show it no more, and a run of the rollout decides how the fix can be applied.
  *
  * Always holds: every finding is about the given files. A problem that only a fix brings up is part of that fix.
  */
@@ -15,16 +15,33 @@ import { type RaceSample, type VariedOutcome, lossRunsOf, sampleRaces } from '..
 import { isComplete } from '../runs.ts';
 import { FASTER, SLOWER } from '../marginal.ts';
 import { seedsNeeded } from '../seedsNeeded.ts';
-import { FINDING_SEVERITIES, type Finding, type Rollout, type FoldedFinding } from './finding.ts';
-import { type Suspect, type Verification, badRuns, findingOf, suspectsOf, verificationOf } from './findingRules.ts';
-import { type Deployment, type Load, type Loaded, changedFiles, withFix, withFixes } from './fixes.ts';
+import { type Finding, type FoldedFinding, type Rollout, urgencyOf } from './finding.ts';
+import {
+  type Suspect,
+  type Verification,
+  badRuns,
+  findingOf,
+  fixesOf,
+  proposalsOf,
+  rulesFor,
+  suspectOfHarm,
+  suspectsOf,
+  verificationOf,
+} from './findingRules.ts';
 import { type RolloutTools, type ShownLoss, findRollouts } from './rollout.ts';
 import { inWords, phrasesOf } from '../../../sim/text/phrase.ts';
+import { type Load, type Loaded, changedFiles, withFixes } from '../../../sim/importers/fix/withFix.ts';
+import { assert } from '../../../engine/core/errors.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import type { FaultTable } from '../faultTable.ts';
+import { aligned } from './change.ts';
+import { type Coverage, type Covered, coverHarms } from './coverHarms.ts';
+import { severityOf } from './harm.ts';
+import { isDown } from './proofs.ts';
 
 export interface FindingsTools extends Omit<RolloutTools, 'shown'> {
   readonly isCache: boolean;
-  /** The losses that the table shows, once it has adopted the runs made so far. */
-  readonly lossesOfTable: () => readonly ShownLoss[];
+  readonly table: FaultTable;
   readonly load: Load;
   /** Removes secrets from the lines that fixes quote. */
   readonly redactor: Redactor;
@@ -36,16 +53,19 @@ export interface FindingsTools extends Omit<RolloutTools, 'shown'> {
 export interface CombinedFix {
   readonly id: string;
   readonly fixes: readonly Fix[];
+  readonly fixed: Loaded;
   /** Null if time ran out before it was known. */
   readonly rollout: Rollout | null;
 }
 
-export interface Found {
+export interface Found extends Pick<Coverage, 'covered' | 'inherent'> {
   /** The most severe first. */
   readonly findings: readonly Finding[];
   readonly fixes: readonly CombinedFix[];
   /** Rules whose runs were not all made, or violated an invariant. */
   readonly unfinished: readonly string[];
+  /** See `untestedFindings`. */
+  readonly untested: readonly string[];
   /** The losses that the table and the findings show. */
   readonly shown: readonly ShownLoss[];
 }
@@ -66,24 +86,51 @@ interface Problem {
   readonly fixes: Fix[];
   /** Problems that its fix brings up. */
   readonly folded: Problem[];
-  /** Null if these files have no fix for it, or if that was not run. */
+  /** Null if it has no fix, or if that was not run. */
   fixed: (Loaded & Verification) | null;
 }
 
-export const findFindings = (deployment: Deployment, tools: FindingsTools): Promise<Found> =>
-  new Search({ deployment, topology: tools.load(deployment) }, tools).run();
+export const findFindings = (given: Loaded, tools: FindingsTools): Promise<Found> => new Search(given, tools).run();
 
-const isFixed = ({ fixed }: Problem): boolean => fixed?.verified === true;
+const isFixed = (problem: Problem): problem is Problem & { fixed: Loaded } => problem.fixed?.verified === true;
 
-const lossesOf = ({ finding, runs }: Problem): readonly ShownLoss[] =>
-  runs.flatMap(({ lost, outcome: { data } }) =>
-    lost > 0 && data.measured ? [{ fault: finding.proof.failure, loss: data.value }] : [],
-  );
+const lossIn = (fault: string, { outcome: { data } }: Pick<CaseOutcome, 'outcome'>): readonly ShownLoss[] =>
+  data.measured && data.value.extent !== 'none' ? [{ fault, loss: data.value }] : [];
+
+/** The problem of one rule, with the severity of the harms that it covers, and the fixes that the first of them needs. */
+const problemOf = (
+  id: string,
+  proved: readonly Problem[],
+  all: readonly Covered[],
+  topology: Topology,
+): Problem | null => {
+  const own = proved.find(({ finding }) => finding.id === id) ?? null;
+  const harms = all.filter(({ causes }) => causes.some((one) => one.id === id));
+  const [worst] = harms.toSorted((left, right) => urgencyOf(severityOf(left)) - urgencyOf(severityOf(right)));
+  const proposal = worst?.causes.find((one) => one.id === id);
+  if (worst === undefined || proposal === undefined) return own;
+  const ofProof = harms.filter(({ row }) => row.cell === own?.finding.proof.failure);
+  // Its own run may show a harm that the table lacks.
+  const beyond = own !== null && (ofProof.length === 0 || proposal.dependsOnSpeeds) ? own.suspect.severity : 'low';
+  const severity = urgencyOf(beyond) < urgencyOf(severityOf(worst)) ? beyond : severityOf(worst);
+  const suspect = { ...(own?.suspect ?? suspectOfHarm(proposal, worst, topology)), severity };
+  const finding = own?.finding ?? findingOf(suspect, worst.runs);
+  assert(finding !== null, 'some run of a row must show its harm');
+  return {
+    suspect,
+    finding: { ...finding, severity, covers: [...new Set(harms.flatMap(({ faults }) => faults))] },
+    runs: own?.runs ?? worst.runs,
+    fixes: [...fixesOf([...harms.slice(0, 1), worst, ...ofProof].flatMap(({ causes }) => causes))],
+    folded: [],
+    fixed: null,
+  };
+};
 
 class Search {
   private readonly given: Loaded;
   private readonly tools: FindingsTools;
   private readonly unfinished: Set<string> = new Set();
+  private readonly loaded: Map<string, Loaded | null> = new Map();
 
   constructor(given: Loaded, tools: FindingsTools) {
     this.given = given;
@@ -92,31 +139,78 @@ class Search {
 
   async run(): Promise<Found> {
     const { given, tools } = this;
-    const problems = await this.prove(suspectsOf(given.topology, tools.isCache));
+    const suspects = suspectsOf(given.topology, tools.isCache);
+    const masked = await this.masked(suspects, given);
+    const proved = await this.prove(suspects.filter(({ id }) => !masked.has(id)));
+    const {
+      covered,
+      inherent,
+      isComplete: isCovered,
+    } = await coverHarms(
+      tools.table,
+      proved.map(({ suspect }) => suspect),
+      [...proved.map(({ finding }) => finding.proof.failure), ...masked.values()],
+      (fixes) => aligned((this.withFixes(fixes) ?? given).topology, given.topology),
+    );
+    const problems = rulesFor(false).flatMap(({ id }) => problemOf(id, proved, covered, given.topology) ?? []);
+    const absent = rulesFor(tools.isCache).flatMap(({ id }) =>
+      problems.some(({ finding }) => finding.id === id) ? [] : id,
+    );
+    const ofTable = proposalsOf(given.topology).flatMap(({ id }) => (suspects.some((one) => one.id === id) ? [] : id));
+    if (!isCovered) for (const id of absent) if (ofTable.includes(id)) this.unfinished.add(id);
     await this.verify(problems, given);
-    for (let round = 0; round < ROUNDS_MAX && (await this.fold(problems));) round++;
+    for (let round = 0; round < ROUNDS_MAX && (await this.fold(problems, [...masked.keys()]));) round++;
     const good = problems.filter(isFixed);
-    const shown = [...tools.lossesOfTable(), ...problems.flatMap(lossesOf)];
+    const { faults, outcome } = tools.table.adopt();
+    const shown = [
+      ...faults.flatMap((row) => lossIn(row.cell, row)),
+      ...problems.flatMap(({ finding, runs }) => runs.flatMap((run) => lossIn(finding.proof.failure, run))),
+    ];
     const rollouts = await findRollouts(
       good.map(({ fixed, fixes }) => ({
         files: given.deployment.files,
         before: given.topology,
-        after: (fixed as Loaded).topology,
+        after: fixed.topology,
         fixes,
       })),
       { ...tools, shown },
     );
-    const fixes = good.map(({ finding: { id }, fixes }, index) => ({ id, fixes, rollout: rollouts[index] ?? null }));
+    const fixes = good.map(({ finding: { id }, fixes, fixed }, index) => ({
+      id,
+      fixes,
+      fixed,
+      rollout: rollouts[index] ?? null,
+    }));
     for (const { id, rollout } of fixes) if (rollout === null) this.unfinished.add(id);
-    const rank = ({ suspect }: Problem): number => FINDING_SEVERITIES.indexOf(suspect.severity);
+    const rank = ({ suspect }: Problem): number => urgencyOf(suspect.severity);
     return {
       findings: [...problems]
         .sort((left, right) => rank(left) - rank(right) || problems.indexOf(left) - problems.indexOf(right))
-        .map((problem) => this.findingOf(problem, rollouts[good.indexOf(problem)] ?? null)),
+        .map((problem) => this.findingOf(problem, fixes.find(({ id }) => id === problem.finding.id)?.rollout ?? null)),
       fixes,
       unfinished: [...this.unfinished],
+      untested: absent.filter((id) => masked.has(id) || (outcome.coverage.only !== null && ofTable.includes(id))),
       shown,
+      covered,
+      inherent,
     };
+  }
+
+  private withFixes(fixes: readonly Fix[]): Loaded | null {
+    const key = JSON.stringify(fixes);
+    if (!this.loaded.has(key)) this.loaded.set(key, withFixes(this.given, fixes, this.tools.load));
+    return this.loaded.get(key) ?? null;
+  }
+
+  /** The suspects whose harm also occurs without the condition that they blame: the name of that run, by ID. */
+  private async masked(suspects: readonly Suspect[], { topology }: Loaded): Promise<ReadonlyMap<string, string>> {
+    const controls = suspects.flatMap(({ id, suspicion }) => {
+      const control = suspicion.control?.(topology);
+      return control ? [{ id, ...control, seeds: () => 1 }] : [];
+    });
+    const samples = await this.tools.runs.sample(controls, 'findings');
+    const failed = controls.filter((_, index) => samples[index]?.outcomes.some(isDown));
+    return new Map(failed.map(({ id, name }) => [id, inWords(name)]));
   }
 
   /** The problems that runs show. Those that depend on speeds are marked if other speeds give another answer. */
@@ -151,10 +245,9 @@ class Search {
       const runs = lossRunsOf(samples[index] as RaceSample);
       const finding = findingOf(suspect, runs);
       if (finding === null && runs.some(({ isUnsound }) => isUnsound)) this.unfinished.add(suspect.id);
-      const { mend, alongWith = [] } = suspect.suspicion;
       return finding === null
         ? []
-        : [{ suspect, finding, runs, fixes: mend === null ? [] : [mend, ...alongWith], folded: [], fixed: null }];
+        : [{ suspect, finding, runs, fixes: [...fixesOf([suspect])], folded: [], fixed: null }];
     });
   }
 
@@ -162,10 +255,8 @@ class Search {
   private async verify(problems: readonly Problem[], start: Loaded): Promise<void> {
     const { load } = this.tools;
     const tried = problems.flatMap((problem) => {
-      const [first, ...others] = problem.fixes;
-      const begun = first === undefined ? null : withFix(start, first, load);
-      const loaded = begun === null ? null : withFixes(begun, others, load);
-      const proof = loaded === null ? null : problem.suspect.suspicion.proof(loaded.topology);
+      const loaded = start === this.given ? this.withFixes(problem.fixes) : withFixes(start, problem.fixes, load);
+      const proof = loaded === null || loaded === start ? null : problem.suspect.suspicion.proof(loaded.topology);
       return loaded === null || proof === null ? [] : [{ ...problem.suspect, proof, problem, loaded }];
     });
     // A problem that not every seed shows can be missed by a few.
@@ -181,17 +272,17 @@ class Search {
   }
 
   /** Looks for problems of the files with all fixes, and makes each a part of its cause. False if no fix has grown. */
-  private async fold(problems: readonly Problem[]): Promise<boolean> {
+  private async fold(problems: readonly Problem[], masked: readonly string[]): Promise<boolean> {
     const { given, tools } = this;
     const good = problems.filter(isFixed);
-    if (good.length === 0) return false;
-    const all = withFixes(
-      given,
-      good.flatMap(({ fixes }) => fixes),
-      tools.load,
-    );
+    // Some fixes can only be made in the files, which lack the manual ones.
+    const ordered = good.toSorted((left, right) => Number(!right.fixed.isManual) - Number(!left.fixed.isManual));
+    const all = ordered.reduce((loaded: Loaded, { fixes }) => withFixes(loaded, fixes, tools.load) ?? loaded, given);
+    if (all === given) return false;
     const known = problems.flatMap((problem) => [problem, ...problem.folded]).map(({ finding }) => finding.id);
-    const fresh = await this.prove(suspectsOf(all.topology, tools.isCache).filter(({ id }) => !known.includes(id)));
+    const suspects = suspectsOf(all.topology, tools.isCache).filter(({ id }) => ![...known, ...masked].includes(id));
+    const hidden = await this.masked(suspects, all);
+    const fresh = await this.prove(suspects.filter(({ id }) => !hidden.has(id)));
     await this.verify(fresh, all);
     const grown = new Set<Problem>();
     for (const problem of fresh) {
@@ -242,7 +333,7 @@ class Search {
   private findingOf({ finding, fixes, folded, fixed }: Problem, rollout: Rollout | null): Finding {
     if (fixed === null) return { ...finding, mend: null };
     const { redactor, placeFile } = this.tools;
-    const files = changedFiles(this.given.deployment, fixed.deployment, placeFile);
+    const files = fixed.isManual ? [] : changedFiles(this.given.deployment, fixed.deployment, placeFile);
     const hidden = (text: string): string => redactor.text(text).replace(/^\uFEFF|\r$/gm, '');
     const shown = files.map(({ file, before, after }) => ({
       file,
@@ -250,7 +341,7 @@ class Search {
       after: hidden(after),
     }));
     const change: Sentence = fixes.map(describeFix).reduce((all, one) => said`${all}; ${one}`);
-    const instruction = instructionOfFixes(fixes);
+    const instruction = instructionOfFixes(fixes, files.length > 0);
     const cost = fixes.map(costOfFix).reduce((all, one) => said`${all} ${one}`);
     return {
       ...finding,
@@ -261,6 +352,7 @@ class Search {
       mend: {
         change: inWords(change),
         instruction: inWords(instruction),
+        ...(fixed.isManual && { isManual: true }),
         edits: editsOf(
           shown.map(({ file, before }) => ({ file, text: before ?? '' })),
           shown.map(({ file, after }) => ({ file, text: after })),

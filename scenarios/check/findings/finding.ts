@@ -1,7 +1,4 @@
-/**
- * What is wrong with a deployment: a rule suspects something from the configuration alone; only a run that shows it
- * makes it a finding, and only a run of the fixed files that shows it no more makes the change one.
- */
+/** A rule proposes a cause and a fix from the configuration. Only runs make it a finding, and decide its fix. */
 import type { Sentence } from '../../../engine/core/said.ts';
 import type { Statement } from '../../../sim/outcome/outcome.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
@@ -11,6 +8,7 @@ import type { Variant } from '../variants.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import type { Edit } from '../../../sim/importers/fix/editFiles.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
+import type { Harm } from './harm.ts';
 
 /** The run that would show it. */
 export interface Proof {
@@ -19,6 +17,9 @@ export interface Proof {
   readonly scenario: ResolvedScenario;
 }
 
+/** Null if the deployment has nothing to strike. */
+export type Prover = (topology: Topology) => Proof | null;
+
 export interface Suspicion {
   /** What is wrong, and what it brings about, in one sentence. */
   readonly says: Sentence;
@@ -26,12 +27,18 @@ export interface Suspicion {
   readonly severity?: FindingSeverity;
   /** Origins of the processes that it is about. */
   readonly where: readonly string[];
-  /** Null where the fixed deployment has nothing left of what would be struck: then nothing is shown. */
-  readonly proof: (topology: Topology) => Proof | null;
-  /** Whether a run shows it. */
-  readonly isBad: (outcome: CaseOutcome) => boolean;
-  /** What a run showed, bad or not, in figures. */
-  readonly shows: (outcome: CaseOutcome) => Sentence;
+  /** The rule's own run. Without one, only a harm of the table can show it. */
+  readonly proof?: Prover;
+  /** That run without the condition that the rule blames. If writes stay down in it too, the proof shows nothing. */
+  readonly control?: Prover;
+  /** Whether a run shows it. Default: writes stay down while the fault lasts. */
+  readonly isBad?: (outcome: CaseOutcome) => boolean;
+  /** What a run showed, bad or not, in figures. Default: its downtime. */
+  readonly shows?: (outcome: CaseOutcome) => Sentence;
+  /** The harms that it may cause, on which its fix is tried. Default: lasting outages, unless it has `isBad`. */
+  readonly mayCause?: (harm: Harm) => boolean;
+  /** Set if it blocks every failover, even with all sentinels up. */
+  readonly neverFailsOver?: boolean;
   /** The smallest change; null: there is none of this kind. */
   readonly mend: Fix | null;
   /** Changes without which `mend` cannot work. They become a part of the fix. */
@@ -43,18 +50,22 @@ export interface Suspicion {
 /**
  * How urgent a finding is.
  *
- * - `critical`: a routine event, such as a restart, loses the dataset.
+ * - `critical`: a routine event, such as a restart, loses the dataset or at least a minute of writes.
  * - `high`: one fault causes a lasting outage or an unbounded loss that the deployment is meant to prevent.
  * - `medium`: the deployment has no failover by design, fails over slowly or needlessly, or is unprotected.
- * - `low`: the harm needs a rare sequence of events.
+ * - `low`: the harm is short, or needs a rare sequence of events.
  */
 export type FindingSeverity = 'critical' | 'high' | 'medium' | 'low';
 
 /** The most urgent first. */
 export const FINDING_SEVERITIES: readonly FindingSeverity[] = ['critical', 'high', 'medium', 'low'];
 
+/** 0 for the most urgent. */
+export const urgencyOf = (severity: FindingSeverity): number => FINDING_SEVERITIES.indexOf(severity);
+
 export interface FindingRule {
   readonly id: string;
+  /** That of the usual harm. A finding that covers harms of the table has theirs instead. */
   readonly severity: FindingSeverity;
   /** What the finding means for any deployment, in Markdown, for `docs/reference/findings.md`. */
   readonly meaning: string;
@@ -129,6 +140,10 @@ export interface Finding {
   readonly says: string;
   /** Where the affected processes are defined. */
   readonly where: readonly string[];
+  /** The faults whose data loss or downtime it accounts for, the worst first. Absent if there are none. */
+  readonly covers?: readonly string[];
+  /** Set if it blocks every failover, even with all sentinels up. */
+  readonly neverFailsOver?: true;
   /**
    * Only in reports from earlier versions: the problem appeared after other fixes were applied. Such a problem is now in
    * `mend.folded`.
@@ -162,13 +177,15 @@ export interface Finding {
   readonly first?: { readonly helps?: string };
   /** What to do manually when `mend` is `null`. */
   readonly advice?: string;
-  /** The fix, or `null` if no change to these files is known to fix the problem. */
+  /** The fix, or `null` if no change could be simulated. */
   readonly mend: {
     /** The change, in words. */
     readonly change: string;
     /** The same as an instruction. Absent in reports from earlier versions, as is `decision`. */
     readonly instruction?: string;
     readonly decision?: FixDecision;
+    /** Set if it was tried on the model, but no edit of the files imports as that. It has no edits and no diff. */
+    readonly isManual?: true;
     /** The changed lines. */
     readonly edits: readonly Edit[];
     /** Whether the proof, repeated on the fixed files, never shows the problem and loses no more data. */

@@ -10,16 +10,20 @@ import { rowChanges } from '../rowChanges.ts';
 import { isSurvived, rowOf } from '../table.ts';
 import { CLUSTER_RULES } from './clusterRules.ts';
 import { DATA_RULES } from './dataRules.ts';
-import type { Finding, FindingRule, FindingSeverity, Proof, Suspicion } from './finding.ts';
+import type { Finding, FindingRule, Proof, Suspicion } from './finding.ts';
 import { MEMORY_RULES } from './memoryRules.ts';
 import { overtakenFailover } from './overtakenFailover.ts';
 import { POD_RULES } from './podRules.ts';
-import { isDown } from './proofs.ts';
+import { caseProof, isDown, showsLoss, showsOutage } from './proofs.ts';
 import { SENTINEL_RULES } from './sentinelRules.ts';
 import { SIZE_RULES } from './sizeRules.ts';
 import { topologyAtSpeed } from '../marginal.ts';
 import { slowDns } from './slowDns.ts';
 import { inWords, phrasesOf } from '../../../sim/text/phrase.ts';
+import { type Harm, isLessened } from './harm.ts';
+import { HARM } from '../summary/harms.ts';
+import { type Fix, distinctFixes } from '../../../sim/importers/fix/fix.ts';
+import { UNEXPLAINED, unexplainedWords } from './unexplained.ts';
 
 export const FINDING_RULES: readonly FindingRule[] = [
   ...SENTINEL_RULES,
@@ -30,16 +34,20 @@ export const FINDING_RULES: readonly FindingRule[] = [
   ...POD_RULES,
   ...MEMORY_RULES,
   ...SIZE_RULES,
+  ...Object.values(UNEXPLAINED),
 ];
 
-/** A suspicion with the run that would show it. */
-export interface Suspect {
-  readonly id: string;
-  readonly severity: FindingSeverity;
+/** What a rule proposes for one deployment. */
+export interface Proposal extends Pick<
+  FindingRule,
+  'id' | 'severity' | 'isAboutLoss' | 'seedsMax' | 'dependsOnSpeeds'
+> {
   readonly isAdvisory: boolean;
-  readonly isAboutLoss: boolean;
-  readonly seedsMax?: number | undefined;
-  readonly suspicion: Suspicion;
+  readonly suspicion: Suspicion & Required<Pick<Suspicion, 'proof' | 'isBad' | 'shows' | 'mayCause'>>;
+}
+
+/** A proposal with the run that would show it. */
+export interface Suspect extends Proposal {
   readonly proof: Proof;
   /** For a rule that depends on speeds: the same suspect on machines that are so many times as fast, if there is one. */
   readonly atSpeed?: (factor: number) => Suspect | null;
@@ -53,50 +61,52 @@ export const isAdvisory = (id: string, topology: Topology): boolean =>
 export const rulesFor = (isCache: boolean): readonly FindingRule[] =>
   FINDING_RULES.filter(({ isAboutLoss }) => !isCache || isAboutLoss !== true);
 
-/** What the configuration alone gives reason to look at. */
+const proposalOf = (rule: FindingRule, topology: Topology): Proposal | null => {
+  const own = topology.leftOut?.some(({ kind }) => kind === rule.lacks) === true ? null : rule.suspect(topology);
+  if (own === null) return null;
+  const mayCause = ({ kind, level }: Harm): boolean => !own.isBad && kind === 'downtime' && level >= HARM.outage;
+  const suspicion = { proof: () => null, isBad: isDown, shows: showsOutage, mayCause, ...own };
+  return { ...rule, severity: own.severity ?? rule.severity, isAdvisory: isAdvisory(rule.id, topology), suspicion };
+};
+
+export const proposalsOf = (topology: Topology): readonly Proposal[] =>
+  FINDING_RULES.flatMap((rule) => proposalOf(rule, topology) ?? []);
+
+export const fixesOf = (proposals: readonly Proposal[]): readonly Fix[] =>
+  distinctFixes(proposals.flatMap(({ suspicion: { mend, alongWith = [] } }) => (mend ? [mend, ...alongWith] : [])));
+
+/** The proposals that have a run of their own. */
 export const suspectsOf = (topology: Topology, isCache: boolean = false): readonly Suspect[] =>
   rulesFor(isCache).flatMap((rule) => {
-    const { id, severity, lacks, suspect, dependsOnSpeeds } = rule;
-    const mayBeThere = topology.leftOut?.some(({ kind }) => kind === lacks) ?? false;
-    const suspicion = mayBeThere ? null : suspect(topology);
-    const proof = suspicion?.proof(topology) ?? null;
-    if (suspicion === null || proof === null) return [];
+    const proposal = proposalOf(rule, topology);
+    const proof = proposal?.suspicion.proof(topology);
     const atSpeed = (factor: number): Suspect | null => suspectAtSpeed(rule, topology, factor);
-    return [
-      {
-        id,
-        severity: suspicion.severity ?? severity,
-        isAdvisory: isAdvisory(id, topology),
-        isAboutLoss: rule.isAboutLoss === true,
-        seedsMax: rule.seedsMax,
-        suspicion,
-        proof,
-        ...(dependsOnSpeeds === true ? { atSpeed } : {}),
-      },
-    ];
+    return proposal && proof ? [{ ...proposal, proof, ...(rule.dependsOnSpeeds && { atSpeed }) }] : [];
   });
 
 /** Its proof changes the speeds of the fixed files in the same way. */
 const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): Suspect | null => {
   const changed = topologyAtSpeed(topology, factor);
-  const own = changed && rule.suspect(changed);
+  const own = changed && proposalOf(rule, changed);
   if (own === null) return null;
   const proofOf = (given: Topology): Proof | null => {
     const other = topologyAtSpeed(given, factor);
-    return other && own.proof(other);
+    return other && own.suspicion.proof(other);
   };
-  const proof = proofOf(topology);
-  return (
-    proof && {
-      id: rule.id,
-      severity: 'low',
-      isAdvisory: false,
-      isAboutLoss: rule.isAboutLoss === true,
-      suspicion: { ...own, proof: proofOf },
-      proof,
-      atSpeed: () => null,
-    }
-  );
+  const [proof, suspicion] = [proofOf(topology), { ...own.suspicion, proof: proofOf }];
+  return proof && { ...own, severity: 'low', suspicion, proof, atSpeed: () => null };
+};
+
+/** A proposal that a harm of the table proves. */
+export const suspectOfHarm = (proposal: Proposal, harm: Harm, topology: Topology): Suspect => {
+  const suspicion = {
+    ...proposal.suspicion,
+    ...(UNEXPLAINED[harm.kind].id === proposal.id && unexplainedWords(harm, topology)),
+    proof: caseProof(...harm.row.cell.split(' + ')),
+    isBad: (run: CaseOutcome) => !isLessened(harm, rowOf(harm.faultCase, [run])),
+    shows: harm.kind === 'loss' ? showsLoss : showsOutage,
+  };
+  return { ...proposal, suspicion, proof: suspicion.proof(topology) as Proof };
 };
 
 /** The runs that show the problem. One that violated an invariant shows nothing. */
@@ -111,7 +121,7 @@ export const findingOf = (suspect: Suspect, outcomes: readonly VariedOutcome[]):
   const bad = badRuns(suspect, outcomes);
   const [first] = bad;
   if (first === undefined) return null;
-  const advice = suspicion.advice ?? (suspicion.mend === null ? null : instructionOfFixes([suspicion.mend]));
+  const advice = suspicion.advice ?? (suspicion.mend === null ? null : instructionOfFixes(fixesOf([suspect])));
   const evidence = shownBy(suspect, first);
   return {
     id,
@@ -119,6 +129,7 @@ export const findingOf = (suspect: Suspect, outcomes: readonly VariedOutcome[]):
     ...(isAdvisory ? { isAdvisory } : {}),
     says: inWords(suspicion.says),
     where: suspicion.where,
+    ...(suspicion.neverFailsOver === true && { neverFailsOver: true }),
     ...(advice === null ? {} : { advice: inWords(advice) }),
     proof: {
       failure: inWords(proof.name),
@@ -153,7 +164,7 @@ export const verificationOf = (
   const faultCase = { name: '', failures: [] };
   const same = after.filter(({ seed, variant }) => variant === undefined && before.some((run) => run.seed === seed));
   const [then, now] = [rowOf(faultCase, before), rowOf(faultCase, same)];
-  const worse = rowChanges({ loss: then, downtime: then, invariant: then }, now, suspect.proof.name).flatMap((change) =>
+  const worse = rowChanges(then, now, suspect.proof.name).flatMap((change) =>
     change.direction === 'worse' && (change.kind !== 'downtime' || isSurvived(then)) ? [change] : [],
   );
   const losesMore = worse.some(({ kind }) => kind === 'loss') && now.verdict === 'loses data';

@@ -2,7 +2,7 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Statement } from '../../../sim/outcome/outcome.ts';
 import type { Phrase, Wording } from '../../../sim/text/phrase.ts';
-import { type Finding, type Rollout, type FindingSeverity, type FixDecision } from './finding.ts';
+import type { Finding, Rollout, FindingSeverity, FixDecision } from './finding.ts';
 
 /** Paragraphs, followed by numbered steps. */
 export interface FixWords {
@@ -62,6 +62,9 @@ const remedyWords = ({ mend, advice, phrases = {} }: Finding): FixWords => {
     paragraphs: [
       said`Fix: ${words(change)}. Result: ${words(evidence)}`,
       ...decided,
+      ...(mend.isManual
+        ? [said`--fix cannot write this, so change it by hand: ${words(mend.instruction ?? change)}.`]
+        : []),
       ...folded.map(({ id, says, isFixed, advice: more }) => {
         if (isFixed) return said`Included, because the fix would otherwise cause ${id}: ${words(says)}`;
         const remains = said`This fix brings up ${id}: ${words(says)}`;
@@ -86,34 +89,23 @@ export const instructionWords = ({ mend, advice, phrases = {} }: Finding): Wordi
   const words = wordsIn(phrases);
   if (mend === null) return advice === undefined ? said`none is known for these files` : words(advice);
   const instruction = words(mend.instruction ?? mend.change);
-  const before = mend.decision?.kind === 'rejected' ? adviceBefore(mend) : undefined;
-  return before === undefined ? instruction : said`${words(before)}, then ${instruction}`;
+  return mend.isManual === true && isUsable(mend) ? said`${instruction} (by hand)` : instruction;
 };
 
-/** What must be done manually for a fix to be safe. */
-const adviceBefore = ({ folded = [] }: NonNullable<Finding['mend']>): string | undefined =>
-  folded.find(({ isFixed }) => !isFixed)?.advice;
-
-/** Whether a fix is rejected, and no other change makes it useful. */
-export const isInVain = (mend: Finding['mend']): boolean =>
-  mend !== null && !isUsable(mend) && adviceBefore(mend) === undefined;
-
 /** The decision in brackets. Null for a fix that is simply recommended. */
-export const decisionWords = (mend: Finding['mend']): Said | null => {
-  if (mend === null) return said`(not simulated)`;
+export const decisionWords = ({ mend, advice }: Finding): Said | null => {
+  if (mend === null) return advice === undefined ? null : said`(not simulated)`;
   const { kind = mend.verified ? 'recommended' : 'rejected', phrase = mend.evidence } = mend.decision ?? {};
   if (kind === 'recommended') return null;
-  if (kind === 'rejected' && adviceBefore(mend) !== undefined)
-    return said`(the second change alone is rejected, because ${phrase})`;
   return kind === 'trade-off' ? said`(a trade-off: ${phrase})` : said`(rejected, because ${phrase})`;
 };
 
 /** The fix in one line, with its decision, and a caution unless it can be deployed directly. */
 export const briefFixWords = (finding: Finding): Said => {
   const { mend } = finding;
-  const [instruction, decision] = [instructionWords(finding), decisionWords(mend)];
+  const [instruction, decision] = [instructionWords(finding), decisionWords(finding)];
   const whole = decision === null ? instruction : said`${instruction} ${decision}`;
-  if (!isUsable(mend)) return isInVain(mend) ? said`Tried: ${whole}.` : said`Suggestion: ${whole}.`;
+  if (!isUsable(mend)) return mend !== null ? said`Tried: ${whole}.` : said`Suggestion: ${whole}.`;
   const caution = cautionWords(mend.rollout);
   return caution === null ? said`Fix: ${whole}.` : said`Fix: ${whole}. CAUTION: ${caution}`;
 };

@@ -13,8 +13,8 @@ import { listed } from '../../../sim/text/wording.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type Breach, type Requirements, breachesOf } from '../requirements.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
-import { type Load, type Loaded, withFix } from './fixes.ts';
 import { type Remedy, remediesFor, whyUnavoidable } from './remedies.ts';
+import { type Load, type Loaded, withFixes } from '../../../sim/importers/fix/withFix.ts';
 
 /** What `--fix` did about unmet requirements. */
 export interface RequirementSearch {
@@ -68,11 +68,8 @@ export const meetRequirements = async (
     if (remedy === undefined) break;
     const key = JSON.stringify(remedy);
     tried.set(key, null);
-    const loaded = remedy.reduce<Loaded | null>((files, fix) => files && withFix(files, fix, tools.load), current);
-    if (loaded === null) {
-      tried.set(key, said`cannot be set in these files`);
-      continue;
-    }
+    const loaded = withFixes(current, remedy, tools.load);
+    if (loaded === null) continue;
     const aimed = breaches.filter((one) => remediesOf(one, current).some((other) => JSON.stringify(other) === key));
     const names = aimed.map(({ cell }) => cell);
     const partial = await tools.tableOf(loaded.topology, names);
@@ -84,6 +81,7 @@ export const meetRequirements = async (
     const fresh = breachesIn(report).filter((one) => !breaches.map(keyOf).includes(keyOf(one)));
     if (fresh.length > 0)
       tried.set(key, said`helps, but breaks the requirements in ${listed(fresh.map(({ cell }) => cell))}`);
+    else if (loaded.isManual) tried.set(key, said`helps, but must be set by hand`);
     else if (!(await tools.canRollOut([...kept.flat(), ...remedy])))
       tried.set(key, said`helps, but has no safe rollout; --migrate includes it`);
     else if (isFinished(report)) {

@@ -8,8 +8,9 @@ import { sizeModelIn } from '../../../sim/topology/size.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { wholeScenario } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
-import { dataNodesOf, originsOf, primaryOf } from './proofs.ts';
+import { originsOf } from './proofs.ts';
 import { BYTES_PER_MIB, MS_PER_SECOND, msAsSeconds } from '../../../engine/core/units.ts';
+import { dataNodesOf, primaryOf } from '../../../sim/importers/roles.ts';
 
 /** What a child copies while it saves, and what replicas and clients are owed, must fit in besides. */
 const SHARE_OF_DATA = 0.75;

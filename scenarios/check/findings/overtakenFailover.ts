@@ -4,16 +4,22 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
-import { type ProcessSpec, type Topology, directiveOf, downAfterMsOf } from '../../../sim/topology/topology.ts';
+import {
+  type ProcessSpec,
+  type Topology,
+  directiveOf,
+  downAfterMsOf,
+  sentinelTimeoutOf,
+} from '../../../sim/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
 import { FAULT_MS, wholeScenario } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
-import { dataNodesOf, originsOf, primaryOf, replicasOf, sentinelsOf, showsOutage } from './proofs.ts';
+import { originsOf, primaryOff } from './proofs.ts';
+import { dataNodesOf, primaryOf, replicasOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 
 const SENTINELS_WANTED = 3;
 /** Shorter than what lies between the two failures. */
 const FAILOVER_TIMEOUT_MS_WANTED = 20_000;
-const FAILOVER_TIMEOUT_MS_DEFAULT = 180_000;
 const PRIORITY_DEFAULT = 100;
 
 /** The others have left the primary by then. */
@@ -30,12 +36,6 @@ const SWITCH_MS = 15_000;
  * cause of an outage.
  */
 const SWITCHES_EXPECTED = 2;
-
-const failoverTimeoutOf = (topology: Topology): number | null => {
-  const [sentinel] = sentinelsOf(topology);
-  const words = sentinel?.directives.find((one) => one[1] === 'failover-timeout');
-  return sentinel === undefined ? null : Number(words?.[3] ?? FAILOVER_TIMEOUT_MS_DEFAULT);
-};
 
 const priorityOf = (replica: ProcessSpec): number =>
   Number(directiveOf(replica, 'replica-priority')?.[0] ?? PRIORITY_DEFAULT);
@@ -90,20 +90,15 @@ export const overtakenFailover: FindingRule = {
     'A failover that waits for one replica stays in progress. If the new primary fails meanwhile, two primaries can be told to replicate from each other.',
   fix: `Set \`failover-timeout\` to ${FAILOVER_TIMEOUT_MS_WANTED}.`,
   suspect: (topology) => {
-    const failoverTimeout = failoverTimeoutOf(topology);
-    if (
-      failoverTimeout === null ||
-      failoverTimeout <= FAILOVER_TIMEOUT_MS_WANTED ||
-      sentinelsOf(topology).length < SENTINELS_WANTED
-    )
-      return null;
+    const failoverTimeout = sentinelTimeoutOf(topology, 'failover-timeout');
+    if (failoverTimeout <= FAILOVER_TIMEOUT_MS_WANTED || sentinelsOf(topology).length < SENTINELS_WANTED) return null;
     const expectedMs = 2 * (downAfterMsOf(topology) + SWITCH_MS);
     return {
       says: said`failover-timeout is ${failoverTimeout}: a failover that is waiting for one replica stays in progress that long; if the new primary fails in that time, the sentinels can end up telling two primaries to replicate from each other`,
       where: originsOf(sentinelsOf(topology)),
       proof,
+      control: primaryOff,
       isBad: ({ writeOutageMs, switches }) => writeOutageMs > expectedMs && switches > SWITCHES_EXPECTED,
-      shows: showsOutage,
       mend: { kind: 'failoverTimeout', ms: FAILOVER_TIMEOUT_MS_WANTED },
     };
   },

@@ -18,7 +18,7 @@ import type { Redactor } from '../../../sim/secrets/redactor.ts';
 import { isSecretName } from '../../../sim/secrets/secretNames.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import type { ProcessSpec, ReadText, Topology } from '../../../sim/topology/topology.ts';
-import { isPod, serviceOf } from './change.ts';
+import { isPod, serviceOf } from '../../../sim/importers/roles.ts';
 
 export interface Platform {
   /** `helm` includes the controllers that install charts. `manual`: plain configuration files. */

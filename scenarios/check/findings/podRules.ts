@@ -7,18 +7,9 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { at } from '../../authoring/plan.ts';
 import { FAULT_MS, replacedWithinMs, wholeScenario, withinOf } from '../caseScenario.ts';
 import type { FindingRule, Proof } from './finding.ts';
-import {
-  isDown,
-  originsOf,
-  planProof,
-  primaryOf,
-  sentinelsOf,
-  showsOutage,
-  showsSwitches,
-  caseProof,
-  runningNodesOf,
-} from './proofs.ts';
+import { caseProof, originsOf, planProof, primaryOff, showsSwitches } from './proofs.ts';
 import { downAfterMsOf, hostOf } from '../../../sim/topology/topology.ts';
+import { primaryOf, sentinelsOf, runningNodesOf } from '../../../sim/importers/roles.ts';
 
 /** So many pods come and go. */
 const ADDED = 2;
@@ -54,8 +45,7 @@ const forgottenSentinels: FindingRule = {
       says: said`after scaling from ${count} to ${count + ADDED} pods and back, the sentinels still count the removed pods: a failover needs ${majority} of ${count + ADDED} votes, but without the primary's pod only ${count - 1} {4|remains|remain}`,
       where: originsOf(sentinelsOf(topology)),
       proof: scaledAndBack,
-      isBad: isDown,
-      shows: showsOutage,
+      control: primaryOff,
       mend: null,
       advice: said`after scaling down, send SENTINEL RESET to each sentinel in turn, 30 s apart`,
     };
@@ -106,8 +96,7 @@ const podsMayShareNode: FindingRule = {
           ? said`the pods of ${set} are not required to run on separate nodes: two can run on the primary's node, and if it fails, the remaining sentinels are not a majority`
           : said`the pods of ${set} are not required to run on separate nodes: two can share a node, and if it fails, the remaining sentinels are not a majority`,
       where: originsOf(sentinels),
-      isBad: isDown,
-      shows: showsOutage,
+      control: primaryOff,
       mend: { kind: 'apart' },
       proof: (one) => {
         const targets = sharingWithPrimary(one);
@@ -154,7 +143,7 @@ const budgetTooWide: FindingRule = {
       says: said`${awayMax} of ${count} pods of ${set} can be evicted at the same time: during a node drain, too few sentinels remain to elect a primary`,
       where: originsOf(sentinelsOf(topology)),
       isBad: ({ writeOutageMs }) => writeOutageMs > OUTAGE_MS_LONG,
-      shows: showsOutage,
+      control: caseProof(`${hostOf(topology, primary)}/drain`),
       mend: { kind: 'budget', away: spared },
       proof: planProof(
         said`${spared + 1} nodes are drained at the same time, and new pods cannot be scheduled for ${NO_ROOM_MS / 1000} s`,
@@ -219,8 +208,6 @@ const podsPinned: FindingRule = {
       says: said`all ${nodes.length} pods can run only on ${host ?? ''}, so its loss ends the service`,
       where: originsOf(nodes),
       proof: caseProof(`${host}/power`),
-      isBad: isDown,
-      shows: showsOutage,
       mend: null,
       advice: said`remove the nodeSelector, nodeName or affinity that names ${host ?? ''}, and require a separate node for each pod`,
     };

@@ -2,9 +2,9 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Fix, isSetAtRuntime } from '../../../sim/importers/fix/fix.ts';
 import { type ProcessSpec, type Topology, configFileOf, directiveOf } from '../../../sim/topology/topology.ts';
-import { type Change, isPod } from './change.ts';
-import { dataNodesOf, primaryOf, runningNodesOf, sentinelsOf } from './proofs.ts';
+import type { Change } from './change.ts';
 import type { Procedure, Recipients, Step } from './steps.ts';
+import { dataNodesOf, isPod, primaryOf, runningNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 
 /** The platform's own way: everything in one command. */
 export const DIRECTLY: Step = { kind: 'deploy' };

@@ -2,23 +2,27 @@
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
-import { dataNodeAt } from '../../../sim/importers/services.ts';
 import { inWords } from '../../../sim/text/phrase.ts';
-import { type ProcessSpec, type Topology, directiveOf, hostOf } from '../../../sim/topology/topology.ts';
+import { type ProcessSpec, type Topology, hostOf } from '../../../sim/topology/topology.ts';
 import { described, extentPhrase } from '../../../sim/text/wording.ts';
 import { at } from '../../authoring/plan.ts';
 import type { CaseOutcome } from '../caseRun.ts';
 import { FAULT_MS, caseScenario, withinOf } from '../caseScenario.ts';
-import { isUpkeep, pairedFailures, singleFailures } from '../failures.ts';
-import type { Proof } from './finding.ts';
+import { isUpkeep, operatorFailures, pairedFailures, singleFailures } from '../failures.ts';
+import type { Proof, Prover, Suspicion } from './finding.ts';
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { directiveName } from '../../../sim/importers/versionNotes.ts';
+import { primariesOf } from '../../../sim/importers/roles.ts';
+import { HARM, downtimeHarm } from '../summary/harms.ts';
 
 /** The run of that fault case; null where the deployment has no such thing. */
 export const caseProof =
   (...names: readonly string[]) =>
   (topology: Topology): Proof | null => {
-    const faultCases = names.length === 1 ? singleFailures(topology) : pairedFailures(topology);
+    const faultCases = [
+      ...(names.length === 1 ? singleFailures : pairedFailures)(topology),
+      ...operatorFailures(topology),
+    ];
     const faultCase = faultCases.find(
       ({ failures }) =>
         failures.length === names.length &&
@@ -36,6 +40,13 @@ export const caseProofOf =
     const names = namesOf(topology).filter((name) => name !== undefined);
     return names.length === 0 ? null : caseProof(...names)(topology);
   };
+
+/** The machine of the first primary loses power, whatever a fix has named it. */
+export const primaryOff: Prover = caseProofOf((topology) =>
+  primariesOf(topology)
+    .slice(0, 1)
+    .map((primary) => `${hostOf(topology, primary)}/power`),
+);
 
 /** A run with a plan of the rule's own, which strikes when a fault case's would. */
 export const planProof =
@@ -57,6 +68,13 @@ export const planProof =
 export const isDown = ({ availability }: CaseOutcome): boolean =>
   availability === 'when repaired' || availability === 'not even repaired';
 
+/** For a rule about a deployment in which nothing takes over from a primary. */
+export const WITHOUT_FAILOVER: Pick<Suspicion, 'proof' | 'isBad' | 'mayCause'> = {
+  proof: primaryOff,
+  isBad: (run) => isDown(run) || (run.switches === 0 && downtimeHarm(run) > HARM.small),
+  mayCause: ({ kind, level }) => kind === 'downtime' && level < HARM.endless,
+};
+
 const AVAILABILITY_WORDS: Readonly<Record<Exclude<CaseOutcome['availability'], 'recovers'>, Said>> = {
   'serves on': said`writes continue`,
   'when repaired': said`writes fail until the fault is cleared`,
@@ -72,90 +90,12 @@ export const showsOutage = ({ availability, writeOutageMs, lost }: CaseOutcome):
   return lost === 0 ? outage : said`${outage}, and ${lost} acknowledged {1|write is|writes are} lost`;
 };
 
-export const lostShareOf = ({ acknowledged, lost }: CaseOutcome): number =>
-  acknowledged === 0 ? 0 : lost / acknowledged;
-
 /** What was lost, in words. */
 export const showsLoss = ({ lost, outcome: { data } }: CaseOutcome): Said =>
   said`${lost} acknowledged {0|write|writes} lost: ${described(data, extentPhrase)}`;
 
 export const showsSwitches = ({ switches, lost, writeOutageMs }: CaseOutcome): Said =>
   said`${switches === 0 ? said`no failover` : switches === 1 ? said`1 failover` : said`${switches} failovers`}, ${msAsSeconds(writeOutageMs, 1)} s of write downtime, ${lost} {2|write|writes} lost`;
-
-// What of a deployment the rules speak of.
-
-export const sentinelsOf = ({ processes }: Topology): readonly ProcessSpec[] =>
-  processes.filter(({ kind }) => kind === 'sentinel');
-export const dataNodesOf = ({ processes }: Topology): readonly ProcessSpec[] =>
-  processes.filter(({ kind }) => kind === 'redis');
-/** Without the spare pods, which exist only after a set was scaled up or a pod evicted. */
-export const runningNodesOf = (topology: Topology): readonly ProcessSpec[] =>
-  dataNodesOf(topology).filter((process) => !isSpare(topology, process));
-
-/** Whether nothing restarts it only because its configuration file cannot say what does. */
-export const isAssumedUnsupervised = ({ restart, isContainer }: ProcessSpec): boolean =>
-  restart === 'no' && isContainer !== true;
-
-export const isSpare = ({ machines }: Topology, { machine }: ProcessSpec): boolean =>
-  machines.some(({ name, pod }) => name === machine && pod?.isSpare === true);
-
-/**
- * The primary that everybody starts with; null in a cluster. Of several the one that sentinels watch; null without
- * them.
- */
-export const primaryOf = (topology: Topology): ProcessSpec | null => {
-  if (topology.cluster !== undefined) return null;
-  const primaries = dataNodesOf(topology).filter((process) => directiveOf(process, 'replicaof') === null);
-  const watched =
-    primaries.length < 2
-      ? primaries
-      : primaries.filter((process) =>
-          sentinelsOf(topology)
-            .flatMap(({ directives }) => directives)
-            .some(
-              (words) =>
-                words[0] === 'sentinel' &&
-                words[1] === 'monitor' &&
-                dataNodeAt(topology, words[3], words[4]) === process,
-            ),
-        );
-  const [primary, ...others] = watched;
-  return primary === undefined || others.length > 0 ? null : primary;
-};
-
-/** Those of that primary, if there is one. */
-export const replicasOf = (topology: Topology): readonly ProcessSpec[] => {
-  const replicas = dataNodesOf(topology).filter((process) => directiveOf(process, 'replicaof') !== null);
-  const primary = primaryOf(topology);
-  const roots = dataNodesOf(topology).length - replicas.length;
-  // A replica of a replica is one of the primary too; of several primaries only those that name this one can be told
-  // apart.
-  return primary === null || roots < 2
-    ? replicas
-    : replicas.filter((process) => {
-        const [host, port] = directiveOf(process, 'replicaof') ?? [];
-        return dataNodeAt(topology, host, port) === primary;
-      });
-};
-
-/** The primaries that a cluster is made with; none elsewhere. */
-export const clusterPrimariesOf = ({ cluster, processes }: Topology): readonly ProcessSpec[] => {
-  if (cluster === undefined) return [];
-  const count = Math.floor(cluster.create.length / (cluster.replicas + 1));
-  return cluster.create.slice(0, count).flatMap((name) => processes.filter((process) => process.name === name));
-};
-
-/** `primaryOf`, or the primaries of a cluster. */
-export const primariesOf = (topology: Topology): readonly ProcessSpec[] =>
-  [primaryOf(topology) ?? [], clusterPrimariesOf(topology)].flat();
-
-/** The quorum of the first sentinel that watches anything; null without one. */
-export const quorumOf = (topology: Topology): number | null => {
-  const words = sentinelsOf(topology)
-    .flatMap(({ directives }) => directives)
-    .find((one) => one[0] === 'sentinel' && one[1] === 'monitor');
-  return words === undefined ? null : Number(words[5]);
-};
 
 /** A placement in which each of `moved` has a computer of its own, and everybody else stays where they are. */
 export const placedApart = (topology: Topology, moved: readonly ProcessSpec[]): Fix =>

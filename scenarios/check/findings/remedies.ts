@@ -6,8 +6,9 @@ import { type Topology, directiveOf, downAfterMsOf } from '../../../sim/topology
 import { nodeTimeoutMsOf } from '../caseScenario.ts';
 import type { Breach, Requirements } from '../requirements.ts';
 import type { CheckRow } from '../table.ts';
-import { dataNodesOf, directiveFix, sentinelsOf } from './proofs.ts';
+import { directiveFix } from './proofs.ts';
 import { LAG_EXCESS_SECONDS } from '../../../sim/outcome/dataLoss.ts';
+import { dataNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 
 /** Changes that work only together. */
 export type Remedy = readonly Fix[];

@@ -21,13 +21,14 @@ import { type RaceSample, type VariedOutcome, countsForDowntime, lossRunsOf, sam
 import { assuming } from '../variants.ts';
 import { type Runs, isComplete } from '../runs.ts';
 import { seedsNeeded } from '../seedsNeeded.ts';
-import { type Change, changeOf, isPod } from './change.ts';
+import { type Change, changeOf } from './change.ts';
 import type { Rollout } from './finding.ts';
 import { type Platform, namesOf } from './platform.ts';
 import { DIRECTLY, preparations, proceduresOf } from './procedures.ts';
-import { isDown, primariesOf, primaryOf, runningNodesOf, sentinelsOf } from './proofs.ts';
+import { isDown } from './proofs.ts';
 import { type Procedure, instructionOf, rolloutScenario, touchesServers } from './steps.ts';
 import { isOlderThan } from '../../../sim/importers/versionNotes.ts';
+import { isPod, primariesOf, primaryOf, runningNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 
 /** A change to be rolled out. */
 export interface Release {

@@ -1,25 +1,35 @@
 /** What is wrong with sentinels: how many, where, and what they are told. */
 import { said } from '../../../engine/core/said.ts';
 import { renamedUnknown } from '../../../sim/topology/renamedCommands.ts';
-import { type Topology, directiveOf, hostOf, downAfterMsOf } from '../../../sim/topology/topology.ts';
-import type { FindingRule } from './finding.ts';
+import { type ProcessSpec, directiveOf, downAfterMsOf, hostOf } from '../../../sim/topology/topology.ts';
+import type { FindingRule, Suspicion } from './finding.ts';
 import {
+  WITHOUT_FAILOVER,
   caseProof,
   caseProofOf,
-  isDown,
   originsOf,
   placedApart,
   planProof,
-  primaryOf,
-  quorumOf,
-  replicasOf,
-  sentinelsOf,
-  showsOutage,
+  primaryOff,
   showsSwitches,
 } from './proofs.ts';
+import { primaryOf, quorumOf, replicasOf, sentinelsOf } from '../../../sim/importers/roles.ts';
+import { HARM, downtimeHarm } from '../summary/harms.ts';
 
 const SENTINELS_WANTED = 3;
+const THREE_SENTINELS = { kind: 'sentinels', count: SENTINELS_WANTED, quorum: 2 } as const;
 const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
+
+/** The primary's machine fails, and a sentinel's too, unless the first takes enough sentinels along. */
+const withSentinelDown = (primary: ProcessSpec, isShared: boolean): Pick<Suspicion, 'proof' | 'control'> => {
+  const both = caseProofOf((one) => {
+    const hosts = new Set([primary, ...sentinelsOf(one)].map((process) => hostOf(one, process)));
+    return [...hosts].slice(0, 2).map((host) => `${host}/power`);
+  });
+  return isShared
+    ? { proof: primaryOff, control: caseProof(`${primary.name}/pause`) }
+    : { proof: both, control: primaryOff };
+};
 
 /** One or two sentinels: with one of them gone nobody can be elected. */
 const tooFewSentinels: FindingRule = {
@@ -33,22 +43,14 @@ const tooFewSentinels: FindingRule = {
     const primary = primaryOf(topology);
     if (primary === null || sentinels.length === 0 || sentinels.length >= SENTINELS_WANTED) return null;
     const isShared = sentinels.some((sentinel) => hostOf(topology, sentinel) === hostOf(topology, primary));
-    const apart = (one: Topology): string =>
-      sentinelsOf(one)
-        .map((sentinel) => hostOf(one, sentinel))
-        .find((host) => host !== hostOf(one, primary)) ?? '';
     return {
       says:
         sentinels.length === 1
           ? said`there is only one sentinel: if it is down, a failed primary is not replaced`
           : said`there are only two sentinels: if one is down, there is no majority and a failed primary is not replaced`,
       where: originsOf(sentinels),
-      proof: isShared
-        ? caseProof(`${hostOf(topology, primary)}/power`)
-        : caseProofOf((one) => [`${apart(one)}/power`, `${hostOf(topology, primary)}/power`]),
-      isBad: isDown,
-      shows: showsOutage,
-      mend: { kind: 'sentinels', count: SENTINELS_WANTED, quorum: 2 },
+      ...withSentinelDown(primary, isShared),
+      mend: THREE_SENTINELS,
     };
   },
 };
@@ -65,20 +67,16 @@ const quorumTooHigh: FindingRule = {
     const primary = primaryOf(topology);
     const quorum = quorumOf(topology);
     const majority = majorityOf(sentinels.length);
-    if (primary === null || quorum === null || quorum <= majority || sentinels.length < SENTINELS_WANTED) return null;
-    const other = sentinels.find((sentinel) => hostOf(topology, sentinel) !== hostOf(topology, primary));
-    const shared = sentinels.filter((sentinel) => hostOf(topology, sentinel) === hostOf(topology, primary)).length;
-    if (other === undefined) return null;
+    if (primary === null || quorum === null || quorum <= majority) return null;
+    const apart = sentinels.filter((sentinel) => hostOf(topology, sentinel) !== hostOf(topology, primary)).length;
+    const [count, neverFailsOver] = [sentinels.length, quorum > sentinels.length];
     return {
-      says: said`quorum is ${quorum} with ${sentinels.length} sentinels: ${majority} are enough to elect a leader, but not to mark the primary ODOWN`,
+      says: neverFailsOver
+        ? said`the quorum is ${quorum}, but only ${count} {1|sentinel monitors|sentinels monitor} the primary, so no failover can start`
+        : said`quorum is ${quorum} with ${count} sentinels: ${majority} are enough to elect a leader, but not to mark the primary ODOWN`,
       where: originsOf(sentinels),
-      proof:
-        sentinels.length - shared < quorum
-          ? caseProof(`${hostOf(topology, primary)}/power`)
-          : caseProof(`${hostOf(topology, other)}/power`, `${hostOf(topology, primary)}/power`),
-      isBad: isDown,
-      shows: showsOutage,
-      mend: { kind: 'quorum', quorum: majority },
+      ...(neverFailsOver ? { proof: primaryOff, neverFailsOver } : withSentinelDown(primary, apart < quorum)),
+      mend: count < SENTINELS_WANTED ? THREE_SENTINELS : { kind: 'quorum', quorum: majority },
     };
   },
 };
@@ -124,9 +122,7 @@ const sentinelsShareMachine: FindingRule = {
     return {
       says: said`${beside.length} of ${sentinels.length} sentinels are on the primary's machine: if it fails, the remaining sentinels are not a majority`,
       where: originsOf(beside),
-      proof: caseProof(`${hostOf(topology, primary)}/power`),
-      isBad: isDown,
-      shows: showsOutage,
+      ...withSentinelDown(primary, true),
       mend: placedApart(topology, beside),
     };
   },
@@ -158,8 +154,6 @@ const downAfterTooShort: FindingRule = {
   },
 };
 
-/** Beyond this an outage is what people are called for at night. */
-const OUTAGE_MS_LONG = 30_000;
 const DOWN_AFTER_MS_LONG = 20_000;
 
 const downAfterTooLong: FindingRule = {
@@ -170,13 +164,14 @@ const downAfterTooLong: FindingRule = {
   suspect: (topology) => {
     const primary = primaryOf(topology);
     const downAfter = downAfterMsOf(topology);
-    if (primary === null || downAfter < DOWN_AFTER_MS_LONG) return null;
+    if (primary === null || downAfter <= DOWN_AFTER_MS_WANTED) return null;
     return {
       says: said`down-after-milliseconds is ${downAfter}: sentinels wait that long before they react to a failed primary`,
       where: originsOf(sentinelsOf(topology)),
-      proof: caseProof(`${hostOf(topology, primary)}/power`),
-      isBad: (outcome) => !isDown(outcome) && outcome.writeOutageMs > OUTAGE_MS_LONG,
-      shows: showsOutage,
+      ...(downAfter >= DOWN_AFTER_MS_LONG && { proof: primaryOff }),
+      isBad: (outcome) => downtimeHarm(outcome) === HARM.long,
+      // A fault may end before the sentinels react.
+      mayCause: ({ kind, level, row }) => kind === 'downtime' && (level < HARM.outage || row.outageMs.max <= downAfter),
       mend: { kind: 'downAfter', ms: DOWN_AFTER_MS_WANTED },
     };
   },
@@ -197,9 +192,8 @@ const priorityZeroOnly: FindingRule = {
     return {
       says: said`every replica has replica-priority 0: none can be promoted, so a failed primary is not replaced`,
       where: originsOf(replicas),
-      proof: caseProof(`${hostOf(topology, primary)}/power`),
-      isBad: isDown,
-      shows: showsOutage,
+      proof: primaryOff,
+      neverFailsOver: true,
       mend: { kind: 'directive', words: ['replica-priority', '100'] },
     };
   },
@@ -219,9 +213,7 @@ const renamedCommand: FindingRule = {
     return {
       says: said`${lines('rename-command')} on the data nodes removes what sentinels send in a failover: no replica is promoted`,
       where: originsOf([...new Set(renamed.flatMap(({ nodes }) => nodes))]),
-      proof: caseProof(`${hostOf(topology, primary)}/power`),
-      isBad: isDown,
-      shows: showsOutage,
+      proof: primaryOff,
       // The new name is a secret, which a diff would show.
       mend: null,
       advice: renamed.some(({ to }) => to === '')
@@ -244,13 +236,8 @@ const noSentinels: FindingRule = {
     return {
       says: said`there are no sentinels, so nothing promotes a replica if the primary fails`,
       where: originsOf([primary]),
-      isBad: isDown,
-      shows: showsOutage,
-      mend: { kind: 'sentinels', count: SENTINELS_WANTED, quorum: 2 },
-      // A chart names its pods anew once they have sentinels.
-      proof: caseProofOf((one) =>
-        [primaryOf(one)].flatMap((now) => (now === null ? [] : [`${hostOf(one, now)}/power`])),
-      ),
+      mend: THREE_SENTINELS,
+      ...WITHOUT_FAILOVER,
     };
   },
 };

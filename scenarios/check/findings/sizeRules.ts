@@ -16,8 +16,10 @@ import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topol
 import type { CaseOutcome } from '../caseRun.ts';
 import { RESTART_MS } from '../failures.ts';
 import { type Sized, backgroundSave, disconnected, fullSync, sizedOf } from '../sizeScenarios.ts';
-import type { FindingRule, Suspicion } from './finding.ts';
-import { caseProof, dataNodesOf, originsOf, planProof, showsOutage } from './proofs.ts';
+import type { FindingRule, Prover, Suspicion } from './finding.ts';
+import { caseProof, originsOf, planProof, showsOutage } from './proofs.ts';
+import { dataNodesOf, hasAof, hasSavePoints } from '../../../sim/importers/roles.ts';
+import type { Harm } from './harm.ts';
 
 /** Fixes exceed the estimated need by this factor. */
 const MARGIN = 1.5;
@@ -37,7 +39,8 @@ const rule = (
   suspect: (topology) => {
     const sized = sizedOf(topology);
     const suspicion = sized === null ? null : suspect(sized, topology);
-    return suspicion && { where: originsOf(dataNodesOf(topology)), shows: showsSize, ...suspicion };
+    const mayCause = ({ runs }: Harm): boolean => runs.some((run) => suspicion?.isBad?.(run));
+    return suspicion && { where: originsOf(dataNodesOf(topology)), shows: showsSize, mayCause, ...suspicion };
   },
 });
 
@@ -138,7 +141,7 @@ const replTimeoutTooShort = rule(
 );
 
 /** `blockedMs`: how long the server may fail its probes. */
-const probeRule = (id: string, during: 'load' | 'sync', proofOf: (sized: Sized) => Suspicion['proof']): FindingRule =>
+const probeRule = (id: string, during: 'load' | 'sync', proofOf: (sized: Sized) => Prover): FindingRule =>
   rule(
     {
       id,
@@ -175,14 +178,6 @@ const probeKillsLoading = probeRule('probe-kills-loading', 'load', ({ primary: {
   planProof(said`${name} crashes and restarts`, () => [{ do: 'kill', target: name, forMs: RESTART_MS }]),
 );
 
-const hasSavePoints = ({ directives }: ProcessSpec): boolean =>
-  directives
-    .findLast(([name]) => name === 'save')
-    ?.slice(1)
-    .join('') !== '';
-
-const hasAof = (process: ProcessSpec): boolean => directiveOf(process, 'appendonly')?.[0] === 'yes';
-
 const graceTooShort = rule(
   {
     id: 'grace-too-short',
@@ -203,7 +198,7 @@ const graceTooShort = rule(
         },
 );
 
-const memoryRule = (id: string, proof: Suspicion['proof'], isSync: boolean): FindingRule =>
+const memoryRule = (id: string, proof: Prover, isSync: boolean): FindingRule =>
   rule(
     {
       id,

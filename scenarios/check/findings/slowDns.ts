@@ -11,11 +11,11 @@ import { isForwarded } from '../../../sim/net/names.ts';
 import { resolverOf, withDns } from '../../../sim/topology/dns.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
-import { serviceOf } from './change.ts';
 import type { FindingRule } from './finding.ts';
-import { dataNodesOf, isDown, originsOf, planProof, sentinelsOf, showsOutage } from './proofs.ts';
+import { isDown, originsOf, planProof, showsOutage } from './proofs.ts';
 import { isOlderThan } from '../../../sim/importers/versionNotes.ts';
 import { dataNodeAt } from '../../../sim/importers/services.ts';
+import { dataNodesOf, sentinelsOf, serviceOf } from '../../../sim/importers/roles.ts';
 
 /** How long the proof assumes that DNS takes to deny a name, unless the user says. */
 export const SLOW_DNS_MS = 3000;
@@ -91,13 +91,10 @@ export const slowDns: FindingRule = {
       says: said`while ${name} is stopped, a DNS server that takes ${time} to deny its name blocks the failover`,
       where: originsOf(sentinels),
       proof: (one) => proof(withDns(one, { unknownNameMs })),
+      control: (one) => proof(withDns(one, { unknownNameMs: 0 })),
       isBad,
-      shows: (outcome) =>
-        isBad(outcome)
-          ? said`sentinels enter TILT mode, and writes do not recover`
-          : isDown(outcome)
-            ? said`sentinels no longer enter TILT mode, but another problem still prevents recovery`
-            : showsOutage(outcome),
+      shows: (run) => (isBad(run) ? said`sentinels enter TILT mode, and writes do not recover` : showsOutage(run)),
+      mayCause: ({ runs }) => topology.dns?.unknownNameMs !== undefined && runs.some(({ hasTilted }) => hasTilted),
       mend: !isFixable ? null : { kind: 'resolver', services: [...new Set([...sentinels, ...nodes].map(serviceOf))] },
       advice: said`give the servers fixed IP addresses, and use these in place of the names or list them in extra_hosts`,
     };

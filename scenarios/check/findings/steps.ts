@@ -12,8 +12,9 @@ import { at } from '../../authoring/plan.ts';
 import { SETTLING_MS, FAULT_MS, WAITING_CLIENT, replacedWithinMs, wholeScenario, withinOf } from '../caseScenario.ts';
 import { RESTART_MS } from '../failures.ts';
 import { sizedOf } from '../sizeScenarios.ts';
-import { type Change, isHeldBack, isPod } from './change.ts';
+import { type Change, isHeldBack } from './change.ts';
 import { type Platform, namesOf } from './platform.ts';
+import { isPod } from '../../../sim/importers/roles.ts';
 
 /** The servers that a command is sent to, and how the instruction calls them. */
 export interface Recipients {

@@ -60,6 +60,8 @@ export interface FaultCoverage {
   readonly partlyRun: readonly string[];
   /** Suspected problems whose runs did not all complete. */
   readonly unfinishedFindings: readonly string[];
+  /** Findings that could not show, because another problem does the same harm, or because of `only`. */
+  readonly untestedFindings?: readonly string[];
 }
 
 export type CheckTopic =

@@ -4,9 +4,9 @@ import { duration } from '../../../sim/text/wording.ts';
 import { ownNamesOf } from '../../../sim/topology/dns.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { isPod } from '../findings/change.ts';
 import type { Finding } from '../findings/finding.ts';
 import { SLOW_DNS_MS, hostsOf, slowDns } from '../findings/slowDns.ts';
+import { isPod } from '../../../sim/importers/roles.ts';
 
 /** The finding that the table does not show, because its runs assume fast DNS. */
 export const slowDnsPhrases = (findings: readonly Finding[]): readonly Phrase[] =>

@@ -2,9 +2,9 @@
  * The faults of a check in an operator's words, the worst first: what fails, what is lost, and for how long writes fail.
  * The terminal and the web UI both show these lines.
  */
-import { type Sentence, said } from '../../../engine/core/said.ts';
+import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
-import type { Wording } from '../../../sim/text/phrase.ts';
+import { type Wording, allOf } from '../../../sim/text/phrase.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { HARM, downtimeHarm, isUnmeasured, lossHarm, rankedRows } from './harms.ts';
@@ -63,17 +63,28 @@ export const bySubject = (lines: readonly FaultLine[]): readonly (readonly [Faul
 export const withoutLine = (faults: readonly CheckRow[], lines: readonly FaultLine[]): readonly CheckRow[] =>
   faults.filter(({ cell, sameAs = cell }) => !lines.some(({ rows }) => rows.some((row) => row.cell === sameAs)));
 
-/** What became of the faults that cost no writes. Null: there is nothing to add. */
-export const survivedWords = (quiet: readonly CheckRow[], { faults }: CheckReport): Sentence | null => {
-  const degraded = quiet.filter(
-    ({ outcome: { redundancy } }) => redundancy.measured && redundancy.value.state === 'degraded',
-  ).length;
-  const isAlone = quiet.length === faults.length;
-  if (quiet.length === 0 || (isAlone && degraded === 0)) return null;
+/** What became of the faults that cost no writes, and which harms need no finding. */
+export const closingWords = (quiet: readonly CheckRow[], report: CheckReport, topology: Topology): readonly Said[] => {
+  const missing = quiet.flatMap(({ fault, outcome: { redundancy } }) =>
+    redundancy.measured && redundancy.value.state === 'degraded' ? [{ fault, names: redundancy.value.missing }] : [],
+  );
+  const stopped = topology.processes.flatMap(({ name, restart }) => (restart === 'no' ? name : []));
+  const state = missing.every(
+    ({ fault, names }) => ['kill', 'power'].includes(fault) && names.every((name) => stopped.includes(name)),
+  )
+    ? said`stopped, since it has no restart policy`
+    : said`down or out of sync`;
+  const isAlone = quiet.length === report.faults.length;
   const which = isAlone ? said`all of them` : said`the other ${quiet.length}`;
-  return degraded === 0
-    ? said`Writes survive ${which}.`
-    : said`Writes survive ${which}, but after ${degraded} a replica stays out of sync.`;
+  const inherent = (report.inherent ?? []).map(({ phrase }) => phrase);
+  return [
+    ...(missing.length > 0
+      ? [said`Writes survive ${which}, but after ${missing.length} {1|fault|faults} a replica stays ${state}.`]
+      : quiet.length === 0 || isAlone
+        ? []
+        : [said`Writes survive ${which}.`]),
+    ...(inherent.length === 0 ? [] : [said`Inherent in such a deployment: ${allOf(inherent)}.`]),
+  ];
 };
 
 const subjectOf = (row: CheckRow, faults: readonly CheckRow[]): Sentence => {

@@ -1,4 +1,4 @@
-/** Which rows of a check matter most: serious harm from a likely fault first, then from a rare one. */
+/** The one ranking of harm. It orders the rows of a check, chooses its first sentence, and gives findings their severity. */
 import { byHarm } from '../rowLabels.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 
@@ -8,22 +8,39 @@ const LIKELY: readonly string[] = ['kill', 'restart', 'replace', 'rolling update
 /** A loss of more than the last few seconds is serious, and so is a longer outage than a usual failover. */
 const LOSS_MS_SMALL = 5000;
 const DOWNTIME_MS_SMALL = 15_000;
+const LOSS_MS_WIDE = 60_000;
+const DOWNTIME_MS_LONG = 30_000;
 
-/** From 0, for none. */
-export const HARM = { none: 0, small: 1, outage: 2, loss: 3, endless: 4, emptied: 5 } as const;
+/** `slow` and `long` are downtimes that end while the fault lasts, and an `outage` ends with it. `wide` is a loss. */
+export const HARM = {
+  none: 0,
+  small: 1,
+  slow: 2,
+  long: 3,
+  outage: 4,
+  loss: 5,
+  wide: 6,
+  endless: 7,
+  emptied: 8,
+} as const;
 
-export const lossHarm = ({ outcome: { data }, verdict }: CheckRow): number => {
+/** A row, or one of its runs. */
+type Result = Pick<CheckRow, 'outcome' | 'availability'> & Partial<Pick<CheckRow, 'verdict'>>;
+
+export const lossHarm = ({ outcome: { data }, verdict }: Result): number => {
   if (!data.measured || data.value.extent === 'none') return verdict === 'loses data' ? HARM.small : HARM.none;
   const { extent, rpoMs } = data.value;
   if (extent === 'dataset' || extent === 'shard') return HARM.emptied;
-  return rpoMs === null || rpoMs > LOSS_MS_SMALL ? HARM.loss : HARM.small;
+  return rpoMs === null || rpoMs >= LOSS_MS_WIDE ? HARM.wide : rpoMs > LOSS_MS_SMALL ? HARM.loss : HARM.small;
 };
 
-export const downtimeHarm = ({ outcome: { downtime }, availability }: CheckRow): number => {
+/** The time in which writes got OK and were lost counts as loss. */
+export const downtimeHarm = ({ outcome: { downtime, discardedMs = 0 }, availability }: Result): number => {
   if (!downtime.measured) return availability === 'when repaired' ? HARM.outage : HARM.none;
   const { value } = downtime;
   if (!('totalMs' in value)) return value.recovery === 'never' ? HARM.endless : HARM.outage;
-  return value.totalMs > DOWNTIME_MS_SMALL ? HARM.outage : value.totalMs > 0 ? HARM.small : HARM.none;
+  const ms = value.totalMs - discardedMs;
+  return ms > DOWNTIME_MS_LONG ? HARM.long : ms > DOWNTIME_MS_SMALL ? HARM.slow : ms > 0 ? HARM.small : HARM.none;
 };
 
 /** A cache can be rebuilt, so only its downtime counts. */

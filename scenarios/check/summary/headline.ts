@@ -10,7 +10,7 @@ import type { Finding } from '../findings/finding.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 import { assuming } from '../variants.ts';
 import { HARM, downtimeHarm, harmOf, isLikely, isUnmeasured, lossHarm, rankedRows } from './harms.ts';
-import { faultClause, lossClause, outageWords, roughly, mayBeSupervised, needsOperator } from './rowWords.ts';
+import { failingWords, faultClause, lossClause, mayBeSupervised, needsOperator, roughly } from './rowWords.ts';
 
 const join = (first: Said, second: Said): Said => said`${first} ${second}`;
 
@@ -37,6 +37,9 @@ export const headlineOf = (report: CheckReport, topology: Topology, findings: re
   const beyond = lossHarm(lead) === HARM.emptied || isCache === true ? [] : beyondTable(findings, false);
   return [
     ...[lead, ...second].map((row) => sentenceOf(row, report, topology)),
+    ...(findings.some((one) => one.neverFailsOver)
+      ? [said`This deployment never fails over, even with every sentinel up.`]
+      : []),
     ...beyond,
     ...doubts,
     ...omitted,
@@ -58,13 +61,11 @@ const beyondTable = (findings: readonly Finding[], hasOutages: boolean): readonl
 };
 
 const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology): Said => {
-  const { data, downtime, application, lossCause, downtimeCause } = row.outcome;
+  const { data, downtime, lossCause, downtimeCause } = row.outcome;
   const loss = isCache !== true && data.measured && data.value.extent !== 'none' ? lossClause(data.value) : null;
   // The downtime of a loss includes the writes that were lost.
   const isBrief = downtimeHarm(row) < HARM.endless && lossHarm(row) > HARM.small && loss !== null;
-  const outage = isBrief ? null : outageWords(row, topology);
-  const during =
-    outage && (application === null ? said`writes fail ${outage}` : said`the writes of ${application} fail ${outage}`);
+  const during = isBrief ? null : failingWords(row, topology);
   const fails =
     during &&
     (downtime.measured && downtime.value.recovery === 'afterRepair'

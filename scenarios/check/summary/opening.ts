@@ -12,12 +12,12 @@ import { amountText, chartPhrases, duration, extentPhrase, listed } from '../../
 import { type Topology, directiveOf } from '../../../sim/topology/topology.ts';
 import type { Finding } from '../findings/finding.ts';
 import { instructionWords, isUsable } from '../findings/fixWords.ts';
-import { clusterPrimariesOf, isSpare } from '../findings/proofs.ts';
 import { assuming } from '../variants.ts';
 import { type CheckReport, type CheckRow, isSurvived } from '../table.ts';
 import { HARM, harmOf, isUnmeasured, rankedRows } from './harms.ts';
 import { headlineOf } from './headline.ts';
 import { faultClause, outageWords, mayBeSupervised } from './rowWords.ts';
+import { clusterPrimariesOf, dataNodesOf, hasAof, hasSavePoints, isSpare } from '../../../sim/importers/roles.ts';
 
 export type OpeningLine = SummaryLine<'verdict' | 'read' | 'loss' | 'downtime' | 'change' | 'limits'>;
 
@@ -208,6 +208,7 @@ const downtimeLine = ({ report, topology }: OpeningFacts): OpeningLine => {
 };
 
 const changeLines = ({
+  topology,
   report,
   findings,
   otherwise,
@@ -227,16 +228,18 @@ const changeLines = ({
       harmOf(lead, report) > HARM.outage &&
       first.first?.helps !== lead.cell;
     const change = changeOf(first, report);
-    return [
-      line('change', 'neutral', isUnhelped ? said`${change} It was not seen to help if ${faultClause(lead)}.` : change),
-    ];
+    const told = isUnhelped ? said`${change} It was not seen to help if ${faultClause(lead)}.` : change;
+    const mayBeCache = !report.isCache && dataNodesOf(topology).every((node) => !hasAof(node) && !hasSavePoints(node));
+    const offer = said`Persistence is switched off: if this is a cache, pass --cache.`;
+    return [line('change', 'neutral', mayBeCache && first.harm?.losesData ? said`${told} ${offer}` : told)];
   }
   const { unfinishedFindings, notRun, partlyRun, only } = report.outcome.coverage;
   if (!wasSearched || unfinishedFindings.length + notRun.length > 0) return [];
   if (otherwise !== undefined) return [line('change', 'neutral', said`Change first: ${otherwise}.`)];
   const isSound = report.faults.every((row) => harmOf(row, report) <= HARM.outage && !isUnmeasured(row));
   const isComplete = only === null && partlyRun.length === 0 && report.outcome.scope.omissions.length === 0;
-  if (!isSound || !isComplete) return [line('change', 'neutral', said`No finding proposes a change.`)];
+  if (!isSound || !isComplete || findings.some(({ id }) => id.startsWith('unexplained-')))
+    return [line('change', 'neutral', said`No finding proposes a change.`)];
   return findings.some(({ id }) => id === 'single-node')
     ? [line('change', 'good', said`Nothing to change, unless Redis must keep serving while this one server is down.`)]
     : [line('change', 'good', said`Nothing to change.`)];
@@ -253,7 +256,6 @@ const changeOf = (finding: Finding, { faults }: CheckReport): Said => {
       : isUsable(mend)
         ? said`Change first: ${instruction} [${id}].`
         : said`Change first: ${instruction} [${id}], which was not simulated.`;
-  if (kind === 'rejected') return said`${change} The second change alone is rejected, because ${phrase}.`;
   const sentence = row === undefined ? change : said`${change} It helps if ${faultClause(row)}.`;
   if (!isUsable(mend) || mend.rollout?.safety === 'direct') return sentence;
   return said`${sentence} Read its rollout before you deploy it.`;

@@ -6,9 +6,9 @@ import { type Phrase, type Wording, phrase } from '../../../sim/text/phrase.ts';
 import { duration, extentPhrase } from '../../../sim/text/wording.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type FailureFault, RESTART_MS } from '../failures.ts';
-import { dataNodesOf, sentinelsOf, isAssumedUnsupervised } from '../findings/proofs.ts';
 import type { CheckRow } from '../table.ts';
 import { HARM, downtimeHarm } from './harms.ts';
+import { dataNodesOf, sentinelsOf, isAssumedUnsupervised } from '../../../sim/importers/roles.ts';
 
 const WHOLE_SECONDS_FROM = 10;
 const MINUTES_FROM_SECONDS = 180;
@@ -85,6 +85,12 @@ export const outageWords = (row: CheckRow, topology: Topology): Said | null => {
     return value.totalMs <= discardedMs ? null : said`for ${roughly(value.totalMs - discardedMs)}`;
   if (value.recovery === 'afterRepair') return said`while that lasts`;
   return needsOperator(row, topology) ? said`until someone steps in` : said`to the end of the run`;
+};
+
+/** `writes fail for 24 s`. */
+export const failingWords = (row: CheckRow, topology: Topology): Said | null => {
+  const [outage, app] = [outageWords(row, topology), row.outcome.application];
+  return outage && (app === null ? said`writes fail ${outage}` : said`the writes of ${app} fail ${outage}`);
 };
 
 /** For the column "data lost". */

@@ -11,7 +11,6 @@ import { scenarioCalled, withinOf } from '../../check/caseScenario.ts';
 import { type LoadOptions, checkDeployment, loadDeployment } from '../../check/checkDeployment.ts';
 import { checkDocument } from '../../check/checkDocument.ts';
 import type { PlacedApp } from '../../check/failures.ts';
-import type { Deployment } from '../../check/findings/fixes.ts';
 import { appsOf, placedIn, servicesIn } from '../options/appFlags.ts';
 import { type AppSpec, instanceNames } from '../../node/app/appSpec.ts';
 import { type CheckFlags, type CheckOptions, parseCheckFlags } from '../options/checkOptions.ts';
@@ -52,6 +51,7 @@ import { unreadOverride } from '../ci/findDeployment.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 import { checkBinaryNames } from '../../node/binary/binaries.ts';
 import { NOTHING_OWN, type OwnModules } from '../../node/runner/ownModules.ts';
+import type { Deployment } from '../../../sim/importers/fix/withFix.ts';
 
 /** Returns the exit status. Rejects with `ConfigError` or `ScenarioError` for invalid usage and unreadable input. */
 export const checkCommand = async (named: readonly string[], given: CheckFlags): Promise<number> => {

@@ -13,6 +13,7 @@ import type { Written } from './fixedFiles.ts';
 import { fixedText } from './fixedText.ts';
 import type { CheckResults } from '../output/jsonDocuments.ts';
 import { shortReport } from './shortReport.ts';
+import { listed } from '../../../sim/text/wording.ts';
 
 export interface Printed extends DeploymentCheck {
   readonly opening: readonly OpeningLine[];
@@ -98,6 +99,7 @@ const partsOf = (style: Style, result: Printed, detail: Detail): readonly string
         ...faultsText(style, report, true),
         worst(style, faults, show),
         notRunText(style, report),
+        inherentText(style, report),
         findings.length === 0 ? '' : findingsText(style, findings, result.locate),
         fixedText(style, result),
         lastLines,
@@ -111,6 +113,12 @@ const partsOf = (style: Style, result: Printed, detail: Detail): readonly string
       ];
   }
 };
+
+const inherentText = (style: Style, { inherent = [] }: CheckReport): string =>
+  inherent
+    .map(({ phrase, faults }) => `${worded(phrase)} (${worded(listed(faults))})`)
+    .map((harm) => wrap(style, say`Inherent in such a deployment: ${harm}.`, 2))
+    .join('\n');
 
 const QUALIFYING: readonly CheckTopic[] = ['coverage', 'omissions'];
 /** What the table has no column for, and only those who asked for it get. */

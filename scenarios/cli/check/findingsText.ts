@@ -4,6 +4,9 @@ import { type FixWords, fixWords, severityLabel } from '../../check/findings/fix
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Colours, type Style, wrap } from '../../node/io/tables.ts';
 import type { Location } from '../ci/locations.ts';
+import { listed } from '../../../sim/text/wording.ts';
+
+const FAULTS_MAX = 8;
 
 /** The lines that a finding is about. */
 export type Locate = (finding: Finding) => readonly Location[];
@@ -12,11 +15,13 @@ export const findingsText = (style: Style, findings: readonly Finding[], locate:
   `${style.colours.bold(say`Findings (each reproduced in a run)`)}\n${findings.map((finding) => findingText(style, finding, locate)).join('\n\n')}`;
 
 /** Why `--fix` does not write some fixes. */
-export const rejectedLines = (findings: readonly Finding[]): readonly string[] =>
-  findings.flatMap(({ id, mend }) =>
+export const unwrittenLines = (findings: readonly Finding[]): readonly string[] =>
+  findings.flatMap(({ id, mend, phrases = {} }) =>
     mend?.decision?.kind === 'rejected'
       ? [say`The fix for ${id} is rejected, because ${worded(mend.decision.phrase)}`]
-      : [],
+      : mend?.isManual === true
+        ? [say`The fix for ${id} must be made by hand: ${inTheirWords(mend.instruction ?? mend.change, phrases)}`]
+        : [],
   );
 
 /** `compose.yaml:3, :13`. */
@@ -37,13 +42,14 @@ export const findingText = (style: Style, finding: Finding, locate: Locate): str
   const { says, proof, mend, phrases = {} } = finding;
   const { colours } = style;
   const words = (line: string): string => inTheirWords(line, phrases);
-  const diff = mend?.verified === true ? (mend.diff ?? '').replace(/\n$/, '').split('\n') : [];
+  const diff = mend?.verified === true && !mend.isManual ? (mend.diff ?? '').replace(/\n$/, '').split('\n') : [];
   return [
     titleText(style, finding),
     ...[
       words(says),
       say`Location: ${placesText(locate(finding))}`,
       say`Evidence: ${words(proof.failure)}, seed ${proof.seed}: ${words(proof.evidence)} (${proof.bad} of ${proof.runs} {4|run|runs})`,
+      ...(finding.covers === undefined ? [] : [say`Faults: ${worded(listed(finding.covers, FAULTS_MAX))}`]),
     ].map((line) => indented(style, line, 4)),
     fixText(style, fixWords(finding), 4),
     ...diff.map((line) => `      ${diffLine(colours, line)}`.trimEnd()),

@@ -4,15 +4,15 @@ import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } 
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type ChangedFile, unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
-import { type DeploymentCheck } from '../../check/checkDeployment.ts';
-import { type Deployment, changedFiles, newPlaceFile } from '../../check/findings/fixes.ts';
+import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import { rolloutWords, isUsable } from '../../check/findings/fixWords.ts';
 import { pathFrom } from '../../node/io/files.ts';
 import { say } from '../../node/io/language.ts';
 import { checkOutput, writeTextFiles } from '../../node/io/outputs.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { styleFor } from '../../node/io/tables.ts';
-import { fixText, rejectedLines } from './findingsText.ts';
+import { fixText, unwrittenLines } from './findingsText.ts';
+import { type Deployment, changedFiles, newPlaceFile } from '../../../sim/importers/fix/withFix.ts';
 
 /** Where the results of `--fix` go. */
 export interface FixTargets {
@@ -50,11 +50,11 @@ export const fixTargets = (files: readonly string[], place: string | null): FixT
 /** Writes all of the files or none. */
 export const writeFixed = (before: Deployment, result: DeploymentCheck, targets: FixTargets): Written => {
   const { fixed, report } = result;
-  const findings = result.findings.filter(({ mend }) => isUsable(mend));
+  const findings = result.findings.filter(({ mend }) => isUsable(mend) && !mend.isManual);
   // On the other stream: a JSON document is alone on its own.
   const warn = (line: string): void => void process.stderr.write(`faultline: ${line}\n`);
   if (fixed === null) {
-    const rejected = rejectedLines(result.findings);
+    const unwritten = unwrittenLines(result.findings);
     const isOutOfTime =
       [...(report.leftOut ?? []), ...report.outcome.coverage.unfinishedFindings].length > 0 ||
       findings.some(({ mend }) => mend?.rollout === undefined);
@@ -67,9 +67,9 @@ export const writeFixed = (before: Deployment, result: DeploymentCheck, targets:
       warn(
         say`--fix: no fix can be applied without a migration; nothing was written. Add --migrate to write them anyway`,
       );
-    else if (rejected.length > 0) warn(say`--fix: every fix is rejected; nothing was written`);
+    else if (unwritten.length > 0) warn(say`--fix: every fix is rejected or must be made by hand; nothing was written`);
     else if (report.unserved === undefined) warn(say`--fix: no fix was found for these files; nothing was written`);
-    for (const line of rejected) warn(line);
+    for (const line of unwritten) warn(line);
     return NOTHING_WRITTEN;
   }
   const changed = changedFiles(before, fixed.deployment, targets.place);

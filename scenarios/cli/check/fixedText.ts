@@ -6,7 +6,7 @@ import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, table, toned, wrap } from '../../node/io/tables.ts';
 import type { Printed } from './checkText.ts';
 import { countsText, downtimeText, lossText, verdictText } from './faultsText.ts';
-import { fixText, rejectedLines } from './findingsText.ts';
+import { fixText, unwrittenLines } from './findingsText.ts';
 
 type Fixed = NonNullable<Printed['fixed']>;
 
@@ -80,7 +80,7 @@ const appliedText = (
   { findings, written: { patch }, requirementSearch }: Printed,
   { included, rollout }: Fixed,
 ): readonly string[] => {
-  const others = findings.filter(({ id, mend }) => isUsable(mend) && !included.includes(id));
+  const others = findings.filter(({ id, mend }) => isUsable(mend) && !mend.isManual && !included.includes(id));
   const lines = [
     ...(included.length === 0 ? [] : [say`Included: ${included.join(', ')}`]),
     ...(requirementSearch?.added ?? []).map(({ phrase }) => say`Added for the requirements: ${worded(phrase)}`),
@@ -89,7 +89,7 @@ const appliedText = (
       : [
           say`Not included, because no safe rollout was found (--migrate includes them): ${others.map(({ id }) => id).join(', ')}`,
         ]),
-    ...rejectedLines(findings),
+    ...unwrittenLines(findings),
   ];
   return [
     ...lines.map((line) => indent(wrap(style, line, 2))),

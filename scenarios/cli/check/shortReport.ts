@@ -7,7 +7,7 @@ import { groupBy } from '../../../sim/groupBy.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { unmodelledPhrases } from '../../../sim/text/wording.ts';
 import { type Finding, inReadingOrder } from '../../check/findings/finding.ts';
-import { cautionWords, decisionWords, instructionWords, isUsable, isInVain } from '../../check/findings/fixWords.ts';
+import { cautionWords, decisionWords, instructionWords, isUsable } from '../../check/findings/fixWords.ts';
 import { rankedRows } from '../../check/summary/harms.ts';
 import { type CheckReport, shownNameOf } from '../../check/table.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
@@ -60,13 +60,15 @@ export const shortReport = (given: Style, result: Printed, more: readonly string
   return [...parts, ...more, last.join('\n')];
 };
 
-const findingText = (style: Style, finding: Finding, { locate }: Printed, isWhole: boolean): string => {
+const findingText = (style: Style, finding: Finding, { locate, findings }: Printed, isWhole: boolean): string => {
   const { id, says, severity = 'medium', isAdvisory, mend, phrases = {} } = finding;
   const label = `${severityText(style.colours, severity)}${isAdvisory === true ? ` ${say`(advisory)`}` : ''}`;
   const places = placesText(locate(finding), PLACES_MAX);
-  const reason = finding.first === undefined ? decisionWords(mend) : null;
-  const fix = [worded(instructionWords(finding)), ...(reason === null ? [] : [worded(reason)])].join(' ');
-  const title = isUsable(mend) ? say`fix: ${fix}` : isInVain(mend) ? say`tried: ${fix}` : say`suggestion: ${fix}`;
+  const reason = finding.first === undefined ? decisionWords(finding) : null;
+  const same = inReadingOrder(findings).find((other) => mend !== null && other.mend?.change === mend.change) ?? finding;
+  const own = [worded(instructionWords(finding)), ...(reason === null ? [] : [worded(reason)])].join(' ');
+  const fix = same === finding ? own : say`the same as for ${same.id}`;
+  const title = isUsable(mend) ? say`fix: ${fix}` : mend !== null ? say`tried: ${fix}` : say`suggestion: ${fix}`;
   const problem = `${label}: ${inTheirWords(says, phrases)} ${style.colours.bold(`[${id}]`)}`;
   if (!isWhole) return wrap(style, `${problem} --> ${places}; ${title}`, 2);
   return [
@@ -124,7 +126,9 @@ const nextLines = (style: Style, { report, findings, again }: Printed): readonly
       : `${purpose} ${again} \\\n  ${flags}`;
   };
   return [
-    ...(first === undefined ? [] : [command(say`Diff and rollout:`, `--finding ${first.id}`)]),
+    ...(first === undefined
+      ? []
+      : [command(first.mend?.isManual ? say`Cost and rollout:` : say`Diff and rollout:`, `--finding ${first.id}`)]),
     ...(row === undefined
       ? []
       : [command(say`Worst run:`, `--show ${quoteArgument(shownNameOf(row))} --seed ${row.seed}`)]),

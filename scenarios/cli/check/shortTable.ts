@@ -1,6 +1,6 @@
 /** The table of faults in the default report of a check. */
 import type { Topology } from '../../../sim/topology/topology.ts';
-import { type HarmWords, bySubject, faultLines, survivedWords, withoutLine } from '../../check/summary/faultLines.ts';
+import { type HarmWords, bySubject, faultLines, closingWords, withoutLine } from '../../check/summary/faultLines.ts';
 import { type CheckReport, runsIn } from '../../check/table.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, table, wrap } from '../../node/io/tables.ts';
@@ -22,11 +22,11 @@ export const shortTable = (style: Style, report: CheckReport, topology: Topology
     ]),
   ]);
   const unshown = faults.length - withoutLine(faults, lines.slice(ROWS_MAX)).length;
-  const survived = survivedWords(withoutLine(faults, lines), report);
+  const closing = closingWords(withoutLine(faults, lines), report, topology);
   const rest = [
     say`${faults.length} {0|fault|faults} in ${runsIn(faults)} {1|run|runs}.`,
     ...(unshown === 0 ? [] : [say`--verbose shows ${unshown} more that do harm.`]),
-    ...(survived === null ? [] : [worded(survived)]),
+    ...closing.map((sentence) => worded(sentence)),
   ].join(' ');
   return [
     ...(head === undefined ? [] : [table(style, [head[0] ?? '', 'data lost', 'writes fail'], body, EVENTS_WIDTH)]),

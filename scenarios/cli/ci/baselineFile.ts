@@ -70,7 +70,7 @@ export const inputsOf = (
     ...proxiesWithoutOrigins(topology),
     omissions: topology.omissions?.map(({ name }) => name),
   };
-  const { unfinishedFindings } = report.outcome.coverage;
+  const { unfinishedFindings, untestedFindings = [] } = report.outcome.coverage;
   return {
     fingerprint: apps.length > 0 ? null : createHash('sha256').update(JSON.stringify(model)).digest('hex'),
     firstSeed,
@@ -80,7 +80,7 @@ export const inputsOf = (
         ? []
         : rulesFor(report.isCache === true)
             .map(({ id }) => id)
-            .filter((id) => !unfinishedFindings.includes(id)),
+            .filter((id) => ![...unfinishedFindings, ...untestedFindings].includes(id)),
   };
 };
 

@@ -7,7 +7,6 @@
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { type Scope, type Statement, statement } from '../../../sim/outcome/outcome.ts';
-import { compareSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
 import { amountText, duration, listed, rateText } from '../../../sim/text/wording.ts';
 import { SPEED_NAMES } from '../../../sim/topology/size.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
@@ -19,12 +18,13 @@ import {
   type EarlierRows,
   type RowChange,
   TOLERANCE,
-  downtimeRank,
   faultKindOf,
   rowChanges,
   worstRows,
 } from '../../check/rowChanges.ts';
 import { violatesOnlyUnknown } from './knownChecks.ts';
+import { byHarm } from '../../check/rowLabels.ts';
+import { UNEXPLAINED } from '../../check/findings/unexplained.ts';
 
 /** A regression or an improvement. Its text continues "This change …". */
 export interface Change extends Statement {
@@ -109,7 +109,7 @@ const compareKnown = (baseline: Baseline, present: Present): Comparison => {
     };
   }
   const { compared, ...faults } = compareFaults(baseline, present.report);
-  const parts = [compareRequirements(baseline, present), compareFindings(baseline, present), faults];
+  const parts = [compareRequirements(baseline, present), compareFindings(baseline, present, faults), faults];
   const regressions = parts.flatMap((part) => part.regressions);
   const improvements = parts.flatMap((part) => part.improvements);
   const gaps = parts.flatMap((part) => part.gaps);
@@ -219,14 +219,22 @@ const sizeGaps = (then: Scope['size'], now: Scope['size']): readonly Gap[] => {
   return gap('size', speeds, said`These speeds differ from those of the baseline, which can change results`);
 };
 
-const byHarm = (left: CheckRow, right: CheckRow): number =>
-  compareSeverity(lossSeverity(right.outcome.data), lossSeverity(left.outcome.data)) ||
-  compareSeverity(downtimeRank(right), downtimeRank(left));
+/** Whether the faults that a finding covers did as much harm in the baseline, which then only lacked a name for it. */
+const isOldHarm = ({ covers = [] }: Finding, { report, inputs }: Baseline, { regressions }: Part): boolean => {
+  // Releases without this finding could overlook any harm, also that of a fault which their table lacks.
+  const mayOverlook = !inputs.known.includes(UNEXPLAINED.loss.id);
+  return (
+    covers.some((name) => mayOverlook || report.faults.some(({ cell }) => cell === name)) &&
+    !regressions.some(({ subject }) => covers.includes(subject))
+  );
+};
 
-const compareFindings = (baseline: Baseline, { findings, accepted, inputs }: Present): Part => {
+const compareFindings = (baseline: Baseline, { findings, accepted, inputs }: Present, faults: Part): Part => {
   const ids = findings.map(({ id }) => id);
   const counted = findings.filter(({ isAdvisory }) => isAdvisory !== true).map(({ id }) => id);
-  const fresh = counted.filter((id) => !baseline.findings.includes(id) && !accepted.includes(id));
+  const added = counted.filter((id) => !baseline.findings.includes(id) && !accepted.includes(id));
+  const renamed = findings.flatMap((one) => (added.includes(one.id) && isOldHarm(one, baseline, faults) ? one.id : []));
+  const fresh = added.filter((id) => !renamed.includes(id));
   const gone = baseline.findings.filter((id) => !ids.includes(id));
   const wasSought = (id: string): boolean => baseline.inputs.rules.includes(id);
   const isSought = (id: string): boolean => inputs.rules.includes(id);
@@ -245,6 +253,7 @@ const compareFindings = (baseline: Baseline, { findings, accepted, inputs }: Pre
         fresh.filter((id) => !wasSought(id)),
         said`Not compared, because the baseline did not look for these findings`,
       ),
+      ...gap('findings', renamed, said`New findings for harms that the baseline already has`),
       ...(inputs.rules.length === 0 && baseline.inputs.rules.length > 0
         ? [{ kind: 'findings' as const, names: gone, ...skipped }]
         : []),

@@ -9,7 +9,7 @@ import { type Said, said } from '../../../engine/core/said.ts';
 import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
 import { listed } from '../../../sim/text/wording.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
-import { FINDING_SEVERITIES, type Finding, type FindingSeverity } from '../../check/findings/finding.ts';
+import { type Finding, type FindingSeverity, urgencyOf } from '../../check/findings/finding.ts';
 import { FINDING_RULES, isAdvisory } from '../../check/findings/findingRules.ts';
 import { type Baseline, type CheckInputs, inputsOf } from './baselineFile.ts';
 import { type Comparison, compareChecks } from './compareChecks.ts';
@@ -62,10 +62,8 @@ export interface Gate {
 
 const severityOf = (id: string): FindingSeverity => FINDING_RULES.find((rule) => rule.id === id)?.severity ?? 'high';
 
-const rankOf = (severity: FindingSeverity): number => FINDING_SEVERITIES.indexOf(severity);
-
 const reaches = (severity: FindingSeverity, failOn: FindingSeverity | null): boolean =>
-  failOn !== null && rankOf(severity) <= rankOf(failOn);
+  failOn !== null && urgencyOf(severity) <= urgencyOf(failOn);
 
 /** Judges a finished check. `asked`: the options that it ran with. */
 export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOptions, rules: GateRules): Gate => {
@@ -91,7 +89,7 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
       const fails = isCovered ? regressed('finding').includes(id) : reason === null && reaches(severity, failOn);
       return { finding, severity, accepted: reason, fails: fails && finding.isAdvisory !== true };
     })
-    .sort((left, right) => rankOf(left.severity) - rankOf(right.severity));
+    .sort((left, right) => urgencyOf(left.severity) - urgencyOf(right.severity));
   const isUnmet = required?.ok === false;
   const failsRequirements = isUnmet && (comparison === null || regressed('requirement').length > 0);
   const violating = report.faults

@@ -103,7 +103,9 @@ const findingBlocks = ({ judged, locations }: Diagnostic): readonly string[] => 
     ]),
     ...folded('Evidence, fix and rollout', [
       bullets(findingDetails(finding)),
-      finding.mend?.verified === true ? fenced((finding.mend.diff ?? '').trimEnd(), 'diff') : '',
+      finding.mend?.verified === true && !finding.mend.isManual
+        ? fenced((finding.mend.diff ?? '').trimEnd(), 'diff')
+        : '',
     ]),
   ];
 };

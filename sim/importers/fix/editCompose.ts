@@ -12,14 +12,21 @@ import {
   variableName,
 } from './editContainer.ts';
 import { editResolver } from './editResolver.ts';
-import { type Fix, PASSWORD_VARIABLE, memoryQuantity } from './fix.ts';
+import { type Fix, PASSWORD_VARIABLE, memoryQuantity, monitoredNames } from './fix.ts';
+import { serviceOf } from '../roles.ts';
+import { allProcesses } from '../../topology/proxies.ts';
+import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 
 /** Compose refuses to start while the variable is not set. */
 const PASSWORD = `\${${PASSWORD_VARIABLE}:?}`;
 
-/** `primaries`: see `editSentinel`. False if the change is impossible in these services. */
-export const editCompose = (services: readonly Service[], fix: Fix, primaries: readonly string[]): boolean => {
-  const withRole = (role: Role): readonly Service[] => services.filter((service) => rolesOf(service).includes(role));
+/** `topology` says what each service runs; without it, its command does. False if the change is impossible. */
+export const editCompose = (services: readonly Service[], fix: Fix, topology: Topology | undefined): boolean => {
+  const primaries = monitoredNames(topology?.processes ?? []);
+  const runs = ({ name }: Service, kind: ProcessSpec['kind']): boolean | undefined =>
+    topology && allProcesses(topology).some((process) => process.kind === kind && serviceOf(process) === name);
+  const withRole = (role: Role): readonly Service[] =>
+    services.filter((service) => runs(service, role === 'data' ? 'redis' : role) ?? rolesOf(service).includes(role));
   const [data, sentinels] = [withRole('data'), withRole('sentinel')];
   const servers = [...new Set([...data, ...sentinels])];
   switch (fix.kind) {
@@ -39,7 +46,7 @@ export const editCompose = (services: readonly Service[], fix: Fix, primaries: r
     case 'replicas':
       return scale(data.filter(isReplica), fix.count);
     case 'restart':
-      return each(servers, (service) =>
+      return each([...servers, ...services.filter((service) => runs(service, 'proxy'))], (service) =>
         service.at('deploy', 'restart_policy').has()
           ? service.at('deploy', 'restart_policy', 'condition').set([], 'any')
           : service.at('restart').set([], 'unless-stopped'),

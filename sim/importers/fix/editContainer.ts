@@ -151,8 +151,8 @@ const inVariable = (container: Container, name: string): Arguments => {
 
 const inCommand = (container: Container, role: Role): readonly Arguments[] => {
   const { entrypoint, command, image } = container;
-  if (commandOf(container).length === 0)
-    return [{ words: [], set: (option) => command.set([], withArguments([`${image?.product}-server`], option)) }];
+  if (commandOf(container).length === 0 && image !== null)
+    return [{ words: [], set: (option) => command.set([], withArguments([`${image.product}-server`], option)) }];
   const isDirect = startsDirectly(container) || commandOf(container).some((word) => /^\S*\/run\.sh$/.test(word));
   return isDirect ? [inPart(argumentsOf(command).length > 0 ? command : entrypoint)] : inScripts(container, role);
 };

@@ -24,9 +24,9 @@ import { editOperated, isOperated } from './editOperated.ts';
 import { editPods } from './editPods.ts';
 import { editRelease } from './editRelease.ts';
 import { manifestEdits } from './manifestEdits.ts';
-import { type Fix, directiveOfFix } from './fix.ts';
+import { type Fix, directiveOfFix, monitoredNames } from './fix.ts';
 import { pairLines } from './pairLines.ts';
-import { monitoredNames, takesEffect } from './takesEffect.ts';
+import { takesEffect } from './takesEffect.ts';
 import { ValuesEdit } from './valuesEdit.ts';
 import { YamlEdit } from './yamlEdit.ts';
 
@@ -115,7 +115,7 @@ const editYaml = (
   };
   const inValuesOrCompose = (): boolean => {
     const chart = findChart(readValues(files), wanted);
-    if (chart === null) return editCompose(servicesOf(projectsOf(files, {}), editOf), fix, primaries);
+    if (chart === null) return editCompose(servicesOf(projectsOf(files, {}), editOf), fix, topology);
     const sources = files.map((one) => ({ edit: editOf(one.file), tree: readValues([one]).tree }));
     const target = sources.findLast(({ tree }) => entryAt(tree, chart.place.rootPath) !== null) ?? sources.at(-1);
     const located = sources.map(({ edit, tree }) => ({ tree, at: (path: readonly string[]) => edit.at(...path) }));
@@ -152,14 +152,3 @@ export const editsOf = (before: readonly DeploymentFile[], after: readonly Deplo
         : [{ file, line: number + 1, text: line.trim(), indent: line.length - line.trimStart().length }],
     );
   });
-
-/** The text of a placement file. */
-export const placementText = ({ machines, zones }: Extract<Fix, { kind: 'place' }>): string => {
-  const section = (name: string, entries: Readonly<Record<string, readonly string[]>>): string =>
-    Object.keys(entries).length === 0
-      ? ''
-      : `${name}:\n${Object.entries(entries)
-          .map(([key, values]) => `  ${key}: [${values.join(', ')}]\n`)
-          .join('')}`;
-  return `${section('machines', machines)}${section('zones', zones)}`;
-};

@@ -1,7 +1,8 @@
-/** A change to a deployment as data, whatever file and key it needs. `editFiles.ts` makes it in each kind of file. */
+/** A change to a deployment as data, whatever file and key it needs. `withFix.ts` makes it in the model and the files. */
 import { configName, roleOfWord } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, MS_PER_SECOND } from '../../../engine/core/units.ts';
+import type { ProcessSpec } from '../../topology/topology.ts';
 
 export type Fix =
   /** A directive for every data node: `['min-replicas-to-write', '1']`. */
@@ -15,8 +16,8 @@ export type Fix =
   | { readonly kind: 'sentinels'; readonly count: number; readonly quorum: number }
   /** The number of replicas of the primary. */
   | { readonly kind: 'replicas'; readonly count: number }
-  /** The restart policy. */
-  | { readonly kind: 'restart' }
+  /** The restart policy, or a supervisor for servers outside containers. */
+  | { readonly kind: 'restart'; readonly isSupervisor?: true }
   /**
    * Puts the data directory of every data node on a volume: the one that is mounted at `mount`, or a new one.
    * `directory`: where the data is, if the image's default may not apply.
@@ -50,6 +51,10 @@ export type Fix =
 /** Where a Compose file gets a new password from, and where a chart does. */
 export const PASSWORD_VARIABLE = 'REDIS_PASSWORD';
 export const PASSWORD_SECRET = 'redis-password';
+
+export const distinctFixes = (fixes: readonly Fix[]): readonly Fix[] => [
+  ...new Map(fixes.map((fix) => [JSON.stringify(fix), fix])).values(),
+];
 
 const OUTPUT_LIMIT = 'client-output-buffer-limit';
 
@@ -93,6 +98,28 @@ export const withLine = (lines: readonly string[], words: readonly string[]): re
   return index < 0 ? [...lines, words.join(' ')] : lines.with(index, words.join(' '));
 };
 
+/** The names of the primaries that the sentinels monitor. */
+export const monitoredNames = (processes: readonly ProcessSpec[]): readonly string[] => [
+  ...new Set(
+    processes.flatMap(({ directives }) =>
+      directives.flatMap(([word, option, name = '']) =>
+        word === 'sentinel' && option?.toLowerCase() === 'monitor' ? [name] : [],
+      ),
+    ),
+  ),
+];
+
+/** The text of a placement file. */
+export const placementText = ({ machines, zones }: Extract<Fix, { kind: 'place' }>): string => {
+  const section = (name: string, entries: Readonly<Record<string, readonly string[]>>): string =>
+    Object.keys(entries).length === 0
+      ? ''
+      : `${name}:\n${Object.entries(entries)
+          .map(([key, values]) => `  ${key}: [${values.join(', ')}]\n`)
+          .join('')}`;
+  return `${section('machines', machines)}${section('zones', zones)}`;
+};
+
 /** `24Gi` or `512Mi`, as Kubernetes writes it. */
 export const memoryQuantity = (bytes: number): string => {
   const mebibytes = Math.ceil(bytes / BYTES_PER_MIB);
@@ -117,8 +144,9 @@ export const describeFix = (fix: Fix): Sentence => {
     case 'replicas':
       return said`${fix.count} replicas`;
     case 'restart':
-      return said`restart policy unless-stopped`;
+      return fix.isSupervisor ? said`a supervisor` : said`restart policy unless-stopped`;
     case 'volume':
+      if (fix.directory === '/') return said`${said`a volume for the data directory`}; ${'dir /data'}`;
       return fix.mount === undefined ? said`a volume for the data directory` : `dir ${fix.mount}`;
     case 'password':
       return said`a password`;
@@ -199,7 +227,8 @@ const costOfDirective = ([name = '', value = '']: readonly string[]): Sentence =
   if (name === 'min-replicas-to-write') return said`The primary rejects writes while no replica is connected.`;
   if (name === 'min-replicas-max-lag')
     return said`The primary rejects writes whenever its replicas have been silent for over ${value} s, even if they are only busy.`;
-  if (name === 'appendfsync') return said`Every write waits for the disk.`;
+  if (name === 'appendfsync')
+    return value === 'always' ? said`Every write waits for the disk.` : said`A slow disk can delay writes.`;
   if (name === 'maxmemory-policy') return said`A server that is full rejects writes instead of evicting keys.`;
   if (name === 'cluster-node-timeout')
     return said`A failover begins after about ${Number(value) / MS_PER_SECOND} s without a reply, whether the primary is down or only busy.`;

@@ -2,11 +2,11 @@
 import { type Sentence, allOf, said } from '../../../engine/core/said.ts';
 import { type Fix, describeFix } from './fix.ts';
 
-/** Further changes are left to the diff. */
 const NAMED_MAX = 2;
 
-export const instructionOfFixes = (fixes: readonly Fix[]): Sentence =>
-  fixes.length > NAMED_MAX
+/** A long list of changes is left to the diff, if there is one. */
+export const instructionOfFixes = (fixes: readonly Fix[], hasDiff: boolean = false): Sentence =>
+  hasDiff && fixes.length > NAMED_MAX
     ? said`${allOf(fixes.slice(0, 1).map(instructionOf))}, and the settings in the diff`
     : fixes.map(instructionOf).reduce((first, second) => said`${first}; also ${second}`);
 
@@ -19,8 +19,11 @@ const instructionOf = (fix: Fix): Sentence => {
     case 'replicas':
       return said`run ${fix.count} replicas`;
     case 'restart':
-      return said`set ${'restart: unless-stopped'}`;
+      return fix.isSupervisor
+        ? said`run the servers under a supervisor, such as systemd with Restart=always`
+        : said`set ${'restart: unless-stopped'}`;
     case 'volume':
+      if (fix.directory === '/') return instructionOfFixes([{ kind: 'volume' }, { kind: 'volume', mount: '/data' }]);
       return fix.mount === undefined ? said`mount a volume on the data directory` : said`set ${describeFix(fix)}`;
     case 'resolver':
       return said`set ${'dns_opt ndots:1'} and no search domain`;

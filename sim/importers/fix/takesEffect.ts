@@ -1,21 +1,18 @@
-/** Confirms a changed setting in the imported deployment, since files that a fix cannot see may override it. */
+/** Confirms that edited files import as the fixed model. An editor may miss a server, or other files may override it. */
 import { configName } from '../../../engine/index.ts';
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';
-import { type Fix, directiveOfFix, sentinelOptionOf } from './fix.ts';
+import { type Fix, directiveOfFix, monitoredNames, sentinelOptionOf } from './fix.ts';
+import { applyFix } from './applyFix.ts';
 
-/** The names of the primaries that the sentinels monitor. */
-export const monitoredNames = (processes: readonly ProcessSpec[]): readonly string[] => [
-  ...new Set(
-    processes.flatMap(({ directives }) =>
-      directives.flatMap(([word, option, name = '']) =>
-        word === 'sentinel' && option?.toLowerCase() === 'monitor' ? [name] : [],
-      ),
-    ),
-  ),
-];
+/** `before`, `after`: the imports of the files without and with the edit. */
+export const takesEffect = (fix: Fix, before: Topology, after: Topology): boolean =>
+  after.processes.length >= before.processes.length &&
+  (after.processes.some((process) => wantedOf(fix, process).length > 0)
+    ? hasSetting(fix, before, after)
+    : JSON.stringify(applyFix(after, fix) ?? after) === JSON.stringify(after));
 
 /** Whether every server that the fix concerns has the new value, and has kept its other directives. */
-export const takesEffect = (fix: Fix, before: Topology, after: Topology): boolean =>
+const hasSetting = (fix: Fix, before: Topology, after: Topology): boolean =>
   after.processes.every((process) => {
     const wanted = wantedOf(fix, process);
     const lines = linesOf(process);

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { editFiles, editsOf, placementText } from '../../../../../sim/importers/fix/editFiles.ts';
+import { editFiles, editsOf } from '../../../../../sim/importers/fix/editFiles.ts';
 import type { Fix } from '../../../../../sim/importers/fix/fix.ts';
+import { placementText } from '../../../../../sim/importers/fix/fix.ts';
 
 const edited = (file: string, text: string, fix: Fix): string | null =>
   editFiles([{ file, text }], fix)?.[0]?.text ?? null;

@@ -1,0 +1,55 @@
+/** Finds the causes of harms by experiment: each fault is repeated with the fixes that the rules propose for its harm. */
+import { type Fix, distinctFixes } from '../../../sim/importers/fix/fix.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import type { FaultTable } from '../faultTable.ts';
+import { HARM } from '../summary/harms.ts';
+import { rowOf } from '../table.ts';
+import { type Proposal, fixesOf } from './findingRules.ts';
+import { type Harm, isLessened, levelOf } from './harm.ts';
+
+type Causes = readonly Proposal[];
+
+/** Yields the sets to try, and gets the level of harm that each leaves. Returns the smallest of the best sets. */
+function* search(candidates: Causes): Generator<Causes, Causes, number> {
+  let [best, least]: [Causes, number] = [[], Infinity];
+  for (const set of [...candidates.map((one) => [one]), ...(candidates.length > 1 ? [candidates] : [])]) {
+    const level: number = least > HARM.small ? yield set : least;
+    if (level < least) [best, least] = [set, Math.max(level, HARM.small)];
+  }
+  for (const one of best.toReversed()) {
+    const rest = best.filter((other) => other !== one);
+    if (rest.length > 1 && (yield rest) <= least) best = rest;
+  }
+  // One rule's fix may include that of another.
+  const fixes = fixesOf(best);
+  return candidates.filter((one) => distinctFixes([...fixes, ...fixesOf([one])]).length === fixes.length);
+}
+
+/** A harm that the first seed shows needs no others. */
+const seedsFor = (harm: Harm): number =>
+  isLessened(harm, rowOf(harm.faultCase, harm.runs.slice(0, 1))) ? harm.row.runs : 1;
+
+/** For each harm, those of its candidates whose fixes lessen it most. A harm is missing if time ran out. */
+export const findCauses = async (
+  candidates: ReadonlyMap<Harm, Causes>,
+  table: FaultTable,
+  fixed: (fixes: readonly Fix[]) => Topology,
+): Promise<Map<Harm, Causes>> => {
+  const causes = new Map<Harm, Causes>();
+  let open = [...candidates].map(([harm, some]) => ({ harm, steps: search(some), level: Infinity }));
+  while (open.length > 0) {
+    const tried = open.flatMap(({ harm, steps, level }) => {
+      const { done, value } = steps.next(level);
+      if (done === true) causes.set(harm, value);
+      const { cell, race } = harm.row;
+      return done ? [] : [{ harm, steps, cell, race, topology: fixed(fixesOf(value)), seeds: seedsFor(harm) }];
+    });
+    const results = await table.repeat(tried);
+    open = tried.flatMap(({ harm, steps }, index) => {
+      const result = results[index] ?? 'unfinished';
+      if (typeof result === 'string') return result === 'absent' ? [{ harm, steps, level: HARM.none }] : [];
+      return [{ harm, steps, level: isLessened(harm, result.row) ? levelOf(result.row, harm.kind) : Infinity }];
+    });
+  }
+  return causes;
+};

@@ -1,0 +1,71 @@
+/**
+ * The harms of a table, which findings must cover.
+ *
+ * Always holds: in one kind of deployment, more harm from the same fault never has a lower severity.
+ */
+import { type Said, said } from '../../../engine/core/said.ts';
+import { failsOver, primariesOf } from '../../../sim/importers/roles.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Measured } from '../faultTable.ts';
+import { rowChanges } from '../rowChanges.ts';
+import { HARM, downtimeHarm, isLikely, isUnmeasured, lossHarm } from '../summary/harms.ts';
+import type { CheckRow } from '../table.ts';
+import type { FindingSeverity } from './finding.ts';
+
+/** The data loss or the downtime of one fault. */
+export interface Harm extends Measured {
+  readonly kind: 'loss' | 'downtime';
+  /** A member of `HARM`. */
+  readonly level: number;
+  readonly hitsPrimary: boolean;
+  /** Set if it is the downtime of a failed primary in a deployment that has no failover. */
+  readonly isByDesign: boolean;
+}
+
+export const levelOf = (row: CheckRow, kind: Harm['kind']): number => {
+  const { data, downtime, application } = row.outcome;
+  const [loss, outage] = [lossHarm(row), downtimeHarm(row)];
+  const isUnknown = kind === 'loss' ? !data.measured : !downtime.measured && application === null;
+  // What is unknown may be anything. A violated invariant fails the check by itself.
+  if (isUnknown && row.isUnsound !== true && Math.max(loss, outage) < HARM.outage) return HARM.outage;
+  return kind === 'loss' ? loss : outage;
+};
+
+/** In the order in which a sentence about the fault tells them. */
+export const harmsOf = (measured: Measured, topology: Topology, isCache: boolean): readonly Harm[] => {
+  const hit = measured.faultCase.failures.flatMap(({ component }) => component.processes);
+  const hitsPrimary = primariesOf(topology).some(({ name }) => hit.includes(name));
+  return (['loss', 'downtime'] as const).flatMap((kind) => {
+    const level = isCache && kind === 'loss' ? HARM.none : levelOf(measured.row, kind);
+    const isByDesign = kind === 'downtime' && level < HARM.endless && hitsPrimary && !failsOver(topology);
+    return level === HARM.none ? [] : [{ ...measured, kind, level, hitsPrimary, isByDesign }];
+  });
+};
+
+export const severityOf = ({ row, kind, level, isByDesign }: Harm): FindingSeverity => {
+  if (row.kinds.length > 1 || level <= HARM.slow || (level === HARM.loss && !isLikely(row))) return 'low';
+  if (level === HARM.long || isByDesign) return 'medium';
+  return kind === 'loss' && level >= HARM.wide && isLikely(row) ? 'critical' : 'high';
+};
+
+/** Whether the same fault does clearly less of this harm in `after`. */
+export const isLessened = ({ row, kind, level }: Harm, after: CheckRow): boolean =>
+  rowChanges(row, after, '').some((change) => change.kind === kind && change.direction === 'better') ||
+  (isUnmeasured(row) && !isUnmeasured(after) && levelOf(after, kind) < level);
+
+/** The harm in words, if every deployment of its kind has it. `isUnexplained`: no finding covers it. */
+export const inherentWords = (harm: Harm, isUnexplained: boolean): Said | null => {
+  const { row, kind, level, isByDesign } = harm;
+  if (level === HARM.small) return kind === 'loss' ? said`losing the last writes` : said`brief downtime`;
+  const ends = kind === 'downtime' && level < HARM.endless;
+  if (ends && row.isSharedHost === true) return said`downtime while the only host is off`;
+  if (ends && row.kinds.length > 1) return said`downtime during two faults at once`;
+  if (!isUnexplained) return null;
+  if (isByDesign) return said`downtime of a primary that nothing replaces`;
+  return isSplitBrain(harm) && severityOf(harm) === 'low' ? said`losing writes until a cut-off primary notices` : null;
+};
+
+export const isSplitBrain = ({ kind, row: { outcome } }: Harm): boolean =>
+  kind === 'loss' && outcome.data.measured && outcome.data.value.extent === 'isolated';
+
+export const isLostAtRestart = (harm: Harm): boolean => harm.kind === 'loss' && !isSplitBrain(harm);

@@ -1,0 +1,34 @@
+/** The findings for harms that no other rule accounts for, so that a missing rule hides nothing. */
+import { said } from '../../../engine/core/said.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import { faultClause, failingWords, lossClause } from '../summary/rowWords.ts';
+import type { FindingRule, Suspicion } from './finding.ts';
+import type { Harm } from './harm.ts';
+import { originsOf } from './proofs.ts';
+import { allProcesses } from '../../../sim/topology/proxies.ts';
+
+const rule = (id: string, harm: string): FindingRule => ({
+  id,
+  severity: 'high',
+  meaning: `A fault of the table causes ${harm} that no other finding accounts for, or that could not be measured.`,
+  fix: 'None is known. `--show FAULT` tells what happens.',
+  suspect: () => ({ says: '', where: [], mayCause: () => false, mend: null }),
+});
+
+export const UNEXPLAINED: Readonly<Record<Harm['kind'], FindingRule>> = {
+  loss: { ...rule('unexplained-loss', 'data loss'), severity: 'critical', isAboutLoss: true },
+  downtime: rule('unexplained-outage', 'downtime'),
+};
+
+export const unexplainedWords = ({ row, kind, faultCase }: Harm, topology: Topology): Partial<Suspicion> => {
+  const { data, downtime, lossCause, downtimeCause } = row.outcome;
+  const [measurement, cause] = kind === 'loss' ? [data, lossCause] : [downtime, downtimeCause];
+  const known = kind === 'loss' && data.measured ? lossClause(data.value) : (failingWords(row, topology) ?? '');
+  const harm = measurement.measured ? known : said`the harm could not be measured: ${measurement.reason.phrase}`;
+  const told = said`if ${faultClause(row)}, ${harm}`;
+  const hit = faultCase.failures.flatMap(({ component }) => component.machines);
+  return {
+    says: cause === undefined ? told : said`${told}: ${cause.phrase}`,
+    where: originsOf(allProcesses(topology).filter(({ machine }) => hit.includes(machine))),
+  };
+};

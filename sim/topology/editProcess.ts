@@ -1,0 +1,32 @@
+/** Changed copies of a process, for experiments and fixes. */
+import { configName } from '../../engine/index.ts';
+import type { ProcessSpec } from './topology.ts';
+
+export type Words = readonly string[];
+
+/** Edits the directives of a process, and those of its next definition. */
+export const editLines = (process: ProcessSpec, edit: (lines: readonly Words[]) => readonly Words[]): ProcessSpec => ({
+  ...process,
+  directives: edit(process.directives),
+  ...(process.next === undefined ? {} : { next: { ...process.next, directives: edit(process.next.directives) } }),
+});
+
+const beginsWith = ([name = '', ...rest]: Words, [wanted = '', ...others]: Words): boolean =>
+  configName(name.toLowerCase()) === configName(wanted) &&
+  others.every((word, index) => rest[index]?.toLowerCase() === word.toLowerCase());
+
+/** The last line that begins with these words counts, as in a configuration file. */
+export const lineOf = ({ directives }: Pick<ProcessSpec, 'directives'>, start: Words): Words | undefined =>
+  directives.findLast((words) => beginsWith(words, start));
+
+/** The new line takes the place of the last one with its `start`, since some directives must precede others. */
+export const withDirective = (process: ProcessSpec, start: Words, values: Words): ProcessSpec =>
+  editLines(process, (lines) => {
+    const index = lines.findLastIndex((words) => beginsWith(words, start));
+    return index < 0 ? [...lines, [...start, ...values]] : lines.with(index, [...start, ...values]);
+  });
+
+export const without = <Fields extends object>(fields: Fields, name: keyof Fields): Fields => {
+  const { [name]: _removed, ...rest } = fields;
+  return rest as Fields;
+};
