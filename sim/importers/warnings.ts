@@ -25,6 +25,11 @@ export class ImportError extends ScenarioError {
     super(message);
     this.warnings = warnings;
   }
+
+  /** An error of the same class with these warnings, and with `reword` applied to all its sentences. */
+  reworded(reword: (sentence: Sentence) => Sentence, warnings: readonly Sentence[]): ImportError {
+    return new ImportError(reword(this.said), warnings.map(reword));
+  }
 }
 
 const RECORDED_MAX = 10;
@@ -37,7 +42,9 @@ export const recording = <Result>(warnings: () => readonly Sentence[], load: () 
     if (!(error instanceof ScenarioError)) throw error;
     const all = [...warnings(), ...(error instanceof ImportError ? error.warnings : [])];
     const distinct = new Map(all.filter((one) => !isRoutine(one)).map((one) => [String(one), one]));
-    throw distinct.size === 0 ? error : new ImportError(error.said, [...distinct.values()].slice(0, RECORDED_MAX));
+    if (distinct.size === 0) throw error;
+    const kept = [...distinct.values()].slice(0, RECORDED_MAX);
+    throw error instanceof ImportError ? error.reworded((same) => same, kept) : new ImportError(error.said, kept);
   }
 };
 

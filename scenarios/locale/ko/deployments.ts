@@ -18,6 +18,7 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   'has a key that is not a plain string': '일반 문자열이 아닌 키가 있습니다',
 
   // Any deployment.
+  '{0} (fix: {1})': '{0} (수정: {1})',
   'no deployment file was given': '배포 파일이 지정되지 않았습니다',
   'more than {0} deployment files': '배포 파일이 {0}개를 넘습니다',
   '{0}: is specified twice': '{0}: 두 번 지정되었습니다',

@@ -11,6 +11,7 @@ import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
 import { Warnings, routine } from '../warnings.ts';
 import { type ValueOf, type Variables, interpolate } from '../shell/interpolation.ts';
 import { readEnvFile } from './envFile.ts';
+import { type CannotStartError, type Exit, cannotStart } from '../cannotStart.ts';
 
 /** Variables and labels that importers use. */
 const READ = /^(?:(?:REDIS|VALKEY|ALLOW_EMPTY)_|faultline\.)/;
@@ -94,6 +95,11 @@ export class ComposeReader {
 
   errorAt(placed: Place, message: Sentence): ScenarioError {
     return placedError(this.placed(placed), this.file, message);
+  }
+
+  /** The error for a container whose real server, image or script would exit. */
+  cannotStart(placed: Place, exit: Exit): CannotStartError {
+    return cannotStart(this.placed(placed), this.file, exit);
   }
 
   map(entry: YamlEntry, key: string): YamlMap {

@@ -52,12 +52,8 @@ export class SourceTexts {
       if (!(error instanceof ScenarioError)) throw error;
       // A script may have computed the password that the message quotes.
       const redactor = this.redactor(null, quotationsIn(error.said).flatMap(passwordsInText));
+      if (error instanceof ImportError) throw error.reworded((one) => redactor.sentence(one), error.warnings);
       const redacted = redactor.sentence(error.said);
-      if (error instanceof ImportError)
-        throw new ImportError(
-          redacted,
-          error.warnings.map((warning) => redactor.sentence(warning)),
-        );
       throw String(redacted) === error.message ? error : new ScenarioError(redacted);
     }
   }
