@@ -39,6 +39,7 @@ export type {
   PodUpdate,
   PreStop,
   RestartDelays,
+  Wrapper,
 } from './topology/platform.ts';
 export { redactSecrets } from './secrets/placeholders.ts';
 export {

@@ -55,6 +55,7 @@ const terminateOne = (
   process.isStoppedByHand = true;
   process.terminateWithin(graceMs, (end, isOutOfTime) => {
     if (isOutOfTime) ended(phrase('strike.outOfTime', { ms: graceMs }));
+    else if (end.reason === 'grace') ended(phrase('strike.killed'));
     else if (end.kind === 'exit')
       ended(phrase('strike.endedInTime', { ms: Math.floor((kernel.now - since) / MICROS_PER_MS), status: end.status }));
     if (isOver) startAgain(process, wasStopped);
@@ -77,14 +78,15 @@ const recreate = onProcess((process, entry, { kernel, proxies = [] }) => {
   const { starts } = process;
   const wasStopped = process.isStoppedByHand;
   const graceMs = numberOf(entry, 'graceMs', process.graceMs ?? 0);
+  // Then its successor's start is all of the interruption.
+  const servesUntilKilled = proxies.includes(process) || process.wrapper?.onStop === 'ignores';
   let awaited = 2;
   const step = (): void => {
     if (--awaited === 0) startAgain(process, wasStopped);
   };
   const removed = (): void => {
     process.replace();
-    // A proxy serves its open connections until it is killed, so its successor's start is all of the interruption.
-    const startMs = awaited === 1 && proxies.includes(process) ? (entry.forMs ?? 0) : 0;
+    const startMs = awaited === 1 && servesUntilKilled ? (entry.forMs ?? 0) : 0;
     if (startMs === 0) step();
     else kernel.schedule(new Later(KIND.plan, 0, 0, 0, step), micros(kernel.now + Math.floor(startMs * MICROS_PER_MS)));
   };

@@ -70,6 +70,7 @@ export class Kubelet {
 
   /** Looks after a container from its next start on. */
   watch(process: SimProcess, spec: ProcessSpec): void {
+    process.hasLivenessProbe = spec.probes?.liveness !== undefined;
     process.onStart = () => this.started(process, { ...spec, ...process.revision });
   }
 
@@ -148,7 +149,7 @@ export class Kubelet {
   }
 
   private isCurrent({ process, start }: Watched): boolean {
-    return process.state !== 'dead' && process.starts === start;
+    return (process.state !== 'dead' || process.lingers) && process.starts === start;
   }
 
   private repeat(watched: Watched, kind: ProbeKind, probe: HealthProbe): void {
@@ -208,7 +209,13 @@ export class Kubelet {
       failure === timedOut(timeoutMs)
         ? phrase('end.probeTimeout', { ms: timeoutMs })
         : failure.split(/\r?\n/, 1).join();
-    this.end(process, () => {}, { reason: 'probe', why: phrase('end.probe', { probe: kind, failure: shown }) });
+    const ended = (): void => {
+      if (this.isCurrent(watched)) process.endContainer();
+    };
+    this.end(process, ended, { reason: 'probe', why: phrase('end.probe', { probe: kind, failure: shown }) });
+    if (!process.lingers) return;
+    watched.isEnding = true;
+    this.host?.setTimer(ms(process.wrapper?.onStop === 'ignores' ? (process.graceMs ?? this.graceMs) : 0), ended);
   }
 
   /** `done` hears the first failure; null: all were answered as wanted. */

@@ -31,20 +31,21 @@ export class RestartPolicies {
   /** `restartsMax`: null: there is no limit. */
   set(process: SimProcess, policy: RestartPolicy, restartsMax: number | null = null, delays?: RestartDelays): void {
     this.watched.set(process, new RestartBackoff(policy, restartsMax, delays));
+    process.onContainerEnd = () => this.ended(process, { kind: 'kill' });
   }
 
   /** A process ended. Without power nothing happens until the machine boots. */
   ended(process: SimProcess, end: ProcessEnd): void {
     const watched = this.watched.get(process);
-    if (watched === undefined || end.kind === 'power' || process.isStoppedByHand) return;
-    this.startAfter(process, watched.ended(isFailure(end), this.kernel.now));
+    if (watched === undefined || end.kind === 'power' || process.isStoppedByHand || process.lingers) return;
+    this.startAfter(process, watched.ended(isFailure(process, end), this.kernel.now));
   }
 
   /** A machine booted by itself: starts the processes that its policies start. */
   booted(machine: Machine): void {
     for (const process of machine.processes)
       if (!process.isStoppedByHand)
-        this.startAfter(process, this.watched.get(process)?.atBoot(isFailure(process.lastEnd)) ?? null);
+        this.startAfter(process, this.watched.get(process)?.atBoot(isFailure(process, process.lastEnd)) ?? null);
   }
 
   /** Whether the process has ended, and only the lack of a restart policy keeps it down. */
@@ -64,7 +65,12 @@ export class RestartPolicies {
   }
 }
 
-const isFailure = (end: ProcessEnd | null): boolean => end !== null && (end.kind !== 'exit' || end.status !== 0);
+/** Whether the container's exit status is not 0. */
+export const isFailure = ({ wrapper }: SimProcess, end: ProcessEnd | null): boolean => {
+  if (end === null || (end.kind === 'exit' && end.status === 0)) return false;
+  const isOfServerOnly = end.kind !== 'power' && (end.reason === undefined || end.reason === 'memory');
+  return !(isOfServerOnly && wrapper?.onServerExit === 'succeeds');
+};
 
 const restart = (process: SimProcess): Later =>
   new Later(KIND.boot, process.node, 0, 0, () => {

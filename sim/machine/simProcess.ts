@@ -3,6 +3,8 @@
  *
  *     dead --start--> running --pause--> paused --unpause--> running
  *     running, paused --kill, power, exit--> dead
+ *
+ * The state is that of the server. With a `Wrapper`, its container may miss a signal, or keep running without it.
  */
 import type { Obstacle } from '../../engine/core/obstacles.ts';
 import type { Note } from '../../engine/core/notes.ts';
@@ -19,6 +21,7 @@ import type { Machine } from './machine.ts';
 import { Callback, Running } from './running.ts';
 import { SimHost } from './simHost.ts';
 import type { DataServerHandle, VersionName } from '../../engine/index.ts';
+import type { Wrapper } from '../topology/platform.ts';
 import type { Revision } from '../topology/topology.ts';
 import type { Said } from '../../engine/core/said.ts';
 
@@ -116,6 +119,15 @@ export class SimProcess {
   keepsData = true;
   /** Whether the process's children are terminated when it exits. */
   isContainer = false;
+  /** Its container's process 1, or `null` if that is the server. */
+  wrapper: Wrapper | null = null;
+  /** Whether the server is down, but its container keeps running. */
+  lingers = false;
+  /** Called when such a container has been stopped. */
+  onContainerEnd: (() => void) | null = null;
+  hasLivenessProbe = false;
+  /** Whether the memory limit kills all processes of the container, as in Kubernetes, and not only the largest. */
+  hasOomGroup = false;
   /** The container's own time between SIGTERM and SIGKILL, or `null` if the platform's default applies. */
   graceMs: number | null = null;
   /** The times at which a rolling update started a successor in another pod, in simulated microseconds. */
@@ -211,6 +223,11 @@ export class SimProcess {
     return this.isStopped ? 'paused' : 'running';
   }
 
+  /** Whether its container keeps running without the server, and no probe will notice that. */
+  get isStranded(): boolean {
+    return this.lingers && !this.hasLivenessProbe;
+  }
+
   /** The PID, or `null` while the process is down. */
   get pid(): number | null {
     return this.running === null ? null : this.running.pid;
@@ -237,6 +254,7 @@ export class SimProcess {
     this.running = running;
     this.isStopped = false;
     this.starts++;
+    this.lingers = false;
     this.isNewPod = this.lastEnd === null || this.lastEnd.kind === 'power' || this.isReplaced;
     this.isReplaced = false;
     this.startedAt = this.kernel.now;
@@ -296,26 +314,46 @@ export class SimProcess {
     const { kernel, starts } = this;
     const isRunning = this.state !== 'dead';
     let isOutOfTime = false;
+    const onStop = this.wrapper?.onStop ?? 'forwards';
+    this.lingers = false;
     const killing = new Later(KIND.plan, this.node, starts, 0, () => {
-      isOutOfTime = true;
+      isOutOfTime = onStop !== 'exits';
       const ms = Math.ceil(graceMs);
+      const why = isOutOfTime
+        ? phrase(onStop === 'ignores' ? 'end.unsignalled' : 'end.grace', { ms })
+        : phrase('end.withWrapper');
       this.killWithChildren(
         termination === undefined
-          ? { reason: 'grace', why: phrase('end.grace', { ms }) }
-          : { ...termination, why: phrase('end.graceAfter', { why: termination.why, ms }) },
+          ? { reason: 'grace', why }
+          : {
+              ...termination,
+              why: isOutOfTime ? phrase('end.graceAfter', { why: termination.why, ms }) : termination.why,
+            },
       );
     });
     if (isRunning) this.terminatedFor ??= termination;
-    this.terminate((end) => {
+    const over = (end: ProcessEnd): void => {
       kernel.cancel(killing);
+      this.endContainer();
       ended(end, isOutOfTime);
-    });
-    if (isRunning) kernel.schedule(killing, micros(kernel.now + Math.floor(graceMs * MICROS_PER_MS)));
+    };
+    if (onStop === 'forwards') this.terminate(over);
+    else this.whenEnded(over);
+    const leftMs = onStop === 'exits' ? 0 : graceMs;
+    if (isRunning) kernel.schedule(killing, micros(kernel.now + Math.floor(leftMs * MICROS_PER_MS)));
+  }
+
+  /** Stops a container that has kept running without its server. */
+  endContainer(): void {
+    if (!this.lingers) return;
+    this.lingers = false;
+    this.onContainerEnd?.();
   }
 
   /** Kills the process and all its children, as a container runtime does. */
   killWithChildren(termination?: Termination): void {
     this.kill(termination);
+    if (termination?.reason !== 'memory' || this.hasOomGroup) this.endContainer();
     for (const orphan of [...this.machine.orphans]) if (orphan.isOf(this)) orphan.end();
   }
 
@@ -389,6 +427,8 @@ export class SimProcess {
 
   /** Called by the machine when it loses power. */
   losePower(): void {
+    if (this.lingers) this.lastEnd = { kind: 'power' };
+    this.lingers = false;
     if (this.running !== null) this.end({ kind: 'power' });
   }
 
@@ -409,10 +449,12 @@ export class SimProcess {
   private renew(): boolean {
     const { next, keepsData } = this;
     this.isReplaced = true;
+    this.lingers = false;
     const hasData = keepsData && next?.startsEmpty !== true;
     this.machine.scripts.replaced(this.name, hasData);
     if (next === null) return hasData;
     this.revision = next;
+    this.wrapper = next.wrapper ?? null;
     this.next = null;
     this.keepsData = next.persistentData;
     return hasData;
@@ -424,6 +466,9 @@ export class SimProcess {
     this.running = null;
     this.isStopped = false;
     this.lastEnd = end;
+    // A start script that exits before its server has started takes the container with it.
+    const isOfServer = end.kind === 'kill' || (end.kind === 'exit' && running.onTerminate !== null);
+    this.lingers = isOfServer && this.wrapper?.onServerExit === 'stays';
     this.terminatedFor = undefined;
     this.server = null;
     running.die(end.kind !== 'power' && !this.isContainer);

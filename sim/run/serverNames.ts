@@ -18,6 +18,8 @@ export const nameServer = (names: Names, topology: Topology, spec: ProcessSpec, 
     names.set(name, [...(known?.addresses ?? []), machine.address], ttlMicros);
     // A machine without power cannot withdraw a record.
     if (spec.dockerDns !== undefined)
-      names.withdrawWhile(name, () => (process.state === 'dead' && machine.isUp ? machine.address : null));
+      names.withdrawWhile(name, () =>
+        process.state === 'dead' && !process.lingers && machine.isUp ? machine.address : null,
+      );
   }
 };

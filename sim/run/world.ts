@@ -267,7 +267,8 @@ export class World {
   /** Whether the platform has nothing left to do for a server: it runs and is ready, or nothing will restart it. */
   isSettled(process: SimProcess): boolean {
     const { state, machine, isStoppedByHand } = process;
-    if (state === 'dead') return machine.isUp && !isStoppedByHand && this.restarts.stateOf(process).policy === 'no';
+    if (state === 'dead')
+      return machine.isUp && !isStoppedByHand && (process.isStranded || this.restarts.stateOf(process).policy === 'no');
     if (process.script?.isOver === false) return false;
     return state === 'running' && !process.isSuspected && (!this.pods.isPod(machine) || this.pods.isReady(machine));
   }
@@ -365,6 +366,8 @@ export class World {
     process.next = spec.next ?? null;
     process.isContainer = spec.isContainer ?? false;
     process.graceMs = spec.graceMs ?? null;
+    process.wrapper = spec.wrapper ?? null;
+    process.hasOomGroup = this.pods.isPod(machine);
     this.restarts.set(process, spec.restart, spec.restartsMax, spec.restartDelays);
     this.pods.watch(process, spec);
     this.processes.set(spec.name, process);

@@ -135,12 +135,19 @@ const changeDirectory: Builtin = (args, { place: { values, files, unknown } }) =
   return given === '-' ? printed(`${files.directory}\n`) : DONE;
 };
 
-/** No signal reaches a script: SIGTERM ends it immediately. */
+const SIGNALS: ReadonlyMap<string, string> = new Map(Object.entries({ 0: 'EXIT', 15: 'TERM' }));
+
+/** Only a `Trial` sends a signal to a script. */
 const trap: Builtin = (args, { place: { values } }) => {
   const [action = '', ...signals] = args[0] === '--' ? args.slice(1) : args;
-  const names = signals.map((signal) => (signal === '0' ? 'EXIT' : signal.toUpperCase()));
+  const names = signals.map((signal) => SIGNALS.get(signal) ?? signal.toUpperCase());
   if (names.length === 0 || /^-./.test(action) || names.includes('DEBUG') || names.includes('RETURN')) return null;
-  for (const name of names) values.traps.set(name, action === '-' ? '' : action);
+  for (const name of names) {
+    const short = name.replace(/^SIG/, '');
+    if (short !== name && values.dialect.name === 'dash') return { ...FAILED, errors: `trap: ${name}: bad trap\n` };
+    if (action === '-') values.traps.delete(short);
+    else values.traps.set(short, action);
+  }
   return DONE;
 };
 

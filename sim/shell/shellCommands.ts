@@ -7,6 +7,10 @@ import { type Sentence, said } from '../../engine/core/said.ts';
 import type { ImageShell } from '../topology/startScript.ts';
 import { type Dialect, dialectOf, dialectOfSh } from './dialects.ts';
 import { ASKING, NetworkTools, durationMsOf } from './networkTools.ts';
+import { lastCommands } from './processes/lastCommands.ts';
+import { ProcessTree, isInit, lineageOf } from './processes/processTree.ts';
+import { inForeground, isDaemon } from './processes/serverSettings.ts';
+import { type Trial, isEndless } from './processes/trial.ts';
 import { SERVER_PROGRAM, TOOL_PROGRAM, prefixed } from './programs.ts';
 import { BUILTINS, Leaving, setOptions } from './shellBuiltins.ts';
 import type { ShellExpansion } from './shellExpansion.ts';
@@ -36,6 +40,8 @@ export interface Container extends ContainerFiles {
   readonly sh?: ImageShell | undefined;
   /** Missing: other servers are assumed to be there, and their replies are unknown. */
   readonly surroundings?: Surroundings;
+  /** Present if the script is followed beyond the start of its server. */
+  readonly trial?: Trial;
 }
 
 /** A construct that is not supported, and that the script has continued without. */
@@ -109,6 +115,7 @@ const providedFiles = ({ ownName, fullName = ownName, surroundings }: Container)
 export class ShellCommands {
   readonly place: ToolPlace;
   readonly streams: ShellStreams;
+  readonly processes: ProcessTree;
   /** The texts of the scripts that have been run, also of those that could not be read. */
   readonly scripts: Set<string> = new Set();
   readonly skipped: Skipped[] = [];
@@ -117,6 +124,7 @@ export class ShellCommands {
   variables: ReadonlyMap<string, string> = new Map();
   order: readonly string[] | null = null;
   looksUp = false;
+  isWrapped = false;
   private readonly container: Container;
   private readonly shell: Shell;
   private readonly network: NetworkTools | null;
@@ -148,6 +156,7 @@ export class ShellCommands {
       files: new ShellFiles(container, files, providedFiles(container), work, skip),
       values: new ShellValues(environment, dialectOfSh(sh), { skip, computed: (name) => this.computed(name) }),
     };
+    this.processes = new ProcessTree(this.place.values);
     this.streams = new ShellStreams(this.place);
     this.network = around === undefined ? null : new NetworkTools(new Waits(around, work), this.place);
   }
@@ -162,9 +171,13 @@ export class ShellCommands {
     );
   }
 
+  leaveJob(): void {
+    if (this.jobs > 0) throw new Abandoned();
+  }
+
   /** Nothing that follows will ever run. */
   waitForever(): never {
-    if (this.jobs > 0) throw new Abandoned();
+    this.leaveJob();
     if (this.server !== null || this.order !== null) throw new Ended();
     throw this.problem(said`waits forever, and starts no server`);
   }
@@ -175,12 +188,14 @@ export class ShellCommands {
   }
 
   /** Runs a job that ends with `&`. With surroundings, it is followed up to its first wait. */
-  *inBackground({ commands: [first] }: Step, job: Running<Status>): Running<Status> {
+  *inBackground({ commands: [first], operator }: Step, job: Running<Status>): Running<Status> {
     const was = this.isInBackground;
     this.isInBackground = this.place.isLive || first?.kind === 'simple';
     this.jobs++;
     try {
-      yield* this.shell.subshell(job);
+      const last = operator === ';' && first?.kind === 'simple' ? [first] : [];
+      const running = this.shell.subshell(this.processes.fork(job, last));
+      yield* this.container.trial?.job(this.processes, running) ?? running;
     } catch (error) {
       if (!(error instanceof Abandoned)) throw error;
     } finally {
@@ -199,18 +214,19 @@ export class ShellCommands {
       const defined = mayBeFunction ? values.functions.get(name) : undefined;
       if (defined !== undefined) return yield* this.invoke(defined, args, isTested);
       if (values.dialect.missing.includes(name)) return this.emit(words, failure(NOT_FOUND));
-      if (SERVER_PROGRAM.test(name) && !/^(?:-v|--version)$/.test(args[0] ?? '')) return this.start(words);
+      if (SERVER_PROGRAM.test(name) && !/^(?:-v|--version)$/.test(args[0] ?? '')) return yield* this.start(words);
       const dialect = dialectOf(name, this.container.sh);
       if (dialect !== null) return yield* this.shell.subshell(this.interpreter(dialect, words));
       if (name === '.' || name === 'source') return yield* this.source(words, isTested);
       if (name === 'eval') return yield* this.evaluate(args.join(' '), isTested);
       if (WAIT_FOR.test(name)) return yield* this.waitFor(name, args);
-      if (/(?:^|\/)timeout$/.test(name)) return yield* this.timeout(args);
+      if (/(?:^|\/)timeout$/.test(name)) return yield* this.processes.behind([name], this.timeout(args));
       if (/(?:^|\/)env$/.test(name)) return yield* this.shell.subshell(this.withVariables(args));
       const wrapped = this.wrapped(name, args);
       if (wrapped === null) return yield* this.completed(words, this.resultOf(words));
-      const status = wrapped.length === 0 ? 0 : yield* this.call(wrapped, isTested, false);
-      if (name === 'exec' && wrapped.length > 0) throw new Leaving('exec', status);
+      if (wrapped.length === 0) return 0;
+      const status = yield* this.processes.behind(words.slice(0, -wrapped.length), this.call(wrapped, isTested, false));
+      if (name === 'exec') throw new Leaving('exec', status);
       return status;
     } finally {
       this.calls--;
@@ -245,6 +261,7 @@ export class ShellCommands {
   private skip(given: string): string {
     const { unknown, work } = this.place;
     const { line } = work;
+    this.container.trial?.skipped();
     const [text = ''] = unknown.spelled(given).split('\n', 1);
     const construct = text.length > CONSTRUCT_LENGTH_MAX ? `${text.slice(0, CONSTRUCT_LENGTH_MAX)}…` : text;
     const isNew = !this.skipped.some((one) => one.construct === construct && one.line === line);
@@ -273,10 +290,11 @@ export class ShellCommands {
 
   private computed(name: string): string | undefined {
     const { values, files, unknown } = this.place;
-    const { surroundings: around } = this.container;
+    const { surroundings: around, trial } = this.container;
     const { isBash, isExtended } = values.dialect;
     if (name === '?')
       return typeof values.status === 'number' ? String(values.status) : unknown.mark(values.status.message);
+    if (name === '!' && trial !== undefined) return trial.lastJob;
     if (name === 'PWD') return files.directory;
     if (name === 'PATH') return PROGRAMS.join(':');
     if (name === 'RANDOM' && isExtended) return String(around?.random() ?? unknown.markWord('$RANDOM'));
@@ -288,13 +306,17 @@ export class ShellCommands {
     return isUnknown || this.container.hasVariableLater?.(name) === true ? unknown.markWord(`$${name}`) : undefined;
   }
 
+  /** Empty lines before a mounted script only give it its place in a file. */
+  private asRead(given: string): string {
+    return (this.place.isLive ? given.replace(/^\n+/, '') : given).replaceAll('\r\n', '\n');
+  }
+
   private read(given: string): Script {
-    const { values, isLive } = this.place;
+    const { values } = this.place;
     this.scripts.add(given);
     // A real shell takes the CR for a part of the last word, but the copy that is deployed may not have it.
     if (/^.*\r\n/.test(given.replace(/^\n+/, ''))) this.skip('CR LF');
-    // Empty lines before a mounted script only give it its place in a file.
-    const text = (isLive ? given.replace(/^\n+/, '') : given).replaceAll('\r\n', '\n');
+    const text = this.asRead(given);
     const key = `${values.dialect.name} ${text}`;
     const script = this.trees.get(key) ?? readScript(text, values.dialect);
     this.trees.set(key, script);
@@ -427,7 +449,9 @@ export class ShellCommands {
     values.name = (isInline ? rest.shift() : operand) ?? name;
     values.args = rest;
     if (unknown.doubtIn(text) !== null) return this.emit([name], null);
-    return yield* this.followed(this.read(text), false);
+    const script = this.read(text);
+    const last = isInline ? lastCommands(script, this.asRead(text), dialect) : [];
+    return yield* this.processes.run('shell', this.followed(script, false), last);
   }
 
   /** A builtin, a script of the container, or a program. Null: it is not understood. */
@@ -441,10 +465,13 @@ export class ShellCommands {
     if (script !== null) return yield* this.executed(script, args);
     const short = name.replace(/^\/(?:usr\/)?(?:local\/)?s?bin\//, '');
     place.work.looked(streams.input.text.length);
+    const { trial } = this.container;
+    const status = trial === undefined ? null : yield* trial.command(this, short, args);
+    if (status !== null) return { status, output: '' };
     // Behind a server in the background only waiting is left.
-    const isEndless = /^(?:tail .*-[fF]\b|sleep inf)/.test([short, ...args].join(' '));
-    if (this.server !== null && (short === 'wait' || isEndless) && this.jobs === 0) throw new Ended();
-    if (isEndless && !place.isLive) this.waitForever();
+    const isIdle = isEndless([short, ...args]);
+    if (this.server !== null && (short === 'wait' || isIdle) && this.jobs === 0) throw new Ended();
+    if (isIdle && !place.isLive) this.waitForever();
     if (TOOL_PROGRAM.test(name) && args.some((word, index) => word === 'create' && args[index - 1] === '--cluster')) {
       this.order = args;
       if (!place.isLive) return DONE;
@@ -516,21 +543,22 @@ export class ShellCommands {
     return paths.find((path) => this.place.files.at(path) !== null) ?? null;
   }
 
-  /** A server in the foreground is the container's own process from then on. */
-  private start(given: readonly string[]): number {
+  /** Only a trial follows a script beyond a server in the foreground. */
+  private *start(given: readonly string[]): Running<Status> {
     const { files, values } = this.place;
     if (this.server !== null)
       throw this.problem(said`'${given.join(' ')}' starts a second server in this container, which is not modelled`);
     const isMoved = files.directory !== '/data' && /^[^-/]/.test(given[1] ?? '');
     const words = isMoved ? given.with(1, files.absolute(given[1] ?? '')) : given;
-    const daemon = words.findIndex((word, index) => word === 'yes' && words[index - 1] === '--daemonize');
-    const isLeft = this.isInBackground || (daemon >= 0 && this.scripts.size > 0);
+    const { trial, surroundings } = this.container;
+    const process = this.processes.next('program');
+    this.isWrapped = !lineageOf(process.parent).every(isInit);
+    const detaches = this.isWrapped && isDaemon(words, files);
     this.variables = values.all;
-    this.server =
-      isLeft && daemon >= 0 ? words.filter((_word, index) => index !== daemon && index !== daemon - 1) : words;
-    if (!isLeft) throw new Ended();
-    this.container.surroundings?.started(this.server);
-    if (this.isInBackground && daemon < 0) throw new Abandoned();
-    return 0;
+    this.server = detaches ? inForeground(words, files) : words;
+    if (this.isInBackground || detaches) surroundings?.started(this.server);
+    if (trial !== undefined) return yield* trial.started(this, process, detaches);
+    if (detaches) return 0;
+    throw this.isInBackground ? new Abandoned() : new Ended();
   }
 }

@@ -28,6 +28,8 @@ import { type ToolPlace, type ToolResult, failure } from './tool.ts';
 export interface Followed {
   /** The server's command; null: none is started. */
   readonly server: readonly string[] | null;
+  /** Whether the server is not the container's own process, or a child of its init. */
+  readonly isWrapped: boolean;
   /** The exit status, if the script has ended by itself. */
   readonly status: number;
   /** The line of its last command. */
@@ -49,6 +51,8 @@ export interface Followed {
 type Of<Kind extends Command['kind']> = Extract<Command, { kind: Kind }>;
 
 const ROUNDS_MAX = 1000;
+/** In a trial with surroundings, a loop beside the server is taken for endless after so many rounds. */
+const TRIAL_ROUNDS = 100;
 /** Commands within commands, also through functions. A function may call itself to try again. */
 const NESTING_MAX = 250;
 
@@ -142,6 +146,7 @@ export class ShellRun {
     );
     return {
       server,
+      isWrapped: commands.isWrapped,
       status: typeof status === 'number' ? status : 0,
       line: place.work.line,
       skipped: commands.skipped,
@@ -218,7 +223,7 @@ export class ShellRun {
         const output = index === commands.length - 1 ? undefined : this.streams.pipe();
         files.contested = new Set([...contested, ...files.reads]);
         values.status = before;
-        const own = yield* this.subshell(this.command(command, isTested), input, output);
+        const own = yield* this.subshell(this.commands.processes.fork(this.command(command, isTested)), input, output);
         if (own !== 0 || !values.options.has('pipefail')) status = own;
         input = reading(output?.text ?? '');
       }
@@ -253,7 +258,7 @@ export class ShellRun {
   private *outputOf(script: Script): Running<string> {
     const { values, work } = this.place;
     const [{ status }, { line }, output] = [values, work, this.streams.pipe()];
-    this.substituted = yield* this.subshell(this.substitution(script), undefined, output);
+    this.substituted = yield* this.subshell(this.commands.processes.fork(this.substitution(script)), undefined, output);
     // In Bash, `$?` in the rest of the command is the status of the substitution.
     values.status = values.dialect.isBash ? this.substituted : status;
     work.line = line;
@@ -298,6 +303,7 @@ export class ShellRun {
       }
       // `exec` without a command keeps its redirections.
       if (fields.join() === 'exec') for (const [, , own] of hidden.splice(0)) own?.close?.();
+      this.commands.processes.begin(command);
       return yield* isPlain ? this.simple(command.assignments, fields, isTested) : this.compound(command, isTested);
     } finally {
       this.nesting--;
@@ -337,7 +343,10 @@ export class ShellRun {
         return yield* this.commands.completed(['[['], testedWords(command.words, this.words, this.place));
       case 'group': {
         const running = this.script(command.body, isTested);
-        return yield* command.isSubshell ? this.subshell(running) : running;
+        const { processes } = this.commands;
+        return yield* command.isSubshell
+          ? this.subshell(processes.run('shell', running, processes.current?.last))
+          : running;
       }
       case 'function':
         this.place.values.functions.set(command.name, command.body);
@@ -424,17 +433,20 @@ export class ShellRun {
   private *loop(command: Of<'while'>, isTested: boolean): Running<Status> {
     const { values, files, unknown, isLive, work } = this.place;
     const changes = (): number => values.changes + files.changes - this.streams.input.text.length;
+    const { trial } = this.container;
     let status: Status = 0;
     for (let rounds = 1; ; rounds++) {
       work.looked(1);
-      const [before, { assumptions }] = [changes(), unknown];
+      const [before, { assumptions }, doubts] = [changes(), unknown, trial?.doubts];
       if (!(yield* this.goesOn(command))) return status;
       const ended = yield* this.round(command.body, isTested);
       if (ended === null) return 0;
       status = ended;
-      if (isLive || (changes() !== before && rounds < ROUNDS_MAX)) continue;
-      if (unknown.assumptions !== assumptions) return 0;
-      if (changes() === before || this.commands.server !== null) this.commands.waitForever();
+      const isTried = trial !== undefined && this.commands.server !== null;
+      if (isLive ? !isTried || rounds < TRIAL_ROUNDS : changes() !== before && rounds < ROUNDS_MAX) continue;
+      if (!isLive && unknown.assumptions !== assumptions) return 0;
+      if (isTried) yield* trial.looping(this.commands, trial.doubts !== doubts);
+      else if (changes() === before || this.commands.server !== null) this.commands.waitForever();
     }
   }
 

@@ -179,6 +179,7 @@ class ShellReader {
     for (;;) {
       this.separators();
       if (this.at >= this.text.length || this.peek(/\)|;;|;&/y) !== null || this.isClosing()) break;
+      const start = this.at;
       const isNegated = this.takes(/!(?=\s)/y);
       const commands = [this.command()];
       this.blanks();
@@ -192,7 +193,7 @@ class ShellReader {
       }
       const sign = this.peek(OPERATOR);
       const isBackground = sign === '&';
-      steps.push({ operator, isNegated, commands, isBackground });
+      steps.push({ operator, isNegated, commands, isBackground, start, end: this.at });
       operator = sign === '&&' || sign === '||' ? sign : ';';
       if (sign === '&&' || sign === '||' || sign === ';' || isBackground) this.at += sign.length;
     }
@@ -245,12 +246,9 @@ class ShellReader {
       const [, name = ''] = this.take(/([\w-]+)\s*(?:\(\s*\))?/y) ?? [];
       if (name.includes('-')) this.needs('isBash', `${name}()`);
       this.separators();
-      return {
-        ...place,
-        kind: 'function',
-        name,
-        body: [{ operator: ';', isNegated: false, commands: [this.inner(() => this.command())], isBackground: false }],
-      };
+      const [start, commands] = [this.at, [this.inner(() => this.command())]];
+      const step: Step = { operator: ';', isNegated: false, commands, isBackground: false, start, end: this.at };
+      return { ...place, kind: 'function', name, body: [step] };
     }
     this.at += word.length;
     switch (word) {
@@ -377,9 +375,11 @@ class ShellReader {
     const assignments: Assignment[] = [];
     const words: Word[] = [];
     const redirections: Redirection[] = [];
+    let wordsStart = this.at;
     // In `[[ … ]]` signs of the language are words.
     const isTest = this.dialect.isExtended && this.peek(/\[\[(?=\s)/y) !== null;
     for (this.blanks(); this.at < this.text.length; this.blanks()) {
+      if (words.length === 0) wordsStart = this.at;
       const mayAssign = words.length === 0 || DECLARING.some((name) => isSign(words[0], name));
       const assigned = mayAssign ? this.take(/([A-Za-z_]\w*)(?:\[([^\]\s]+)\])?(\+?)=/y) : null;
       const inTest = isTest && !words.some((word) => isSign(word, ']]')) ? this.testWord(words.at(-1)) : null;
@@ -393,7 +393,7 @@ class ShellReader {
     }
     if (words.length + assignments.length + redirections.length === 0)
       throw this.problem(said`expected a command, found '${this.text.slice(this.at, this.at + 20).trim()}'`);
-    return { kind: 'simple', line, assignments, words, redirections };
+    return { kind: 'simple', line, assignments, words, wordsStart, redirections };
   }
 
   /** A sign or a regular expression in `[[ … ]]`; null: an ordinary word follows. */

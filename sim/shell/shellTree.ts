@@ -37,7 +37,13 @@ export interface Assignment {
 }
 
 export type Command = { readonly line: number; readonly redirections: readonly Redirection[] } & (
-  | { readonly kind: 'simple'; readonly assignments: readonly Assignment[]; readonly words: readonly Word[] }
+  | {
+      readonly kind: 'simple';
+      /** The offset of its first word in the text. */
+      readonly wordsStart: number;
+      readonly assignments: readonly Assignment[];
+      readonly words: readonly Word[];
+    }
   | { readonly kind: 'if'; readonly branches: readonly (readonly [Script, Script])[]; readonly otherwise: Script }
   | { readonly kind: 'while'; readonly isUntil: boolean; readonly condition: Script; readonly body: Script }
   | { readonly kind: 'for'; readonly name: string; readonly words: readonly Word[] | null; readonly body: Script }
@@ -66,6 +72,9 @@ export interface Step {
   readonly isNegated: boolean;
   readonly commands: readonly Command[];
   readonly isBackground: boolean;
+  /** Its offsets in the text, with a comment behind it, and without the operators around it. */
+  readonly start: number;
+  readonly end: number;
 }
 
 export type Script = readonly Step[];

@@ -47,7 +47,7 @@ export class ShellValues {
   /** The names that `export -f` has been given. */
   readonly exportedFunctions: Set<string> = new Set();
   options: Set<ShellOption> = new Set();
-  /** The commands of traps, by `EXIT` and `ERR`. */
+  /** The commands of traps, by names such as `EXIT` and `TERM`. An empty one ignores its signal. */
   traps: Map<string, string> = new Map();
   dialect: Dialect;
   /** `$0`. */

@@ -98,6 +98,9 @@ export const EXCUSES = {
   // Only in reports from earlier versions.
   'dead.withMachine': "{node} went down with its machine, and its restart policy is 'on-failure'",
   'dead.endedWell': "{node} exited with status 0, and its restart policy is 'on-failure'",
+  'dead.stranded': '{node} is down, but its container keeps running, so its restart policy does not act',
+  'dead.wrapperSucceeded':
+    "{node} is down, its start script exited with status 0, and its restart policy is 'on-failure'",
   'dead.usedUp': '{node} exited again after {count,} {count|restart|restarts}, the limit of its restart policy',
   'dead.endsItself': '{node} exits with status {status} on every start: {why}',
   'dead.newerSnapshot': 'its snapshot was written by a newer version, and {version} cannot read it',

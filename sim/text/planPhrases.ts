@@ -56,6 +56,8 @@ export const STEP_OUTCOMES = {
   'end.sidecar': 'its sidecar saw it disagree with the sentinels about the primary',
   'end.probeTimeout': 'no reply within {ms,} ms',
   'end.grace': 'it did not exit within the grace period of {ms,} ms after SIGTERM',
+  'end.unsignalled': 'process 1 of its container did not pass SIGTERM on within the grace period of {ms,} ms',
+  'end.withWrapper': 'process 1 of its container exited at SIGTERM without waiting for it',
   'end.graceAfter': '{why} and then did not exit within the grace period of {ms,} ms',
   'strike.replaced': 'container replaced',
   'strike.replacedOnVolume': 'container replaced; data kept on a volume',

@@ -18,6 +18,23 @@ export interface RestartDelays {
 export const DOCKER_DELAYS: RestartDelays = { firstMs: 100, nextMs: 200, maxMs: 60_000, resetAfterMs: 10_000 };
 export const KUBERNETES_DELAYS: RestartDelays = { firstMs: 0, nextMs: 10_000, maxMs: 300_000, resetAfterMs: 600_000 };
 
+export const ON_STOP = ['forwards', 'ignores', 'exits'] as const;
+export const ON_SERVER_EXIT = ['exits', 'succeeds', 'stays'] as const;
+
+/** The process 1 of a container, such as a shell, where that is not the server. */
+export interface Wrapper {
+  /**
+   * What it does at the stop signal. `forwards`: it passes the signal on, and waits for the server. `ignores`: the
+   * server runs until it is killed after the grace period. `exits`: the server is killed immediately.
+   */
+  readonly onStop: (typeof ON_STOP)[number];
+  /**
+   * What it does when the server has exited. `exits`: it exits as the server did. `succeeds`: it exits with status 0,
+   * which `on-failure` does not restart. `stays`: the container keeps running, so no restart policy acts.
+   */
+  readonly onServerExit: (typeof ON_SERVER_EXIT)[number];
+}
+
 /** A command that a Kubernetes probe sends to a server, as `redis-cli` would. */
 export interface HealthQuestion {
   readonly command: readonly string[];

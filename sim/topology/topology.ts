@@ -8,7 +8,7 @@ import type { Phrase } from '../text/phrase.ts';
 import type { KubeOperator } from './kubeOperator.ts';
 import type { Managed } from './managed.ts';
 import type { Dns, DockerDns } from './dns.ts';
-import type { HealthProbes, Pod, PreStop, RestartDelays, Sidecar } from './platform.ts';
+import type { HealthProbes, Pod, PreStop, RestartDelays, Sidecar, Wrapper } from './platform.ts';
 import { DOWN_AFTER_MS_DEFAULT, FAILOVER_TIMEOUT_MS_DEFAULT } from './sentinelDirectives.ts';
 import type { StartScript } from './startScript.ts';
 
@@ -180,6 +180,8 @@ export interface ProcessSpec {
    * process that is saving a snapshot keeps running for a while after `kill -9`.
    */
   readonly isContainer?: boolean;
+  /** Its container's process 1. Absent if that is the server, or behaves like it. */
+  readonly wrapper?: Wrapper;
   /** Present for a container in a Docker network, whose names resolve only while it runs. */
   readonly dockerDns?: DockerDns;
   /** Where the process is defined, for use in messages, such as `replication.compose.yaml: services.redis-main`. */
@@ -215,7 +217,10 @@ export interface SubstitutedImage {
 }
 
 /** The changed definition of a process. */
-export interface Revision extends Pick<ProcessSpec, 'directives' | 'entrypoint' | 'configFile' | 'persistentData'> {
+export interface Revision extends Pick<
+  ProcessSpec,
+  'directives' | 'entrypoint' | 'configFile' | 'persistentData' | 'wrapper'
+> {
   /** Whether the first container with this definition has an empty data directory, such as a new volume. */
   readonly startsEmpty: boolean;
 }

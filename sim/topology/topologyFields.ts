@@ -23,6 +23,7 @@ import { DNS, DOCKER_DNS } from './dns.ts';
 import { KUBE_OPERATOR, operatedTopology } from './kubeOperatorFields.ts';
 import { MANAGED, checkManaged } from './managed.ts';
 import { LIMIT_BYTES_MAX } from './memorySizes.ts';
+import { ON_SERVER_EXIT, ON_STOP, type Wrapper } from './platform.ts';
 import { MS_MAX, POD, PRE_STOP, PROBES, RESTART_DELAYS, SIDECAR } from './platformFields.ts';
 import { readPhrases } from './readPhrases.ts';
 import {
@@ -144,6 +145,14 @@ const CONFIG_FILE = text(
   ['none', 'rewritten', 'set', 'kept', 'ofPod'],
 );
 
+const WRAPPER: ObjectField = object<Wrapper>('Wrapper', "a container's process 1, if that is not the server", {
+  onStop: or('forwards', text('whether it forwards SIGTERM, ignores it, or exits and so kills the server', ON_STOP)),
+  onServerExit: or(
+    'exits',
+    text('whether it exits with the server, exits with status 0, or keeps running', ON_SERVER_EXIT),
+  ),
+});
+
 const REVISION: ObjectField = object<Revision>(
   'Revision',
   'the definition that a process gets when its container or pod is next replaced',
@@ -152,6 +161,7 @@ const REVISION: ObjectField = object<Revision>(
     configFile: CONFIG_FILE,
     entrypoint: ENTRYPOINT,
     persistentData: or(true, flag('its data is on a volume, which outlives the container')),
+    wrapper: WRAPPER,
     startsEmpty: or(false, flag('the first new container has an empty data directory')),
   },
 );
@@ -187,6 +197,7 @@ const PROCESS: ObjectField = object<WrittenProcess>(
     persistentData: or(true, flag('its data is on a volume, which outlives the container')),
     dataDirectory: DATA_DIRECTORY,
     isContainer: flag('it is the main process of a container, which exits with it'),
+    wrapper: WRAPPER,
     dockerDns: DOCKER_DNS,
     origin: text('where it was defined, for use in messages'),
     version: VERSION_FIELD,

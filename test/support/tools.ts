@@ -2,7 +2,16 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-export type Tool = 'redis-server' | 'chromium' | 'firefox-esr' | 'openssl' | 'haproxy' | 'gcc' | 'busybox' | 'envsubst';
+export type Tool =
+  | 'redis-server'
+  | 'chromium'
+  | 'firefox-esr'
+  | 'openssl'
+  | 'haproxy'
+  | 'gcc'
+  | 'busybox'
+  | 'envsubst'
+  | 'unshare';
 
 const TOOLS: readonly Tool[] = [
   'redis-server',
@@ -13,6 +22,7 @@ const TOOLS: readonly Tool[] = [
   'gcc',
   'busybox',
   'envsubst',
+  'unshare',
 ];
 
 /** Debian installs daemons outside the PATH of ordinary users. */
@@ -25,6 +35,6 @@ const isInstalled = (tool: Tool): boolean => pathOf(tool) !== undefined;
 
 export const missingTools: readonly Tool[] = TOOLS.filter((tool) => !isInstalled(tool));
 
-/** Debian's packages are called like the programs, except for one. */
+/** Debian's packages are called like the programs, except for two. */
 export const toInstall = (tools: readonly Tool[]): string =>
-  `sudo apt-get install ${tools.join(' ').replace('envsubst', 'gettext-base')}`;
+  `sudo apt-get install ${tools.join(' ').replace('envsubst', 'gettext-base').replace('unshare', 'util-linux')}`;

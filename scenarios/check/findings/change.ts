@@ -101,6 +101,7 @@ const revisionOf = (old: ProcessSpec, fresh: ProcessSpec, isMoved: boolean): Rev
   return {
     directives: fresh.directives,
     ...(fresh.entrypoint === undefined ? {} : { entrypoint: fresh.entrypoint }),
+    ...(fresh.wrapper === undefined ? {} : { wrapper: fresh.wrapper }),
     // The file that a data node keeps is the one that was edited.
     configFile: fresh.kind === 'redis' && (keeping === 'kept' || keeping === 'set') ? 'rewritten' : keeping,
     persistentData: fresh.persistentData,

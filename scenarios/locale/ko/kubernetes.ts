@@ -47,6 +47,14 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
     '서버와 함께 계속 실행됩니다. 이 동작은 재시작한 뒤에만 시뮬레이션합니다',
   'sends {0} at the first start, which is simulated without that command':
     '처음 시작할 때 {0} 명령을 보냅니다. 첫 시작은 이 명령 없이 시뮬레이션합니다',
+  'it cannot be determined whether the script passes the stop signal on to the server; assuming that it does':
+    '스크립트가 중지 시그널을 서버에 전달하는지 판단할 수 없어 전달한다고 가정합니다',
+  'it cannot be determined whether the container exits when its server crashes; assuming that it does':
+    '서버가 비정상 종료될 때 컨테이너도 종료되는지 판단할 수 없어 종료된다고 가정합니다',
+  'the script ends while its server is in the background, so the container exits':
+    '서버가 백그라운드에 있는 동안 스크립트가 끝나므로 컨테이너가 종료됩니다',
+  'start the server last, with exec, and without & or daemonize yes':
+    '서버를 마지막에 exec로 시작하고 &와 daemonize yes를 빼세요',
   'waits forever, and starts no server': '끝없이 대기하며 서버를 시작하지 않습니다',
   'exits with status {0}, and starts no server': '서버를 시작하지 않고 종료합니다(상태 {0})',
   'line {0} of the script: exits with status {1}, but is assumed to succeed':

@@ -177,6 +177,8 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'end.sidecar': '프라이머리에 대한 판단이 센티널과 다른 것을 사이드카가 발견함',
   'end.probeTimeout': '{ms,}ms 안에 응답 없음',
   'end.grace': 'SIGTERM 뒤 유예 시간 {ms,}ms 안에 종료되지 않음',
+  'end.unsignalled': '컨테이너의 1번 프로세스가 유예 시간 {ms,}ms 안에 SIGTERM을 전달하지 않음',
+  'end.withWrapper': '컨테이너의 1번 프로세스가 SIGTERM을 받고 기다리지 않은 채 종료됨',
   'end.graceAfter': '{why}, 그 뒤 유예 시간 {ms,}ms 안에 종료되지 않음',
   'strike.replacedOnVolume': '컨테이너 교체됨, 데이터는 볼륨에 있음',
   'strike.replaced': '컨테이너 교체됨',

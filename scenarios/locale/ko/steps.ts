@@ -521,6 +521,9 @@ export const stallsKorean: Readonly<Record<Extract<PhraseCode, `${'stall.' | 'de
     'dead.noRestart': "{node:이} 다운되었고 재시작 정책이 'no'임",
     'dead.withMachine': "{node:이} 서버와 함께 꺼졌고 재시작 정책이 'on-failure'임",
     'dead.endedWell': "{node:이} 상태 0으로 종료됐고 재시작 정책이 'on-failure'임",
+    'dead.stranded': '{node:이} 다운되었지만 컨테이너가 계속 실행 중이어서 재시작 정책이 적용되지 않음',
+    'dead.wrapperSucceeded':
+      "{node:이} 다운되었고 시작 스크립트가 상태 0으로 종료되었으며 재시작 정책은 'on-failure'임",
     'dead.usedUp': '{node:이} 다시 종료됐고 재시작 정책의 한도 {count,}번을 다 씀',
     'dead.endsItself': '{node:이} 시작될 때마다 상태 {status:으로} 스스로 종료됨: {why}',
     'dead.newerSnapshot': '스냅샷을 더 새로운 서버가 만들어 {version:은} 읽을 수 없음',

@@ -10,7 +10,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { TERMINATED } from '../../../sim/machine/simProcess.ts';
-import type { RestartDelays } from '../../../sim/topology/platform.ts';
+import type { RestartDelays, Wrapper } from '../../../sim/topology/platform.ts';
 import type { RestartPolicy } from '../../../sim/topology/topology.ts';
 import type { RealMachine, WorldNetwork } from './net/worldNetwork.ts';
 import { RestartBackoff } from '../../../sim/machine/restartBackoff.ts';
@@ -36,6 +36,7 @@ export interface Life {
   /** What it leaves outlives its container. */
   readonly keepsData: boolean;
   readonly graceMs?: number;
+  readonly wrapper?: Wrapper;
 }
 
 /** A start that is being made ready. */
@@ -148,7 +149,8 @@ export abstract class LivingProcess {
       if (last !== null) ended(`exited with status ${last}, ${Math.round(performance.now() - since)} ms after SIGTERM`);
       if (isOver) this.start();
     });
-    child.kill('SIGTERM');
+    const onStop = this.life.wrapper?.onStop;
+    if (onStop !== 'ignores') child.kill(onStop === 'exits' ? 'SIGKILL' : 'SIGTERM');
     return () => {
       isOver = true;
       this.start();

@@ -17,7 +17,10 @@ import { readDockerDns } from './composeDns.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { omitted } from '../omitted.ts';
 
-export type Care = Pick<ProcessSpec, 'memoryBytesMax' | 'probes' | 'restartDelays' | 'graceMs' | 'dockerDns'>;
+export type Care = Pick<
+  ProcessSpec,
+  'memoryBytesMax' | 'probes' | 'restartDelays' | 'graceMs' | 'dockerDns' | 'wrapper'
+>;
 
 const SWARM_DELAY = '5s';
 const INTERVAL = '30s';

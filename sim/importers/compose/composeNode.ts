@@ -11,6 +11,7 @@ import { bitnamiStart } from '../images/bitnamiStart.ts';
 import type { ClusterContainer, ClusterOrder, DataContainer, SentinelContainer } from '../images/containers.ts';
 import { type KnownImage, knownImage } from '../images/images.ts';
 import { readOfficialImage } from '../images/officialImage.ts';
+import { withWrapper } from '../shell/wrapperOf.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService } from './composeService.ts';
@@ -81,8 +82,8 @@ export const readNode = (
     case 'official': {
       const container = readOfficialImage(reader, started, image, read);
       // Without its setup, a Bitnami image reads no variables.
-      if (container.kind !== 'tool')
-        return { service: start === null ? service : { ...service, environment: new Map() }, image, ...container };
+      const own = start === null ? service : { ...service, environment: new Map() };
+      if (container.kind !== 'tool') return { service: withWrapper(own, container.wrapper), image, ...container };
       if (container.order !== null) return { kind: 'tool', service, order: container.order };
       reader.warn(service.line, service.path, said`runs redis-cli and is ignored`);
       return null;

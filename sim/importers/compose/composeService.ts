@@ -13,7 +13,7 @@ import { splitShellWords } from '../../shell/shellWords.ts';
 import type { Placed } from '../placed.ts';
 import type { ReadText, RestartPolicy } from '../../topology/topology.ts';
 import { type UnreadKey, unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
-import type { YamlEntry, YamlMap } from '../yamlTree.ts';
+import { type YamlEntry, type YamlMap, peek } from '../yamlTree.ts';
 import { type Care, readCare } from './composeCare.ts';
 import {
   type ComposePlace,
@@ -72,6 +72,10 @@ export interface ComposeService {
   readonly builtVolumes?: readonly string[];
   /** Missing: that of the image. */
   readonly workingDirectory?: string;
+  /** Its command is not process 1, since it has an init or shares a PID namespace. */
+  readonly hasInit?: boolean;
+  /** It is stopped with another signal than SIGTERM. */
+  readonly hasOtherStopSignal?: boolean;
   /** Its containers are tasks of a swarm. */
   readonly isTask?: true;
   /** Outside its mounts, it cannot write. */
@@ -133,6 +137,7 @@ export const readService = (
     );
   }
   const directory = map.entries.get('working_dir');
+  const signal = map.entries.get('stop_signal')?.value;
   return {
     name,
     path,
@@ -163,6 +168,8 @@ export const readService = (
       : { workingDirectory: reader.text(directory.value, directory.line, `${path}.working_dir`, false) }),
     ...(swarmKeyOf(tree, map) === null ? {} : { isTask: true }),
     isReadOnly: reader.optionalText(map, 'read_only', path)?.text === 'true',
+    hasInit: reader.optionalText(map, 'init', path)?.text === 'true' || map.entries.has('pid'),
+    hasOtherStopSignal: signal?.kind === 'scalar' && !/^(?:(?:SIG)?TERM|15)$/.test(String(peek(signal))),
     // Last, when everything else has been read.
     unread: unreadIn(map, 'compose'),
   };

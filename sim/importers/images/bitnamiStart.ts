@@ -12,6 +12,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
 import type { Placed } from '../placed.ts';
+import { withWrapper } from '../shell/wrapperOf.ts';
 import type { KnownImage } from './images.ts';
 import type { Mount } from './mounts.ts';
 import { startedBy } from './officialImage.ts';
@@ -69,7 +70,7 @@ export const bitnamiStart = (
   return {
     isSetUp: true,
     service: {
-      ...given,
+      ...withWrapper(given, started.wrapper),
       entrypoint: null,
       command: { at, words: ['/run.sh', ...started.words.slice(2)] },
       environment: new Map([...given.environment, ...exported]),

@@ -9,6 +9,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
 import { type Placed, type WrittenBy, besideFile } from '../placed.ts';
+import type { Repeatable } from '../shell/firstStart.ts';
 import type { Template } from '../shell/recordedContainer.ts';
 import { followStart } from '../shell/startScript.ts';
 import { shellOf } from './images.ts';
@@ -63,7 +64,7 @@ export const followContainer = (
   { program, hasDirectory, read }: ImageFiles,
   at: Placed,
   isInit: boolean,
-): Followed => {
+): Repeatable => {
   const { mounts, firstStart, inPod } = service;
   const { words, ...own } = templateOf(service, program);
   const isFile = ({ content, hostPath }: Mount): boolean => {
@@ -94,7 +95,7 @@ export const followContainer = (
       hasDirectory(path) ||
       mounts.some((one) => (one.target === path ? !isFile(one) : one.target.startsWith(`${path}/`))),
   };
-  if (firstStart === undefined) return followStart(words, container);
+  if (firstStart === undefined) return { ...followStart(words, container), again: () => container };
   return firstStart.follow(words, container, {
     at,
     isInit,

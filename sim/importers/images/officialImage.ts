@@ -49,10 +49,13 @@ import {
   unkeptDirectory,
 } from './dataDirectory.ts';
 
-export type OfficialContainer =
+type ServerContainer =
   | { readonly kind: 'redis'; readonly redis: DataContainer }
   | { readonly kind: 'sentinel'; readonly sentinel: SentinelContainer }
-  | { readonly kind: 'cluster'; readonly cluster: ClusterContainer }
+  | { readonly kind: 'cluster'; readonly cluster: ClusterContainer };
+
+export type OfficialContainer =
+  | (ServerContainer & Pick<Server, 'wrapper'>)
   /** A container that does something once and ends. Only an order to create a cluster matters. */
   | { readonly kind: 'tool'; readonly order: ClusterOrder | null };
 
@@ -134,11 +137,21 @@ export const readOfficialImage = (
   image: KnownImage,
   read: ReadText,
 ): OfficialContainer => {
-  const { kind, product, tag, isStack } = image;
-  const service = isStack === true ? withStackCommand(given) : given;
-  const layout = layoutOf(image, given);
-  const command = startedBy(reader, service, product, read);
+  const service = image.isStack === true ? withStackCommand(given) : given;
+  const command = startedBy(reader, service, image.product, read);
   if (command.kind === 'tool') return { kind: 'tool', order: clusterOrder(reader, command.at, command.words) };
+  return { ...containerOf(reader, service, image, command, layoutOf(image, given), read), wrapper: command.wrapper };
+};
+
+const containerOf = (
+  reader: ComposeReader,
+  service: ComposeService,
+  image: KnownImage,
+  command: Server,
+  layout: Layout,
+  read: ReadText,
+): ServerContainer => {
+  const { kind, product, tag, isStack } = image;
   warnOfVariables(reader, service, command, layout);
   const { lines: own, keeping } = configurationOf(reader, service, command, read);
   const lines =

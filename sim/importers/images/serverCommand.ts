@@ -17,6 +17,8 @@ import { serverArguments } from '../../startup/serverLines.ts';
 import { type ImageFiles, commandOf, followContainer, warnOfSkipped, writerOf } from './followContainer.ts';
 import { omitted } from '../omitted.ts';
 import { OnlyAsks } from '../shell/firstStart.ts';
+import { wrapperOf } from '../shell/wrapperOf.ts';
+import type { Wrapper } from '../../topology/platform.ts';
 
 export type ServerCommand =
   | {
@@ -35,6 +37,7 @@ export type ServerCommand =
       readonly words: readonly string[];
       readonly variables: Followed['variables'];
       readonly scripts: Followed['scripts'];
+      readonly wrapper: Wrapper | null;
     }
   /** `redis-cli`, which does something once and ends. */
   | { readonly kind: 'tool'; readonly at: Placed; readonly words: readonly string[] };
@@ -51,10 +54,20 @@ export const readServerCommand = (reader: ComposeReader, service: ComposeService
     const followed = followContainer(reader, service, image, at, false);
     const { server, order, files, looksUp, variables, scripts, status, line } = followed;
     if (server !== null || order !== null) warnOfSkipped(reader, at, followed);
+    const wrapper = followed.isWrapped ? wrapperOf(reader, service, { at, words }, followed.again) : null;
     if (server !== null)
       return ofWords(
         reader,
-        { at, words: server, written: files, writtenBy: writerOf(reader, at, followed), looksUp, variables, scripts },
+        {
+          at,
+          words: server,
+          written: files,
+          writtenBy: writerOf(reader, at, followed),
+          looksUp,
+          variables,
+          scripts,
+          wrapper,
+        },
         environment,
       );
     if (order !== null || words.some((word) => TOOL_PROGRAM.test(word) || CLIENT_ONLY.test(word)))
@@ -85,6 +98,7 @@ interface StartedServer extends PlacedWords {
   readonly looksUp: boolean;
   readonly variables: Followed['variables'];
   readonly scripts: Followed['scripts'];
+  readonly wrapper: Wrapper | null;
 }
 
 const ofWords = (

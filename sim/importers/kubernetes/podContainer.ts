@@ -51,6 +51,7 @@ export const serviceOf = (given: PodContainer): ComposeService => {
     line,
     build: null,
     isPod: true,
+    hasInit: ['shareProcessNamespace', 'hostPID'].some((key) => textAt(workload.pod, key) === 'true'),
     image: imageOf(objects, container, path),
     entrypoint: wordsAt(objects, container, 'command', path, environment),
     command: wordsAt(objects, container, 'args', path, environment),

@@ -29,6 +29,11 @@ export interface Neighbours {
   serverAt(address: string, port: number, isInit: boolean): NewServer | string | null;
 }
 
+export interface Repeatable extends Followed {
+  /** A new container in which the script takes the same course. */
+  readonly again: () => Container;
+}
+
 /** The script asks others, and these have not been read yet. */
 export class Postponed extends Error {}
 
@@ -63,7 +68,7 @@ export class FirstStart {
   }
 
   /** Throws `ShellProblem`, `Postponed`, `OnlyAsks` and `Stalled`. */
-  follow(words: readonly string[], given: Container, source: ScriptSource): Followed {
+  follow(words: readonly string[], given: Container, source: ScriptSource): Repeatable {
     const recorded = new RecordedContainer(given, source);
     const scripts = new Set<string>();
     const hasVariableLater = (name: string): boolean =>
@@ -90,7 +95,11 @@ export class FirstStart {
     if (source.isInit) this.init.push(recorded);
     else if (this.isLive && followed.server !== null && typeof neighbours === 'object' && neighbours !== null)
       this.script = this.store(recorded, followed.server, followed.files, neighbours);
-    return { ...followed, looksUp: followed.looksUp || this.looksUp };
+    const again = (): Container =>
+      rehearsed !== null && typeof neighbours === 'object' && neighbours !== null
+        ? inRehearsal(given, source, neighbours)
+        : { ...given, hasVariableLater };
+    return { ...followed, looksUp: followed.looksUp || this.looksUp, again };
   }
 
   /** Null: it asks only for hosts that are not simulated, which are assumed to be there. */
@@ -102,16 +111,9 @@ export class FirstStart {
   ): Followed | null {
     const { at, isInit } = recorded.source;
     const platformVariables = recorded.source.platformVariables();
-    const written = new Map<string, string | null>();
-    const textAt = (path: string): string | null => written.get(path) ?? recorded.container.find(path)?.text ?? null;
-    const rehearsal = rehearsalOf(neighbours, isInit, textAt);
-    const run = new ShellRun({
-      ...recorded.container,
-      variables: new Map([...platformVariables, ...recorded.container.variables]),
-      changed: (path, text) => written.set(path, text),
-      surroundings: rehearsal,
-    });
-    const followed = finished(run.follow(words));
+    const container = inRehearsal(recorded.container, recorded.source, neighbours);
+    const rehearsal = container.surroundings;
+    const followed = finished(new ShellRun(container).follow(words));
     if (asked === 'network' && rehearsal.hasAskedOutside && !rehearsal.hasAskedInside) return null;
     if (isInit ? followed.status !== 0 : followed.server === null) throw new Stalled();
     this.passwords.push(...rehearsal.passwords);
@@ -186,6 +188,21 @@ export class FirstStart {
 const mayStart = (recorded: RecordedContainer): boolean => {
   const { command, files } = recorded.stored();
   return [...command, ...files.map(({ text = '' }) => text)].some((text) => MAY_START.test(text));
+};
+
+const inRehearsal = (
+  container: Container,
+  source: ScriptSource,
+  neighbours: Neighbours,
+): Container & { readonly surroundings: Rehearsal } => {
+  const written = new Map<string, string | null>();
+  const textAt = (path: string): string | null => written.get(path) ?? container.find(path)?.text ?? null;
+  return {
+    ...container,
+    variables: new Map([...source.platformVariables(), ...container.variables]),
+    changed: (path, text) => written.set(path, text),
+    surroundings: rehearsalOf(neighbours, source.isInit, textAt),
+  };
 };
 
 const rehearsalOf = (neighbours: Neighbours, isInit: boolean, textAt: (path: string) => string | null): Rehearsal =>

@@ -3,7 +3,7 @@
  * again, or that ended for no known reason, is no excuse.
  */
 import { type Phrase, phrase } from '../../text/phrase.ts';
-import type { RestartState } from '../../machine/restartPolicy.ts';
+import { type RestartState, isFailure } from '../../machine/restartPolicy.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 
 /** Null: it runs, or should run. `refused`: why it does not start with its files. */
@@ -17,7 +17,10 @@ export const deadForGood = (
   if (process.isStoppedByHand) return phrase('dead.byHand', { node });
   if (lastEnd === null) return null;
   if (policy === 'no') return phrase('dead.noRestart', { node });
+  if (process.isStranded) return phrase('dead.stranded', { node });
   if (restartsMax !== null && restarts >= restartsMax) return phrase('dead.usedUp', { node, count: restarts });
+  if (policy === 'on-failure' && process.wrapper !== null && !isFailure(process, lastEnd))
+    return phrase('dead.wrapperSucceeded', { node });
   if (lastEnd.kind !== 'exit') return null;
   if (policy === 'on-failure' && lastEnd.status === 0) return phrase('dead.endedWell', { node });
   if (lastEnd.status === 0) return null;

@@ -1,0 +1,94 @@
+/**
+ * Rewrites a start script so that its server replaces the shell: `exec` before the server, no `&` or `--daemonize yes`,
+ * and none of the commands behind it that only kept the container alive.
+ *
+ * Always holds: no command that does any work is removed or cut off, and all other text stays as it is.
+ */
+import { DIALECTS } from '../../shell/dialects.ts';
+import { SERVER_PROGRAM } from '../../shell/programs.ts';
+import { ShellProblem, readScript } from '../../shell/shellSyntax.ts';
+import type { Command, Script, Step, Word } from '../../shell/shellTree.ts';
+
+type Edit = readonly [start: number, end: number, text: string];
+
+/** What becomes the server: the scripts of images, and the command that an entrypoint is given. */
+const STARTER = /(?:^|\/)docker-entrypoint\.sh$|^(?:\/opt\/bitnami\/scripts\/[\w-]+)?\/(?:run|entrypoint)\.sh$|^\$@$/;
+const PREFIX = /^(?:\S*\/)?(?:exec|env|gosu|su-exec|setpriv|nohup|nice|tini|dumb-init)$/;
+const IDLE = /^(?:wait|sleep|tail|trap|echo|exit|true|:|)$/;
+const DAEMON = /(?:[ \t]|\\\n){1,200}--daemonize[ \t]+(["']?)yes\1/;
+
+/** Null: no small edit does it, or none is needed. The text may have Compose's `$$` for `$`. */
+export const withExec = (script: string): string | null => {
+  try {
+    const edits = editsOf(readScript(script.replaceAll('$$', '\0$'), DIALECTS.bash), script) ?? [];
+    const edited = edits
+      .toSorted(([left], [right]) => right - left)
+      .reduce((text, [start, end, put]) => text.slice(0, start) + put + text.slice(end), script);
+    return edited === script ? null : edited;
+  } catch (error) {
+    if (error instanceof ShellProblem) return null;
+    throw error;
+  }
+};
+
+const spelled = (word: Word): string =>
+  word
+    .map((part) => (part.kind === 'text' ? part.text : part.kind === 'variable' ? `$${part.name}` : '$()'))
+    .join('')
+    .replaceAll('\0', '');
+
+const wordsOf = (command: Command | undefined): readonly string[] =>
+  command?.kind === 'simple' ? command.words.map(spelled) : [];
+
+const bodiesOf = (command: Command): readonly Script[] => {
+  if (command.kind === 'if') return [...command.branches.map(([, body]) => body), command.otherwise];
+  if (command.kind === 'case') return command.branches.map(({ body }) => body);
+  if (command.kind === 'while') return [command.condition, command.body];
+  return 'body' in command ? [command.body] : [];
+};
+
+const hasServer = ({ commands }: Step): boolean =>
+  commands.some((command) => {
+    const words = wordsOf(command);
+    const programs = PREFIX.test(words[0] ?? '') ? words : words.slice(0, 1);
+    const isServer = programs.some((word) => SERVER_PROGRAM.test(word) || STARTER.test(word));
+    return (isServer && !/^(?:-v|--version)$/.test(words[1] ?? '')) || bodiesOf(command).flat().some(hasServer);
+  });
+
+/** Whether it only waits or logs. */
+const isIdle = ({ commands }: Step): boolean =>
+  commands.every((command) => {
+    if (command.redirections.some(({ target }) => !/^(?:\d|\/dev\/null)$/.test(spelled(target)))) return false;
+    if (command.kind !== 'simple') return bodiesOf(command).flat().every(isIdle);
+    const all = [...command.words, ...command.assignments.flatMap(({ words }) => words)];
+    const name = wordsOf(command).find((word) => word !== 'exec') ?? '';
+    return IDLE.test(name) && all.flat().every(({ kind }) => kind !== 'command');
+  });
+
+const editsOf = (script: Script, text: string): readonly Edit[] | null => {
+  const index = script.findIndex(hasServer);
+  const [step, last] = [script[index], script.at(-1)];
+  if (step === undefined || last === undefined) return [];
+  const [command, piped] = step.commands;
+  const rest = script.slice(index + 1);
+  if (command === undefined || piped !== undefined || step.isNegated) return null;
+  if (command.kind === 'function') {
+    const calls = rest.filter(({ commands }) => wordsOf(commands[0])[0] === command.name);
+    const isLast = calls[0] === last && last.commands.length === 1 && !last.isBackground;
+    return isLast && !rest.some(hasServer) ? editsOf(command.body, text) : null;
+  }
+  if (!rest.every(isIdle)) return null;
+  if (command.kind !== 'simple') {
+    const isInShell = command.kind === 'group' ? !command.isSubshell : command.kind === 'if' || command.kind === 'case';
+    const inner = bodiesOf(command).map((body) => editsOf(body, text));
+    return !isInShell || step.isBackground || inner.includes(null) ? null : inner.flatMap((edits) => edits ?? []);
+  }
+  const isCut = rest.length > 0 || step.isBackground;
+  if (isCut && command.redirections.some(({ operator }) => operator === '<<')) return null;
+  const own = text.slice(command.wordsStart, step.end).replace(DAEMON, '');
+  const end = last.end + Number(last.isBackground);
+  // The `&` has also separated the command from a `fi` on the same line.
+  const separator = last.isBackground && /^[ \t]*[^\s;#]/.test(text.slice(end)) ? ';' : '';
+  const exec = wordsOf(command)[0] === 'exec' ? '' : 'exec ';
+  return [[command.wordsStart, end, exec + (isCut ? own.trimEnd().replace(/ \\$/, '') : own) + separator]];
+};

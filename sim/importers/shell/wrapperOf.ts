@@ -1,0 +1,57 @@
+/** What the process 1 of a container does if it is not the server, as two trials of its start script show. */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { Decided, Trial, type TrialResult } from '../../shell/processes/trial.ts';
+import type { Container } from '../../shell/shellCommands.ts';
+import { ShellRun } from '../../shell/shellRun.ts';
+import { ShellProblem } from '../../shell/shellSyntax.ts';
+import { finished } from '../../shell/surroundings.ts';
+import { ON_SERVER_EXIT, ON_STOP, type Wrapper } from '../../topology/platform.ts';
+import type { ComposeReader } from '../compose/composeReader.ts';
+import type { ComposeService, PlacedWords } from '../compose/composeService.ts';
+import { omitted } from '../omitted.ts';
+import { Stalled } from './rehearsal.ts';
+
+const UNKNOWN_STOP = omitted(
+  'script',
+  said`it cannot be determined whether the script passes the stop signal on to the server; assuming that it does`,
+);
+const UNKNOWN_CRASH = omitted(
+  'script',
+  said`it cannot be determined whether the container exits when its server crashes; assuming that it does`,
+);
+
+/** Null: it behaves like the server. `containerOf` is called for each trial. Throws `CannotStartError`. */
+export const wrapperOf = (
+  reader: ComposeReader,
+  { hasInit = false, hasOtherStopSignal = false, restart }: ComposeService,
+  { at, words }: PlacedWords,
+  containerOf: () => Container,
+): Wrapper | null => {
+  const resultOf = (trial: Trial): TrialResult => {
+    try {
+      return trial.ended(finished(new ShellRun({ ...containerOf(), trial }).follow(words)).status);
+    } catch (error) {
+      if (error instanceof Decided) return error.result;
+      if (error instanceof ShellProblem || error instanceof Stalled || error instanceof ScenarioError) return 'unknown';
+      throw error;
+    }
+  };
+  const [stop, crash] = [resultOf(new Trial('stop', hasInit)), resultOf(new Trial('crash', hasInit))];
+  if (stop === 'leaves')
+    throw reader.cannotStart(at, {
+      why: said`the script ends while its server is in the background, so the container exits`,
+      fix: said`start the server last, with exec, and without & or daemonize yes`,
+    });
+  const onStop = hasOtherStopSignal ? undefined : ON_STOP.find((one) => one === stop);
+  const onServerExit = ON_SERVER_EXIT.find((one) => one === crash);
+  if (onStop === undefined) reader.warnAt(at, UNKNOWN_STOP);
+  if (onServerExit === undefined) reader.warnAt(at, UNKNOWN_CRASH);
+  const wrapper: Wrapper = { onStop: onStop ?? 'forwards', onServerExit: onServerExit ?? 'exits' };
+  const hidesCrash = crash === 'stays' || (crash === 'succeeds' && restart === 'on-failure');
+  return wrapper.onStop === 'forwards' && !hidesCrash ? null : wrapper;
+};
+
+/** The service with the wrapper that its command has been found to have. */
+export const withWrapper = (service: ComposeService, wrapper: Wrapper | null): ComposeService =>
+  wrapper === null ? service : { ...service, care: { ...service.care, wrapper } };

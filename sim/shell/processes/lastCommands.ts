@@ -1,0 +1,41 @@
+/**
+ * The commands of `sh -c TEXT` that replace the shell even without `exec`, unless a trap is set.
+ *
+ * Source: the behaviour of Bash 5.2, BusyBox 1.35 and Debian 12's dash, which never does this.
+ * `test/interop/processOne.test.ts` compares them.
+ */
+import type { Dialect } from '../dialects.ts';
+import type { Command, Script } from '../shellTree.ts';
+
+export const lastCommands = (script: Script, text: string, { name }: Dialect): readonly Command[] => {
+  const rest = text.slice(script.at(-1)?.end);
+  // A shell reads line by line, and has to know that nothing follows.
+  if (name === 'dash' || (name === 'ash' ? rest : rest.slice(0, -1)).includes('\n')) return [];
+  return name === 'ash' ? inAsh(script) : inBash(script, text);
+};
+
+const lastOf = (script: Script): Command | undefined => {
+  const step = script.at(-1);
+  return step?.commands.length !== 1 || step.isNegated || step.isBackground ? undefined : step.commands[0];
+};
+
+const inAsh = (script: Script): readonly Command[] => {
+  const command = lastOf(script);
+  if (command === undefined) return [];
+  if (command.kind === 'simple') return [command];
+  if (command.kind === 'group' && command.isSubshell) return [command, ...inAsh(command.body)];
+  if (command.redirections.length > 0) return [];
+  if (command.kind === 'if') return [...command.branches.map(([, body]) => body), command.otherwise].flatMap(inAsh);
+  if (command.kind === 'case') return command.branches.flatMap(({ body }) => inAsh(body));
+  return command.kind === 'group' ? inAsh(command.body) : [];
+};
+
+/** Bash looks only at the right side of the outermost operator of the last line. */
+const inBash = (script: Script, text: string): readonly Command[] => {
+  const command = lastOf(script);
+  if (command?.kind !== 'simple' || command.redirections.length > 0) return [];
+  const first = script.findLastIndex(({ operator }) => operator === ';');
+  const before = script[first - 1];
+  const beginsLine = before === undefined || /(?<!\\)\n/.test(text.slice(before.end, script[first]?.start));
+  return beginsLine || (first === script.length - 1 && !before.isBackground) ? [command] : [];
+};

@@ -1,0 +1,32 @@
+/** The few settings of a server that matter to the script which starts it. Included files are not read. */
+import type { ShellFiles } from '../shellFiles.ts';
+import type { ToolPlace } from '../tool.ts';
+
+/** Empty if neither the command nor its file sets it. */
+const settingOf = (name: string, server: readonly string[], files: ShellFiles): string => {
+  const [, path = ''] = server;
+  const file = /^[^-]/.test(path) ? (files.at(path)?.text ?? '') : '';
+  const text = `${file}\n${server.join(' ').replaceAll(' --', '\n')}`;
+  return [...text.matchAll(new RegExp(`^[ \\t]*${name}[ \\t]+["']?([^\\s"']*)`, 'gim'))].at(-1)?.[1] ?? '';
+};
+
+export const isDaemon = (server: readonly string[], files: ShellFiles): boolean =>
+  settingOf('daemonize', server, files).toLowerCase() === 'yes';
+
+/** The command of the same server if it did not detach itself. */
+export const inForeground = (server: readonly string[], files: ShellFiles): readonly string[] => {
+  const rest = server.filter((word, index) => word !== '--daemonize' && server[index - 1] !== '--daemonize');
+  return isDaemon(rest, files) ? [...rest, '--daemonize', 'no'] : rest;
+};
+
+/** Whether redis-cli with these arguments connects to this server, and has its password. */
+export const reachesServer = (args: readonly string[], server: readonly string[], place: ToolPlace): boolean => {
+  const option = (...names: readonly string[]): string | undefined =>
+    args.find((_word, index) => names.includes(args[index - 1] ?? ''));
+  const password = settingOf('requirepass', server, place.files);
+  return (
+    ['localhost', '127.0.0.1'].includes(option('-h', '-u', '-s') ?? 'localhost') &&
+    (option('-p') ?? '6379') === (settingOf('port', server, place.files) || '6379') &&
+    ['', option('-a', '--pass') ?? place.values.exported('REDISCLI_AUTH')].includes(password)
+  );
+};
