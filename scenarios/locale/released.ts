@@ -232,7 +232,7 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
     'Secret {0} is not in these files, and its variables are missing here',
   'has a value that is only known in the running pod, so it is not set':
     'has a value that only the running pod knows, and is missing here',
-  'is not true, so a node loses nodes.conf at each restart and the cluster does not recognise it; the simulation loses that file only with the pod, and the data with it':
+  'is not true, so a node loses nodes.conf at each restart and the cluster does not recognise it':
     'is not true, so nodes.conf ends with its pod: one that is made anew is a stranger to its cluster',
   '{0}: {1} {2} is not in these files, so its values are missing; pass its file too':
     '{0}: {1} {2} is not in these files, so what it says is missing here; give its file too',

@@ -109,6 +109,18 @@ export class DataDirectory {
     this.changes.push({ kind: 'remove', path: name });
   }
 
+  /** Removes these files and directories without a trace. The others are no more durable than before. */
+  forget(isLost: (path: Bytes) => boolean): void {
+    for (const names of [this.files, this.durableFiles, this.directories])
+      for (const name of [...names.keys()]) if (name !== EMPTY && isLost(name)) names.delete(name);
+    const targets = new Map(
+      this.changes.flatMap((one) => (one.kind === 'rename' ? [[one.from, one.to] as const] : [])),
+    );
+    this.changes = this.changes.filter(
+      (one) => !isLost(one.kind === 'rename' ? one.to : (targets.get(one.path) ?? one.path)),
+    );
+  }
+
   /** Adds durable copies of another directory's files, as programs see them now. */
   copyFrom(other: DataDirectory): void {
     for (const name of other.directories) this.directories.add(name);

@@ -108,9 +108,11 @@ export class Disk {
     return this.directories.get(name)?.sizes() ?? [];
   }
 
-  /** Deletes the data directory with the given name and all its contents. */
-  erase(name: string): void {
-    this.directories.delete(name);
+  /** Deletes the data directory with the given name, or only some of its files. */
+  erase(name: string, isLost: (path: string) => boolean = () => true): void {
+    const directory = this.directory(name);
+    if (directory.paths().every(isLost)) this.directories.delete(name);
+    else directory.forget(isLost);
   }
 
   checkRead(path: string): void {

@@ -101,7 +101,10 @@ export const setupDigest = (setup: CampaignSetup, more: readonly string[]): stri
     topology: { name: _name, warnings: _warnings, notes: _notes, phrases: _phrases, ...topology },
     ...scenario
   } = setup.scenario;
-  const processes = topology.processes.map(({ origin: _origin, ...process }) => process);
+  const processes = topology.processes.map(({ origin: _origin, ...process }) => ({
+    ...process,
+    isLostAtRestart: process.dataDirectory?.isLostAtRestart,
+  }));
   return digestOf([
     textWithout(
       { ...setup, scenario: { ...scenario, topology: { ...topology, processes, ...proxiesWithoutOrigins(topology) } } },

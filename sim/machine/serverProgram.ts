@@ -24,6 +24,7 @@ import {
 } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { runEntrypoint } from './entrypoint.ts';
+import { withNodesFileInData } from '../topology/lostFiles.ts';
 import type { Container } from '../topology/nodeAddresses.ts';
 import { type ProcessSpec, VERSION_DEFAULT, configFileOf } from '../topology/topology.ts';
 import { CONFIG_FILE, configText, keepingAt, prepareConfigFile, writeAtStart } from './configFile.ts';
@@ -84,7 +85,10 @@ export const serverProgram = (
         scriptPlatform(process, spec),
         ({ directives, hasFile, isSaved }) => {
           const own = { ...spec, configFile: hasFile ? 'rewritten' : 'none' } as const;
-          run(host, own, process, withPort(spec, directives), common, { isSaved, isChecked: isFirst });
+          run(host, own, process, withPort(spec, withNodesFileInData(directives)), common, {
+            isSaved,
+            isChecked: isFirst,
+          });
         },
       );
       process.script = start;

@@ -22,7 +22,8 @@ import { Callback, Running } from './running.ts';
 import { SimHost } from './simHost.ts';
 import type { DataServerHandle, VersionName } from '../../engine/index.ts';
 import type { Wrapper } from '../topology/platform.ts';
-import type { Revision } from '../topology/topology.ts';
+import { lostFiles } from '../topology/lostFiles.ts';
+import type { ProcessSpec, Revision } from '../topology/topology.ts';
 import type { Said } from '../../engine/core/said.ts';
 
 export type Program = (host: Host) => void;
@@ -115,6 +116,8 @@ export class SimProcess {
   slowness = 1;
   /** Number of times the process has started. */
   starts = 0;
+  /** Its definition in the topology, or `null` if it is not a server. */
+  spec: ProcessSpec | null = null;
   /** Whether the data directory outlives the container. */
   keepsData = true;
   /** Whether the process's children are terminated when it exits. */
@@ -362,9 +365,7 @@ export class SimProcess {
    * down.
    */
   replace(): void {
-    if (this.renew()) return;
-    this.machine.disk.erase(this.directoryName);
-    this.erasures.push(this.kernel.now);
+    this.loseFiles('replacement', this.renew());
   }
 
   /**
@@ -380,6 +381,7 @@ export class SimProcess {
     if (!keepsData) return;
     this.predecessor = old;
     this.directory.copyFrom(old.directory);
+    this.loseFiles('replacement', true);
   }
 
   /** Sends SIGSTOP. */
@@ -445,6 +447,13 @@ export class SimProcess {
     return ordinal;
   }
 
+  private loseFiles(event: 'restart' | 'replacement', keepsData: boolean): void {
+    const lost = lostFiles(this.spec, event, keepsData);
+    if (lost === null) return;
+    this.machine.disk.erase(this.directoryName, lost.has);
+    if (lost.hasData) this.erasures.push(this.kernel.now);
+  }
+
   /** Begins a new container. Returns whether it has the data of the old one. */
   private renew(): boolean {
     const { next, keepsData } = this;
@@ -473,6 +482,7 @@ export class SimProcess {
     this.server = null;
     running.die(end.kind !== 'power' && !this.isContainer);
     if (end.kind !== 'power') this.machine.stack.abandon(running, this.kernel.now);
+    this.loseFiles('restart', this.keepsData);
     if (this.onExit !== null) this.onExit(this, end);
     for (const ended of this.awaitingEnd.splice(0)) ended(end);
   }

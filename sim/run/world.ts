@@ -362,6 +362,7 @@ export class World {
       onExit: (ended, end) => this.ended(ended, end),
     });
     nameServer(this.network.names, this.scenario.topology, spec, process);
+    process.spec = spec;
     process.keepsData = spec.persistentData;
     process.next = spec.next ?? null;
     process.isContainer = spec.isContainer ?? false;

@@ -170,11 +170,13 @@ export interface ProcessSpec {
   /** Maximum number of restarts by the restart policy, as in `on-failure:3`. Default: unlimited. */
   readonly restartsMax?: number;
   /**
-   * Whether the data directory is on a volume that outlives the container. It always survives a reboot of the machine.
+   * Whether the data directory is on a volume that outlives the container. Otherwise see `dataDirectory`.
    */
   readonly persistentData: boolean;
-  /** Where the data is if it is not on a volume, for use in messages. */
+  /** Where the data is if it is not on a lasting volume. By default, it survives restarts and reboots. */
   readonly dataDirectory?: DataDirectory;
+  /** When a cluster node loses its nodes.conf: at each restart, with its container or pod, or never. Default: with its data. */
+  readonly nodesFileLostAt?: 'restart' | 'replacement' | 'never';
   /**
    * Whether this is the main process of a container, which stops when the process exits. If absent or `false`, a child
    * process that is saving a snapshot keeps running for a while after `kill -9`.
@@ -208,6 +210,8 @@ export interface DataDirectory {
   readonly path: string;
   /** Where the container has a writable volume instead, if it has one. */
   readonly unusedMount?: string;
+  /** Whether every restart empties it, as in a pod without a volume. It has no effect with `persistentData`. */
+  readonly isLostAtRestart?: boolean;
 }
 
 /** An image of an unsupported version, such as `redis 5.0.14`, and the nearest version, as which it runs. */

@@ -168,8 +168,12 @@ const REVISION: ObjectField = object<Revision>(
 
 const DATA_DIRECTORY: ObjectField = object<DataDirectory>(
   'DataDirectory',
-  'a data directory that is not on a volume, for use in messages',
-  { path: needed(text('its path')), unusedMount: text('where the container has a volume instead') },
+  'a data directory that is not on a lasting volume',
+  {
+    path: needed(text('its path')),
+    unusedMount: text('where the container has a volume instead'),
+    isLostAtRestart: flag('every restart empties it, as in a pod without a volume; ignored with `persistentData`'),
+  },
 );
 
 const PROCESS: ObjectField = object<WrittenProcess>(
@@ -196,6 +200,11 @@ const PROCESS: ObjectField = object<WrittenProcess>(
     restartsMax: whole('times', 'the maximum number of restarts (default: unlimited)', { min: 1, max: RESTARTS_MAX }),
     persistentData: or(true, flag('its data is on a volume, which outlives the container')),
     dataDirectory: DATA_DIRECTORY,
+    nodesFileLostAt: text('when a cluster node loses its nodes.conf (default: with its data)', [
+      'restart',
+      'replacement',
+      'never',
+    ]),
     isContainer: flag('it is the main process of a container, which exits with it'),
     wrapper: WRAPPER,
     dockerDns: DOCKER_DNS,

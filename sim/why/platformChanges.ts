@@ -96,7 +96,9 @@ const OF_PROCESSES: readonly OfProcesses[] = [
       kind === 'redis' && (!persistentData || next?.persistentData === false || next?.startsEmpty === true),
     label: (names) => said`with the data directory of ${names} on a volume that is kept`,
     cost: costOfFix({ kind: 'volume' }),
-    fits: ({ tells }) => tells(/^(?:recreate|upgrade|deletePod|rollingUpdate|drain|scale|operated)/),
+    fits: ({ tells, report }) =>
+      tells(/^(?:recreate|upgrade|deletePod|rollingUpdate|drain|scale|operated)/) ||
+      report.ledger.lostWrites.some(({ chain }) => chain.some(({ ruleId }) => ruleId === 'rule.containerReplaced')),
     edit: ({ next, ...process }) => ({
       ...process,
       persistentData: true,

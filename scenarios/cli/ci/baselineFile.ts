@@ -66,7 +66,10 @@ export const inputsOf = (
   } = topology;
   const model = {
     ...simulated,
-    processes: topology.processes.map(({ origin: _origin, dataDirectory: _directory, ...process }) => process),
+    processes: topology.processes.map(({ origin: _origin, dataDirectory, ...process }) => ({
+      ...process,
+      isLostAtRestart: dataDirectory?.isLostAtRestart,
+    })),
     ...proxiesWithoutOrigins(topology),
     omissions: topology.omissions?.map(({ name }) => name),
   };

@@ -510,8 +510,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     'none이면 안 됩니다. 센티널은 설정 파일이 없으면 시작하지 않습니다',
   'each container fails independently, and check also fails their shared Docker host unless you separate them with the labels faultline.machine and faultline.zone, --place or --spread':
     '컨테이너는 각각 따로 장애를 겪고, check는 컨테이너가 공유하는 Docker 호스트의 장애도 실행합니다. faultline.machine, faultline.zone 레이블이나 --place, --spread로 나눠 배치할 수 있습니다',
-  'the data directory is not on a volume, so every container restart empties it; in the simulation, only a new pod does':
-    '데이터 디렉터리가 볼륨에 있지 않아 컨테이너가 재시작할 때마다 비워집니다. 여기서는 파드를 새로 만들 때만 비워집니다',
   'the data directory is read-only, so Redis cannot write its files and may not start; in the simulation, it is writable':
     '데이터 디렉터리가 읽기 전용이라 Redis가 파일을 쓸 수 없고 시작하지 못할 수 있습니다. 여기서는 쓸 수 있습니다',
   'the data directory is in memory, so a power loss or a restart can empty it; in the simulation, only a new container or pod does':

@@ -108,8 +108,8 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
     '{1}의 {0:은} 아직 지원하지 않습니다. spotahome과 OT-CONTAINER-KIT의 redis-operator 리소스를 지원합니다',
   'a cluster needs {0} primaries, but this one has {1}':
     '클러스터에는 프라이머리가 {0}개 필요한데 여기에는 {1}개 있습니다',
-  'is not true, so a node loses nodes.conf at each restart and the cluster does not recognise it; the simulation loses that file only with the pod, and the data with it':
-    'true가 아니므로 노드는 재시작할 때마다 nodes.conf를 잃고 클러스터가 알아보지 못합니다. 시뮬레이션에서는 파드가 교체될 때만 이 파일을 잃고, 데이터도 함께 잃습니다',
+  'is not true, so a node loses nodes.conf at each restart and the cluster does not recognise it':
+    'true가 아니어서 노드가 재시작할 때마다 nodes.conf를 잃고, 클러스터가 그 노드를 알아보지 못합니다',
   'must be down-after-milliseconds, failover-timeout or parallel-syncs, followed by a number: other settings are not supported yet':
     'down-after-milliseconds, failover-timeout, parallel-syncs와 숫자여야 합니다. 다른 설정은 아직 지원하지 않습니다',
 

@@ -161,7 +161,7 @@ export abstract class LivingProcess {
   recreate(): () => void {
     this.stop();
     this.isReplaced = true;
-    if (!this.keepsData) this.loseData();
+    this.loseData();
     return () => this.start();
   }
 
@@ -191,6 +191,7 @@ export abstract class LivingProcess {
 
   /** Does what comes before the process, and then calls `launch`, unless the start is no longer current. */
   protected abstract makeReady(start: Start): void;
+  /** Removes the files that a new container does not have. */
   protected abstract loseData(): void;
   protected abstract printed(line: string): void;
   /** As which process it runs now; null: it has ended. */

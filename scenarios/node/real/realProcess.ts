@@ -14,6 +14,7 @@ import { dirname, join } from 'node:path';
 import { type Bytes, bytes } from '../../../engine/core/bytes.ts';
 import { keepingAt, preparedText } from '../../../sim/machine/configFile.ts';
 import { runEntrypoint } from '../../../sim/machine/entrypoint.ts';
+import { lostFiles, withNodesFileInData } from '../../../sim/topology/lostFiles.ts';
 import type { Container } from '../../../sim/topology/nodeAddresses.ts';
 import { type ProcessSpec, configFileOf } from '../../../sim/topology/topology.ts';
 import { LivingProcess, type ProcessPlace, type Start } from './livingProcess.ts';
@@ -64,6 +65,7 @@ export class RealProcess extends LivingProcess {
   }
 
   protected override makeReady({ isCurrent, failed }: Start): void {
+    if (this.starts > 1) this.loseFiles('restart');
     const host = new RealHost({
       address: this.parts.entrypointAddress,
       lookUp: this.parts.lookUp,
@@ -77,7 +79,7 @@ export class RealProcess extends LivingProcess {
     const script = this.spec.entrypoint?.script;
     if (script !== undefined) {
       const start = new ScriptedStart(host, this.spec, script, this.scriptPlatform(), ({ directives, hasFile }) =>
-        launch(directives, hasFile ? 'rewritten' : 'none'),
+        launch(withNodesFileInData(directives), hasFile ? 'rewritten' : 'none'),
       );
       return this.starts === 1 ? start.first() : start.later();
     }
@@ -144,7 +146,14 @@ export class RealProcess extends LivingProcess {
   }
 
   protected override loseData(): void {
-    rmSync(join(this.parts.directory, this.name), { recursive: true, force: true });
+    this.loseFiles('replacement');
+  }
+
+  private loseFiles(event: 'restart' | 'replacement'): void {
+    const lost = lostFiles(this.spec, event, this.keepsData);
+    if (lost === null || !existsSync(this.pathOf(''))) return;
+    for (const file of readdirSync(this.pathOf('')).filter(lost.has))
+      rmSync(this.pathOf(file), { recursive: true, force: true });
   }
 
   protected override printed(line: string): void {

@@ -345,7 +345,7 @@ const scriptOf = (
 
 type Deployed = Pick<
   ProcessSpec,
-  'kind' | 'directives' | 'configFile' | 'entrypoint' | 'persistentData' | 'dataDirectory'
+  'kind' | 'directives' | 'configFile' | 'entrypoint' | 'persistentData' | 'dataDirectory' | 'nodesFileLostAt'
 >;
 
 /** The process in each container of the service. */
@@ -370,5 +370,6 @@ const deploy = (reader: ComposeReader, node: ComposeNode, nodes: readonly Compos
     ...(entrypoint === null ? {} : { entrypoint }),
     persistentData,
     ...(dataDirectory && { dataDirectory }),
+    ...(isClusterMember(node) && node.cluster.nodesFileLostAt && { nodesFileLostAt: node.cluster.nodesFileLostAt }),
   };
 };

@@ -1,26 +1,24 @@
 /** A simulated server has only its data directory, so a `cluster-config-file` with a path is moved there. */
 import { said } from '../../../engine/core/said.ts';
+import { NODES_SETTING, withNodesFileInData } from '../../topology/lostFiles.ts';
 import { type ProcessSpec, type Topology, directiveOf } from '../../topology/topology.ts';
 import { omitted } from '../omitted.ts';
 import { withWarnings } from '../warnings.ts';
 
-const SETTING = 'cluster-config-file';
 /** Those of the images. */
 const DATA_DIRECTORY = /^\/(?:data|bitnami\/(?:redis|valkey)\/data)\//;
 
-/** Outside a container every directory lasts. In one, a file elsewhere may not outlive what the data outlive. */
+/** Outside a container every directory lasts. In one, the importer may not know how long a file elsewhere does. */
 const isElsewhere = (process: ProcessSpec): boolean => {
-  const [path = ''] = directiveOf(process, SETTING) ?? [];
+  const [path = ''] = directiveOf(process, NODES_SETTING) ?? [];
   const [directory = ''] = directiveOf(process, 'dir') ?? [];
-  if (process.isContainer !== true || !path.startsWith('/')) return false;
+  if (process.isContainer !== true || process.nodesFileLostAt !== undefined || !path.startsWith('/')) return false;
   return directory.startsWith('/') ? !path.startsWith(`${directory.replace(/\/$/, '')}/`) : !DATA_DIRECTORY.test(path);
 };
 
 const moved = (process: ProcessSpec): ProcessSpec => ({
   ...process,
-  directives: process.directives.map((words) =>
-    words[0] === SETTING ? words.map((word) => word.slice(word.lastIndexOf('/') + 1)) : words,
-  ),
+  directives: withNodesFileInData(process.directives),
 });
 
 export const withNodesFilesInData = (topology: Topology): Topology =>

@@ -2,6 +2,7 @@
 import { knownImage } from '../images/images.ts';
 import { runsRedis } from '../kubernetes/podServers.ts';
 import { isSelected, labelsIn } from '../kubernetes/workloads.ts';
+import { claimVolume } from './claimVolume.ts';
 import { editRedisConf, isSentinelConf } from './editConf.ts';
 import {
   type Container,
@@ -69,6 +70,11 @@ export const editPods = (
       );
     case 'masterauth':
       return data.every(inConfs);
+    case 'volume':
+      return data.every(({ edit: container, image }) => {
+        const usual = image === null || image.kind === 'official' ? '/data' : `/bitnami/${image.product}/data`;
+        return claimVolume(own, { pod, container, path: fix.directory ?? usual }, all);
+      });
     case 'apart':
       return servers.length === 0 || labels.size === 0 || setApart(pod, Object.fromEntries(labels));
     case 'budget':

@@ -30,7 +30,7 @@ import {
   variableKey,
 } from './bitnamiVariables.ts';
 import type { ClusterContainer, Directives } from './containers.ts';
-import { keepsData, storageOf } from './dataDirectory.ts';
+import { bitnamiData, bitnamiDataPath, nodesFileOf, storageOf } from './dataDirectory.ts';
 
 const DATA_DIRECTORY = /^\/bitnami(?:\/(?:redis|valkey)(?:\/data)?)?\/?$/;
 const PORT_DEFAULT = 6379;
@@ -155,7 +155,8 @@ export const readBitnamiCluster = (
           nodes: nodeNames(nodes.text, integerOf(reader, given(variables, 'DNS_RETRIES'), DNS_TRIES, 1, DNS_TRIES_MAX)),
         }
       : null,
-    persistentData: keepsData(
+    ...nodesFileOf(service, [...file, ...[...overrides, ...flags].map(({ words }) => words)], bitnamiDataPath(service)),
+    ...bitnamiData(
       reader,
       service,
       storageOf(service, (target) => DATA_DIRECTORY.test(target)),

@@ -31,7 +31,7 @@ import {
   variableKey,
 } from './bitnamiVariables.ts';
 import type { AskedSentinel, DataContainer, Directives } from './containers.ts';
-import { dataFilesOf, keepsData, storageOf } from './dataDirectory.ts';
+import { bitnamiData, dataFilesOf, storageOf } from './dataDirectory.ts';
 
 type Role = DataContainer['role'];
 
@@ -80,15 +80,16 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
   const { replaced, overrides } = readBitnamiConf(reader, service, read);
   const flags = [...flagLines(reader, given(variables, 'EXTRA_FLAGS')), ...flagLines(reader, commandFlags(service))];
   const storage = storageOf(service, (target) => DATA_DIRECTORY.test(target));
-  const persistentData = keepsData(reader, service, storage);
+  const data = { ...bitnamiData(reader, service, storage), dataFiles: dataFilesOf(storage) };
   if (replaced !== null) {
     // At each start the image copies the mounted file over its own, and ignores the environment.
-    return containerOfLines(reader, service, [...replaced, ...overrides, ...flags], {
+    const container = containerOfLines(reader, service, [...replaced, ...overrides, ...flags], {
       keys: primaryKeys(service),
       configFile: 'rewritten',
-      persistentData,
+      persistentData: data.persistentData,
       first: [],
     });
+    return { ...container, ...data };
   }
   const mode = readRole(reader, variables);
   const role = mode ?? 'primary';
@@ -128,8 +129,7 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
     waitForPrimaryMs: role === 'replica' ? WAIT_FOR_PRIMARY_MS : 0,
     keys: primaryKeys(service),
     unreachable: null,
-    persistentData,
-    dataFiles: dataFilesOf(storage),
+    ...data,
   };
 };
 

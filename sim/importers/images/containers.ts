@@ -4,7 +4,13 @@
  */
 import type { Sentence } from '../../../engine/core/said.ts';
 import type { Place, Placed } from '../placed.ts';
-import type { ConfigFileKeeping, Entrypoint, ProcessSpec, DataDirectory } from '../../topology/topology.ts';
+import type {
+  ConfigFileKeeping,
+  Entrypoint,
+  ProcessSpec,
+  DataDirectory,
+  ProcessSpec,
+} from '../../topology/topology.ts';
 
 export type Directives = ProcessSpec['directives'];
 
@@ -85,7 +91,7 @@ export interface SentinelContainer {
   configure(primaryHost: string, primaryPort: number): Directives;
 }
 
-export interface ClusterContainer {
+export interface ClusterContainer extends Pick<ProcessSpec, 'nodesFileLostAt'> {
   readonly port: number;
   readonly password: Placed | null;
   readonly directives: Directives;

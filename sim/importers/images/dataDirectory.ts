@@ -7,8 +7,12 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
 import type { Mount } from './mounts.ts';
+import { besideFile } from '../placed.ts';
+import { isWithin } from '../../shell/shellFiles.ts';
+import { NODES_SETTING } from '../../topology/lostFiles.ts';
+import { knownImage } from './images.ts';
 import { groupBy } from '../../groupBy.ts';
-import type { DataDirectory } from '../../topology/topology.ts';
+import type { DataDirectory, ProcessSpec } from '../../topology/topology.ts';
 
 /** Where a directory of a container is. */
 export interface Storage {
@@ -39,15 +43,6 @@ export const outlivesContainer = ({ isTask, isPod }: ComposeService, { mount, ha
 /** `outlivesContainer` for the data of a server, with warnings. */
 export const keepsData = (reader: ComposeReader, service: ComposeService, storage: Storage): boolean => {
   const { mount } = storage;
-  if (mount === undefined && service.isPod === true)
-    reader.warn(
-      service.line,
-      service.path,
-      omitted(
-        'storage',
-        said`the data directory is not on a volume, so every container restart empties it; in the simulation, only a new pod does`,
-      ),
-    );
   if (mount?.isReadOnly ?? (service.isReadOnly && (service.isPod === true || !storage.hasOwnVolume)))
     reader.warn(
       mount?.line ?? service.line,
@@ -61,9 +56,46 @@ export const keepsData = (reader: ComposeReader, service: ComposeService, storag
   return outlivesContainer(service, storage);
 };
 
-/** For messages about data at `path` that does not outlive its container. */
-export const unkeptDirectory = ({ mounts }: ComposeService, path: string): DataDirectory => {
-  const unused = mounts.find(
+/** Docker restarts the same container, but the kubelet makes a new one. */
+const isLostAtRestart = ({ isPod }: ComposeService, { mount }: Storage): boolean =>
+  isPod === true && mount === undefined;
+
+export const bitnamiDataPath = ({ image }: ComposeService): string =>
+  `/bitnami/${knownImage(image.text)?.product ?? 'redis'}/data`;
+
+/** How long the data lasts under the entrypoint of a Bitnami image, with warnings. */
+export const bitnamiData = (
+  reader: ComposeReader,
+  service: ComposeService,
+  storage: Storage,
+): Pick<ProcessSpec, 'persistentData' | 'dataDirectory'> => ({
+  persistentData: keepsData(reader, service, storage),
+  ...(isLostAtRestart(service, storage) && {
+    dataDirectory: { path: bitnamiDataPath(service), isLostAtRestart: true },
+  }),
+});
+
+/** How long nodes.conf lasts, if it is not stored with the data in `directory`. `declared`: see `storageOf`. */
+export const nodesFileOf = (
+  service: ComposeService,
+  directives: ProcessSpec['directives'],
+  directory: string,
+  declared: readonly string[] = [],
+): Pick<ProcessSpec, 'nodesFileLostAt'> => {
+  const base = directory.replace(/\/$/, '');
+  const path = besideFile(`${base}/`, directives.findLast(([name]) => name === NODES_SETTING)?.[1] ?? 'nodes.conf');
+  const storageAt = (at: string): Storage => storageOf(service, (target) => isWithin(at, target), declared);
+  const storage = storageAt(path);
+  const { mount } = storage;
+  const isWithData = mount === storageAt(base).mount && (mount !== undefined || isWithin(path, base));
+  if (isWithData || mount?.isInMemory === true || mount?.isReadOnly === true) return {};
+  if (isLostAtRestart(service, storage)) return { nodesFileLostAt: 'restart' };
+  return { nodesFileLostAt: outlivesContainer(service, storage) ? 'never' : 'replacement' };
+};
+
+/** Describes data at `path` that does not outlive its container. */
+export const unkeptDirectory = (service: ComposeService, storage: Storage, path: string): DataDirectory => {
+  const unused = service.mounts.find(
     ({ target, volume, hostPath, isReadOnly, isTemporary }) =>
       (volume ?? hostPath) !== null &&
       !isReadOnly &&
@@ -71,7 +103,11 @@ export const unkeptDirectory = ({ mounts }: ComposeService, path: string): DataD
       /data|\/var\/lib\//.test(target) &&
       !/\.\w+$/.test(target),
   );
-  return { path: path.replace(/(.)\/$/, '$1'), ...(unused === undefined ? {} : { unusedMount: unused.target }) };
+  return {
+    path: path.replace(/(.)\/$/, '$1'),
+    ...(unused === undefined ? {} : { unusedMount: unused.target }),
+    ...(isLostAtRestart(service, storage) && { isLostAtRestart: true }),
+  };
 };
 
 export const IN_MEMORY: Said = omitted(

@@ -44,6 +44,7 @@ import {
   type Storage,
   dataFilesOf,
   keepsData,
+  nodesFileOf,
   outlivesContainer,
   storageOf,
   unkeptDirectory,
@@ -187,7 +188,9 @@ const containerOf = (
     reader.note(
       said`${reader.file}: assuming that the image ${nameOf(image)} declares no volume, so a new container starts empty; Redis up to 7.4 and some older tags of Redis 8 and Valkey declare one at /data`,
     );
-  const unkept = persistentData ? {} : { dataDirectory: unkeptDirectory(service, dataPath(service, checked, layout)) };
+  const unkept = persistentData
+    ? {}
+    : { dataDirectory: unkeptDirectory(service, storage, dataPath(service, checked, layout)) };
   if (isCluster) {
     return {
       kind: 'cluster',
@@ -196,6 +199,7 @@ const containerOf = (
         password: wantedPassword(checked),
         persistentData,
         ...unkept,
+        ...nodesFileOf(service, directivesOf(checked), dataPath(service, checked, layout), layout.volumes),
         configFile: keeping,
         directives: [...layout.first, ...directivesOf(checked)],
         entrypoint: null,

@@ -49,7 +49,10 @@ export const mountsOf = (
     const at: Placed = { line: item.line, key: `${path}.volumeMounts`, text: name };
     if (target === '') throw objects.reader.errorAt(at, said`volume has no target`);
     const isReadOnly = textAt(item, 'readOnly') === 'true';
-    const volume = itemsAt(workload.pod, 'volumes').find((one) => textAt(one, 'name') === name);
+    // A claim template takes precedence over a volume of the same name.
+    const volume = workload.claims.includes(name)
+      ? undefined
+      : itemsAt(workload.pod, 'volumes').find((one) => textAt(one, 'name') === name);
     if (volume === undefined && !workload.claims.includes(name))
       throw objects.reader.errorAt(at, said`the pod has no volume named '${name}'`);
     const held = volume === undefined ? null : heldTexts(objects, volume, at, pod);
@@ -106,8 +109,10 @@ const missingSecretOf = (objects: Objects, volume: YamlValue): string | undefine
     ...itemsAt(volume, 'projected', 'sources').map((one) => textAt(one, 'secret', 'name')),
   ].find((name) => name !== '' && objects.textsOf('Secret', name) === null);
 
-const isOfPod = (volume: YamlValue): boolean =>
-  ['emptyDir', 'ephemeral'].some((kind) => entryAt(volume, kind) !== null);
+/** The kinds of volumes that end with their pod. */
+export const POD_VOLUMES: readonly string[] = ['emptyDir', 'ephemeral'];
+
+const isOfPod = (volume: YamlValue): boolean => POD_VOLUMES.some((kind) => entryAt(volume, kind) !== null);
 
 /** With `subPath` one file of the volume, or one directory, stands at the target. */
 const fileAt = (target: string, subPath: string, file: string, mount: Mount): readonly Mount[] => {

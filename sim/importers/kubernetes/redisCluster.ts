@@ -5,7 +5,6 @@
  * Source: OT-CONTAINER-KIT/redis-operator, `rediscluster_types.go`, `k8sutils/redis.go` and `bootstrap/redis`, and
  * `entrypoint.sh` of its image, read for their behaviour.
  */
-import { omitted } from '../omitted.ts';
 import { said } from '../../../engine/core/said.ts';
 import { CLUSTER_PRIMARIES_MIN, clusterParts } from '../../topology/clusterSetup.ts';
 import type { ClusterPart, ProcessSpec } from '../../topology/topology.ts';
@@ -23,7 +22,7 @@ import {
   setOf,
 } from './operatorPods.ts';
 import { memoryMaxOf } from './podMemory.ts';
-import { budgetOf, serverLines } from './redisReplication.ts';
+import { budgetOf, dataOf, serverLines } from './redisReplication.ts';
 
 const PODS_MAX = 50;
 const PORT_MAX = 65_535;
@@ -64,10 +63,7 @@ export const redisCluster = (objects: Objects, manifest: Manifest): Operated => 
   if (!keepsNodes)
     reader.warnAt(
       placeIn(manifest, 'spec', 'storage', 'nodeConfVolume'),
-      omitted(
-        'storage',
-        said`is not true, so a node loses nodes.conf at each restart and the cluster does not recognise it; the simulation loses that file only with the pod, and the data with it`,
-      ),
+      said`is not true, so a node loses nodes.conf at each restart and the cluster does not recognise it`,
     );
   const processes = sets.flatMap(({ pods }, index) => {
     const path = ['spec', index === 0 ? 'redisLeader' : 'redisFollower'];
@@ -78,7 +74,8 @@ export const redisCluster = (objects: Objects, manifest: Manifest): Operated => 
       kind: 'redis',
       port,
       ...probes,
-      persistentData: keepsNodes,
+      ...dataOf(manifest),
+      nodesFileLostAt: keepsNodes ? 'never' : 'restart',
       ...memoryMaxOf(objects.reader, manifest.tree, ['spec', 'kubernetesConfig', 'resources']),
       directives: [
         ['port', String(port)],

@@ -64,7 +64,7 @@ export const redisReplication = (objects: Objects, manifest: Manifest, sentinel:
     ...memoryMaxOf(objects.reader, tree, ['spec', 'kubernetesConfig', 'resources']),
     directives: [...lines, ...(index === 0 ? [] : [['replicaof', primary, String(PORT)]])],
     configFile: 'rewritten',
-    persistentData: entryAt(tree, 'spec', 'storage') !== null,
+    ...dataOf(manifest),
     ...probes,
   }));
   if (kind === 'Redis') return { machines: data.machines, processes: servers };
@@ -92,6 +92,12 @@ const BY_ADDRESS = omitted(
   said`makes the operator use the host name of the primary; the simulation uses its address, which changes with its pod`,
 );
 
+/** The operator mounts a claim on the data directory, or nothing. */
+export const dataOf = ({ tree }: Manifest): Pick<ProcessSpec, 'persistentData' | 'dataDirectory'> =>
+  entryAt(tree, 'spec', 'storage') !== null && textAt(tree, 'spec', 'persistenceEnabled') !== 'false'
+    ? { persistentData: true }
+    : { persistentData: false, dataDirectory: { path: '/data', isLostAtRestart: true } };
+
 /** What the image writes into redis.conf. `path`: that of the pods' description. */
 export const serverLines = (
   objects: Objects,
@@ -99,9 +105,7 @@ export const serverLines = (
   path: readonly string[],
 ): readonly (readonly string[])[] => {
   const password = passwordIn(objects, manifest, ['spec', 'kubernetesConfig', 'redisSecret']);
-  const isStored =
-    entryAt(manifest.tree, 'spec', 'storage') !== null &&
-    textAt(manifest.tree, 'spec', 'persistenceEnabled') !== 'false';
+  const isStored = dataOf(manifest).persistentData;
   const additional = [
     [...path, 'redisConfig', 'additionalRedisConfig'],
     ['spec', 'redisConfig', 'additionalRedisConfig'],

@@ -191,9 +191,10 @@ describe('what is refused, at its place', () => {
   ])('%s', (_what, text, message) => expect(refusalOf(() => load(text))).toBe(message));
 });
 
-test('a RedisCluster without a volume for nodes.conf has the omission storage', () => {
-  const { omissions = [] } = load(opstree('RedisCluster', 'jobs', 'storage: { nodeConfVolume: false }\n'));
-  expect(omissions.map(({ name }) => name)).toEqual(['storage']);
+test('a RedisCluster without a volume for nodes.conf loses that file at each restart, and keeps its data', () => {
+  const { omissions = [], processes } = load(opstree('RedisCluster', 'jobs', 'storage: { nodeConfVolume: false }\n'));
+  expect(omissions).toEqual([]);
+  expect(processes[0]).toMatchObject({ persistentData: true, nodesFileLostAt: 'restart' });
 });
 
 test.each([

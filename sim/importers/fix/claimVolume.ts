@@ -1,0 +1,81 @@
+/**
+ * Puts a directory of a pod's container on a PersistentVolumeClaim.
+ *
+ * Always holds: no two pods get the same claim, and containers that shared the directory still do.
+ */
+import { isWithin } from '../../shell/shellFiles.ts';
+import { POD_VOLUMES } from '../kubernetes/podMounts.ts';
+import type { ManifestEdit } from './manifestEdits.ts';
+import type { YamlEdit } from './yamlEdit.ts';
+
+const SIZE_DEFAULT = '8Gi';
+
+interface Directory {
+  /** The description of the pod. */
+  readonly pod: YamlEdit;
+  readonly container: YamlEdit;
+  readonly path: string;
+}
+
+const nameOf = (item: YamlEdit): string => item.scalar(['name']) ?? '';
+const targetOf = (mount: YamlEdit): string => (mount.scalar(['mountPath']) ?? '').replace(/\/+$/, '');
+
+const unusedName = (wanted: string, taken: readonly (string | null)[]): string =>
+  [wanted, ...taken.map((_, index) => `${wanted}-${index + 2}`)].find((name) => !taken.includes(name)) ?? wanted;
+
+/** True also if the directory has a lasting volume already. `all`: the objects of all files. */
+export const claimVolume = (
+  own: ManifestEdit,
+  { pod, container, path }: Directory,
+  all: readonly ManifestEdit[],
+): boolean => {
+  const volumes = pod.items(['volumes']);
+  const templates = own.edit.items(['spec', 'volumeClaimTemplates']).map((one) => nameOf(one.at('metadata')));
+  const fresh = unusedName('data', [...volumes.map(nameOf), ...templates]);
+  const [mount] = container
+    .items(['volumeMounts'])
+    .filter((one) => isWithin(path, targetOf(one)))
+    .toSorted((one, other) => targetOf(other).length - targetOf(one).length);
+  if (mount === undefined)
+    return (
+      container.append(['volumeMounts'], { name: fresh, mountPath: path }) &&
+      addClaim(own, pod, { name: fresh, storage: SIZE_DEFAULT }, all)
+    );
+  const name = nameOf(mount);
+  const volume = volumes.find((one) => nameOf(one) === name);
+  if (volume === undefined || templates.includes(name) || !volume.keys().some((key) => POD_VOLUMES.includes(key)))
+    return true;
+  const storage = volume.scalar(['emptyDir', 'sizeLimit']) ?? SIZE_DEFAULT;
+  const users = [...pod.items(['initContainers']), ...pod.items(['containers'])]
+    .flatMap((one) => one.items(['volumeMounts']))
+    .filter((one) => nameOf(one) === name);
+  const alike = users.filter((one) => one.scalar(['subPath']) === mount.scalar(['subPath']));
+  if (alike.length < users.length && users.every((one) => one.has(['subPath'])))
+    return alike.every((one) => one.set(['name'], fresh)) && addClaim(own, pod, { name: fresh, storage }, all);
+  return (
+    addClaim(own, pod, { name, storage }, all) &&
+    (pod.items(['volumes']).length === 1 ? pod.remove(['volumes']) : volume.remove([]))
+  );
+};
+
+const addClaim = (
+  { manifest: { kind, name: owner, namespace }, edit }: ManifestEdit,
+  pod: YamlEdit,
+  { name, storage }: { readonly name: string; readonly storage: string },
+  all: readonly ManifestEdit[],
+): boolean => {
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } };
+  if (kind === 'StatefulSet') return edit.append(['spec', 'volumeClaimTemplates'], { metadata: { name }, spec });
+  if (kind === 'DaemonSet' || Number(edit.scalar(['spec', 'replicas']) ?? 1) > 1) return false;
+  const claimName = unusedName(name.startsWith(`${owner}-`) ? name : `${owner}-${name}`, [
+    ...all.filter(({ manifest }) => manifest.kind === 'PersistentVolumeClaim').map(({ manifest }) => manifest.name),
+    ...[pod, ...all.map((one) => one.edit.at('spec', 'template', 'spec'))]
+      .flatMap((one) => one.items(['volumes']))
+      .map((volume) => volume.scalar(['persistentVolumeClaim', 'claimName'])),
+  ]);
+  const metadata = { name: claimName, ...(namespace === '' ? {} : { namespace }) };
+  return (
+    pod.append(['volumes'], { name, persistentVolumeClaim: { claimName } }) &&
+    edit.addDocument({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec })
+  );
+};

@@ -1,0 +1,62 @@
+/** The fix `volume` gives pods a claim, and changes nothing else. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { editFiles } from '../../../sim/importers/fix/editFiles.ts';
+import { fewerInCi } from '../../support/tiers.ts';
+import { load } from '../../unit/sim/operators/operatedRun.ts';
+import { type Servers, manifestsOf } from './manifests.ts';
+
+const fixed = (text: string): string | undefined => {
+  const directory = load(text).processes[0]?.dataDirectory?.path;
+  return editFiles([{ file: 'a.yaml', text }], { kind: 'volume', ...(directory && { directory }) })?.[0]?.text;
+};
+
+/** A start script has its own list of volumes. */
+const besidesStorage = (text: string): unknown => {
+  const { machines, processes, omissions } = load(text);
+  return JSON.parse(JSON.stringify({ machines, processes, omissions }), (key, value: unknown) =>
+    ['persistentData', 'dataDirectory', 'volumes'].includes(key) ? undefined : value,
+  );
+};
+
+const SERVERS = fc
+  .record({
+    kind: fc.constantFrom('StatefulSet', 'Deployment', 'Pod'),
+    start: fc.constantFrom('arguments', 'script', 'bitnami'),
+    path: fc.constantFrom('/data', '/var/lib/redis'),
+    isAbove: fc.boolean(),
+    place: fc.constantFrom('layer', 'emptyDir', { emptyDir: { sizeLimit: '20Gi' } }),
+    other: fc.constantFrom('layer', 'emptyDir', 'claim'),
+  })
+  .map(({ kind, start, path, isAbove, place, other }): Servers => {
+    const directory = start === 'bitnami' ? '/bitnami/redis/data' : path;
+    const target = isAbove ? directory.replace(/(?<=.)\/\w+$/, '') : directory;
+    const options = start === 'bitnami' ? '' : `--dir ${path}`;
+    return { kind, start, options, places: { '/opt/store-data': other, [target]: place } };
+  });
+
+test('edited manifests import with a lasting volume, and otherwise as before', () => {
+  fc.assert(
+    fc.property(SERVERS, fc.constantFrom('block', 'flow'), (servers, style) => {
+      const before = manifestsOf(servers, style);
+      const after = fixed(before) ?? before;
+      expect(load(after).processes.filter(({ persistentData }) => !persistentData)).toEqual([]);
+      expect(besidesStorage(after)).toEqual(besidesStorage(before));
+      expect(after).toContain(servers.kind === 'StatefulSet' ? 'volumeClaimTemplates' : 'kind: PersistentVolumeClaim');
+      expect(after.includes('20Gi')).toBe(before.includes('20Gi'));
+    }),
+    { numRuns: fewerInCi(300, 40) },
+  );
+});
+
+test('other directories of an emptyDir stay temporary', () => {
+  const volumeMounts = ['data', 'tmp'].map((subPath) => ({ name: 'data', mountPath: `/${subPath}`, subPath }));
+  const after = fixed(manifestsOf({ places: { '/data': 'emptyDir' }, container: { volumeMounts } })) ?? '';
+  expect(load(after).processes[0]?.persistentData).toBe(true);
+  expect(after).toMatch(/name: data\s+mountPath: \/tmp[^]*name: data\s+emptyDir/);
+});
+
+test('pods get no claim if they have one, or would have to share it', () => {
+  expect(fixed(manifestsOf({ places: { '/data': 'claim' } }))).toBeUndefined();
+  expect(fixed(manifestsOf({ kind: 'Deployment', replicas: 3, options: '--cluster-enabled yes' }))).toBeUndefined();
+});
