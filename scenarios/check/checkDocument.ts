@@ -11,6 +11,7 @@ import { isCheckDocument } from './isCheckDocument.ts';
 import { withOutcomes } from './olderReport.ts';
 import type { OpeningLine } from './summary/opening.ts';
 import type { CheckReport } from './table.ts';
+import { emptyTopology } from '../authoring/unstartedReport.ts';
 
 /** Raised when an older document could no longer be read. */
 const CHECK_DOCUMENT_VERSION = 1;
@@ -49,7 +50,7 @@ export const readCheckDocument = (text: string): CheckDocument | null => {
     );
   if (!Array.isArray(report?.faults) || !Array.isArray(findings))
     throw new ScenarioError(said`the check report has no results table`);
-  const valid = validateTopology(topology, 'topology');
+  const valid = report.cannotStart ? emptyTopology(report.topology) : validateTopology(topology, 'topology');
   return {
     faultlineCheck,
     topology: valid,

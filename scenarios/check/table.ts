@@ -31,6 +31,7 @@ import type { Twin } from './interchangeable.ts';
 import { type Harms, worstHarms } from '../../sim/outcome/appFigures.ts';
 import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
 import { runOmissionsOf } from '../../sim/outcome/scope.ts';
+import type { CannotStart } from '../../sim/importers/cannotStart.ts';
 
 export type CheckVerdict = 'serves on' | 'recovers' | 'needs a hand' | 'loses data';
 
@@ -332,6 +333,8 @@ export interface CheckReport {
    * Why the deployment does not form, or serves no clients, even without faults. If set, no faults were injected and there are no rows.
    */
   readonly unserved?: string;
+  /** Set, with `unserved`, if a server, an image or a start script would exit. */
+  readonly cannotStart?: CannotStart;
   /** The sizes and write rates that the deployment can sustain. Present only if it was asked for. */
   readonly headroom?: Measurement<Headroom>;
   /** Localisable forms of the report's messages, keyed by their English text. */

@@ -55,3 +55,19 @@ export const cannotStart = (place: Place, mainFile: string, { why, output, fix }
     fix: asLine(fix),
   });
 };
+
+/** Why a deployment cannot start. */
+export interface CannotStart {
+  /** The file that has the defect. */
+  readonly file: string;
+  /** Its line in that file. */
+  readonly line: number;
+  /** The error that the server, image or script prints, or `null` if none is known. */
+  readonly error: string | null;
+  /** What to change. */
+  readonly fix: string;
+}
+
+/** The same message as a plain error, for an exit that something unknown to the importer may prevent. */
+export const unproven = ({ failure: { why, output }, warnings }: CannotStartError): ImportError =>
+  new ImportError(output === undefined ? why : said`${why}: ${output}`, warnings);

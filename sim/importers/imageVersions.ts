@@ -11,7 +11,7 @@ import type { ProcessSpec, Topology } from '../topology/topology.ts';
 import { VERSION_DEFAULT } from '../topology/topology.ts';
 import { olderNotes, versionNotes } from './versionNotes.ts';
 
-type TaggedImage = Pick<KnownImage, 'product' | 'tag'>;
+export type TaggedImage = Pick<KnownImage, 'product' | 'tag'>;
 
 const TITLES: Readonly<Record<VersionName, string>> = {
   'redis-6.2': 'Redis 6.2',
@@ -54,6 +54,27 @@ const NEWEST: Readonly<Record<KnownImage['product'], VersionName>> = { redis: 'r
 const tagOf = ({ product, tag }: TaggedImage, without: readonly VersionName[] = []): Tag | undefined =>
   TAGS.find((one) => one.product === product && one.tag.test(tag) && !without.includes(one.version));
 
+/** The supported version that is nearest to an image. */
+export const nearestVersion = (image: TaggedImage): VersionName => tagOf(image)?.version ?? NEWEST[image.product];
+
+/** Whether the tag follows new releases: it names no version, or only the newest major one. */
+export const isFloating = (image: TaggedImage): boolean =>
+  tagOf(image) === undefined || (nearestVersion(image) === NEWEST[image.product] && !/^\d+\.\d/.test(image.tag));
+
+/** Whether the tag names a release that is not among the supported versions. */
+const isSubstituted = (image: TaggedImage, version: VersionName = nearestVersion(image)): boolean => {
+  const [, major, minor = '.'] = /^(\d+)(\.\d+)?/.exec(image.tag) ?? [];
+  const supported = SIMULATED_AS[TITLES[version]] ?? [TITLES[version]];
+  return (
+    major !== undefined &&
+    !supported.some((title) => title.toLowerCase().startsWith(`${image.product} ${major}${minor}`))
+  );
+};
+
+/** Whether the tag names a release that may be newer than all supported versions. */
+export const isNewer = (image: TaggedImage): boolean =>
+  nearestVersion(image) === NEWEST[image.product] && isSubstituted(image);
+
 /** Gathers the images of one deployment. */
 export class ImageVersions {
   private readonly as: VersionName | null;
@@ -81,6 +102,13 @@ export class ImageVersions {
       : version;
   }
 
+  /** The version that is both in the image and simulated; null if these may differ. */
+  exactly(image: TaggedImage): VersionName | null {
+    const version = this.versionOf(image);
+    const isExact = (this.as ?? version) === version && !this.isEarlier && !isFloating(image);
+    return isExact && !isSubstituted(image, version) ? version : null;
+  }
+
   /** Of servers whose files name no image. */
   withoutImage(): Pick<ProcessSpec, 'version'> {
     return fieldOf(this.as ?? VERSION_DEFAULT);
@@ -94,12 +122,9 @@ export class ImageVersions {
   /** The images whose tags name a version that is not supported, as a topology has them. */
   get substituted(): Pick<Topology, 'substitutedImages'> {
     const images = this.images.flatMap((image) => {
-      const [release, minor] = /^\d+(\.\d+)?(?:\.\d+)?/.exec(image.tag) ?? [];
+      const [release = ''] = /^\d+(?:\.\d+){0,2}/.exec(image.tag) ?? [];
       const version = this.versionOf(image);
-      const supported = SIMULATED_AS[TITLES[version]] ?? [TITLES[version]];
-      const named = `${image.product} ${Number.parseInt(image.tag, 10)}${minor ?? '.'}`;
-      const isSupported = supported.some((title) => title.toLowerCase().startsWith(named));
-      return release === undefined || isSupported ? [] : [{ image: `${image.product} ${release}`, version }];
+      return isSubstituted(image, version) ? [{ image: `${image.product} ${release}`, version }] : [];
     });
     const distinct = [...new Map(images.map((one) => [one.image, one])).values()];
     return this.as !== null || this.isEarlier || distinct.length === 0 ? {} : { substitutedImages: distinct };

@@ -65,10 +65,14 @@ export const checkView = (
   const folded = (title: string, ...content: readonly Node[]): HTMLElement =>
     element('details', {}, element('summary', {}, title), ...content);
   const warnings = [...report.warnings, ...report.notes];
+  const title = element('h2', {}, text('check.title', { topology: report.topology }));
+  const answers = element('div', { class: 'answers' }, about('verdict', 'read', 'change', 'limits'));
+  const assumed = element('ul', {}, ...warnings.map((warning) => element('li', {}, said(warning))));
+  if (report.cannotStart !== undefined) return [title, answers, assumed];
   return [
-    element('h2', {}, text('check.title', { topology: report.topology })),
+    title,
     // An answer from half of the runs would be revised while it is read.
-    ...(isPartial ? [] : [element('div', { class: 'answers' }, about('verdict', 'read', 'change', 'limits'))]),
+    ...(isPartial ? [] : [answers]),
     ...(rollout === null ? [] : [element('h3', {}, text('test.rollout')), ...fixView(rolloutWords(rollout), speak)]),
     ...(isRunning ? [] : [...faultList(document, watch, speak), checkMaps(document, watch, speak)]),
     ...(report.headroom?.measured === true
@@ -93,7 +97,7 @@ export const checkView = (
           runs: report.seeds.singles,
         }),
       ),
-      element('ul', {}, ...warnings.map((warning) => element('li', {}, said(warning)))),
+      assumed,
     ),
   ];
 };

@@ -13,6 +13,8 @@ import { describing, readerAmong } from './deploymentFiles.ts';
 import { RunPool } from '../worker/runPool.ts';
 import type { CheckRunner } from '../../scenarios/check/runs.ts';
 import { changedFiles } from '../../sim/importers/fix/withFix.ts';
+import { type Unstarted, unstartedReport } from '../../scenarios/authoring/unstartedReport.ts';
+import { CannotStartError } from '../../sim/importers/cannotStart.ts';
 
 export interface CheckState {
   readonly document: CheckDocument;
@@ -43,6 +45,7 @@ export class Checking {
   private readonly outcomes = new Map<string, CaseOutcome>();
   private readonly assumed = new Map<string, string>();
   private readonly read;
+  private readonly unstarted: Unstarted | null = null;
   private last: CheckState | null = null;
   private isStopped = false;
 
@@ -51,7 +54,12 @@ export class Checking {
     this.sizing = sizing;
     this.read = readerAmong(files, (asked, taken) => this.assumed.set(asked, taken));
     this.files = describing(files);
-    loadDeployment({ files: this.files, place: null }, { ...sizing, read: this.read });
+    try {
+      loadDeployment({ files: this.files, place: null }, { ...sizing, read: this.read });
+    } catch (error) {
+      if (!(error instanceof CannotStartError)) throw error;
+      this.unstarted = unstartedReport(this.files[0]?.file ?? '', error);
+    }
     this.changed = changed;
   }
 
@@ -64,6 +72,12 @@ export class Checking {
 
   /** With `fix`, it repeats a finished check from its remembered runs, and then builds and checks the corrected files. */
   async run(fix: boolean = false): Promise<void> {
+    if (this.unstarted !== null) {
+      const { topology, report, opening } = this.unstarted;
+      const document = { ...checkDocument(topology, report, [], null), opening };
+      this.show({ document, cells: [], phase: 'done', runs: 0, wanted: 0, assumed: [...this.assumed] });
+      return;
+    }
     const pool = new RunPool();
     this.pool = pool;
     this.isStopped = false;

@@ -8,7 +8,12 @@ import { SourceTexts } from '../../../sim/importers/secrets/sourceTexts.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 import { scenarioCalled, withinOf } from '../../check/caseScenario.ts';
-import { type LoadOptions, checkDeployment, loadDeployment } from '../../check/checkDeployment.ts';
+import {
+  type DeploymentCheck,
+  type LoadOptions,
+  checkDeployment,
+  loadDeployment,
+} from '../../check/checkDeployment.ts';
 import { checkDocument } from '../../check/checkDocument.ts';
 import type { PlacedApp } from '../../check/failures.ts';
 import { appsOf, placedIn, servicesIn } from '../options/appFlags.ts';
@@ -52,6 +57,9 @@ import { binariesOf } from '../options/binaryFlags.ts';
 import { checkBinaryNames } from '../../node/binary/binaries.ts';
 import { NOTHING_OWN, type OwnModules } from '../../node/runner/ownModules.ts';
 import type { Deployment } from '../../../sim/importers/fix/withFix.ts';
+import { CannotStartError } from '../../../sim/importers/cannotStart.ts';
+import { type Unstarted, unstartedReport } from '../../authoring/unstartedReport.ts';
+import { judgeRequirements, parseRequirements } from '../../check/requirements.ts';
 
 /** Returns the exit status. Rejects with `ConfigError` or `ScenarioError` for invalid usage and unreadable input. */
 export const checkCommand = async (named: readonly string[], given: CheckFlags): Promise<number> => {
@@ -75,10 +83,10 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
     ...environmentOf(settings),
     ...(place === null ? {} : { place }),
   };
-  const topology = loadDeployment(deployment, loading);
-  const apps = placedIn(topology, programs);
+  const { topology, unstarted } = load(deployment, loading, flags);
+  const apps = unstarted === null ? placedIn(topology, programs) : [];
   const own = { ...NOTHING_OWN, apps, ...binariesOf(flags) };
-  if (own.binaries !== undefined) checkBinaryNames(own.binaries, { topology });
+  if (own.binaries !== undefined && unstarted === null) checkBinaryNames(own.binaries, { topology });
   const again = commandLine(settings, given, own, topology);
   if (options.html !== null && flags.show === undefined) refusePage(own);
   if (flags.upgradeTo !== undefined) return upgradeCommand(topology, flags, options, again, own);
@@ -106,11 +114,11 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
     inherited: inheritedNames(flags),
     acceptedFindings: accepted.map(({ id }) => id),
   };
-  const result = await checkDeployment(
-    files,
-    { ...asked, runner: runs.runner, onProgress: showRows(options) },
-    topology,
-  ).finally(() => runs.close());
+  const checking =
+    unstarted === null
+      ? checkDeployment(files, { ...asked, runner: runs.runner, onProgress: showRows(options) }, topology)
+      : Promise.resolve(unstartedCheck(unstarted, asked.require));
+  const result = await checking.finally(() => runs.close());
   const redactor = new SourceTexts(files, read, choice.variables).redactor(topology);
   const acceptances = accepted.map(({ id, reason }) => ({ id, reason: redactor.text(reason) }));
   const gate = judgeCheck(result, asked, { failOn: options.failOn, acceptances, baseline });
@@ -121,7 +129,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
     again,
     isGated: asked.require !== undefined || gate.failOn !== null || gate.comparison !== null || !gate.ok,
     locate: ({ id, where }) => where.map((origin) => locator.locate(origin, id)),
-    opening: gateOpening(result, gate, asked.require),
+    opening: unstarted?.opening ?? gateOpening(result, gate, asked.require),
     written: targets === null ? NOTHING_WRITTEN : writeFixed(deployment, result, targets),
     show: (cell) => `${again} --show '${report.faults.filter((row) => row.cell === cell).map(shownNameOf)[0] ?? cell}'`,
   };
@@ -138,6 +146,30 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   print(printed, gate, options, annotations);
   return outputs.finish(gate.ok ? 0 : 1);
 };
+
+/** A deployment that cannot start is a result of the table, and an error for the flags that ask for other runs. */
+const load = (
+  deployment: Deployment,
+  loading: LoadOptions,
+  { show, upgradeTo }: CheckFlags,
+): { readonly topology: Topology; readonly unstarted: Unstarted | null } => {
+  try {
+    return { topology: loadDeployment(deployment, loading), unstarted: null };
+  } catch (error) {
+    if (!(error instanceof CannotStartError) || show !== undefined || upgradeTo !== undefined) throw error;
+    const unstarted = unstartedReport(deployment.files[0]?.file ?? '', error);
+    return { topology: unstarted.topology, unstarted };
+  }
+};
+
+const unstartedCheck = ({ topology, report }: Unstarted, require: string | undefined): DeploymentCheck => ({
+  ok: false,
+  topology,
+  report,
+  findings: [],
+  required: require === undefined ? null : judgeRequirements(parseRequirements(require), report, []),
+  fixed: null,
+});
 
 /** What the files cannot say about the place where they run, and what is beside them. */
 const environmentOf = ({ flags, paths }: CheckSettings): LoadOptions => ({

@@ -73,7 +73,7 @@ export const diagnosticsOf = (
     file: file === STDIN_NAME ? file : pathFrom(root, file),
     line,
   });
-  const start = inRepository(locator.locate(topology.processes[0]?.origin ?? ''));
+  const start = inRepository(report.cannotStart ?? locator.locate(topology.processes[0]?.origin ?? ''));
   const atKey = (key: string): Location =>
     config === null ? start : inRepository({ file: config.file, line: config.lineOf(key) });
   const atFault = (cell: string): Location => {

@@ -46,6 +46,8 @@ import { proxyServices, withComposeProxies } from './composeProxies.ts';
 import { FROZEN, Installation, type Member } from '../images/installation.ts';
 import { FirstStart, Postponed } from '../shell/firstStart.ts';
 import { warnOfSharedFiles } from '../images/dataDirectory.ts';
+import { CannotStartError } from '../cannotStart.ts';
+import { checkVersion } from '../conf/checkLines.ts';
 
 const TOP_LEVEL: readonly string[] = ['version', 'name', 'services', 'networks', 'volumes', 'configs', 'secrets'];
 
@@ -154,6 +156,9 @@ export const deployNodes = (
   const processes = nodes.flatMap((node) => {
     const deployed = { ...deploy(reader, node, nodes), ...scriptOf(reader, node, nodes) };
     const version = versions.of(node.image);
+    const exact = node.service.replicas === 0 ? null : versions.exactly(node.image);
+    const written = deployed.directives.flatMap((words) => reader.written.get(words) ?? []);
+    if (exact !== null) checkVersion(written, exact, reader.file);
     const secured = hasTls(node.service) ? withTls : (process: ProcessSpec): ProcessSpec => process;
     return containerNames(node.service).map((name): ProcessSpec =>
       secured({
@@ -324,7 +329,7 @@ const readBuilt = (
     readNode(reader, { ...service, firstStart: new FirstStart(null) }, read);
     return service;
   } catch (error) {
-    if (error instanceof Postponed) return serviceOf();
+    if (error instanceof Postponed || error instanceof CannotStartError) return serviceOf();
     if (!(error instanceof ScenarioError)) throw error;
     return unbuilt(error);
   }

@@ -16,6 +16,8 @@ import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService } from './composeService.ts';
 import type { StartScript } from '../../topology/startScript.ts';
+import { CannotStartError, unproven } from '../cannotStart.ts';
+import { NO_SUCH_FILE } from '../conf/serverExits.ts';
 
 export interface DataNode {
   readonly kind: 'redis';
@@ -70,6 +72,38 @@ export const readNode = (
       said`unknown image '${placed.text}'; supported images are redis, valkey/valkey, and bitnami/redis, redis-sentinel and redis-cluster with their Valkey equivalents`,
     );
   }
+  try {
+    return nodeOf(reader, service, image, read);
+  } catch (error) {
+    throw error instanceof CannotStartError && mayStart(reader, service, image, error) ? unproven(error) : error;
+  }
+};
+
+/** Whether the real container may have something that prevents this exit, or is not started at all. */
+const mayStart = (
+  reader: ComposeReader,
+  service: ComposeService,
+  image: KnownImage,
+  { failure }: CannotStartError,
+): boolean => {
+  const { path, isPod, builtVolumes, workingDirectory, replicas } = service;
+  const isPlain = image.kind === 'official' && image.isStack !== true && image.isAssumed !== true;
+  const areFilesKnown = isPlain && builtVolumes === undefined && workingDirectory === undefined;
+  return (
+    replicas === 0 ||
+    (!areFilesKnown && String(failure.output).endsWith(NO_SUCH_FILE)) ||
+    [...reader.unknown].some(
+      (key) => key.startsWith(`${path}.`) || (isPod === true && key.startsWith('initContainers.')),
+    )
+  );
+};
+
+const nodeOf = (
+  reader: ComposeReader,
+  service: ComposeService,
+  image: KnownImage,
+  read: ReadText,
+): ReturnType<typeof readNode> => {
   const start = image.kind === 'official' ? null : bitnamiStart(reader, service, image, read);
   const started = start?.service ?? service;
   switch (start?.isSetUp === true ? image.kind : 'official') {

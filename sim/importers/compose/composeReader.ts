@@ -12,6 +12,10 @@ import { Warnings, routine } from '../warnings.ts';
 import { type ValueOf, type Variables, interpolate } from '../shell/interpolation.ts';
 import { readEnvFile } from './envFile.ts';
 import { type CannotStartError, type Exit, cannotStart } from '../cannotStart.ts';
+import { checkLines } from '../conf/checkLines.ts';
+import type { ConfLine } from '../conf/redisConf.ts';
+import type { TaggedImage } from '../imageVersions.ts';
+import { omissionIn } from '../omitted.ts';
 
 /** Variables and labels that importers use. */
 const READ = /^(?:(?:REDIS|VALKEY|ALLOW_EMPTY)_|faultline\.)/;
@@ -32,6 +36,10 @@ export class ComposeReader {
   private readonly variables: Map<string, Variables> = new Map();
   /** The services whose build could not be understood, with the reason. */
   readonly unbuilt: Map<string, Sentence> = new Map();
+  /** The directives that the user has written, by the list of their words. */
+  readonly written: Map<readonly string[], ConfLine> = new Map();
+  /** The keys whose real variables, files or scripts may give a server more than the importer knows. */
+  readonly unknown: Set<string> = new Set();
   private readonly gathered: Warnings = new Warnings();
   /** Variables whose default was used, and those that the user gives; there is one warning for each. */
   private readonly defaulted: Set<string> = new Set();
@@ -81,6 +89,7 @@ export class ComposeReader {
   }
 
   warnAt(placed: Place, message: Sentence): void {
+    if (['script', 'file'].includes(omissionIn(message) ?? '')) this.unknown.add(placed.key);
     this.note(said`${placeOf(this.placed(placed), this.file)}: ${message}`);
   }
 
@@ -100,6 +109,13 @@ export class ComposeReader {
   /** The error for a container whose real server, image or script would exit. */
   cannotStart(placed: Place, exit: Exit): CannotStartError {
     return cannotStart(this.placed(placed), this.file, exit);
+  }
+
+  /** The lines that some version accepts: see `checkLines`. */
+  checked(lines: readonly ConfLine[], kind: 'redis' | 'sentinel', image: TaggedImage | null): readonly ConfLine[] {
+    const kept = checkLines(lines, kind, this.file, (warning) => this.note(warning), image);
+    for (const line of kept) this.written.set(line.words, line);
+    return kept;
   }
 
   map(entry: YamlEntry, key: string): YamlMap {

@@ -14,6 +14,8 @@ import type { Followed } from './composePrimary.ts';
 import { checkPassword, checkPort, watchedFirst } from './composePrimary.ts';
 import { checkReachable, containersAt, servedPort } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
+import { UNRESOLVED } from '../conf/serverExits.ts';
+import { spelled } from '../images/bitnamiVariables.ts';
 
 /** The lines of the configuration file at a sentinel's first start, written by the image or mounted. */
 export const watchDirectives = (
@@ -29,10 +31,12 @@ export const watchDirectives = (
     checkPassword(reader, sentinel.keys, watch, primary, 'sentinel auth-pass');
     checkReachable(reader, node, primary, said`which it monitors`);
     if (!sentinel.resolvesNames && !isAddress(hostName)) {
-      throw reader.errorAt(
-        sentinel.resolvesNamesAt,
-        said`the primary is specified by hostname (${hostName}), so Sentinel exits with "Can't resolve instance hostname" unless this comes before that line: sentinel resolve-hostnames yes`,
-      );
+      // A configuration file has been tried already, so this is the variable of Bitnami's image.
+      throw reader.cannotStart(sentinel.resolvesNamesAt, {
+        why: said`the primary is specified by hostname (${hostName}), but the sentinel does not resolve hostnames`,
+        output: UNRESOLVED,
+        fix: said`set ${`${spelled(node.service, 'SENTINEL_RESOLVE_HOSTNAMES')}=yes`}`,
+      });
     }
     return { name: watch.name.text, host: hostName, port: servedPort(primary) };
   });

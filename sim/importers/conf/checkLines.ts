@@ -8,11 +8,13 @@
  */
 import {
   type Directive,
+  type VersionName,
   Config,
   ConfigError,
   ScenarioError,
   VERSION_NAMES,
   bytes,
+  configName,
   directiveProblem,
   versionOf,
 } from '../../../engine/index.ts';
@@ -25,6 +27,9 @@ import type { ConfLine } from './redisConf.ts';
 import { trySentinel } from './trialSentinel.ts';
 import { ignoredDirective } from './knownDirectives.ts';
 import { omitted } from '../omitted.ts';
+import { cannotStart, unproven } from '../cannotStart.ts';
+import { type TaggedImage, isFloating, isNewer, nearestVersion } from '../imageVersions.ts';
+import { BAD_DIRECTIVE, NOT_A_SENTINEL, PLACEHOLDER, isLeftToModules, rejectedLine } from './serverExits.ts';
 
 /** Longest word, and most words in a line: the limits of saved runs. */
 const WORD_MAX = 400;
@@ -37,18 +42,21 @@ const SCRIPTS: readonly string[] = ['notification-script', 'client-reconfig-scri
 
 /**
  * The lines that the engine accepts. For the others it calls `warn`, or throws. `mainFile` is the file of places that
- * name none.
+ * name none. `image`: that of the container which gets exactly these lines, if it is known.
  */
 export const checkLines = (
   lines: readonly ConfLine[],
   kind: 'redis' | 'sentinel',
   mainFile: string,
   warn: (message: Sentence) => void,
+  image: TaggedImage | null = null,
 ): readonly ConfLine[] => {
   for (const { words, at } of lines) checkWords(words, at, mainFile);
   const config = new Config();
-  const kept = withKnownPassword(lines, mainFile, warn).filter((line) => isKept(line, config, kind, mainFile, warn));
-  if (kind === 'sentinel') checkSentinel(kept, mainFile);
+  const kept = withKnownPassword(lines, mainFile, warn).filter((line) =>
+    isKept(line, config, kind, mainFile, warn, image),
+  );
+  if (kind === 'sentinel') checkSentinel(kept, mainFile, image);
   return kept;
 };
 
@@ -70,6 +78,7 @@ const isKept = (
   kind: 'redis' | 'sentinel',
   mainFile: string,
   warn: (message: Sentence) => void,
+  image: TaggedImage | null,
 ): boolean => {
   if (name === 'aclfile' && (values[0] ?? '') !== '') {
     warn(
@@ -78,12 +87,7 @@ const isKept = (
     return false;
   }
   if (name === 'sentinel') {
-    if (kind === 'redis')
-      throw placedError(
-        at,
-        mainFile,
-        said`'sentinel' directive in the configuration of a server that is not started as a sentinel`,
-      );
+    if (kind === 'redis') throw cannotStart(at, mainFile, NOT_A_SENTINEL);
     const script = SCRIPTS.find((word) => word === values[0]?.toLowerCase());
     if (script !== undefined)
       warn(
@@ -107,9 +111,23 @@ const isKept = (
   const problems = VERSION_NAMES.map((one) =>
     directiveProblem(new Config(undefined, versionOf(one)), [name, ...values]),
   );
+  const version = image === null ? undefined : nearestVersion(image);
+  const own = new Config(undefined, versionOf(version));
+  const words = spelledFor(own, { words: [name, ...values], at });
+  const ownProblem = version === undefined ? null : directiveProblem(own, words);
+  if (kind === 'sentinel' && isLeftToModules(words, ownProblem, version)) {
+    warn(said`${place}: is unknown, and a sentinel of Redis 8 ignores this line`);
+    return false;
+  }
   if (!problems.includes(null)) {
-    const known = [problem, ...problems].find((one) => one?.startsWith('Bad directive') === false);
-    throw placedError(at, mainFile, `'${[name, ...values].join(' ')}': ${known ?? problem}`);
+    const known = [problem, ...problems].find((one) => one !== BAD_DIRECTIVE);
+    const mayBeAccepted =
+      (known === undefined && image !== null && isNewer(image)) ||
+      // Redis 6.2 reads any word as a number of changes.
+      (version === 'redis-6.2' && /^save [1-9]\S* [^\s-]+$/.test(words.join(' ')));
+    if (!mayBeAccepted) throw refusalOf({ words, at }, ownProblem ?? known ?? problem, mainFile, image);
+    warn(ignoredDirective(place, name));
+    return false;
   }
   // The version is not known yet. `withKnownDirectives` removes either the line or this warning.
   warn(ignoredDirective(place, name));
@@ -127,7 +145,7 @@ const directiveOf = (name: string, values: readonly string[], number: number): D
 const reasonOf = (error: ConfigError): string => error.line?.reason ?? error.message;
 
 /** The `sentinel` lines depend on each other, so all are tried together. */
-const checkSentinel = (lines: readonly ConfLine[], mainFile: string): void => {
+const checkSentinel = (lines: readonly ConfLine[], mainFile: string, image: TaggedImage | null): void => {
   try {
     const config = new Config();
     trySentinel(
@@ -143,13 +161,47 @@ const checkSentinel = (lines: readonly ConfLine[], mainFile: string): void => {
     const line = lines[error.line?.number ?? -1];
     const reason = reasonOf(error);
     if (line === undefined) throw new ScenarioError(`${mainFile}: ${reason}`);
-    const refusal = `'${line.words.join(' ')}': ${reason}`;
-    throw placedError(
-      line.at,
-      mainFile,
-      reason.includes('resolve instance hostname')
-        ? said`${refusal} To use a hostname, add this before that line: sentinel resolve-hostnames yes`
-        : refusal,
-    );
+    throw refusalOf(line, reason, mainFile, image);
+  }
+};
+
+const refusalOf = (
+  { words, at }: ConfLine,
+  reason: string,
+  mainFile: string,
+  image: TaggedImage | null,
+): ScenarioError => {
+  const exit = rejectedLine(words, reason, image === null ? undefined : nearestVersion(image));
+  const mayBeNew = reason === BAD_DIRECTIVE && image !== null && isFloating(image) && /^[\w-]+$/.test(words[0] ?? '');
+  const fix = mayBeNew
+    ? said`${exit.fix}; if a newer release has added it, name that release in the image's tag`
+    : exit.fix;
+  const error = cannotStart(at, mainFile, { ...exit, fix });
+  // A tool or a chart's script may fill in a template before the server reads it.
+  return image === null && words.some((word) => PLACEHOLDER.test(word)) ? unproven(error) : error;
+};
+
+/** A line has the current name of its setting, and only that of a file knows how it was spelled. */
+const spelledFor = (config: Config, { words: [name = '', ...values], at }: ConfLine): readonly string[] => [
+  configName(at.key) === name ? at.key : (config.writtenName(name) ?? name),
+  ...values,
+];
+
+/** Lines that are no settings. */
+const UNVERSIONED: readonly string[] = ['sentinel', 'user', 'rename-command'];
+
+/** Throws `CannotStartError` if this version rejects one of the lines that `checkLines` has kept. */
+export const checkVersion = (lines: readonly ConfLine[], version: VersionName, mainFile: string): void => {
+  const config = new Config(undefined, versionOf(version));
+  for (const line of lines) {
+    const words = spelledFor(config, line);
+    const problem = UNVERSIONED.includes(line.words[0] ?? '') ? null : directiveProblem(config, words);
+    if (problem === null) continue;
+    const exit = rejectedLine(words, problem, version);
+    const isOfVersion = directiveProblem(new Config(undefined, versionOf(version)), words) !== null;
+    const fix = isOfVersion
+      ? said`remove this directive, or replace ${version} with a version that accepts it`
+      : exit.fix;
+    throw cannotStart(line.at, mainFile, { ...exit, fix });
   }
 };

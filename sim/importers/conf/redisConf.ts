@@ -11,6 +11,8 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Placed, type WrittenBy, placedError } from '../placed.ts';
 import { UnreadableFileError } from '../../topology/topology.ts';
 import { canonical } from '../../startup/serverLines.ts';
+import { cannotStart } from '../cannotStart.ts';
+import { BAD_DIRECTIVE, BYTE_ORDER_MARK, missingFile, rejectedLine } from './serverExits.ts';
 
 /** One directive. `at.key` is its name, or the place of the command that has it; `at.text` its values. */
 export interface ConfLine {
@@ -56,13 +58,6 @@ const expand = (
 ): readonly ConfLine[] => {
   if (text.length > CONF_SIZE_MAX)
     throw placedError({ line: 1, key: 'file' }, file, said`larger than ${CONF_SIZE_MAX} characters`);
-  if (text.startsWith('\uFEFF')) {
-    throw placedError(
-      { line: 1, key: 'file' },
-      file,
-      said`starts with a byte-order mark, which prevents redis-server from starting; save it as UTF-8 without a BOM`,
-    );
-  }
   if (!text.includes('\n') && /\r./.test(text))
     throw placedError(
       { line: 1, key: 'file' },
@@ -75,7 +70,7 @@ const expand = (
     const at: Placed = {
       file,
       line: lineOf(directive),
-      key: key ?? directive.name,
+      key: key ?? (directive.name.startsWith(BYTE_ORDER_MARK) ? 'file' : directive.name),
       text: directive.values.join(' '),
       ...(origin === undefined ? {} : { writtenBy: origin }),
     };
@@ -97,12 +92,19 @@ const includedLines = (
     at,
   } = line;
   if (name !== 'include' && !namesUsers(line)) return [line];
-  if (path === undefined || others.length > 0) throw placedError(at, file, said`wrong number of arguments`);
+  if (path === undefined || others.length > 0)
+    throw cannotStart(
+      at,
+      file,
+      rejectedLine(line.words, name === 'include' ? BAD_DIRECTIVE : 'wrong number of arguments'),
+    );
   if (/[*?[]/.test(path))
     throw placedError(at, file, said`'${path}': wildcards are not supported; list the files by name`);
   const found = namesUsers(line) ? foundOrUnknown(() => find(path, file)) : find(path, file);
   // Whoever checks the lines says that these users are not known.
   if (namesUsers(line) && found === 'unknown') return [line];
+  // A relative path depends on the directory that the server is in by then.
+  if (found === null && path.startsWith('/')) throw cannotStart(at, file, missingFile(path, namesUsers(line)));
   if (found === null || found === 'unknown') throw placedError(at, file, said`'${path}' not found`);
   if (open.includes(found.file)) throw placedError(at, file, said`'${path}' includes itself`);
   if (open.length > INCLUDE_DEPTH_MAX) throw placedError(at, file, said`includes are nested too deeply`);
@@ -132,11 +134,10 @@ const parse = (text: string, file: string, key: string | null, writtenBy?: Writt
   } catch (error) {
     if (!(error instanceof ConfigError) || error.line === null) throw error;
     const { number: line, text: written, reason } = error.line;
-    throw placedError(
-      { line, key: key ?? `'${written}'`, writtenBy: writtenBy?.(written) },
-      file,
-      key === null ? reason : `'${written}': ${reason}`,
-    );
+    throw cannotStart({ line, key: key ?? 'file', writtenBy: writtenBy?.(written) }, file, {
+      ...rejectedLine([written], reason),
+      fix: said`close each quotation, and put a space after it`,
+    });
   }
 };
 

@@ -59,7 +59,9 @@ export const refusalOfOtherFile = ({ file, text }: DeploymentFile): ScenarioErro
 
 /** It was read as redis.conf only for lack of another format. */
 const isPlainText = (given: DeploymentFile, lines: readonly string[]): boolean => {
-  if (deploymentKind(given) !== 'conf' || /\.conf\b/i.test(given.file)) return false;
+  if (deploymentKind(given) !== 'conf') return false;
+  // Other programs have .conf files too, with blocks or sections.
+  if (/\.conf\b/i.test(given.file)) return lines.some((line) => /^\s*(?:\}|\[[\w:. -]+\]|<\/\w+>)\s*$/.test(line));
   const config = new Config();
   const directives = lines.filter((line) => /^\s*[^\s#]/.test(line)).map((line) => line.trim().split(/\s+/));
   return (

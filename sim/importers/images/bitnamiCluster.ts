@@ -27,7 +27,9 @@ import {
   isYesByDefault,
   readVariables,
   TLS_VARIABLES,
+  spelled,
   variableKey,
+  withoutPassword,
 } from './bitnamiVariables.ts';
 import type { ClusterContainer, Directives } from './containers.ts';
 import { bitnamiData, bitnamiDataPath, nodesFileOf, storageOf } from './dataDirectory.ts';
@@ -66,27 +68,33 @@ const READ: readonly string[] = [
 const requiredOf = (reader: ComposeReader, service: ComposeService, variables: ReturnType<typeof readVariables>) => {
   const nodes = given(variables, 'NODES');
   if (nodes === null) {
-    throw reader.error(
-      service.line,
-      variableKey(service, 'REDIS_NODES'),
-      said`is missing, and the image does not start without it`,
+    throw reader.cannotStart(
+      { line: service.line, key: variableKey(service, 'REDIS_NODES') },
+      {
+        why: said`is missing, and the image does not start without it`,
+        output: `${spelled(service, 'NODES')} is required`,
+        fix: said`set ${spelled(service, 'NODES')}`,
+      },
     );
   }
   const password = given(variables, 'PASSWORD');
   if (password === null && !isYes(service.environment.get('ALLOW_EMPTY_PASSWORD'))) {
-    throw reader.error(
-      service.line,
-      `${service.path}.environment`,
-      said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, so the image refuses to start`,
+    throw reader.cannotStart(
+      { line: service.line, key: `${service.path}.environment` },
+      withoutPassword(spelled(service, 'PASSWORD')),
     );
   }
   const announceIp = given(variables, 'CLUSTER_ANNOUNCE_IP');
   const isDynamic = isYesByDefault(variables.get('CLUSTER_DYNAMIC_IPS'));
   if (!isDynamic && announceIp === null) {
-    throw reader.error(
-      service.line,
-      variableKey(service, 'REDIS_CLUSTER_ANNOUNCE_IP'),
-      said`is missing, but the image requires it when dynamic IPs are off`,
+    const variable = spelled(service, 'CLUSTER_ANNOUNCE_IP');
+    throw reader.cannotStart(
+      { line: service.line, key: variableKey(service, 'REDIS_CLUSTER_ANNOUNCE_IP') },
+      {
+        why: said`is missing, but the image requires it when dynamic IPs are off`,
+        output: `To provide external access you need to provide the ${variable} env var`,
+        fix: said`set ${variable}`,
+      },
     );
   }
   return { nodes, password, announceIp, isDynamic };

@@ -9,7 +9,7 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
-import { checkLines } from '../conf/checkLines.ts';
+import { knownImage } from './images.ts';
 import { type ConfLine, readConf } from '../conf/redisConf.ts';
 import { besideFile } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
@@ -63,7 +63,7 @@ const firstMounted = (
       const other = findMounted(reader, service.mounts, besideFile(path, included), read, place);
       return other === null ? null : { file: other.file, text: other.text };
     });
-    return checkLines(lines, 'redis', reader.file, (warning) => reader.note(warning));
+    return reader.checked(lines, 'redis', knownImage(service.image.text));
   }
   return null;
 };

@@ -28,7 +28,9 @@ import {
   primaryKeys,
   readVariables,
   TLS_VARIABLES,
+  spelled,
   variableKey,
+  withoutPassword,
 } from './bitnamiVariables.ts';
 import type { AskedSentinel, DataContainer, Directives } from './containers.ts';
 import { bitnamiData, dataFilesOf, storageOf } from './dataDirectory.ts';
@@ -138,7 +140,10 @@ const readRole = (reader: ComposeReader, variables: Variables): Role | null => {
   if (mode === null) return null;
   const role = Object.hasOwn(ROLES, mode.text.toLowerCase()) ? ROLES[mode.text.toLowerCase()] : undefined;
   if (role === undefined) {
-    throw reader.errorAt(mode, said`'${mode.text}' is neither main (or master) nor secondary (or slave, replica)`);
+    throw reader.cannotStart(mode, {
+      why: said`'${mode.text}' is neither main (or master) nor secondary (or slave, replica)`,
+      fix: said`use one of these values`,
+    });
   }
   return role;
 };
@@ -152,17 +157,18 @@ const checkPasswords = (
 ): void => {
   if (isYes(service.environment.get('ALLOW_EMPTY_PASSWORD'))) return;
   if (password === null) {
-    throw reader.error(
-      service.line,
-      `${service.path}.environment`,
-      said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, so the image refuses to start`,
+    throw reader.cannotStart(
+      { line: service.line, key: `${service.path}.environment` },
+      withoutPassword(spelled(service, 'PASSWORD')),
     );
   }
   if (role === 'replica' && primaryPassword === null) {
-    throw reader.error(
-      service.line,
-      variableKey(service, PRIMARY_PASSWORD_VARIABLE),
-      said`is missing, and the image does not start a replica without it (or ALLOW_EMPTY_PASSWORD=yes)`,
+    throw reader.cannotStart(
+      { line: service.line, key: variableKey(service, PRIMARY_PASSWORD_VARIABLE) },
+      {
+        ...withoutPassword(spelled(service, 'MASTER_PASSWORD')),
+        why: said`is missing, and the image does not start a replica without it (or ALLOW_EMPTY_PASSWORD=yes)`,
+      },
     );
   }
 };

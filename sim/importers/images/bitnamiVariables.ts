@@ -9,7 +9,8 @@ import { utf8 } from '../../../engine/core/bytes.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
-import { checkLines } from '../conf/checkLines.ts';
+import type { Exit } from '../cannotStart.ts';
+import { knownImage } from './images.ts';
 import { type ConfLine, lineOfWords } from '../conf/redisConf.ts';
 import type { Placed } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
@@ -115,6 +116,17 @@ export const hasTls = ({ environment }: Pick<ComposeService, 'environment'>): bo
 /** The place for a message about a missing variable. */
 export const variableKey = (service: ComposeService, name: string): string => `${service.path}.environment.${name}`;
 
+/** A variable as the service's image spells it. */
+export const spelled = ({ image }: Pick<ComposeService, 'image'>, name: string): string =>
+  knownImage(image.text)?.product === 'valkey' ? `VALKEY_${name.replace('MASTER', 'PRIMARY')}` : `REDIS_${name}`;
+
+/** How the image exits without the password in this variable. */
+export const withoutPassword = (variable: string): Exit => ({
+  why: said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, so the image refuses to start`,
+  output: `The ${variable} environment variable is empty or not set.`,
+  fix: said`set ${variable}`,
+});
+
 /** The variables by which replicas and sentinels of the image get their primary. */
 export const primaryKeys = (service: ComposeService): KeysOfPrimary => ({
   host: { line: service.line, key: variableKey(service, 'REDIS_MASTER_HOST') },
@@ -137,10 +149,9 @@ export const flagLines = (reader: ComposeReader, placed: Placed | null | undefin
     else if (last === undefined) throw reader.errorAt(placed, said`'${word}' is not preceded by an --option`);
     else last.push(word);
   }
-  return checkLines(
+  return reader.checked(
     lines.map((words) => lineOfWords(words, placed)),
     'redis',
-    reader.file,
-    (warning) => reader.note(warning),
+    null,
   );
 };

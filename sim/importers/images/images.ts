@@ -17,6 +17,8 @@ export interface KnownImage {
   readonly tag: string;
   /** Redis Stack: its options are in REDIS_ARGS, its configuration in /redis-stack.conf. */
   readonly isStack?: true;
+  /** Its path is not that of its maker, so it is only assumed to be a copy. */
+  readonly isAssumed?: true;
 }
 
 const KINDS: Readonly<Record<string, ImageKind>> = {

@@ -18,6 +18,7 @@ import { omitted } from '../omitted.ts';
 import type { Place } from '../placed.ts';
 import { FirstStart, type Neighbours, Postponed } from '../shell/firstStart.ts';
 import { type NewServer, Stalled } from '../shell/rehearsal.ts';
+import { CannotStartError } from '../cannotStart.ts';
 
 /** A Compose service, or a container of a pod. */
 export interface Member {
@@ -98,7 +99,8 @@ export class Installation {
       const assumed = this.attempt(member, 'assumed');
       const error = failure instanceof ScenarioError && assumed !== null ? failure : assumed;
       if (error === null) continue;
-      if (member.giveUp === undefined || !(error instanceof ScenarioError)) throw error;
+      if (member.giveUp === undefined || !(error instanceof ScenarioError) || error instanceof CannotStartError)
+        throw error;
       member.giveUp(error);
       this.results.set(member, null);
     }

@@ -14,7 +14,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { wantedPassword } from '../conf/confPasswords.ts';
 import { containerOfLines, portOf } from '../conf/containerOfLines.ts';
-import { checkLines } from '../conf/checkLines.ts';
+import { SENTINEL_WITHOUT_FILE, missingFile, readOnlySentinel } from '../conf/serverExits.ts';
 import {
   type ConfLine,
   type FindIncluded,
@@ -159,14 +159,12 @@ const containerOf = (
     command.isSentinel && (command.looksUp || alwaysResolves({ product, tag }))
       ? [lineOfWords(['sentinel', 'resolve-hostnames', 'yes'], command.at), ...own]
       : own;
-  const checked = checkLines(lines, command.isSentinel ? 'sentinel' : 'redis', reader.file, (warning) =>
-    reader.note(warning),
-  );
+  const checked = reader.checked(lines, command.isSentinel ? 'sentinel' : 'redis', image);
   if (lastValue(checked, 'daemonize')?.text === 'yes') {
-    throw reader.errorAt(
-      lastLine(checked, 'daemonize')?.at ?? command.at,
-      said`is yes: the container exits as soon as the server moves to the background`,
-    );
+    throw reader.cannotStart(lastLine(checked, 'daemonize')?.at ?? command.at, {
+      why: said`is yes: the container exits as soon as the server moves to the background`,
+      fix: said`set ${'daemonize no'}`,
+    });
   }
   if (command.isSentinel)
     return { kind: 'sentinel', sentinel: sentinelOf(reader, service, command, checked, keeping, layout) };
@@ -274,15 +272,11 @@ const configurationOf = (
     };
   }
   const found = findMounted(reader, service.mounts, configPath, read, place);
-  if (found === null)
-    throw reader.errorAt(place, said`'${configPath}' is not in the image, and nothing is mounted there`);
+  if (found === null) throw reader.cannotStart(place, missingFile(configPath));
   const lines = readConf(found.text, found.file, findIncluded, null, found.writtenBy);
   const keeping = found.access === 'directory' ? 'kept' : 'rewritten';
   if (command.isSentinel && found.access === 'readOnly') {
-    throw reader.errorAt(
-      place,
-      said`'${configPath}' is mounted read-only, and a sentinel does not start when it cannot write its configuration`,
-    );
+    throw reader.cannotStart(place, readOnlySentinel(configPath));
   }
   if (command.isSentinel && found.access === 'file') {
     reader.warnAt(
@@ -301,8 +295,7 @@ const sentinelOf = (
   keeping: ConfigFileKeeping,
   layout: Layout,
 ): SentinelContainer => {
-  if (keeping === 'none')
-    throw reader.errorAt(command.at, said`a sentinel does not start without a configuration file`);
+  if (keeping === 'none') throw reader.cannotStart(command.at, SENTINEL_WITHOUT_FILE);
   const isMonitor = ({ words }: ConfLine): boolean => words[0] === 'sentinel' && words[1]?.toLowerCase() === 'monitor';
   const saidOf = (option: string, name: string): Placed | null => {
     const line = lines.findLast(

@@ -33,6 +33,7 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
       const at = { line: source.line, key: `${path}.envFrom`, text: name };
       if (name !== '' && texts === null && textAt(source, field, 'optional') !== 'true') {
         if (kind === 'ConfigMap') throw objects.missing(name, at);
+        objects.reader.unknown.add(at.key);
         const passwords = passwordVariables(objects, container).filter((one) =>
           one.startsWith(textAt(source, 'prefix')),
         );
@@ -52,6 +53,7 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
         ? expanded(textAt(item, 'value'), found)
         : referred(objects, item, `${path}.env.${name}`, pod);
     if (text !== null) put(name, item.line, text);
+    else objects.reader.unknown.add(`${path}.env.${name}`);
   }
   return found;
 };

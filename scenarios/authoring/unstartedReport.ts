@@ -1,0 +1,57 @@
+/**
+ * The report of a check whose deployment cannot start. It has the form of any report without faults, so that the
+ * terminal, the CI formats, baselines and the web UI need no other one.
+ */
+import { said } from '../../engine/core/said.ts';
+import type { CannotStartError } from '../../sim/importers/cannotStart.ts';
+import { told } from '../../sim/importers/warnings.ts';
+import { notMeasured, statement } from '../../sim/outcome/outcome.ts';
+import { scopeOf } from '../../sim/outcome/scope.ts';
+import { phrasesOf } from '../../sim/text/phrase.ts';
+import type { Topology } from '../../sim/topology/topology.ts';
+import type { OpeningLine } from '../check/summary/opening.ts';
+import type { CheckReport } from '../check/table.ts';
+
+export interface Unstarted {
+  readonly topology: Topology;
+  readonly report: CheckReport;
+  readonly opening: readonly OpeningLine[];
+}
+
+/** Nothing runs in a deployment that cannot start. */
+export const emptyTopology = (name: string): Topology => ({ name, machines: [], processes: [], warnings: [] });
+
+/** `name`: that of the deployment's first file. */
+export const unstartedReport = (name: string, error: CannotStartError): Unstarted => {
+  const { file, line, why, output, fix } = error.failure;
+  const topology = { ...emptyTopology(name), ...told(error.warnings, []) };
+  const opening: readonly OpeningLine[] = [
+    { topic: 'verdict', tone: 'bad', ...statement(said`NOT CHECKED: this deployment cannot start: ${why}`) },
+    ...(output === undefined
+      ? []
+      : [{ topic: 'read', tone: 'neutral', ...statement(said`It exits with this error: ${output}`) } as const]),
+    { topic: 'change', tone: 'neutral', ...statement(said`To make it start, ${fix}`) },
+  ];
+  const unserved = said`this deployment cannot start: ${error.said}`;
+  const unknown = notMeasured(unserved);
+  const report: CheckReport = {
+    topology: name,
+    outcome: {
+      data: unknown,
+      downtime: unknown,
+      redundancy: unknown,
+      coverage: { only: null, all: 0, selected: 0, notRun: [], partlyRun: [], unfinishedFindings: [] },
+      scope: scopeOf({ topology, workload: { clients: [] } }),
+      summary: opening.map((one) => ({ ...one, topic: 'availability' })),
+    },
+    warnings: topology.warnings,
+    notes: [],
+    phrases: { ...topology.phrases, ...phrasesOf([unserved]) },
+    withinMs: 0,
+    seeds: { singles: 0, pairs: 0 },
+    faults: [],
+    unserved: String(unserved),
+    cannotStart: { file, line, error: output === undefined ? null : String(output), fix: String(fix) },
+  };
+  return { topology, report, opening };
+};

@@ -1,0 +1,79 @@
+/**
+ * The errors with which a server exits for its configuration, and their fixes.
+ *
+ * Source: the output of the real servers, which `test/interop/cannotStart.test.ts` compares.
+ */
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import type { VersionName } from '../../../engine/index.ts';
+import type { Exit } from '../cannotStart.ts';
+
+export const BAD_DIRECTIVE = 'Bad directive or wrong number of arguments';
+export const NO_SUCH_FILE = 'No such file or directory';
+export const UNRESOLVED = "Can't resolve instance hostname.";
+
+/** A variable of a shell or of Kubernetes, or a tag of a template. */
+export const PLACEHOLDER: RegExp = /\$[{(]?[A-Za-z_]|\{[{%]|<%/;
+
+/** As the first bytes of a directive's name. */
+export const BYTE_ORDER_MARK = '\u00ef\u00bb\u00bf';
+
+/**
+ * Redis 8 leaves an unknown directive with a value to its modules, and exits when none has taken it. Its sentinel loads
+ * no modules, and starts.
+ */
+export const isLeftToModules = (words: readonly string[], reason: string | null, version?: VersionName): boolean =>
+  reason === BAD_DIRECTIVE && words.length > 1 && version?.startsWith('redis-8') === true;
+
+const outputOf = (words: readonly string[], reason: string, version: VersionName | undefined): string => {
+  if (isLeftToModules(words, reason, version))
+    return 'Module Configuration detected without loadmodule directive or no ApplyConfig call: aborting';
+  return version === 'redis-6.2' ? reason.replace('argument(s)', 'argument') : reason;
+};
+
+const fixOf = (words: readonly string[], reason: string): Sentence => {
+  if (words.some((word) => PLACEHOLDER.test(word)))
+    return said`write the value itself, since the server does not expand variables`;
+  if (reason === UNRESOLVED) return said`add this line to use a hostname: sentinel resolve-hostnames yes`;
+  if (words.some((word) => word.startsWith('#'))) return said`move the comment to a line of its own`;
+  if (reason.startsWith('No such')) return said`use the name that a sentinel monitor line gives the primary`;
+  return words.length === 1 && reason !== BAD_DIRECTIVE
+    ? said`give this directive a value, or remove it`
+    : said`correct or remove this directive`;
+};
+
+/** `reason`: the error of the engine. */
+export const rejectedLine = (words: readonly string[], reason: string, version?: VersionName): Exit => ({
+  output: outputOf(words, reason, version),
+  ...(words[0]?.startsWith(BYTE_ORDER_MARK) === true
+    ? {
+        why: said`starts with a byte-order mark, which prevents redis-server from starting`,
+        fix: said`save it as UTF-8 without a BOM`,
+      }
+    : { why: said`the server rejects ${`'${words.join(' ')}'`}`, fix: fixOf(words, reason) }),
+});
+
+/** For a configuration file, or a file of users, that a container does not have. */
+export const missingFile = (path: string, isOfUsers: boolean = false): Exit => ({
+  why: said`'${path}' is not in the image, and nothing is mounted there`,
+  output: `${isOfUsers ? 'Error loading ACLs, opening file' : "Fatal error, can't open config file"} '${path}': ${NO_SUCH_FILE}`,
+  fix: said`mount the file there, or correct the path`,
+});
+
+export const readOnlySentinel = (path: string): Exit => ({
+  why: said`'${path}' is mounted read-only, and a sentinel does not start when it cannot write its configuration`,
+  // The reason that follows depends on the owner of the file.
+  output: `Sentinel config file ${path} is not writable`,
+  fix: said`copy the file to a writable volume at the first start, and start the sentinel with that copy`,
+});
+
+export const SENTINEL_WITHOUT_FILE: Exit = {
+  why: said`a sentinel does not start without a configuration file`,
+  output: 'Sentinel needs config file on disk to save state. Exiting...',
+  fix: said`pass a writable configuration file as the first argument`,
+};
+
+export const NOT_A_SENTINEL: Exit = {
+  why: said`'sentinel' directive in the configuration of a server that is not started as a sentinel`,
+  output: 'sentinel directive while not in sentinel mode',
+  fix: said`start the server with --sentinel, or remove this directive`,
+};
