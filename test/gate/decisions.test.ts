@@ -129,6 +129,11 @@ test('when time runs out, no untested change comes first, and none is suggested 
     accepted: [],
   };
   const firstIn = async (unfinished: string[]) =>
-    (await decideFixes({ findings: [finding], fixes: [], shown: [], covered: [], inherent: [], untested: [], unfinished }, tools)).findings[0]?.first;
+    (
+      await decideFixes(
+        { findings: [finding], fixes: [], shown: [], covered: [], inherent: [], untested: [], unfinished },
+        tools,
+      )
+    ).findings[0]?.first;
   expect([await firstIn([]), await firstIn(['no-volume'])]).toEqual([{}, undefined]);
 });

@@ -181,9 +181,10 @@ const ofAllFixes: Adviser = (_given, { fixed }) => {
 /** The last resort, which no small deployment needs. A writer that runs has no downtime. */
 const withWritersStopped: Adviser = (given, { topology }) => {
   const [files, fixes] = [filesOf(given), [{ kind: 'appendOnly' }] satisfies Fix[]];
-  const fixed = withFixes({ deployment: { files, place: null }, topology }, fixes, (deployment) =>
-    loadDeployment(deployment, given.options),
-  ) ?? expect.fail('the fix is impossible');
+  const fixed =
+    withFixes({ deployment: { files, place: null }, topology }, fixes, (deployment) =>
+      loadDeployment(deployment, given.options),
+    ) ?? expect.fail('the fix is impossible');
   const change = changeOf(topology, fixed.topology);
   const platform = platformOf(files, topology, given.options, new SourceTexts(files, noOtherFiles).redactor(topology));
   const procedure = proceduresOf(change, fixes, null).find((steps) => steps.some(({ kind }) => kind === 'stopWriters'));

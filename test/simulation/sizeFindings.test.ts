@@ -108,7 +108,9 @@ test.each<[string, string, Partial<WrittenSize>, RegExp]>(
   if (suspect === undefined || suspect.suspicion.mend === null) throw new Error('not suspected');
   const { isBad, proof, mend, alongWith = [] } = suspect.suspicion;
   expect(isBad(runFaultCase(suspect.proof.scenario, 1))).toBe(true);
-  const after = withFixes({ deployment, topology: load(deployment) }, [mend, ...alongWith], load) ?? expect.fail('the fix is impossible');
+  const after =
+    withFixes({ deployment, topology: load(deployment) }, [mend, ...alongWith], load) ??
+    expect.fail('the fix is impossible');
   expect(after.deployment.files[0]?.text).toMatch(fixed);
   const outcome = runFaultCase((proof(after.topology) ?? suspect.proof).scenario, 1);
   expect([isBad(outcome), outcome.problems]).toEqual([false, []]);

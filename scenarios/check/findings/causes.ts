@@ -1,5 +1,5 @@
 /** Finds the causes of harms by experiment: each fault is repeated with the fixes that the rules propose for its harm. */
-import { type Fix, distinctFixes } from '../../../sim/importers/fix/fix.ts';
+import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { HARM } from '../summary/harms.ts';
@@ -20,9 +20,7 @@ function* search(candidates: Causes): Generator<Causes, Causes, number> {
     const rest = best.filter((other) => other !== one);
     if (rest.length > 1 && (yield rest) <= least) best = rest;
   }
-  // One rule's fix may include that of another.
-  const fixes = fixesOf(best);
-  return candidates.filter((one) => distinctFixes([...fixes, ...fixesOf([one])]).length === fixes.length);
+  return best;
 }
 
 /** A harm that the first seed shows needs no others. */

@@ -60,7 +60,9 @@ export const coverHarms = async (
     ...report.faults.flatMap((twin) => (twin.sameAs === cell ? twin.cell : [])),
   ];
   const causesOf = (harm: Harm, tested: readonly Proposal[]): readonly Proposal[] => {
-    if (tested.length > 0) return proposals.filter((one) => tested.includes(one));
+    // One rule's fix may include that of another.
+    const isIncluded = (one: Proposal): boolean => fixesOf([...tested, one]).length === fixesOf(tested).length;
+    if (tested.length > 0) return testable.filter((one) => tested.includes(one) || (proofOf(one) && isIncluded(one)));
     // Without a fix to try, a rule that a failed primary has proved stands for the other faults of primaries.
     const untested = proposals.find((one) => !testable.includes(one) && proofOf(one) && one.suspicion.mayCause(harm));
     if (untested !== undefined && harm.hitsPrimary) return [untested];

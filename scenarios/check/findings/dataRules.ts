@@ -25,6 +25,8 @@ import { HARM, downtimeHarm, lossHarm } from '../summary/harms.ts';
 import { isLostAtRestart, isSplitBrain } from './harm.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';
 import { listed } from '../../../sim/text/wording.ts';
+import { isUpkeep } from '../failures.ts';
+import { allOf } from '../../../sim/text/phrase.ts';
 
 const losesMuch = (run: CaseOutcome): boolean => lossHarm(run) > HARM.small;
 const showsEmptied = ({ before: { acknowledged, lost } }: CaseOutcome): Said =>
@@ -42,7 +44,9 @@ const restartsEmpty: FindingRule = {
     if (primary === undefined) return null;
     const hasReplicas = replicationsOf(topology).some((link) => link.primary === primary);
     const comesBack = hasSavePoints(primary)
-      ? said`AOF is off, so after a crash the primary restarts from its last snapshot, if it has one`
+      ? primary.dataDirectory?.isLostAtRestart
+        ? said`AOF is off, so even with a volume a crash would lose the writes since the last snapshot`
+        : said`AOF is off, so after a crash the primary restarts from its last snapshot, if it has one`
       : said`AOF and snapshots are off, so after a crash the primary restarts empty`;
     return {
       says: !hasReplicas ? comesBack : said`${comesBack}, and its replicas then copy that state`,
@@ -50,7 +54,7 @@ const restartsEmpty: FindingRule = {
       proof: caseProof(`${primary.name}/${primary.restart === 'no' && hasReplicas ? 'restart' : 'kill'}`),
       isBad: losesMuch,
       shows: showsEmptied,
-      mayCause: isLostAtRestart,
+      mayCause: (harm) => isLostAtRestart(harm) || (harm.kind === 'loss' && !failsOver(topology)),
       mend: { kind: 'appendOnly' },
     };
   },
@@ -89,7 +93,7 @@ const noVolume: FindingRule = {
       isBad: losesMuch,
       shows: showsEmptied,
       // A cluster node also loses its identity.
-      mayCause: (harm) => isLostAtRestart(harm) || (topology.cluster !== undefined && harm.level === HARM.endless),
+      mayCause: ({ kind, level }) => kind === 'loss' || (topology.cluster !== undefined && level === HARM.endless),
       mend: { kind: 'volume', ...(unusedMount === undefined ? path && { directory: path } : { mount: unusedMount }) },
       alongWith: hasAof(primary) || hasSavePoints(primary) ? [] : [{ kind: 'appendOnly' }],
     };
@@ -245,6 +249,31 @@ const noRestartPolicy: FindingRule = {
   },
 };
 
+const noExec: FindingRule = {
+  id: 'server-is-not-process-1',
+  severity: 'critical',
+  meaning:
+    "A shell is the container's process 1, so a stop kills the server before it saves, or a crash restarts nothing.",
+  fix: 'Start the server with `exec`, in the foreground.',
+  suspect: (topology) => {
+    const nodes = dataNodesOf(topology).filter(({ wrapper }) => wrapper !== undefined);
+    const { onStop, onServerExit } = nodes[0]?.wrapper ?? {};
+    if (onStop === undefined) return null;
+    const isUnnoticed = onServerExit === 'stays' || (onServerExit === 'succeeds' && nodes[0]?.restart === 'on-failure');
+    const effects = [
+      ...(onStop === 'forwards' ? [] : [said`a stop kills it before it can save`]),
+      ...(isUnnoticed ? [said`no restart policy notices its crash`] : []),
+    ];
+    return {
+      says: said`the server is not process 1 of its container: ${allOf(effects)}`,
+      where: originsOf(nodes),
+      mayCause: ({ row, faultCase }) =>
+        row.fault === 'kill' ? isUnnoticed : onStop !== 'forwards' && faultCase.failures.some(isUpkeep),
+      mend: { kind: 'exec' },
+    };
+  },
+};
+
 /** What a stranger asks for: harmless, and enough to own the server. */
 const STRANGER = ['CONFIG', 'SET', 'maxclients', '10000'] as const;
 
@@ -315,6 +344,7 @@ export const DATA_RULES: readonly FindingRule[] = [
   restartsEmpty,
   noFsync,
   noRestartPolicy,
+  noExec,
   minReplicasUnset,
   maxLagTooLong,
   minReplicasNeedsAll,

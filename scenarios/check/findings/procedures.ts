@@ -4,7 +4,7 @@ import { type Fix, isSetAtRuntime } from '../../../sim/importers/fix/fix.ts';
 import { type ProcessSpec, type Topology, configFileOf, directiveOf } from '../../../sim/topology/topology.ts';
 import type { Change } from './change.ts';
 import type { Procedure, Recipients, Step } from './steps.ts';
-import { dataNodesOf, isPod, primaryOf, runningNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
+import { dataNodesOf, hasAof, isPod, primaryOf, runningNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 
 /** The platform's own way: everything in one command. */
 export const DIRECTLY: Step = { kind: 'deploy' };
@@ -30,6 +30,10 @@ const setOn = (topology: Topology, { words: [name = '', ...values] }: DirectiveF
 const isFence = (fix: Fix): fix is DirectiveFix =>
   fix.kind === 'directive' && fix.words[0]?.startsWith('min-') === true;
 
+/** A server behind a shell may be killed without a final save. */
+export const savesFirst = ({ changed }: Change): boolean =>
+  changed.some((one) => one.kind === 'redis' && one.wrapper && !hasAof(one));
+
 /**
  * The procedures to try if `DIRECTLY` alone will not do, the simplest first. `fixes`: what the change consists of.
  * `hazard`: what deploying it directly does; null if that is harmless.
@@ -41,11 +45,18 @@ export const proceduresOf = (change: Change, fixes: readonly Fix[], hazard: Sent
       ? said`Deploy the changed files at the next planned restart, so that the setting lasts.`
       : said`The setting lasts until a server restarts. Save it in your files, but restart no server for it: that is not known to be safe, since ${hazard}.`;
   const staged = inStages(change);
+  const save: Procedure = savesFirst(change) ? [{ kind: 'send', argv: ['SAVE'], to: everyNode(change.before) }] : [];
   return [
     ...(fixes.every(isSetAtRuntime) ? [[...first, note(later)]] : []),
     ...(first.length === 0 ? [] : [[...first, DIRECTLY]]),
     ...staged.map((steps) => [...first, ...steps]),
-    [...first, { kind: 'stopWriters' }, DIRECTLY, note(said`Start the clients again once all servers are ready.`)],
+    [
+      ...first,
+      { kind: 'stopWriters' },
+      ...save,
+      DIRECTLY,
+      note(said`Start the clients again once all servers are ready.`),
+    ],
     ...(fixes.every(isFence) ? [[...fixes.map((fix) => setOn(change.before, fix)), note(later)]] : []),
   ];
 };

@@ -24,7 +24,7 @@ import { seedsNeeded } from '../seedsNeeded.ts';
 import { type Change, changeOf } from './change.ts';
 import type { Rollout } from './finding.ts';
 import { type Platform, namesOf } from './platform.ts';
-import { DIRECTLY, preparations, proceduresOf } from './procedures.ts';
+import { DIRECTLY, preparations, proceduresOf, savesFirst } from './procedures.ts';
 import { isDown } from './proofs.ts';
 import { type Procedure, instructionOf, rolloutScenario, touchesServers } from './steps.ts';
 import { isOlderThan } from '../../../sim/importers/versionNotes.ts';
@@ -128,11 +128,11 @@ const attemptOf = (release: Release, { platform, shown: all }: RolloutTools): At
 /** Direct deployment will not do, because of `hazard` or because the change needs preparations. */
 const fallBack = (attempt: Attempt, hazard: Sentence | null): void => {
   const { change, release, shown } = attempt;
-  // Stopped writers have no last writes to lose. Only the AOF keeps what a server would come back without.
+  // Stopped writers have no last writes to lose. Only the AOF or SAVE keeps what a server would come back without.
   const isCovered = (procedure: Procedure, { extent }: DataLoss): boolean =>
     extent === 'recent' || extent === 'isolated'
       ? procedure.some(({ kind }) => kind === 'stopWriters')
-      : release.fixes.some(({ kind }) => kind === 'appendOnly');
+      : release.fixes.some(({ kind }) => kind === 'appendOnly') || (extent === 'snapshot' && savesFirst(change));
   attempt.hazard = hazard;
   attempt.untried = proceduresOf(change, release.fixes, hazard).filter(
     (procedure) => !procedure.includes(DIRECTLY) || shown.every((loss) => isCovered(procedure, loss)),

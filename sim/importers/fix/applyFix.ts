@@ -108,6 +108,8 @@ const inDataNode = (node: ProcessSpec, fix: Fix, topology: Topology): ProcessSpe
       return password === null
         ? withDirective(withDirective(node, ['requirepass'], [fix.password]), ['masterauth'], [fix.password])
         : node;
+    case 'exec':
+      return without(node, 'wrapper');
     case 'masterauth':
       return password === null || (directiveOf(node, 'masterauth')?.[0] ?? '') !== ''
         ? node

@@ -7,8 +7,9 @@ import {
   hasServerOption,
   isSetUp,
   rolesOf,
-  setServerOption,
+  setExec,
   setPasswordOptions,
+  setServerOption,
   variableName,
 } from './editContainer.ts';
 import { editResolver } from './editResolver.ts';
@@ -62,6 +63,8 @@ export const editCompose = (services: readonly Service[], fix: Fix, topology: To
         each(servers, (service) => setPassword(service, sentinels.includes(service))) &&
         services.filter((service) => service.image !== null && !servers.includes(service)).every(setToolPassword)
       );
+    case 'exec':
+      return each(data, setExec);
     case 'masterauth':
       return each(data, addMasterauth);
     case 'memory':

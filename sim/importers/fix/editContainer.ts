@@ -17,6 +17,7 @@ import {
 import { sentinelNames, withSentinelLine, withSentinelValues } from './editConf.ts';
 import { type Fix, sentinelOptionOf } from './fix.ts';
 import type { YamlEdit } from './yamlEdit.ts';
+import { withExec } from './withExec.ts';
 
 export interface Container {
   readonly name: string;
@@ -181,6 +182,26 @@ export const setServerOption = (
     flags.length > 0 && (known.some((place) => flags.includes(place)) || name !== 'VALKEY_EXTRA_FLAGS');
   const places = !isInVariable ? commands : known.length > 0 ? known : flags;
   return places.length > 0 && places.every((place) => place.set(option));
+};
+
+/** Lets the server replace the shell in the container's scripts. */
+export const setExec = (container: Container): boolean => {
+  const { entrypoint, command, files } = container;
+  const inScript = (script: string): string => withExec(script) ?? script;
+  const inLine = (line: string): string =>
+    wordsIn(line)
+      .filter(({ text }) => /^["']/.test(text))
+      .reduceRight(
+        (all, { text, start, end }) => all.slice(0, start + 1) + inScript(text.slice(1, -1)) + all.slice(end - 1),
+        line,
+      );
+  const change = (text: YamlEdit, changed: typeof inLine): boolean =>
+    text.scalar() === null || text.rewrite([], changed(text.scalar() ?? ''));
+  return (
+    startsDirectly(container) ||
+    ([...entrypoint.items(), ...command.items(), ...files].every((text) => change(text, inScript)) &&
+      [entrypoint, command].every((line) => change(line, inLine)))
+  );
 };
 
 /** Not through a script, whose shell would interpret the characters of the password. */

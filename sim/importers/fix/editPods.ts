@@ -9,6 +9,7 @@ import {
   type Role,
   editSentinel,
   rolesOf,
+  setExec,
   setPasswordOptions,
   setServerOption,
 } from './editContainer.ts';
@@ -68,6 +69,8 @@ export const editPods = (
         data.every((one) => (one.confs.length > 0 ? inConfs(one) : setPasswordOptions(one, fix.password))) &&
         sentinels.every((one) => editSentinel(one, fix, primaries))
       );
+    case 'exec':
+      return data.every(setExec);
     case 'masterauth':
       return data.every(inConfs);
     case 'volume':

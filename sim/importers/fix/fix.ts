@@ -29,6 +29,8 @@ export type Fix =
   | { readonly kind: 'masterauth' }
   /** Makes Docker's DNS server deny unknown short names itself, for these Compose services. */
   | { readonly kind: 'resolver'; readonly services: readonly string[] }
+  /** Makes every data node the process 1 of its container. */
+  | { readonly kind: 'exec' }
   /** A node for each pod. */
   | { readonly kind: 'apart' }
   /** How many pods may be away at once while nodes are drained. */
@@ -154,6 +156,8 @@ export const describeFix = (fix: Fix): Sentence => {
       return said`masterauth on every data node`;
     case 'resolver':
       return said`dns_opt ndots:1 and no search domain for ${fix.services.join(', ')}, so that Docker denies the name itself`;
+    case 'exec':
+      return said`exec before the server's command`;
     case 'apart':
       return said`a separate node for each pod`;
     case 'budget':
@@ -202,6 +206,8 @@ export const costOfFix = (fix: Fix): Sentence => {
       return said`The password is in one more place.`;
     case 'resolver':
       return said`These containers need fully qualified names for hosts outside Docker.`;
+    case 'exec':
+      return said`No command of the script can follow the server.`;
     case 'apart':
       return said`A pod stays pending while no node is free of its peers.`;
     case 'budget':

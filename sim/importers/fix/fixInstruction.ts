@@ -27,6 +27,8 @@ const instructionOf = (fix: Fix): Sentence => {
       return fix.mount === undefined ? said`mount a volume on the data directory` : said`set ${describeFix(fix)}`;
     case 'resolver':
       return said`set ${'dns_opt ndots:1'} and no search domain`;
+    case 'exec':
+      return said`start the server with exec, in the foreground`;
     case 'apart':
       return said`require a separate node for each pod`;
     case 'place':
