@@ -231,6 +231,11 @@ export class SimProcess {
     return this.lingers && !this.hasLivenessProbe;
   }
 
+  /** Whether it has been told to stop, and still runs. */
+  get isStopping(): boolean {
+    return this.awaitingEnd.length > 0;
+  }
+
   /** The PID, or `null` while the process is down. */
   get pid(): number | null {
     return this.running === null ? null : this.running.pid;

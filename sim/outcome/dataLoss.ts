@@ -170,7 +170,9 @@ const lossOf = (
   }
   if (episode.every(({ lost }) => causeOf(lost) === 'cause.evicted'))
     return { ...known, node: evictorOf(last) ?? known.node, extent: 'evicted', rpoMs: null };
-  if (isAll || episode.some(isFlushed)) return { ...known, extent: 'shard', rpoMs: null };
+  // An empty successor may accept writes while the old pod still does.
+  const isReplaced = first === shard[0] && first.lost?.chain.at(-1)?.ruleId === 'rule.containerReplaced';
+  if (isAll || isReplaced || episode.some(isFlushed)) return { ...known, extent: 'shard', rpoMs: null };
   if (episode.some(({ lost }) => causeOf(lost) === 'cause.evicted') || hasSurvivorsInside(episode, shard))
     return { ...known, extent: 'scattered', rpoMs: null };
   const { name: machine } = server.process.machine;

@@ -36,7 +36,7 @@ export const steadyState = (world: World): (() => boolean) => {
     const slotless = observers.clusterWatch.views.filter(({ ownsSlots }) => !ownsSlots).map(({ node }) => node);
     const primaries = views.filter((view) => view.role === 'primary' && !slotless.includes(view));
     return (
-      servers.every((process) => world.isSettled(process)) &&
+      servers.every((process) => world.isSettled(process) && !process.isStopping) &&
       (servers.every(({ state }) => state === 'running') || isQuietSince(observers.endedAt, detectionMs + QUIET_MS)) &&
       world.reconciler?.isCalmSince(Math.max(plan.changedAt, observers.changedAt)) !== false &&
       primaries.length === shards &&

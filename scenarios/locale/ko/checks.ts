@@ -248,12 +248,9 @@ export const checksKorean: Readonly<Record<string, string>> = {
     '단절된 프라이머리가 계속 쓰기를 받고, 그 쓰기는 모두 유실됩니다',
   'min-replicas-to-write {0} needs every replica, so writes stop whenever any data node is down':
     'min-replicas-to-write {0}에는 모든 복제본이 필요해, 데이터 노드가 하나만 다운되어도 쓰기가 멈춥니다',
-  'add a second replica': '두 번째 복제본 추가',
   'run {0} replicas': '복제본 {0}개 운영',
   'there is only one server, so nothing can take over if it fails':
     '서버가 하나뿐이어서 장애 시 이어받을 서버가 없습니다',
-  'sentinels have no restart policy, so they do not start after a reboot':
-    '센티널에 재시작 정책이 없어 재부팅 후 시작되지 않습니다',
   'there is no restart policy, so nothing starts after a reboot':
     '재시작 정책이 없어 재부팅 후 아무것도 시작되지 않습니다',
   'there is no restart policy, so a server that exits stays down':
@@ -343,7 +340,6 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'while that lasts: writes recovered by themselves, but only after the fault had ended.':
     '장애 동안: 쓰기가 자동으로 복구되었지만 장애가 끝난 뒤였습니다.',
   'The fix for {0} is rejected, because {1}': '{0}의 수정은 기각됨: {1}',
-  '--fix: every fix is rejected; nothing was written': '--fix: 모든 수정이 기각되어 아무것도 쓰지 않았습니다',
   '(advisory)': '(참고)',
   'fix: {0}': '수정: {0}',
   'suggestion: {0}': '제안: {0}',
@@ -374,7 +370,6 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'The downtime of {0} could not be measured.': '{0}의 중단 시간은 측정하지 못했습니다.',
   'Whether {0} loses data could not be measured.': '{0}의 데이터 유실 여부는 측정하지 못했습니다.',
   'The finding {0} shows how a whole dataset is lost.': '데이터 전체가 유실되는 경우를 {0:이} 보여 줍니다.',
-  '{0} The second change alone is rejected, because {1}.': '{0} 두 번째 변경만으로는 기각: {1}.',
   '{0} Read its rollout before you deploy it.': '{0} 배포 전에 롤아웃 절차를 읽으세요.',
   'is drained': '드레인될 때',
   'the set of pods {0}': '파드 집합 {0}',
@@ -388,6 +383,4 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'all of them': '모든 장애',
   'the other {0}': '나머지 {0}가지',
   'Writes survive {0}.': '{0}에서 쓰기는 무사합니다.',
-  'Writes survive {0}, but after {1} a replica stays out of sync.':
-    '{0}에서 쓰기는 무사하지만, {1}가지에서는 복제본이 동기화되지 않은 채 남습니다.',
 };

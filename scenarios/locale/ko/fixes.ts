@@ -107,7 +107,6 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'Rollout: NOT SIMULATED, because {0}. These steps are advice:':
     '배포: 시뮬레이션하지 않았습니다({0}). 다음 단계는 권고입니다:',
   'If these containers are replaced, {0}.': '이 컨테이너를 교체한 결과: {0}.',
-  'cannot be set in these files': '이 파일에서는 설정할 수 없음',
   'helps, but breaks the requirements in {0}': '효과는 있지만 {0}에서 요구 사항을 어김',
   'helps, but has no safe rollout; --migrate includes it':
     '효과는 있지만 안전한 배포 방법이 없음. --migrate로 포함할 수 있음',
@@ -210,7 +209,6 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'A trade-off: {0}.': '득실이 있음: {0}.',
   'Rejected: {0}.': '기각: {0}.',
   'none is known for these files': '이 파일에 대해 알려진 것이 없음',
-  '{0}, then {1}': '{0} 후 {1}',
   '(not simulated)': '(시뮬레이션하지 않음)',
   '(a trade-off: {0})': '(득실이 있음: {0})',
   'Suggestion: {0}.': '제안: {0}.',
@@ -230,8 +228,54 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'set {0} and no search domain': '{0} 설정, 검색 도메인 없음',
   'require a separate node for each pod': '파드마다 다른 노드 요구',
   'move the servers as the diff shows': 'diff대로 서버 이동',
-  '(the second change alone is rejected, because {0})': '(두 번째 변경만으로는 기각: {0})',
   '(rejected, because {0})': '(기각: {0})',
   'Tried: {0}.': '시도: {0}.',
   'do this before you deploy it. {0}': '배포 전에 할 일이 있습니다. {0}',
+  'cluster-node-timeout is {0}: a failover begins only after that time':
+    'cluster-node-timeout이 {0}입니다. 그 시간이 지나야 페일오버가 시작됩니다',
+  'AOF is off, so even with a volume a crash would lose the writes since the last snapshot':
+    'AOF가 꺼져 있어, 볼륨이 있더라도 비정상 종료 시 마지막 스냅샷 이후의 쓰기가 유실됩니다',
+  'with min-replicas-max-lag {0}, a primary that is cut off does not reject writes in time':
+    'min-replicas-max-lag {0}에서는 단절된 프라이머리가 쓰기를 제때 거부하지 않습니다',
+  'appendfsync is no, so a power loss takes the writes that are not yet on disk':
+    'appendfsync가 no여서, 전원이 꺼지면 아직 디스크에 기록되지 않은 쓰기가 유실됩니다',
+  'without a restart policy, {0} will not start after a reboot':
+    '재시작 정책이 없어 재부팅 후 {0:이} 시작되지 않습니다',
+  'a stop kills it before it can save': '중지하면 저장하기 전에 강제 종료됩니다',
+  'no restart policy notices its crash': '비정상 종료되어도 재시작 정책이 동작하지 않습니다',
+  'the server is not process 1 of its container: {0}': '서버가 컨테이너의 1번 프로세스가 아닙니다. {0}',
+  '--fix cannot write this, so change it by hand: {0}.': '--fix로는 쓸 수 없으므로 직접 변경하세요: {0}.',
+  '{0} (by hand)': '{0} (직접 변경)',
+  'losing the last writes': '마지막 쓰기의 유실',
+  'brief downtime': '짧은 중단',
+  'downtime while the only host is off': '하나뿐인 호스트가 꺼진 동안의 중단',
+  'downtime during two faults at once': '두 장애가 겹친 동안의 중단',
+  'downtime of a primary that nothing replaces': '대체할 노드가 없는 프라이머리의 중단',
+  'losing writes until a cut-off primary notices': '프라이머리가 단절을 감지할 때까지의 쓰기 유실',
+  'helps, but must be set by hand': '효과가 있지만 직접 설정해야 합니다',
+  'the quorum is {0}, but only {1} {1|sentinel monitors|sentinels monitor} the primary, so no failover can start':
+    '쿼럼은 {0}인데 프라이머리를 감시하는 센티널은 {1}개뿐이어서 페일오버가 시작될 수 없습니다',
+  'the harm could not be measured: {0}': '피해를 측정하지 못했습니다: {0}',
+  'stopped, since it has no restart policy': '재시작 정책이 없어 중지된',
+  'down or out of sync': '다운되었거나 동기화되지 않은',
+  'Writes survive {0}, but after {1} {1|fault|faults} a replica stays {2}.':
+    '{0}에서 쓰기는 유지되지만, 장애 {1}개에서는 복제본이 {2} 상태로 남습니다.',
+  'Inherent in such a deployment: {0}.': '이런 구성에서 피할 수 없는 피해: {0}.',
+  'This deployment never fails over, even with every sentinel up.':
+    '이 배포는 센티널이 모두 정상이어도 페일오버하지 않습니다.',
+  'Persistence is switched off: if this is a cache, pass --cache.':
+    '영속화가 꺼져 있습니다. 캐시라면 --cache를 지정하세요.',
+  'The fix for {0} must be made by hand: {1}': '{0}의 수정은 직접 해야 합니다: {1}',
+  'Faults: {0}': '장애: {0}',
+  '--fix: every fix is rejected or must be made by hand; nothing was written':
+    '--fix: 모든 수정이 기각되었거나 직접 해야 하는 것이어서 아무것도 쓰지 않았습니다',
+  'the same as for {0}': '{0}의 수정과 같음',
+  'Cost and rollout:': '비용과 적용 절차:',
+  'New findings for harms that the baseline already has': '베이스라인에 이미 있던 피해에 대한 새 발견 사항',
+  'a supervisor': '프로세스 관리자',
+  "exec before the server's command": '서버 명령 앞의 exec',
+  'No command of the script can follow the server.': '스크립트에서 서버 뒤의 명령은 실행되지 않습니다.',
+  'A slow disk can delay writes.': '디스크가 느리면 쓰기가 지연될 수 있습니다.',
+  'start the server with exec, in the foreground': '서버를 exec로 포그라운드에서 시작하세요',
+  'if {0}, {1}': '{0}: {1}',
 };

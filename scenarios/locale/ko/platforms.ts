@@ -4,8 +4,6 @@ export const platformsKorean: Readonly<Record<string, string>> = {
     '{0} 때문에 스웜으로 가정함: 스웜은 재시작 정책이 없는 서비스를 5초 뒤에 다시 시작함. docker compose라면 restart: "no"를 지정할 것',
 
   'stop {0}, with DNS taking {1} to deny a name': '{0} 중지, 없는 이름에 대한 DNS 응답 시간 {1}',
-  'sentinels no longer enter TILT mode, but another problem still prevents recovery':
-    '센티널이 더는 TILT 모드에 들어가지 않지만, 다른 문제 때문에 여전히 복구되지 않음',
   'sentinels enter TILT mode, and writes do not recover': '센티널이 TILT 모드에 들어가고 쓰기가 복구되지 않음',
   'give the servers fixed IP addresses, and use these in place of the names or list them in extra_hosts':
     '서버에 고정 IP 주소를 주고, 이름 대신 그 주소를 쓰거나 extra_hosts에 적을 것',

@@ -1,5 +1,13 @@
 /** Inline messages that the sources no longer have, but that saved runs and check reports of earlier versions store. */
 export const retiredKorean: Readonly<Record<string, string>> = {
+  'sentinels no longer enter TILT mode, but another problem still prevents recovery':
+    '센티널이 더는 TILT 모드에 들어가지 않지만, 다른 문제 때문에 여전히 복구되지 않음',
+  '{0}, then {1}': '{0} 후 {1}',
+  'cannot be set in these files': '이 파일에서는 설정할 수 없음',
+  '{0} The second change alone is rejected, because {1}.': '{0} 두 번째 변경만으로는 기각: {1}.',
+  'sentinels have no restart policy, so they do not start after a reboot':
+    '센티널에 재시작 정책이 없어 재부팅 후 시작되지 않습니다',
+  'add a second replica': '두 번째 복제본 추가',
   'arithmetic with parentheses is not supported': '괄호가 있는 계산은 지원하지 않습니다',
   'each container is taken to be a machine of its own, in one zone; labels faultline.machine and faultline.zone, or check --place, say otherwise':
     '컨테이너마다 다른 서버에 있고 존은 하나라고 가정합니다. faultline.machine, faultline.zone 레이블이나 check --place로 바꿀 수 있습니다',

@@ -55,6 +55,7 @@ const drawn = (kind: Kind, all: number, first: number): [Kind, Defect[]][] =>
 const KNOWN: [Kind, Defect[]][] = [
   ['standalone', ['noAof', 'noRestart']],
   ['standalone', ['noFsync']],
+  ['standalone', ['noAof', 'noExec']],
   ['standalone', ['noVolume', 'noSnapshots', 'noRestart', 'noAof']],
   ['pod', ['noAof', 'noVolume']],
 ];
@@ -105,6 +106,11 @@ describe.each(CASES)('%s with %j', { timeout: 1_800_000 }, (kind, defects) => {
     const change = findings.find(({ first }) => first !== undefined)?.mend?.change ?? '';
     const left = defects.filter((defect) => !FIXES[defect].test(change));
     expect(!canHelp || (await helps(left)), `${lead.cell}: ${change}`).toBe(true);
+  });
+
+  test('a run that ends early hides no harm of a replacement', async () => {
+    const whole = await check(kind, defects, { only: 'replace', seeds: 1, findings: false });
+    expect(exceeds(whole.report.faults, (await check(kind, defects)).report.faults)).toBe(false);
   });
 
   const spellings = kind === 'pod' || kind === 'cluster' ? [] : SPELLINGS.slice(1);
