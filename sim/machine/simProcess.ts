@@ -129,6 +129,8 @@ export class SimProcess {
   /** Called when such a container has been stopped. */
   onContainerEnd: (() => void) | null = null;
   hasLivenessProbe = false;
+  /** Whether its grace period is running. */
+  isStopping = false;
   /** Whether the memory limit kills all processes of the container, as in Kubernetes, and not only the largest. */
   hasOomGroup = false;
   /** The container's own time between SIGTERM and SIGKILL, or `null` if the platform's default applies. */
@@ -229,11 +231,6 @@ export class SimProcess {
   /** Whether its container keeps running without the server, and no probe will notice that. */
   get isStranded(): boolean {
     return this.lingers && !this.hasLivenessProbe;
-  }
-
-  /** Whether it has been told to stop, and still runs. */
-  get isStopping(): boolean {
-    return this.awaitingEnd.length > 0;
   }
 
   /** The PID, or `null` while the process is down. */
@@ -339,6 +336,7 @@ export class SimProcess {
             },
       );
     });
+    this.isStopping = isRunning;
     if (isRunning) this.terminatedFor ??= termination;
     const over = (end: ProcessEnd): void => {
       kernel.cancel(killing);
@@ -479,6 +477,7 @@ export class SimProcess {
     if (running === null) return;
     this.running = null;
     this.isStopped = false;
+    this.isStopping = false;
     this.lastEnd = end;
     // A start script that exits before its server has started takes the container with it.
     const isOfServer = end.kind === 'kill' || (end.kind === 'exit' && running.onTerminate !== null);

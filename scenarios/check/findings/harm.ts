@@ -62,10 +62,15 @@ export const inherentWords = (harm: Harm, isUnexplained: boolean): Said | null =
   if (ends && row.kinds.length > 1) return said`downtime during two faults at once`;
   if (!isUnexplained) return null;
   if (isByDesign) return said`downtime of a primary that nothing replaces`;
-  return isSplitBrain(harm) && severityOf(harm) === 'low' ? said`losing writes until a cut-off primary notices` : null;
+  return extentOf(harm) === 'isolated' && level === HARM.loss && !isLikely(row)
+    ? said`losing writes until a cut-off primary notices`
+    : null;
 };
 
-export const isSplitBrain = ({ kind, row: { outcome } }: Harm): boolean =>
-  kind === 'loss' && outcome.data.measured && outcome.data.value.extent === 'isolated';
+const extentOf = ({ kind, row: { outcome } }: Harm): string | null =>
+  kind === 'loss' && outcome.data.measured ? outcome.data.value.extent : null;
 
-export const isLostAtRestart = (harm: Harm): boolean => harm.kind === 'loss' && !isSplitBrain(harm);
+/** Whether an old primary may have accepted the lost writes. */
+export const isSplitBrain = (harm: Harm): boolean => extentOf(harm) === 'isolated' || extentOf(harm) === 'recent';
+
+export const isLostAtRestart = (harm: Harm): boolean => harm.kind === 'loss' && extentOf(harm) !== 'isolated';

@@ -271,7 +271,7 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '--fix: 모든 수정이 기각되었거나 직접 해야 하는 것이어서 아무것도 쓰지 않았습니다',
   'the same as for {0}': '{0}의 수정과 같음',
   'Cost and rollout:': '비용과 적용 절차:',
-  'New findings for harms that the baseline already has': '베이스라인에 이미 있던 피해에 대한 새 발견 사항',
+  'New findings for harms that the baseline already has': '기준 보고서에 이미 있던 피해에 대한 새 문제점',
   'a supervisor': '프로세스 관리자',
   "exec before the server's command": '서버 명령 앞의 exec',
   'No command of the script can follow the server.': '스크립트에서 서버 뒤의 명령은 실행되지 않습니다.',
