@@ -64,7 +64,9 @@ export const coverHarms = async (
     const isIncluded = (one: Proposal): boolean => fixesOf([...tested, one]).length === fixesOf(tested).length;
     if (tested.length > 0) return testable.filter((one) => tested.includes(one) || (proofOf(one) && isIncluded(one)));
     // Without a fix to try, a rule that a failed primary has proved stands for the other faults of primaries.
-    const untested = proposals.find((one) => !testable.includes(one) && proofOf(one) && one.suspicion.mayCause(harm));
+    const untested = proposals.findLast(
+      (one) => !testable.includes(one) && proofOf(one) && one.suspicion.mayCause(harm),
+    );
     if (untested !== undefined && harm.hitsPrimary) return [untested];
     return inherentWords(harm, true) === null ? proposals.filter(({ id }) => id === UNEXPLAINED[harm.kind].id) : [];
   };

@@ -60,7 +60,12 @@ export const decideFixes = async (found: Found, tools: DecisionTools): Promise<F
   for (const { id, first } of candidates) {
     const finding = decided.get(id) as Finding;
     // One server is a choice, and no defect.
-    if (finding.isAdvisory || tools.accepted.includes(id) || id === 'single-node') continue;
+    if (
+      (finding.isAdvisory && !finding.covers?.includes(lead ?? '')) ||
+      tools.accepted.includes(id) ||
+      id === 'single-node'
+    )
+      continue;
     const compared = await compare(finding);
     if (compared.mend === null ? compared.advice === undefined : !isUsable(compared.mend)) continue;
     decided.set(id, { ...compared, first: compared.mend === null ? {} : first });

@@ -18,6 +18,7 @@ export interface Harm extends Measured {
   /** A member of `HARM`. */
   readonly level: number;
   readonly hitsPrimary: boolean;
+  readonly hitsOnlyProxy: boolean;
   /** Set if it is the downtime of a failed primary in a deployment that has no failover. */
   readonly isByDesign: boolean;
 }
@@ -34,11 +35,14 @@ export const levelOf = (row: CheckRow, kind: Harm['kind']): number => {
 /** In the order in which a sentence about the fault tells them. */
 export const harmsOf = (measured: Measured, topology: Topology, isCache: boolean): readonly Harm[] => {
   const hit = measured.faultCase.failures.flatMap(({ component }) => component.processes);
+  const ends = measured.faultCase.failures.flatMap(({ component }) => [...component.machines, ...component.others]);
   const hitsPrimary = primariesOf(topology).some(({ name }) => hit.includes(name));
+  const hitsOnlyProxy =
+    topology.proxies?.length === 1 && topology.proxies.some(({ machine }) => ends.includes(machine));
   return (['loss', 'downtime'] as const).flatMap((kind) => {
     const level = isCache && kind === 'loss' ? HARM.none : levelOf(measured.row, kind);
     const isByDesign = kind === 'downtime' && level < HARM.endless && hitsPrimary && !failsOver(topology);
-    return level === HARM.none ? [] : [{ ...measured, kind, level, hitsPrimary, isByDesign }];
+    return level === HARM.none ? [] : [{ ...measured, kind, level, hitsPrimary, hitsOnlyProxy, isByDesign }];
   });
 };
 
@@ -61,6 +65,7 @@ export const inherentWords = (harm: Harm, isUnexplained: boolean): Said | null =
   if (ends && row.isSharedHost === true) return said`downtime while the only host is off`;
   if (ends && row.kinds.length > 1) return said`downtime during two faults at once`;
   if (!isUnexplained) return null;
+  if (ends && harm.hitsOnlyProxy && !harm.hitsPrimary) return said`downtime of the only proxy`;
   if (isByDesign) return said`downtime of a primary that nothing replaces`;
   return extentOf(harm) === 'isolated' && level === HARM.loss && !isLikely(row)
     ? said`losing writes until a cut-off primary notices`

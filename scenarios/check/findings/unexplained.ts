@@ -6,6 +6,7 @@ import type { FindingRule, Suspicion } from './finding.ts';
 import type { Harm } from './harm.ts';
 import { originsOf } from './proofs.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';
+import { HARM } from '../summary/harms.ts';
 
 const rule = (id: string, harm: string): FindingRule => ({
   id,
@@ -20,15 +21,16 @@ export const UNEXPLAINED: Readonly<Record<Harm['kind'], FindingRule>> = {
   downtime: rule('unexplained-outage', 'downtime'),
 };
 
-export const unexplainedWords = ({ row, kind, faultCase }: Harm, topology: Topology): Partial<Suspicion> => {
+export const unexplainedWords = ({ row, kind, level, faultCase }: Harm, topology: Topology): Partial<Suspicion> => {
   const { data, downtime, lossCause, downtimeCause } = row.outcome;
-  const [measurement, cause] = kind === 'loss' ? [data, lossCause] : [downtime, downtimeCause];
+  const measurement = kind === 'loss' ? data : downtime;
+  const cause = kind === 'loss' ? lossCause : level === HARM.endless ? downtimeCause : undefined;
   const known = kind === 'loss' && data.measured ? lossClause(data.value) : (failingWords(row, topology) ?? '');
   const harm = measurement.measured ? known : said`the harm could not be measured: ${measurement.reason.phrase}`;
   const told = said`if ${faultClause(row)}, ${harm}`;
   const hit = faultCase.failures.flatMap(({ component }) => component.machines);
   return {
-    says: cause === undefined ? told : said`${told}: ${cause.phrase}`,
+    says: cause === undefined || !measurement.measured ? told : said`${told}: ${cause.phrase}`,
     where: originsOf(allProcesses(topology).filter(({ machine }) => hit.includes(machine))),
   };
 };

@@ -227,7 +227,6 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'mount a volume on the data directory': '데이터 디렉터리에 볼륨 마운트',
   'set {0} and no search domain': '{0} 설정, 검색 도메인 없음',
   'require a separate node for each pod': '파드마다 다른 노드 요구',
-  'move the servers as the diff shows': 'diff대로 서버 이동',
   '(rejected, because {0})': '(기각: {0})',
   'Tried: {0}.': '시도: {0}.',
   'do this before you deploy it. {0}': '배포 전에 할 일이 있습니다. {0}',
@@ -278,4 +277,6 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'A slow disk can delay writes.': '디스크가 느리면 쓰기가 지연될 수 있습니다.',
   'start the server with exec, in the foreground': '서버를 exec로 포그라운드에서 시작하세요',
   'if {0}, {1}': '{0}: {1}',
+  'move the servers to other machines': '프로세스를 다른 서버로 옮기세요',
+  'downtime of the only proxy': '하나뿐인 프록시의 중단',
 };

@@ -1,5 +1,6 @@
 /** Inline messages that the sources no longer have, but that saved runs and check reports of earlier versions store. */
 export const retiredKorean: Readonly<Record<string, string>> = {
+  'move the servers as the diff shows': 'diff대로 서버 이동',
   'sentinels no longer enter TILT mode, but another problem still prevents recovery':
     '센티널이 더는 TILT 모드에 들어가지 않지만, 다른 문제 때문에 여전히 복구되지 않음',
   '{0}, then {1}': '{0} 후 {1}',

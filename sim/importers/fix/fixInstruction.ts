@@ -32,7 +32,7 @@ const instructionOf = (fix: Fix): Sentence => {
     case 'apart':
       return said`require a separate node for each pod`;
     case 'place':
-      return said`move the servers as the diff shows`;
+      return said`move the servers to other machines`;
     default:
       return said`set ${describeFix(fix)}`;
   }
