@@ -70,3 +70,5 @@ export {
   roleOfWord,
   roleWord,
 } from './protocol/wireNames.ts';
+export { optionLines } from './server/config/optionLines.ts';
+export { splitArguments } from './protocol/splitArguments.ts';

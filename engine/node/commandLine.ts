@@ -5,10 +5,10 @@
  * Always holds: the options are returned as configuration text, one directive per line, and are checked like any other.
  * Source: server.c main of Redis 7.0, read for its behaviour.
  */
-import { type Bytes, bytes, quote, utf8 } from '../core/bytes.ts';
+import { type Bytes, bytes } from '../core/bytes.ts';
 import { type Sentence, said } from '../core/said.ts';
 import { VERSION_NAMES } from '../versions.ts';
-import { splitArguments } from '../protocol/splitArguments.ts';
+import { optionLines } from '../server/config/optionLines.ts';
 
 export interface StartCommand {
   readonly kind: 'start';
@@ -20,12 +20,6 @@ export interface StartCommand {
 }
 
 export type CommandLine = StartCommand | { readonly kind: 'version' } | { readonly kind: 'help' };
-
-/** Directives whose value may be missing: `--save --port 7000` means `save ""`. */
-const VALUE_WHEN_ALONE: ReadonlyMap<string, string> = new Map([
-  ['--save', ' ""'],
-  ['--sentinel', ''],
-]);
 
 /** `argv`: the arguments after the word `server`. `isSentinel`: the program was started as redis-sentinel. */
 export const parseCommandLine = (argv: readonly string[], isSentinel = false): CommandLine => {
@@ -50,31 +44,6 @@ export const parseCommandLine = (argv: readonly string[], isSentinel = false): C
     sentinel: isSentinel || argv.includes('--sentinel'),
     options: bytes(optionLines(rest).join('\n')),
   };
-};
-
-/** A word with two dashes begins a new directive, unless the last directive still needs a value. */
-const optionLines = (words: readonly string[]): string[] => {
-  const lines: string[] = [];
-  let mayBegin = true;
-  for (let index = 0; index < words.length; index++) {
-    const word = utf8(words[index] as string);
-    if (!mayBegin || !word.startsWith('--')) {
-      lines.push(`${lines.pop() ?? ''} ${quote(word)}`.trimStart());
-      mayBegin = true;
-      continue;
-    }
-    // An argument may contain both the name and the values: "--replicaof 10.0.0.1 6379".
-    let line = word.slice(2);
-    mayBegin = splitArguments(word)?.length !== 1;
-    const next = words[index + 1];
-    const alone = next === undefined || next.startsWith('--') ? VALUE_WHEN_ALONE.get(word.toLowerCase()) : undefined;
-    if (alone !== undefined) {
-      line += alone;
-      mayBegin = true;
-    }
-    lines.push(line);
-  }
-  return lines;
 };
 
 /** Left of what an option or an example is for. */

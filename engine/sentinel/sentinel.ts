@@ -36,6 +36,8 @@ import { ScriptQueue } from './scripts.ts';
 export const ID_LENGTH = 40;
 
 export interface SentinelServices {
+  /** A name that has been resolved is never looked up again, as before Redis 6.2. */
+  readonly resolvesOnce?: boolean | undefined;
   readonly host: Host;
   readonly random: Random;
   /** Directives that sentinels have in common with servers: port, bind-source-addr, … */
@@ -145,7 +147,8 @@ export class Sentinel {
   /** Resolves an instance's name again. `done` is called in any case. */
   resolve(instance: Instance, done: () => void): void {
     const { hostname, port } = instance.address;
-    if (numericAddress(hostname) !== null || !this.resolveHostnames) {
+    const isFinal = this.services.resolvesOnce === true && instance.address.ip !== EMPTY;
+    if (numericAddress(hostname) !== null || !this.resolveHostnames || isFinal) {
       done();
       return;
     }
@@ -169,6 +172,7 @@ export class Sentinel {
    */
   lookUp(hostname: Bytes, done?: (isFound: boolean) => void): void {
     if (hostname === EMPTY) return;
+    if (this.services.resolvesOnce === true && this.knownNames.has(lower(hostname))) return done?.(true);
     this.host.resolve(hostname, ([ip]) => {
       if (ip === undefined) this.notFound(hostname);
       else {

@@ -61,6 +61,8 @@ export interface SentinelOptions {
   readonly dataDirectory?: Bytes;
   /** When it first connects to its primaries, in ms after the start. Default: 1. */
   readonly firstTickMs?: number | undefined;
+  /** Whether it looks a name up only once, as before Redis 6.2. Default: at every reconnect. */
+  readonly resolvesOnce?: boolean;
   /** Called when the sockets are open. */
   readonly listens?: () => void;
   /** Called when the sockets are open, and whenever the process title may have changed. */
@@ -165,6 +167,7 @@ class SentinelServer implements ServerHandle {
     this.listening = new Listening(host, config, (connection) => this.networking.accept(connection));
     this.sentinel = new Sentinel({
       host,
+      resolvesOnce: options.resolvesOnce,
       random,
       settings: config,
       bugs: options.bugs ?? NO_SENTINEL_BUGS,

@@ -220,11 +220,23 @@ const refusal = ({ origin, version = VERSION_DEFAULT }: ProcessSpec, error: Conf
       );
 
 const start = (
-  { host, spec: { kind, version = VERSION_DEFAULT }, directives, path: configFile, firstTickMs }: ServerStart,
+  {
+    host,
+    spec: { kind, version = VERSION_DEFAULT, resolvesOnce = false },
+    directives,
+    path: configFile,
+    firstTickMs,
+  }: ServerStart,
   { bugs, hasExactExpiry }: RunWide,
 ): ServerHandle | DataServerHandle =>
   kind === 'sentinel'
-    ? startSentinel(host, directives, { configFile: configFile ?? SENTINEL_FILE, bugs, version, firstTickMs })
+    ? startSentinel(host, directives, {
+        configFile: configFile ?? SENTINEL_FILE,
+        bugs,
+        version,
+        firstTickMs,
+        resolvesOnce: resolvesOnce && version === 'redis-6.2',
+      })
     : startServer(host, [UNPROTECTED, ...directives], {
         version,
         keepsDigest: true,

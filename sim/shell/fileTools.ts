@@ -141,7 +141,7 @@ const changeAccess: Tool = (args, _input, place) => {
 
 const concatenate: Tool = (args, input, place) => {
   const paths = Options.of(args, '')?.operands;
-  if (paths === undefined) return null;
+  if (paths === undefined) return args.some((word) => /^-[^-AbeEnstTuv]/.test(word)) ? failure() : null;
   const texts = (paths.length === 0 ? ['-'] : paths).map((path) => (path === '-' ? input() : textAt(path, place)));
   return { ...(texts.includes(null) ? failure() : DONE), output: texts.join('') };
 };

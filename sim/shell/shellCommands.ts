@@ -7,6 +7,7 @@ import { type Sentence, said } from '../../engine/core/said.ts';
 import type { ImageShell } from '../topology/startScript.ts';
 import { type Dialect, dialectOf, dialectOfSh } from './dialects.ts';
 import { ASKING, NetworkTools, durationMsOf } from './networkTools.ts';
+import { type Failure, failureOf, isFragment } from './processes/failures.ts';
 import { lastCommands } from './processes/lastCommands.ts';
 import { ProcessTree, isInit, lineageOf } from './processes/processTree.ts';
 import { inForeground, isDaemon } from './processes/serverSettings.ts';
@@ -119,6 +120,7 @@ export class ShellCommands {
   /** The texts of the scripts that have been run, also of those that could not be read. */
   readonly scripts: Set<string> = new Set();
   readonly skipped: Skipped[] = [];
+  readonly failures: Failure[] = [];
   server: readonly string[] | null = null;
   /** Those of the shell that has started the server. */
   variables: ReadonlyMap<string, string> = new Map();
@@ -213,7 +215,9 @@ export class ShellCommands {
       const [name = '', ...args] = words;
       const defined = mayBeFunction ? values.functions.get(name) : undefined;
       if (defined !== undefined) return yield* this.invoke(defined, args, isTested);
-      if (values.dialect.missing.includes(name)) return this.emit(words, failure(NOT_FOUND));
+      const failed = this.failures.length < SKIPPED_MAX ? failureOf(words, this.place) : null;
+      if (failed !== null) this.failures.push(failed);
+      if (values.dialect.missing.includes(name) || isFragment(name)) return this.emit(words, failure(NOT_FOUND));
       if (SERVER_PROGRAM.test(name) && !/^(?:-v|--version)$/.test(args[0] ?? '')) return yield* this.start(words);
       const dialect = dialectOf(name, this.container.sh);
       if (dialect !== null) return yield* this.shell.subshell(this.interpreter(dialect, words));

@@ -10,6 +10,7 @@
  * Source: POSIX shell command language; `dialects.ts` has what differs between shells.
  */
 import { said } from '../../engine/core/said.ts';
+import type { Failure } from './processes/failures.ts';
 import { Leaving, declarationOf, ofNumber } from './shellBuiltins.ts';
 import { type Container, Ended, ShellCommands, type Skipped } from './shellCommands.ts';
 import { ShellExpansion } from './shellExpansion.ts';
@@ -17,7 +18,8 @@ import { braced } from './shellFields.ts';
 import type { StartFile } from './shellFiles.ts';
 import { fits } from './shellPatterns.ts';
 import { type ShellStreams, type Stream, reading } from './shellStreams.ts';
-import { DECLARING, type ShellProblem, isSign, notInDialect } from './shellSyntax.ts';
+import { DECLARING, type ShellProblem, notInDialect } from './shellSyntax.ts';
+import { isSign } from './shellWords.ts';
 import { testedWords } from './shellTest.ts';
 import { type Status, UnknownStatus } from './shellText.ts';
 import type { Assignment, Command, Redirection, Script, Step, Word } from './shellTree.ts';
@@ -35,6 +37,7 @@ export interface Followed {
   /** The line of its last command. */
   readonly line: number;
   readonly skipped: readonly Skipped[];
+  readonly failures: readonly Failure[];
   /** For each line that it has written to a file, without the blanks around it: the line of the script. */
   readonly writtenAt: ReadonlyMap<string, number>;
   /** The arguments of the redis-cli that creates a cluster; null: none does. */
@@ -150,6 +153,7 @@ export class ShellRun {
       status: typeof status === 'number' ? status : 0,
       line: place.work.line,
       skipped: commands.skipped,
+      failures: commands.failures,
       writtenAt: place.files.writtenAt,
       order: commands.order,
       files,
@@ -438,11 +442,14 @@ export class ShellRun {
     for (let rounds = 1; ; rounds++) {
       work.looked(1);
       const [before, { assumptions }, doubts] = [changes(), unknown, trial?.doubts];
+      const { server } = this.commands;
       if (!(yield* this.goesOn(command))) return status;
       const ended = yield* this.round(command.body, isTested);
       if (ended === null) return 0;
       status = ended;
       const isTried = trial !== undefined && this.commands.server !== null;
+      // The next round may start the server again.
+      if (isTried && server === null) continue;
       if (isLive ? !isTried || rounds < TRIAL_ROUNDS : changes() !== before && rounds < ROUNDS_MAX) continue;
       if (!isLive && unknown.assumptions !== assumptions) return 0;
       if (isTried) yield* trial.looping(this.commands, trial.doubts !== doubts);

@@ -8,18 +8,22 @@
 
 import { type Sentence, said } from '../../engine/core/said.ts';
 import type { Dialect } from './dialects.ts';
+import { type InvalidSyntax, type SyntaxMistake, invalidSyntax } from './processes/failures.ts';
 import { shellEscaped } from './shellText.ts';
 import type { Assignment, Command, Part, Redirection, Script, Step, Word } from './shellTree.ts';
+import { isSign } from './shellWords.ts';
 
 /** Why a script cannot be followed. `line` counts within the script, from 1. */
 export class ShellProblem extends Error {
   readonly said: Sentence;
   readonly line: number;
+  readonly syntax: InvalidSyntax | null;
 
-  constructor(message: Sentence, line: number) {
+  constructor(message: Sentence, line: number, syntax: InvalidSyntax | null = null) {
     super(String(message));
     this.said = message;
     this.line = line;
+    this.syntax = syntax;
   }
 }
 
@@ -65,6 +69,7 @@ class ShellReader {
   private readonly firstLine: number;
   private depth: number;
   private at = 0;
+  private outermostStart = 0;
   private counted: { readonly at: number; readonly line: number };
   private awaited: Awaited[] = [];
 
@@ -78,11 +83,13 @@ class ShellReader {
 
   whole(): Script {
     const script = this.script();
-    if (this.at < this.text.length)
-      throw this.problem(
-        said`unexpected '${this.text.slice(this.at, this.at + 20).trim()}': a command cannot start here`,
-      );
+    if (this.at < this.text.length) throw this.unexpected();
     return script;
+  }
+
+  private unexpected(): ShellProblem {
+    const found = this.text.slice(this.at, this.at + 20).trim();
+    return this.problem(said`unexpected '${found}': a command cannot start here`, 'token');
   }
 
   /** Counted on from the last place that was asked for. */
@@ -94,8 +101,9 @@ class ShellReader {
     return line;
   }
 
-  private problem(message: Sentence): ShellProblem {
-    return new ShellProblem(message, this.line);
+  private problem(message: Sentence, mistake?: SyntaxMistake): ShellProblem {
+    const syntax = mistake && invalidSyntax(mistake, this.dialect, this.text, this.outermostStart, this.at);
+    return new ShellProblem(message, this.line, syntax);
   }
 
   private needs(kind: 'isBash' | 'isExtended', construct: string): void {
@@ -134,17 +142,12 @@ class ShellReader {
     for (const { end, isLiteral, isIndented, redirection } of this.awaited) {
       const lines: string[] = [];
       for (;;) {
-        if (this.at >= this.text.length) throw this.problem(said`here-document is not terminated by '${end}'`);
         const stop = this.text.indexOf('\n', this.at);
         const whole = this.text.slice(this.at, stop < 0 ? this.text.length : stop);
         const line = isIndented ? whole.replace(/^\t+/, '') : whole;
-        const { at } = this;
+        if (stop < 0 && line !== end) throw this.problem(said`here-document is not terminated by '${end}'`, 'document');
         this.at = stop < 0 ? this.text.length : stop + 1;
         if (line === end) break;
-        if (stop < 0) {
-          this.at = at;
-          throw this.problem(said`here-document is not terminated by '${end}'`);
-        }
         lines.push(`${line}\n`);
       }
       const text = lines.join('');
@@ -178,6 +181,7 @@ class ShellReader {
     let operator: Step['operator'] = ';';
     for (;;) {
       this.separators();
+      if (this.depth === 1 && operator === ';') this.outermostStart = this.at;
       if (this.at >= this.text.length || this.peek(/\)|;;|;&/y) !== null || this.isClosing()) break;
       const start = this.at;
       const isNegated = this.takes(/!(?=\s)/y);
@@ -197,7 +201,7 @@ class ShellReader {
       operator = sign === '&&' || sign === '||' ? sign : ';';
       if (sign === '&&' || sign === '||' || sign === ';' || isBackground) this.at += sign.length;
     }
-    if (operator !== ';') throw this.problem(said`expected a command after '${operator}'`);
+    if (operator !== ';') throw this.problem(said`expected a command after '${operator}'`, 'token');
     return steps;
   }
 
@@ -220,7 +224,8 @@ class ShellReader {
 
   private expect(word: string): void {
     this.separators();
-    if (this.take(new RegExp(`${word}(?![^\\s;&|()<>])`, 'y')) === null) throw this.problem(said`'${word}' is missing`);
+    if (this.take(new RegExp(`${word}(?![^\\s;&|()<>])`, 'y')) === null)
+      throw this.problem(said`'${word}' is missing`, 'token');
   }
 
   private command(): Command {
@@ -230,6 +235,7 @@ class ShellReader {
     if (found === null) return this.simple(line);
     const redirections: Redirection[] = [];
     for (this.blanks(); this.isAtRedirection; this.blanks()) redirections.push(this.redirection());
+    if (this.peek(NAME) !== null && !this.isClosing()) throw this.unexpected();
     return { ...found, redirections };
   }
 
@@ -392,7 +398,7 @@ class ShellReader {
       else words.push(this.nextWord());
     }
     if (words.length + assignments.length + redirections.length === 0)
-      throw this.problem(said`expected a command, found '${this.text.slice(this.at, this.at + 20).trim()}'`);
+      throw this.problem(said`expected a command, found '${this.text.slice(this.at, this.at + 20).trim()}'`, 'token');
     return { kind: 'simple', line, assignments, words, wordsStart, redirections };
   }
 
@@ -477,7 +483,7 @@ class ShellReader {
       } else if (character === "'") {
         flush();
         const end = this.text.indexOf("'", this.at + 1);
-        if (end < 0) throw this.problem(said`unterminated quote`);
+        if (end < 0) throw this.problem(said`unterminated quote`, 'quote');
         parts.push({ kind: 'text', text: this.text.slice(this.at + 1, end), isQuoted: true });
         this.at = end + 1;
       } else if (character === '"') {
@@ -508,7 +514,7 @@ class ShellReader {
     };
     for (;;) {
       const character = this.text[this.at];
-      if (character === undefined && end !== null) throw this.problem(said`unterminated quote`);
+      if (character === undefined && end !== null) throw this.problem(said`unterminated quote`, 'quote');
       if (character === undefined || character === end) {
         this.at++;
         flush();
@@ -584,7 +590,3 @@ class ShellReader {
     return { kind: 'variable', prefix, name, index, operator, word, isQuoted };
   }
 }
-
-/** Whether the word is this text, without quotes. */
-export const isSign = (word: Word | undefined, text: string): boolean =>
-  word?.length === 1 && word[0]?.kind === 'text' && !word[0].isQuoted && word[0].text === text;

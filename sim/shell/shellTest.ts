@@ -6,7 +6,7 @@
 import type { ShellExpansion } from './shellExpansion.ts';
 import { expressionOf } from './shellExpressions.ts';
 import { fits } from './shellPatterns.ts';
-import { isSign } from './shellSyntax.ts';
+import { isSign } from './shellWords.ts';
 import { UnknownStatus } from './shellText.ts';
 import type { Word } from './shellTree.ts';
 import type { Running } from './surroundings.ts';

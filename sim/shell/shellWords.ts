@@ -3,6 +3,7 @@
  *
  * Source: POSIX shell command language, "Quoting".
  */
+import type { Word } from './shellTree.ts';
 
 /** Words are separated by blanks that are not quoted; null: a quote is not closed. */
 export const splitShellWords = (text: string): readonly string[] | null => {
@@ -37,3 +38,7 @@ const closingQuote = (text: string, opening: number): number => {
   }
   return -1;
 };
+
+/** Whether the word is this text, without quotes. */
+export const isSign = (word: Word | undefined, text: string): boolean =>
+  word?.length === 1 && word[0]?.kind === 'text' && !word[0].isQuoted && word[0].text === text;

@@ -4,9 +4,17 @@
  * Source: server.c of Redis 7.0 (main), for how options are distinguished from the file; valkey-io/valkey-container,
  * `docker-entrypoint.sh`, read for its behaviour.
  */
-import { ConfigError, SENTINEL_DIRECTIVE, configName, parseConfigText, utf8 } from '../../engine/index.ts';
+import {
+  ConfigError,
+  SENTINEL_DIRECTIVE,
+  bytes,
+  configName,
+  optionLines,
+  parseConfigText,
+  splitArguments,
+  utf8,
+} from '../../engine/index.ts';
 import { SENTINEL_PROGRAM } from '../shell/programs.ts';
-import { splitShellWords } from '../shell/shellWords.ts';
 
 export type Lines = readonly (readonly string[])[];
 
@@ -14,9 +22,11 @@ export interface ServerArguments {
   readonly isSentinel: boolean;
   /** Its path in the container; null: there is none. */
   readonly configPath: string | null;
+  /** As bytes, and with their current names. */
   readonly options: Lines;
   /** A word that belongs to no option. */
   readonly stray: string | null;
+  readonly hasOpenQuote: boolean;
 }
 
 const INCLUDES_MAX = 64;
@@ -24,28 +34,41 @@ const INCLUDES_MAX = 64;
 /** The image's working directory is the data directory. */
 export const absolute = (path: string): string => (path.startsWith('/') ? path : `/data/${path.replace(/^\.\//, '')}`);
 
-/** `extraFlags`: the value of `VALKEY_EXTRA_FLAGS`. */
+/** `extraFlags`: the value of `VALKEY_EXTRA_FLAGS`. `isOld`: the server is Redis 7.0.0 or older. */
 export const serverArguments = (
   [program = '', ...rest]: readonly string[],
   extraFlags: string = '',
+  isOld: boolean = false,
 ): ServerArguments => {
   const args = [...rest, ...(program.includes('valkey') ? extraFlags.split(/\s+/).filter((word) => word !== '') : [])];
   const file = args[0]?.startsWith('-') === false ? args.shift() : undefined;
-  const lines: string[][] = [];
-  // Several words may be in one argument.
-  for (const word of args)
-    if (word.startsWith('--')) lines.push([...(splitShellWords(word.slice(2)) ?? [word.slice(2)])]);
-    else lines.at(-1)?.push(word);
+  const lines = optionLines(args, isOld)
+    .flatMap((text) => text.split('\n'))
+    .map((line) => splitArguments(bytes(line)));
   return {
-    isSentinel: SENTINEL_PROGRAM.test(program) || lines.some(([name]) => name?.toLowerCase() === 'sentinel'),
+    isSentinel: SENTINEL_PROGRAM.test(program) || args.includes('--sentinel'),
     configPath: file === undefined ? null : absolute(file),
     options: lines
+      .filter((words) => words !== null)
       // `--sentinel` alone chooses the mode; with a value it is a directive.
-      .filter((words) => words.join().toLowerCase() !== 'sentinel')
-      // An empty `--save` turns snapshots off.
+      .filter((words) => !['', 'sentinel'].includes(words.join().toLowerCase()))
+      .map(([name = '', ...values]) => canonical(name, isOld ? values : splitAgain(name, values)))
+      // In an old server, `--save` without a value removes only the default save points.
+      .filter((words, index, all) => words.join() !== 'save' || all.findIndex(([name]) => name === 'save') === index)
       .map((words) => (words.join() === 'save' ? ['save', ''] : words)),
     stray: args[0]?.startsWith('--') === false ? args[0] : null,
+    hasOpenQuote: lines.includes(null),
   };
+};
+
+const WITH_SEVERAL_VALUES =
+  /^(?:save|bind|replicaof|slaveof|client-output-buffer-limit|oom-score-adj-values|shutdown-on-sig\w+|latency-tracking-info-percentiles)$/i;
+
+/** The only value of a directive that takes several is split once more, and so loses its quotes. */
+const splitAgain = (name: string, values: readonly string[]): readonly string[] => {
+  const [only = '', other] = values;
+  const isQuoted = other === undefined && /["']/.test(only) && WITH_SEVERAL_VALUES.test(name);
+  return (isQuoted ? splitArguments(bytes(only)) : null) ?? values;
 };
 
 /** Valkey's new names, which the engine does not know. */
@@ -66,12 +89,11 @@ export const canonical = (name: string, values: readonly string[]): readonly str
  * `textAt`: null if there is no such file.
  */
 export const serverLines = (
-  { configPath, options, stray }: ServerArguments,
+  { configPath, options, stray, hasOpenQuote }: ServerArguments,
   textAt: (path: string) => string | null,
 ): Lines | null => {
   const lines: (readonly string[])[] = [];
-  const given = options.map(([name = '', ...values]) => canonical(utf8(name), values.map(utf8)));
-  const left = [...(configPath === null ? [] : [['include', configPath]]), ...given].reverse();
+  const left = [...(configPath === null ? [] : [['include', configPath]]), ...options].reverse();
   for (let [words, includes] = [left.pop(), 0]; words !== undefined; words = left.pop()) {
     const [name, path = ''] = words;
     const text = name === 'include' || (name === 'aclfile' && path !== '') ? textAt(absolute(path)) : null;
@@ -86,7 +108,7 @@ export const serverLines = (
   const primary = lines.findLast(([name]) => name === 'replicaof');
   const isKept = (words: readonly string[]): boolean =>
     words[0] !== 'replicaof' || (words === primary && words.join(' ').toLowerCase() !== 'replicaof no one');
-  return stray === null ? lines.filter(isKept) : null;
+  return stray === null && !hasOpenQuote ? lines.filter(isKept) : null;
 };
 
 const parsed = (text: string): Lines | null => {

@@ -190,6 +190,8 @@ export interface ProcessSpec {
   readonly origin: string;
   /** The Redis or Valkey version. A plan action can change it. Default: Redis 7.0. */
   readonly version?: VersionName;
+  /** Whether this sentinel looks a name up only once, as before Redis 6.2. It applies while it runs as `redis-6.2`. */
+  readonly resolvesOnce?: boolean;
   /** The container's memory limit, in bytes. A server that exceeds it is killed. Default: no limit. */
   readonly memoryBytesMax?: number;
   /** The restart backoff. Default: Docker's backoff. */

@@ -210,6 +210,7 @@ const PROCESS: ObjectField = object<WrittenProcess>(
     dockerDns: DOCKER_DNS,
     origin: text('where it was defined, for use in messages'),
     version: VERSION_FIELD,
+    resolvesOnce: flag('as a sentinel of `redis-6.2`, it looks a name up only once, like older versions'),
     memoryBytesMax: whole(
       'bytes',
       "the container's memory limit; a server that exceeds it is killed (default: no limit)",

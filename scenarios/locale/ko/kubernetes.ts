@@ -55,6 +55,23 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
     '서버가 백그라운드에 있는 동안 스크립트가 끝나므로 컨테이너가 종료됩니다',
   'start the server last, with exec, and without & or daemonize yes':
     '서버를 마지막에 exec로 시작하고 &와 daemonize yes를 빼세요',
+  'put each command on its own line; in YAML, write | instead of >, which joins lines':
+    '명령을 한 줄에 하나씩 쓰세요. YAML에서는 줄을 합치는 > 대신 |를 쓰세요',
+  "put the whole command on one line; YAML's > keeps the line break before a line that is indented further":
+    '명령 전체를 한 줄에 쓰세요. YAML의 >는 더 깊이 들여쓴 줄 앞의 줄바꿈을 유지합니다',
+  'the rest of a command runs as a command of its own': '명령의 나머지 부분이 별도의 명령으로 실행됩니다',
+  'put the word that ends the here-document on its own line, without indentation':
+    '히어 도큐먼트를 끝내는 단어를 들여쓰기 없이 별도의 줄에 쓰세요',
+  'correct the syntax of the script': '스크립트의 문법을 고치세요',
+  'ends without starting its server': '서버를 시작하지 않고 끝납니다',
+  'correct that command, or provide the file or variable that it needs':
+    '그 명령을 고치거나 필요한 파일 또는 변수를 제공하세요',
+  'the server does not get {0}, which is on the next line': '다음 줄에 있는 {0} 옵션은 서버에 전달되지 않습니다',
+  'the server rejects an argument that has both an option and its value':
+    '옵션과 값이 함께 들어 있는 인수를 서버가 거부합니다',
+  'pass the option and its value as separate arguments': '옵션과 값을 별도의 인수로 전달하세요',
+  "the option '{0}' has no value, so the server takes the next option for its value; if a variable is empty there, set it or put it in quotes":
+    "'{0}' 옵션에 값이 없어 서버가 다음 옵션을 그 값으로 받아들입니다. 그 자리의 변수가 비어 있다면 값을 설정하거나 따옴표로 감싸세요",
   'waits forever, and starts no server': '끝없이 대기하며 서버를 시작하지 않습니다',
   'exits with status {0}, and starts no server': '서버를 시작하지 않고 종료합니다(상태 {0})',
   'line {0} of the script: exits with status {1}, but is assumed to succeed':

@@ -236,7 +236,10 @@ export abstract class LivingProcess {
     this.runsAs(null);
   }
 
-  private restartLater(failed: boolean): void {
+  private restartLater(hasServerFailed: boolean): void {
+    const onExit = this.life.wrapper?.onServerExit;
+    if (onExit === 'stays') return;
+    const failed = hasServerFailed && onExit !== 'succeeds';
     this.hasEndedWell = !failed;
     const delayMs = this.isStoppedByHand ? null : this.restarts.ended(failed, performance.now() * MICROS_PER_MS);
     if (delayMs !== null) this.startAfter(delayMs);

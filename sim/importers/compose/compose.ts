@@ -44,6 +44,7 @@ import { hasTls } from '../images/bitnamiVariables.ts';
 import { withTls } from '../tlsLines.ts';
 import { proxyServices, withComposeProxies } from './composeProxies.ts';
 import { FROZEN, Installation, type Member } from '../images/installation.ts';
+import { alwaysResolves } from '../images/officialImage.ts';
 import { FirstStart, Postponed } from '../shell/firstStart.ts';
 import { warnOfSharedFiles } from '../images/dataDirectory.ts';
 import { CannotStartError } from '../cannotStart.ts';
@@ -174,6 +175,7 @@ export const deployNodes = (
         ...node.service.care,
         origin: `${reader.projectAt(node.service.line)}: ${node.service.path}`,
         ...version,
+        ...(node.kind === 'sentinel' && alwaysResolves(node.image) ? { resolvesOnce: true } : {}),
       }),
     );
   });

@@ -11,7 +11,9 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import type { Exit } from '../cannotStart.ts';
 import { knownImage } from './images.ts';
-import { type ConfLine, lineOfWords } from '../conf/redisConf.ts';
+import { serverArguments } from '../../startup/serverLines.ts';
+import { checkArguments } from './serverCommand.ts';
+import type { ConfLine } from '../conf/redisConf.ts';
 import type { Placed } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { KeysOfPrimary } from './containers.ts';
@@ -141,16 +143,13 @@ export const commandFlags = ({ command }: ComposeService): Placed | null =>
 /** `--name value …` as directives for the engine. */
 export const flagLines = (reader: ComposeReader, placed: Placed | null | undefined): readonly ConfLine[] => {
   if (placed === undefined || placed === null) return [];
-  const lines: string[][] = [];
-  for (const word of placed.text.split(/\s+/)) {
-    if (word === '') continue;
-    const last = lines.at(-1);
-    if (word.startsWith('--')) lines.push([word.slice(2)]);
-    else if (last === undefined) throw reader.errorAt(placed, said`'${word}' is not preceded by an --option`);
-    else last.push(word);
-  }
+  const flags = placed.text.split(/\s+/).filter((word) => word !== '');
+  const [first = '--'] = flags;
+  if (!first.startsWith('--')) throw reader.errorAt(placed, said`'${first}' is not preceded by an --option`);
+  const given = serverArguments(['redis-server', ...flags]);
+  checkArguments(reader, placed, given);
   return reader.checked(
-    lines.map((words) => lineOfWords(words, placed)),
+    given.options.map((words) => ({ words, at: placed })),
     'redis',
     null,
   );

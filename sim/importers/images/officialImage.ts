@@ -64,7 +64,7 @@ type Server = Extract<ServerCommand, { readonly kind: 'server' }>;
 
 /** The image's program has protected mode off by default; a configuration file can turn it on again. */
 const FIRST: Directives = Object.freeze([['protected-mode', 'no']]);
-/** Versions before 6.2 always resolve host names in Sentinel's configuration. */
+/** Versions before 6.2 always resolve host names in Sentinel's configuration, and do so only once. */
 export const alwaysResolves = ({ product, tag }: Pick<KnownImage, 'product' | 'tag'>): boolean =>
   /^redis:(?:[2-5]|6\.0)(?:\.|$|-)/.test(`${product}:${tag}`);
 /** Redis 8 and Valkey removed the volume from their images, at tags that are not known. */

@@ -4,17 +4,20 @@
  * Always holds: a command that cannot be understood is an error; it is never replaced by the image's default.
  * Source: docker-library/redis and valkey-io/valkey-container, `docker-entrypoint.sh`, read for their behaviour.
  */
+import { Config, bytes } from '../../../engine/index.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService, PlacedWords } from '../compose/composeService.ts';
-import { type ConfLine, lineOfWords } from '../conf/redisConf.ts';
+import type { ConfLine } from '../conf/redisConf.ts';
 import type { Placed, WrittenBy } from '../placed.ts';
 import type { StartFile } from '../../shell/shellFiles.ts';
 import type { Followed } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
 import { TOOL_PROGRAM } from '../../shell/programs.ts';
-import { serverArguments } from '../../startup/serverLines.ts';
+import { type ServerArguments, serverArguments } from '../../startup/serverLines.ts';
 import { type ImageFiles, commandOf, followContainer, warnOfSkipped, writerOf } from './followContainer.ts';
+import { knownImage } from './images.ts';
+import { scriptExit, scriptMistakes, syntaxExit } from '../shell/brokenScript.ts';
 import { omitted } from '../omitted.ts';
 import { OnlyAsks } from '../shell/firstStart.ts';
 import { wrapperOf } from '../shell/wrapperOf.ts';
@@ -47,13 +50,17 @@ const CLIENT_ONLY = /^(?!.*(?:redis|valkey)-(?:server|sentinel)).*(?:redis|valke
 
 /** Throws `ScenarioError` if the input is invalid. */
 export const readServerCommand = (reader: ComposeReader, service: ComposeService, image: ImageFiles): ServerCommand => {
-  const { entrypoint, command, environment } = service;
+  const { entrypoint, command } = service;
   const at = (command ?? entrypoint)?.at ?? { line: service.line, key: `${service.path}.command`, text: '' };
   const words = commandOf(service, image.program);
   try {
     const followed = followContainer(reader, service, image, at, false);
     const { server, order, files, looksUp, variables, scripts, status, line } = followed;
+    const isTool = order !== null || words.some((word) => TOOL_PROGRAM.test(word) || CLIENT_ONLY.test(word));
+    const exit = server === null && (order !== null || !isTool) ? scriptExit(followed) : null;
+    if (exit !== null) throw reader.cannotStart(at, exit);
     if (server !== null || order !== null) warnOfSkipped(reader, at, followed);
+    for (const mistake of scriptMistakes(followed)) reader.warnAt(at, mistake);
     const wrapper = followed.isWrapped ? wrapperOf(reader, service, { at, words }, followed.again) : null;
     if (server !== null)
       return ofWords(
@@ -68,10 +75,9 @@ export const readServerCommand = (reader: ComposeReader, service: ComposeService
           scripts,
           wrapper,
         },
-        environment,
+        service,
       );
-    if (order !== null || words.some((word) => TOOL_PROGRAM.test(word) || CLIENT_ONLY.test(word)))
-      return { kind: 'tool', at, words: order ?? [] };
+    if (isTool) return { kind: 'tool', at, words: order ?? [] };
     const last = followed.skipped.at(-1);
     if (last !== undefined)
       throw new ShellProblem(
@@ -82,6 +88,8 @@ export const readServerCommand = (reader: ComposeReader, service: ComposeService
     throw reader.errorAt(at, said`'${words.join(' ')}' does not start a server that the importer recognises`);
   } catch (error) {
     if (!(error instanceof ShellProblem || error instanceof OnlyAsks)) throw error;
+    const exit = error instanceof ShellProblem ? syntaxExit(error) : null;
+    if (exit !== null) throw reader.cannotStart(at, exit);
     if (words.some((word) => CLIENT_ONLY.test(word))) return { kind: 'tool', at, words: [] };
     if (error instanceof OnlyAsks) {
       reader.warnAt(at, omitted('script', said`runs a script with redis-cli and no server, which is not simulated`));
@@ -101,18 +109,41 @@ interface StartedServer extends PlacedWords {
   readonly wrapper: Wrapper | null;
 }
 
-const ofWords = (
-  reader: ComposeReader,
-  started: StartedServer,
-  environment: ReadonlyMap<string, Placed>,
-): ServerCommand => {
+const ofWords = (reader: ComposeReader, started: StartedServer, service: ComposeService): ServerCommand => {
   const { at, words } = started;
   if (words[1] === '-')
     throw reader.errorAt(at, said`reads its configuration from standard input, which is not available`);
-  const { isSentinel, configPath, options, stray } = serverArguments(
-    words,
-    environment.get('VALKEY_EXTRA_FLAGS')?.text,
-  );
-  if (stray !== null) throw reader.errorAt(at, said`'${stray}' is not preceded by an --option`);
-  return { ...started, kind: 'server', isSentinel, configPath, options: options.map((line) => lineOfWords(line, at)) };
+  const { isSentinel, configPath, options } = readArguments(reader, service, started);
+  return { ...started, kind: 'server', isSentinel, configPath, options: options.map((line) => ({ words: line, at })) };
+};
+
+/** Up to Redis 7.0.0, every argument with two dashes begins an option. */
+const WITH_OLD_ARGUMENTS = /^redis:(?:[2-6]|7\.0\.0)(?:\.|$|-)/;
+
+const readArguments = (reader: ComposeReader, service: ComposeService, { at, words }: PlacedWords): ServerArguments => {
+  const image = knownImage(service.image.text);
+  const isOld = WITH_OLD_ARGUMENTS.test(`${image?.product}:${image?.tag}`);
+  const given = serverArguments(words, service.environment.get('VALKEY_EXTRA_FLAGS')?.text, isOld);
+  if (given.stray !== null) throw reader.errorAt(at, said`'${given.stray}' is not preceded by an --option`);
+  checkArguments(reader, at, given);
+  return given;
+};
+
+/** Refuses what the server cannot split, and warns of an option that it takes for a value. */
+export const checkArguments = (reader: ComposeReader, at: Placed, given: ServerArguments): void => {
+  if (given.hasOpenQuote)
+    throw reader.cannotStart(at, {
+      why: said`the server rejects an argument that has both an option and its value`,
+      output: 'Unbalanced quotes in configuration line',
+      fix: said`pass the option and its value as separate arguments`,
+    });
+  const config = new Config();
+  const isSetting = (name: string): boolean => config.presentText(bytes(name)) !== null;
+  // The option that is taken is not named, since it may now be a password.
+  for (const [name = '', value = ''] of given.options)
+    if (isSetting(name) && value.startsWith('--') && isSetting(value.slice(2).replace(/ .*/s, '')))
+      reader.warnAt(
+        at,
+        said`the option '${name}' has no value, so the server takes the next option for its value; if a variable is empty there, set it or put it in quotes`,
+      );
 };

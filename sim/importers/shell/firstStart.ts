@@ -13,6 +13,7 @@ import { type Lines, serverArguments, serverLines } from '../../startup/serverLi
 import { OWN_ADDRESS, type ScriptHost, type StartScript, addressToken } from '../../topology/startScript.ts';
 import { SERVER_PROGRAM } from '../../shell/programs.ts';
 import type { Place } from '../placed.ts';
+import { syntaxExit } from './brokenScript.ts';
 import { type NewServer, Rehearsal, Stalled } from './rehearsal.ts';
 import { RecordedContainer, type ScriptSource } from './recordedContainer.ts';
 import { DiffersLater, askedBy, followStart } from './startScript.ts';
@@ -74,6 +75,7 @@ export class FirstStart {
     const hasVariableLater = (name: string): boolean =>
       name.includes('_SERVICE_') && source.platformVariables().has(name);
     const assumed = attempted(() => followStart(words, { ...recorded.container, hasVariableLater }, scripts));
+    if (assumed instanceof ShellProblem && syntaxExit(assumed) !== null) throw assumed;
     const asked = askedBy([
       ...scripts,
       ...(scripts.size > 0 || SERVER_PROGRAM.test(words[0] ?? '') ? [] : [words.join(' ')]),

@@ -31,6 +31,8 @@ const RUN_MS_MAX = 20_000;
 
 /** A scratch folder, with BusyBox's programs and a server that only records its arguments. */
 export class RealShells {
+  /** The standard error of the last run. */
+  errors = '';
   private readonly root: string = mkdtempSync(join(tmpdir(), 'faultline-shells-'));
 
   constructor() {
@@ -45,14 +47,15 @@ export class RealShells {
     for (const path of [cwd, record]) rmSync(path, { recursive: true, force: true });
     mkdirSync(cwd);
     const PATH = `${this.root}/bin:${shell === 'ash' ? `${this.root}/busybox:` : ''}/usr/bin:/bin`;
-    const { stdout, status, error } = spawnSync(shell, ['-c', script], {
+    const { stdout, stderr, status, error } = spawnSync(shell, ['-c', script], {
       cwd,
       encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'ignore'],
+      stdio: ['ignore', 'pipe', 'pipe'],
       timeout: RUN_MS_MAX,
       env: { PATH, HOSTNAME, HOME: cwd },
     });
     if (error !== undefined) throw error;
+    this.errors = stderr;
     const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
     const paths = readdirSync(cwd, { recursive: true, encoding: 'utf8' }).filter((path) => isFile(join(cwd, path)));
     return {

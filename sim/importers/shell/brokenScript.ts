@@ -1,0 +1,63 @@
+/**
+ * Tells a start script that fails in a real shell from one that the importer cannot follow.
+ *
+ * Always holds: a script is called broken only if nothing that was skipped or assumed could have started its server.
+ */
+import { type Said, said } from '../../../engine/core/said.ts';
+import type { Followed } from '../../shell/shellRun.ts';
+import type { ShellProblem } from '../../shell/shellSyntax.ts';
+import type { Exit } from '../cannotStart.ts';
+import { askedBy } from './startScript.ts';
+
+const SERVER = String.raw`(?:redis|valkey)-(?:server|sentinel)(?![\w.-])(?! -v| --version)`;
+const STARTS = new RegExp(`${SERVER}|--cluster create`);
+/** The server is a word of another command, or of a comment. */
+const JOINED = new RegExp(String.raw`[^\s;&|({](?<!\b(?:exec|then|else|do)) +(?:exec +)?${SERVER}`);
+const CONTINUED = new RegExp(String.raw`^[^#\n]*${SERVER}.{0,2000}(?<!\\)\n\s*(--[a-z][\w-]*)`, 'm');
+/** Whatever their options are, they start no other program. */
+const PLAIN = /^(?:cat|cp|mv|rm|sed|mkdir|touch|chmod|chown|cd|set|export|echo|printf|>)(?: |$)/;
+
+const KEEP_LINES = said`put each command on its own line; in YAML, write | instead of >, which joins lines`;
+const JOIN_LINES = said`put the whole command on one line; YAML's > keeps the line break before a line that is indented further`;
+
+const atLine = (line: number, message: Exit['why']): Said => said`line ${line} of the script: ${message}`;
+
+const fragmentAt = (line: number): Said => atLine(line, said`the rest of a command runs as a command of its own`);
+
+/** Null: the problem may be the importer's, or the server starts before the shell reads that line. */
+export const syntaxExit = ({ syntax, line, said: message }: ShellProblem): Exit | null => {
+  if (syntax === null || STARTS.test(syntax.before) || !STARTS.test(syntax.rest)) return null;
+  const fix = JOINED.test(syntax.rest)
+    ? KEEP_LINES
+    : syntax.rest.includes('<<') && syntax.output === undefined
+      ? said`put the word that ends the here-document on its own line, without indentation`
+      : said`correct the syntax of the script`;
+  return { why: atLine(line, message), output: syntax.output, fix };
+};
+
+/** Why a script that has ended has neither started a server nor created its cluster. Null: that is not certain. */
+export const scriptExit = ({ order, failures, skipped, scripts, status, line }: Followed): Exit | null => {
+  const fragment = failures.find(({ isFragment }) => isFragment);
+  const split = fragment && { why: fragmentAt(fragment.line), output: fragment.output, fix: JOIN_LINES };
+  if (order !== null) {
+    // Without its nodes redis-cli fails, and without a confirmation it gives up.
+    const isConfirmed = order.includes('--cluster-yes') || scripts.some((text) => /(?<!-)\byes\b/.test(text));
+    return isConfirmed && order.filter((word) => /:\d+$/.test(word)).length >= 3 ? null : (split ?? null);
+  }
+  if (askedBy(scripts) !== null || !skipped.every(({ construct }) => PLAIN.test(construct))) return null;
+  const output = failures.findLast((one) => one.line === line)?.output;
+  if (scripts.some((text) => JOINED.test(text.replace(/^\s*#.*\n(?=\s*\S)/gm, '').replace(/"[^"\n]*"/g, '""'))))
+    return { why: atLine(line, said`ends without starting its server`), output, fix: KEEP_LINES };
+  if (status === 0) return null;
+  const why = atLine(line, said`exits with status ${status}, and starts no server`);
+  return split ?? { why, output, fix: said`correct that command, or provide the file or variable that it needs` };
+};
+
+/** Mistakes in spite of which the script starts its server, or creates its cluster. */
+export const scriptMistakes = ({ server, failures, scripts }: Followed): readonly Said[] => [
+  ...failures.filter(({ isFragment }) => isFragment).map(({ line }) => said`${fragmentAt(line)} (fix: ${JOIN_LINES})`),
+  ...scripts
+    .flatMap((text) => CONTINUED.exec(text)?.[1] ?? [])
+    .filter((option) => server?.includes(option) === false)
+    .map((option) => said`${said`the server does not get ${option}, which is on the next line`} (fix: ${JOIN_LINES})`),
+];

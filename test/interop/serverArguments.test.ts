@@ -1,0 +1,115 @@
+/** An imported command gives the settings that the real server of its image has, or is refused if that server exits. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { Config, ScenarioError, bytes, versionOf } from '../../engine/index.ts';
+import { importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
+import { REAL_VERSIONS, requireVersions, serverOf } from '../support/versionPrograms.ts';
+import { fewerInCi } from '../support/tiers.ts';
+
+/** A bar separates arguments. */
+const OPTIONS: readonly string[] = `--save
+--save|
+--save|""
+--save|''
+--save ""
+--save|60|1
+--save|60 1
+--save|"60" "1"
+--save 30 2
+--save 30|2
+--SAVE|10|1|20|2
+--requirepass
+--requirepass|
+--requirepass|""
+--requirepass|--masterauth
+--requirepass|two words
+--requirepass "two words"
+--requirepass back\\slash
+--requirepass "a\\x41"
+--requirepass it's
+--masterauth
+--masterauth|-x
+--masterauth|--x
+--appendfsync|always
+--appendfsync no
+--hz |20
+--hz=20
+--hz|"20"
+--hz 20 --appendfsync no
+--maxmemory|100mb`.split('\n');
+
+const SHOWN: readonly string[] = ['requirepass', 'masterauth', 'save', 'appendfsync', 'hz', 'maxmemory'];
+
+const argumentLists = fc
+  .array(fc.constantFrom(...OPTIONS), { minLength: 1, maxLength: 3 })
+  .map((options) => options.flatMap((option) => option.split('|')));
+
+/** Null: the import is refused. */
+const imported = (image: string, command: readonly string[]): readonly string[] | null => {
+  const text = JSON.stringify({ services: { store: { image, command } } });
+  try {
+    const [{ version, directives = [] } = {}] = importDeployment([{ file: 'compose.yaml', text }], () => '').processes;
+    const config = new Config(undefined, versionOf(version));
+    config.load(
+      directives.map(([name = '', ...values]) => ({
+        name: bytes(name),
+        values: values.map((one) => bytes(one)),
+        place: '',
+      })),
+    );
+    return SHOWN.map((name) => config.presentText(bytes(name)) ?? '');
+  } catch (error) {
+    if (error instanceof ScenarioError) return null;
+    throw error;
+  }
+};
+
+/** Null: the server exits. */
+const real = async (program: string, args: readonly string[], password: string): Promise<readonly string[] | null> => {
+  const cwd = mkdtempSync(join(tmpdir(), 'faultline-arguments-'));
+  const server = spawn(program, ['--port', '0', '--unixsocket', 'socket', ...args], { cwd });
+  const closed = once(server, 'close');
+  const ready = new Promise((done) =>
+    server.stdout.on('data', (text) => /ready to accept/i.test(String(text)) && done(true)),
+  );
+  try {
+    if ((await Promise.race([closed, ready])) !== true) return null;
+    const input = SHOWN.map((name) => `CONFIG GET ${name}\n`).join('');
+    const login = password === '' ? [] : ['-a', password];
+    const { stdout } = spawnSync('redis-cli', ['-s', 'socket', ...login], { cwd, input, encoding: 'utf8' });
+    return stdout.split('\n').filter((_line, index) => index % 2 === 1);
+  } finally {
+    server.kill('SIGKILL');
+    await closed;
+    rmSync(cwd, { recursive: true });
+  }
+};
+
+const IMAGES: readonly (readonly [image: string, program: string])[] = [
+  ...REAL_VERSIONS.map((name) => [`${versionOf(name).product}:${versionOf(name).number}`, serverOf(name)] as const),
+  ['redis:7.0.0', resolve('build/servers/redis-7.0.0/bin/redis-server')],
+];
+
+/**
+ * Defects of single releases, which are not modelled. Redis 7.0.0 rejects several values in one argument, and Valkey 8.1.1
+ * does not escape quotes and backslashes.
+ */
+const DEFECTS: Readonly<Record<string, RegExp>> = { 'redis:7.0.0': /--save\|(?:["']|\d+ )/, 'valkey:8.1.1': /["\\]/ };
+
+requireVersions(() =>
+  test.each(IMAGES)('the arguments of %s are read as its server reads them', async (image, program) => {
+    const different: string[] = [];
+    for (const args of fc.sample(argumentLists, fewerInCi(120, 10))) {
+      if (DEFECTS[image]?.test(args.join('|')) === true) continue;
+      const ours = imported(image, args);
+      const theirs = await real(program, args, ours?.[0] ?? '');
+      if (String(ours) !== String(theirs)) different.push(`${args.join('|')} gives ${theirs}, not ${ours}`);
+    }
+    expect(different).toEqual([]);
+  }),
+);
