@@ -13,6 +13,11 @@ import { fewerInCi } from '../support/tiers.ts';
 
 const LIKE_SERVER = 'forwards exits';
 
+/** Starts on which the model was once wrong. */
+const FOUND: readonly Start[] = [
+  { shell: 'dash', script: "redis-server & trap '' TERM; exec sleep 9999", form: 'file', hasInit: true },
+];
+
 const oneOf = fc.constantFrom<string[]>;
 const joined = (...parts: readonly fc.Arbitrary<string>[]): fc.Arbitrary<string> =>
   fc.tuple(...parts).map((texts) => texts.join(''));
@@ -111,7 +116,7 @@ const compare = (): void => {
   afterAll(() => containers.remove());
   const observed = async (start: Start): Promise<string> =>
     (await Promise.all([containers.run(start, 'onStop'), containers.run(start, 'onServerExit')])).join(' ');
-  const cases = fc.sample(starts, fewerInCi(1200, 100));
+  const cases = [...FOUND, ...fc.sample(starts, fewerInCi(1200, 100))];
 
   test('the model knows what process 1 does at a stop and after a crash', async () => {
     const decided = cases.map((start) => ({ ...start, ours: modelled(start) })).filter(({ ours }) => ours !== null);

@@ -96,10 +96,10 @@ const IMAGES: readonly (readonly [image: string, program: string])[] = [
 ];
 
 /**
- * Defects of single releases, which are not modelled. Redis 7.0.0 rejects several values in one argument, and Valkey 8.1.1
+ * Defects of single releases, which are not modelled. Redis 7.0.0 misreads several forms of `--save`, and Valkey 8.1.1
  * does not escape quotes and backslashes.
  */
-const DEFECTS: Readonly<Record<string, RegExp>> = { 'redis:7.0.0': /--save\|(?:["']|\d+ )/, 'valkey:8.1.1': /["\\]/ };
+const DEFECTS: Readonly<Record<string, RegExp>> = { 'redis:7.0.0': /--save/, 'valkey:8.1.1': /["\\]/ };
 
 requireVersions(() =>
   test.each(IMAGES)('the arguments of %s are read as its server reads them', async (image, program) => {

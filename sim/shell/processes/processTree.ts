@@ -52,15 +52,10 @@ export class ProcessTree {
   /** The process of a program that starts now. */
   next(kind: Kind, last: readonly Command[] = [], replaces: boolean = this.replaces): Process {
     const { current, values } = this;
+    // A program loses the traps of its shell, but keeps ignoring what that has ignored.
+    const ignored = new Map([...(current?.traps ?? [])].filter(([, action]) => action === ''));
     const { id, parent } = replaces && current !== null ? current : { id: ++this.count, parent: current };
-    return {
-      id,
-      parent,
-      kind,
-      last,
-      traps: kind === 'shell' ? values.traps : new Map(),
-      isBash: values.dialect.isBash,
-    };
+    return { id, parent, kind, last, traps: kind === 'shell' ? values.traps : ignored, isBash: values.dialect.isBash };
   }
 
   /** Runs a program, or a subshell that may replace its shell. */
