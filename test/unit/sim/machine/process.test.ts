@@ -420,3 +420,19 @@ describe('identity', () => {
     expect(draw(2, false).entropy).not.toBe(draw(1, false).entropy);
   });
 });
+
+describe('a revision without a wrapper', () => {
+  it('lets SIGTERM reach the server of the next container, but not that of the old one', () => {
+    const { world, process } = program(() => {});
+    process.wrapper = { onStop: 'ignores', onServerExit: 'exits' };
+    process.next = { directives: [], persistentData: true, startsEmpty: false };
+    const ends: string[] = [];
+    process.terminateWithin(100, (first) => {
+      process.replace();
+      process.start();
+      process.terminateWithin(100, (second) => ends.push(first.kind, second.kind));
+    });
+    world.run(1);
+    expect(ends).toEqual(['kill', 'exit']);
+  });
+});
