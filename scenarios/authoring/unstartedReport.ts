@@ -41,7 +41,7 @@ export const unstartedReport = (name: string, error: CannotStartError): Unstarte
       downtime: unknown,
       redundancy: unknown,
       coverage: { only: null, all: 0, selected: 0, notRun: [], partlyRun: [], unfinishedFindings: [] },
-      scope: scopeOf({ topology, workload: { clients: [] } }),
+      scope: scopeOf({ topology, workload: { clients: [], probes: [] } }),
       summary: opening.map((one) => ({ ...one, topic: 'availability' })),
     },
     warnings: topology.warnings,

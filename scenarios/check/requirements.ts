@@ -52,7 +52,7 @@ export interface Judgement {
   readonly reasons: readonly Statement[];
 }
 
-const MS_PER: Readonly<Record<string, number>> = { ms: 1, s: MS_PER_SECOND, m: 60_000 };
+const MS_PER: Readonly<Record<string, number>> = { ms: 1, s: MS_PER_SECOND, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 /** Throws `ConfigError` that names the part. */
 export const parseRequirements = (text: string): Requirements => {
@@ -65,7 +65,7 @@ export const parseRequirements = (text: string): Requirements => {
     const surviving = /^survives=([12])\s*(set|process|machine|zone|links|failure)e?s?$/.exec(part);
     const lost = /^lost\s*<=\s*(\d+(?:\.\d+)?)\s*%$/.exec(part);
     const [, timed, amount, unit = ''] =
-      /^(outage|rto|rpo)\s*<=\s*(\d+(?:\.\d+)?)\s*(ms|s|m)$/.exec(part.toLowerCase()) ?? [];
+      /^(outage|rto|rpo)\s*<=\s*(\d+(?:\.\d+)?)\s*(ms|[smhd])$/.exec(part.toLowerCase()) ?? [];
     const ms = Number(amount) * (MS_PER[unit] ?? 1);
     const [, counted, count] = /^([a-z-]+)\s*<=\s*(\d{1,9})$/.exec(part) ?? [];
     const harm = HARM_NAMES.find((name) => name === counted && !(name in harmsMax));
@@ -77,7 +77,7 @@ export const parseRequirements = (text: string): Requirements => {
     else if (timed !== undefined && timed !== 'rpo' && outageMsMax === null) outageMsMax = ms;
     else {
       throw new ConfigError(
-        said`--require: invalid or repeated requirement '${part}'; expected survives=1machine (the count is 1 or 2, the kind ${COMPONENT_KINDS.join(', ')} or failure), rpo<=1s, lost<=0.1%, rto<=15s, or NAME<=0 for applications (${HARM_NAMES.join(', ')}); quote the value, because a shell reads < as a redirection`,
+        said`--require: invalid or repeated requirement '${part}'; expected survives=1machine (the count is 1 or 2, the kind ${COMPONENT_KINDS.join(', ')} or failure), rpo<=1s, lost<=0.1%, rto<=15s (in ms, s, m, h or d), or NAME<=0 for applications (${HARM_NAMES.join(', ')}); quote the value, because a shell reads < as a redirection`,
       );
     }
   }

@@ -142,6 +142,14 @@ export class ImageVersions {
     return [...new Map(notes.map((note) => [String(note), note])).values()];
   }
 
+  private get floatingNotes(): readonly Said[] {
+    const floating = new Map(this.images.filter(isFloating).map((image) => [`${image.product}:${image.tag}`, image]));
+    return [...floating.values()].map(
+      (image) =>
+        said`${nameOf(image)} may be a newer release than ${TITLES[this.versionOf(image)]}, which is simulated; pin its minor version`,
+    );
+  }
+
   get notes(): readonly Said[] {
     const { as, images } = this;
     if (as === VERSION_DEFAULT) return versionNotes(images);
@@ -155,7 +163,7 @@ export class ImageVersions {
       ...[...new Map(silent.map((image) => [`${image.product}:${image.tag}`, image])).values()].map(
         (image) => said`${nameOf(image)} does not identify a version; assuming ${TITLES[this.versionOf(image)]}`,
       ),
-      ...(this.isEarlier ? [] : this.nearestNotes),
+      ...(this.isEarlier ? [] : [...this.nearestNotes, ...this.floatingNotes]),
       ...olderNotes(images, found.includes('redis-6.2')),
     ];
   }

@@ -18,7 +18,7 @@ import { withoutPrompts } from './pastedText.ts';
 import { type Place, placedError } from './placed.ts';
 
 /** Characters of a file at most. */
-const YAML_SIZE_MAX = 1_048_576;
+export const YAML_SIZE_MAX = 1_048_576;
 /** Nodes of the tree at most, after aliases are expanded. */
 const YAML_NODES_MAX = 50_000;
 /** Depth of the tree at most. */
@@ -55,6 +55,14 @@ class WatchedLeaf implements YamlLeaf {
 
 /** Its value, which does not count as read. */
 export const peek = (leaf: YamlLeaf): YamlScalar => (leaf instanceof WatchedLeaf ? leaf.state.value : leaf.value);
+
+/** All keys and values, one on each line, without the key `except` at the top. They do not count as read. */
+export const wordsIn = (value: YamlValue | undefined, except?: string): string => {
+  if (value === undefined) return '';
+  if (value.kind === 'scalar') return String(peek(value));
+  if (value.kind === 'list') return value.items.map((item) => wordsIn(item)).join('\n');
+  return [...value.entries].map(([key, entry]) => (key === except ? '' : `${key}\n${wordsIn(entry.value)}`)).join('\n');
+};
 
 export const isUnread = (leaf: YamlLeaf): boolean => leaf instanceof WatchedLeaf && !leaf.state.isRead;
 
@@ -145,8 +153,11 @@ const OPTIONS = { prettyErrors: false, version: '1.2', uniqueKeys: false } as co
 /** A carriage return alone ends a line in YAML, but not for the library. */
 const cleaned = (text: string): string => withoutPrompts(text.replace(/\r(?!\n)/g, '\n'));
 
+export const tooLarge = (file: string): ScenarioError =>
+  yamlError(file, 1, 'file', said`larger than ${YAML_SIZE_MAX} characters`);
+
 const boundText = (text: string, file: string): void => {
-  if (text.length > YAML_SIZE_MAX) throw yamlError(file, 1, 'file', said`larger than ${YAML_SIZE_MAX} characters`);
+  if (text.length > YAML_SIZE_MAX) throw tooLarge(file);
   const fence = /^\uFEFF?```/m.exec(text);
   if (fence !== null)
     throw yamlError(

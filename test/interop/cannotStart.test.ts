@@ -118,7 +118,7 @@ requireVersions(() => {
       writeFileSync(path, text);
       const real = await realExit(version, words);
       const error = errorOf(() => loadTexts({ 'compose.yaml': JSON.stringify({ services }) }, { 'own.conf': text }));
-      const place = { mounted: `own.conf:${lines.length + 1}`, marked: 'own.conf:1' }[file] ?? 'compose.yaml:1';
+      const place = named[0] === path ? `own.conf:${file === 'marked' ? 1 : lines.length + 1}` : 'compose.yaml:1';
       const failure = error instanceof CannotStartError ? error.failure : null;
       const isQuoted = real?.includes(String(failure?.output)) === true;
       if (real === null ? error !== null : !isQuoted || `${failure?.file}:${failure?.line}` !== place)

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { readInfoSize } from '../../sim/importers/deployment/infoSize.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
+import { requireVersions } from '../support/versionPrograms.ts';
 
 describe('INFO of redis-server', () =>
   requireRedis(() => {
@@ -16,3 +17,16 @@ describe('INFO of redis-server', () =>
         return Promise.resolve();
       }));
   }));
+
+requireVersions(() => {
+  test('the write rate of a single server with an AOF is in bytes, although its offset counts commands', () =>
+    withServers([startServerProcess('real redis-7.4', ['--appendonly', 'yes'])], (server) => {
+      const before = server.cli('INFO');
+      server.cli('-r', '200', 'SET', 'key', 'x'.repeat(10_000));
+      const texts = [before, server.cli('INFO')];
+      const [from = 0, to = 0] = texts.map((text) => Number(/server_time_usec:(\d+)/.exec(text)?.[1]) / 1e6);
+      const { size } = readInfoSize([{ file: 'info.txt', text: texts.join('\n') }], true);
+      expect(((size.writeRate ?? 0) * (to - from)) / 2e6).toBeCloseTo(1, 1);
+      return Promise.resolve();
+    }));
+});

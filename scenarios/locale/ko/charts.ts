@@ -37,8 +37,9 @@ export const chartsKorean: Readonly<Record<string, string>> = {
   '--chart: {0}': '--chart: {0}',
   chart: '차트',
   'must not contain spaces or control characters': '공백이나 제어 문자를 포함할 수 없습니다',
-  'check its manifests instead: helm template RELEASE CHART -f VALUES | {0} check -':
-    '렌더링한 매니페스트를 검사하세요: helm template RELEASE CHART -f VALUES | {0} check -',
+  'check its manifests instead: {0}': '렌더링한 매니페스트를 검사하세요: {0}',
+  'save its values as release-values.yaml, and {0}': '값을 release-values.yaml로 저장하고 {0}',
+  '{0}: describes a chart; {1}': '{0}: 차트를 기술하는 파일입니다. {1}',
   'is 1, but the chart counts the primary too and rejects fewer than 2 with Sentinel; assuming 2':
     '1이지만, 이 차트는 프라이머리도 개수에 포함하며 센티널을 쓸 때 2 미만을 거부합니다. 2로 가정합니다',
   'is not supported; version 1.0 of the chart has these values under sentinel':

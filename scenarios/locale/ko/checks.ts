@@ -137,8 +137,8 @@ export const checksKorean: Readonly<Record<string, string>> = {
     '{0}: 장애가 없는데도 {1}의 명령이 하나도 성공하지 못했습니다',
   '{0} acknowledged {0|write|writes} lost: {1}': 'OK로 응답한 쓰기 {0,}건 유실: {1}',
   '  without discarded writes': '  버려진 쓰기 제외',
-  "--require: invalid or repeated requirement '{0}'; expected survives=1machine (the count is 1 or 2, the kind {1} or failure), rpo<=1s, lost<=0.1%, rto<=15s, or NAME<=0 for applications ({2}); quote the value, because a shell reads < as a redirection":
-    "--require: '{0}'{:은} survives=1machine({1}, failure 중 하나에 1이나 2), rpo<=1s, lost<=0.1%, rto<=15s, 애플리케이션의 NAME<=0({2}) 중 하나가 아니거나 두 번 나옵니다. 셸이 <를 리디렉션으로 읽으므로 따옴표로 감싸세요",
+  "--require: invalid or repeated requirement '{0}'; expected survives=1machine (the count is 1 or 2, the kind {1} or failure), rpo<=1s, lost<=0.1%, rto<=15s (in ms, s, m, h or d), or NAME<=0 for applications ({2}); quote the value, because a shell reads < as a redirection":
+    "--require: '{0}'{:은} survives=1machine({1}, failure 중 하나에 1이나 2), rpo<=1s, lost<=0.1%, rto<=15s(단위는 ms, s, m, h, d), 애플리케이션의 NAME<=0({2}) 중 하나가 아니거나 두 번 나옵니다. 셸이 <를 리디렉션으로 읽으므로 따옴표로 감싸세요",
   '--require: {0}: cannot evaluate the requirements, because {1} is built from source and may be a sentinel; give it a known image, or pass --accept service':
     '--require: {0}: {1:은} 소스에서 빌드하고 센티널일 수 있어서 배포가 무엇을 견디는지 알 수 없습니다. 알려진 이미지를 지정하거나 --accept service를 쓰세요',
   '--fix: --budget ran out before a fix was ready; nothing was written':

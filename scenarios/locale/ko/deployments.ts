@@ -111,8 +111,8 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '소스에서 빌드하므로 제외했습니다. Redis 서버일 수도 있으며, 여기 나오는 결과는 이것을 뺀 배포의 결과입니다',
   'is built from source, so this file does not show what it runs':
     '소스에서 빌드하므로 무엇을 실행하는지 이 파일로는 알 수 없습니다',
-  "unknown image '{0}'; supported images are redis, valkey/valkey, and bitnami/redis, redis-sentinel and redis-cluster with their Valkey equivalents":
-    "'{0}'{:은} 모르는 이미지입니다. redis, valkey/valkey, bitnami의 redis, redis-sentinel, redis-cluster와 같은 이름의 valkey 이미지를 가져올 수 있습니다",
+  "unknown image '{0}'; supported images are redis, valkey/valkey, and bitnami/redis, redis-sentinel and redis-cluster with their Valkey equivalents; if it behaves like one of them, check a copy of the file with that image":
+    "'{0}'{:은} 모르는 이미지입니다. redis, valkey/valkey, bitnami의 redis, redis-sentinel, redis-cluster와 같은 이름의 valkey 이미지를 가져올 수 있습니다. 이 중 하나처럼 동작한다면 그 이미지로 바꾼 파일 사본을 검사하세요",
   "'{0}' is not a service in this file": "이 파일에 '{0}' 서비스가 없습니다",
   "'{0}' is not a service in {1}": "{1}에 '{0}' 서비스가 없습니다",
   'this file': '이 파일',
@@ -240,8 +240,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   'variable {0} is not set; using its default': '변수 {0}에 값이 없어서 기본값을 씁니다',
   'is specified twice; the last value is used': '두 번 나옵니다. 마지막 것을 씁니다',
   '{0}; its variables are not set': '{0}. 그 안의 변수에는 값이 없습니다',
-  'the primary is specified by hostname ({0}), so Sentinel exits with "Can\'t resolve instance hostname" unless this comes before that line: sentinel resolve-hostnames yes':
-    '프라이머리가 이름({0}){:으로} 지정되어 있습니다. 그 줄 앞에 sentinel resolve-hostnames yes가 없으면 센티널이 "Can\'t resolve instance hostname" 오류로 종료됩니다',
   "'{0}' is a replica; point sentinels at the primary, and they discover its replicas automatically":
     "'{0}'{:은} 복제본입니다. 센티널에는 프라이머리를 지정하세요. 복제본은 센티널이 찾습니다",
   '{0} refers to {1} here, but in services.{2} it refers to {3}':
@@ -339,9 +337,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   'is not in {0}: the two files are not from the same cluster':
     '{0}에 없습니다. 두 파일이 같은 클러스터의 것이 아닙니다',
   'more than {0} directives': '지시어가 {0}개를 넘습니다',
-  'starts with a byte-order mark, which prevents redis-server from starting; save it as UTF-8 without a BOM':
-    '바이트 순서 표시(BOM)로 시작해서 redis-server가 시작하지 않습니다. BOM 없는 UTF-8로 저장하세요',
-  'wrong number of arguments': '인수의 수가 맞지 않습니다',
   "'{0}': wildcards are not supported; list the files by name": "'{0}': 패턴은 지원하지 않습니다. 파일 이름을 쓰세요",
   "'{0}' not found": "'{0}'{:을} 찾을 수 없습니다",
   "'{0}' includes itself": "'{0}'{:이} 자기 자신을 포함합니다",
@@ -403,8 +398,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '없습니다. 차트는 이것 없이 복제본을 설치하지 않습니다',
   'is {0}, so replicas connect to that port, but the primary listens on {1}: they never reach it':
     '{0}입니다. 복제본은 이 포트에서 프라이머리를 찾지만 프라이머리는 {1}번 포트를 쓰므로 찾지 못합니다',
-  '{0} To use a hostname, add this before that line: sentinel resolve-hostnames yes':
-    '{0} 이름을 쓰려면 이 줄 앞에 sentinel resolve-hostnames yes가 있어야 합니다',
   "{0}: has a password but no masterauth, so the cluster's replicas could not authenticate with their primaries":
     '{0}: 비밀번호는 있는데 masterauth가 없어서 클러스터의 복제본이 프라이머리에 로그인할 수 없습니다',
   'is disabled: this release does not install Redis, and these values do not describe the one it uses':

@@ -1,7 +1,6 @@
 /** What the importers of Kubernetes manifests and start scripts complain about, assume and leave out, in Korean. */
 export const kubernetesKorean: Readonly<Record<string, string>> = {
-  "is a chart template; pass the chart's values or the output of 'helm template'":
-    "차트의 템플릿입니다. 차트의 값이나 'helm template'의 결과를 지정하세요",
+  "is a chart template; pass the chart's values, or {0}": '차트의 템플릿입니다. 차트의 값을 지정하거나 {0}',
   'is not a Kubernetes object: apiVersion and kind are missing':
     'Kubernetes 오브젝트가 아닙니다. apiVersion과 kind가 없습니다',
 

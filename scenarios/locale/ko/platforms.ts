@@ -3,6 +3,51 @@ export const platformsKorean: Readonly<Record<string, string>> = {
   'assuming a swarm, because of {0}: it restarts services without a restart policy after 5 s; for docker compose, set restart: "no"':
     '{0} 때문에 스웜으로 가정함: 스웜은 재시작 정책이 없는 서비스를 5초 뒤에 다시 시작함. docker compose라면 restart: "no"를 지정할 것',
 
+  // Deployments that cannot start.
+  'NOT CHECKED: this deployment cannot start: {0}': '검사하지 못함: 이 배포는 시작할 수 없습니다: {0}',
+  'It exits with this error: {0}': '다음 오류와 함께 종료됩니다: {0}',
+  'To make it start, {0}': '시작하게 하려면: {0}',
+  'this deployment cannot start: {0}': '이 배포는 시작할 수 없습니다: {0}',
+  'the primary is specified by hostname ({0}), but the sentinel does not resolve hostnames':
+    '프라이머리를 호스트 이름({0})으로 지정했지만 센티널이 호스트 이름을 조회하지 않습니다',
+  '{0}: is unknown, and a sentinel of Redis 8 ignores this line':
+    '{0}: 알 수 없는 설정이며, Redis 8의 센티널은 이 줄을 무시합니다',
+  "{0}; if a newer release has added it, name that release in the image's tag":
+    '{0}. 더 새로운 릴리스에 추가된 설정이라면 이미지 태그에 그 릴리스를 지정하세요',
+  'remove this directive, or replace {0} with a version that accepts it':
+    '이 설정을 지우거나, {0} 대신 이 설정을 지원하는 버전을 쓰세요',
+  'close each quotation, and put a space after it': '따옴표를 모두 닫고 그 뒤에 공백을 두세요',
+  'write the value itself, since the server does not expand variables':
+    '서버는 변수를 치환하지 않으므로 값을 직접 적으세요',
+  'add this line to use a hostname: sentinel resolve-hostnames yes':
+    '호스트 이름을 쓰도록 다음 줄을 추가하세요: sentinel resolve-hostnames yes',
+  'move the comment to a line of its own': '주석을 별도의 줄로 옮기세요',
+  'use the name that a sentinel monitor line gives the primary': 'sentinel monitor 줄에 적은 프라이머리 이름을 쓰세요',
+  'give this directive a value, or remove it': '이 설정에 값을 주거나 설정을 지우세요',
+  'correct or remove this directive': '이 설정을 고치거나 지우세요',
+  'starts with a byte-order mark, which prevents redis-server from starting':
+    '바이트 순서 표시(BOM)로 시작해서 redis-server가 시작하지 않습니다',
+  'save it as UTF-8 without a BOM': 'BOM 없는 UTF-8로 저장하세요',
+  'the server rejects {0}': '서버가 {0} 설정을 거부합니다',
+  'mount the file there, or correct the path': '그 경로에 파일을 마운트하거나 경로를 고치세요',
+  'copy the file to a writable volume at the first start, and start the sentinel with that copy':
+    '처음 시작할 때 파일을 쓰기 가능한 볼륨에 복사하고, 그 사본으로 센티널을 시작하세요',
+  'pass a writable configuration file as the first argument': '쓰기 가능한 설정 파일을 첫 번째 인자로 지정하세요',
+  'start the server with --sentinel, or remove this directive': '서버를 --sentinel로 시작하거나 이 설정을 지우세요',
+  'use one of these values': '이 값 중 하나를 쓰세요',
+  'list at least {0} nodes': '노드를 {0}개 이상 지정하세요',
+
+  // What a repository does not show.
+  '{0} cannot be read, so its variables are not set': '{0} 파일을 읽을 수 없어 그 안의 변수는 설정되지 않습니다',
+  'assuming that {0} has a password in {1}': '{0}의 {1}에 비밀번호가 있다고 가정합니다',
+  'variable {0} is not set; assuming that it holds a password':
+    '{0} 변수가 설정되지 않았습니다. 비밀번호가 들어 있다고 가정합니다',
+  '{0} is not in these files; assuming that it holds a password':
+    '{0} 파일이 없습니다. 비밀번호가 들어 있다고 가정합니다',
+  "assumed to be a copy of Bitnami's image": 'Bitnami 이미지의 사본이라고 가정합니다',
+  '{0} may be a newer release than {1}, which is simulated; pin its minor version':
+    '{0} 이미지는 시뮬레이션하는 {1}보다 새로운 릴리스일 수 있습니다. 마이너 버전을 고정하세요',
+
   'stop {0}, with DNS taking {1} to deny a name': '{0} 중지, 없는 이름에 대한 DNS 응답 시간 {1}',
   'sentinels enter TILT mode, and writes do not recover': '센티널이 TILT 모드에 들어가고 쓰기가 복구되지 않음',
   'give the servers fixed IP addresses, and use these in place of the names or list them in extra_hosts':

@@ -304,7 +304,8 @@ const readServices = (
       leftOut(reader, name, service.line, map, map.entries.get('build')?.value ?? map, read, error.said);
     const known =
       build === null
-        ? (bystanderOf(reader, name, service.line, map, read) ?? readService(reader, tree, name, service, map, read))
+        ? (bystanderOf(reader, tree, name, service.line, map, read) ??
+          readService(reader, tree, name, service, map, read))
         : readBuilt(
             reader,
             () => withBaseImage(readService(reader, tree, name, service, withImage(map, build), read), build),

@@ -4,7 +4,7 @@
  *
  * Source: compose-spec, "build"; Docker's reference of the Dockerfile.
  */
-import { ScenarioError } from '../../../engine/core/errors.ts';
+import { textOrNull } from '../images/mounts.ts';
 import { knownImage } from '../images/images.ts';
 import { type Placed, besideFile } from '../placed.ts';
 import type { ReadText } from '../../topology/topology.ts';
@@ -34,12 +34,10 @@ export const contextOf = (build: YamlValue): string =>
 export const dockerfileOf = (reader: ComposeReader, build: YamlValue, read: ReadText): string | null => {
   const inline = plainText(build, 'dockerfile_inline');
   if (inline !== '') return inline;
-  try {
-    return read(besideFile(reader.file, `${contextOf(build)}/${plainText(build, 'dockerfile') || 'Dockerfile'}`));
-  } catch (error) {
-    if (error instanceof ScenarioError) return null;
-    throw error;
-  }
+  return textOrNull(
+    besideFile(reader.file, `${contextOf(build)}/${plainText(build, 'dockerfile') || 'Dockerfile'}`),
+    read,
+  );
 };
 
 /** Null: the service is not built, its base image is unknown, or the result cannot be predicted. */
@@ -47,11 +45,15 @@ export const buildOf = (reader: ComposeReader, map: YamlMap, path: string, read:
   const build = map.entries.get('build');
   const text = build === undefined ? null : dockerfileOf(reader, build.value, read);
   if (build === undefined || text === null) return null;
-  const args = build.value.kind === 'map' ? reader.pairs(build.value, 'args', `${path}.build`) : null;
-  const image = readDockerfile(text, (name) => args?.get(name)?.text, plainText(build.value, 'target'));
-  return image === null || knownImage(image.from) === null
-    ? null
-    : { image, line: build.line, context: contextOf(build.value) };
+  const builtBy = (one: ComposeReader): Build | null => {
+    const args = build.value.kind === 'map' ? one.pairs(build.value, 'args', `${path}.build`) : null;
+    const image = readDockerfile(text, (name) => args?.get(name)?.text, plainText(build.value, 'target'));
+    return image === null || knownImage(image.from) === null
+      ? null
+      : { image, line: build.line, context: contextOf(build.value) };
+  };
+  // The arguments of other builds are no reason for a warning or an error.
+  return builtBy(reader.aside()) === null && !/^\s*FROM\b.*(?:redis|valkey)/im.test(text) ? null : builtBy(reader);
 };
 
 /** The service with its base image instead of `build`. */

@@ -6,14 +6,18 @@
  * could be a Redis server or sentinel, nobody can claim that the deployment has none.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
-import { isLikeRedis, isProxy, knownImage, mayProxyRedis } from '../images/images.ts';
+import { isLikeRedis, knownImage } from '../images/images.ts';
 import type { LeftOut, ProcessKind, ReadText } from '../../topology/topology.ts';
 import { routine } from '../warnings.ts';
-import type { YamlMap, YamlValue } from '../yamlTree.ts';
+import { type YamlMap, type YamlValue, entryAt, wordsIn } from '../yamlTree.ts';
 import { contextOf, dockerfileOf, plainText } from './composeBuild.ts';
 import { interpolate } from '../shell/interpolation.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { omitted } from '../omitted.ts';
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { mountedText } from '../images/mounts.ts';
+import { mayConfigureProxy, mayProxyRedis } from '../images/proxyImages.ts';
+import { readMounts } from './composeMounts.ts';
 
 export interface Bystander {
   readonly name: string;
@@ -44,6 +48,7 @@ export const tellBystanders = (reader: ComposeReader, bystanders: readonly Bysta
 /** Null: the service runs Redis, or it is unknown what it runs. Services that do not run Redis get a note. */
 export const bystanderOf = (
   reader: ComposeReader,
+  tree: YamlMap,
   name: string,
   line: number,
   map: YamlMap,
@@ -59,15 +64,37 @@ export const bystanderOf = (
     const isNamed = map.entries.has('image');
     // In a file that changes another one, services say only what is new.
     const kind = isNamed || !isLikeRedis(name) ? null : isSentinel(name) ? 'sentinel' : 'redis';
-    if (isNamed && !isProxy(shown)) return { name, leftOut: null, note: { line, runs: shown === '' ? image : shown } };
+    if (isNamed && !mayProxyRedis(shown, map, () => configurationsOf(reader.aside(), tree, map, shown, read)))
+      return { name, leftOut: null, note: { line, runs: shown === '' ? image : shown } };
     const warning = isNamed
       ? said`runs ${shown} and is ignored: if it is a proxy in front of Redis, note that simulated clients connect directly to the servers`
       : said`has no image and is ignored; if this is an override file, pass both files: -f compose.yaml -f ${reader.file}`;
-    const omission = isNamed ? (mayProxyRedis(shown, map) ? 'proxy' : null) : kind === null ? null : 'service';
+    const omission = isNamed ? 'proxy' : kind === null ? null : 'service';
     reader.warn(line, path, omission === null ? warning : omitted(omission, warning));
     return { name, leftOut: kind === null ? null : { name: path, kind } };
   }
   return leftOut(reader, name, line, map, build, read, null);
+};
+
+/** The files that may configure a proxy, with null for an unknown one. Traefik also reads the labels of the servers. */
+const configurationsOf = (
+  reader: ComposeReader,
+  tree: YamlMap,
+  map: YamlMap,
+  image: string,
+  read: ReadText,
+): readonly (string | null)[] => {
+  const services = entryAt(tree, 'services')?.value;
+  const labels = [...(services?.kind === 'map' && image.includes('traefik') ? services.entries : [])]
+    .filter(([name, { value }]) => isLikeRedis(name) || /redis|valkey/i.test(plainText(value, 'image')))
+    .flatMap(([, { value }]) => wordsIn(value).match(/traefik\.tcp\..*/g) ?? []);
+  try {
+    const mounts = readMounts(reader, tree, map, '').filter(({ target }) => mayConfigureProxy(target));
+    return [...labels, ...mounts.map((mount) => mountedText(reader, mount, read))];
+  } catch (error) {
+    if (error instanceof ScenarioError) return [...labels, null];
+    throw error;
+  }
 };
 
 /** `reason`: why the build could not be understood, if that was tried. */

@@ -12,6 +12,7 @@ import { containerNames, isClusterMember } from './composeNode.ts';
 import { checkReachable, containersAt, isAtHost, portAt } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService } from './composeService.ts';
+import { unproven } from '../cannotStart.ts';
 
 /** Null if no service runs a cluster node. `tools` are services that run redis-cli to create the cluster. */
 export const clusterOf = (
@@ -48,10 +49,13 @@ export const clusterOf = (
   const create = namedBy(reader, creator, members);
   const primaries = Math.floor(create.length / (replicas + 1));
   if (primaries < CLUSTER_PRIMARIES_MIN) {
-    throw reader.errorAt(
-      named,
-      said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, but ${create.length} {1|node|nodes} with ${replicas} {2|replica|replicas} per primary {1|gives|give} only ${primaries}`,
-    );
+    const error = reader.cannotStart(named, {
+      why: said`a cluster needs ${CLUSTER_PRIMARIES_MIN} primaries, but ${create.length} {1|node|nodes} with ${replicas} {2|replica|replicas} per primary {1|gives|give} only ${primaries}`,
+      output: create.length === 0 ? undefined : '*** ERROR: Invalid configuration for cluster creation.',
+      fix: said`list at least ${CLUSTER_PRIMARIES_MIN * (replicas + 1)} nodes`,
+    });
+    // A script that was not understood may list more nodes.
+    throw reader.unknown.has(named.key) ? unproven(error) : error;
   }
   const [one = first] = members;
   for (const member of members) checkReachable(reader, member, one, said`a node in its cluster`);

@@ -4,32 +4,51 @@
  * Source: compose-spec, "environment" and "env_file".
  */
 import { said } from '../../../engine/core/said.ts';
-import { readOrRefuse } from '../images/mounts.ts';
+import { type Mount, mountedText, readOrRefuse, textOrNull } from '../images/mounts.ts';
 import { type Placed, besideFile } from '../placed.ts';
-import type { ReadText } from '../../topology/topology.ts';
-import type { YamlMap } from '../yamlTree.ts';
+import { ASSUMED_PASSWORDS, type ReadText } from '../../topology/topology.ts';
+import { type YamlMap, wordsIn } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { readEnvFile } from './envFile.ts';
+import { isSecretName } from '../../secrets/secretNames.ts';
+import { spelled } from '../images/bitnamiVariables.ts';
+import { knownImage } from '../images/images.ts';
+import { omitted } from '../omitted.ts';
 
-/** `env_file`, then `environment`, which has precedence and whose values may be used in an `env_file`. */
+/** What tells which passwords a container reads. */
+interface Container {
+  readonly image: Placed;
+  readonly mounts: readonly Mount[];
+}
+
+/**
+ * `env_file`, then `environment`, which has precedence and whose values may be used in an `env_file`. A missing file is
+ * an omission for a simulated `container`, and an error for the user's application.
+ */
 export const readEnvironment = (
   reader: ComposeReader,
   map: YamlMap,
   path: string,
   read: ReadText,
+  container: Container | null = null,
 ): ReadonlyMap<string, Placed> => {
   const own = reader.pairs(map, 'environment', path);
   const all = new Map<string, Placed>();
   const key = `${path}.env_file`;
+  let missing: Placed | null = null;
   for (const { file: named, line, isRequired } of environmentFiles(reader, map, key)) {
     const file = besideFile(reader.file, named);
     const place = { line, key, text: named };
-    let text: string;
-    try {
-      text = readOrRefuse(reader, file, read, place);
-    } catch (error) {
-      if (isRequired) throw error;
-      reader.warnAt(place, said`${named} cannot be read, but is optional`);
+    const text = isRequired && container === null ? readOrRefuse(reader, file, read, place) : textOrNull(file, read);
+    if (text === null) {
+      reader.unknown.add(key);
+      if (isRequired) missing = place;
+      reader.warnAt(
+        place,
+        isRequired
+          ? omitted('file', said`${named} cannot be read, so its variables are not set`)
+          : said`${named} cannot be read, but is optional`,
+      );
       continue;
     }
     const variables = readEnvFile(
@@ -40,7 +59,33 @@ export const readEnvironment = (
     for (const { name, value, line: at } of variables) all.set(name, { file, line: at, key: name, text: value });
   }
   for (const [name, placed] of own) all.set(name, placed);
+  if (missing === null || container === null) return all;
+  const passwords = passwordsRead(reader, map, container, all, read).filter(
+    (name) => !all.has(name) && !all.has(`${name}_FILE`),
+  );
+  for (const name of passwords) all.set(name, reader.placed({ ...missing, text: ASSUMED_PASSWORDS.ofSecret }));
+  if (passwords.length > 0)
+    reader.warnAt(missing, said`assuming that ${missing.text} has a password in ${passwords.join(', ')}`);
   return all;
+};
+
+/** The variables with the name of a password that the command, a mounted script or the image needs. */
+const passwordsRead = (
+  reader: ComposeReader,
+  map: YamlMap,
+  container: Container,
+  known: ReadonlyMap<string, Placed>,
+  read: ReadText,
+): readonly string[] => {
+  const commands = ['entrypoint', 'command'].map((key) => wordsIn(map.entries.get(key)?.value)).join('\n');
+  const files = container.mounts.map((mount) => mountedText(reader, mount, read) ?? '').join('\n');
+  const used = [...commands.matchAll(/\$\$\{?(\w+)/g), ...files.matchAll(/\$\{?(\w+)/g)].map(([, name = '']) => name);
+  const { kind = 'official' } = knownImage(container.image.text) ?? {};
+  const hasPrimary =
+    kind === 'bitnamiSentinel' || [...known.keys()].some((name) => /_(?:MASTER|PRIMARY|SENTINEL)_HOST$/.test(name));
+  const ofImage = [...(kind === 'bitnamiSentinel' ? [] : ['PASSWORD']), ...(hasPrimary ? ['MASTER_PASSWORD'] : [])];
+  const needed = kind === 'official' || known.has('ALLOW_EMPTY_PASSWORD') ? [] : ofImage;
+  return [...new Set([...used.filter(isSecretName), ...needed.map((name) => spelled(container, name))])];
 };
 
 interface EnvironmentFile {

@@ -137,6 +137,8 @@ const readReferences = (
 
 /** Sets the line, so that messages name it. */
 const contentOf = (reader: ComposeReader, declared: YamlMap, path: string): string | null => {
+  const variable = reader.optionalText(declared, 'environment', path);
+  if (variable !== null) return reader.valueOf(variable.text) ?? null;
   const placed = reader.optionalText(declared, 'content', path);
   return placed === null ? null : movedToLine(placed.text, reader.placed(placed).line);
 };

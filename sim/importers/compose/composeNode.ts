@@ -18,6 +18,7 @@ import type { ComposeService } from './composeService.ts';
 import type { StartScript } from '../../topology/startScript.ts';
 import { CannotStartError, unproven } from '../cannotStart.ts';
 import { NO_SUCH_FILE } from '../conf/serverExits.ts';
+import { omitted } from '../omitted.ts';
 
 export interface DataNode {
   readonly kind: 'redis';
@@ -69,14 +70,29 @@ export const readNode = (
   if (image === null) {
     throw reader.errorAt(
       placed,
-      said`unknown image '${placed.text}'; supported images are redis, valkey/valkey, and bitnami/redis, redis-sentinel and redis-cluster with their Valkey equivalents`,
+      said`unknown image '${placed.text}'; supported images are redis, valkey/valkey, and bitnami/redis, redis-sentinel and redis-cluster with their Valkey equivalents; if it behaves like one of them, check a copy of the file with that image`,
     );
   }
+  if (image.isAssumed === true) warnOfCopy(reader, service, image);
   try {
     return nodeOf(reader, service, image, read);
   } catch (error) {
     throw error instanceof CannotStartError && mayStart(reader, service, image, error) ? unproven(error) : error;
   }
+};
+
+const warnOfCopy = (
+  reader: ComposeReader,
+  { image: at, environment }: ComposeService,
+  { kind, product }: KnownImage,
+): void => {
+  if (kind !== 'official') return reader.warnAt(at, said`assumed to be a copy of Bitnami's image`);
+  const warning = said`assumed to be a copy of the official ${product} image`;
+  // The official image reads none of these, so they point to another entrypoint.
+  const isDoubtful = [...environment.keys()].some((name) =>
+    /^ALLOW_EMPTY_|_(?:REPLICATION_MODE|AOF_ENABLED|APPENDONLY)$/.test(name),
+  );
+  return reader.warnAt(at, isDoubtful ? omitted('script', warning) : warning);
 };
 
 /** Whether the real container may have something that prevents this exit, or is not started at all. */

@@ -15,6 +15,7 @@ import {
   type Deployed,
   type ProxyGroup,
   type ProxyInstance,
+  UNRELATED,
   bypassed,
   deployProxies,
   isHaproxy,
@@ -30,6 +31,7 @@ import { containerNames, namesOf } from './composeNode.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { type ComposeService, readService, warnOfUnreadKeys } from './composeService.ts';
 import { readDockerfile } from './dockerfile.ts';
+import { readProxyConfig } from '../../proxy/readConfig.ts';
 
 /** Where the images look for their configuration. */
 const CONFIG_PATHS: readonly string[] = [
@@ -85,6 +87,10 @@ export const proxyServices = (
     if (!runsHaproxy(reader, map, read)) return [];
     names.push(name);
     try {
+      if (isUnrelated(reader.aside(), tree, name, entry, map, read)) {
+        reader.warn(entry.line, `services.${name}`, UNRELATED);
+        return [];
+      }
       const service = serviceOf(reader, tree, name, entry, map, read);
       const [profile] = service.profiles;
       if (profile === undefined || service.profiles.some(({ text }) => profiles.includes(text)))
@@ -97,6 +103,33 @@ export const proxyServices = (
     return [];
   });
   return { names, found };
+};
+
+/** The keys of a service that decide which configuration it has. */
+const CONFIGURING = /^(?:image|build|entrypoint|command|environment|env_file|volumes|configs|secrets)$/;
+/** The ports of HTTP and TLS, MySQL, PostgreSQL, AMQP, MQTT and MongoDB. */
+const OTHER_PORTS: readonly number[] = [80, 443, 3306, 5432, 5672, 1883, 27_017];
+
+/** Whether its configuration alone shows that it serves something else. The rest of the service is irrelevant then. */
+const isUnrelated = (
+  reader: ComposeReader,
+  tree: YamlMap,
+  name: string,
+  entry: YamlEntry,
+  map: YamlMap,
+  read: ReadText,
+): boolean => {
+  try {
+    const entries = new Map([...map.entries].filter(([key]) => CONFIGURING.test(key)));
+    const { lines } = configOf(reader, serviceOf(reader, tree, name, entry, { ...map, entries }, read), read);
+    const { frontends, backends } = readProxyConfig(lines.map(({ words }) => words));
+    const ports = backends.flatMap(({ servers }) => servers.map(({ port }) => port));
+    const isOther = frontends.every(({ isHttp }) => isHttp) || ports.every((port) => OTHER_PORTS.includes(port));
+    return ports.length > 0 && isOther && !lines.some(({ words }) => /6379|PONG|role:/.test(words.join(' ')));
+  } catch (error) {
+    if (error instanceof ScenarioError) return false;
+    throw error;
+  }
 };
 
 const runsHaproxy = (reader: ComposeReader, map: YamlMap, read: ReadText): boolean => {

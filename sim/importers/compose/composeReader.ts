@@ -6,8 +6,8 @@
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type Place, type Placed, besideFile, placeOf, placedError } from '../placed.ts';
-import { type ReadText, UnreadableFileError } from '../../topology/topology.ts';
-import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
+import { ASSUMED_PASSWORDS, type ReadText, UnreadableFileError } from '../../topology/topology.ts';
+import { type YamlEntry, type YamlMap, type YamlValue, wordsIn } from '../yamlTree.ts';
 import { Warnings, routine } from '../warnings.ts';
 import { type ValueOf, type Variables, interpolate } from '../shell/interpolation.ts';
 import { readEnvFile } from './envFile.ts';
@@ -16,12 +16,24 @@ import { checkLines } from '../conf/checkLines.ts';
 import type { ConfLine } from '../conf/redisConf.ts';
 import type { TaggedImage } from '../imageVersions.ts';
 import { omissionIn } from '../omitted.ts';
+import { isSecretName } from '../../secrets/secretNames.ts';
+import { secretsInVariable } from '../secrets/findSecrets.ts';
 
 /** Variables and labels that importers use. */
 const READ = /^(?:(?:REDIS|VALKEY|ALLOW_EMPTY)_|faultline\.)/;
 
 /** More lines than a file can have: the first line of the second file is this one and 1. */
 export const FILE_LINES = 2_000_000;
+
+/** The most passwords that are assumed in one text. */
+const ASSUMED_MAX = 32;
+
+/** Whether a text has this variable in the place of a password. */
+const isUsedAsPassword = (name: string, template: string, key: string): boolean => {
+  const marker = 'the-marked-variable';
+  const { text } = interpolate(template, (one) => (one === name ? marker : undefined));
+  return secretsInVariable(key.replace(/.*\./, ''), text).includes(marker);
+};
 
 export class ComposeReader {
   /** The first one, which names the whole. */
@@ -44,6 +56,11 @@ export class ComposeReader {
   /** Variables whose default was used, and those that the user gives; there is one warning for each. */
   private readonly defaulted: Set<string> = new Set();
   private readonly usedFromOutside: Set<string> = new Set();
+  /** Variables that are not set, and are assumed to hold a password. */
+  private readonly passwords: Set<string> = new Set();
+  /** What is wrong with the variables of `.env`, which matters only once one is used. */
+  private readonly pending: Map<string, readonly Sentence[]> = new Map();
+  private isLenient = false;
 
   constructor(
     files: readonly string[],
@@ -56,6 +73,13 @@ export class ComposeReader {
     this.files = files;
     this.read = read;
     this.given = new Map(Object.entries(given));
+  }
+
+  /** A reader for a service that may have nothing to do with Redis. It has its own warnings, and needs no variable. */
+  aside(): ComposeReader {
+    const reader = new ComposeReader(this.files, this.read, Object.fromEntries(this.given), this.roots);
+    reader.isLenient = true;
+    return reader;
   }
 
   readonly valueOf: ValueOf = (name) => this.valueAt(name, 1);
@@ -71,6 +95,7 @@ export class ComposeReader {
     const root = this.projectAt(line);
     const variables = this.variables.get(root) ?? this.readVariables(root);
     this.variables.set(root, variables);
+    for (const warning of this.pending.get(name) ?? []) this.note(warning);
     return variables.get(name);
   }
 
@@ -125,18 +150,30 @@ export class ComposeReader {
 
   /**
    * The text of a scalar, with variables replaced; numbers and booleans as they are written in YAML. `isRead`: the
-   * value decides what runs, so a variable without a value is an error.
+   * value decides what runs, so a variable without a value is an error, unless it is a password. `before`: the
+   * option whose value it may be.
    */
-  text(value: YamlValue, line: number, key: string, isRead: boolean = true): string {
+  text(value: YamlValue, line: number, key: string, isRead: boolean = true, before: string = ''): string {
     if (value.kind !== 'scalar' || value.value === null) throw this.error(line, key, said`must be a string`);
-    const { text, defaulted, missing } = interpolate(String(value.value), (name) => {
+    const template = String(value.value);
+    const assumed = new Map<string, string>();
+    const valueOf: ValueOf = (name) => {
       const isNew = isRead && this.given.has(name) && !this.usedFromOutside.has(name);
       if (isNew) this.warn(line, key, said`variable ${name} takes its value from the shell or --env`);
       if (isNew) this.usedFromOutside.add(name);
-      return this.valueAt(name, line);
-    });
-    if (missing !== null && !isRead) this.warn(line, key, said`variable ${missing} is not set; using an empty string`);
-    if (missing !== null && isRead) {
+      return assumed.get(name) ?? this.valueAt(name, line);
+    };
+    const isPassword = (name: string): boolean =>
+      this.passwords.has(name) || isSecretName(name) || isUsedAsPassword(name, `${before} ${template}`.trim(), key);
+    let { text, defaulted, missing } = interpolate(template, valueOf);
+    while (missing !== null && assumed.size < ASSUMED_MAX && isPassword(missing)) {
+      assumed.set(missing, this.assumePassword(missing, line, key));
+      ({ text, defaulted, missing } = interpolate(template, valueOf));
+    }
+    if (missing !== null && (!isRead || this.isLenient)) {
+      this.unknown.add(key);
+      this.warn(line, key, said`variable ${missing} is not set; using an empty string`);
+    } else if (missing !== null) {
       throw this.error(
         line,
         key,
@@ -199,7 +236,7 @@ export class ComposeReader {
         const empty = item.value.kind === 'scalar' && item.value.value === null;
         const place = `${key}.${variable}`;
         const text = empty
-          ? (this.valueAt(variable, item.line) ?? '')
+          ? this.inherited(variable, item.line, place, entry)
           : this.text(item.value, item.line, place, READ.test(variable));
         pairs.set(variable, this.placed({ line: item.line, key: place, text }));
       }
@@ -216,11 +253,29 @@ export class ComposeReader {
         this.placed({
           line: item.line,
           key: place,
-          text: equals < 0 ? (this.valueAt(variable, item.line) ?? '') : line.slice(equals + 1),
+          text: equals < 0 ? this.inherited(variable, item.line, place, entry) : line.slice(equals + 1),
         }),
       );
     }
     return pairs;
+  }
+
+  /** One password behaves like another. */
+  private assumePassword(name: string, line: number, key: string): string {
+    if (!this.passwords.has(name))
+      this.warn(line, key, said`variable ${name} is not set; assuming that it holds a password`);
+    this.passwords.add(name);
+    return ASSUMED_PASSWORDS.ofSecret;
+  }
+
+  /** The value of a name that has none among `pairs`, and so comes from the shell. */
+  private inherited(name: string, line: number, key: string, pairs: YamlEntry): string {
+    const value = this.valueAt(name, line);
+    if (value !== undefined) return value;
+    if (isSecretName(name) && !wordsIn(pairs.value).includes('ALLOW_EMPTY_PASSWORD'))
+      return this.assumePassword(name, line, key);
+    this.unknown.add(key);
+    return '';
   }
 
   /** There need not be such a file. */
@@ -230,7 +285,11 @@ export class ComposeReader {
       const found = readEnvFile(
         this.read(file),
         () => undefined,
-        (line, key, message) => this.warnAt({ file, line, key }, message),
+        (line, key, message) => {
+          const warning = said`${placeOf({ line, key }, file)}: ${message}`;
+          if (key === 'file') this.note(warning);
+          else this.pending.set(key, [...(this.pending.get(key) ?? []), warning]);
+        },
       );
       return new Map(found.map(({ name, value }) => [name, value]));
     } catch (error) {

@@ -13,7 +13,7 @@ import { splitShellWords } from '../../shell/shellWords.ts';
 import type { Placed } from '../placed.ts';
 import type { ReadText, RestartPolicy } from '../../topology/topology.ts';
 import { type UnreadKey, unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
-import { type YamlEntry, type YamlMap, peek } from '../yamlTree.ts';
+import { type YamlEntry, type YamlMap, peek, wordsIn } from '../yamlTree.ts';
 import { type Care, readCare } from './composeCare.ts';
 import {
   type ComposePlace,
@@ -125,6 +125,7 @@ export const readService = (
   if (containerName !== null && replicas > 1) {
     throw reader.error(containerName.line, containerName.key, said`cannot be shared by ${replicas} replicas`);
   }
+  const mounts = readMounts(reader, tree, map, path);
   const hostPorts = readHostPorts(reader, map, path);
   const fixed = hostPorts[0];
   if (fixed !== undefined && replicas > 1) {
@@ -151,7 +152,7 @@ export const readService = (
     entrypoint: readWords(reader, map, 'entrypoint', path),
     command: readWords(reader, map, 'command', path),
     hostname: reader.optionalText(map, 'hostname', path),
-    environment: readEnvironment(reader, map, path, read),
+    environment: readEnvironment(reader, map, path, read, { image, mounts }),
     restart: readRestart(reader, tree, map, path),
     restartsMax: readRestartsMax(reader, tree, map, path),
     care: readCare(reader, tree, map, path),
@@ -162,7 +163,7 @@ export const readService = (
     networkAliases: readNetworkAliases(reader, map, path),
     addresses: readAddresses(reader, map, path),
     extraHosts: readExtraHosts(reader, map, path),
-    mounts: readMounts(reader, tree, map, path),
+    mounts,
     ...(directory === undefined
       ? {}
       : { workingDirectory: reader.text(directory.value, directory.line, `${path}.working_dir`, false) }),
@@ -200,7 +201,9 @@ const readWords = (reader: ComposeReader, map: YamlMap, name: string, path: stri
   if (entry === undefined || (entry.value.kind === 'scalar' && entry.value.value === null)) return null;
   const key = `${path}.${name}`;
   if (entry.value.kind === 'list') {
-    const words = entry.value.items.map((item) => reader.text(item, item.line, key));
+    const words = entry.value.items.map((item, index, all) =>
+      reader.text(item, item.line, key, true, wordsIn(all[index - 1])),
+    );
     return { at: reader.placed({ line: entry.line, key, text: words.join(' ') }), words };
   }
   const text = reader.text(entry.value, entry.line, key);

@@ -21,13 +21,14 @@ import { asLine, doesNotGo, placeOf } from '../placed.ts';
 import { SourceTexts } from '../secrets/sourceTexts.ts';
 import { type ReadText, type Topology, VERSION_DEFAULT } from '../../topology/topology.ts';
 import { withWarnings } from '../warnings.ts';
-import { entryAt, readYaml, readYamlDocuments, repeatedKeys, textAt } from '../yamlTree.ts';
+import { YAML_SIZE_MAX, tooLarge, entryAt, readYaml, readYamlDocuments, repeatedKeys, textAt } from '../yamlTree.ts';
 import { isAnsible, refusalOfAnsible } from './ansibleFiles.ts';
 import { type DeploymentChoice, type DeploymentFile, deploymentKind } from './deploymentFile.ts';
 import { isTerraform, refusalOfTerraform } from './managedServices.ts';
 import { refusalOfOtherFile } from './otherFiles.ts';
 import { withoutPrompts } from '../pastedText.ts';
 import { withConfProxies } from '../conf/confProxies.ts';
+import { withRenderCommand } from '../helm/renderCommand.ts';
 
 export { type DeploymentChoice, type DeploymentFile, noOtherFiles } from './deploymentFile.ts';
 
@@ -47,6 +48,8 @@ export const importDeployment = (
   applications: readonly string[] = [],
   choice: DeploymentChoice = {},
 ): Topology => {
+  // Before anything scans the texts, which takes many seconds for a large one.
+  for (const one of files) refuseLarge(one);
   const texts = new SourceTexts(files, read, choice.variables);
   const versions = new ImageVersions(choice.as ?? null, choice.newest, choice.without);
   const topology = texts.guarded(() =>
@@ -55,6 +58,13 @@ export const importDeployment = (
   if (choice.chart !== undefined && topology.chart === undefined)
     throw new ScenarioError(said`--chart: ${topology.name} has no Helm values`);
   return texts.withCleanWarnings({ ...topology, ...versions.substituted });
+};
+
+const refuseLarge = ({ file, text }: DeploymentFile): void => {
+  if (text.length <= YAML_SIZE_MAX) return;
+  const head = { file, text: text.slice(0, YAML_SIZE_MAX) };
+  if (deploymentKind(head) !== 'yaml' || isTerraform(head)) return;
+  throw refusalOfOtherFile(head) ?? tooLarge(file);
 };
 
 /** Earlier releases, which `without` stands for, knew only the settings of Redis 7.0. */
@@ -79,7 +89,7 @@ const importOrExplain: typeof importFiles = (files, read, applications, choice, 
       files
         .slice(0, FILES_MAX)
         .map(refusalOfOtherFile)
-        .find((refusal) => refusal !== null) ?? error
+        .find((refusal) => refusal !== null) ?? withRenderCommand(error, files, read)
     );
   }
 };

@@ -79,7 +79,9 @@ const growthOf = (infos: readonly Info[], counter: string): readonly number[] =>
 
 /** `others`: all outputs of the same shard. The best source comes first. Null if there is none. */
 const rateOf = (info: Info, others: readonly Info[]): readonly [number, Said] | null => {
-  const between = growthOf(others, 'master_repl_offset');
+  // Without a backlog the offset stands still, or counts the commands in the AOF.
+  const streaming = others.filter((one) => numberIn(one, 'repl_backlog_active') !== 0);
+  const between = growthOf(streaming, 'master_repl_offset');
   if (between.length > 0)
     return [between.reduce((a, b) => Math.max(a, b)), said`the fastest growth of master_repl_offset between outputs`];
   const replicas = numberIn(info, 'connected_slaves') ?? 0;
@@ -91,7 +93,6 @@ const rateOf = (info: Info, others: readonly Info[]): readonly [number, Said] | 
     const rate = numberIn(info, name);
     if (rate !== null && streams > 0) return [(rate * KIB) / streams, said`${name}, which covers only two seconds`];
   }
-  // A server that never had a replica keeps no offset.
   const received = growthOf(others, 'total_net_input_bytes');
   if (received.length > 0)
     return [

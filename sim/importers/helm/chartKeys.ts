@@ -7,7 +7,8 @@ import type { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type YamlMap, entryAt, textAt, yamlError } from '../yamlTree.ts';
 import { BITNAMI_KEYS } from './helmValues.ts';
-import { type ChartKind, RENDER_IT } from './knownCharts.ts';
+import { RENDER_IT } from './renderCommand.ts';
+import type { ChartKind } from './knownCharts.ts';
 import type { Values } from './valuesFiles.ts';
 
 /** Paths of CloudPirates' `valkey` that its `redis` lacks. */

@@ -10,8 +10,9 @@ import { unknownName } from '../../text/nearest.ts';
 import { type YamlEntry, type YamlMap, yamlError, peek } from '../yamlTree.ts';
 import { OF_CLOUDPIRATES_VALKEY, chartByKeys, hasAt, refuseOtherChart, refuseUnknownKeys } from './chartKeys.ts';
 import type { ChartPlace } from './helmReader.ts';
-import { CHART_NAMES, type ChartKind, type KnownChart, RENDER_IT, chartsNamed, isPinned } from './knownCharts.ts';
+import { CHART_NAMES, type ChartKind, type KnownChart, chartsNamed, isPinned } from './knownCharts.ts';
 import type { Values } from './valuesFiles.ts';
+import { RENDER_IT } from './renderCommand.ts';
 
 export interface Chart {
   readonly place: ChartPlace;

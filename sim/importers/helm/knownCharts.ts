@@ -3,8 +3,6 @@
  *
  * Source: the history of `Chart.yaml` and `values.yaml` of each chart.
  */
-import { type Said, said } from '../../../engine/core/said.ts';
-import { FAULTLINE } from '../../text/command.ts';
 
 export type ChartKind =
   /** Bitnami's `redis` and `valkey`; `older`: `redis` before version 14, with other keys. */
@@ -96,9 +94,6 @@ const CHARTS: readonly KnownChart[] = [
 ];
 
 export const CHART_NAMES: readonly string[] = [...new Set(CHARTS.map(({ name }) => name))];
-
-/** What to do about a chart that is not supported. */
-export const RENDER_IT: Said = said`check its manifests instead: helm template RELEASE CHART -f VALUES | ${FAULTLINE} check -`;
 
 export const knownChart = (kind: ChartKind, product: KnownChart['product']): KnownChart => {
   const rows = CHARTS.filter((row) => row.kind === kind);

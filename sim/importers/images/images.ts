@@ -6,7 +6,6 @@
  * Source: the documentation of each image; Bitnami's older tags moved to `bitnamilegacy`.
  */
 import type { ImageShell } from '../../topology/startScript.ts';
-import { type YamlValue, peek } from '../yamlTree.ts';
 
 type ImageKind = 'bitnami' | 'bitnamiSentinel' | 'bitnamiCluster' | 'official';
 
@@ -41,18 +40,29 @@ export const knownImage = (image: string): KnownImage | null => {
   const owner = parts.at(-2) ?? 'library';
   // `redis`, `library/redis`, `registry.example:5000/library/redis`, `mirror.example/redis`
   const isLibrary = owner === 'library' || /[.:]/.test(owner) || owner === 'localhost' || owner === 'docker';
-  // Its modules are not modelled; the server is the same.
-  if (/^redis-stack(?:-server)?$/.test(last) && owner === 'redis')
+  // The modules of Redis Stack and of Valkey's bundle are not modelled; their servers are the same.
+  if (/^redis-stack(?:-server)?$/.test(last))
     return {
       kind: 'official',
       product: 'redis',
       tag: /^\d/.test(tag) ? tag.replace(/-v\d+$/, '') : STACK_LAST,
       isStack: true,
+      ...(owner === 'redis' ? {} : { isAssumed: true }),
     };
-  if (last === 'redis' && isLibrary) return { kind: 'official', product: 'redis', tag };
-  if (last === 'valkey' && (owner === 'valkey' || isLibrary)) return { kind: 'official', product: 'valkey', tag };
-  return null;
+  const product = last.startsWith('valkey') ? 'valkey' : 'redis';
+  const kind = last.startsWith(product) ? KINDS[last.slice(product.length)] : undefined;
+  if (typeof kind === 'string' && BITNAMI_TAG.test(tag)) return { kind, product, tag, isAssumed: true };
+  if (!['redis', 'valkey', 'valkey-bundle'].includes(last) || OTHER_MAKERS.includes(owner)) return null;
+  const isOwn = isLibrary || owner === product || ARCHITECTURE.test(owner);
+  return { kind: 'official', product, tag, ...(isOwn ? {} : { isAssumed: true }) };
 };
+
+/** A copy of Bitnami's image keeps a tag such as `7.4.1-debian-12-r0`. */
+const BITNAMI_TAG = /-debian-\d+-r\d+$/;
+/** Docker Hub has the official images under these names too. */
+const ARCHITECTURE = /^(?:amd64|arm(?:32|64)v\d|i386|ppc64le|riscv64|s390x)$/;
+/** Their images have the name of the official one, and another entrypoint. */
+const OTHER_MAKERS: readonly string[] = ['opstree', 'sameersbn', 'ubuntu', 'wodby'];
 
 /** What `/bin/sh` is in an image; undefined: that is not known. Bitnami's newest images are not based on Debian. */
 export const shellOf = (image: string): ImageShell | undefined => {
@@ -81,29 +91,6 @@ export const isLikeRedis = (image: string): boolean => {
     words.some((word) => SERVERS.test(word)) && words.every((word) => SERVERS.test(word) || BESIDE_SERVERS.test(word))
   );
 };
-
-/** Whether it stands between clients and Redis. */
-export const isProxy = (image: string): boolean =>
-  /haproxy|envoy|twemproxy|nutcracker|predixy|nginx|traefik|codis|camellia/.test(
-    splitImage(image).name.split('/').at(-1) ?? '',
-  );
-
-/**
- * Whether a container may stand between clients and Redis. `definition` is what the deployment file has for it. Web
- * servers mostly serve something else, so they count only if that mentions Redis or plain TCP.
- */
-export const mayProxyRedis = (image: string, definition: YamlValue): boolean =>
-  isProxy(image) && (!/nginx|traefik/.test(image) || mentions(definition, /redis|valkey|sentinel|6379|stream|tcp/i));
-
-const mentions = (value: YamlValue, words: RegExp): boolean =>
-  value.kind === 'scalar'
-    ? words.test(String(peek(value)))
-    : value.kind === 'list'
-      ? value.items.some((item) => mentions(item, words))
-      : [...value.entries].some(
-          ([key, entry]) =>
-            key !== 'protocol' && key !== 'networks' && (words.test(key) || mentions(entry.value, words)),
-        );
 
 const splitImage = (image: string): { readonly name: string; readonly tag: string } => {
   const [bare = ''] = image.split('@', 1);

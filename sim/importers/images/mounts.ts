@@ -80,17 +80,47 @@ export const findMounted = (
     const message = said`${path} comes from the Secret ${mount.missingSecret}, which is not in these files: pass it too`;
     throw new UnreadableFileError(reader.errorAt(place, message).said);
   }
-  if (mount.hostPath === null) {
+  const inside = path.slice(mount.target.replace(/\/$/, '').length);
+  const { hostPath } = mount;
+  const file =
+    hostPath === null ? null : besideFile(reader.file, isFile ? hostPath : `${hostPath.replace(/\/$/, '')}${inside}`);
+  const isSecret = mount.key.endsWith('.secrets');
+  const isPassword =
+    place.key.endsWith('PASSWORD_FILE') ||
+    mayNamePassword(path.replace(/.*\//, '')) ||
+    (isSecret && isFile && !OTHER_SECRET.test(path));
+  // A script looks up the files that it reads. The server's own are no passwords, whatever their names.
+  const isWanted = isFirst || place.key.endsWith('PASSWORD_FILE');
+  if (isWanted && isPassword && (file === null ? isSecret : isMissing(file, read))) {
+    reader.warnAt(mount, said`${file ?? path} is not in these files; assuming that it holds a password`);
+    return { file: reader.file, text: ASSUMED_PASSWORDS.ofSecret, access };
+  }
+  if (file === null) {
     if (isFirst) return null;
     throw new UnreadableFileError(
       reader.errorAt(place, said`'${path}' is on a volume, whose contents the importer cannot read`).said,
     );
   }
-  const inside = path.slice(mount.target.replace(/\/$/, '').length);
-  const file = besideFile(reader.file, isFile ? mount.hostPath : `${mount.hostPath.replace(/\/$/, '')}${inside}`);
   if (isFirst && !isFile && isMissing(file, read)) return null;
   return { file, text: readOrRefuse(reader, file, read, { line: mount.line, key: mount.key, text: path }), access };
 };
+
+/** Secrets of Compose whose names say that they hold more than a password. */
+const OTHER_SECRET = /(?:conf|config|acl|users|env|\.sh|pem|crt|cert)$/i;
+
+/** The text of a file; null if it cannot be read. */
+export const textOrNull = (file: string, read: ReadText): string | null => {
+  try {
+    return read(file);
+  } catch (error) {
+    if (error instanceof ScenarioError) return null;
+    throw error;
+  }
+};
+
+/** The text of a file that is mounted alone; null for a directory, and for a file that cannot be read. */
+export const mountedText = (reader: ComposeReader, { content, hostPath }: Mount, read: ReadText): string | null =>
+  content ?? (hostPath === null ? null : textOrNull(besideFile(reader.file, hostPath), read));
 
 const isMissing = (file: string, read: ReadText): boolean => {
   try {

@@ -46,7 +46,7 @@ export const importOperated = (objects: Objects, versions: ImageVersions): Topol
   const pods = withOperatedPods(deployed(objects, first));
   const processes = entryAt(first.tree, 'spec', 'TLS') === null ? pods.processes : pods.processes.map(withTls);
   const image = textAt(first.tree, 'spec', 'redis', 'image') || textAt(first.tree, 'spec', 'kubernetesConfig', 'image');
-  if (first.group === OPSTREE && knownImage(image) !== null)
+  if (first.group === OPSTREE && knownImage(image) !== null && knownImage(image)?.isAssumed !== true)
     reader.warnAt(placeIn(first, 'spec', 'kubernetesConfig', 'image'), NOT_ITS_IMAGE);
   const tag = /:v?([\w.-]+)$/.exec(image)?.[1] ?? (first.group === SPOTAHOME ? '6.2.6-alpine' : '');
   const version = versions.of({ product: knownImage(image)?.product ?? 'redis', tag });

@@ -37,7 +37,7 @@ import { checkNamed } from './podReach.ts';
 import { isSentinel, runsRedis, serversIn } from './podServers.ts';
 import { type Pod, type Workload, podsOf, workloadOf } from './workloads.ts';
 import { omitted } from '../omitted.ts';
-import { mayProxyRedis } from '../images/images.ts';
+import { mayProxyRedis } from '../images/proxyImages.ts';
 import { isHaproxy } from '../proxy/deployProxies.ts';
 
 /** A server in a pod. */

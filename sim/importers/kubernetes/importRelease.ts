@@ -2,13 +2,13 @@
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { importChart } from '../helm/helm.ts';
 import { type Chart, chartOfRelease } from '../helm/helmChart.ts';
-import { RENDER_IT } from '../helm/knownCharts.ts';
+import { renderRelease } from '../helm/renderCommand.ts';
 import type { FilesBeside } from '../helm/namedValueFiles.ts';
 import { type Values, mergeValues } from '../helm/valuesFiles.ts';
 import type { ImageVersions } from '../imageVersions.ts';
 import { omitted } from '../omitted.ts';
 import { unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
-import { withWarnings, Warnings } from '../warnings.ts';
+import { routine, withWarnings, Warnings } from '../warnings.ts';
 import { itemsAt, entryAt, markRead } from '../yamlTree.ts';
 import { placeOf } from '../placed.ts';
 import type { Topology } from '../../topology/topology.ts';
@@ -57,10 +57,10 @@ export const importRelease = (
   const others = releases.filter((release) => !found.some((one) => one.release === release));
   const [first, second] = found;
   if (first === undefined) {
-    const [{ at }] = others as [Release];
+    const [other] = others as [Release];
     throw refuse(
-      at,
-      said`installs ${others.map(({ chart }) => chart.name).join(', ')}, but no supported Redis chart; ${RENDER_IT}`,
+      other.at,
+      said`installs ${others.map(({ chart }) => chart.name).join(', ')}, but no supported Redis chart; ${renderIt(other)}`,
     );
   }
   if (second !== undefined)
@@ -68,7 +68,9 @@ export const importRelease = (
       second.release.at,
       said`is one of several deployments (${first.release.name} is another); pass one at a time`,
     );
-  const left = others.map(({ at, chart }) => said`${placeOf(at, at.file)}: installs ${chart.name} and is ignored`);
+  const left = others.map(({ at, chart }) =>
+    routine(said`${placeOf(at, at.file)}: installs ${chart.name} and is ignored`),
+  );
   const { manifest } = first.release;
   const patched =
     itemsAt(manifest.tree, 'spec', 'postRenderers').length === 0 || versions.isEarlier
@@ -91,6 +93,8 @@ export const importRelease = (
   return withWarnings(topology, unread.all);
 };
 
+const renderIt = ({ name, chart, values }: Release): Sentence => renderRelease(name, chart, values.length > 0);
+
 const chartIn = (release: Release, wanted?: string): Chart | null => {
   const {
     chart: { name, repository },
@@ -100,7 +104,7 @@ const chartIn = (release: Release, wanted?: string): Chart | null => {
     ? OTHERS.find(([pattern]) => pattern.test(repository))?.[1]
     : undefined;
   if (maker !== undefined && wanted === undefined)
-    throw refuse(at, said`is the ${name} chart from ${maker}, whose values are not supported; ${RENDER_IT}`);
+    throw refuse(at, said`is the ${name} chart from ${maker}, whose values are not supported; ${renderIt(release)}`);
   if (OTHER_SERVERS.test(name)) throw refuse(at, said`${name} is not Redis and would behave differently`);
   return chartOfRelease(valuesOf(release), release.chart, wanted);
 };

@@ -9,6 +9,7 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { type Place, type Placed, placedError } from '../placed.ts';
 import { type YamlMap, type YamlValue, entryAt, readYamlDocuments, textAt, yamlError } from '../yamlTree.ts';
+import { RENDER_IT } from '../helm/renderCommand.ts';
 
 export interface Manifest {
   readonly file: string;
@@ -44,12 +45,7 @@ const documentsOf = (text: string, file: string): readonly YamlValue[] => {
     const template = /^[^#\n]*\{\{-?\s*[\w.$"(/]/m.exec(text);
     if (!(error instanceof ScenarioError) || template === null) throw error;
     const line = text.slice(0, template.index).split('\n').length;
-    throw yamlError(
-      file,
-      line,
-      'file',
-      said`is a chart template; pass the chart's values or the output of 'helm template'`,
-    );
+    throw yamlError(file, line, 'file', said`is a chart template; pass the chart's values, or ${RENDER_IT}`);
   }
 };
 

@@ -6,7 +6,6 @@
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeService, PlacedWords } from '../compose/composeService.ts';
-import { knownImage } from '../images/images.ts';
 import type { Placed } from '../placed.ts';
 import type { FirstStart } from '../shell/firstStart.ts';
 import { OWN_ADDRESS, OWN_INDEX } from '../../topology/startScript.ts';
@@ -94,18 +93,12 @@ const secretsOf = (objects: Objects): readonly string[] =>
     .filter(({ kind }) => kind === 'Secret')
     .flatMap(({ name }) => [...(objects.textsOf('Secret', name)?.values() ?? [])].map(({ text }) => text.trim()));
 
-/** Companies have copies of the official images in registries of their own, under any path. */
-const imageOf = ({ reader }: Objects, container: YamlMap, path: string): Placed => {
-  const placed = reader.placed<Placed>({
+const imageOf = ({ reader }: Objects, container: YamlMap, path: string): Placed =>
+  reader.placed<Placed>({
     line: entryAt(container, 'image')?.line ?? container.line,
     key: `${path}.image`,
     text: textAt(container, 'image'),
   });
-  const [, product, tag = ''] = /^[^/]*[.:][^/]*\/(?:.*\/)?(redis|valkey)(:[\w.-]+)?(?:@.*)?$/.exec(placed.text) ?? [];
-  if (product === undefined || knownImage(placed.text) !== null) return placed;
-  reader.warnAt(placed, said`assumed to be a copy of the official ${product} image`);
-  return { ...placed, text: `${product === 'valkey' ? 'valkey/' : ''}${product}${tag}` };
-};
 
 /** Null: the image's own. */
 const wordsAt = (

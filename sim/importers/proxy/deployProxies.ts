@@ -15,6 +15,7 @@ import { omitted } from '../omitted.ts';
 import { type Place, placeOf, placedError } from '../placed.ts';
 import { type Located, type ProxyLine, type ProxyReading, readProxy } from './proxyFile.ts';
 import type { HealthQuestion } from '../../topology/platform.ts';
+import { routine } from '../warnings.ts';
 
 export type Deployed = Pick<Topology, 'machines' | 'processes' | 'proxies'>;
 
@@ -36,6 +37,9 @@ export interface ProxyGroup extends Pick<ProxyReading, 'tag' | 'probedPorts'> {
 }
 
 const REDIS_PORTS: readonly number[] = [6379, 26_379];
+
+/** The note for an HAProxy that has nothing to do with Redis. */
+export const UNRELATED: Sentence = routine(said`runs an HAProxy that does not lead to Redis, and is ignored`);
 
 /** The warning for an HAProxy that is left out. */
 export const bypassed = (why: Sentence): Sentence =>
@@ -133,7 +137,7 @@ const readGroup = (
   const isCluster = processes.some(isClusterNode);
   const read = isCluster ? null : readProxy(group.lines, { ...group, locate, warn });
   if (read !== null) return read;
-  if (!isOfRedis && backends.length > 0) warnAt(said`runs an HAProxy that does not lead to Redis, and is ignored`);
+  if (!isOfRedis && backends.length > 0) warnAt(UNRELATED);
   else warnAt(bypassed(isCluster ? said`it is in front of a cluster` : said`no TCP frontend leads to the primary`));
   return null;
 };

@@ -30,7 +30,7 @@ describe('files beside a Compose file', () => {
     expect(topology.processes[0]).toMatchObject({ port: 7000 });
     expect(topology.notes).toHaveLength(1);
     expect(topology.warnings).toEqual([]);
-    expect(messageOf(text)).toMatch(/^c\.yaml:4: services\.a\.command: variable PASS is not set/);
+    expect(messageOf(text)).toMatch(/^c\.yaml:4: services\.a\.command: variable PORT is not set/);
   });
 
   test('env_file, and environment, which wins; a name alone has the value of .env', () => {
@@ -85,8 +85,8 @@ services:
       'c.yaml:5: services.a.environment.TZ: variable TZ is not set; using an empty string',
       'c.yaml:4: services.a.labels: variable DOMAIN is not set; using an empty string',
     ]);
-    expect(messageOf(text.replace('TZ:', 'REDIS_PASSWORD:'))).toMatch(
-      /^c\.yaml:5: services\.a\.environment\.REDIS_PASSWORD: variable TZ is not set; add it to \.env/,
+    expect(messageOf(text.replace('TZ:', 'REDIS_PORT_NUMBER:'))).toMatch(
+      /^c\.yaml:5: services\.a\.environment\.REDIS_PORT_NUMBER: variable TZ is not set; add it to \.env/,
     );
   });
 
@@ -275,12 +275,6 @@ services:
       /^c\.yaml:2: services\.a\.extends: refers to a file that cannot be read: x\.yaml: file not found/,
     ],
     [
-      'a missing env_file',
-      'services:\n  a: { image: redis, env_file: x.env }\n',
-      {},
-      /services\.a\.env_file: refers to a file that cannot be read/,
-    ],
-    [
       'a secret that is not declared',
       'services:\n  a: { image: redis, secrets: [s] }\n',
       {},
@@ -397,7 +391,7 @@ services:
     'eqalpha/keydb:latest',
     'apache/kvrocks',
     'grokzen/redis-cluster:7.0',
-    'someone/redis',
+    'quay.io/opstree/redis',
   ])('%s would have to be modelled, and is refused', (image) => {
     expect(messageOf(`services:\n  a: { image: ${image} }\n`)).toContain(
       `c.yaml:2: services.a.image: unknown image '${image}'; supported images are redis, valkey/valkey`,

@@ -238,7 +238,7 @@ describe('sentinels of a Compose file', () => {
     [
       'names that are not looked up',
       compose(MAIN, sentinel([HOST, 'REDIS_SENTINEL_RESOLVE_HOSTNAMES=no'])),
-      /RESOLVE_HOSTNAMES: the primary is specified by hostname \(redis-main\), so Sentinel exits with "Can't resolve instance hostname" unless .*: sentinel resolve-hostnames yes$/,
+      /RESOLVE_HOSTNAMES: the primary is specified by hostname \(redis-main\).*: Can't resolve instance hostname\. \(fix: set REDIS_SENTINEL_RESOLVE_HOSTNAMES=yes\)$/,
     ],
     [
       'a password that is not told',

@@ -88,7 +88,7 @@ describe('small things that are no reason to refuse a file', () => {
     ],
     [
       'a directive of a newer version',
-      'redis: { image: "redis:7.0", command: redis-server --locale-collate C --appendonly yes }',
+      'redis: { image: "redis:6.0", command: redis-server --locale-collate C --appendonly yes }',
       {},
       ['redis | appendonly yes'],
       'c.yaml:2: services.redis.command: locale-collate is ignored: the version being simulated lacks this setting or this value',
@@ -167,7 +167,7 @@ describe('several files', () => {
       refusalOf(() =>
         importDeployment([BASE, { ...change, isChange: true }], read, [], { variables, profiles: ['more'] }),
       ),
-    ).toMatch(/^compose\.override\.yaml:4: services\.r\.command: 'nothing'/);
+    ).toMatch(/^compose\.override\.yaml:4: services\.r\.command: the server rejects 'nothing'/);
     expect(importDeployment([BASE, change], read, [], { variables }).warnings).toEqual([
       'compose.yaml:2: services.redis.image: variable V takes its value from the shell or --env',
       'compose.yaml:3: services.web: runs acme/web and is ignored',

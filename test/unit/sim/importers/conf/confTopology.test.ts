@@ -142,17 +142,17 @@ describe('configuration files that belong together', () => {
     [
       'an unknown directive',
       { 'a.conf': '\nport 1\nfrobnicate yes\n' },
-      /^a\.conf:3: frobnicate: 'frobnicate yes': Bad directive or wrong number of arguments$/,
+      /^a\.conf:3: frobnicate: the server rejects 'frobnicate yes': Bad directive or wrong number of arguments \(fix: /,
     ],
     [
       'unbalanced quotes',
       { 'a.conf': 'requirepass "x\n' },
-      /^a\.conf:1: 'requirepass \[redacted\]': Unbalanced quotes in configuration line$/,
+      /^a\.conf:1: file: the server rejects 'requirepass \[redacted\]': Unbalanced quotes in configuration line \(fix: /,
     ],
     [
       "a sentinel's line in a server",
       { 'a.conf': 'sentinel monitor m 10.0.0.1 6379 2\nappendonly yes\nsentinel frob m 1\n' },
-      /^a\.conf:3: sentinel: 'sentinel frob m 1': Unrecognized sentinel configuration statement\.$/,
+      /^a\.conf:3: sentinel: the server rejects 'sentinel frob m 1': Unrecognized sentinel configuration statement\. \(fix: /,
     ],
     [
       'a primary that is nobody',
@@ -223,7 +223,7 @@ describe('configuration files that belong together', () => {
     [
       'a sentinel that knows no names',
       { 's.conf': 'sentinel monitor m cache 6379 1\n', 'cache.conf': '' },
-      /^s\.conf:1: sentinel: 'sentinel monitor m cache 6379 1': Can't resolve instance hostname\. To use a hostname, add this before that line: sentinel resolve-hostnames yes$/,
+      /^s\.conf:1: sentinel: the server rejects 'sentinel monitor m cache 6379 1': Can't resolve instance hostname\. \(fix: add this line to use a hostname: sentinel resolve-hostnames yes\)$/,
     ],
     [
       'a byte-order mark, which redis-server refuses',

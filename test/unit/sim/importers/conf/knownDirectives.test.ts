@@ -30,10 +30,11 @@ test.each([
 });
 
 test.each([
-  ['redis:8.8', 'dual-channel-replication-enabled', 'yes', ['setting']],
-  ['redis:7.0', 'locale-collate', 'C', []],
-  ['redis:6.2', 'shutdown-timeout', '20', ['setting']],
-])('%s drops %s with one warning', (image, name, value, omissions) => {
+  ['redis:8', 'dual-channel-replication-enabled', 'yes', ['setting']],
+  ['redis:6.0', 'locale-collate', 'C', []],
+  ['redis:6.0', 'shutdown-timeout', '20', ['setting']],
+  ['redis:8.12', 'setting-of-the-future', 'yes', ['setting']],
+])('%s, which may differ from the simulated version, drops %s with one warning', (image, name, value, omissions) => {
   const topology = imported(image, `--${name} ${value}`);
   expect(linesOf(topology).join()).not.toContain(name);
   expect(topology.warnings).toEqual([expect.stringContaining(`${name} is ignored`)]);

@@ -201,9 +201,9 @@ test.each([
   ['redis:8.0.3-alpine', ['Redis 8.0 is simulated as Redis 8.2, the nearest supported version']],
   ['valkey/valkey:7.2', ['Valkey 7.2 is simulated as Redis 7.2, the nearest supported version']],
   ['redis:8.8.0', []],
-  ['redis:8', []],
+  ['redis:8', ['redis:8 may be a newer release than Redis 8.8, which is simulated; pin its minor version']],
   ['valkey/valkey:8.0', []],
-])('%s has a note only if it runs as another version', (image, notes) =>
+])('%s has a note only if it may run as another version', (image, notes) =>
   expect(one(`image: "${image}"`).notes?.slice(1)).toEqual(notes),
 );
 
@@ -251,7 +251,7 @@ describe('an aclfile that is not among the files', () => {
   });
 
   test('is an error if nothing can provide it to a container', () => {
-    expect(refusalOf(() => one('image: redis, command: --aclfile /acl/users.acl'))).toContain('not found');
+    expect(refusalOf(() => one('image: redis, command: --aclfile /acl/users.acl'))).toContain('Error loading ACLs');
   });
 });
 

@@ -99,7 +99,7 @@ test.each([
   'haMode: { enabled: true }',
 ])('%j is refused, with the command that renders it', (text) => {
   expect(refusalOf(() => load(text))).toMatch(
-    /^v\.yaml:\d: .* helm template RELEASE CHART -f VALUES \| npx --no -- faultline check -$/,
+    /^v\.yaml:\d: .* helm template RELEASE CHART -f v\.yaml \| npx --no -- faultline check -$/,
   );
 });
 

@@ -312,17 +312,17 @@ metrics: { enabled: true }
     [
       'a broken configuration',
       `${MINIMAL}commonConfiguration: 'save "'`,
-      /^v\.yaml:4: commonConfiguration: 'save "': Unbalanced quotes in configuration line$/,
+      /^v\.yaml:4: commonConfiguration: the server rejects 'save "': Unbalanced quotes in configuration line \(fix: /,
     ],
     [
       'an unknown directive of a block',
       `${MINIMAL}commonConfiguration: |\n  appendonly yes\n  appendonlyy no\n`,
-      /^v\.yaml:6: commonConfiguration: 'appendonlyy no': Bad directive or wrong number of arguments$/,
+      /^v\.yaml:6: commonConfiguration: the server rejects 'appendonlyy no': Bad directive or wrong number of arguments \(fix: /,
     ],
     [
       "a line of a sentinel's that it does not take",
       `${MINIMAL.replace('true }', 'true, configuration: "sentinel down-after-milliseconds other 5" }')}`,
-      /^v\.yaml:3: sentinel\.configuration: 'sentinel down-after-milliseconds other 5': No such master with specified name\.$/,
+      /^v\.yaml:3: sentinel\.configuration: the server rejects 'sentinel down-after-milliseconds other 5': No such master with specified name\. \(fix: /,
     ],
     ['a flag without a name', `${MINIMAL}replica: { extraFlags: [yes, --a] }`, /'yes' is not preceded by an --option$/],
     ['flags that are no list', `${MINIMAL}replica: { extraFlags: --a }`, /replica\.extraFlags: must be a list$/],

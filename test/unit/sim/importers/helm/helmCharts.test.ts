@@ -133,7 +133,7 @@ redis-shards:
     [
       'a wrong line',
       'cluster: { nodes: 6 }\nredis:\n  configmap: |\n    appendfsync always\n    appendfsync sometimes\n',
-      /^v\.yaml:5: redis\.configmap: 'appendfsync sometimes': argument\(s\) must be one of the following: /,
+      /^v\.yaml:5: redis\.configmap: the server rejects 'appendfsync sometimes': argument\(s\) must be one of the following: /,
     ],
   ])('refuses %s', (_what, text, message) => expect(() => load(text)).toThrow(message));
 });

@@ -49,7 +49,7 @@ describe('several files of values', () => {
     );
     expect(
       refusalOf(() => load(BASE, 'image: {}\n', 'commonConfiguration: |\n  appendonly yes\n  appendonlyy no\n')),
-    ).toMatch(/^c\.yaml:3: commonConfiguration: 'appendonlyy no'/);
+    ).toMatch(/^c\.yaml:3: commonConfiguration: the server rejects 'appendonlyy no'/);
     expect(load(BASE.replace('quorum: 2', 'quorum: 9'), 'image: {}\n').warnings).toEqual([
       expect.stringMatching(/^a\.yaml:3: sentinel\.quorum: is 9, /),
     ]);

@@ -203,7 +203,7 @@ volumes: { data: }
     expect(topology.processes[0]?.directives).toEqual([OPEN, ['appendonly', 'yes'], ['tls-port', '0']]);
     expect(topology.warnings).toEqual([]);
     expect(messageOf(text.replace('tls-port 0', 'maxmemory lots'))).toBe(
-      "c.yaml:12: maxmemory: 'maxmemory lots': argument must be a memory value",
+      "c.yaml:12: maxmemory: the server rejects 'maxmemory lots': argument must be a memory value (fix: correct or remove this directive)",
     );
   });
 
@@ -264,13 +264,13 @@ services:
       'an unknown directive',
       'command: redis-server --apendonly yes',
       {},
-      /^c\.yaml:4: services\.a\.command: 'apendonly yes': Bad directive or wrong number of arguments$/,
+      /^c\.yaml:4: services\.a\.command: the server rejects 'apendonly yes': Bad directive or wrong number of arguments \(fix: /,
     ],
     [
       'a wrong value in a file',
       'command: redis-server /r.conf\nvolumes: ["./r.conf:/r.conf"]',
       { 'r.conf': '# mine\nport 70000\n' },
-      /^r\.conf:2: port: 'port 70000': argument must be between 0 and 65535 inclusive$/,
+      /^r\.conf:2: port: the server rejects 'port 70000': argument must be between 0 and 65535 inclusive \(fix: /,
     ],
     [
       'a file that is nowhere',
@@ -308,7 +308,7 @@ services:
       'a sentinel without a file',
       'command: redis-server --sentinel',
       {},
-      /a sentinel does not start without a configuration file$/,
+      /a sentinel does not start without a configuration file: Sentinel needs config file/,
     ],
     [
       'a primary that is nobody',

@@ -176,12 +176,12 @@ describe('what is refused, at its place', () => {
     [
       'none of them',
       [flux('podinfo', 'replicaCount: 2\n')],
-      'a.yaml:6: spec.chart.spec.chart: installs podinfo, but no supported Redis chart; check its manifests instead: helm template RELEASE CHART -f VALUES | npx --no -- faultline check -',
+      'a.yaml:6: spec.chart.spec.chart: installs podinfo, but no supported Redis chart; save its values as release-values.yaml, and check its manifests instead: helm template shop CHART -f release-values.yaml | npx --no -- faultline check -',
     ],
     [
       'the chart of somebody else',
       [flux('redis', ''), REPOSITORY.replace('registry-1.docker.io/bitnamicharts', 'ghcr.io/groundhog2k/charts')],
-      'a.yaml:6: spec.chart.spec.chart: is the redis chart from groundhog2k, whose values are not supported; check its manifests instead: helm template RELEASE CHART -f VALUES | npx --no -- faultline check -',
+      "a.yaml:6: spec.chart.spec.chart: is the redis chart from groundhog2k, whose values are not supported; check its manifests instead: helm template shop oci://ghcr.io/groundhog2k/charts/redis --version '*' | npx --no -- faultline check -",
     ],
     [
       'another server',
@@ -196,7 +196,7 @@ describe('what is refused, at its place', () => {
     [
       'a template',
       ['apiVersion: v1\nkind: Service\nmetadata:\n  {{- include "labels" . | nindent 2 }}\n'],
-      "a.yaml:4: file: is a chart template; pass the chart's values or the output of 'helm template'",
+      "a.yaml:4: file: is a chart template; pass the chart's values, or check its manifests instead: helm template RELEASE CHART -f VALUES | npx --no -- faultline check -",
     ],
     ['values that are none', [flux('redis', '- 1\n')], 'a.yaml:7: values: must be a map of values'],
   ])('%s', (_what, texts, message) => expect(refusalOf(() => load(...texts))).toBe(message));

@@ -39,7 +39,7 @@ test('a file that the script writes can be included', () =>
 test('an error in a line that a script has written names the line of the script', () => {
   expect(() =>
     composed('redis:7.2', 'echo hz 20 > r.conf\n\necho replicaof $X >> r.conf\nredis-server r.conf'),
-  ).toThrow(/^c\.yaml:4: services\.a\.command: line 3 of the script: 'replicaof'/);
+  ).toThrow(/^c\.yaml:4: services\.a\.command: line 3 of the script: the server rejects 'replicaof'/);
   const text = `apiVersion: apps/v1
 kind: StatefulSet
 metadata: { name: r }
@@ -60,6 +60,6 @@ spec:
       volumes: [{ name: conf, emptyDir: {} }]
 `;
   expect(() => importDeployment([{ file: 'k.yaml', text }], noOtherFiles)).toThrow(
-    /^k\.yaml:12: initContainers\.init\.command: line 2 of the script: slaveof: 'replicaof PONG'/,
+    /^k\.yaml:12: initContainers\.init\.command: line 2 of the script: slaveof: the server rejects 'slaveof PONG'/,
   );
 });

@@ -1,0 +1,86 @@
+/**
+ * The command that renders a chart which is not supported, and checks its manifests.
+ *
+ * Source: Helm's documentation of `helm template`.
+ */
+import { ScenarioError } from '../../../engine/core/errors.ts';
+import { Said, type SaidValue, said } from '../../../engine/core/said.ts';
+import { FAULTLINE, quoteArgument } from '../../text/command.ts';
+import type { ReadText } from '../../topology/topology.ts';
+import { UNSUPPORTED_FORMAT } from '../formats.ts';
+import { besideFile } from '../placed.ts';
+import { textOrNull } from '../images/mounts.ts';
+import type { ReleasedChart } from './helmChart.ts';
+import type { DeploymentFile } from '../deployment/deploymentFile.ts';
+
+const renderWith = (words: readonly string[]): Said =>
+  said`check its manifests instead: ${`helm template ${words.map(quoteArgument).join(' ')} | ${FAULTLINE} check -`}`;
+
+/** For an error that does not know where the chart is. `withRenderCommand` completes it. */
+export const RENDER_IT: Said = renderWith(['RELEASE', 'CHART', '-f', 'VALUES']);
+
+/** For a chart that a controller installs. */
+export const renderRelease = (
+  release: string,
+  { name, repository, version }: ReleasedChart,
+  hasValues: boolean,
+): Said => {
+  // Argo CD names a registry without its scheme.
+  const [, scheme = 'oci', address] =
+    /^\s*(?:(https?|oci):\/\/(?:\S*@)?)?([\w-]+[.:][^\s?@]*?)\/*(?:\s|$)/.exec(repository) ?? [];
+  const url = `${scheme}://${address}`;
+  const isKnown = address !== undefined && !/\.git\b|^git(?:hub|lab)\.com/.test(address);
+  const command = renderWith([
+    release,
+    ...(isKnown ? (scheme === 'oci' ? [`${url}/${name}`] : [name, '--repo', url]) : ['CHART']),
+    ...(isKnown && version !== '' ? ['--version', version] : []),
+    ...(hasValues ? ['-f', 'release-values.yaml'] : []),
+  ]);
+  return hasValues ? said`save its values as release-values.yaml, and ${command}` : command;
+};
+
+const has = (value: SaidValue, part: Said): boolean =>
+  value === part || (value instanceof Said && Object.values(value.values).some((one) => has(one, part)));
+
+const replaced = (whole: Said, part: Said, by: Said): Said => {
+  const inside = ([key, value]: [string, SaidValue]): [string, SaidValue] => [
+    key,
+    value instanceof Said ? replaced(value, part, by) : value,
+  ];
+  return whole === part ? by : new Said(whole.code, Object.fromEntries(Object.entries(whole.values).map(inside)));
+};
+
+/** The error of an import, with the command for these files of a chart if it calls for one. */
+export const withRenderCommand = (
+  error: ScenarioError,
+  files: readonly DeploymentFile[],
+  read: ReadText,
+): ScenarioError => {
+  const { said: message } = error;
+  const isDescription = files.some(({ file }) => /(?:^|\/)Chart\.yaml$/.test(file));
+  if (!isDescription && !has(message, RENDER_IT) && !has(message, UNSUPPORTED_FORMAT)) return error;
+  const values = files.filter(({ text }) => !/^apiVersion:/m.test(text)).map(({ file }) => file);
+  const flags = (own: string): readonly string[] => values.flatMap((file) => (file === own ? [] : ['-f', file]));
+  for (const path of ['', '../', '../../'].flatMap((up) =>
+    files.map(({ file }) => besideFile(file, `${up}Chart.yaml`)),
+  )) {
+    const text = textOrNull(path, read);
+    if (text === null) continue;
+    // Helm reads a path without a leading dot as the name of a repository, if there is no such folder.
+    const folder = (/^(?:\.\.\/|\/|[A-Za-z]:)/.test(path) ? path : `./${path}`).replace(/\/Chart\.yaml$/, '');
+    const command = renderWith([
+      /^name:\s*["']?([a-z0-9][a-z0-9-]{0,40})["']?\s*$/m.exec(text)?.[1] ?? 'redis',
+      folder,
+      ...(/^dependencies:/m.test(text) ? ['--dependency-update'] : []),
+      ...flags(besideFile(path, 'values.yaml')),
+    ]);
+    return new ScenarioError(
+      message instanceof Said && has(message, RENDER_IT)
+        ? replaced(message, RENDER_IT, command)
+        : said`${path}: describes a chart; ${command}`,
+    );
+  }
+  return message instanceof Said && has(message, RENDER_IT) && values.length > 0
+    ? new ScenarioError(replaced(message, RENDER_IT, renderWith(['RELEASE', 'CHART', ...flags('')])))
+    : error;
+};

@@ -1,0 +1,42 @@
+/**
+ * Whether a proxy that is not modelled may stand between clients and Redis.
+ *
+ * Always holds: a proxy whose configuration is known, and has nothing but HTTP, does not.
+ * Source: the documentation of nginx ("ngx_stream_core_module"), Traefik ("TCP routers") and Envoy ("Network filters").
+ */
+import { type YamlValue, entryAt, wordsIn } from '../yamlTree.ts';
+
+const OF_REDIS = /twemproxy|nutcracker|predixy|codis|camellia/;
+const GENERAL = /haproxy|envoy|nginx|traefik/;
+const REDIS = /redis|valkey|sentinel|6379|\bstream/i;
+/** What makes one of them forward plain TCP. */
+const FORWARDS_TCP = /\bstream\s*\{|^\s*\[?tcp[:.\]]|\btraefik\.tcp\.|\b(?:tcp|redis)_proxy\b|\bmode\s+tcp\b|6379\b/m;
+/** The keys of a container that say where it listens. */
+const LISTENING: readonly string[] = ['image', 'ports', 'expose', 'command', 'entrypoint', 'args'];
+
+/** Whether a mount at this path may configure more than HTTP. nginx includes its directories of sites within `http`. */
+export const mayConfigureProxy = (target: string): boolean =>
+  !/\/nginx\/(?:conf\.d|sites-\w+)(?:\/|$)|\/(?:certs?|ssl|html|www|logs?)(?:\/|$)|\.(?:sock|pem|crt|key)$/.test(
+    target,
+  );
+
+/**
+ * `definition`: what the deployment file has for the container. `configurations`: the texts that may configure it, with
+ * null for one that cannot be read.
+ */
+export const mayProxyRedis = (
+  image: string,
+  definition: YamlValue,
+  configurations: () => readonly (string | null)[] = () => (entryAt(definition, 'volumeMounts') === null ? [] : [null]),
+): boolean => {
+  const name = image.replace(/.*\//, '').replace(/[:@].*/, '');
+  if (name.includes('exporter')) return false;
+  if (!GENERAL.test(name)) return OF_REDIS.test(name);
+  if (LISTENING.some((key) => REDIS.test(wordsIn(entryAt(definition, key)?.value)))) return true;
+  const texts = configurations();
+  if (texts.some((text) => FORWARDS_TCP.test(text?.replace(/^\s*#.*/gm, '') ?? ''))) return true;
+  if (!/nginx|traefik/.test(name)) return texts.length === 0 || texts.includes(null);
+  // Web servers mostly serve something else. An image of another name may have its configuration built in.
+  const isKnown = !texts.includes(null) && /^(?:nginx(?:-unprivileged)?|traefik)$/.test(name);
+  return !isKnown && REDIS.test(wordsIn(definition, 'networks'));
+};
