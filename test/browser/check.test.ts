@@ -194,4 +194,23 @@ describeInChromium('the report of a check', () => {
       server.close();
     }
   });
+
+  test('a deployment that cannot start is a result, also after a reload', async () => {
+    const server = await servePage();
+    const browser = await launchChromium();
+    try {
+      const page = await (await browser.newContext({ locale: 'en-GB' })).newPage();
+      const result = /cannot start: compose\.yaml:13[^]*Can't resolve instance hostname[^]*resolve-hostnames yes/;
+      await page.goto(server.address);
+      await page.click('.way[data-way=test]');
+      await page.setInputFiles('#deployment', 'test/gate/ordinary/cannot-start/compose.yaml');
+      expect(await page.textContent('#check .answers')).toMatch(result);
+      expect(await violations(page)).toEqual([]);
+      await page.reload();
+      expect(await page.textContent('#check .answers')).toMatch(result);
+    } finally {
+      await browser.close();
+      server.close();
+    }
+  });
 });

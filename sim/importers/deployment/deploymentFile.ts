@@ -47,9 +47,12 @@ export const noOtherFiles: ReadText = (file) => {
   throw new ScenarioError(said`${file}: cannot be read in this environment`);
 };
 
+/** Characters of a file in which its first line of content is looked for. */
+const HEAD_MAX = 1_048_576;
+
 /** `yaml`: Docker Compose or values of a chart; `conf`: redis.conf or sentinel.conf; `nodes`: nodes.conf; `proxy`: haproxy.cfg. */
 export const deploymentKind = ({ file, text }: DeploymentFile): DeploymentKind => {
-  const [first = ''] = /^(?!\s*(?:#|$)).*$/m.exec(withoutPrompts(text)) ?? [];
+  const [first = ''] = /^(?!\s*(?:#|$)).*$/m.exec(withoutPrompts(text.slice(0, HEAD_MAX))) ?? [];
   if (/^(?:[0-9a-f]{40} \S*:\d+(?:@\d+\S*)? \S*(?:master|slave|noaddr|handshake)|vars currentEpoch )/.test(first))
     return 'nodes';
   if (/^\s*(?:---|%YAML|[{[]|-\s|[^\s:"']+\s*:(?:\s|$)|"[^"]*"\s*:|'[^']*'\s*:)/.test(first)) return 'yaml';

@@ -57,7 +57,7 @@ export const withRenderCommand = (
   read: ReadText,
 ): ScenarioError => {
   const { said: message } = error;
-  const isDescription = files.some(({ file }) => /(?:^|\/)Chart\.yaml$/.test(file));
+  const isDescription = files.every(({ file }) => /(?:^|\/)Chart\.yaml$/.test(file));
   if (!isDescription && !has(message, RENDER_IT) && !has(message, UNSUPPORTED_FORMAT)) return error;
   const values = files.filter(({ text }) => !/^apiVersion:/m.test(text)).map(({ file }) => file);
   const flags = (own: string): readonly string[] => values.flatMap((file) => (file === own ? [] : ['-f', file]));
