@@ -83,7 +83,7 @@ export interface LedgerReport {
   readonly acknowledged: number;
   /** Number of those that are present at the end. */
   readonly survived: number;
-  /** Number of those that a later write replaced. */
+  /** Number of those that a later write replaced, or whose keys expired before they could be lost. */
   readonly superseded: number;
   /** Number of those that were lost: the sum of `permitted` and `bugs`. */
   readonly lost: number;

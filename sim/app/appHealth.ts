@@ -44,6 +44,8 @@ export interface AppActivity {
   readonly silences: readonly (readonly [from: number, to: number])[];
   /** Of its own commands that succeeded; those of its client library do not count. */
   readonly firstServedMs: number | null;
+  /** For each server: from its first WAIT or WAITAOF to the first that counted enough replicas. */
+  readonly firstWaits: readonly { readonly fromMs: number; readonly toMs: number | null }[];
   readonly lastServedMs: number | null;
   /** Whether the last of them waited for over a second. */
   readonly isLastLate: boolean;
@@ -87,6 +89,7 @@ export class AppHealth {
   private readonly writtenTo = new Set<string>();
   /** When the last good answer came. */
   private workedAt = 0;
+  private readonly firstWaits: Map<string | null, AppActivity['firstWaits'][number]> = new Map();
   private firstServedAt: number | null = null;
   private lastServedAt: number | null = null;
   private isLastLate = false;
@@ -116,6 +119,7 @@ export class AppHealth {
     return {
       outage: this.outage,
       late: this.late,
+      firstWaits: [...this.firstWaits.values()],
       idleSinceMs: isIdle ? inMs(Math.max(this.lastOverAt, calls.lastSettledAt)) : null,
       unheardMs: this.unheardMs,
       works: [
@@ -204,6 +208,14 @@ export class AppHealth {
     if (isFailure && !isBlocking) this.fails(sentAt, sent, server, error);
     if (isBlocking ? !ORDINARY_ERROR.test(error) : isFailure && UNAVAILABLE.test(error))
       this.works.failed(sent, isBlocking ? this.place.now() : sentAt, error);
+  }
+
+  /** Call it when a command is sent, and again with the last value of its reply. */
+  awaitsReplicas({ name, argv, sentAt, connection: { server } }: Sent, counted?: unknown): void {
+    if (name !== 'wait' && name !== 'waitaof') return;
+    const { fromMs, toMs } = this.firstWaits.get(server) ?? { fromMs: sentAt / MICROS_PER_MS, toMs: null };
+    const isEnough = typeof counted === 'number' && counted >= Number(argv.at(-2));
+    this.firstWaits.set(server, { fromMs, toMs: toMs ?? (isEnough ? this.place.now() / MICROS_PER_MS : null) });
   }
 
   served(sent: Sent): void {

@@ -225,6 +225,7 @@ export class AppTraffic implements Requests {
     this.commands++;
     this.commandNames.add(name);
     uses.sent(sent);
+    this.health.awaitsReplicas(sent);
     this.health.works.sent(sent);
     if (sent.isBlocking)
       this.health.waits.begin(sent, subjectOf(sent), connection, { name, keys: blockedKeys(name, argv) });
@@ -265,6 +266,7 @@ export class AppTraffic implements Requests {
     // A server that will refuse the EXEC still queues its commands.
     if (sent.transaction === 'queued') return;
     health.served(sent);
+    health.awaitsReplicas(sent, itemsOf(reply).at(-1) ?? reply);
     // The library discards the reply to a call that has timed out.
     if (sent.call?.hasFailed === true) return;
     // A library sends UNWATCH and DISCARD to clean up after a failure.

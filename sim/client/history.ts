@@ -36,6 +36,8 @@ export interface Operation {
   completedBy: CauseId;
   /** The reply to WAIT, or `null` if there is none. */
   acknowledgedBy: number | null;
+  /** When the reply to WAIT arrived. */
+  waitedAt?: Micros;
   /** Present after a reply to WAITAOF: whether it counted the primary's own AOF. */
   isOnDisk?: boolean;
 }

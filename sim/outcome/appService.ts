@@ -14,7 +14,7 @@ import { declaredOf, whyUnmatched } from './declaredWork.ts';
 import { type Ended, witnessOf } from './evidence.ts';
 import { ObservedWork } from './observedWork.ts';
 import { type Span, measured, notMeasured } from './outcome.ts';
-import { attemptsOf, serviceOf, spansOf } from './services.ts';
+import { attemptsOf, firstSyncsOf, serviceOf, spansOf } from './services.ts';
 import {
   type Attempt,
   LATE_MS,
@@ -67,8 +67,12 @@ const servedBy = (
   operations: readonly Operation[],
 ): Service & { readonly unserved: readonly Span[] } => {
   const skipped = app.skipped.map(inMs);
-  const firstServedMs = app.activity().firstServedMs ?? undefined;
-  const unserved = without(after(unionOf(spans), Math.min(ended.firstStepMs, firstServedMs ?? 0)), skipped);
+  const activity = app.activity();
+  const firstServedMs = activity.firstServedMs ?? undefined;
+  const unserved = without(after(unionOf(spans), Math.min(ended.firstStepMs, firstServedMs ?? 0)), [
+    ...skipped,
+    ...firstSyncsOf(ended, activity.firstWaits),
+  ]);
   const shards = attemptsOf(
     witnessOf(ended),
     operations.filter(({ outcome }) => outcome === 'ok'),

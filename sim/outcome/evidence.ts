@@ -42,7 +42,7 @@ export const acknowledgedWrites = (
   if (lostWrites.length === 0) return [];
   const lost = new Map(lostWrites.map((write) => [`${write.client} ${write.operation}`, write]));
   return history.operations
-    .filter(({ outcome }) => outcome === 'ok')
+    .filter((operation) => operation.outcome === 'ok' && !observers.ledger.expired.has(operation))
     .map((operation) => ({
       client: operation.client,
       sentMs: operation.invokedAt / MICROS_PER_MS,

@@ -4,13 +4,13 @@
  */
 import type { Bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
-import type { History, Operation } from '../client/history.ts';
+import { type History, type Operation, isWaited } from '../client/history.ts';
 import { type Outage, PROBE_PERIOD_MS, type ProbeRecord } from '../client/probe.ts';
 import { groupBy } from '../groupBy.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import type { AvailabilityEvidence, ClientService, Service, ZonedService } from './availability.ts';
 import type { Span } from './outcome.ts';
-import { type Attempt, LATE_MS, after, discardedSpans, outagesOf, unionOf } from './spans.ts';
+import { type Attempt, LATE_MS, after, discardedSpans, outagesOf, unionOf, without } from './spans.ts';
 
 export interface Witness {
   readonly history: History;
@@ -122,6 +122,34 @@ const startedMs = ({ probes }: Witness, firstSentMs: number, firstServedMs: numb
   return probes.length > 0 && firstServedMs - dueMs > START_MS_MAX ? dueMs : firstServedMs;
 };
 
+/** A first sync is over by then: by default, a primary delays it for 5 s. */
+const FIRST_SYNC_MS_MAX = 10_000;
+
+/**
+ * The time in which WAIT held a client up because the replicas were still starting. `firstWaits`: for each shard, from
+ * its first WAIT to the first that counted enough replicas. A wait that never ends, or only by the plan, is an outage.
+ */
+export const firstSyncsOf = (
+  { firstStepMs }: Pick<Witness, 'firstStepMs'>,
+  firstWaits: readonly Span[],
+): readonly Span[] =>
+  firstWaits.flatMap(({ fromMs, toMs }) => {
+    const endMs = toMs ?? Infinity;
+    const isStart = endMs < firstStepMs || firstStepMs <= FIRST_SYNC_MS_MAX;
+    if (!isStart || fromMs >= firstStepMs || endMs - fromMs < PROBE_PERIOD_MS) return [];
+    // The commands that have queued up behind it are answered next.
+    return [{ fromMs, toMs: Math.min(firstStepMs, endMs + LATE_MS) }];
+  });
+
+const firstWaitsOf = (witness: Witness, operations: readonly Operation[]): readonly Span[] =>
+  groupBy(
+    operations.filter(({ waitReplicas }) => waitReplicas > 0),
+    ({ key }) => witness.shardOf(key),
+  ).map((shard) => {
+    const at = shard.find(isWaited)?.waitedAt;
+    return { fromMs: shard[0].invokedAt / MICROS_PER_MS, toMs: at === undefined ? null : at / MICROS_PER_MS };
+  });
+
 /** The built-in and custom clients whose writes the ledger follows. */
 const clientServices = (witness: Witness): readonly ClientService[] => {
   const { history, workload } = witness;
@@ -134,20 +162,25 @@ const clientServices = (witness: Witness): readonly ClientService[] => {
       const [{ client, invokedAt }] = operations;
       const shards = attemptsOf(witness, operations);
       const [fromMs, toMs] = [invokedAt / MICROS_PER_MS, (operations.at(-1)?.invokedAt ?? 0) / MICROS_PER_MS];
+      // A client that is stuck behind a WAIT sends nothing more, but is still unserved.
+      const isStuck = operations.some(({ outcome, waitReplicas }) => outcome === 'pending' && waitReplicas > 0);
       const first = operations.find(({ outcome }) => outcome === 'ok')?.completedAt ?? null;
       const spec = workload.clients.find(({ name }) => name === client);
       return {
         zone: spec?.zone ?? '',
         untilMs: spec?.untilMs,
         fromMs,
-        toMs,
+        toMs: isStuck ? witness.endMs : toMs,
         hasMetReplica: 'READONLY' in (history.clients.get(client)?.errors.report() ?? {}),
         hasOwnAddress: spec?.server !== undefined && workload.probes.every(({ server }) => server !== spec.server),
         resolutionMs: (toMs - fromMs) / Math.min(...shards.map(({ length }) => length)),
         ...serviceOf(
           witness,
           client,
-          shards.flatMap((attempts) => outagesOf(attempts)),
+          without(
+            shards.flatMap((attempts) => outagesOf(attempts)),
+            firstSyncsOf(witness, firstWaitsOf(witness, operations)),
+          ),
           shards,
           first === null ? undefined : startedMs(witness, fromMs, first / MICROS_PER_MS),
         ),

@@ -234,6 +234,10 @@ const succession = (
 ): { readonly code: StepCode; readonly facts: readonly StepFact[] } => {
   const isPrimaryAt = (ms: number): boolean => course.roleAt(old, ms)?.isPrimary === true;
   if (!isPrimaryAt(atMs) || !isPrimaryAt(atMs + ORDER_MS)) return { code: 'promoted', facts: [] };
+  // With a new ID, it is no longer the node that had the slots.
+  const endedMs = course.all('ended').findLast((one) => one.node === old && one.atMs <= atMs)?.atMs ?? Infinity;
+  if (course.all('newId').some((one) => one.node === old && one.atMs >= endedMs && one.atMs <= atMs))
+    return { code: 'promoted', facts: [] };
   const rival: StepFact = { is: 'primary', node: old };
   if (course.isPaused(old, atMs)) return { code: 'promoted.paused', facts: [rival, { is: 'paused', node: old }] };
   if (course.isCluster) return { code: 'promoted.rival.slots', facts: [rival, { is: 'sameSlots', node, other: old }] };

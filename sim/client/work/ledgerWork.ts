@@ -66,7 +66,9 @@ class LedgerErrand implements Errand {
         (reply) => {
           const [own, replicas] = Array.isArray(reply) ? (reply as readonly Reply[]) : [null, reply];
           if (own !== null) this.operation.isOnDisk = own === 1;
-          if (typeof replicas === 'number') this.worker.recorder.history.waited(this.operation, replicas);
+          if (typeof replicas !== 'number') return;
+          this.operation.waitedAt = micros(this.worker.recorder.now());
+          this.worker.recorder.history.waited(this.operation, replicas);
         },
       );
     }

@@ -4,13 +4,7 @@
  */
 import type { Sentence } from '../../../engine/core/said.ts';
 import type { Place, Placed } from '../placed.ts';
-import type {
-  ConfigFileKeeping,
-  Entrypoint,
-  ProcessSpec,
-  DataDirectory,
-  ProcessSpec,
-} from '../../topology/topology.ts';
+import type { ConfigFileKeeping, Entrypoint, ProcessSpec, DataDirectory } from '../../topology/topology.ts';
 
 export type Directives = ProcessSpec['directives'];
 

@@ -3,6 +3,8 @@
  * what became of it.
  *
  *     acknowledged = survived + superseded + lost + unknown        lost = permitted + bugs
+ *
+ * A write whose key had expired before its history was given up counts as superseded.
  */
 import type { Bytes, CauseId, Micros, Note, WriteNote } from '../../../engine/index.ts';
 import { lower } from '../../../engine/index.ts';
@@ -12,6 +14,7 @@ import { phrase } from '../../text/phrase.ts';
 import type { Doubt, FinalState } from '../check.ts';
 import { doubted } from './doubt.ts';
 import { type Eviction, Evictions } from './evictions.ts';
+import { Expiries } from './expiries.ts';
 import { type Defects } from '../excuses/defects.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import { KeyMoves, type Way } from './keyMoves.ts';
@@ -72,6 +75,9 @@ export class Ledger {
   readonly commands: PlanCommands;
   /** Whether a node has `replica-read-only no`. It then acknowledges writes that enter no history. */
   readonly hasWritableReplicas: boolean;
+  /** The writes that `report` would have counted as lost, had their keys not expired first. */
+  readonly expired: Set<Operation> = new Set();
+  private readonly expiries: Expiries;
   private readonly defects: Defects;
   private readonly history: History;
   private readonly tree: HistoryTree;
@@ -96,6 +102,7 @@ export class Ledger {
     this.views = views;
     this.positions = new PositionLog();
     this.evictions = new Evictions(tree);
+    this.expiries = new Expiries(tree);
     this.moves = new KeyMoves(tree, this.evictions);
     this.commands = new PlanCommands(this.moves);
     history.onCompleted((operation) => {
@@ -188,6 +195,7 @@ export class Ledger {
     };
     const waited = { acknowledged: 0, lost: 0 };
     const lostWrites: LostWrite[] = [];
+    this.expired.clear();
     for (const operation of this.history.operations) {
       const survives = survivors.has(operation);
       if (operation.outcome !== 'ok') {
@@ -209,6 +217,11 @@ export class Ledger {
         counts.superseded++;
       else {
         const lost = this.lostWrite(operation, removal, state, doubts);
+        if (lost.permitted && this.hadExpired(operation, lost)) {
+          this.expired.add(operation);
+          counts.superseded++;
+          continue;
+        }
         counts.lost++;
         if (isWaited(operation)) waited.lost++;
         if (lost.permitted) counts.permitted++;
@@ -217,6 +230,34 @@ export class Ledger {
       }
     }
     return { ...counts, waited, lostWrites };
+  }
+
+  /** Whether its keys expired before the last primary that had the write lost it, or was replaced by one without it. */
+  private hadExpired(operation: Operation, { chain }: LostWrite): boolean {
+    const [expiresAt, write] = [this.expiries.of(operation), this.write(operation)];
+    if (expiresAt === Infinity || write === undefined) return false;
+    const hasServed = (view: NodeView, untilMs: number): boolean =>
+      view === write.executedBy ||
+      this.moves.edgesOf(operation.key).some(({ kind, node }) => kind === 'arrived' && node === view) ||
+      this.positions
+        .changes(view)
+        .some(
+          ({ what, at }) =>
+            what.kind === 'history' &&
+            what.reason === 'promotion' &&
+            at > write.executedAt &&
+            at / MICROS_PER_MS < untilMs,
+        );
+    const later = chain.filter(({ atMs }) => atMs > expiresAt / MICROS_PER_MS);
+    return (
+      chain.every(
+        (step) => step.ruleId !== 'rule.moveForgotten' && (step.fate !== 'promoted' || later.includes(step)),
+      ) &&
+      later.some(
+        ({ node, atMs, fate }) =>
+          fate !== 'promoted' && this.views.some((view) => view.name === node && hasServed(view, atMs)),
+      )
+    );
   }
 
   /** Whether every server is up and has loaded its data, and none has the write. It is lost then, even if none serves. */
@@ -323,6 +364,10 @@ export class Ledger {
   executed(view: NodeView, note: WriteNote, cause: CauseId, now: Micros): void {
     const { id, offset } = note;
     const operation = this.ofApplication(note, cause) ?? this.byToken(view, note, cause, now);
+    // A built-in client's write has a time to live only if it has options.
+    const mayExpire =
+      operation === null ? note.address === this.commands.sender : operation.kind === 'command' || note.argv.length > 3;
+    if (mayExpire) this.expiries.note(view, note, operation, now);
     if (operation === null) {
       this.commands.note(view, note, cause, now);
       return;

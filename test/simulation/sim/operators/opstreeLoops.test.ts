@@ -82,6 +82,7 @@ describe('a RedisCluster', () => {
   test('is not repaired once a pod has lost nodes.conf', () => {
     const report = run(cluster(false), [step(20, 'deletePod', 'a-follower-1')], 100);
     expect(did(report, 'wait').at(-1)).toBe('waits: a-leader-0 lists 7 nodes instead of 6');
-    expect(roles(report)['a-follower-1']).toBe('primary');
+    // It claims the slots of the keys on its volume, and replicates from the primary to which it loses them.
+    expect(roles(report)['a-follower-1']).toBe('a-leader-1');
   });
 });

@@ -46,7 +46,7 @@ test('in pods', () => {
   );
   expect(edited(PODS, { kind: 'quorum', quorum: 2 })).toBe(PODS.replace('6379 1', '6379 2'));
   expect(edited(PODS, { kind: 'downAfter', ms: 5000 })).toBe(PODS.replace('60000', '5000'));
-  expect(edited(PODS, { kind: 'volume' })).toBeNull();
+  expect(edited(PODS, { kind: 'volume' })).toContain('persistentVolumeClaim: { claimName: cache-data }');
 });
 
 describe('in a set of pods with a sentinel each', () => {
