@@ -9,6 +9,7 @@ import type { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND, PER_CENT } from '../../engine/core/units.ts';
 import type { Pod, PodUpdate } from '../topology/platform.ts';
+import type { MachineSpec } from '../topology/topology.ts';
 import { omitted } from './omitted.ts';
 import { SECONDS_MAX } from './ownProbes.ts';
 
@@ -77,6 +78,21 @@ export const readUpdate = (reader: UpdateReader, set: UpdatedSet): Pick<Pod, 'up
     ...(isDeployment && !NODE_LOCAL.test(set.storageClass ?? '') ? { inDeployment: true } : {}),
   };
 };
+
+/** The `podManagementPolicy` of a manifest. It makes no difference to a single pod. */
+export const readOrder = (reader: UpdateReader, kind: string, replicas: number): Pick<Pod, 'isOrdered'> =>
+  kind === 'StatefulSet' && replicas > 1 && reader.text('spec.podManagementPolicy', '') !== 'Parallel'
+    ? { isOrdered: true }
+    : {};
+
+/** The same for all StatefulSets of a chart. */
+export const withOrder = (machines: readonly MachineSpec[], isOrdered: boolean): readonly MachineSpec[] =>
+  machines.map((machine) => {
+    if (machine.pod === undefined || machine.pod.inDeployment === true) return machine;
+    const { isOrdered: _before, ...pod } = machine.pod;
+    const hasPeers = machines.some((other) => other !== machine && other.pod?.set === pod.set);
+    return { ...machine, pod: isOrdered && hasPeers ? { ...pod, isOrdered } : pod };
+  });
 
 /** A number of pods or a percentage of them. */
 const amountOf = (

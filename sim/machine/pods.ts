@@ -344,12 +344,23 @@ export class Pods {
     const starting = machine.processes.filter(({ isStoppedByHand }) => !isStoppedByHand);
     return this.remove(machine, (member) =>
       gone((started) =>
-        this.after(startMs, () => {
-          this.create(member, starting);
-          started();
-        }),
+        this.when(
+          () => this.hasTurn(member),
+          LOOK_EVERY_MS,
+          () =>
+            this.after(startMs, () => {
+              this.create(member, starting);
+              started();
+            }),
+        ),
       ),
     );
+  }
+
+  /** With `OrderedReady`, a StatefulSet creates a missing pod only while all pods before it are ready. */
+  private hasTurn(member: Member): boolean {
+    const set = member.spec.pod?.isOrdered === true ? this.inSet(member.spec.pod.set) : [];
+    return set.slice(0, set.indexOf(member)).every((one) => one.isSpare || this.seemsReady(one));
   }
 
   /**

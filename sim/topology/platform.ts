@@ -182,6 +182,8 @@ export interface Pod {
   readonly update?: PodUpdate;
   /** Whether its set is a Deployment, which replaces an evicted pod without waiting for the pod's node. */
   readonly inDeployment?: boolean;
+  /** Whether it is created again only once all earlier pods of its set are ready (`podManagementPolicy: OrderedReady`). */
+  readonly isOrdered?: boolean;
   /** How long the pod stays on a lost node before it is evicted (`tolerationSeconds`). Default: five minutes. */
   readonly toleratesMs?: number;
 }

@@ -155,6 +155,7 @@ export const POD: ObjectField = object<Pod>('Pod', 'makes the machine a Kubernet
   isPinned: flag('it can run only on its host, so check does not drain its node'),
   isSpare: flag('it does not exist until its set is scaled up'),
   update: UPDATE,
+  isOrdered: flag('it is created again only once all earlier pods of its set are ready (`OrderedReady`)'),
   inDeployment: flag('its set is a Deployment, which replaces a pod that is evicted from a lost node'),
   toleratesMs: whole('ms', 'how long it stays on a lost node before it is evicted (default: 300000)', {
     max: TOLERATES_MS_MAX,

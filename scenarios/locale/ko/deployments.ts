@@ -505,6 +505,14 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '컨테이너는 각각 따로 장애를 겪고, check는 컨테이너가 공유하는 Docker 호스트의 장애도 실행합니다. faultline.machine, faultline.zone 레이블이나 --place, --spread로 나눠 배치할 수 있습니다',
   'the data directory is read-only, so Redis cannot write its files and may not start; in the simulation, it is writable':
     '데이터 디렉터리가 읽기 전용이라 Redis가 파일을 쓸 수 없고 시작하지 못할 수 있습니다. 여기서는 쓸 수 있습니다',
+  "the data directory is in the host's memory, so a power loss empties it; in the simulation, it is on a disk":
+    '데이터 디렉터리가 호스트의 메모리에 있어 전원이 꺼지면 비워집니다. 시뮬레이션에서는 디스크에 있습니다',
+  'the data directory is on an inline CSI volume, which only some drivers keep; in the simulation, it is lost with its pod':
+    '데이터 디렉터리가 인라인 CSI 볼륨에 있으며, 일부 드라이버만 이 볼륨을 보존합니다. 시뮬레이션에서는 파드와 함께 사라집니다',
+  'adds the proxy of a service mesh to each pod, which is not modelled':
+    '각 파드에 서비스 메시의 프록시를 추가하지만, 이 프록시는 모델링하지 않습니다',
+  'no server listens on port {0}, so this probe may always fail; in the simulation, it succeeds':
+    '{0} 포트에서 연결을 받는 서버가 없어 이 프로브는 항상 실패할 수 있습니다. 시뮬레이션에서는 성공합니다',
   'the data directory is in memory, so a power loss or a restart can empty it; in the simulation, only a new container or pod does':
     '데이터 디렉터리가 메모리에 있어 전원이 끊기거나 재시작하면 비워질 수 있습니다. 여기서는 컨테이너나 파드를 새로 만들 때만 비워집니다',
   '{0}: assuming that the image {1} declares no volume, so a new container starts empty; Redis up to 7.4 and some older tags of Redis 8 and Valkey declare one at /data':

@@ -7,6 +7,9 @@ import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { KUBERNETES_DELAYS } from '../../topology/platform.ts';
 import type { Topology } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
+import type { Place } from '../placed.ts';
+import { withOrder } from '../podUpdate.ts';
+import { warnOfMesh, warnOfProbePorts } from '../unread/podSurroundings.ts';
 import { unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
 import { told, recording } from '../warnings.ts';
 import { chartNotes, namingOf } from './chartNaming.ts';
@@ -17,6 +20,7 @@ import { clusterPods } from './helmCluster.ts';
 import { HelmReader } from './helmReader.ts';
 import { replicatedPods } from './helmReplication.ts';
 import { sentinelPods } from './helmSentinels.ts';
+import { hasOrderedPods, warnOfSharedClaims } from './helmSets.ts';
 import { defaultsOf, knownChart } from './knownCharts.ts';
 import { olderPods } from './olderPods.ts';
 import { valkeyPods } from './valkeyPods.ts';
@@ -63,13 +67,17 @@ const deployChart = (reader: HelmReader, chart: Chart, tag: string, versions: Im
   const version = versions.of({ product: chart.product, tag: reader.text('image.tag', '') || tag });
   const secured = reader.boolean('tls.enabled', false) ? processes.map(withTls) : processes;
   const notes = [...versions.notes, ...(versions.isEarlier ? [] : chartNotes(reader, chart))];
-  warnOfUnread(unreadIn(chart.place.root, 'chart'), pods.machines.length > 1, ({ key }, message) =>
-    reader.warn(key, message),
-  );
+  const warn = ({ key }: Place, message: Sentence): void => reader.warn(key, message);
+  const machines = withOrder(pods.machines, hasOrderedPods(reader, chart) && !versions.isEarlier);
+  warnOfSharedClaims(reader, chart, processes.filter(({ kind }) => kind === 'redis').length);
+  warnOfProbePorts(chart.place.root, secured, warn);
+  warnOfMesh(chart.place.root, warn);
+  warnOfUnread(unreadIn(chart.place.root, 'chart'), machines.length > 1, warn);
   return {
     name: reader.file,
     ...namingOf(chart),
     ...pods,
+    machines,
     processes: secured.map((process) => ({
       ...process,
       isContainer: true,

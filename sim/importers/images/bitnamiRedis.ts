@@ -33,7 +33,7 @@ import {
   withoutPassword,
 } from './bitnamiVariables.ts';
 import type { AskedSentinel, DataContainer, Directives } from './containers.ts';
-import { bitnamiData, dataFilesOf, storageOf } from './dataDirectory.ts';
+import { bitnamiData, storageOf } from './dataDirectory.ts';
 
 type Role = DataContainer['role'];
 
@@ -82,7 +82,7 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
   const { replaced, overrides } = readBitnamiConf(reader, service, read);
   const flags = [...flagLines(reader, given(variables, 'EXTRA_FLAGS')), ...flagLines(reader, commandFlags(service))];
   const storage = storageOf(service, (target) => DATA_DIRECTORY.test(target));
-  const data = { ...bitnamiData(reader, service, storage), dataFiles: dataFilesOf(storage) };
+  const data = bitnamiData(reader, service, storage);
   if (replaced !== null) {
     // At each start the image copies the mounted file over its own, and ignores the environment.
     const container = containerOfLines(reader, service, [...replaced, ...overrides, ...flags], {

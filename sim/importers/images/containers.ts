@@ -85,7 +85,7 @@ export interface SentinelContainer {
   configure(primaryHost: string, primaryPort: number): Directives;
 }
 
-export interface ClusterContainer extends Pick<ProcessSpec, 'nodesFileLostAt'> {
+export interface ClusterContainer extends Pick<ProcessSpec, 'nodesFileLostAt'>, Pick<DataContainer, 'dataFiles'> {
   readonly port: number;
   readonly password: Placed | null;
   readonly directives: Directives;

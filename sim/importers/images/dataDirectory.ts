@@ -6,6 +6,7 @@ import { type Said, said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { omitted } from '../omitted.ts';
+import type { DataContainer } from './containers.ts';
 import type { Mount } from './mounts.ts';
 import { besideFile } from '../placed.ts';
 import { isWithin } from '../../shell/shellFiles.ts';
@@ -52,8 +53,28 @@ export const keepsData = (reader: ComposeReader, service: ComposeService, storag
         said`the data directory is read-only, so Redis cannot write its files and may not start; in the simulation, it is writable`,
       ),
     );
-  if (mount?.isInMemory === true) reader.warn(mount.line, mount.key, IN_MEMORY);
+  const doubt = doubtAbout(mount);
+  if (mount !== undefined && doubt !== null) reader.warn(mount.line, mount.key, doubt);
   return outlivesContainer(service, storage);
+};
+
+/** Where Linux has a tmpfs. Desktops mount disks below two directories of `/run`. */
+const HOST_MEMORY = /^\/(?:dev\/shm|(?:var\/)?run(?!\/(?:media|desktop)\/))(?:\/|$)/;
+
+/** Why a mount may not last as it does in the simulation; null: it does. */
+const doubtAbout = (mount: Mount | undefined): Said | null => {
+  if (mount?.isInMemory === true) return IN_MEMORY;
+  if (HOST_MEMORY.test(mount?.hostPath ?? ''))
+    return omitted(
+      'storage',
+      said`the data directory is in the host's memory, so a power loss empties it; in the simulation, it is on a disk`,
+    );
+  return mount?.isInline === true
+    ? omitted(
+        'storage',
+        said`the data directory is on an inline CSI volume, which only some drivers keep; in the simulation, it is lost with its pod`,
+      )
+    : null;
 };
 
 /** Docker restarts the same container, but the kubelet makes a new one. */
@@ -68,7 +89,8 @@ export const bitnamiData = (
   reader: ComposeReader,
   service: ComposeService,
   storage: Storage,
-): Pick<ProcessSpec, 'persistentData' | 'dataDirectory'> => ({
+): Pick<DataContainer, 'persistentData' | 'dataDirectory' | 'dataFiles'> => ({
+  dataFiles: dataFilesOf(storage),
   persistentData: keepsData(reader, service, storage),
   ...(isLostAtRestart(service, storage) && {
     dataDirectory: { path: bitnamiDataPath(service), isLostAtRestart: true },
@@ -88,7 +110,7 @@ export const nodesFileOf = (
   const storage = storageAt(path);
   const { mount } = storage;
   const isWithData = mount === storageAt(base).mount && (mount !== undefined || isWithin(path, base));
-  if (isWithData || mount?.isInMemory === true || mount?.isReadOnly === true) return {};
+  if (isWithData || doubtAbout(mount) !== null || mount?.isReadOnly === true) return {};
   if (isLostAtRestart(service, storage)) return { nodesFileLostAt: 'restart' };
   return { nodesFileLostAt: outlivesContainer(service, storage) ? 'never' : 'replacement' };
 };
@@ -117,30 +139,29 @@ export const IN_MEMORY: Said = omitted(
 
 /** See `DataContainer.dataFiles`. `names`: whatever else decides the paths of the files. */
 export const dataFilesOf = ({ mount }: Storage, names: readonly string[] = []): string | null => {
-  const source = mount?.volume ?? mount?.hostPath?.replace(/^\.\/|\/$/g, '') ?? null;
+  if (mount?.sharedSource === null) return null;
+  const source = mount?.sharedSource ?? mount?.volume ?? mount?.hostPath?.replace(/^\.\/|\/$/g, '') ?? null;
   return source === null ? null : JSON.stringify([source, ...names]);
 };
 
-/** `writers`: the data nodes on one host. */
+/** `writers`: the data nodes on one host, or in pods. */
 export const warnOfSharedFiles = (
   reader: ComposeReader,
   writers: readonly { readonly service: ComposeService; readonly dataFiles?: string | null }[],
 ): void => {
   const groups = groupBy(
     writers.filter(({ dataFiles }) => typeof dataFiles === 'string'),
-    ({ service, dataFiles }) => `${reader.projectAt(service.line)} ${dataFiles}`,
+    ({ service, dataFiles }) => `${service.isPod === true ? '' : reader.projectAt(service.line)} ${dataFiles}`,
   );
   for (const group of groups) {
     const count = group.reduce((sum, { service }) => sum + service.replicas, 0);
-    const { line, path } = group[0].service;
-    if (count > 1)
-      reader.warn(
-        line,
-        `${path}.volumes`,
-        omitted(
-          'storage',
-          said`${count} servers write the same data files, so they can overwrite each other's; in the simulation, each has its own. Give each a separate volume`,
-        ),
-      );
+    const { line, path, isPod } = group[0].service;
+    if (count > 1) reader.warn(line, `${path}.${isPod === true ? 'volumeMounts' : 'volumes'}`, sharedFiles(count));
   }
 };
+
+export const sharedFiles = (count: number): Said =>
+  omitted(
+    'storage',
+    said`${count} servers write the same data files, so they can overwrite each other's; in the simulation, each has its own. Give each a separate volume`,
+  );

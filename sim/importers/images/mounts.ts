@@ -27,6 +27,10 @@ export interface Mount {
   readonly writer?: WrittenBy;
   /** The name of the Secret that it comes from, if that is not in the files. */
   readonly missingSecret?: string;
+  /** Identifies a pod's directory if other pods can mount it too; null: it is the pod's own. */
+  readonly sharedSource?: string | null;
+  /** It is an inline CSI volume, whose driver decides how long it lasts. */
+  readonly isInline?: boolean;
   /** The directory of a pod's volume that is mounted; missing or empty: all of it. */
   readonly subPath?: string;
   readonly line: number;

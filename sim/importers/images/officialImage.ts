@@ -189,6 +189,9 @@ const containerOf = (
   const unkept = persistentData
     ? {}
     : { dataDirectory: unkeptDirectory(service, storage, dataPath(service, checked, layout)) };
+  const names = ['dir', 'dbfilename', 'appenddirname', 'appendfilename'].map(
+    (name) => lastValue(checked, name)?.text ?? '',
+  );
   if (isCluster) {
     return {
       kind: 'cluster',
@@ -197,6 +200,7 @@ const containerOf = (
         password: wantedPassword(checked),
         persistentData,
         ...unkept,
+        dataFiles: dataFilesOf(storage, names),
         ...nodesFileOf(service, directivesOf(checked), dataPath(service, checked, layout), layout.volumes),
         configFile: keeping,
         directives: [...layout.first, ...directivesOf(checked)],
@@ -213,9 +217,6 @@ const containerOf = (
     persistentData,
     first: layout.first,
   });
-  const names = ['dir', 'dbfilename', 'appenddirname', 'appendfilename'].map(
-    (name) => lastValue(checked, name)?.text ?? '',
-  );
   return { kind: 'redis', redis: { ...redis, ...unkept, dataFiles: dataFilesOf(storage, names) } };
 };
 

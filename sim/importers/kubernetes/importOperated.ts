@@ -52,7 +52,7 @@ export const importOperated = (objects: Objects, versions: ImageVersions): Topol
   const version = versions.of({ product: knownImage(image)?.product ?? 'redis', tag });
   checkApplied(objects, first, version.version);
   const own = manifests.filter(({ group }) => group === first.group);
-  warnOfUnreadObjects(objects, own, 'manifest', processes.length > 1);
+  warnOfUnreadObjects(objects, own, 'manifest', processes.length > 1, () => processes);
   return {
     name: reader.file,
     ...pods,

@@ -21,10 +21,11 @@ import {
   isClusterNode,
 } from '../../topology/topology.ts';
 import type { ImageVersions } from '../imageVersions.ts';
-import { readUpdate, strategyAt } from '../podUpdate.ts';
+import { readOrder, readUpdate, strategyAt } from '../podUpdate.ts';
 import { warnOfUnreadObjects } from './unreadObjects.ts';
 import { told, routine } from '../warnings.ts';
 import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
+import { warnOfSharedFiles } from '../images/dataDirectory.ts';
 import { Installation } from '../images/installation.ts';
 import { podServiceHosts, serviceHosts } from './clusterServices.ts';
 import { runInitContainers } from './initContainers.ts';
@@ -87,7 +88,17 @@ export const importPods = (
   const specs = processes.map((process, index) => ofPod(reader, process, found[index] as PodNode, found));
   const pods = machines.map((machine) => machineOf(objects, machine, found, specs));
   const sets = new Set(found.map(({ workload }) => workload.manifest));
-  warnOfUnreadObjects(objects, [...sets], 'manifest', pods.length > 1);
+  warnOfUnreadObjects(objects, [...sets], 'manifest', pods.length > 1, (set) =>
+    specs.filter((_, index) => found[index]?.workload.manifest === set),
+  );
+  warnOfSharedFiles(
+    reader,
+    nodes.flatMap((node) =>
+      node.kind === 'sentinel'
+        ? []
+        : [{ service: node.service, ...(node.kind === 'cluster' ? node.cluster : node.redis) }],
+    ),
+  );
   return {
     name: reader.file,
     machines: pods,
@@ -235,6 +246,11 @@ const machineOf = (
   return {
     ...machine,
     ...hostOfPods(own.workload),
-    pod: { ...memberOf(objects, own.workload), ...update, ...(own.keepsAddress ? { keepsAddress: true } : {}) },
+    pod: {
+      ...memberOf(objects, own.workload),
+      ...update,
+      ...readOrder(fieldsOf(objects.reader, manifest), kind, replicas),
+      ...(own.keepsAddress ? { keepsAddress: true } : {}),
+    },
   };
 };

@@ -7,7 +7,7 @@ import { FILE_LINES } from '../compose/composeReader.ts';
 import { checkLines } from '../conf/checkLines.ts';
 import { readConf } from '../conf/redisConf.ts';
 import { type Placed, movedToLine } from '../placed.ts';
-import { readUpdate, strategyAt } from '../podUpdate.ts';
+import { readOrder, readUpdate, strategyAt } from '../podUpdate.ts';
 import { SECONDS_MAX, readProbe } from '../ownProbes.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { KUBE_OPERATOR_NAME, type KubeOperator, PONG_PROBE } from '../../topology/kubeOperator.ts';
@@ -138,7 +138,8 @@ export const setOf = (
       replicas,
       ...strategyAt('spec.kubernetesConfig.updateStrategy', 'spec.kubernetesConfig.minReadySeconds'),
     });
-  const member = { ...memberOf(objects, workload, { isApart, awayMax }), ...update };
+  const order = controller === undefined ? readOrder(fieldsOf(reader, manifest), serving.kind, replicas) : {};
+  const member = { ...memberOf(objects, workload, { isApart, awayMax }), ...update, ...order };
   const pods = podsOf(objects, { ...workload, manifest: serving }, first);
   return {
     workload,

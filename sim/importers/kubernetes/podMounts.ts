@@ -48,11 +48,9 @@ export const mountsOf = (
     ];
     const at: Placed = { line: item.line, key: `${path}.volumeMounts`, text: name };
     if (target === '') throw objects.reader.errorAt(at, said`volume has no target`);
-    const isReadOnly = textAt(item, 'readOnly') === 'true';
-    // A claim template takes precedence over a volume of the same name.
-    const volume = workload.claims.includes(name)
-      ? undefined
-      : itemsAt(workload.pod, 'volumes').find((one) => textAt(one, 'name') === name);
+    const volume = volumeOf(workload, name);
+    const sources = volume?.kind === 'map' ? [...volume.entries.values()].map(({ value }) => value) : [];
+    const isReadOnly = [item, ...sources].map((one) => textAt(one, 'readOnly')).includes('true');
     if (volume === undefined && !workload.claims.includes(name))
       throw objects.reader.errorAt(at, said`the pod has no volume named '${name}'`);
     const held = volume === undefined ? null : heldTexts(objects, volume, at, pod);
@@ -79,6 +77,8 @@ export const mountsOf = (
       target,
       volume: name,
       subPath,
+      sharedSource: sharedSourceOf(workload, item),
+      isInline: entryAt(volume, 'csi') !== null,
       isReadOnly,
       isTemporary: volume !== undefined && isOfPod(volume),
       line: item.line,
@@ -103,6 +103,29 @@ export const mountsOf = (
   return [...new Map(mounts.map((mount) => [mount.target, mount])).values()];
 };
 
+/** A claim template takes precedence over a volume of the same name. */
+const volumeOf = ({ claims, pod }: Workload, name: string): YamlValue | undefined =>
+  claims.includes(name) ? undefined : itemsAt(pod, 'volumes').find((one) => textAt(one, 'name') === name);
+
+/** The kinds of volumes that exist outside a pod, with the fields that name one. */
+const SHARED_VOLUMES: Readonly<Record<string, readonly string[]>> = {
+  persistentVolumeClaim: ['claimName'],
+  nfs: ['server', 'path'],
+  azureFile: ['secretName', 'shareName'],
+  azureDisk: ['diskURI'],
+  awsElasticBlockStore: ['volumeID'],
+  gcePersistentDisk: ['pdName'],
+};
+
+/** See `Mount.sharedSource`. `mount`: an item of `volumeMounts`. */
+export const sharedSourceOf = (workload: Workload, mount: YamlValue): string | null => {
+  const volume = volumeOf(workload, textAt(mount, 'name'));
+  const [kind, fields = []] = Object.entries(SHARED_VOLUMES).find(([key]) => entryAt(volume, key) !== null) ?? [];
+  if (volume === undefined || kind === undefined || entryAt(mount, 'subPathExpr') !== null) return null;
+  const parts = [kind, ...fields.map((field) => textAt(volume, kind, field)), textAt(mount, 'subPath')];
+  return `${parts.join('/')}/`.replaceAll(/\/+/g, '/');
+};
+
 const missingSecretOf = (objects: Objects, volume: YamlValue): string | undefined =>
   [
     textAt(volume, 'secret', 'secretName'),
@@ -110,7 +133,7 @@ const missingSecretOf = (objects: Objects, volume: YamlValue): string | undefine
   ].find((name) => name !== '' && objects.textsOf('Secret', name) === null);
 
 /** The kinds of volumes that end with their pod. */
-export const POD_VOLUMES: readonly string[] = ['emptyDir', 'ephemeral'];
+export const POD_VOLUMES: readonly string[] = ['emptyDir', 'ephemeral', 'csi'];
 
 const isOfPod = (volume: YamlValue): boolean => POD_VOLUMES.some((kind) => entryAt(volume, kind) !== null);
 

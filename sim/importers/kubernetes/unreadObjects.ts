@@ -1,10 +1,13 @@
 /** Names what an import has not read of the servers' manifests, and the objects beside them that it does not know. */
-import { said } from '../../../engine/core/said.ts';
+import { type Said, said } from '../../../engine/core/said.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
 import { serversIn } from './podServers.ts';
 import { SETS, isSelected, labelsIn } from './workloads.ts';
 import { omitted } from '../omitted.ts';
+import type { Place } from '../placed.ts';
+import type { ProcessSpec } from '../../topology/topology.ts';
+import { warnOfMesh, warnOfProbePorts } from '../unread/podSurroundings.ts';
 import { routine } from '../warnings.ts';
 import { type YamlValue, entryAt, itemsAt, markRead, textAt } from '../yamlTree.ts';
 import type { KeyFormat } from '../unread/keyTable.ts';
@@ -16,23 +19,31 @@ const USUAL =
 
 /** `own`: the objects that make the servers' pods. `hasPeers`: there are several servers. */
 export const warnOfUnreadObjects = (
-  { reader, manifests }: Objects,
+  { reader, manifests, namespace }: Objects,
   own: readonly Manifest[],
   format: KeyFormat,
   hasPeers: boolean,
+  serversOf: (own: Manifest) => readonly ProcessSpec[],
 ): void => {
   const labels = own.map(({ tree }) => labelsIn(entryAt(templateOf(tree), 'metadata', 'labels')?.value));
   const selects = ({ tree }: Manifest, key: string): boolean =>
     labels.some((one) => isSelected(entryAt(tree, 'spec', key)?.value, one));
   for (const { tree } of own) skipOthers(entryAt(templateOf(tree), 'spec')?.value);
+  const warn = (at: Place, message: Said): void => reader.warnAt({ ...at, key: inPod(at.key) }, message);
+  for (const one of own) {
+    warnOfProbePorts(one.tree, serversOf(one), warn);
+    // A pod's own label overrides that of its namespace.
+    const around = manifests.find(({ kind, name }) => kind === 'Namespace' && name === namespace);
+    if (!warnOfMesh(templateOf(one.tree), warn) && around !== undefined) warnOfMesh(around.tree, warn);
+  }
   const used = manifests.filter(
     (one) => /^(?:Service|PodDisruptionBudget)$/.test(one.kind) && selects(one, 'selector'),
   );
   for (const { tree } of [...own, ...(format === 'rendered' ? [] : used)])
     warnOfUnread(
-      unreadIn(tree, format).map((one) => ({ ...one, key: one.key.replace(/^spec\.template\.spec\./, '') })),
+      unreadIn(tree, format).map((one) => ({ ...one, key: inPod(one.key) })),
       hasPeers,
-      (at, message) => reader.warnAt(at, message),
+      warn,
     );
   for (const other of manifests.filter(({ kind }) => !USUAL.test(kind) && !SETS.includes(kind))) {
     const { kind, name, tree } = other;
@@ -50,6 +61,8 @@ export const warnOfUnreadObjects = (
     );
   }
 };
+
+const inPod = (key: string): string => key.replace(/^spec\.template\.spec\./, '');
 
 /** A `Pod` is its own template. */
 const templateOf = (tree: YamlValue): YamlValue => entryAt(tree, 'spec', 'template')?.value ?? tree;

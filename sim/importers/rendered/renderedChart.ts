@@ -16,7 +16,12 @@ import { type YamlValue, entryAt, itemsAt, textAt, peek } from '../yamlTree.ts';
 import type { Manifest } from '../kubernetes/manifests.ts';
 import type { HeldText, Objects } from '../kubernetes/objects.ts';
 import { RenderedValues } from './renderedValues.ts';
-import { isSelected, labelsIn, SETS } from '../kubernetes/workloads.ts';
+import { isSelected, labelsIn, SETS, type Workload, workloadOf } from '../kubernetes/workloads.ts';
+import { groupBy } from '../../groupBy.ts';
+import { sharedFiles } from '../images/dataDirectory.ts';
+import { sharedSourceOf } from '../kubernetes/podMounts.ts';
+import { fieldsOf } from '../kubernetes/podPlacement.ts';
+import { readOrder, withOrder } from '../podUpdate.ts';
 import { putHaHooks, putHaProxy } from './renderedHa.ts';
 
 const IMAGES = /(?:^|\/)bitnami\w*\//;
@@ -51,8 +56,29 @@ export const importRenderedChart = (
       chartNamedBy(one)?.name === chartNamedBy(set)?.name &&
       serversIn(entryAt(one.tree, 'spec', 'template', 'spec')?.value).length > 0,
   );
-  warnOfUnreadObjects(objects, sets, 'rendered', topology.machines.length > 1);
-  return withWarnings(topology, objects.reader.warnings);
+  warnOfUnreadObjects(objects, sets, 'rendered', topology.machines.length > 1, () => topology.processes);
+  const workloads = sets.flatMap((one) => workloadOf(objects, one) ?? []);
+  warnOfSharedClaims(objects, workloads);
+  const isOrdered = workloads.some(
+    ({ manifest, replicas }) => readOrder(fieldsOf(objects.reader, manifest), manifest.kind, replicas).isOrdered,
+  );
+  const machines = withOrder(topology.machines, isOrdered && !versions.isEarlier);
+  return withWarnings({ ...topology, machines }, objects.reader.warnings);
+};
+
+/** Every known chart mounts its data at a path that ends in `/data`. */
+const warnOfSharedClaims = ({ reader }: Objects, workloads: readonly Workload[]): void => {
+  const claims = workloads.flatMap((workload) => {
+    const mount = serversIn(workload.pod)
+      .flatMap((server) => itemsAt(server, 'volumeMounts'))
+      .find((one) => textAt(one, 'mountPath').endsWith('/data'));
+    const source = mount === undefined ? null : sharedSourceOf(workload, mount);
+    return mount === undefined || source === null ? [] : [{ source, line: mount.line, pods: workload.replicas }];
+  });
+  for (const same of groupBy(claims, ({ source }) => source)) {
+    const count = same.reduce((sum, { pods }) => sum + pods, 0);
+    if (count > 1) reader.warn(same[0].line, 'containers.volumeMounts', sharedFiles(count));
+  }
 };
 
 /** `redis-20.1.0` in a label. */

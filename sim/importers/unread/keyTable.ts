@@ -115,7 +115,7 @@ const HARMLESS_KEYS: readonly (Row & { readonly why: string })[] = [
     keys: `podAntiAffinity* hardAntiAffinity topologySpreadConstraints podAffinity.preferred*`,
   },
   {
-    why: 'A volume is assumed to be large enough, and to follow its pod.',
+    why: 'A volume is assumed to be large enough, and to follow its pod. The importers find shared and read-only ones.',
     formats: ALL,
     keys: `volumeClaimTemplate* persistentVolumeClaim* *torageClass* accessMode* volumeMode sizeLimit dataSource *laimName
       existingClaim volumes.name volumes.ephemeral keepAfterDelet* mountPropagation nfs csi awsElasticBlockStore
@@ -124,14 +124,14 @@ const HARMLESS_KEYS: readonly (Row & { readonly why: string })[] = [
       persistence.mountPath persistence.subPath* persistentVolume.size requestedSize`,
   },
   {
-    why: 'The first start is in order, and later ones do not depend on these.',
+    why: 'The first start is in order, and the importers read the policy wherever a later one depends on it.',
     formats: KUBERNETES,
     keys: 'podManagementPolicy progressDeadlineSeconds spec.selector updateJob cluster.update unhealthyPodEvictionPolicy',
   },
   {
-    why: 'A probe that only connects succeeds while the server runs, whatever its port is called.',
+    why: 'A probe that only connects succeeds while the server runs. `podSurroundings.ts` checks its port.',
     formats: KUBERNETES,
-    keys: 'tcpSocket',
+    keys: 'tcpSocket.port',
   },
   {
     why: 'Any password or certificate behaves like another.',

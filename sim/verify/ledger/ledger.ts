@@ -248,6 +248,22 @@ export class Ledger {
             at > write.executedAt &&
             at / MICROS_PER_MS < untilMs,
         );
+    const path = this.tree.path(write.id);
+    // The chain names only the promotion of the node that serves at the end.
+    const hadRival = this.views
+      .flatMap((view) => this.positions.changes(view))
+      .some(
+        ({ what, at, fromId, toId, toOffset }) =>
+          what.kind === 'history' &&
+          what.reason === 'promotion' &&
+          at <= expiresAt &&
+          fromId !== null &&
+          toId !== null &&
+          path.includes(fromId) &&
+          !path.includes(toId) &&
+          !this.moves.passes(toId, toOffset, write),
+      );
+    if (hadRival && chain.some(({ fate }) => fate !== 'died')) return false;
     const later = chain.filter(({ atMs }) => atMs > expiresAt / MICROS_PER_MS);
     return (
       chain.every(
