@@ -94,7 +94,11 @@ export const tallyFrom = (counts: Readonly<Record<string, number>>): Map<number,
  * A hash of the setup without its prose, 16 hex digits: also of the order of its fields, which is that of their
  * descriptions.
  */
-export const setupDigest = (setup: CampaignSetup, more: readonly string[]): string => {
+export const setupDigest = (
+  setup: CampaignSetup,
+  more: readonly string[],
+  ignored: readonly string[] = OF_SCOPE,
+): string => {
   const {
     teaches: _teaches,
     timers: _timers,
@@ -108,7 +112,7 @@ export const setupDigest = (setup: CampaignSetup, more: readonly string[]): stri
   return digestOf([
     textWithout(
       { ...setup, scenario: { ...scenario, topology: { ...topology, processes, ...proxiesWithoutOrigins(topology) } } },
-      OF_SCOPE,
+      ignored,
     ),
     ...more,
   ]);
@@ -130,9 +134,14 @@ const OF_SCOPE: readonly string[] = [
   'exposure',
 ];
 
+/** The importers of releases up to 0.10 did not derive these further fields from the same files. */
+const NOT_IN_EARLIER: readonly string[] = [...OF_SCOPE, 'isOrdered', 'isLostAtRestart', 'nodesFileLostAt'];
+
 /** Whether a state was begun with exactly this setup. Releases 7248f32 and fa176cb hashed the prose too. */
 export const isOfSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean =>
-  digest === setupDigest(setup, more) || digest === digestOf([textWithout(setup, OF_SCOPE), ...more]);
+  digest === setupDigest(setup, more) ||
+  digest === setupDigest(setup, more, NOT_IN_EARLIER) ||
+  digest === digestOf([textWithout(setup, NOT_IN_EARLIER), ...more]);
 
 const digestOf = (texts: readonly string[]): string => {
   const lanes: Lanes = { lo: 1, hi: 2 };

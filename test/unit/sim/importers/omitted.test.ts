@@ -58,7 +58,7 @@ test.each([
 });
 
 test.each([
-  ['', '', 'storage'],
+  ['', '', undefined],
   ['volumeMounts: [{name: d, mountPath: /data}]', 'volumes: [{name: d, emptyDir: {medium: Memory}}]', 'storage'],
   ['volumeMounts: [{name: d, mountPath: /data}]', 'volumes: [{name: d, emptyDir: {}}]', undefined],
 ])('a pod with %j %j does not keep its data', (mounts, volumes, omission) => {

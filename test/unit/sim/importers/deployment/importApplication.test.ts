@@ -152,9 +152,7 @@ spec: { template: { spec: { containers: [{ name: redis, image: "redis:7.0" }] } 
       zone: 'zone-b',
       host: null,
     });
-    expect(importDeployment([{ file: 'k.yaml', text: MANIFESTS }], beside, [name]).warnings).toEqual([
-      expect.stringContaining('containers.redis: the data directory is not on a volume'),
-    ]);
+    expect(importDeployment([{ file: 'k.yaml', text: MANIFESTS }], beside, [name]).warnings).toEqual([]);
   });
 
   test.each([

@@ -86,8 +86,8 @@ spec:
     importDeployment([{ file: 'a.yaml', text: text ?? '' }], noOtherFiles).machines[0]?.pod;
 
   test('each gets a node of its own', () => {
-    expect(podOf(SET)).toEqual({ set: 'jobs', graceMs: 30_000, mayShare: true });
-    expect(podOf(edited(SET, { kind: 'apart' }))).toEqual({ set: 'jobs', graceMs: 30_000 });
+    expect(podOf(SET)).toEqual({ set: 'jobs', graceMs: 30_000, mayShare: true, isOrdered: true });
+    expect(podOf(edited(SET, { kind: 'apart' }))).toEqual({ set: 'jobs', graceMs: 30_000, isOrdered: true });
   });
 
   test('anti-affinity joins the rules that are there, and moves no other line', () => {

@@ -37,7 +37,7 @@ describe('importHelmValues', () => {
         name: `redis-node-${pod}`,
         zone: 'zone-a',
         address: `10.0.0.${pod + 1}`,
-        pod: { set: 'redis-node', graceMs: 30_000, awayMax: 1 },
+        pod: { set: 'redis-node', graceMs: 30_000, awayMax: 1, isOrdered: true },
       })),
     );
     expect(

@@ -81,6 +81,20 @@ ${sentinel}`,
     expect(plain(load(...manifests))).toEqual(plain(load(values, bare)));
   });
 
+  test.each([
+    [1, []],
+    [2, ['storage']],
+  ])('with one claim for %i replicas', (count, omissions) => {
+    const open = '{ name: ALLOW_EMPTY_PASSWORD, value: "yes" }';
+    const volumes = '      volumes: [{ name: own, persistentVolumeClaim: { claimName: x } }]\n';
+    const replicas = set('shop-replicas', CHART, count, IMAGE, open, volumes).replace(
+      'command:',
+      'volumeMounts: [{ name: own, mountPath: /data }], command:',
+    );
+    const topology = load(set('shop-master', CHART, 1, IMAGE, open), replicas, configuration(''));
+    expect((topology.omissions ?? []).map(({ name }) => name)).toEqual(omissions);
+  });
+
   test('without them, and without a password', () => {
     const open = '{ name: ALLOW_EMPTY_PASSWORD, value: "yes" }';
     const manifests = [
@@ -144,10 +158,9 @@ master:
 test("Bitnami's redis-cluster", () => {
   const chart = 'redis-cluster-11.0.0';
   const text = [
-    set('shop', chart, 8, 'bitnami/redis-cluster:7.2', '{ name: REDIS_AOF_ENABLED, value: "no" }').replace(
-      '/start.sh',
-      '\'export REDIS_CLUSTER_REPLICAS="1"; run\'',
-    ),
+    set('shop', chart, 8, 'bitnami/redis-cluster:7.2', '{ name: REDIS_AOF_ENABLED, value: "no" }')
+      .replace('  replicas:', '  podManagementPolicy: Parallel\n  replicas:')
+      .replace('/start.sh', '\'export REDIS_CLUSTER_REPLICAS="1"; run\''),
     secret('shop', chart, 'redis-password'),
     object(
       'ConfigMap',
