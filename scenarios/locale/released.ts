@@ -130,9 +130,9 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
   '{0}; its variables are not set': '{0}; its variables have no values here',
   'which it monitors': 'which it watches',
   'is {0}, but services.{1} sets {2}': 'is {0}, but services.{1} says {2}',
-  'is {0}, but only 1 sentinel monitors {1}: the quorum can never be reached':
+  'the quorum is {0}, but only 1 sentinel monitors {1}, so it can never be reached':
     'is {0}, but 1 sentinel watches {1}: they can never agree that it is down',
-  'is {0}, but only {1} sentinels monitor {2}: the quorum can never be reached':
+  'the quorum is {0}, but only {1} sentinels monitor {2}, so it can never be reached':
     'is {0}, but {1} sentinels watch {2}: they can never agree that it is down',
   'host port {0} cannot be shared by {1} replicas': 'the host port {0} cannot be given to {1} replicas',
   '{0}, unless they run in a swarm that load-balances connections; assuming that they do':

@@ -9,6 +9,7 @@ import type { Detail, FailureClass } from './failureClass.ts';
 import { type Best, type Interesting, NOTHING_YET } from './objectives.ts';
 import type { RunSummary } from './runSummary.ts';
 import { proxiesWithoutOrigins } from '../topology/proxies.ts';
+import { LATER_FIELDS } from '../topology/topology.ts';
 
 /** Version of the file; it changes with the file's content, or when the search would continue differently. */
 export const CAMPAIGN_VERSION: number = 2;
@@ -134,8 +135,7 @@ const OF_SCOPE: readonly string[] = [
   'exposure',
 ];
 
-/** The importers of releases up to 0.10 did not derive these further fields from the same files. */
-const NOT_IN_EARLIER: readonly string[] = [...OF_SCOPE, 'isOrdered', 'isLostAtRestart', 'nodesFileLostAt'];
+const NOT_IN_EARLIER: readonly string[] = [...OF_SCOPE, ...LATER_FIELDS];
 
 /** Whether a state was begun with exactly this setup. Releases 7248f32 and fa176cb hashed the prose too. */
 export const isOfSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean =>

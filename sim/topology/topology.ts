@@ -385,6 +385,15 @@ export const ASSUMED_PASSWORDS = {
   ofHash: 'given-as-a-hash',
 } as const;
 
+/** The fields that releases up to 0.10 did not derive from the same files, and that their digests therefore lack. */
+export const LATER_FIELDS: readonly string[] = [
+  'isOrdered',
+  'isLostAtRestart',
+  'nodesFileLostAt',
+  'wrapper',
+  'resolvesOnce',
+];
+
 /** The largest number of machines in a topology. */
 export const TOPOLOGY_MACHINES_MAX = 256;
 /** The largest number of processes in a topology. */

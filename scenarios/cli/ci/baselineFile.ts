@@ -14,7 +14,7 @@ import { readAs } from '../../../sim/schema/readField.ts';
 import { FREE_TEXT, count, like, listOf } from '../../../sim/schema/stored.ts';
 import { phrase } from '../../../sim/text/phrase.ts';
 import { SPEED_NAMES } from '../../../sim/topology/size.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { LATER_FIELDS, type Topology } from '../../../sim/topology/topology.ts';
 import type { CheckDeploymentOptions, DeploymentCheck } from '../../check/checkDeployment.ts';
 import type { Finding } from '../../check/findings/finding.ts';
 import { rulesFor } from '../../check/findings/findingRules.ts';
@@ -23,7 +23,8 @@ import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import { proxiesWithoutOrigins } from '../../../sim/topology/proxies.ts';
-import { KNOWN_BEFORE, KNOWN_NOW } from './knownChecks.ts';
+import { KNOWN_BEFORE, KNOWN_NOW, isOfEarlierRules } from './knownChecks.ts';
+import { without } from '../../../sim/topology/editProcess.ts';
 
 /** The inputs of a check, for later comparisons. */
 export interface CheckInputs {
@@ -42,6 +43,8 @@ export interface Baseline {
   readonly report: CheckReport;
   /** Whether it predates outcomes. Such a report has fewer kinds of faults, and does not record `--only`. */
   readonly isOlder: boolean;
+  /** Whether it is of the same deployment, of which its release modelled less. */
+  readonly isRemodelled?: boolean;
   /** The ids of the findings in its files. */
   readonly findings: readonly string[];
   /** Those of them whose fix was not safe to deploy directly. */
@@ -50,11 +53,7 @@ export interface Baseline {
   readonly inputs: CheckInputs;
 }
 
-/** The inputs of a finished check. */
-export const inputsOf = (
-  { topology, report }: Pick<DeploymentCheck, 'topology' | 'report'>,
-  { firstSeed = 1, findings, apps = [] }: CheckDeploymentOptions,
-): CheckInputs => {
+const fingerprintOf = (topology: Topology, ignored: readonly string[] = []): string => {
   const {
     warnings: _warnings,
     notes: _notes,
@@ -73,9 +72,26 @@ export const inputsOf = (
     ...proxiesWithoutOrigins(topology),
     omissions: topology.omissions?.map(({ name }) => name),
   };
+  const json = JSON.stringify(model, (key, value: unknown) => (ignored.includes(key) ? undefined : value));
+  return createHash('sha256').update(json).digest('hex');
+};
+
+/** What is now modelled may have been an omission then. */
+const isRemodelled = ({ inputs, outcome }: Document, topology: Topology): boolean => {
+  if (inputs === undefined || !isOfEarlierRules(inputs) || inputs.fingerprint === fingerprintOf(topology)) return false;
+  const { omissions } = outcome.scope;
+  const earlier = omissions.length === 0 ? without(topology, 'omissions') : { ...topology, omissions };
+  return [topology, earlier].some((one) => fingerprintOf(one, LATER_FIELDS) === inputs.fingerprint);
+};
+
+/** The inputs of a finished check. */
+export const inputsOf = (
+  { topology, report }: Pick<DeploymentCheck, 'topology' | 'report'>,
+  { firstSeed = 1, findings, apps = [] }: CheckDeploymentOptions,
+): CheckInputs => {
   const { unfinishedFindings, untestedFindings = [] } = report.outcome.coverage;
   return {
-    fingerprint: apps.length > 0 ? null : createHash('sha256').update(JSON.stringify(model)).digest('hex'),
+    fingerprint: apps.length > 0 ? null : fingerprintOf(topology),
     firstSeed,
     known: KNOWN_NOW,
     rules:
@@ -196,6 +212,7 @@ export const parseBaseline = (file: string, json: string, topology: Topology): B
     file,
     report: { ...report, faults: report.faults.map(withOwnReasons) },
     isOlder,
+    isRemodelled: !isOlder && isRemodelled(document, topology),
     findings: document.findings.filter(({ afterMends }) => afterMends !== true).map(({ id }) => id),
     hazardous: document.findings
       .filter(({ mend }) => (mend?.rollout?.safety ?? 'direct') !== 'direct')

@@ -22,9 +22,8 @@ import {
   rowChanges,
   worstRows,
 } from '../../check/rowChanges.ts';
-import { violatesOnlyUnknown } from './knownChecks.ts';
+import { isOfEarlierRules, violatesOnlyUnknown } from './knownChecks.ts';
 import { byHarm } from '../../check/rowLabels.ts';
-import { UNEXPLAINED } from '../../check/findings/unexplained.ts';
 
 /** A regression or an improvement. Its text continues "This change …". */
 export interface Change extends Statement {
@@ -113,9 +112,12 @@ const compareKnown = (baseline: Baseline, present: Present): Comparison => {
   const regressions = parts.flatMap((part) => part.regressions);
   const improvements = parts.flatMap((part) => part.improvements);
   const gaps = parts.flatMap((part) => part.gaps);
-  if (!isResampled(baseline, present)) return { ...header, compared, regressions, improvements, gaps };
+  if (!baseline.isRemodelled && !isResampled(baseline, present))
+    return { ...header, compared, regressions, improvements, gaps };
   const differing = [...new Set([...regressions, ...improvements].map(({ subject }) => subject))];
-  const why = said`The deployment is unchanged, and these results differ only because of other seeds or options`;
+  const why = baseline.isRemodelled
+    ? said`The deployment is unchanged, but this release models more of it. Write a new baseline after you have read these results`
+    : said`The deployment is unchanged, and these results differ only because of other seeds or options`;
   return {
     ...header,
     compared,
@@ -221,8 +223,8 @@ const sizeGaps = (then: Scope['size'], now: Scope['size']): readonly Gap[] => {
 
 /** Whether the faults that a finding covers did as much harm in the baseline, which then only lacked a name for it. */
 const isOldHarm = ({ covers = [] }: Finding, { report, inputs }: Baseline, { regressions }: Part): boolean => {
-  // Releases without this finding could overlook any harm, also that of a fault which their table lacks.
-  const mayOverlook = !inputs.known.includes(UNEXPLAINED.loss.id);
+  // With --only, neither table may have the faults.
+  const mayOverlook = isOfEarlierRules(inputs);
   return (
     covers.some((name) => mayOverlook || report.faults.some(({ cell }) => cell === name)) &&
     !regressions.some(({ subject }) => covers.includes(subject))

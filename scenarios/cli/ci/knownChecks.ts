@@ -5,6 +5,7 @@
 import { CHECKS } from '../../../sim/verify/checkRows.ts';
 import { FINDING_RULES } from '../../check/findings/findingRules.ts';
 import type { CheckRow } from '../../check/table.ts';
+import { UNEXPLAINED } from '../../check/findings/unexplained.ts';
 
 /** The IDs of all findings and the names of all invariants of this release. */
 export const KNOWN_NOW: readonly string[] = [...FINDING_RULES.map(({ id }) => id), ...CHECKS.map(({ name }) => name)];
@@ -30,6 +31,10 @@ export const KNOWN_BEFORE: readonly string[] = `
   wait-counts-replicas writes-follow-reads`
   .trim()
   .split(/\s+/);
+
+/** Whether a baseline is of a release up to 0.10, whose rules could overlook a harm. */
+export const isOfEarlierRules = ({ known = KNOWN_BEFORE }: { readonly known?: readonly string[] }): boolean =>
+  !known.includes(UNEXPLAINED.loss.id);
 
 /** Whether the row has problems, and each is the violation of an invariant that is not in `known`. */
 export const violatesOnlyUnknown = ({ problemPhrases = [] }: CheckRow, known: readonly string[]): boolean =>

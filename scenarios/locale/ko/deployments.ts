@@ -245,10 +245,6 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   '{0} refers to {1} here, but in services.{2} it refers to {3}':
     '{0:은} 여기서는 {1}인데, services.{2}에서는 {3}입니다',
   'is {0}, but services.{1} sets {2}': '{0}인데, services.{1}에서는 {2}입니다',
-  'is {0}, but only 1 sentinel monitors {1}: the quorum can never be reached':
-    '{0}인데 {1:을} 감시하는 센티널은 1개라서, 다운에 결코 동의할 수 없습니다',
-  'is {0}, but only {1} sentinels monitor {2}: the quorum can never be reached':
-    '{0}인데 {2:을} 감시하는 센티널은 {1}개라서, 다운에 결코 동의할 수 없습니다',
   'has no image': '이미지가 없습니다',
   '{0}, unless they run in a swarm that load-balances connections; assuming that they do':
     '{0}. 다만 스웜이 실행해서 연결을 나눠 주면 가능하며, 그렇다고 봅니다',

@@ -279,4 +279,8 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'if {0}, {1}': '{0}: {1}',
   'move the servers to other machines': '프로세스를 다른 서버로 옮기세요',
   'downtime of the only proxy': '하나뿐인 프록시의 중단',
+  'the quorum is {0}, but only 1 sentinel monitors {1}, so it can never be reached':
+    '쿼럼은 {0}인데 {1:을} 감시하는 센티널은 1개라서, 다운에 결코 동의할 수 없습니다',
+  'the quorum is {0}, but only {1} sentinels monitor {2}, so it can never be reached':
+    '쿼럼은 {0}인데 {2:을} 감시하는 센티널은 {1}개라서, 다운에 결코 동의할 수 없습니다',
 };

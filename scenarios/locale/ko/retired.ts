@@ -1,5 +1,9 @@
 /** Inline messages that the sources no longer have, but that saved runs and check reports of earlier versions store. */
 export const retiredKorean: Readonly<Record<string, string>> = {
+  'is {0}, but only {1} sentinels monitor {2}: the quorum can never be reached':
+    '{0}인데 {2:을} 감시하는 센티널은 {1}개라서, 다운에 결코 동의할 수 없습니다',
+  'is {0}, but only 1 sentinel monitors {1}: the quorum can never be reached':
+    '{0}인데 {1:을} 감시하는 센티널은 1개라서, 다운에 결코 동의할 수 없습니다',
   'move the servers as the diff shows': 'diff대로 서버 이동',
   'sentinels no longer enter TILT mode, but another problem still prevents recovery':
     '센티널이 더는 TILT 모드에 들어가지 않지만, 다른 문제 때문에 여전히 복구되지 않음',

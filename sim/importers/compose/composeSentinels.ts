@@ -110,8 +110,8 @@ export const checkSentinels = (reader: ComposeReader, nodes: readonly ComposeNod
     reader.warnAt(
       quorum,
       count === 1
-        ? said`is ${quorum.text}, but only 1 sentinel monitors ${name.text}: the quorum can never be reached`
-        : said`is ${quorum.text}, but only ${count} sentinels monitor ${name.text}: the quorum can never be reached`,
+        ? said`the quorum is ${quorum.text}, but only 1 sentinel monitors ${name.text}, so it can never be reached`
+        : said`the quorum is ${quorum.text}, but only ${count} sentinels monitor ${name.text}, so it can never be reached`,
     );
   }
 };

@@ -191,8 +191,8 @@ describe('sentinels of a Compose file', () => {
     const warnings = (environment: readonly string[], replicas: number): readonly string[] =>
       load(compose(MAIN, sentinel([HOST, ...environment], replicas))).warnings;
     expect(warnings(['REDIS_SENTINEL_QUORUM=4'], 3)).toEqual([
-      'a.yaml:12: services.redis-sentinel.environment.REDIS_SENTINEL_QUORUM: is 4, but only 3 sentinels monitor mymaster: ' +
-        'the quorum can never be reached',
+      'a.yaml:12: services.redis-sentinel.environment.REDIS_SENTINEL_QUORUM: the quorum is 4, but only 3 sentinels monitor mymaster, ' +
+        'so it can never be reached',
     ]);
     expect(warnings([], 1)).toEqual([expect.stringContaining('is 2, but only 1 sentinel monitors mymaster')]);
     expect(warnings(['REDIS_SENTINEL_QUORUM=3'], 3)).toEqual([]);
