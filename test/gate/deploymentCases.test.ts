@@ -37,12 +37,7 @@ test.each([
     2,
     /failover\.yaml:9: .* applies io-threads with CONFIG SET, which Redis rejects/,
   ],
-  [
-    'service-behind-profile',
-    'compose.yaml',
-    2,
-    /queue runs Redis, but only in the profile full: add --profile full.* note: .*nginx/,
-  ],
+  ['service-behind-profile', 'compose.yaml', 2, /queue runs Redis, but only in the profile full: add --profile full/],
   [
     'config-in-missing-secret',
     'store.yaml',

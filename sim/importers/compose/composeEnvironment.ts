@@ -11,8 +11,7 @@ import { type YamlMap, wordsIn } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 import { readEnvFile } from './envFile.ts';
 import { isSecretName } from '../../secrets/secretNames.ts';
-import { spelled } from '../images/bitnamiVariables.ts';
-import { knownImage } from '../images/images.ts';
+import { neededPasswords } from '../images/bitnamiVariables.ts';
 import { omitted } from '../omitted.ts';
 
 /** What tells which passwords a container reads. */
@@ -80,12 +79,7 @@ const passwordsRead = (
   const commands = ['entrypoint', 'command'].map((key) => wordsIn(map.entries.get(key)?.value)).join('\n');
   const files = container.mounts.map((mount) => mountedText(reader, mount, read) ?? '').join('\n');
   const used = [...commands.matchAll(/\$\$\{?(\w+)/g), ...files.matchAll(/\$\{?(\w+)/g)].map(([, name = '']) => name);
-  const { kind = 'official' } = knownImage(container.image.text) ?? {};
-  const hasPrimary =
-    kind === 'bitnamiSentinel' || [...known.keys()].some((name) => /_(?:MASTER|PRIMARY|SENTINEL)_HOST$/.test(name));
-  const ofImage = [...(kind === 'bitnamiSentinel' ? [] : ['PASSWORD']), ...(hasPrimary ? ['MASTER_PASSWORD'] : [])];
-  const needed = kind === 'official' || known.has('ALLOW_EMPTY_PASSWORD') ? [] : ofImage;
-  return [...new Set([...used.filter(isSecretName), ...needed.map((name) => spelled(container, name))])];
+  return [...new Set([...used.filter(isSecretName), ...neededPasswords(container, [...known.keys()])])];
 };
 
 interface EnvironmentFile {

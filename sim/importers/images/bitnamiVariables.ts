@@ -122,6 +122,18 @@ export const variableKey = (service: ComposeService, name: string): string => `$
 export const spelled = ({ image }: Pick<ComposeService, 'image'>, name: string): string =>
   knownImage(image.text)?.product === 'valkey' ? `VALKEY_${name.replace('MASTER', 'PRIMARY')}` : `REDIS_${name}`;
 
+/** The variables of passwords that the image needs in a container with the variables `names`. */
+export const neededPasswords = (
+  service: Pick<ComposeService, 'image'>,
+  names: readonly string[],
+): readonly string[] => {
+  const { kind = 'official' } = knownImage(service.image.text) ?? {};
+  if (kind === 'official' || names.includes('ALLOW_EMPTY_PASSWORD')) return [];
+  const [own, ofPrimary] = [spelled(service, 'PASSWORD'), spelled(service, 'MASTER_PASSWORD')];
+  if (kind === 'bitnamiSentinel') return [ofPrimary];
+  return names.some((name) => /_(?:MASTER|PRIMARY|SENTINEL)_HOST$/.test(name)) ? [own, ofPrimary] : [own];
+};
+
 /** How the image exits without the password in this variable. */
 export const withoutPassword = (variable: string): Exit => ({
   why: said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, so the image refuses to start`,
