@@ -139,16 +139,22 @@ interface Process {
   readonly restartsMax?: number;
   /** Its data is on a volume, which outlives the container. */
   readonly persistentData?: boolean;
-  /** A data directory that is not on a volume, for use in messages. */
+  /** A data directory that is not on a lasting volume. */
   readonly dataDirectory?: DataDirectory;
+  /** When a cluster node loses its nodes.conf (default: with its data). */
+  readonly nodesFileLostAt?: 'restart' | 'replacement' | 'never';
   /** It is the main process of a container, which exits with it. */
   readonly isContainer?: boolean;
+  /** A container's process 1, if that is not the server. */
+  readonly wrapper?: Wrapper;
   /** It is a container in a Docker network, so its names resolve only while it runs. */
   readonly dockerDns?: DockerDns;
   /** Where it was defined, for use in messages. */
   readonly origin?: string;
   /** The Redis or Valkey version (default: `redis-7.0`). */
   readonly version?: 'redis-6.2' | 'redis-7.0' | 'redis-7.2' | 'redis-7.4' | 'redis-8.2' | 'redis-8.8' | 'valkey-8' | 'valkey-8.1' | 'valkey-9';
+  /** As a sentinel of `redis-6.2`, it looks a name up only once, like older versions. */
+  readonly resolvesOnce?: boolean;
   /** The container's memory limit; a server that exceeds it is killed (default: no limit). */
   readonly memoryBytesMax?: number;
   /** How long a container that has exited waits before it restarts. */
@@ -331,12 +337,22 @@ interface ScriptSecret {
   readonly password: string;
 }
 
-/** A data directory that is not on a volume, for use in messages. */
+/** A data directory that is not on a lasting volume. */
 interface DataDirectory {
   /** Its path. */
   readonly path: string;
   /** Where the container has a volume instead. */
   readonly unusedMount?: string;
+  /** Every restart empties it, as in a pod without a volume; ignored with `persistentData`. */
+  readonly isLostAtRestart?: boolean;
+}
+
+/** A container's process 1, if that is not the server. */
+interface Wrapper {
+  /** Whether it forwards SIGTERM, ignores it, or exits and so kills the server. */
+  readonly onStop?: 'forwards' | 'ignores' | 'exits';
+  /** Whether it exits with the server, exits with status 0, or keeps running. */
+  readonly onServerExit?: 'exits' | 'succeeds' | 'stays';
 }
 
 /** It is a container in a Docker network, so its names resolve only while it runs. */
@@ -469,6 +485,8 @@ interface Revision {
   readonly entrypoint?: Entrypoint;
   /** Its data is on a volume, which outlives the container. */
   readonly persistentData?: boolean;
+  /** A container's process 1, if that is not the server. */
+  readonly wrapper?: Wrapper;
   /** The first new container has an empty data directory. */
   readonly startsEmpty?: boolean;
 }
@@ -507,6 +525,8 @@ interface Pod {
   readonly isSpare?: boolean;
   /** How `rollingUpdate` replaces the pods of the set (default: one at a time, as in a StatefulSet). */
   readonly update?: PodUpdate;
+  /** It is created again only once all earlier pods of its set are ready (`OrderedReady`). */
+  readonly isOrdered?: boolean;
   /** Its set is a Deployment, which replaces a pod that is evicted from a lost node. */
   readonly inDeployment?: boolean;
   /** How long it stays on a lost node before it is evicted (default: 300000). */

@@ -1,0 +1,94 @@
+/** Small deployments whose findings once disagreed with their tables. The baselines were written by release 0.10.0. */
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { checkDeployment, faultlineAt } from '../../support/inProcess.ts';
+import { planted } from './planted.ts';
+
+const OLD = '--baseline baseline-0.10.json --fail-on high';
+
+test.each<[folder: string, line: string, status: number, says: RegExp, omits?: RegExp]>([
+  ['fix-skips-built-services', 'compose.yaml --only docker-host', 0, /Change first: set restart: unless-stopped \[/],
+  [
+    'pod-without-volume',
+    'store.yaml --only kill',
+    0,
+    /^If store crashes, all data is lost\..*Change first: mount a volume.*appendonly yes.*the same as for no-volume.*\[single-node]/,
+    /restarts from its last snapshot/,
+  ],
+  ['pod-without-volume', 'store.yaml --only kill --finding no-volume', 0, /\+kind: PersistentVolumeClaim/],
+  ['pod-without-volume', 'store.yaml --only with-clients --seeds 1 --no-findings', 0, /clients, all data is lost/],
+  ['pod-without-volume', `store.yaml --only kill ${OLD}`, 0, /this release models more of it/],
+  ['worse-file-passes-gate', 'compose.yaml --fail-on critical', 1, /^FAILED.*: restarts-empty\./],
+  ['worse-file-passes-gate', 'with-restart.yaml --fail-on critical', 1, /^FAILED.*: restarts-empty\./],
+  ['worse-file-passes-gate', `compose.yaml --only kill ${OLD}`, 0, /the baseline already has: restarts-empty/],
+  [
+    'quorum-out-of-reach',
+    'compose.yaml --only store-a/power',
+    0,
+    /never fails over, even with every sentinel up\..*Change first: run 3 sentinels.*\(by hand\)/,
+    /slow-dns|too-few-sentinels/,
+  ],
+  ['cache-told-to-persist', 'compose.yaml --only kill', 0, /if this is a cache, pass --cache/],
+  ['cache-told-to-persist', 'compose.yaml --cache --fail-on high', 0, /^PASSED/, /restarts-empty|pass --cache/],
+  [
+    'stopped-replica-called-out-of-sync',
+    'compose.yaml --only store-b/kill --no-findings --seeds 1',
+    0,
+    /after 1 fault a replica stays stopped, since it has no restart policy/,
+  ],
+  [
+    'shell-is-process-1',
+    'compose.yaml --only replace --require rpo<=0s',
+    1,
+    /Change first: start the server with exec/,
+  ],
+  ['shell-is-process-1', 'compose.yaml --finding server-is-not-process-1', 0, /\bSAVE\b.*"exec redis-server --save/],
+  [
+    'shell-is-process-1',
+    'background.yaml --finding server-is-not-process-1',
+    0,
+    /"exec redis-server --appendonly yes"/,
+  ],
+  ['shell-is-process-1', `compose.yaml --only replace ${OLD}`, 0, /this release models more of it/],
+])(
+  '%s: %s',
+  async (folder, line, status, says, omits = /rejected|unexplained/) => {
+    const cwd = fileURLToPath(new URL(`../deployments/${folder}`, import.meta.url));
+    const printed = await faultlineAt({ cwd }, 'check', ...line.split(' '));
+    const text = printed.out.replace(/\s+/g, ' ');
+    expect(text).toMatch(says);
+    expect(text).not.toMatch(omits);
+    expect(printed.status).toBe(status);
+  },
+  600_000,
+);
+
+test('a loss for which no rule has a cause is a finding, except in a cache', async () => {
+  const { files } = planted('standalone', []);
+  const wiping = files.map((one) => ({ ...one, text: one.text.replace('exec ', 'rm -rf /data/appendonlydir; exec ') }));
+  const criticalIn = async (cache: boolean) =>
+    (await checkDeployment(wiping, { only: 'kill', cache })).findings.filter(({ severity }) => severity === 'critical');
+  expect(await criticalIn(false)).toMatchObject([
+    { id: 'unexplained-loss', proof: { failure: 'main/kill' }, mend: null },
+  ]);
+  expect(await criticalIn(true)).toEqual([]);
+});
+
+test('a fix that no edit can express is decided and described, but is not written', async () => {
+  const { files, ...others } = planted('standalone', ['noAof'], 'build');
+  const { findings, fixed } = await checkDeployment(files, { ...others, fix: true, migrate: true });
+  expect(findings[0]?.mend).toMatchObject({ isManual: true, edits: [], decision: { kind: 'recommended' } });
+  expect(fixed).toBeNull();
+});
+
+test.each([
+  ['sentinel', 'longLag', 'main/partition-with-clients', 'max-lag-too-long', 'low'],
+  ['cluster', 'slowDetection', 'node1/power', 'node-timeout-too-long', 'medium'],
+] as const)(
+  '%s with %s: the harm of %s proves %s',
+  async (kind, defect, only, id, severity) => {
+    const { findings } = await checkDeployment(planted(kind, [defect]).files, { only });
+    expect(findings.find(({ first }) => first !== undefined)).toMatchObject({ id, severity, first: { helps: only } });
+  },
+  600_000,
+);
