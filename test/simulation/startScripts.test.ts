@@ -1,5 +1,6 @@
 /** Users' start scripts in whole runs: they run at every start, with the replies and the files of that moment. */
 import { describe, expect, test } from 'vitest';
+import { withOrder } from '../../sim/importers/podUpdate.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { caseScenario, wholeScenario } from '../../scenarios/check/caseScenario.ts';
 import { faultCaseNamed } from '../../scenarios/check/failures.ts';
@@ -169,7 +170,9 @@ leader=$(${ASK} | head -n 1)
   test('that fails is run again with a back-off, and keeps its server from starting', () => {
     const failing = `[ "$(hostname)" = store-0 ] || redis-cli -h store-0.store ping || exit 1\n${init.replace('sleep 4', '')}`;
     const plan = [step(1, 'terminate', 'store-0', { forMs: 4000 }), step(2, 'deletePod', 'store-1')];
-    const { when } = run(load(scriptedPods({ script: server, init: failing })), 16, ...plan);
+    const topology = load(scriptedPods({ script: server, init: failing }));
+    // With OrderedReady, the new pod would wait for the first.
+    const { when } = run({ ...topology, machines: withOrder(topology.machines, false) }, 16, ...plan);
     expect(when('store-1', 'has ended with status 1')).toEqual([4, 4]);
     expect(when('store-1', READY)).toEqual([0, 14]);
   });

@@ -1,4 +1,5 @@
 /** What the values of each chart say about its sets of pods as a whole: their order, and claims that they share. */
+import { roleWord } from '../../../engine/index.ts';
 import { groupBy } from '../../groupBy.ts';
 import { sharedFiles } from '../images/dataDirectory.ts';
 import type { Chart } from './helmChart.ts';
@@ -21,7 +22,7 @@ const claimantsOf = (reader: HelmReader, { kind }: Chart, nodes: number): Readon
   if (kind !== 'redis') return {};
   return reader.boolean('sentinel.enabled', false)
     ? { 'replica.persistence': nodes }
-    : { 'replica.persistence': nodes - 1, 'master.persistence': 1 };
+    : { 'replica.persistence': nodes - 1, [`${roleWord('primary')}.persistence`]: 1 };
 };
 
 /** `nodes`: the number of data nodes. */
