@@ -14,7 +14,6 @@ import {
   hasAof,
   hasSavePoints,
   isAssumedUnsupervised,
-  isPod,
   primariesOf,
   primaryOf,
   replicasOf,
@@ -69,10 +68,10 @@ const noVolume: FindingRule = {
   fix: 'Mount a volume on the data directory.',
   suspect: (topology) => {
     const primary = primariesOf(topology).find((one) => !one.persistentData);
-    // This operator enables the AOF only with a volume, so then it is nodes.conf that lacks one.
-    if (primary === undefined || (topology.operator?.resource === 'RedisCluster' && hasAof(primary))) return null;
+    if (primary === undefined) return null;
+    const { pod } = topology.machines.find(({ name }) => name === primary.machine) ?? {};
     // A pod may hand over to a replica before it is replaced.
-    const areAllHit = isPod(topology, primary) && replicationsOf(topology).some((link) => link.primary === primary);
+    const areAllHit = pod !== undefined && replicationsOf(topology).some((link) => link.primary === primary);
     const { path, unusedMount } = primary.dataDirectory ?? {};
     const unkept =
       path === undefined
@@ -95,7 +94,11 @@ const noVolume: FindingRule = {
       // A cluster node also loses its identity.
       mayCause: ({ kind, level }) => kind === 'loss' || (topology.cluster !== undefined && level === HARM.endless),
       mend: { kind: 'volume', ...(unusedMount === undefined ? path && { directory: path } : { mount: unusedMount }) },
-      alongWith: hasAof(primary) || hasSavePoints(primary) ? [] : [{ kind: 'appendOnly' }],
+      alongWith: [
+        // In a rolling update, the new pod would open the files that the old one still writes.
+        ...(topology.chart === undefined && (pod?.update?.surgeMax ?? 0) > 0 ? [{ kind: 'recreate' } as const] : []),
+        ...(hasAof(primary) || hasSavePoints(primary) ? [] : [{ kind: 'appendOnly' } as const]),
+      ],
     };
   },
 };

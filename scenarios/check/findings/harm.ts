@@ -53,9 +53,13 @@ export const severityOf = ({ row, kind, level, isByDesign }: Harm): FindingSever
 };
 
 /** Whether the same fault does clearly less of this harm in `after`. */
-export const isLessened = ({ row, kind, level }: Harm, after: CheckRow): boolean =>
-  rowChanges(row, after, '').some((change) => change.kind === kind && change.direction === 'better') ||
-  (isUnmeasured(row) && !isUnmeasured(after) && levelOf(after, kind) < level);
+export const isLessened = ({ row, kind, level }: Harm, after: CheckRow): boolean => {
+  const { data } = after.outcome;
+  // This reason stands only for a bounded loss.
+  if (level === HARM.emptied && !data.measured) return data.reason.phrase.code === 'unmeasured.split';
+  if (isUnmeasured(row) && !isUnmeasured(after) && levelOf(after, kind) < level) return true;
+  return rowChanges(row, after, '').some((change) => change.kind === kind && change.direction === 'better');
+};
 
 /** The harm in words, if every deployment of its kind has it. `isUnexplained`: no finding covers it. */
 export const inherentWords = (harm: Harm, isUnexplained: boolean): Said | null => {

@@ -283,4 +283,6 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '쿼럼은 {0}인데 {1:을} 감시하는 센티널은 1개라서, 다운에 결코 동의할 수 없습니다',
   'the quorum is {0}, but only {1} sentinels monitor {2}, so it can never be reached':
     '쿼럼은 {0}인데 {2:을} 감시하는 센티널은 {1}개라서, 다운에 결코 동의할 수 없습니다',
+  'Writes fail during an update, until the new pod is ready.':
+    '업데이트 중에는 새 파드가 준비될 때까지 쓰기가 실패합니다.',
 };

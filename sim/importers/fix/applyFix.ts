@@ -37,6 +37,10 @@ export const applyFix = (topology: Topology, fix: Fix): Topology | null => {
       return hasOwnClients(topology) ? null : changed;
     case 'apart':
       return inPods(sentinels, (pod) => (pod.mayShare === true ? without(pod, 'mayShare') : pod));
+    case 'recreate':
+      return inPods(nodes, (pod) =>
+        (pod.update?.surgeMax ?? 0) > 0 ? { ...pod, update: { strategy: 'recreate' } } : pod,
+      );
     case 'budget':
       return inPods(sentinels, (pod) => ({ ...pod, awayMax: fix.away }));
     case 'grace':

@@ -81,6 +81,7 @@ export const editCompose = (services: readonly Service[], fix: Fix, topology: To
         (service) => editResolver((key) => service.at(key)),
       );
     case 'minReady':
+    case 'recreate':
     case 'apart':
     case 'budget':
     case 'liveness':

@@ -78,6 +78,15 @@ export const editPods = (
         const usual = image === null || image.kind === 'official' ? '/data' : `/bitnami/${image.product}/data`;
         return claimVolume(own, { pod, container, path: fix.directory ?? usual }, all);
       });
+    case 'recreate': {
+      const strategy = edit.at('spec', 'strategy');
+      // The null removes the settings of the old strategy, which Kubernetes refuses beside Recreate.
+      return (
+        data.length === 0 ||
+        manifest.kind !== 'Deployment' ||
+        (strategy.set(['type'], 'Recreate') && strategy.set(['rollingUpdate'], null))
+      );
+    }
     case 'apart':
       return servers.length === 0 || labels.size === 0 || setApart(pod, Object.fromEntries(labels));
     case 'budget':

@@ -31,6 +31,8 @@ export type Fix =
   | { readonly kind: 'resolver'; readonly services: readonly string[] }
   /** Makes every data node the process 1 of its container. */
   | { readonly kind: 'exec' }
+  /** Makes a Deployment stop a data pod before it starts the next one. */
+  | { readonly kind: 'recreate' }
   /** A node for each pod. */
   | { readonly kind: 'apart' }
   /** How many pods may be away at once while nodes are drained. */
@@ -158,6 +160,8 @@ export const describeFix = (fix: Fix): Sentence => {
       return said`dns_opt ndots:1 and no search domain for ${fix.services.join(', ')}, so that Docker denies the name itself`;
     case 'exec':
       return said`exec before the server's command`;
+    case 'recreate':
+      return 'strategy Recreate';
     case 'apart':
       return said`a separate node for each pod`;
     case 'budget':
@@ -208,6 +212,8 @@ export const costOfFix = (fix: Fix): Sentence => {
       return said`These containers need fully qualified names for hosts outside Docker.`;
     case 'exec':
       return said`No command of the script can follow the server.`;
+    case 'recreate':
+      return said`Writes fail during an update, until the new pod is ready.`;
     case 'apart':
       return said`A pod stays pending while no node is free of its peers.`;
     case 'budget':

@@ -2,7 +2,7 @@
 import { type Sentence, allOf, said } from '../../../engine/core/said.ts';
 import { type Fix, describeFix } from './fix.ts';
 
-const NAMED_MAX = 2;
+const NAMED_MAX = 3;
 
 /** A long list of changes is left to the diff, if there is one. */
 export const instructionOfFixes = (fixes: readonly Fix[], hasDiff: boolean = false): Sentence =>
