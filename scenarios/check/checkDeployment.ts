@@ -21,7 +21,7 @@ import { formedInTime } from './largeClusters.ts';
 import { type Dns, withDns } from '../../sim/topology/dns.ts';
 import { OMISSION_NAMES, type OmissionName, type ReadText, type Topology } from '../../sim/topology/topology.ts';
 import type { PlacedApp } from './failures.ts';
-import { type FindingsTools, findFindings } from './findings/findFindings.ts';
+import { type FindingsTools, type Found, findFindings } from './findings/findFindings.ts';
 import type { Finding, Rollout } from './findings/finding.ts';
 import { type Judgement, judgeRequirements, needsPairs, parseRequirements, type Requirements } from './requirements.ts';
 import { findHeadroom } from './headroom.ts';
@@ -35,6 +35,7 @@ import { platformOf } from './findings/platform.ts';
 import { type SideEffect, sideEffectsOf } from './findings/sideEffects.ts';
 import { chooseFixes } from './findings/chooseFixes.ts';
 import type { Deployment } from '../../sim/importers/fix/withFix.ts';
+import { downtimeHarm, lossHarm } from './summary/harms.ts';
 
 /** Options for loading deployment files. */
 export interface LoadOptions extends DeploymentChoice, SizeChoice {
@@ -134,6 +135,7 @@ export interface DeploymentCheck {
   readonly requirementSearch?: RequirementSearch;
 }
 
+const SEARCHES_MAX = 3;
 const SEEDS_DEFAULT = 12;
 const PAIR_SEEDS_DEFAULT = 4;
 
@@ -171,14 +173,23 @@ export const checkDeployment = async (
     placeFile: options.place === undefined || options.place.isExcerpt === true ? null : options.place.file,
   };
   const given = { deployment, topology };
-  const found = wantsFindings
-    ? await decideFixes(await findFindings(given, tools), {
-        table,
-        tableOf: (changed, isThorough) => tableOf(changed, plan, isThorough),
-        asked: options.finding,
-        accepted: options.acceptedFindings ?? [],
-      })
-    : undefined;
+  const levels = (): string =>
+    table
+      .measured()
+      .map(({ row }) => [lossHarm(row), downtimeHarm(row)])
+      .join();
+  const rounds = wantsFindings ? SEARCHES_MAX : 0;
+  let found: Found | undefined;
+  // The search gives some rows more seeds, which may show a new harm. No run is repeated.
+  for (let round = 0, known = ''; round < rounds && (round === 0 || known !== levels()); round++) {
+    known = levels();
+    found = await decideFixes(await findFindings(given, tools), {
+      table,
+      tableOf: (changed, isThorough) => tableOf(changed, plan, isThorough),
+      asked: options.finding,
+      accepted: options.acceptedFindings ?? [],
+    });
+  }
   const findings = found?.findings ?? [];
   const { fixed, search } =
     options.fix === true && found !== undefined

@@ -3,7 +3,6 @@ import type { DataLoss, Downtime, Measurement, Redundancy } from '../../sim/outc
 import { duration } from '../../sim/text/wording.ts';
 import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import type { CheckRow, CheckVerdict } from './table.ts';
-import { compareSeverity, downtimeSeverity, lossSeverity, redundancySeverity } from '../../sim/outcome/severity.ts';
 
 /** What a table shows for zero. */
 export const NOTHING = '-';
@@ -32,18 +31,6 @@ export const shownVerdict = ({
     : verdict === 'needs a hand' && !(downtime.measured && downtime.value.recovery === 'never')
       ? 'down meanwhile'
       : verdict;
-
-/** The worse row first. */
-export const byHarm = (left: CheckRow, right: CheckRow): number =>
-  SHOWN_VERDICTS.indexOf(shownVerdict(right)) - SHOWN_VERDICTS.indexOf(shownVerdict(left)) ||
-  compareSeverity(lossSeverity(right.outcome.data), lossSeverity(left.outcome.data)) ||
-  compareSeverity(downtimeSeverity(right.outcome.downtime), downtimeSeverity(left.outcome.downtime)) ||
-  compareSeverity(redundancySeverity(right.outcome.redundancy), redundancySeverity(left.outcome.redundancy));
-
-/** The same for a cache, whose downtime matters more than its data. */
-export const byDowntime = (left: CheckRow, right: CheckRow): number =>
-  compareSeverity(downtimeSeverity(right.outcome.downtime), downtimeSeverity(left.outcome.downtime)) ||
-  byHarm(left, right);
 
 const VERDICT_CODES = {
   'serves on': 'label.available',

@@ -46,7 +46,8 @@ describe('an application', () => {
   });
 
   test('has its lost writes named beside the verdict, apart from the expected metrics', () => {
-    const text = run('--verbose').replaceAll(/\s+/g, ' ');
+    write('holder.cjs', LOCKER.replace(/'PX', \d+/, "'PX', 60000"));
+    const text = run('--app', 'holder.cjs', '--verbose').replaceAll(/\s+/g, ' ');
     expect(text).toContain('Counts of writes are those of the built-in clients');
     expect(text).toMatch(/do not cover the \d+ writes that applications lost/);
   });

@@ -77,7 +77,12 @@ test.each([
     1,
     /^FAILED.* If node-1 loses power/,
   ],
-  ['pods-pinned-to-one-node', 'pinned.yaml --only node-1/power', 0, /all 3 pods can run only on node-1/],
+  [
+    'pods-pinned-to-one-node',
+    'pinned.yaml --only node-1/power',
+    0,
+    /Change first: remove the nodeSelector.*all 3 pods can run only on node-1.*tried: set a disruption budget.*rejected/,
+  ],
 ])('%s: %s', async (folder, line, status, says) => {
   const printed = await check(folder, line);
   expect(printed.text).toMatch(says);
@@ -85,16 +90,15 @@ test.each([
   expect(printed.status).toBe(status);
 });
 
-test('a fix that would defeat the failover is rejected, in the opening, the finding and --fix alike', async () => {
+test('a fix that would defeat the failover alone comes with its partner, and --fix writes no half of it', async () => {
   const { text } = await check(
     'first-change-defeats-failover',
     'compose.yaml --only one/partition-with-clients --seeds 1 --fix',
   );
-  expect(text).toContain('Change first: add a second replica, then set min-replicas-to-write 1');
-  expect(text).toContain(
-    'The fix for min-replicas-unset is rejected, because with it, min-replicas-to-write 1 needs every replica',
-  );
-  expect(text).not.toMatch(/no fix was found|no safe rollout|fix: set min-replicas/);
+  expect(text).toContain('Change first: set min-replicas-to-write 1; also run 2 replicas (by hand)');
+  expect(text).toContain('The fix for min-replicas-unset must be made by hand');
+  expect(text).toContain('nothing was written');
+  expect(text).not.toMatch(/no fix was found|no safe rollout/);
 });
 
 test('a check that runs out of time claims no absence of loss, and has begun with the faults that lose data', async () => {

@@ -60,7 +60,7 @@ describe('rollouts', () => {
       restart: 'always',
     });
     const { fixOf } = await check(file, text, { withinMs: 45_000 });
-    expect(fixOf('min-replicas-unset').folded?.map(({ id }) => id)).toContain('min-replicas-needs-every-replica');
+    expect(fixOf('min-replicas-unset').change).toContain('min-replicas-to-write 1; 2 replicas');
   });
 
   test('a restart with the AOF enabled loses the snapshot, so it is enabled at run time first', async () => {

@@ -234,7 +234,12 @@ describe('findings and rollouts', () => {
       await check(file, { only: 'kill', require: 'rpo<=1s' }),
       await check(file, { only: 'kill', require: 'rpo<=1s', cache: true }),
     ];
-    expect(plain.findings.map(({ id }) => id)).toEqual(['restarts-empty', 'single-node', 'empty-password']);
+    expect(plain.findings.map(({ id }) => id)).toEqual([
+      'no-volume',
+      'restarts-empty',
+      'single-node',
+      'empty-password',
+    ]);
     expect(cache.findings.map(({ id }) => id)).toEqual(['single-node', 'empty-password']);
     expect(cache.required).toEqual(plain.required);
     expect(

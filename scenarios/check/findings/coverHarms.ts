@@ -25,7 +25,8 @@ export interface Covered extends Harm {
 export interface Coverage extends Required<Pick<CheckReport, 'inherent'>> {
   /** In the order of the report. */
   readonly covered: readonly Covered[];
-  readonly isComplete: boolean;
+  /** False if time ran out first. */
+  readonly isCovered: boolean;
 }
 
 /** `proved`: the suspects that their own runs have shown. `others`: the faults that rules have run, selected or not. */
@@ -87,6 +88,6 @@ export const coverHarms = async (
       ...same[0],
       faults: same.flatMap(({ faults }) => faults),
     })),
-    isComplete: all.length === harms.length && report.outcome.coverage.notRun.length === 0,
+    isCovered: all.length === harms.length && report.outcome.coverage.notRun.length === 0,
   };
 };

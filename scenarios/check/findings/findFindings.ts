@@ -4,40 +4,32 @@
  *
  * Always holds: every finding is about the given files. A problem that only a fix brings up is part of that fix.
  */
-import { type Sentence, said } from '../../../engine/core/said.ts';
-import { editsOf } from '../../../sim/importers/fix/editFiles.ts';
-import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix.ts';
-import { instructionOfFixes } from '../../../sim/importers/fix/fixInstruction.ts';
-import { unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
+import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import type { Redactor } from '../../../sim/secrets/redactor.ts';
 import type { CaseOutcome } from '../caseRun.ts';
-import { type RaceSample, type VariedOutcome, lossRunsOf, sampleRaces } from '../races.ts';
+import { type RaceSample, lossRunsOf, sampleRaces } from '../races.ts';
 import { isComplete } from '../runs.ts';
 import { FASTER, SLOWER } from '../marginal.ts';
 import { seedsNeeded } from '../seedsNeeded.ts';
-import { type Finding, type FoldedFinding, type Rollout, urgencyOf } from './finding.ts';
+import { type Finding, type Rollout, urgencyOf } from './finding.ts';
 import {
   type Suspect,
-  type Verification,
   badRuns,
   findingOf,
   fixesOf,
   proposalsOf,
   rulesFor,
-  suspectOfHarm,
   suspectsOf,
   verificationOf,
 } from './findingRules.ts';
 import { type RolloutTools, type ShownLoss, findRollouts } from './rollout.ts';
-import { inWords, phrasesOf } from '../../../sim/text/phrase.ts';
-import { type Load, type Loaded, changedFiles, withFixes } from '../../../sim/importers/fix/withFix.ts';
-import { assert } from '../../../engine/core/errors.ts';
-import type { Topology } from '../../../sim/topology/topology.ts';
+import { inWords } from '../../../sim/text/phrase.ts';
+import { type Load, type Loaded, withFixes } from '../../../sim/importers/fix/withFix.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { aligned } from './change.ts';
-import { type Coverage, type Covered, coverHarms } from './coverHarms.ts';
-import { severityOf } from './harm.ts';
+import { type Coverage, coverHarms } from './coverHarms.ts';
 import { isDown } from './proofs.ts';
+import { type Problem, isFixed, problemOf, reported } from './problem.ts';
 
 export interface FindingsTools extends Omit<RolloutTools, 'shown'> {
   readonly isCache: boolean;
@@ -74,57 +66,11 @@ export interface Found extends Pick<Coverage, 'covered' | 'inherent'> {
 const PROOF_SEEDS = 5;
 /** One fix may bring up the next: sentinels that were added have settings of their own. */
 const ROUNDS_MAX = 2;
-/** Lines of context in printed diffs. */
-const CONTEXT = 2;
-
-/** A problem that a run has shown, and its fix so far. */
-interface Problem {
-  readonly suspect: Suspect;
-  readonly finding: Omit<Finding, 'mend'>;
-  /** The runs of its proof. */
-  readonly runs: readonly VariedOutcome[];
-  readonly fixes: Fix[];
-  /** Problems that its fix brings up. */
-  readonly folded: Problem[];
-  /** Null if it has no fix, or if that was not run. */
-  fixed: (Loaded & Verification) | null;
-}
 
 export const findFindings = (given: Loaded, tools: FindingsTools): Promise<Found> => new Search(given, tools).run();
 
-const isFixed = (problem: Problem): problem is Problem & { fixed: Loaded } => problem.fixed?.verified === true;
-
 const lossIn = (fault: string, { outcome: { data } }: Pick<CaseOutcome, 'outcome'>): readonly ShownLoss[] =>
   data.measured && data.value.extent !== 'none' ? [{ fault, loss: data.value }] : [];
-
-/** The problem of one rule, with the severity of the harms that it covers, and the fixes that the first of them needs. */
-const problemOf = (
-  id: string,
-  proved: readonly Problem[],
-  all: readonly Covered[],
-  topology: Topology,
-): Problem | null => {
-  const own = proved.find(({ finding }) => finding.id === id) ?? null;
-  const harms = all.filter(({ causes }) => causes.some((one) => one.id === id));
-  const [worst] = harms.toSorted((left, right) => urgencyOf(severityOf(left)) - urgencyOf(severityOf(right)));
-  const proposal = worst?.causes.find((one) => one.id === id);
-  if (worst === undefined || proposal === undefined) return own;
-  const ofProof = harms.filter(({ row }) => row.cell === own?.finding.proof.failure);
-  // Its own run may show a harm that the table lacks.
-  const beyond = own !== null && (ofProof.length === 0 || proposal.dependsOnSpeeds) ? own.suspect.severity : 'low';
-  const severity = urgencyOf(beyond) < urgencyOf(severityOf(worst)) ? beyond : severityOf(worst);
-  const suspect = { ...(own?.suspect ?? suspectOfHarm(proposal, worst, topology)), severity };
-  const finding = own?.finding ?? findingOf(suspect, worst.runs);
-  assert(finding !== null, 'some run of a row must show its harm');
-  return {
-    suspect,
-    finding: { ...finding, severity, covers: [...new Set(harms.flatMap(({ faults }) => faults))] },
-    runs: own?.runs ?? worst.runs,
-    fixes: [...fixesOf([...harms.slice(0, 1), worst, ...ofProof].flatMap(({ causes }) => causes))],
-    folded: [],
-    fixed: null,
-  };
-};
 
 class Search {
   private readonly given: Loaded;
@@ -142,17 +88,13 @@ class Search {
     const suspects = suspectsOf(given.topology, tools.isCache);
     const masked = await this.masked(suspects, given);
     const proved = await this.prove(suspects.filter(({ id }) => !masked.has(id)));
-    const {
-      covered,
-      inherent,
-      isComplete: isCovered,
-    } = await coverHarms(
+    const { isCovered, ...coverage } = await coverHarms(
       tools.table,
       proved.map(({ suspect }) => suspect),
       [...proved.map(({ finding }) => finding.proof.failure), ...masked.values()],
       (fixes) => aligned((this.withFixes(fixes) ?? given).topology, given.topology),
     );
-    const problems = rulesFor(false).flatMap(({ id }) => problemOf(id, proved, covered, given.topology) ?? []);
+    const problems = rulesFor(false).flatMap(({ id }) => problemOf(id, proved, coverage.covered, given.topology) ?? []);
     const absent = rulesFor(tools.isCache).flatMap(({ id }) =>
       problems.some(({ finding }) => finding.id === id) ? [] : id,
     );
@@ -186,13 +128,14 @@ class Search {
     return {
       findings: [...problems]
         .sort((left, right) => rank(left) - rank(right) || problems.indexOf(left) - problems.indexOf(right))
-        .map((problem) => this.findingOf(problem, fixes.find(({ id }) => id === problem.finding.id)?.rollout ?? null)),
+        .map((problem) =>
+          reported(problem, fixes.find(({ id }) => id === problem.finding.id)?.rollout ?? null, given, tools),
+        ),
       fixes,
       unfinished: [...this.unfinished],
       untested: absent.filter((id) => masked.has(id) || (outcome.coverage.only !== null && ofTable.includes(id))),
       shown,
-      covered,
-      inherent,
+      ...coverage,
     };
   }
 
@@ -329,53 +272,4 @@ class Search {
       if (!isComplete(samples[index] as RaceSample)) this.unfinished.add(id);
     return samples;
   }
-
-  private findingOf({ finding, fixes, folded, fixed }: Problem, rollout: Rollout | null): Finding {
-    if (fixed === null) return { ...finding, mend: null };
-    const { redactor, placeFile } = this.tools;
-    const files = fixed.isManual ? [] : changedFiles(this.given.deployment, fixed.deployment, placeFile);
-    const hidden = (text: string): string => redactor.text(text).replace(/^\uFEFF|\r$/gm, '');
-    const shown = files.map(({ file, before, after }) => ({
-      file,
-      before: before === null ? null : hidden(before),
-      after: hidden(after),
-    }));
-    const change: Sentence = fixes.map(describeFix).reduce((all, one) => said`${all}; ${one}`);
-    const instruction = instructionOfFixes(fixes, files.length > 0);
-    const cost = fixes.map(costOfFix).reduce((all, one) => said`${all} ${one}`);
-    return {
-      ...finding,
-      phrases: Object.assign(
-        { ...finding.phrases, ...phrasesOf([change, instruction, fixed.evidence, cost]) },
-        ...folded.map((problem) => problem.finding.phrases),
-      ),
-      mend: {
-        change: inWords(change),
-        instruction: inWords(instruction),
-        ...(fixed.isManual && { isManual: true }),
-        edits: editsOf(
-          shown.map(({ file, before }) => ({ file, text: before ?? '' })),
-          shown.map(({ file, after }) => ({ file, text: after })),
-        ),
-        verified: fixed.verified,
-        evidence: inWords(fixed.evidence),
-        diff: unifiedDiff(shown, CONTEXT),
-        cost: inWords(cost),
-        ...(fixed.worse.length === 0 ? {} : { worse: fixed.worse }),
-        ...(folded.length === 0 ? {} : { folded: folded.map(foldedOf) }),
-        ...(rollout === null ? {} : { rollout }),
-      },
-    };
-  }
 }
-
-const foldedOf = (problem: Problem): FoldedFinding => {
-  const { id, says, advice } = problem.finding;
-  return {
-    id,
-    says,
-    severity: problem.suspect.severity,
-    isFixed: isFixed(problem),
-    ...(advice === undefined ? {} : { advice }),
-  };
-};

@@ -2,8 +2,7 @@
 import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { faultKindOf, rowChanges, worstRows, type RowChange } from '../rowChanges.ts';
-import { byHarm } from '../rowLabels.ts';
-import { HARM, downtimeHarm, lossHarm } from '../summary/harms.ts';
+import { HARM, byHarm, downtimeHarm, lossHarm } from '../summary/harms.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 
 /** A fault that a change makes worse. Its text continues "This change …". */

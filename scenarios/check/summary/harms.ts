@@ -1,6 +1,6 @@
 /** The one ranking of harm. It orders the rows of a check, chooses its first sentence, and gives findings their severity. */
-import { byHarm } from '../rowLabels.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
+import { compareSeverity, downtimeSeverity, lossSeverity, redundancySeverity } from '../../../sim/outcome/severity.ts';
 
 /** A crash, a restart, an update and a reboot, the most frequent first. */
 const LIKELY: readonly string[] = ['kill', 'restart', 'replace', 'rolling update', 'drain', 'power'];
@@ -52,6 +52,13 @@ export const isLikely = ({ fault, kinds: [kind] }: CheckRow): boolean => LIKELY.
 export const isUnmeasured = ({ outcome: { data, downtime } }: CheckRow): boolean =>
   !data.measured || !downtime.measured;
 
+/** The worse row first. */
+export const byHarm = (left: CheckRow, right: CheckRow, report: Pick<CheckReport, 'isCache'> = {}): number =>
+  Math.max(HARM.small, harmOf(right, report)) - Math.max(HARM.small, harmOf(left, report)) ||
+  (report.isCache === true ? 0 : compareSeverity(lossSeverity(right.outcome.data), lossSeverity(left.outcome.data))) ||
+  compareSeverity(downtimeSeverity(right.outcome.downtime), downtimeSeverity(left.outcome.downtime)) ||
+  compareSeverity(redundancySeverity(right.outcome.redundancy), redundancySeverity(left.outcome.redundancy));
+
 /** The rows with any harm, without those of twins. */
 export const rankedRows = (report: Pick<CheckReport, 'faults' | 'isCache'>): readonly CheckRow[] => {
   const harm = (row: CheckRow): number => harmOf(row, report);
@@ -64,7 +71,7 @@ export const rankedRows = (report: Pick<CheckReport, 'faults' | 'isCache'>): rea
         group(left) - group(right) ||
         harm(right) - harm(left) ||
         (harm(left) > HARM.outage ? rarity(left) - rarity(right) : 0) ||
-        byHarm(left, right) ||
+        byHarm(left, right, report) ||
         rarity(left) - rarity(right),
     );
 };

@@ -3,7 +3,7 @@ import { binaryNote } from '../output/runTables.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type CheckTopic, summaryTexts } from '../../check/summary/checkOutcome.ts';
 import type { OpeningLine } from '../../check/summary/opening.ts';
-import { shownVerdict, byHarm } from '../../check/rowLabels.ts';
+import { shownVerdict } from '../../check/rowLabels.ts';
 import type { CheckReport, CheckRow } from '../../check/table.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Style, fitted, indent, plural, toned, wrap } from '../../node/io/tables.ts';
@@ -14,6 +14,7 @@ import { fixedText } from './fixedText.ts';
 import type { CheckResults } from '../output/jsonDocuments.ts';
 import { shortReport } from './shortReport.ts';
 import { listed } from '../../../sim/text/wording.ts';
+import { byHarm } from '../../check/summary/harms.ts';
 
 export interface Printed extends DeploymentCheck {
   readonly opening: readonly OpeningLine[];

@@ -4,13 +4,11 @@ import { PER_CENT } from '../../../engine/core/units.ts';
 import {
   NOTHING,
   SHOWN_VERDICTS,
-  byDowntime,
   downtimeLabel,
   lossLabel,
   redundancyLabel,
   shownVerdict,
   verdictLabel,
-  byHarm,
 } from '../../check/rowLabels.ts';
 import { variedName } from '../../check/variants.ts';
 import { type CheckReport, type CheckRow, runsIn } from '../../check/table.ts';
@@ -18,6 +16,7 @@ import { say, worded } from '../../node/io/language.ts';
 import { type Colours, type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { harmPhrases } from '../../../sim/outcome/appFigures.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
+import { byHarm } from '../../check/summary/harms.ts';
 
 export const verdictText = (colours: Colours, row: Pick<CheckRow, 'verdict' | 'outcome'>): string => {
   const verdict = shownVerdict(row);
@@ -47,7 +46,7 @@ export const countsText = (rows: readonly CheckRow[]): string =>
 /** The tables of single faults and of pairs. Without `hasLegend`, only their signs are explained. */
 export const faultsText = (style: Style, report: CheckReport, hasLegend: boolean): readonly string[] => {
   const { faults, seeds } = report;
-  const order = report.isCache === true ? byDowntime : byHarm;
+  const order: typeof byHarm = (left, right) => byHarm(left, right, report);
   const each = (count: number, rows: readonly CheckRow[]): string => {
     const most = Math.max(count, ...rows.map(({ runs }) => runs));
     return seeds.asNeeded === true || most > count ? say`up to ${plural(most, 'seed')}` : plural(count, 'seed');

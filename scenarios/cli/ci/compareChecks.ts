@@ -23,7 +23,7 @@ import {
   worstRows,
 } from '../../check/rowChanges.ts';
 import { isOfEarlierRules, violatesOnlyUnknown } from './knownChecks.ts';
-import { byHarm } from '../../check/rowLabels.ts';
+import { byHarm } from '../../check/summary/harms.ts';
 
 /** A regression or an improvement. Its text continues "This change …". */
 export interface Change extends Statement {

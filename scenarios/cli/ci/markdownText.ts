@@ -6,13 +6,14 @@
  */
 import { inWords } from '../../../sim/text/phrase.ts';
 import { briefFixWords } from '../../check/findings/fixWords.ts';
-import { downtimeLabel, lossLabel, shownVerdict, verdictLabel, byHarm } from '../../check/rowLabels.ts';
+import { downtimeLabel, lossLabel, shownVerdict, verdictLabel } from '../../check/rowLabels.ts';
 import { shown } from '../../node/io/language.ts';
 import type { Printed } from '../check/checkText.ts';
 import type { Comparison } from './compareChecks.ts';
 import { type Diagnostic, findingDetails, findingWords } from './diagnostics.ts';
 import type { Gate } from './gate.ts';
 import { UNMET_AS_BEFORE, comparedSentence } from './gateText.ts';
+import { byHarm } from '../../check/summary/harms.ts';
 
 /** The most rows of a table or a list. GitHub drops a job summary above 1 MiB. */
 const ROWS_MAX = 200;

@@ -87,7 +87,9 @@ const inProcess = (process: ProcessSpec, fix: Fix, topology: Topology): ProcessS
 const inSentinel = (sentinel: ProcessSpec, fix: Fix): ProcessSpec => {
   if (fix.kind === 'quorum' || fix.kind === 'sentinels')
     return editLines(sentinel, (lines) =>
-      lines.map((words) => (words[1]?.toLowerCase() === 'monitor' ? words.with(-1, String(fix.quorum)) : words)),
+      lines.map((words) =>
+        words[1]?.toLowerCase() === 'monitor' ? [...words.slice(0, -1), String(fix.quorum)] : words,
+      ),
     );
   const option = sentinelOptionOf(fix);
   if (option === null || (fix.kind === 'password' && sentinel.directives.some(([, name]) => name === option.name)))

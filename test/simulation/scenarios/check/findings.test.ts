@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type CaseOutcome, runFaultCase } from '../../../../scenarios/check/caseRun.ts';
+import { runFaultCase } from '../../../../scenarios/check/caseRun.ts';
 import { type Suspect, findingOf, suspectsOf } from '../../../../scenarios/check/findings/findingRules.ts';
 import { importDeployment } from '../../../../sim/importers/deployment/importDeployment.ts';
 import { editFiles } from '../../../../sim/importers/fix/editFiles.ts';
@@ -41,7 +41,7 @@ describe('findings', () => {
     expect(findingOf(volume, [outcome])?.proof.evidence).toMatch(
       /^(\d+) of the \1 writes from the 20 s before the fault were lost$/,
     );
-    const none: CaseOutcome = { ...outcome, before: { acknowledged: 600, lost: 3 } };
+    const none = runFaultCase({ ...volume.proof.scenario, plan: [], durationMs: 25_000 }, 1);
     expect(findingOf(volume, [none])).toBeNull();
   });
 

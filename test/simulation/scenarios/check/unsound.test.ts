@@ -34,7 +34,7 @@ describe('a run that fails an invariant', () => {
     const { report, findings, required, ok } = result;
     expect(report.faults.map(shownVerdict)).toEqual(['not measured']);
     expect([ok, required?.ok]).toEqual([false, false]);
-    expect(findings.map(({ id }) => id)).toEqual(['single-node']);
+    expect(findings.map(({ proof }) => proof.failure)).toEqual(['db/power', 'db/power']);
     expect(report.outcome.coverage.unfinishedFindings).toEqual(['restarts-empty']);
     expect(openingOf(result)[2]?.text).toMatch(/^Worst loss: not measured after db\/kill: .* ledger-no-bugs/);
   });

@@ -1,0 +1,117 @@
+/** A finding while its fix is being worked out. */
+import { type Sentence, said } from '../../../engine/core/said.ts';
+import { editsOf } from '../../../sim/importers/fix/editFiles.ts';
+import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix.ts';
+import { instructionOfFixes } from '../../../sim/importers/fix/fixInstruction.ts';
+import { unifiedDiff } from '../../../sim/importers/fix/unifiedDiff.ts';
+import type { VariedOutcome } from '../races.ts';
+import { type Finding, type FoldedFinding, type Rollout, urgencyOf } from './finding.ts';
+import { type Suspect, type Verification, findingOf, fixesOf, suspectOfHarm } from './findingRules.ts';
+import { inWords, phrasesOf } from '../../../sim/text/phrase.ts';
+import { type Loaded, changedFiles } from '../../../sim/importers/fix/withFix.ts';
+import { assert } from '../../../engine/core/errors.ts';
+import type { Topology } from '../../../sim/topology/topology.ts';
+import type { Covered } from './coverHarms.ts';
+import { severityOf } from './harm.ts';
+import type { FindingsTools } from './findFindings.ts';
+
+/** Lines of context in printed diffs. */
+const CONTEXT = 2;
+
+/** A problem that a run has shown, and its fix so far. */
+export interface Problem {
+  readonly suspect: Suspect;
+  readonly finding: Omit<Finding, 'mend'>;
+  /** The runs of its proof. */
+  readonly runs: readonly VariedOutcome[];
+  readonly fixes: Fix[];
+  /** Problems that its fix brings up. */
+  readonly folded: Problem[];
+  /** Null if it has no fix, or if that was not run. */
+  fixed: (Loaded & Verification) | null;
+}
+
+export const isFixed = (problem: Problem): problem is Problem & { fixed: Loaded } => problem.fixed?.verified === true;
+
+/** The problem of one rule, with the severity of the harms that it covers, and the fixes that the first of them needs. */
+export const problemOf = (
+  id: string,
+  proved: readonly Problem[],
+  all: readonly Covered[],
+  topology: Topology,
+): Problem | null => {
+  const own = proved.find(({ finding }) => finding.id === id) ?? null;
+  const harms = all.filter(({ causes }) => causes.some((one) => one.id === id));
+  const [worst] = harms.toSorted((left, right) => urgencyOf(severityOf(left)) - urgencyOf(severityOf(right)));
+  const proposal = worst?.causes.find((one) => one.id === id);
+  if (worst === undefined || proposal === undefined) return own;
+  const ofProof = harms.filter(({ row }) => row.cell === own?.finding.proof.failure);
+  // Its own run may show a harm that the table lacks.
+  const beyond = own !== null && (ofProof.length === 0 || proposal.dependsOnSpeeds) ? own.suspect.severity : 'low';
+  const severity = urgencyOf(beyond) < urgencyOf(severityOf(worst)) ? beyond : severityOf(worst);
+  const suspect = { ...(own?.suspect ?? suspectOfHarm(proposal, worst, topology)), severity };
+  const finding = own?.finding ?? findingOf(suspect, worst.runs);
+  assert(finding !== null, 'some run of a row must show its harm');
+  return {
+    suspect,
+    finding: { ...finding, severity, covers: [...new Set(harms.flatMap(({ faults }) => faults))] },
+    runs: own?.runs ?? worst.runs,
+    fixes: [...fixesOf([...harms.slice(0, 1), worst, ...ofProof].flatMap(({ causes }) => causes))],
+    folded: [],
+    fixed: null,
+  };
+};
+
+/** The finding with its fix, as reports have it. */
+export const reported = (
+  { finding, fixes, folded, fixed }: Problem,
+  rollout: Rollout | null,
+  given: Loaded,
+  { redactor, placeFile }: FindingsTools,
+): Finding => {
+  if (fixed === null) return { ...finding, mend: null };
+  const files = fixed.isManual ? [] : changedFiles(given.deployment, fixed.deployment, placeFile);
+  const hidden = (text: string): string => redactor.text(text).replace(/^\uFEFF|\r$/gm, '');
+  const shown = files.map(({ file, before, after }) => ({
+    file,
+    before: before === null ? null : hidden(before),
+    after: hidden(after),
+  }));
+  const change: Sentence = fixes.map(describeFix).reduce((all, one) => said`${all}; ${one}`);
+  const instruction = instructionOfFixes(fixes, files.length > 0);
+  const cost = fixes.map(costOfFix).reduce((all, one) => said`${all} ${one}`);
+  return {
+    ...finding,
+    phrases: Object.assign(
+      { ...finding.phrases, ...phrasesOf([change, instruction, fixed.evidence, cost]) },
+      ...folded.map((problem) => problem.finding.phrases),
+    ),
+    mend: {
+      change: inWords(change),
+      instruction: inWords(instruction),
+      ...(fixed.isManual && { isManual: true }),
+      edits: editsOf(
+        shown.map(({ file, before }) => ({ file, text: before ?? '' })),
+        shown.map(({ file, after }) => ({ file, text: after })),
+      ),
+      verified: fixed.verified,
+      evidence: inWords(fixed.evidence),
+      diff: unifiedDiff(shown, CONTEXT),
+      cost: inWords(cost),
+      ...(fixed.worse.length === 0 ? {} : { worse: fixed.worse }),
+      ...(folded.length === 0 ? {} : { folded: folded.map(foldedOf) }),
+      ...(rollout === null ? {} : { rollout }),
+    },
+  };
+};
+
+const foldedOf = (problem: Problem): FoldedFinding => {
+  const { id, says, advice } = problem.finding;
+  return {
+    id,
+    says,
+    severity: problem.suspect.severity,
+    isFixed: isFixed(problem),
+    ...(advice === undefined ? {} : { advice }),
+  };
+};
