@@ -30,7 +30,7 @@ export type RowChange = Change & { readonly kind: 'loss' | 'downtime' | 'invaria
 const OUTLASTS = 2;
 
 /** Like `downtimeSeverity`. Older reports record that a downtime outlasted the fault, though not its length. */
-export const downtimeRank = ({ outcome: { downtime }, availability }: CheckRow): Severity =>
+const downtimeRank = ({ outcome: { downtime }, availability }: CheckRow): Severity =>
   !downtime.measured && availability === 'when repaired' ? [OUTLASTS, 0] : downtimeSeverity(downtime);
 
 /** 1 if `now` is clearly worse, -1 if it is clearly better. Only bounded harm, of kind 0, has a comparable amount. */
