@@ -9,7 +9,7 @@ import { POD_START_MS } from '../../sim/machine/pods.ts';
 import { SERVICE_CHECK } from '../../sim/run/judge.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { RECONCILE_EVERY_MS } from '../../sim/topology/kubeOperator.ts';
-import { evictedAfterMs, patienceMs } from '../../sim/topology/platform.ts';
+import { evictedAfterMs, leavesLostNode, patienceMs } from '../../sim/topology/platform.ts';
 import { type ProcessSpec, type Topology, directiveOf, downAfterMsOf } from '../../sim/topology/topology.ts';
 import { type FaultCase, type PlacedApp, faultCaseNamed, isUpkeep, planOf } from './failures.ts';
 import { parseVariedName, varied, variantsOf, variedName } from './variants.ts';
@@ -42,16 +42,13 @@ export const nodeTimeoutMsOf = ({ processes }: Topology): number =>
     ...processes.map((process) => Number(directiveOf(process, 'cluster-node-timeout')?.[0] ?? NODE_TIMEOUT_MS_DEFAULT)),
   );
 
+const readyWithinMs = ({ probes: { startup, readiness } = {} }: ProcessSpec): number =>
+  Math.max(...[startup, readiness].map((probe) => (probe ? probe.delayMs + (probe.successes + 1) * probe.everyMs : 0)));
+
 /** From the SIGTERM of a pod until it is ready again: at most its grace period, its start, and what its probes take. */
 export const replacedWithinMs = (topology: Topology, name: string): number => {
   const [machines, processes] = [topology.machines, allProcesses(topology)];
-  const readyMs = processes
-    .filter(({ machine }) => machine === name)
-    .flatMap(({ probes: { startup, readiness } = {} }) =>
-      [startup, readiness].map((probe) =>
-        probe === undefined ? 0 : probe.delayMs + (probe.successes + 1) * probe.everyMs,
-      ),
-    );
+  const readyMs = processes.filter(({ machine }) => machine === name).map(readyWithinMs);
   const graceMs =
     machines.find((machine) => machine.name === name)?.pod?.graceMs ??
     Math.max(0, ...processes.map((process) => (process.machine === name ? (process.graceMs ?? 0) : 0)));
@@ -80,7 +77,7 @@ const evictedWithinMs = (topology: Topology, processes: readonly ProcessSpec[]):
     0,
     ...processes.map((process) => {
       const pod = topology.machines.find(({ name }) => name === process.machine)?.pod;
-      const afterMs = pod?.inDeployment === true ? evictedAfterMs(pod) : Infinity;
+      const afterMs = leavesLostNode(pod) ? evictedAfterMs(pod) : Infinity;
       return afterMs > WITHIN_MS_MAX || directiveOf(process, 'replicaof') !== null
         ? 0
         : afterMs + replacedWithinMs(topology, process.machine);
@@ -95,7 +92,7 @@ export const withinOf = (topology: Topology): number => {
       ? NODE_TIMEOUTS * nodeTimeoutMsOf(topology)
       : downAfter > 0
         ? downAfter + ELECTION_MS
-        : evictedWithinMs(topology, topology.processes);
+        : Math.max(evictedWithinMs(topology, topology.processes), ...topology.processes.map(readyWithinMs));
   // Nothing but its Deployment replaces the only proxy.
   const { proxies = [] } = topology;
   const ofProxy = evictedWithinMs(topology, proxies.length === 1 ? proxies : []);

@@ -9,7 +9,7 @@
 import { ScenarioError } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { Streams } from '../random/streams.ts';
-import { evictedAfterMs } from '../topology/platform.ts';
+import { evictedAfterMs, leavesLostNode } from '../topology/platform.ts';
 import { withSuccessors } from '../topology/sparePods.ts';
 import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } from '../scenario.ts';
 import { CHAOS_BOUNDS } from './generate/bounds.ts';
@@ -43,7 +43,7 @@ export const expandScenario = (scenario: ResolvedScenario, seed: number): Expand
     (pod) =>
       (has('rollingUpdate') && (pod.update?.surgeMax ?? 0) > 0) ||
       ((has('power') || has('partition')) &&
-        pod.inDeployment === true &&
+        leavesLostNode(pod) &&
         (isOpen || scenario.durationMs > evictedAfterMs(pod))),
   );
   return surged === topology ? expanded : { ...expanded, topology: surged };

@@ -35,6 +35,8 @@ export interface UpdatedSet {
   readonly hasVolume?: boolean;
   /** The storage class of that volume, if the files name it. */
   readonly storageClass?: string;
+  /** Whether several nodes can have that volume at once. */
+  readonly isShareable?: boolean;
   readonly isCluster?: boolean;
 }
 
@@ -55,7 +57,10 @@ export const strategyAt = (
 });
 
 /** Throws `ScenarioError` for a strategy that Kubernetes rejects. */
-export const readUpdate = (reader: UpdateReader, set: UpdatedSet): Pick<Pod, 'update' | 'inDeployment'> => {
+export const readUpdate = (
+  reader: UpdateReader,
+  set: UpdatedSet,
+): Pick<Pod, 'update' | 'inDeployment' | 'holdsVolume'> => {
   const isDeployment = set.kind === 'Deployment';
   const other = isDeployment ? 'Recreate' : 'OnDelete';
   const type = reader.text(set.type, '') || 'RollingUpdate';
@@ -76,6 +81,7 @@ export const readUpdate = (reader: UpdateReader, set: UpdatedSet): Pick<Pod, 'up
   return {
     ...(update.strategy === 'rolling' && Object.keys(update).length === 1 ? {} : { update }),
     ...(isDeployment && !NODE_LOCAL.test(set.storageClass ?? '') ? { inDeployment: true } : {}),
+    ...(isDeployment && set.hasVolume === true && set.isShareable !== true && { holdsVolume: true }),
   };
 };
 

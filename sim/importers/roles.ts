@@ -89,3 +89,7 @@ export const hasAof = (process: ProcessSpec): boolean => directiveOf(process, 'a
 
 /** Redis has save points by default; `save ""` removes them. */
 export const hasSavePoints = (process: ProcessSpec): boolean => directiveOf(process, 'save')?.join('') !== '';
+
+/** Whether an update starts its successor while it still runs. */
+export const surges = ({ machines }: Topology, { machine }: ProcessSpec): boolean =>
+  machines.some(({ name, pod }) => name === machine && (pod?.update?.surgeMax ?? 0) > 0);

@@ -15,7 +15,7 @@ import type { Kernel } from '../time/kernel.ts';
 import { KIND } from '../time/kinds.ts';
 import { Later } from '../time/simEvent.ts';
 import { addressAt } from '../topology/addresses.ts';
-import { evictedAfterMs } from '../topology/platform.ts';
+import { evictedAfterMs, leavesLostNode } from '../topology/platform.ts';
 import type { MachineSpec, ProcessSpec, Topology } from '../topology/topology.ts';
 import { Heartbeats } from './heartbeats.ts';
 import { Kubelet, SHUTDOWN_MS_MIN } from './kubelet.ts';
@@ -159,7 +159,7 @@ export class Pods {
       if (isSilent === heartbeats.isSilent(machine)) continue;
       if (isSilent) {
         heartbeats.fallSilent(machine, !machine.isUp || this.isReady(machine));
-        if (spec.pod?.inDeployment === true && this.inSet(spec.pod.set).some(({ isSpare }) => isSpare))
+        if (leavesLostNode(spec.pod) && this.inSet(spec.pod.set).some(({ isSpare }) => isSpare))
           this.after(evictedAfterMs(spec.pod), () => this.replaceElsewhere(member));
         continue;
       }

@@ -186,11 +186,17 @@ export interface Pod {
   readonly isOrdered?: boolean;
   /** How long the pod stays on a lost node before it is evicted (`tolerationSeconds`). Default: five minutes. */
   readonly toleratesMs?: number;
+  /** Whether its volume is attached to one node at a time, so that no successor starts while that node is lost. */
+  readonly holdsVolume?: boolean;
 }
 
 /** A node without heartbeats counts as lost after this (`node-monitor-grace-period`), and its pods as not ready. */
 export const NODE_LOST_MS = 50_000;
 const TOLERATES_MS_DEFAULT = 300_000;
+
+/** Whether another pod takes its place after it is evicted from a lost node. */
+export const leavesLostNode = (pod: Pod | undefined): pod is Pod =>
+  pod?.inDeployment === true && pod.holdsVolume !== true;
 
 /** From the last heartbeat of its node until a pod is evicted. */
 export const evictedAfterMs = ({ toleratesMs = TOLERATES_MS_DEFAULT }: Pod): number => NODE_LOST_MS + toleratesMs;

@@ -157,6 +157,7 @@ export const POD: ObjectField = object<Pod>('Pod', 'makes the machine a Kubernet
   update: UPDATE,
   isOrdered: flag('it is created again only once all earlier pods of its set are ready (`OrderedReady`)'),
   inDeployment: flag('its set is a Deployment, which replaces a pod that is evicted from a lost node'),
+  holdsVolume: flag('its volume is attached to one node at a time, so no successor starts while that node is lost'),
   toleratesMs: whole('ms', 'how long it stays on a lost node before it is evicted (default: 300000)', {
     max: TOLERATES_MS_MAX,
   }),

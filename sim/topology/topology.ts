@@ -388,6 +388,7 @@ export const ASSUMED_PASSWORDS = {
 /** The fields that releases up to 0.10 did not derive from the same files, and that their digests therefore lack. */
 export const LATER_FIELDS: readonly string[] = [
   'isOrdered',
+  'holdsVolume',
   'isLostAtRestart',
   'nodesFileLostAt',
   'wrapper',

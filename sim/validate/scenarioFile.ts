@@ -529,6 +529,8 @@ interface Pod {
   readonly isOrdered?: boolean;
   /** Its set is a Deployment, which replaces a pod that is evicted from a lost node. */
   readonly inDeployment?: boolean;
+  /** Its volume is attached to one node at a time, so no successor starts while that node is lost. */
+  readonly holdsVolume?: boolean;
   /** How long it stays on a lost node before it is evicted (default: 300000). */
   readonly toleratesMs?: number;
 }

@@ -108,7 +108,7 @@ describe('the installed library', () => {
         },
         build: {
           outDir: 'page',
-          chunkSizeWarningLimit: 2950,
+          chunkSizeWarningLimit: 3050,
           rolldownOptions: { input: 'page.js', output: { entryFileNames: 'page.js' } },
         },
       })}`,

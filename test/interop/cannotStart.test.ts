@@ -38,6 +38,8 @@ const OF_SENTINELS = [
 ];
 /** Only some versions accept these, or none. */
 const SUSPECT = [
+  'dir /var/lib/redis-absent',
+  'logfile /var/log/redis-absent/server.log',
   'shutdown-timeout 20',
   'appenddirname kept',
   'locale-collate C',

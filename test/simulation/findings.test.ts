@@ -133,7 +133,8 @@ const FIXTURES: Readonly<Record<string, Fixture>> = {
 /** Redis-cli makes no cluster of fewer than three primaries, and importers read what it makes. */
 const NO_FILE_SAYS_IT: readonly string[] = ['cluster-without-spare-majority'];
 /** These have no run of their own: see test/gate/findings. */
-const OF_TABLE = /^(?:unexplained-|aof-not-synced|max-lag-too-long|node-timeout-too-long|server-is-not-process-1)/;
+const OF_TABLE =
+  /^(?:unexplained-|update-overlaps|aof-not-synced|max-lag-too-long|node-timeout-too-long|server-is-not-process-1)/;
 
 const load = (files: readonly DeploymentFile[], place: string | null): Topology => {
   const topology = importDeployment(files, noOtherFiles, [], { variables: { REDIS_PASSWORD: 'example' } });

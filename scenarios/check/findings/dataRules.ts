@@ -14,11 +14,13 @@ import {
   hasAof,
   hasSavePoints,
   isAssumedUnsupervised,
+  isPod,
   primariesOf,
   primaryOf,
   replicasOf,
   runningNodesOf,
   sentinelsOf,
+  surges,
 } from '../../../sim/importers/roles.ts';
 import { HARM, downtimeHarm, lossHarm } from '../summary/harms.ts';
 import { isLostAtRestart, isSplitBrain } from './harm.ts';
@@ -69,9 +71,8 @@ const noVolume: FindingRule = {
   suspect: (topology) => {
     const primary = primariesOf(topology).find((one) => !one.persistentData);
     if (primary === undefined) return null;
-    const { pod } = topology.machines.find(({ name }) => name === primary.machine) ?? {};
     // A pod may hand over to a replica before it is replaced.
-    const areAllHit = pod !== undefined && replicationsOf(topology).some((link) => link.primary === primary);
+    const areAllHit = isPod(topology, primary) && replicationsOf(topology).some((link) => link.primary === primary);
     const { path, unusedMount } = primary.dataDirectory ?? {};
     const unkept =
       path === undefined
@@ -96,7 +97,7 @@ const noVolume: FindingRule = {
       mend: { kind: 'volume', ...(unusedMount === undefined ? path && { directory: path } : { mount: unusedMount }) },
       alongWith: [
         // In a rolling update, the new pod would open the files that the old one still writes.
-        ...(topology.chart === undefined && (pod?.update?.surgeMax ?? 0) > 0 ? [{ kind: 'recreate' } as const] : []),
+        ...(topology.chart === undefined && surges(topology, primary) ? [{ kind: 'recreate' } as const] : []),
         ...(hasAof(primary) || hasSavePoints(primary) ? [] : [{ kind: 'appendOnly' } as const]),
       ],
     };
@@ -193,6 +194,7 @@ const minReplicasNeedsAll: FindingRule = {
           .slice(0, 1)
           .map((replica) => `${hostOf(one, replica)}/power`),
       ),
+      mayCause: ({ kind }) => kind === 'downtime',
       mend: { kind: 'replicas', count: wanted + 1 },
     };
   },

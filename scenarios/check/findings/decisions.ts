@@ -49,13 +49,12 @@ export const decideFixes = async (found: Found, tools: DecisionTools): Promise<F
   const harms = found.covered.filter(({ row }) => selected.includes(row.cell));
   const lead = rankedRows(tools.table.report())[0]?.cell;
   const candidates = [
-    ...harms
-      .filter((harm) => harm.row.cell === lead || severityOf(harm) !== 'low')
-      .flatMap(({ causes, row }) => causes.map(({ id }) => ({ id, first: { helps: row.cell } }))),
+    ...helping(harms.filter((harm) => harm.row.cell === lead || severityOf(harm) !== 'low')),
     // An undecided finding may be more severe.
     ...found.findings.flatMap(({ id, severity }) =>
       severity === 'low' || found.unfinished.length > 0 ? [] : { id, first: {} },
     ),
+    ...helping(harms),
   ];
   for (const { id, first } of candidates) {
     const finding = decided.get(id) as Finding;
@@ -78,6 +77,9 @@ export const decideFixes = async (found: Found, tools: DecisionTools): Promise<F
     fixes: found.fixes.filter(({ id, fixed }) => !fixed.isManual && isUsable(decided.get(id)?.mend ?? null)),
   };
 };
+
+const helping = (harms: Found['covered']): readonly Required<Pick<Finding, 'id' | 'first'>>[] =>
+  harms.flatMap(({ causes, row }) => causes.map(({ id }) => ({ id, first: { helps: row.cell } })));
 
 const decision = (kind: FixDecision['kind'], reason: Said): FixDecision => ({ kind, ...statement(reason) });
 

@@ -19,6 +19,7 @@ import { isSecretName } from '../../../sim/secrets/secretNames.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 import type { ProcessSpec, ReadText, Topology } from '../../../sim/topology/topology.ts';
 import { isPod, serviceOf } from '../../../sim/importers/roles.ts';
+import { isBuilt } from '../../../sim/importers/fix/composeServices.ts';
 
 export interface Platform {
   /** `helm` includes the controllers that install charts. `manual`: plain configuration files. */
@@ -65,7 +66,7 @@ export const platformOf = (
                 'docker compose',
                 ...flagged('-f', own),
                 ...(invocation.profiles ?? []).map((name) => `--profile ${quoteArgument(name)}`),
-                'up -d',
+                isBuilt(own, services) ? 'up -d --build' : 'up -d',
                 ...(isPart ? ['--no-deps', ...new Set(services.map(serviceOf))] : []),
               ]),
         ].join(' '),

@@ -9,7 +9,7 @@ import { FAULT_MS, replacedWithinMs, wholeScenario, withinOf } from '../caseScen
 import type { FindingRule, Proof } from './finding.ts';
 import { caseProof, originsOf, planProof, primaryOff, showsSwitches } from './proofs.ts';
 import { downAfterMsOf, hostOf } from '../../../sim/topology/topology.ts';
-import { primaryOf, sentinelsOf, runningNodesOf } from '../../../sim/importers/roles.ts';
+import { primaryOf, runningNodesOf, sentinelsOf, surges } from '../../../sim/importers/roles.ts';
 
 /** So many pods come and go. */
 const ADDED = 2;
@@ -214,8 +214,27 @@ const podsPinned: FindingRule = {
   },
 };
 
+const updateOverlaps: FindingRule = {
+  id: 'update-overlaps-pods',
+  severity: 'high',
+  isAboutLoss: true,
+  meaning: 'A Deployment starts the new pod while the old one still accepts writes, which the new one never reads.',
+  fix: 'Set the strategy `Recreate`.',
+  suspect: (topology) => {
+    const primary = primaryOf(topology);
+    if (primary?.persistentData !== true || !surges(topology, primary)) return null;
+    return {
+      says: said`an update starts the new pod while the old one still accepts writes, which the new one never reads`,
+      where: originsOf([primary]),
+      mayCause: ({ kind, row }) => kind === 'loss' && row.fault === 'rolling update',
+      mend: { kind: 'recreate' },
+    };
+  },
+};
+
 export const POD_RULES: readonly FindingRule[] = [
   podsPinned,
+  updateOverlaps,
   podsMayShareNode,
   budgetTooWide,
   probeEndsSlowNodes,

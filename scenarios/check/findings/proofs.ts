@@ -92,7 +92,9 @@ export const showsOutage = ({ availability, writeOutageMs, lost }: CaseOutcome):
 
 /** What was lost, in words. */
 export const showsLoss = ({ lost, outcome: { data } }: CaseOutcome): Said =>
-  said`${lost} acknowledged {0|write|writes} lost: ${described(data, extentPhrase)}`;
+  lost === 0 && data.measured
+    ? said`no data is lost`
+    : said`${lost} acknowledged {0|write|writes} lost: ${described(data, extentPhrase)}`;
 
 export const showsSwitches = ({ switches, lost, writeOutageMs }: CaseOutcome): Said =>
   said`${switches === 0 ? said`no failover` : switches === 1 ? said`1 failover` : said`${switches} failovers`}, ${msAsSeconds(writeOutageMs, 1)} s of write downtime, ${lost} {2|write|writes} lost`;

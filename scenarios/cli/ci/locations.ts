@@ -24,6 +24,7 @@ const SETTINGS: readonly (readonly [rule: RegExp, setting: RegExp])[] = [
   [/^node-timeout-/, /node.?timeout/i],
   [/^aof-not-synced$/, /appendfsync/i],
   [/^server-is-not-/, /(?:redis|valkey)-server/],
+  [/^update-overlaps-/, /strategy\s*:/i],
   [/^only-replicas-of-priority-/, /(?:replica|slave).?priority/i],
   [/^renamed-command$/, /rename-command\W+(?:CONFIG|SLAVEOF|CLIENT|EXEC|INFO|PING)|DISABLE_COMMANDS|disableCommands/i],
   [/^empty-password$/, /ALLOW_EMPTY_PASSWORD|protected-mode|^\s*(?:auth|usePassword)\s*:/],

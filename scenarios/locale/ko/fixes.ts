@@ -285,4 +285,10 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '쿼럼은 {0}인데 {2:을} 감시하는 센티널은 {1}개라서, 다운에 결코 동의할 수 없습니다',
   'Writes fail during an update, until the new pod is ready.':
     '업데이트 중에는 새 파드가 준비될 때까지 쓰기가 실패합니다.',
+  'an update starts the new pod while the old one still accepts writes, which the new one never reads':
+    '업데이트할 때 이전 파드가 아직 쓰기를 받는 동안 새 파드가 시작되며, 새 파드는 그 쓰기를 읽지 않습니다',
+  "set {0}, and let the server's user write there":
+    '{0:을} 설정하고, 서버를 실행하는 사용자에게 그곳의 쓰기 권한을 주세요',
+  "The server's user must be able to write to {0}, or writes fail after the first save.":
+    '서버를 실행하는 사용자가 {0}에 쓸 수 있어야 합니다. 그렇지 않으면 첫 저장 이후 쓰기가 실패합니다.',
 };

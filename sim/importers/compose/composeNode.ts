@@ -10,7 +10,7 @@ import { readBitnamiSentinel } from '../images/bitnamiSentinel.ts';
 import { bitnamiStart } from '../images/bitnamiStart.ts';
 import type { ClusterContainer, ClusterOrder, DataContainer, SentinelContainer } from '../images/containers.ts';
 import { type KnownImage, knownImage } from '../images/images.ts';
-import { readOfficialImage } from '../images/officialImage.ts';
+import { readOfficialImage, startsDirectly } from '../images/officialImage.ts';
 import { withWrapper } from '../shell/wrapperOf.ts';
 import type { ReadText } from '../../topology/topology.ts';
 import type { ComposeReader } from './composeReader.ts';
@@ -105,11 +105,14 @@ const mayStart = (
   const { path, isPod, builtVolumes, workingDirectory, replicas } = service;
   const isPlain = image.kind === 'official' && image.isStack !== true && image.isAssumed !== true;
   const areFilesKnown = isPlain && builtVolumes === undefined && workingDirectory === undefined;
+  // The server expands no variables in its own file.
+  const irrelevant = isPlain && failure.file.endsWith('.conf') && startsDirectly(service) ? `${path}.env_file` : '';
   return (
     replicas === 0 ||
     (!areFilesKnown && String(failure.output).endsWith(NO_SUCH_FILE)) ||
     [...reader.unknown].some(
-      (key) => key.startsWith(`${path}.`) || (isPod === true && key.startsWith('initContainers.')),
+      (key) =>
+        (key.startsWith(`${path}.`) && key !== irrelevant) || (isPod === true && key.startsWith('initContainers.')),
     )
   );
 };

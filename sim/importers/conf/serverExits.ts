@@ -59,6 +59,12 @@ export const missingFile = (path: string, isOfUsers: boolean = false): Exit => (
   fix: said`mount the file there, or correct the path`,
 });
 
+export const missingDirectory = (path: string, isOfLog: boolean): Exit => ({
+  why: missingFile(path).why,
+  output: isOfLog ? `Can't open the log file: ${NO_SUCH_FILE}` : NO_SUCH_FILE,
+  fix: said`set ${isOfLog ? 'logfile ""' : 'dir /data'}`,
+});
+
 export const readOnlySentinel = (path: string): Exit => ({
   why: said`'${path}' is mounted read-only, and a sentinel does not start when it cannot write its configuration`,
   // The reason that follows depends on the owner of the file.

@@ -37,6 +37,11 @@ export const applyFix = (topology: Topology, fix: Fix): Topology | null => {
       return hasOwnClients(topology) ? null : changed;
     case 'apart':
       return inPods(sentinels, (pod) => (pod.mayShare === true ? without(pod, 'mayShare') : pod));
+    case 'volume': {
+      const claiming = nodes.filter(({ persistentData }) => !persistentData);
+      const { machines } = inPods(claiming, (pod) => (pod.inDeployment === true ? { ...pod, holdsVolume: true } : pod));
+      return { ...changed, machines };
+    }
     case 'recreate':
       return inPods(nodes, (pod) =>
         (pod.update?.surgeMax ?? 0) > 0 ? { ...pod, update: { strategy: 'recreate' } } : pod,

@@ -6,7 +6,9 @@ import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { knownImage } from '../images/images.ts';
 import { interpolate } from '../shell/interpolation.ts';
 import type { Container } from './editContainer.ts';
-import type { YamlEdit } from './yamlEdit.ts';
+import { YamlEdit } from './yamlEdit.ts';
+import { serviceOf } from '../roles.ts';
+import type { ProcessSpec } from '../../topology/topology.ts';
 
 const EXTENDS_MAX = 16;
 
@@ -108,3 +110,11 @@ export const servicesOf = (
         .map((name) => new Service(name, document, documents)),
     );
   });
+
+/** Whether one of these servers is built from a Dockerfile, so that a change may need a new image. */
+export const isBuilt = (files: readonly DeploymentFile[], servers: readonly ProcessSpec[]): boolean => {
+  const editOf = (name: string): YamlEdit => YamlEdit.of(files.find(({ file }) => file === name)?.text ?? '');
+  return servicesOf([{ files }], editOf).some(
+    (service) => servers.map(serviceOf).includes(service.name) && service.at('build').has(),
+  );
+};

@@ -203,7 +203,9 @@ export const costOfFix = (fix: Fix): Sentence => {
     case 'restart':
       return said`A server that crashes repeatedly is restarted without notice, so restarts need monitoring.`;
     case 'volume':
-      return said`Each volume uses storage until it is deleted.`;
+      return fix.mount === undefined
+        ? said`Each volume uses storage until it is deleted.`
+        : said`The server's user must be able to write to ${fix.mount}, or writes fail after the first save.`;
     case 'password':
       return said`Every client and health check needs the password.`;
     case 'masterauth':

@@ -24,7 +24,11 @@ const instructionOf = (fix: Fix): Sentence => {
         : said`set ${'restart: unless-stopped'}`;
     case 'volume':
       if (fix.directory === '/') return instructionOfFixes([{ kind: 'volume' }, { kind: 'volume', mount: '/data' }]);
-      return fix.mount === undefined ? said`mount a volume on the data directory` : said`set ${describeFix(fix)}`;
+      return fix.mount === undefined
+        ? said`mount a volume on the data directory`
+        : fix.mount === '/data'
+          ? said`set ${describeFix(fix)}`
+          : said`set ${describeFix(fix)}, and let the server's user write there`;
     case 'resolver':
       return said`set ${'dns_opt ndots:1'} and no search domain`;
     case 'exec':

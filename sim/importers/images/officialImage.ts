@@ -14,7 +14,7 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { ComposeService } from '../compose/composeService.ts';
 import { wantedPassword } from '../conf/confPasswords.ts';
 import { containerOfLines, portOf } from '../conf/containerOfLines.ts';
-import { SENTINEL_WITHOUT_FILE, missingFile, readOnlySentinel } from '../conf/serverExits.ts';
+import { SENTINEL_WITHOUT_FILE, missingDirectory, missingFile, readOnlySentinel } from '../conf/serverExits.ts';
 import {
   type ConfLine,
   type FindIncluded,
@@ -49,6 +49,8 @@ import {
   storageOf,
   unkeptDirectory,
 } from './dataDirectory.ts';
+import { SERVER_PROGRAM, prefixed } from '../../shell/programs.ts';
+import { isWithin } from '../../shell/shellFiles.ts';
 
 type ServerContainer =
   | { readonly kind: 'redis'; readonly redis: DataContainer }
@@ -166,6 +168,7 @@ const containerOf = (
       fix: said`set ${'daemonize no'}`,
     });
   }
+  if (kind === 'official' && isStack !== true && image.isAssumed !== true) checkDirectories(reader, service, checked);
   if (command.isSentinel)
     return { kind: 'sentinel', sentinel: sentinelOf(reader, service, command, checked, keeping, layout) };
   const isCluster = lastValue(checked, 'cluster-enabled')?.text === 'yes';
@@ -218,6 +221,27 @@ const containerOf = (
     first: layout.first,
   });
   return { kind: 'redis', redis: { ...redis, ...unkept, dataFiles: dataFilesOf(storage, names) } };
+};
+
+/** Whether no script of the user runs before the server. */
+export const startsDirectly = ({ entrypoint, command }: ComposeService): boolean =>
+  SERVER_PROGRAM.test(prefixed([...(entrypoint?.words ?? []), ...(command?.words ?? [])], 'redis-server')[0] ?? '');
+
+/** Directories that a distribution's package creates, and that its configuration therefore names. The images have none. */
+const OF_PACKAGES = /^\/(?:var\/(?:lib|log)|etc|opt|srv|usr\/local\/\w+)\/(?:redis|valkey)/;
+
+const checkDirectories = (reader: ComposeReader, service: ComposeService, lines: readonly ConfLine[]): void => {
+  const { mounts, builtVolumes, workingDirectory } = service;
+  if (builtVolumes !== undefined || workingDirectory !== undefined || !startsDirectly(service)) return;
+  for (const {
+    words: [name, value = ''],
+    at,
+  } of lines) {
+    if (name !== 'dir' && name !== 'logfile') continue;
+    const path = value.replace(name === 'dir' ? /\/$/ : /\/[^/]*$/, '');
+    if (OF_PACKAGES.test(path) && !mounts.some(({ target }) => isWithin(path, target) || isWithin(target, path)))
+      throw reader.cannotStart(at, missingDirectory(path, name === 'logfile'));
+  }
 };
 
 /** What the entrypoint of Redis Stack starts. */

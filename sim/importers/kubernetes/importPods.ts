@@ -4,7 +4,7 @@
  * Always holds: each pod is a machine with its own name; its first start is that of a new deployment. What an init
  * container makes it makes anew with the pod, and what a start script makes with each container.
  */
-import { storageClassOf } from './podMounts.ts';
+import { claimsOf } from './podMounts.ts';
 import { said } from '../../../engine/core/said.ts';
 import { deployNodes } from '../compose/compose.ts';
 import { clusterOf } from '../compose/composeCluster.ts';
@@ -240,7 +240,7 @@ const machineOf = (
     replicas,
     ...strategyAt(kind === 'Deployment' ? 'spec.strategy' : 'spec.updateStrategy', 'spec.minReadySeconds'),
     hasVolume: servers.some(({ persistentData }) => persistentData),
-    storageClass: storageClassOf(objects, own.workload),
+    ...claimsOf(objects, own.workload),
     isCluster: servers.some(isClusterNode),
   });
   return {

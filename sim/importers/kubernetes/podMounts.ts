@@ -13,6 +13,7 @@ import { type YamlMap, type YamlValue, entryAt, itemsAt, textAt } from '../yamlT
 import { type HolderKind, MissingSecret, type Objects } from './objects.ts';
 import { podField } from './podEnvironment.ts';
 import type { Pod, Workload } from './workloads.ts';
+import type { UpdatedSet } from '../podUpdate.ts';
 
 /** What init containers have written, by volume and by the path in it. */
 export type Written = Map<string, Map<string, WrittenFile>>;
@@ -202,11 +203,23 @@ const HOLDERS: readonly { readonly field: string; readonly named: string; readon
   { field: 'secret', named: 'secretName', kind: 'Secret' },
 ];
 
-/** The storage classes of the pod's claims, as far as the claims are among the files. */
-export const storageClassOf = ({ manifests }: Objects, { pod }: Workload): string => {
-  const claims = itemsAt(pod, 'volumes').map((volume) => textAt(volume, 'persistentVolumeClaim', 'claimName'));
-  return manifests
-    .filter(({ kind, tree }) => kind === 'PersistentVolumeClaim' && claims.includes(textAt(tree, 'metadata', 'name')))
-    .map(({ tree }) => textAt(tree, 'spec', 'storageClassName'))
-    .join();
+/** What the files say of the pod's claims. One that is not among them is taken for `ReadWriteOnce`. */
+export const claimsOf = (
+  { manifests }: Objects,
+  { pod }: Workload,
+): Pick<UpdatedSet, 'storageClass' | 'isShareable'> => {
+  const names = itemsAt(pod, 'volumes').flatMap((volume) => textAt(volume, 'persistentVolumeClaim', 'claimName') || []);
+  const claims = names.map(
+    (name) =>
+      manifests.find(({ kind, tree }) => kind === 'PersistentVolumeClaim' && textAt(tree, 'metadata', 'name') === name)
+        ?.tree,
+  );
+  return {
+    storageClass: claims.map((claim) => textAt(claim, 'spec', 'storageClassName')).join(),
+    isShareable: claims.every((claim) =>
+      itemsAt(claim, 'spec', 'accessModes').some(
+        (mode) => mode.kind === 'scalar' && String(mode.value).endsWith('Many'),
+      ),
+    ),
+  };
 };

@@ -78,6 +78,7 @@ test('a fix that no edit can express is decided and described, but is not writte
   const { files, ...others } = planted('standalone', ['noAof'], 'build');
   const { findings, fixed } = await checkDeployment(files, { ...others, fix: true, migrate: true });
   expect(findings[0]?.mend).toMatchObject({ isManual: true, edits: [], decision: { kind: 'recommended' } });
+  expect(findings[0]?.mend?.rollout?.steps.join()).toContain('up -d --build');
   expect(fixed).toBeNull();
 });
 

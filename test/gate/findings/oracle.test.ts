@@ -64,6 +64,8 @@ const CASES = [
   ...KNOWN,
   ...drawn('standalone', 10, 2),
   ...drawn('pod', 6, 1),
+  ['deployment', ['surge']] as [Kind, Defect[]],
+  ...drawn('deployment', 5, 0),
   ...drawn('replication', 4, 0),
   ...drawn('sentinel', 6, 0),
   ...drawn('cluster', 1, 0),
@@ -113,7 +115,7 @@ describe.each(CASES)('%s with %j', { timeout: 1_800_000 }, (kind, defects) => {
     expect(exceeds(whole.report.faults, (await check(kind, defects)).report.faults)).toBe(false);
   });
 
-  const spellings = kind === 'pod' || kind === 'cluster' ? [] : SPELLINGS.slice(1);
+  const spellings = ['pod', 'deployment', 'cluster'].includes(kind) ? [] : SPELLINGS.slice(1);
   const chosen = kind === 'standalone' ? spellings : spellings.filter((_, index) => index === defects.length % 3);
   test.each(chosen)('the spelling %s gets the same findings and decisions', async (spelling) => {
     const of = ({ findings }: DeploymentCheck) =>

@@ -10,6 +10,7 @@ export const FIXES = {
   noVolume: /a volume/,
   noRestart: /restart policy/,
   noExec: /\bexec\b/,
+  surge: /Recreate/,
   noFence: /min-replicas-to-write/,
   longLag: /min-replicas-max-lag/,
   oneReplica: /2 replicas/,
@@ -24,8 +25,9 @@ const OF_DATA = ['noAof', 'noSnapshots', 'noFsync', 'noVolume'] as const;
 export const DEFECTS = {
   standalone: [...OF_DATA, 'noRestart', 'noExec'],
   pod: [...OF_DATA, 'noExec'],
+  deployment: [...OF_DATA, 'surge'],
   replication: [...OF_DATA, 'noRestart', 'oneReplica'],
-  sentinel: Object.keys(FIXES) as Defect[],
+  sentinel: Object.keys(FIXES).filter((name) => name !== 'surge') as Defect[],
   cluster: [...OF_DATA, 'noRestart', 'slowDetection'],
 } satisfies Record<string, Defect[]>;
 export type Kind = keyof typeof DEFECTS;
@@ -39,13 +41,14 @@ const numbered = (prefix: string, count: number) => Array.from({ length: count }
 
 export const planted = (kind: Kind, defects: readonly Defect[], spelling: Spelling = 'flags') => {
   const has = (defect: Defect) => defects.includes(defect);
+  const isPod = kind === 'pod' || kind === 'deployment';
   const timeout = has('slowDetection') ? 35_000 : 3000;
   const settings = [
     `appendonly ${has('noAof') ? 'no' : 'yes'}`,
     `save ${has('noSnapshots') ? '""' : '300 1'}`,
     `appendfsync ${has('noFsync') ? 'no' : 'everysec'}`,
     // Compose keeps the image's anonymous volume at /data.
-    `dir ${has('noVolume') && kind !== 'pod' ? '/tmp' : '/data'}`,
+    `dir ${has('noVolume') && !isPod ? '/tmp' : '/data'}`,
     `min-replicas-to-write ${kind === 'sentinel' && !has('noFence') ? 1 : 0}`,
     `min-replicas-max-lag ${has('longLag') ? 20 : 2}`,
     `replica-priority ${has('noPriority') ? 0 : 100}`,
@@ -53,7 +56,16 @@ export const planted = (kind: Kind, defects: readonly Defect[], spelling: Spelli
   ];
   const started = (line: string) => ['sh', '-c', has('noExec') ? line : `exec ${line}`];
   const withFlags = (lines: string[]) => started(`redis-server --${lines.join(' --')}`);
-  if (kind === 'pod') return { files: [podFile(withFlags(settings), !has('noVolume'))] };
+  if (isPod)
+    return {
+      files: [
+        podFile(
+          withFlags(settings),
+          !has('noVolume'),
+          kind === 'pod' ? null : has('surge') ? 'RollingUpdate' : 'Recreate',
+        ),
+      ],
+    };
 
   const others = new Map<string, string>();
   const common = { image: IMAGE, ...(!has('noRestart') && { restart: 'unless-stopped' }) };
@@ -97,27 +109,30 @@ exec redis-sentinel /tmp/sentinel.conf`;
   return { files: [{ file: 'compose.yaml', text }], read };
 };
 
-const podFile = (command: string[], hasVolume: boolean) => ({
+/** `strategy`: that of a Deployment; null for a StatefulSet. */
+const podFile = (command: string[], hasVolume: boolean, strategy: string | null) => ({
   file: 'store.yaml',
   text: stringify({
     apiVersion: 'apps/v1',
-    kind: 'StatefulSet',
+    kind: strategy ? 'Deployment' : 'StatefulSet',
     metadata: { name: 'store' },
     spec: {
-      serviceName: 'store',
+      ...(strategy ? { strategy: { type: strategy } } : { serviceName: 'store' }),
       template: {
         spec: {
+          ...(hasVolume && strategy && { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] }),
           containers: [
             {
               name: 'server',
               image: IMAGE,
               command,
+              readinessProbe: { tcpSocket: { port: 6379 }, initialDelaySeconds: 8 },
               ...(hasVolume && { volumeMounts: [{ name: 'data', mountPath: '/data' }] }),
             },
           ],
         },
       },
-      ...(hasVolume && { volumeClaimTemplates: [{ metadata: { name: 'data' } }] }),
+      ...(hasVolume && !strategy && { volumeClaimTemplates: [{ metadata: { name: 'data' } }] }),
     },
   }),
 });

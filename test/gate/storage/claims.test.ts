@@ -15,7 +15,7 @@ const fixed = (text: string): string | undefined => {
 const besidesStorage = (text: string): unknown => {
   const { machines, processes, omissions } = load(text);
   return JSON.parse(JSON.stringify({ machines, processes, omissions }), (key, value: unknown) =>
-    ['persistentData', 'dataDirectory', 'volumes'].includes(key) ? undefined : value,
+    ['persistentData', 'dataDirectory', 'holdsVolume', 'volumes'].includes(key) ? undefined : value,
   );
 };
 
@@ -23,7 +23,7 @@ const SERVERS = fc
   .record({
     kind: fc.constantFrom('StatefulSet', 'Deployment', 'Pod'),
     start: fc.constantFrom('arguments', 'script', 'bitnami'),
-    path: fc.constantFrom('/data', '/var/lib/redis'),
+    path: fc.constantFrom('/data', '/var/lib'),
     isAbove: fc.boolean(),
     place: fc.constantFrom<Place | object>('layer', 'emptyDir', { emptyDir: { sizeLimit: '20Gi' } }),
     other: fc.constantFrom('layer', 'emptyDir', 'claim'),

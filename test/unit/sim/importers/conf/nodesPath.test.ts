@@ -5,7 +5,7 @@ import { importDeployment, noOtherFiles, runScenario } from '../../../../../sim/
 test.each([
   ['--cluster-config-file /data/nodes.conf', []],
   ['--cluster-config-file state/nodes-6379.conf', []],
-  ['--dir /var/lib/redis --cluster-config-file /var/lib/redis/nodes.conf', []],
+  ['--dir /var/lib --cluster-config-file /var/lib/nodes.conf', []],
   ['--cluster-config-file /tmp/nodes.conf', []],
 ])('a cluster with %s is created; not modelled: %j', (options, omissions) => {
   const node = { image: 'redis:7.0', command: `redis-server --cluster-enabled yes ${options}` };
