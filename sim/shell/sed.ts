@@ -88,7 +88,9 @@ class SedReader {
     let isInside = false;
     return (cycle) => {
       const wasInside = cycle.index > 0 ? isInside : from === '0';
-      if (!wasInside && !first(cycle)) return (isInside = false);
+      // `n` may have skipped the last line of the range. Only BusyBox then takes one more.
+      const isPast = !this.isBusyBox && wasInside && /^\d/.test(to) && cycle.index + 1 > Number(to);
+      if (isPast || (!wasInside && !first(cycle))) return (isInside = false);
       isInside = /^\d/.test(to) ? cycle.index + 1 < Number(to) : !wasInside || !last(cycle);
       return true;
     };

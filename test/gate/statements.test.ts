@@ -102,7 +102,7 @@ describe('the table', () => {
   });
 
   test.each([
-    ['gp3', 'recovers'],
+    ['gp3', 'when repaired'],
     ['local-path', 'when repaired'],
   ])("after the loss of its node, a Deployment's pod with a volume of the class %s: %s", async (name, expected) => {
     const file = valkey(`dataStorage: { enabled: true, requestedSize: 1Gi, className: ${name} }`);
@@ -287,8 +287,9 @@ describe('--fix with --require', () => {
 
   test('shortens the failover, with the longest timeout that will do', { tags: 'nightly' }, async () => {
     const file = composeFile({ ...SENTINEL, kind: 'cluster', downAfterMs: 15_000 });
-    const { fixed, requirementSearch } = await check(file, { only: 'node1/power', require: 'rto<=12s', fix: true });
-    expect(requirementSearch?.added.map(({ text }) => text.split('.')[0])).toEqual(['cluster-node-timeout 4000']);
+    const { fixed, requirementSearch } = await check(file, { only: 'node1/power', require: 'rto<=8s', fix: true });
+    expect(fixed?.included).toContain('node-timeout-too-long');
+    expect(requirementSearch?.added.map(({ text }) => text.split('.')[0])).toEqual(['cluster-node-timeout 2000']);
     expect(fixed?.required?.ok).toBe(true);
   });
 

@@ -64,7 +64,7 @@ export const isLessened = ({ row, kind, level }: Harm, after: CheckRow): boolean
 /** The harm in words, if every deployment of its kind has it. `isUnexplained`: no finding covers it. */
 export const inherentWords = (harm: Harm, isUnexplained: boolean): Said | null => {
   const { row, kind, level, isByDesign } = harm;
-  if (level === HARM.small) return kind === 'loss' ? said`losing the last writes` : said`brief downtime`;
+  if (level === HARM.small) return kind === 'loss' ? said`small losses` : said`brief downtime`;
   const ends = kind === 'downtime' && level < HARM.endless;
   if (ends && row.isSharedHost === true) return said`downtime while the only host is off`;
   if (ends && row.kinds.length > 1) return said`downtime during two faults at once`;

@@ -83,7 +83,7 @@ export const closingWords = (quiet: readonly CheckRow[], report: CheckReport, to
       : quiet.length === 0 || isAlone
         ? []
         : [said`Writes survive ${which}.`]),
-    ...(inherent.length === 0 ? [] : [said`Inherent in such a deployment: ${allOf(inherent)}.`]),
+    ...(inherent.length === 0 ? [] : [said`Inherent here: ${allOf(inherent)}.`]),
   ];
 };
 

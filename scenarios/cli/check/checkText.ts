@@ -118,7 +118,7 @@ const partsOf = (style: Style, result: Printed, detail: Detail): readonly string
 const inherentText = (style: Style, { inherent = [] }: CheckReport): string =>
   inherent
     .map(({ phrase, faults }) => `${worded(phrase)} (${worded(listed(faults))})`)
-    .map((harm) => wrap(style, say`Inherent in such a deployment: ${harm}.`, 2))
+    .map((harm) => wrap(style, say`Inherent here: ${harm}.`, 2))
     .join('\n');
 
 const QUALIFYING: readonly CheckTopic[] = ['coverage', 'omissions'];

@@ -245,7 +245,7 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'the server is not process 1 of its container: {0}': '서버가 컨테이너의 1번 프로세스가 아닙니다. {0}',
   '--fix cannot write this, so change it by hand: {0}.': '--fix로는 쓸 수 없으므로 직접 변경하세요: {0}.',
   '{0} (by hand)': '{0} (직접 변경)',
-  'losing the last writes': '마지막 쓰기의 유실',
+  'small losses': '마지막 쓰기의 유실',
   'brief downtime': '짧은 중단',
   'downtime while the only host is off': '하나뿐인 호스트가 꺼진 동안의 중단',
   'downtime during two faults at once': '두 장애가 겹친 동안의 중단',
@@ -259,7 +259,7 @@ export const fixesKorean: Readonly<Record<string, string>> = {
   'down or out of sync': '다운되었거나 동기화되지 않은',
   'Writes survive {0}, but after {1} {1|fault|faults} a replica stays {2}.':
     '{0}에서 쓰기는 유지되지만, 장애 {1}개에서는 복제본이 {2} 상태로 남습니다.',
-  'Inherent in such a deployment: {0}.': '이런 구성에서 피할 수 없는 피해: {0}.',
+  'Inherent here: {0}.': '이런 구성에서 피할 수 없는 피해: {0}.',
   'This deployment never fails over, even with every sentinel up.':
     '이 배포는 센티널이 모두 정상이어도 페일오버하지 않습니다.',
   'Persistence is switched off: if this is a cache, pass --cache.':

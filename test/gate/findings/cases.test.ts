@@ -93,3 +93,16 @@ test.each([
   },
   600_000,
 );
+
+test.each([
+  ['ReadWriteOnce', 'when repaired'],
+  ['ReadWriteMany', 'recovers'],
+])('after the loss of its node, a Deployment with a %s claim: %s', async (mode, availability) => {
+  const claim = {
+    file: 'claim.yaml',
+    text: `apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: data }\nspec: { accessModes: [${mode}] }\n`,
+  };
+  const options = { only: 'power', seeds: 1, findings: false, withinMs: 400_000 };
+  const { report } = await checkDeployment([...planted('deployment', []).files, claim], options);
+  expect(report.faults).toMatchObject([{ availability }]);
+});

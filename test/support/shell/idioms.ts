@@ -18,6 +18,7 @@ echo R=replica > s.sh; R=primary; sh s.sh; echo $R; env R=y true; echo $R; . ./s
 echo 'a 1' > f; sed s/1/2/ f > f; wc -c < f; echo 'a 1' > g; echo "$(sed s/1/2/ g)" > g; cat g
 exec 3> r.conf; echo 'appendonly yes' >&3; exec 3>&-; exec > f; echo 'port 1'
 printf 'a 1' > f; sed -i s/1/2/ f; cat f; sed -i.bak 's/^# *//; /^b/d' f
+printf '1\n2\n3\n4\n5\n' | sed '2,3{n;p;}'
 echo "appendonly yes\nmaxmemory 1gb" > f; echo -e "a\tb" >> f; echo -n c >> f
 printf 'ip 10.0.0.1\r\n' | awk '{print $2}'; printf '10.0.0.1\r\n' | xargs; echo '"10.0.0.1"' | xargs
 mkdir d; touch d/dump.rdb; [ -f d/*.rdb ] && echo has; mkdir e; mv d/* e/; rm -rf d; [ -d d ] || echo gone
