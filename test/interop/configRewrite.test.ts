@@ -30,7 +30,9 @@ const makeDirectory = (): string => {
 const comparable = (text: string, server: ServerProcess): string => {
   const [own, added] = text.split(`${SIGNATURE}\n`);
   const sorted = added === undefined ? '' : `${SIGNATURE}\n${added.split('\n').toSorted().join('\n')}`;
-  return `${own}${sorted}`.replaceAll(server.directory, '<directory>').replaceAll(String(server.port), '<port>');
+  // The digits of the port may also occur in the hash of a password.
+  const port = new RegExp(`\\b${server.port}\\b`, 'g');
+  return `${own}${sorted}`.replaceAll(server.directory, '<directory>').replaceAll(port, '<port>');
 };
 
 interface Rewritten {
