@@ -29,7 +29,8 @@ export const levelOf = (row: CheckRow, kind: Harm['kind']): number => {
   const isUnknown = kind === 'loss' ? !data.measured : !downtime.measured && application === null;
   // What is unknown may be anything. A violated invariant fails the check by itself.
   if (isUnknown && row.isUnsound !== true && Math.max(loss, outage) < HARM.outage) return HARM.outage;
-  return kind === 'loss' ? loss : outage;
+  // A loss of unknown size is not known to be small. The finding for the outage covers its row.
+  return kind === 'downtime' ? outage : isUnknown ? HARM.none : loss;
 };
 
 /** In the order in which a sentence about the fault tells them. */

@@ -116,7 +116,7 @@ const compareKnown = (baseline: Baseline, present: Present): Comparison => {
     return { ...header, compared, regressions, improvements, gaps };
   const differing = [...new Set([...regressions, ...improvements].map(({ subject }) => subject))];
   const why = baseline.isRemodelled
-    ? said`The deployment is unchanged, but this release models more of it. Write a new baseline after you have read these results`
+    ? said`What the baseline recorded of the deployment is unchanged, but this release models more of it. Write a new baseline after you have read these results`
     : said`The deployment is unchanged, and these results differ only because of other seeds or options`;
   return {
     ...header,

@@ -161,6 +161,6 @@ export const ciKorean: Readonly<Record<string, string>> = {
   'Deployment files, or their folder (default: found in the current folder)':
     '배포 파일이나 그 폴더 (기본값: 현재 폴더에서 찾은 것)',
   'Replace existing files': '이미 있는 파일을 덮어씀',
-  'The deployment is unchanged, but this release models more of it. Write a new baseline after you have read these results':
-    '배포는 그대로이지만 이번 릴리스가 더 많은 부분을 모델링합니다. 다음 결과를 확인한 뒤 기준 보고서를 새로 작성하세요',
+  'What the baseline recorded of the deployment is unchanged, but this release models more of it. Write a new baseline after you have read these results':
+    '기준 보고서에 기록된 부분은 그대로이지만 이번 릴리스가 더 많은 부분을 모델링합니다. 다음 결과를 확인한 뒤 기준 보고서를 새로 작성하세요',
 };
