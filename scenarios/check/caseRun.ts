@@ -3,7 +3,7 @@ import { said } from '../../engine/core/said.ts';
 import { assert } from '../../engine/core/errors.ts';
 import { lastErrorOf } from '../../sim/app/crashes.ts';
 import { SERVED_CHECK, SERVICE_CHECK } from '../../sim/run/judge.ts';
-import { type OwnParts, type RunReport, runScenario } from '../../sim/index.ts';
+import { type OwnParts, type RunOptions, type RunReport, runScenario } from '../../sim/index.ts';
 import type { Operation } from '../../sim/client/history.ts';
 import type { ProbeRecord } from '../../sim/client/probe.ts';
 import { worstDowntime, worstGroup } from '../../sim/outcome/availability.ts';
@@ -32,6 +32,8 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { type Harms, harmsOf } from '../../sim/outcome/appFigures.ts';
 import { unmodelledOf } from '../../sim/outcome/unmodelled.ts';
 import { runOmissionsOf } from '../../sim/outcome/scope.ts';
+import { type ShortRun, runShort } from '../../sim/run/shortRun.ts';
+import type { UnusedSettings } from '../../sim/run/unusedSettings.ts';
 
 export type Availability = DowntimeCategory;
 
@@ -100,6 +102,8 @@ export interface CaseOutcome {
   readonly realVersions?: readonly string[];
   /** What start scripts did in the run that is not modelled. Absent if there is nothing. */
   readonly omissions?: readonly RunOmission[];
+  /** The settings that the run did not use. It stands for the run of any deployment that differs only in these. */
+  readonly unused?: UnusedSettings;
 }
 
 export interface Unserved {
@@ -135,24 +139,25 @@ export const runFaultCase = (
 ): CaseOutcome => {
   let probes: readonly ProbeRecord[] = [];
   let early: readonly Operation[] = [];
-  const report = runScenario(scenario, seed, {
-    ...parts,
-    endsEarly,
-    onEnd: (end) => {
-      probes = end.probes;
-      early = end.history.operations.filter(
-        ({ outcome, completedAt }) =>
-          outcome === 'ok' && completedAt !== null && completedAt < FAULT_MS * MICROS_PER_MS,
-      );
-    },
-  });
+  const onEnd: RunOptions['onEnd'] = (end) => {
+    probes = end.probes;
+    early = end.history.operations.filter(
+      ({ outcome, completedAt }) => outcome === 'ok' && completedAt !== null && completedAt < FAULT_MS * MICROS_PER_MS,
+    );
+  };
+  const hasOwn = Object.values(parts).flat().some((part) => part !== undefined);
+  const { report, leftOut = () => 0, unused }: ShortRun =
+    endsEarly && !hasOwn
+      ? runShort(scenario, seed, { onEnd })
+      : { report: runScenario(scenario, seed, { ...parts, endsEarly, onEnd }) };
   const { apps = [], ledger } = report;
   const isOther = ({ client }: { readonly client: string }): boolean => apps.every(({ name }) => name !== client);
   const lostBefore = ledger.lostWrites.filter((write) => write.acknowledgedMs < FAULT_MS && isOther(write)).length;
-  const outcome = outcomeOf(scenario, report, probes, { acknowledged: early.filter(isOther).length, lost: lostBefore });
+  const before = { acknowledged: early.filter(isOther).length + leftOut(FAULT_MS), lost: lostBefore };
+  const outcome = outcomeOf(scenario, report, probes, before);
   const check = violatedIn(report);
   if (check !== undefined) return unsound(outcome, check);
-  if (apps.length === 0) return outcome;
+  if (apps.length === 0) return { ...outcome, acknowledged: ledger.acknowledged + leftOut(Infinity), ...(unused && { unused }) };
   const sum = (of: (writes: typeof NO_WRITES) => number): number =>
     apps.reduce((total, { writes = NO_WRITES }) => total + of(writes), 0);
   return {

@@ -1,5 +1,6 @@
 /**
- * Makes the runs of a check in rounds, and remembers them so that none is made twice.
+ * Makes the runs of a check in rounds, and remembers them so that none is made twice. A run also stands for that of a
+ * deployment which differs only in settings that it did not use.
  *
  * Always holds: how many seeds a scenario gets depends only on the outcomes of its earlier seeds, never on the order in
  * which runs finish.
@@ -7,6 +8,7 @@
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import type { CaseOutcome } from './caseRun.ts';
+import { UNUSED_SETTINGS, type UnusedSettings, usedPartOf } from '../../sim/run/unusedSettings.ts';
 
 /** A single run to execute. */
 export interface CheckJob {
@@ -14,7 +16,7 @@ export interface CheckJob {
   readonly seed: number;
   /** Whether the applications are included in this run. */
   readonly hasApps: boolean;
-  /** Whether the run may end as soon as its outcome can no longer change. */
+  /** Whether the run may leave out what cannot change its outcome: its end, and requests while nothing happens. */
   readonly endsEarly?: boolean;
 }
 
@@ -59,7 +61,8 @@ export class Runs {
   /** Outcomes by scenario and seed. */
   private readonly known: Map<string, Map<number, CaseOutcome>> = new Map();
   /** A number for each distinct topology, which keeps the keys of scenarios short. */
-  private readonly topologies: Map<Topology | string, number> = new Map();
+  private readonly topologies: Map<string, number> = new Map();
+  private readonly numbers: WeakMap<Topology, Partial<Record<UnusedSettings | 'none', number>>> = new WeakMap();
 
   constructor(options: RunsOptions) {
     this.options = options;
@@ -100,13 +103,23 @@ export class Runs {
         .filter(({ runs, seed }) => !runs.has(seed))
         .sort((left, right) => left.seed - right.seed);
       if (jobs.length === 0) break;
+      const record = ({ runs, scenario }: (typeof jobs)[number], outcome: CaseOutcome): void => {
+        runs.set(outcome.seed, outcome);
+        // These may name a line of the files.
+        if (outcome.unused !== undefined && outcome.omissions === undefined && outcome.problems.length === 0)
+          this.runsOf(scenario, hasApps, outcome.unused).set(outcome.seed, outcome);
+        for (const [owner, entry] of entries.entries()) if (entry.runs === runs) changed?.(owner, sampleOf(entry));
+      };
+      for (const job of jobs) {
+        const [same] = UNUSED_SETTINGS.flatMap((unused) => this.runsOf(job.scenario, hasApps, unused).get(job.seed) ?? []);
+        if (same !== undefined) record(job, same);
+      }
+      const open = jobs.filter(({ runs, seed }) => !runs.has(seed));
+      if (open.length === 0) continue;
       await runner(
-        jobs.map(({ scenario, seed }) => ({ scenario, seed, hasApps, endsEarly })),
+        open.map(({ scenario, seed }) => ({ scenario, seed, hasApps, endsEarly })),
         phase,
-        (index, outcome) => {
-          const runs = jobs[index]?.runs.set(outcome.seed, outcome);
-          for (const [owner, entry] of entries.entries()) if (entry.runs === runs) changed?.(owner, sampleOf(entry));
-        },
+        (index, outcome) => record(open[index] as (typeof jobs)[number], outcome),
       );
       if (jobs.some(({ runs, seed }) => !runs.has(seed))) break;
     }
@@ -122,20 +135,21 @@ export class Runs {
     return this.options.hasApps === true && phase !== 'findings';
   }
 
-  private runsOf({ name: _name, topology, ...rest }: ResolvedScenario, hasApps: boolean): Map<number, CaseOutcome> {
-    const key = JSON.stringify([this.numberOf(topology), rest, hasApps]);
+  private runsOf({ name: _name, topology, ...rest }: ResolvedScenario, hasApps: boolean, unused?: UnusedSettings): Map<number, CaseOutcome> {
+    const key = JSON.stringify([this.numberOf(topology, unused), rest, hasApps, unused]);
     const runs = this.known.get(key) ?? new Map<number, CaseOutcome>();
     this.known.set(key, runs);
     return runs;
   }
 
-  private numberOf(topology: Topology): number {
-    const { topologies } = this;
-    const known = topologies.get(topology);
+  private numberOf(topology: Topology, unused: UnusedSettings | undefined): number {
+    const { topologies, numbers } = this;
+    const known = numbers.get(topology)?.[unused ?? 'none'];
     if (known !== undefined) return known;
-    const text = JSON.stringify(topology);
+    const text = JSON.stringify(unused === undefined ? topology : usedPartOf(topology, unused));
     const number = topologies.get(text) ?? topologies.size;
-    topologies.set(text, number).set(topology, number);
+    topologies.set(text, number);
+    numbers.set(topology, { ...numbers.get(topology), [unused ?? 'none']: number });
     return number;
   }
 }

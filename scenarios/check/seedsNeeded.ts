@@ -6,6 +6,7 @@ import { LATE_MS } from '../../sim/outcome/spans.ts';
 import type { CaseOutcome } from './caseRun.ts';
 import type { Requirements } from './requirements.ts';
 import { HARM_NAMES, harmPhrases } from '../../sim/outcome/appFigures.ts';
+import { isEmptying } from './races.ts';
 
 /** Seeds that must agree. */
 const SEEDS_FEW = 3;
@@ -52,10 +53,10 @@ const rpoMsOf = ({ outcome: { data } }: CaseOutcome): number => (data.measured ?
 
 const lostShareOf = ({ acknowledged, lost }: CaseOutcome): number => (acknowledged === 0 ? 0 : lost / acknowledged);
 
-/** What a run showed, without its amounts. */
+/** What a run showed, without its amounts. Beside the loss of a dataset, a brief downtime is only an amount. */
 const kindOf = ({ availability, switches, problems, apps = [], harms = {}, outcome }: CaseOutcome): string =>
   JSON.stringify([
-    availability,
+    availability === 'serves on' && isEmptying({ outcome }) ? 'recovers' : availability,
     switches,
     problems.length,
     outcome.data.measured && [outcome.data.value.extent, outcome.data.value.rpoMs === null],

@@ -9,6 +9,7 @@ import type { ProbeSpec } from '../scenario.ts';
 import { locatedClient } from './locate.ts';
 import type { ServerClient } from './serverClient.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import type { Pace } from './pace.ts';
 
 export const PROBE_PERIOD_MS = 100;
 const TIMEOUT_MS = 1000;
@@ -97,9 +98,9 @@ export const probeKey = ({ key, name }: ProbeSpec): Bytes => bytes(key ?? `probe
 
 /** A program for the Host. It probes until `stopAt`, which may move. */
 export const probeClient =
-  (record: ProbeRecord, now: () => number, stopAt: () => number) =>
+  (record: ProbeRecord, now: () => number, stopAt: () => number, pace?: Pace) =>
   (host: Host): void => {
-    new Probe(record, now, stopAt, host).start();
+    new Probe(record, now, stopAt, host, pace).start();
   };
 
 /** One write and read that were sent. */
@@ -120,10 +121,12 @@ class Probe {
   private readonly client: ServerClient;
   private readonly key: Bytes;
   private readonly pending: Pending[] = [];
+  private readonly pace: Pace | undefined;
   private ordinal = 0;
   private connections = 0;
 
-  constructor(record: ProbeRecord, now: () => number, stopAt: () => number, host: Host) {
+  constructor(record: ProbeRecord, now: () => number, stopAt: () => number, host: Host, pace: Pace | undefined) {
+    this.pace = pace;
     this.record = record;
     this.now = now;
     this.stopAt = stopAt;
@@ -150,6 +153,9 @@ class Probe {
       return;
     }
     this.host.setTimer(ms(PROBE_PERIOD_MS), () => this.tick());
+    const { write, read } = this.record;
+    const isServed = this.client.isOpen && this.pending.length === 0 && !write.isOpen && !read.isOpen;
+    if (this.pace?.skips(this.now(), isServed) === true) return;
     this.pending.push({ invokedAt: this.now(), connection: 0, written: false, read: false, isOver: false });
     if (this.client.isOpen) this.sendLatest();
     else this.client.open();

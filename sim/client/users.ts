@@ -12,6 +12,7 @@ import { readerClient } from './reader.ts';
 import { readableKeys } from './work/keys.ts';
 import { type Recorder, isWriter, workloadClient } from './workload.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import type { Pace } from './pace.ts';
 
 /** Probes stop so long before the end of settling, so that nodes can become equal. */
 const QUIET_MS = 2000;
@@ -30,6 +31,8 @@ export interface Usage {
   now(): number;
   /** The seed for clients' choices. */
   readonly seed?: number;
+  /** By name: the clients and probes that leave out requests. */
+  readonly paces?: ReadonlyMap<string, Pace> | undefined;
   /** When a client starts within its first second. */
   phaseMs(client: ClientSpec): number;
 }
@@ -52,7 +55,7 @@ export const recorderOf = (phases: Phases, parts: Omit<Recorder, 'stopAtMicros'>
 /** Clients come first, then probes, which continue during settling. */
 export const usersOf = (
   scenario: ExpandedScenario,
-  { history, probes, now, seed, phaseMs }: Usage,
+  { history, probes, now, seed, phaseMs, paces }: Usage,
 ): readonly User[] => {
   const { clients } = scenario.workload;
   const registers = readableKeys(clients);
@@ -64,14 +67,14 @@ export const usersOf = (
       zone: spec.zone,
       program: during(spec, recorder, (until) =>
         isWriter(spec)
-          ? workloadClient(spec, until, phaseMs(spec))
+          ? workloadClient(spec, until, phaseMs(spec), paces?.get(spec.name))
           : readerClient(spec, registers, until, phaseMs(spec)),
       ),
     })),
     ...probes.map((record): User => ({
       name: record.spec.name,
       zone: record.spec.zone,
-      program: probeClient(record, now, probesStopAt),
+      program: probeClient(record, now, probesStopAt, paces?.get(record.spec.name)),
     })),
   ];
 };

@@ -21,15 +21,16 @@ import { QueueWork } from './work/queueWork.ts';
 import { SharedRegisterWork } from './work/sharedRegisterWork.ts';
 import type { Errand, ErrandEnd, Recorder, Work, Worker } from './work/work.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
+import type { Pace } from './pace.ts';
 
 export { type WriterSpec, isWriter, workloadKeys } from './work/keys.ts';
 export type { Recorder } from './work/work.ts';
 
 /** A program for the Host. `phaseMs` shifts its ticks, so that clients do not all send at once. */
 export const workloadClient =
-  (spec: WriterSpec, recorder: Recorder, phaseMs: number) =>
+  (spec: WriterSpec, recorder: Recorder, phaseMs: number, pace?: Pace) =>
   (host: Host): void => {
-    new WorkloadClient(spec, recorder, host).start(phaseMs);
+    new WorkloadClient(spec, recorder, host, pace).start(phaseMs);
   };
 
 const workOf = (spec: WriterSpec, worker: Worker): Work => {
@@ -58,11 +59,15 @@ class WorkloadClient {
   private readonly host: Host;
   private readonly client: ServerClient;
   private readonly work: Work;
+  private readonly pace: Pace | undefined;
+  /** Its last operation, unless that has succeeded. */
+  private unserved: Errand | null = null;
   /** Number of its current or last connection; a cluster's client has one number for all of them. */
   private connections = 0;
   private readonly tickLater = (): void => this.tick();
 
-  constructor(spec: WriterSpec, recorder: Recorder, host: Host) {
+  constructor(spec: WriterSpec, recorder: Recorder, host: Host, pace: Pace | undefined) {
+    this.pace = pace;
     this.spec = spec;
     this.recorder = recorder;
     this.host = host;
@@ -93,7 +98,12 @@ class WorkloadClient {
       return;
     }
     if (!this.isClosedLoop) this.host.setTimer(ms(this.periodMs), this.tickLater);
+    if (this.pace?.skips(this.recorder.now(), this.client.isOpen && this.unserved === null) === true) {
+      this.work.skip?.();
+      return;
+    }
     const errand = this.work.next(this.connections);
+    this.unserved = errand;
     if (errand === null) {
       this.next();
       return;
@@ -123,6 +133,7 @@ class WorkloadClient {
   }
 
   private answered(errand: Errand, end: ErrandEnd): void {
+    if (end === 'ok' && errand === this.unserved) this.unserved = null;
     errand.complete(end);
     this.next();
     // A server that refuses writes is not the primary we want: look for another one.

@@ -120,6 +120,8 @@ export class SimProcess {
   spec: ProcessSpec | null = null;
   /** Whether the data directory outlives the container. */
   keepsData = true;
+  /** How often its container was replaced. */
+  replacements = 0;
   /** Whether the process's children are terminated when it exits. */
   isContainer = false;
   /** Its container's process 1, or `null` if that is the server. */
@@ -461,6 +463,7 @@ export class SimProcess {
   private renew(): boolean {
     const { next, keepsData } = this;
     this.isReplaced = true;
+    this.replacements++;
     this.lingers = false;
     const hasData = keepsData && next?.startsEmpty !== true;
     this.machine.scripts.replaced(this.name, hasData);

@@ -17,6 +17,7 @@ import { lossSeverity, worstOf } from './severity.ts';
 import { LATE_MS } from './spans.ts';
 import { listed } from '../text/wording.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
+import { savePointsOf } from '../topology/savePoints.ts';
 
 /** An acknowledged write. */
 export interface AcknowledgedWrite {
@@ -298,21 +299,11 @@ const hasSurvivorsInside = (episode: readonly AcknowledgedWrite[], shard: readon
   );
 };
 
-/** Seconds and changes, as Redis has them if no `save` is given. */
-const SAVE_DEFAULT: readonly number[] = [3600, 1, 300, 100, 60, 10_000];
-
 /** The longest time between two snapshots at this write rate; null if the server takes none, or has an AOF. */
 const snapshotIntervalMs = (spec: ProcessSpec, writesPerMs: number): number | null => {
   if (directiveOf(spec, 'appendonly')?.[0] === 'yes') return null;
-  const lines = spec.directives.filter(([name]) => name === 'save').map((words) => words.slice(1).join(' ').trim());
-  const points =
-    lines.length === 0
-      ? SAVE_DEFAULT
-      : lines.slice(lines.lastIndexOf('') + 1).flatMap((line) => line.split(/\s+/).map(Number));
   // A save point is due when more than its whole seconds have passed.
-  const intervals = points.flatMap((seconds, index) =>
-    index % 2 === 1 ? [] : [Math.max((seconds + 1) * MS_PER_SECOND, (points[index + 1] ?? 0) / writesPerMs)],
-  );
+  const intervals = savePointsOf(spec).map(({ seconds, changes }) => Math.max((seconds + 1) * MS_PER_SECOND, changes / writesPerMs));
   return intervals.length === 0 ? null : Math.ceil(Math.min(...intervals));
 };
 

@@ -111,6 +111,7 @@ export const witnessOf = (ended: Ended): Witness => {
     history: world.history,
     probes: world.probes,
     workload: world.scenario.workload,
+    paces: world.thinning?.paces,
     firstStepMs,
     endMs,
     shardOf: (key) => serving.of(key),

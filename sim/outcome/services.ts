@@ -11,11 +11,14 @@ import type { ResolvedScenario } from '../scenario.ts';
 import type { AvailabilityEvidence, ClientService, Service, ZonedService } from './availability.ts';
 import type { Span } from './outcome.ts';
 import { type Attempt, LATE_MS, after, discardedSpans, outagesOf, unionOf, without } from './spans.ts';
+import type { Pace } from '../client/pace.ts';
 
 export interface Witness {
   readonly history: History;
   readonly probes: readonly ProbeRecord[];
   readonly workload: ResolvedScenario['workload'];
+  /** By name: the clients and probes that leave out requests. */
+  readonly paces?: ReadonlyMap<string, Pace> | undefined;
   /** When the first step of the plan took effect; Infinity if none did. */
   readonly firstStepMs: number;
   /** When the recovery phase ended. */
@@ -75,9 +78,12 @@ const probeService = (witness: Witness, probe: ProbeRecord): ZonedService => {
   const attempts = acknowledged.map(({ value, invokedAt, completedAt }) =>
     acknowledgedAttempt(witness, invokedAt, completedAt, (atMs) => witness.isProbeDiscarded(probe, value, atMs)),
   );
+  const pauses = witness.paces?.get(probe.spec.name)?.pauses;
   // The probe's own record ignores an interruption that ends within its timeout.
   const skipped = acknowledged.flatMap(({ invokedAt, completedAt }, index): readonly Span[] => {
-    const dueMs = (acknowledged[index - 1]?.invokedAt ?? invokedAt) / MICROS_PER_MS + PROBE_PERIOD_MS;
+    const sentAt = acknowledged[index - 1]?.invokedAt ?? invokedAt;
+    const resumedAt = pauses?.get(sentAt);
+    const dueMs = resumedAt === undefined ? sentAt / MICROS_PER_MS + PROBE_PERIOD_MS : resumedAt / MICROS_PER_MS;
     const lateMs = invokedAt / MICROS_PER_MS - dueMs;
     return lateMs > PROBE_PERIOD_MS / 2 && lateMs <= LATE_MS
       ? [{ fromMs: dueMs, toMs: completedAt / MICROS_PER_MS }]
@@ -166,6 +172,7 @@ const clientServices = (witness: Witness): readonly ClientService[] => {
       const isStuck = operations.some(({ outcome, waitReplicas }) => outcome === 'pending' && waitReplicas > 0);
       const first = operations.find(({ outcome }) => outcome === 'ok')?.completedAt ?? null;
       const spec = workload.clients.find(({ name }) => name === client);
+      const sentShare = operations.length / (operations.length + (witness.paces?.get(client)?.leftOut.length ?? 0));
       return {
         zone: spec?.zone ?? '',
         untilMs: spec?.untilMs,
@@ -173,7 +180,7 @@ const clientServices = (witness: Witness): readonly ClientService[] => {
         toMs: isStuck ? witness.endMs : toMs,
         hasMetReplica: 'READONLY' in (history.clients.get(client)?.errors.report() ?? {}),
         hasOwnAddress: spec?.server !== undefined && workload.probes.every(({ server }) => server !== spec.server),
-        resolutionMs: (toMs - fromMs) / Math.min(...shards.map(({ length }) => length)),
+        resolutionMs: (sentShare * (toMs - fromMs)) / Math.min(...shards.map(({ length }) => length)),
         ...serviceOf(
           witness,
           client,

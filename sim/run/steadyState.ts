@@ -12,6 +12,7 @@ import { maxmemoryOf } from '../topology/memorySizes.ts';
 import { type Topology, directiveOf, downAfterMsOf } from '../topology/topology.ts';
 import type { World } from './world.ts';
 import { proxiesNoticeWithinMs } from '../topology/proxies.ts';
+import type { Operation } from '../client/history.ts';
 
 /** Longer than the periodic tasks that react to a change, and than a cluster waits before it migrates a replica. */
 const QUIET_MS = 7000;
@@ -23,7 +24,9 @@ const MEMORY_BYTES_MIN = 32 * BYTES_PER_MIB;
 export const steadyState = (world: World): (() => boolean) => {
   const { scenario } = world;
   const { topology } = scenario;
-  if (scenario.plan.length === 0 || !isPredictable(world)) return () => false;
+  const { apps, told, outside } = world.applications;
+  // Applications have timers of their own.
+  if (scenario.plan.length === 0 || apps.length + told.length + outside.length > 0 || !isPredictable(topology)) return () => false;
   const detectionMs = detectionMsOf(topology);
   const quietMs = QUIET_MS + proxiesNoticeWithinMs(topology);
   const shards = Math.max(1, partsOf(topology).filter(({ kind }) => kind === 'primary').length);
@@ -48,12 +51,8 @@ export const steadyState = (world: World): (() => boolean) => {
   };
 };
 
-/**
- * Applications have timers of their own; memory fills up, large snapshots fork and certificates expire without a
- * fault.
- */
-const isPredictable = ({ scenario: { topology }, applications: { apps, told, outside } }: World): boolean =>
-  apps.length + told.length + outside.length === 0 &&
+/** Memory fills up, large snapshots fork and certificates expire without a fault. */
+export const isPredictable = (topology: Topology): boolean =>
   topology.size === undefined &&
   topology.managed === undefined &&
   topology.tlsExpiresMs === undefined &&
@@ -94,11 +93,13 @@ const isContent = ({ observers, sentinels }: World, { isTilted, watched }: Senti
   );
 
 /** After a loss, clients write for the planned time, so that the lost percentage is that of the full run. */
-const isNothingLost = ({ history, observers: { ledger } }: World, primaries: readonly NodeView[]): boolean =>
-  history.operations.every((operation) => {
-    if (operation.outcome !== 'ok') return operation.outcome !== 'pending';
-    const write = ledger.write(operation);
-    return (
-      write !== undefined && primaries.some(({ id, offset }) => id !== null && ledger.moves.passes(id, offset, write))
-    );
-  });
+const isNothingLost = (world: World, primaries: readonly NodeView[]): boolean =>
+  world.history.operations.every((operation) =>
+    operation.outcome === 'ok' ? isKept(world, operation, primaries) : operation.outcome !== 'pending',
+  );
+
+/** Whether the replication history of one of these nodes contains the write. */
+export const isKept = ({ observers: { ledger } }: World, operation: Operation, nodes: readonly NodeView[]): boolean => {
+  const write = ledger.write(operation);
+  return write !== undefined && nodes.some(({ id, offset }) => id !== null && ledger.moves.passes(id, offset, write));
+};

@@ -52,6 +52,7 @@ import type { TraceSink } from '../trace/traceEvent.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { allProcesses } from '../topology/proxies.ts';
 import { Proxies } from './proxies.ts';
+import { Thinning } from './thinning.ts';
 
 /** The network of clients, probes and the operator. */
 const CLIENT_NETWORK = '10.1.0.';
@@ -105,6 +106,8 @@ export class World {
   repairs = true;
   /** Null if the engine runs all servers. */
   readonly binaries: BinaryRun | null;
+  /** Null if the clients send all their requests. */
+  readonly thinning: Thinning | null;
 
   /**
    * `sink` gets the trace from the first record on; `own`: the user's checks and workloads, and where tapes of them are
@@ -115,7 +118,7 @@ export class World {
     seed: number,
     bugs: Bugs,
     sink: TraceSink | null,
-    own: Pick<RunOptions, keyof OwnParts | 'tapes' | 'onAppLine' | 'onServerLine'> = {},
+    own: Pick<RunOptions, keyof OwnParts | 'tapes' | 'onAppLine' | 'onServerLine'> & { readonly isThinned?: boolean } = {},
   ) {
     // A copy, because a sized run extends its phases.
     const scenario = { ...expandScenario(resolved, seed) };
@@ -167,6 +170,7 @@ export class World {
     });
     for (const process of this.servers) this.watchLog(process, own);
     if (scenario.topology.cluster !== undefined) this.addCreator();
+    this.thinning = own.isThinned === true ? new Thinning(this) : null;
     this.addUsers();
     this.sized = size === undefined ? null : new SizedRun(this, size, scenario);
     if (this.sized !== null) this.addUser(this.sized.client);
@@ -455,6 +459,7 @@ export class World {
       history,
       probes,
       seed,
+      paces: this.thinning?.paces,
       now: () => kernel.now,
       phaseMs: ({ name, operationsPerSecond }) =>
         kernel.streams.named(`phase/${name}`).below(Math.floor(1000 / operationsPerSecond) + 1),

@@ -20,6 +20,10 @@ export class LedgerWork implements Work {
     this.spec = spec;
   }
 
+  skip(): void {
+    this.sent++;
+  }
+
   next(): Errand {
     const { recorder, host, keys } = this.worker;
     const { name, kind, wait, valueBytes } = this.spec;

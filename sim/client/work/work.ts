@@ -36,6 +36,8 @@ export interface Errand {
 export interface Work {
   /** The next operation for the client's connection with this number; null: nothing to do now. */
   next(process: number): Errand | null;
+  /** Leaves out the next operation, so that the later ones stay the same. */
+  skip?(): void;
 }
 
 /** How errors begin that say: nothing was executed, and this server is the wrong one or cannot serve now. */

@@ -1,0 +1,33 @@
+/**
+ * A run of which only the outcome is needed. It ends early (`steadyState.ts`), and its clients leave out requests
+ * (`thinning.ts`). If that may have hidden something, it is repeated with all requests.
+ */
+import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
+import type { RunReport } from '../report.ts';
+import type { ResolvedScenario } from '../scenario.ts';
+import { type RunOptions, finishInSteps } from './run.ts';
+import { type UnusedSettings, unusedIn } from './unusedSettings.ts';
+import { World } from './world.ts';
+
+export interface ShortRun {
+  readonly report: RunReport;
+  /** The number of writes that clients left out before a time, all of which would have been acknowledged and kept. */
+  readonly leftOut?: ((beforeMs: number) => number) | undefined;
+  readonly unused?: UnusedSettings | undefined;
+}
+
+export const runShort = (
+  scenario: ResolvedScenario,
+  seed: number,
+  options: Pick<RunOptions, 'onEnd'>,
+  isThinned: boolean = true,
+): ShortRun => {
+  const world = new World(scenario, seed, NO_ENGINE_BUGS, null, { isThinned });
+  const { thinning } = world;
+  world.start();
+  const steps = finishInSteps(world, { ...options, endsEarly: true });
+  let step = steps.next();
+  while (step.done !== true && thinning?.isSpoiled() !== true) step = steps.next();
+  if (step.done !== true || thinning?.counts(step.value) === false) return runShort(scenario, seed, options, false);
+  return { report: step.value, leftOut: thinning?.leftOut.bind(thinning), unused: unusedIn(world) };
+};
