@@ -60,10 +60,11 @@ export class Thinning {
     const { views, sentinels, history, scenario } = world;
     const first = history.operations.find(({ outcome }) => outcome === 'ok');
     const primaries = views.filter(({ role }) => role === 'primary');
-    const canFailOver = (sentinels.length > 0 || scenario.topology.cluster) && views.some(({ isAlive }) => isAlive);
+    const isCluster = scenario.topology.cluster !== undefined;
+    const canFailOver = (sentinels.length > 0 || isCluster) && views.some(({ isAlive }) => isAlive);
     return (
       this.wasSurprised ||
-      primaries.some(({ process }) => process.erasures.length > 0) ||
+      (isCluster && primaries.some(({ process }) => process.erasures.length > 0)) ||
       (primaries.length === 0 && !canFailOver && views.some(hasLostPower)) ||
       (first !== undefined && views.every(({ isAlive }) => isAlive) && !isKept(world, first, views))
     );

@@ -23,9 +23,14 @@ function* search(candidates: Causes): Generator<Causes, Causes, number> {
   return best;
 }
 
-/** A harm that the first seed shows needs no others. */
-const seedsFor = (harm: Harm): number =>
-  isLessened(harm, rowOf(harm.faultCase, harm.runs.slice(0, 1))) ? harm.row.runs : 1;
+/** A harm that the first seed shows at its full level needs no other seeds. A fix is then compared with that run. */
+const evidenceOf = (harm: Harm): { readonly shown: Harm; readonly seeds: number } => {
+  const first = rowOf(harm.faultCase, harm.runs.slice(0, 1));
+  if (!isLessened(harm, first)) return { shown: harm, seeds: 1 };
+  return harm.row.race === undefined && levelOf(first, harm.kind) === harm.level
+    ? { shown: { ...harm, row: first }, seeds: 1 }
+    : { shown: harm, seeds: harm.row.runs };
+};
 
 /** For each harm, those of its candidates whose fixes lessen it most. A harm is missing if time ran out. */
 export const findCauses = async (
@@ -40,13 +45,13 @@ export const findCauses = async (
       const { done, value } = steps.next(level);
       if (done === true) causes.set(harm, value);
       const { cell, race } = harm.row;
-      return done ? [] : [{ harm, steps, cell, race, topology: fixed(fixesOf(value)), seeds: seedsFor(harm) }];
+      return done ? [] : [{ harm, steps, cell, race, topology: fixed(fixesOf(value)), ...evidenceOf(harm) }];
     });
     const results = await table.repeat(tried);
-    open = tried.flatMap(({ harm, steps }, index) => {
+    open = tried.flatMap(({ harm, steps, shown }, index) => {
       const result = results[index] ?? 'unfinished';
       if (typeof result === 'string') return result === 'absent' ? [{ harm, steps, level: HARM.none }] : [];
-      return [{ harm, steps, level: isLessened(harm, result.row) ? levelOf(result.row, harm.kind) : Infinity }];
+      return [{ harm, steps, level: isLessened(shown, result.row) ? levelOf(result.row, harm.kind) : Infinity }];
     });
   }
   return causes;
