@@ -45,7 +45,7 @@ const project = (name: string, groupOrder: number, options: Options): TestProjec
 
 export default defineConfig({
   test: {
-    globalSetup: ['./test/support/announceCases.ts', './test/support/builtParts.ts'],
+    globalSetup: ['./test/support/emptyStore.ts', './test/support/announceCases.ts', './test/support/builtParts.ts'],
     reporters: ['default', resultsReporter],
     coverage: { include: ['{engine,sim,scenarios,viz}/**/*.ts'], reporter: ['text-summary', 'html'] },
     maxWorkers: 2,

@@ -66,6 +66,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'scenarios/check',
   'scenarios/index.ts',
   'scenarios/node/io',
+  'scenarios/node/store',
   'scenarios/node/app',
   'scenarios/node/binary',
   'scenarios/node/runner',

@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { say } from '../node/io/language.ts';
 import type { ExplainFlags } from './explain/explainCommand.ts';
 import { EXPLAIN_EXAMPLES } from './helpExamples.ts';
+import { FRESH } from './sharedFlags.ts';
 
 export const addExplain = (program: Command, finish: (status: number) => void): void => {
   program
@@ -17,6 +18,7 @@ export const addExplain = (program: Command, finish: (status: number) => void): 
     .option('--scenario <file>', say`Write the main incident as a scenario, run it, and compare it with the logs`)
     .option('--why', say`If the scenario reproduces the logs, find the settings that would have helped`)
     .option('--workers <count>', say`Use this many worker threads with --why (default: number of cores)`)
+    .option(...FRESH())
     .option('--html <file>', say`Write a self-contained HTML report`)
     .option('--json', say`Print one JSON document to standard output`)
     .option('--verbose', say`Print every incident with all its evidence, and the timeline of each server`)

@@ -49,6 +49,7 @@ import {
   CHART,
   ENV,
   FILE,
+  FRESH,
   INSTANCES,
   MOCKS,
   PROGRESS,
@@ -250,6 +251,7 @@ const addQuorum = (program: Command, finish: (status: number) => void): void => 
     .option('--primaries <count>', say`Test clusters with up to this many primaries (default: 5)`)
     .option('--only <table>', say`Run only one table: sentinel or cluster`)
     .option('--workers <count>', say`Use this many worker threads (default: number of cores)`)
+    .option(...FRESH())
     .option('--json', say`Print one JSON document to standard output`)
     .option('--quiet', say`Print only the verdict`)
     .action(async (flags: QuorumFlags) =>
@@ -478,6 +480,7 @@ const addCheckInputsAndOutputs = (command: Command): Command =>
     .option('--markdown <file>', say`Write a Markdown summary, such as a GitHub job summary`)
     .option('--github', say`Print GitHub Actions annotations`)
     .option('--workers <count>', say`Use this many worker threads (default: number of cores)`)
+    .option(...FRESH())
     .option('--json', say`Print one JSON document to standard output`)
     .option('--quiet', say`Print only the verdict lines`);
 

@@ -13,6 +13,7 @@ import {
   ENV,
   FAILOVER_DELAY,
   FILE,
+  FRESH,
   INSTANCES,
   MOCKS,
   PROFILE,
@@ -38,6 +39,7 @@ export const addRun = (program: Command, finish: (status: number) => void): void
     .option('--seeds <count>', say`Run this many seeds and show distributions`)
     .option('--shard <i/n>', say`Run only shard i of n (with --seeds)`)
     .option('--workers <count>', say`Use this many worker threads with --seeds or --why (default: number of cores)`)
+    .option(...FRESH())
     .option('--csv <file>', say`Write all metrics as CSV, one row per run (with --seeds)`)
     .option(
       '--world <world>',

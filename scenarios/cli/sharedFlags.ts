@@ -77,6 +77,7 @@ export const WHY = (): Flag => [
   '--why',
   say`Find the steps and settings that the loss or downtime depends on, by running again with each one changed`,
 ];
+export const FRESH = (): Flag => ['--fresh', say`Simulate every run again, and neither read nor write stored results`];
 export const CHANGE = (): Flag => [
   '--change <names>',
   say`Repeat an experiment of --why: make these changes first (comma-separated names)`,

@@ -8,7 +8,6 @@ export const LABELS: Readonly<Record<string, string>> = {
   'leading sentinel': 'leader sentinel',
   'every world': 'any deployment',
   'named alone': 'when listed',
-  cells: 'cases',
   'why.detail.byHand': 'manual',
   'why.detail.doubted': 'it was never marked FAIL',
   '{0} apart': '{0} on separate machines',

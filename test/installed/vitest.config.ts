@@ -9,7 +9,7 @@ export default defineConfig({
   test: {
     root: fileURLToPath(new URL('../..', import.meta.url)),
     include: ['test/installed/*.test.ts'],
-    globalSetup: './test/installed/install.ts',
+    globalSetup: ['./test/support/emptyStore.ts', './test/installed/install.ts'],
     reporters: ['default', resultsReporter],
     maxWorkers: 2,
     sequence: { sequencer: LongestFirst },

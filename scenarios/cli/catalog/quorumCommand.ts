@@ -17,9 +17,10 @@ import { clusterText } from './clusterText.ts';
 import { WORKERS_MAX, parseCount, parseSeed } from '../options/options.ts';
 import { progressBar } from '../output/progress.ts';
 import { quorumText } from './quorumText.ts';
-import type { QuorumJob, QuorumRuns } from './quorumWorker.ts';
+import type { QuorumJob, QuorumRun } from './quorumWorker.ts';
 import { styleFor } from '../../node/io/tables.ts';
-import { WorkerPool } from '../../node/io/workerPool.ts';
+import { WorkerPool, runAll } from '../../node/io/workerPool.ts';
+import { storedPool } from '../../node/store/storedPool.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 type Cell = QuorumJob['cell'];
@@ -31,6 +32,7 @@ export interface QuorumFlags {
   readonly primaries?: string;
   readonly only?: string;
   readonly workers?: string;
+  readonly fresh?: boolean;
   readonly json?: boolean;
   readonly quiet?: boolean;
 }
@@ -60,19 +62,20 @@ export const quorumCommand = async (flags: QuorumFlags): Promise<number> => {
     sentinel: tables.includes('sentinel') ? quorumCells(sentinels) : [],
     cluster: tables.includes('cluster') ? clusterCells(primaries) : [],
   };
-  const runs = new Map<Cell, QuorumRuns>();
+  const runs = new Map<Cell, QuorumRun[]>([...cells.sentinel, ...cells.cluster].map((cell) => [cell, []]));
   const sentinelRow = (cell: QuorumCell): QuorumRow => quorumRow(cell, runs.get(cell) as readonly CellRun[]);
   const rowOf = (cell: ClusterCell): ClusterRow => clusterRow(cell, runs.get(cell) as readonly ClusterCellRun[]);
   const jobsOf = (some: readonly Cell[], from: number, to: number): readonly QuorumJob[] =>
-    some.map((cell) => ({ cell, seeds: Array.from({ length: to - from }, (_, index) => firstSeed + from + index) }));
-  const pool = new WorkerPool<QuorumJob, QuorumRuns>({ program: builtProgram('quorumWorker'), setup: null, workers });
+    some.flatMap((cell) => Array.from({ length: to - from }, (_, index) => ({ cell, seed: firstSeed + from + index })));
+  const threads = new WorkerPool<QuorumJob, QuorumRun>({ program: builtProgram('quorumWorker'), setup: null, workers });
+  const pool = flags.fresh === true ? threads : storedPool(threads, 'quorum');
   const run = async (given: readonly QuorumJob[]): Promise<void> => {
     // The cells with most processes take longest: they come first, so that no worker is left with one at the end.
     const jobs = given.toReversed();
-    const bar = progressBar(jobs.length, flags.quiet === true, 'cells');
-    const results = await pool.run(jobs, (done) => bar.update(done)).finally(() => bar.stop());
-    for (const [index, { cell }] of jobs.entries())
-      runs.set(cell, [...(runs.get(cell) ?? []), ...(results[index] ?? [])]);
+    const bar = progressBar(jobs.length, flags.quiet === true, 'runs');
+    const results = await runAll(pool, jobs, (done) => bar.update(done)).finally(() => bar.stop());
+    for (const [index, result] of results.toReversed().entries())
+      runs.get((given[index] as QuorumJob).cell)?.push(result);
   };
   try {
     await run([

@@ -1,4 +1,4 @@
-/** A worker thread of the availability tables: gets cells one at a time, and answers each with its runs. */
+/** A worker thread of the availability tables: gets a cell and a seed, and replies with that run. */
 import { parentPort } from 'node:worker_threads';
 import { type ClusterCellRun, runClusterCell } from '../../catalog/quorum/clusterCellRun.ts';
 import type { ClusterCell } from '../../catalog/quorum/clusterCells.ts';
@@ -7,12 +7,12 @@ import { type CellRun, runCell } from '../../catalog/quorum/cellRun.ts';
 
 export interface QuorumJob {
   readonly cell: QuorumCell | ClusterCell;
-  readonly seeds: readonly number[];
+  readonly seed: number;
 }
 
-export type QuorumRuns = readonly (CellRun | ClusterCellRun)[];
+export type QuorumRun = CellRun | ClusterCellRun;
 
-const work = ({ cell, seeds }: QuorumJob): QuorumRuns =>
-  seeds.map((seed) => ('sentinels' in cell ? runCell(cell, seed) : runClusterCell(cell, seed)));
+const work = ({ cell, seed }: QuorumJob): QuorumRun =>
+  'sentinels' in cell ? runCell(cell, seed) : runClusterCell(cell, seed);
 
 parentPort?.on('message', (job: QuorumJob) => parentPort?.postMessage(work(job)));

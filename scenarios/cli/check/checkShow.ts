@@ -11,7 +11,7 @@ export const showRun = (
   scenario: ResolvedScenario,
   name: string,
   again: string,
-  { seed, html, save, appLog, serverLogs, json, quiet, verbose, why, change, workers }: CheckFlags,
+  { seed, html, save, appLog, serverLogs, json, quiet, verbose, why, change, workers, fresh }: CheckFlags,
   own: OwnModules,
   files: readonly DeploymentFile[] = [],
 ): Promise<number> =>
@@ -42,6 +42,7 @@ export const showRun = (
           why,
           change,
           workers: why && workers,
+          fresh,
         }).filter(([, value]) => value !== undefined),
       ),
     ),

@@ -23,6 +23,7 @@ export interface ExplainFlags {
   readonly scenario?: string;
   readonly why?: boolean;
   readonly workers?: string;
+  readonly fresh?: boolean;
   readonly html?: string;
   readonly json?: boolean;
   readonly verbose?: boolean;

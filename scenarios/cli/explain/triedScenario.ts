@@ -51,6 +51,7 @@ const scenarioOf = (analysis: LogAnalysis, name: string): InferredScenario | nul
 export const tryScenario = async (analysis: LogAnalysis, path: string, flags: ExplainFlags): Promise<TriedScenario> => {
   const options = parseRunFlags({
     ...(flags.workers === undefined ? {} : { workers: flags.workers }),
+    fresh: flags.fresh === true,
     why: flags.why === true,
     quiet: flags.quiet === true,
   });

@@ -41,6 +41,7 @@ export interface CheckFlags extends AppFlags, BinaryFlags, DnsFlags {
   readonly fix?: boolean;
   readonly migrate?: boolean;
   readonly workers?: string;
+  readonly fresh?: boolean;
   readonly html?: string;
   readonly appLog?: string;
   readonly serverLogs?: string;
@@ -64,6 +65,7 @@ export interface CheckOptions {
   readonly failOn: FindingSeverity | null;
   readonly baseline: string | null;
   readonly workers: number;
+  readonly usesStore: boolean;
   readonly html: string | null;
   readonly junit: string | null;
   readonly sarif: string | null;
@@ -130,6 +132,7 @@ export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
     markdown: flags.markdown ?? null,
     github: flags.github === true,
     workers: flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX),
+    usesStore: flags.fresh !== true,
     html: flags.html ?? null,
     json: flags.json === true,
     quiet: flags.quiet === true,

@@ -21,6 +21,7 @@ export interface RunFlags extends AppFlags, BinaryFlags {
   readonly seeds?: string;
   readonly shard?: string;
   readonly workers?: string;
+  readonly fresh?: boolean;
   readonly verify?: boolean;
   readonly trace?: string;
   readonly appLog?: string;
@@ -57,6 +58,8 @@ export interface RunOptions {
   readonly seeds: number | null;
   readonly shard: Shard;
   readonly workers: number;
+  /** Whether the experiments of `--why` use the result store. */
+  readonly usesStore: boolean;
   readonly verify: boolean;
   readonly trace: string | null;
   /** Gets all output of the applications. */
@@ -152,6 +155,7 @@ export const parseRunFlags = (flags: RunFlags): RunOptions => {
     seeds,
     shard: flags.shard === undefined ? { index: 1, count: 1 } : parseShard(flags.shard),
     workers: flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX),
+    usesStore: flags.fresh !== true && flags.verify !== true,
     verify: flags.verify === true,
     trace: flags.trace ?? null,
     appLog: flags.appLog ?? null,

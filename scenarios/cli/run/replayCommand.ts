@@ -74,7 +74,7 @@ const runAgain = async (
   outputs: Outputs,
 ): Promise<Outcome<RunReport> | null> => {
   try {
-    return await runOnce(input, { ...parseRunFlags(flags), seed }, outputs);
+    return await runOnce(input, { ...parseRunFlags(flags), seed, usesStore: false }, outputs);
   } catch (error) {
     if (failure === undefined || !sameFailure(errorClass(error), failure)) throw error;
     const text = placedMessage(error);

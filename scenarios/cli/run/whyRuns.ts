@@ -10,7 +10,7 @@ import { type Progress, progressBar } from '../output/progress.ts';
 export const causesOf = async (
   { scenario, planted, own = NOTHING_OWN, files = [] }: Pick<Input, 'scenario' | 'planted' | 'own' | 'files'>,
   report: RunReport,
-  { workers, quiet }: RunOptions,
+  { workers, quiet, usesStore }: RunOptions,
   untried: readonly string[] = [],
 ): Promise<Causes> => {
   let bar: Progress | undefined;
@@ -18,5 +18,7 @@ export const causesOf = async (
     bar = progressBar(runsMax, quiet, 'experiments at most');
   };
   const trials = searchCauses({ ...scenario, plan: report.plan }, report, { files, onBudget, untried });
-  return runTrials(trials, { planted, own, workers }, (runs) => bar?.update(runs)).finally(() => bar?.stop());
+  return runTrials(trials, { planted, own, workers, usesStore }, (runs) => bar?.update(runs)).finally(() =>
+    bar?.stop(),
+  );
 };

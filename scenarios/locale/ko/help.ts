@@ -262,6 +262,8 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Run only faults whose name contains this text': '이름에 이 글자가 있는 장애만 실행',
   'Set a variable for --app and deployment files; NAME alone takes its value from the shell (repeatable)':
     '--app과 배포 파일의 변수. NAME만 쓰면 셸의 값을 가져옴. 여러 번 쓸 수 있음',
+  'Simulate every run again, and neither read nor write stored results':
+    '저장된 결과를 읽거나 쓰지 않고 모든 실행을 다시 시뮬레이션',
   'Use this many worker threads with --why (default: number of cores)': '--why에 쓸 워커 스레드 수(기본값: 코어 수)',
   'Use this many worker threads with --seeds or --why (default: number of cores)':
     '--seeds나 --why에 쓸 워커 스레드 수(기본값: 코어 수)',

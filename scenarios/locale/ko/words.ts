@@ -86,7 +86,6 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   runs: '실행',
   seeds: '시드',
   claims: '주장',
-  cells: '칸',
   seconds: '초',
   'runs to verify findings': '문제점 확인 실행',
   'baseline runs': '장애 없는 실행',

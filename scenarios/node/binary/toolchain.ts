@@ -1,16 +1,15 @@
 /** Compiles the shim and the launcher on first use, into a cache that only this user can write to. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
-import { homedir } from 'node:os';
+import { existsSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ConfigError, said } from '../../../engine/index.ts';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
+import { cacheFolder, claimFolder } from '../io/cacheFolder.ts';
 
 const LAUNCHER = 'launcher';
 const SHIM = 'shim.so';
 const FLAGS = ['-std=gnu11', '-O2', '-Wall', '-Wextra', '-D_GNU_SOURCE', '-U_FORTIFY_SOURCE'];
-const OTHERS_WRITE = 0o022;
 
 export interface Tools {
   readonly directory: string;
@@ -42,15 +41,9 @@ const compileTools = (directory: string): void => {
 };
 
 const cacheDirectory = (): string => {
-  const cache = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'faultline');
-  try {
-    mkdirSync(cache, { recursive: true, mode: 0o700 });
-    const { uid, mode } = statSync(cache);
-    // LD_PRELOAD separates its paths with these characters.
-    if (uid === process.getuid?.() && (mode & OTHERS_WRITE) === 0 && !/[\s:]/.test(cache)) return cache;
-  } catch {
-    // Reported below.
-  }
+  const cache = cacheFolder();
+  // LD_PRELOAD separates its paths with these characters.
+  if (claimFolder(cache) && !/[\s:]/.test(cache)) return cache;
   throw new ConfigError(
     said`--binary: cannot use ${cache}; set XDG_CACHE_HOME to a directory that only you can write to, without spaces or colons in its path`,
   );

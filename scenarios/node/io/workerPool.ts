@@ -10,6 +10,8 @@ import { revivedError } from '../../../sim/app/applicationError.ts';
 
 /** Most of what a run allocates dies at once: a wider nursery collects it a tenth faster (measured). */
 const YOUNG_GENERATION_MB = 64;
+/** By default V8 reserves 512 MB of addresses for each worker's machine code, and aborts if `ulimit -v` refuses them. */
+const CODE_RANGE_MB = 64;
 
 export interface PoolOptions {
   /** The worker's program: it answers each message, a job, with one message, its result. */
@@ -38,6 +40,16 @@ export interface JobPool<Job, Result> {
   close(): Promise<void>;
 }
 
+/** Runs every job on any pool. */
+export const runAll = async <Job, Result>(
+  pool: JobPool<Job, Result>,
+  jobs: readonly Job[],
+  onProgress?: (done: number) => void,
+): Promise<readonly Result[]> => {
+  let done = 0;
+  return (await pool.runSome(jobs, { onResult: () => onProgress?.(++done) })) as readonly Result[];
+};
+
 export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
   private readonly options: PoolOptions;
   private workers: Worker[] = [];
@@ -49,10 +61,8 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
   /**
    * Runs every job. Rejects only when a worker throws or breaks down, or is ended by `close`. Not twice at the same time.
    */
-  async run(jobs: readonly Job[], onProgress: (done: number) => void = () => undefined): Promise<readonly Result[]> {
-    let done = 0;
-    const results = await this.runSome(jobs, { onResult: () => onProgress(++done) });
-    return results as readonly Result[];
+  run(jobs: readonly Job[], onProgress?: (done: number) => void): Promise<readonly Result[]> {
+    return runAll(this, jobs, onProgress);
   }
 
   /** Runs every job, then ends the workers. */
@@ -130,7 +140,7 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
   private start(): Worker {
     return new Worker(this.options.program, {
       workerData: this.options.setup,
-      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
+      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB, codeRangeSizeMb: CODE_RANGE_MB },
     });
   }
 }

@@ -2,7 +2,7 @@
 import type { CheckPhase, CheckRunner } from '../../check/runs.ts';
 import { Budget } from '../io/budget.ts';
 import { NOTHING_OWN, type OwnModules } from './ownModules.ts';
-import { type SeedPool, seedPool } from './seedPool.ts';
+import { type ScenarioPool, scenarioPool } from './scenarioPool.ts';
 
 export interface CheckRunsOptions {
   readonly workers: number;
@@ -11,18 +11,19 @@ export interface CheckRunsOptions {
   /** For all runs together; null: as long as they take. */
   readonly budgetMs: number | null;
   readonly own?: OwnModules;
+  readonly usesStore?: boolean;
 }
 
 export class CheckRuns {
-  private readonly pool: SeedPool<'check'>;
+  private readonly pool: ScenarioPool<'check'>;
   private readonly progress: CheckRunsOptions['progress'];
   private readonly budget: Budget;
   private phase: CheckPhase | null = null;
   /** Runs of this phase, in all its rounds. */
   private finished = 0;
 
-  constructor({ workers, progress, budgetMs, own = NOTHING_OWN }: CheckRunsOptions) {
-    this.pool = seedPool<'check'>({ scenarios: [], planted: [], own }, workers);
+  constructor({ workers, progress, budgetMs, own = NOTHING_OWN, usesStore = false }: CheckRunsOptions) {
+    this.pool = scenarioPool<'check'>({ planted: [], own, workers, usesStore });
     this.progress = progress;
     this.budget = new Budget(budgetMs);
   }

@@ -4,8 +4,8 @@ import { passApplicationError } from '../../../sim/app/applicationError.ts';
 import type { AsyncRun } from '../../../sim/explore/shrink.ts';
 import type { Trial, Trials } from '../../../sim/why/lab.ts';
 import { type Observation, observe } from '../../../sim/why/observation.ts';
-import type { RunWith } from './runWith.ts';
-import { seedPool } from './seedPool.ts';
+import { runAll } from '../io/workerPool.ts';
+import { type ScenarioPoolOptions, scenarioPool } from './scenarioPool.ts';
 
 /** Null: the changed scenario cannot be set up. */
 export const observeTrial = async (run: AsyncRun, { scenario, seed }: Trial): Promise<Observation | null> => {
@@ -21,17 +21,16 @@ export const observeTrial = async (run: AsyncRun, { scenario, seed }: Trial): Pr
 /** On worker threads, or with `run` on this one. `onRun` gets the number of runs that are complete. */
 export const runTrials = async <Result>(
   trials: Trials<Result>,
-  where: (RunWith & { readonly workers: number }) | { readonly run: AsyncRun },
+  where: ScenarioPoolOptions | { readonly run: AsyncRun },
   onRun: (runs: number) => void = () => undefined,
 ): Promise<Result> => {
-  const pool =
-    'run' in where ? null : seedPool<'trial'>({ planted: where.planted, own: where.own, scenarios: [] }, where.workers);
+  const pool = 'run' in where ? null : scenarioPool<'trial'>(where);
   let runs = 0;
   try {
     let step = trials.next();
     while (step.done !== true) {
       const jobs = step.value.map((trial) => ({ ...trial, kind: 'trial' }) as const);
-      const results = [...((await pool?.run(jobs, () => onRun(++runs))) ?? [])];
+      const results = pool === null ? [] : [...(await runAll(pool, jobs, () => onRun(++runs)))];
       if ('run' in where)
         for (const job of jobs) {
           results.push(await observeTrial(where.run, job));

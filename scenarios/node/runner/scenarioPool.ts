@@ -1,0 +1,65 @@
+/**
+ * The pool of `check` and `--why`, whose jobs each have their own scenario. It decides which runs use the result store.
+ *
+ * Always holds: what is removed from a job is missing from the run as well as from the key, so it cannot reach a stored
+ * result.
+ */
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { JobPool } from '../io/workerPool.ts';
+import { storedPool } from '../store/storedPool.ts';
+import type { OwnModules } from './ownModules.ts';
+import type { RunWith } from './runWith.ts';
+import { type SeedTasks, seedPool } from './seedPool.ts';
+
+export type ScenarioPool<Task extends 'check' | 'trial'> = JobPool<SeedTasks[Task]['job'], SeedTasks[Task]['result']>;
+
+export interface ScenarioPoolOptions extends RunWith {
+  readonly workers: number;
+  /** Whether results are read from the store and written to it. Only the command sets it. */
+  readonly usesStore?: boolean;
+}
+
+/** No key covers the user's code or binaries. */
+const hasOwn = (own: OwnModules): boolean => Object.values(own).flat().some(Boolean);
+
+/** Recordings of applications keep their original passwords. */
+const hasRecordings = ({ workload }: ResolvedScenario): boolean =>
+  workload.apps !== undefined || workload.outside !== undefined;
+
+/**
+ * Removes the real passwords, which only applications need, and the importer's remarks, which change with the other
+ * services of a file. Reports take both from the original.
+ */
+const essential = (scenario: ResolvedScenario): ResolvedScenario => {
+  const {
+    redacted: _redacted,
+    notes: _notes,
+    phrases: _phrases,
+    omissions: _omissions,
+    leftOut: _leftOut,
+    ...topology
+  } = scenario.topology;
+  return { ...scenario, topology: { ...topology, warnings: [] } };
+};
+
+export const scenarioPool = <Task extends 'check' | 'trial'>({
+  planted,
+  own,
+  workers,
+  usesStore = false,
+}: ScenarioPoolOptions): ScenarioPool<Task> => {
+  const setup = { scenarios: [], planted, own };
+  const pool = seedPool<Task>(setup, workers);
+  if (!usesStore || hasOwn(own)) return pool;
+  const stored = storedPool(pool, setup);
+  return {
+    runSome: (jobs, stop) =>
+      jobs.some(({ scenario }) => hasRecordings(scenario))
+        ? pool.runSome(jobs, stop)
+        : stored.runSome(
+            jobs.map((job) => ({ ...job, scenario: essential(job.scenario) })),
+            stop,
+          ),
+    close: () => stored.close(),
+  };
+};

@@ -1,0 +1,109 @@
+/**
+ * Results on disk, by their keys. A file has a checksum of its key and its value, and then the value in the format in
+ * which workers send it.
+ *
+ * Always holds: `read` returns exactly what was written under that key, or nothing. Nothing here throws. A file appears
+ * by a rename, so commands need no lock. Each of the 256 subfolders has an equal part of the size limit, so a write
+ * looks at a few dozen files to keep it.
+ */
+import { createHash, randomUUID } from 'node:crypto';
+import {
+  chmodSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
+import { deserialize, serialize } from 'node:v8';
+import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
+import { PRIVATE_FOLDER, cacheFolder, claimFolder } from '../io/cacheFolder.ts';
+
+const STORE_BYTES_MAX = 64 * BYTES_PER_MIB;
+const SUBFOLDER_DIGITS = 2;
+const SUBFOLDER_BYTES_MAX = STORE_BYTES_MAX / 16 ** SUBFOLDER_DIGITS;
+/** A file takes whole blocks of the disk. */
+const BLOCK_BYTES = 4096;
+const CHECKSUM_BYTES = 32;
+const PRIVATE_FILE = 0o600;
+/** A result, or what a command that was killed has left of one. */
+const FILE_NAME = /^[0-9a-f]{64}/;
+
+/** A store that fails only costs time. */
+const attempt = <Value>(action: () => Value): Value | undefined => {
+  try {
+    return action();
+  } catch {
+    return undefined;
+  }
+};
+
+const checksumOf = (key: string, body: Buffer): Buffer => createHash('sha256').update(key).update(body).digest();
+
+/** Deletes the least recently used files that exceed the limit. */
+const evict = (subfolder: string): void => {
+  const files = readdirSync(subfolder)
+    .filter((name) => FILE_NAME.test(name))
+    .map((name) => join(subfolder, name))
+    .flatMap((path) => attempt(() => ({ path, stats: statSync(path) })) ?? [])
+    .sort((left, right) => right.stats.mtimeMs - left.stats.mtimeMs);
+  let bytes = 0;
+  for (const { path, stats } of files) {
+    bytes += Math.max(1, Math.ceil(stats.size / BLOCK_BYTES)) * BLOCK_BYTES;
+    if (bytes > SUBFOLDER_BYTES_MAX) attempt(() => rmSync(path));
+  }
+};
+
+export class ResultStore {
+  private readonly folder: string;
+
+  private constructor(folder: string) {
+    this.folder = folder;
+  }
+
+  /** The user's store, unless it cannot be created or another user could have written to it. */
+  static open(): ResultStore | undefined {
+    return attempt(() => {
+      const folder = join(cacheFolder(), 'results');
+      if (!claimFolder(dirname(folder)) || !claimFolder(folder)) return undefined;
+      // A folder that was restored from an archive may be readable by others.
+      attempt(() => chmodSync(folder, statSync(folder).mode & PRIVATE_FOLDER));
+      return new ResultStore(folder);
+    });
+  }
+
+  /** Returns `undefined` if the result is missing or damaged. */
+  read(key: string): unknown {
+    return attempt(() => {
+      const path = this.pathOf(key);
+      const content = readFileSync(path);
+      const body = content.subarray(CHECKSUM_BYTES);
+      if (!checksumOf(key, body).equals(content.subarray(0, CHECKSUM_BYTES))) return undefined;
+      attempt(() => utimesSync(path, new Date(), new Date()));
+      return deserialize(body) as unknown;
+    });
+  }
+
+  write(key: string, result: unknown): void {
+    const path = this.pathOf(key);
+    const partial = `${path}.${randomUUID()}`;
+    try {
+      const body = serialize(result);
+      if (CHECKSUM_BYTES + body.length > SUBFOLDER_BYTES_MAX) return;
+      mkdirSync(dirname(path), { recursive: true, mode: PRIVATE_FOLDER });
+      writeFileSync(partial, Buffer.concat([checksumOf(key, body), body]), { flag: 'wx', mode: PRIVATE_FILE });
+      renameSync(partial, path);
+      evict(dirname(path));
+    } catch {
+      attempt(() => rmSync(partial));
+    }
+  }
+
+  private pathOf(key: string): string {
+    return join(this.folder, key.slice(0, SUBFOLDER_DIGITS), key);
+  }
+}
