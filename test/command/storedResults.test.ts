@@ -7,7 +7,6 @@ import { once } from 'node:events';
 import {
   appendFileSync,
   cpSync,
-  existsSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -20,6 +19,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { findCauses } from '../../scenarios/api/library.ts';
+import { readScenario } from '../../scenarios/index.ts';
 import { WorkerPool } from '../../scenarios/node/io/workerPool.ts';
 import { checkDeployment, faultlineAt } from '../support/inProcess.ts';
 import { MARKER, leakIn } from '../support/marker.ts';
@@ -81,16 +81,16 @@ const stored = (): readonly string[] =>
     .filter(({ name }) => name.length === 64)
     .map(({ parentPath, name }) => join(parentPath, name));
 
-/** The output without real times, followed by the file of `--fix`, and the number of jobs that went to workers. */
+/** The output without real times, followed by the files of `--fix`, and the number of jobs that went to workers. */
 const typed = async (line: string): Promise<{ readonly out: string; readonly jobs: number }> => {
   const spy = vi.spyOn(WorkerPool.prototype, 'runSome');
   const { status, out, errors } = await faultlineAt({ cwd }, ...line.split(' '));
   const jobs = spy.mock.calls.flatMap(([given]) => given).length;
   spy.mockRestore();
   expect(status, errors).toBeLessThan(2);
-  const fixed = join(cwd, 'compose.mended.yaml');
-  const written = existsSync(fixed) ? readFileSync(fixed, 'utf8') : '';
-  rmSync(fixed, { force: true });
+  const fixed = readdirSync(cwd).filter((name) => name.includes('.mended.'));
+  const written = fixed.map((name) => readFileSync(join(cwd, name), 'utf8')).join('');
+  for (const name of fixed) rmSync(join(cwd, name));
   return { out: out.replace(/"wallMs": [\d.]+/g, '') + written, jobs };
 };
 
@@ -202,7 +202,11 @@ test("--fresh, --verify, replay, the user's code and the library bypass the stor
   ])
     await typed(line);
   await checkDeployment(join(cwd, 'compose.yaml'), { only: 'main/kill', withinMs: 2000, seeds: 1, findings: false });
-  await findCauses(join(cwd, 'short.json'), { seed: 1, workers: 1 });
+  await findCauses(
+    readScenario(JSON.parse(SCENARIO), 'short.json', () => COMPOSE),
+    1,
+    { workers: 1 },
+  );
   expect(stored()).toEqual([]);
 });
 
