@@ -136,6 +136,7 @@ export const runFaultCase = (
   seed: number,
   parts: OwnParts = {},
   endsEarly: boolean = false,
+  isThinned: boolean = endsEarly,
 ): CaseOutcome => {
   let probes: readonly ProbeRecord[] = [];
   let early: readonly Operation[] = [];
@@ -145,11 +146,16 @@ export const runFaultCase = (
       ({ outcome, completedAt }) => outcome === 'ok' && completedAt !== null && completedAt < FAULT_MS * MICROS_PER_MS,
     );
   };
-  const hasOwn = Object.values(parts).flat().some((part) => part !== undefined);
-  const { report, leftOut = () => 0, unused }: ShortRun =
-    endsEarly && !hasOwn
-      ? runShort(scenario, seed, { onEnd })
-      : { report: runScenario(scenario, seed, { ...parts, endsEarly, onEnd }) };
+  const hasOwn = Object.values(parts)
+    .flat()
+    .some((part) => part !== undefined);
+  const {
+    report,
+    leftOut = () => 0,
+    unused,
+  }: ShortRun = endsEarly && !hasOwn
+    ? runShort(scenario, seed, { onEnd }, isThinned)
+    : { report: runScenario(scenario, seed, { ...parts, endsEarly, onEnd }) };
   const { apps = [], ledger } = report;
   const isOther = ({ client }: { readonly client: string }): boolean => apps.every(({ name }) => name !== client);
   const lostBefore = ledger.lostWrites.filter((write) => write.acknowledgedMs < FAULT_MS && isOther(write)).length;
@@ -157,7 +163,8 @@ export const runFaultCase = (
   const outcome = outcomeOf(scenario, report, probes, before);
   const check = violatedIn(report);
   if (check !== undefined) return unsound(outcome, check);
-  if (apps.length === 0) return { ...outcome, acknowledged: ledger.acknowledged + leftOut(Infinity), ...(unused && { unused }) };
+  if (apps.length === 0)
+    return { ...outcome, acknowledged: ledger.acknowledged + leftOut(Infinity), ...(unused && { unused }) };
   const sum = (of: (writes: typeof NO_WRITES) => number): number =>
     apps.reduce((total, { writes = NO_WRITES }) => total + of(writes), 0);
   return {

@@ -111,7 +111,9 @@ export class Runs {
         for (const [owner, entry] of entries.entries()) if (entry.runs === runs) changed?.(owner, sampleOf(entry));
       };
       for (const job of jobs) {
-        const [same] = UNUSED_SETTINGS.flatMap((unused) => this.runsOf(job.scenario, hasApps, unused).get(job.seed) ?? []);
+        const [same] = UNUSED_SETTINGS.flatMap(
+          (unused) => this.runsOf(job.scenario, hasApps, unused).get(job.seed) ?? [],
+        );
         if (same !== undefined) record(job, same);
       }
       const open = jobs.filter(({ runs, seed }) => !runs.has(seed));
@@ -135,7 +137,11 @@ export class Runs {
     return this.options.hasApps === true && phase !== 'findings';
   }
 
-  private runsOf({ name: _name, topology, ...rest }: ResolvedScenario, hasApps: boolean, unused?: UnusedSettings): Map<number, CaseOutcome> {
+  private runsOf(
+    { name: _name, topology, ...rest }: ResolvedScenario,
+    hasApps: boolean,
+    unused?: UnusedSettings,
+  ): Map<number, CaseOutcome> {
     const key = JSON.stringify([this.numberOf(topology, unused), rest, hasApps, unused]);
     const runs = this.known.get(key) ?? new Map<number, CaseOutcome>();
     this.known.set(key, runs);

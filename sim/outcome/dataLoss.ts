@@ -303,7 +303,9 @@ const hasSurvivorsInside = (episode: readonly AcknowledgedWrite[], shard: readon
 const snapshotIntervalMs = (spec: ProcessSpec, writesPerMs: number): number | null => {
   if (directiveOf(spec, 'appendonly')?.[0] === 'yes') return null;
   // A save point is due when more than its whole seconds have passed.
-  const intervals = savePointsOf(spec).map(({ seconds, changes }) => Math.max((seconds + 1) * MS_PER_SECOND, changes / writesPerMs));
+  const intervals = savePointsOf(spec).map(({ seconds, changes }) =>
+    Math.max((seconds + 1) * MS_PER_SECOND, changes / writesPerMs),
+  );
   return intervals.length === 0 ? null : Math.ceil(Math.min(...intervals));
 };
 

@@ -26,7 +26,8 @@ export const steadyState = (world: World): (() => boolean) => {
   const { topology } = scenario;
   const { apps, told, outside } = world.applications;
   // Applications have timers of their own.
-  if (scenario.plan.length === 0 || apps.length + told.length + outside.length > 0 || !isPredictable(topology)) return () => false;
+  if (scenario.plan.length === 0 || apps.length + told.length + outside.length > 0 || !isPredictable(topology))
+    return () => false;
   const detectionMs = detectionMsOf(topology);
   const quietMs = QUIET_MS + proxiesNoticeWithinMs(topology);
   const shards = Math.max(1, partsOf(topology).filter(({ kind }) => kind === 'primary').length);

@@ -118,7 +118,9 @@ export class World {
     seed: number,
     bugs: Bugs,
     sink: TraceSink | null,
-    own: Pick<RunOptions, keyof OwnParts | 'tapes' | 'onAppLine' | 'onServerLine'> & { readonly isThinned?: boolean } = {},
+    own: Pick<RunOptions, keyof OwnParts | 'tapes' | 'onAppLine' | 'onServerLine'> & {
+      readonly isThinned?: boolean;
+    } = {},
   ) {
     // A copy, because a sized run extends its phases.
     const scenario = { ...expandScenario(resolved, seed) };

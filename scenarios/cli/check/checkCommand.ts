@@ -47,11 +47,7 @@ import { ownFlags } from '../../node/runner/savedOwn.ts';
 import { readSinglePage, withCheck } from '../output/singlePage.ts';
 import { styleFor } from '../../node/io/tables.ts';
 import { upgradeCommand } from './upgradeCommand.ts';
-import { checkProgress, showLine } from '../output/progress.ts';
 import { NOTHING_WRITTEN, fixTargets, writeFixed } from './fixedFiles.ts';
-import { rowLine } from './faultsText.ts';
-import type { CheckProgress } from '../../check/faultTable.ts';
-import { shown } from '../../node/io/language.ts';
 import { unreadOverride } from '../ci/findDeployment.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 import { checkBinaryNames } from '../../node/binary/binaries.ts';
@@ -60,6 +56,7 @@ import type { Deployment } from '../../../sim/importers/fix/withFix.ts';
 import { CannotStartError } from '../../../sim/importers/cannotStart.ts';
 import { type Unstarted, unstartedReport } from '../../authoring/unstartedReport.ts';
 import { judgeRequirements, parseRequirements } from '../../check/requirements.ts';
+import { CheckDisplay } from './checkDisplay.ts';
 
 /** Returns the exit status. Rejects with `ConfigError` or `ScenarioError` for invalid usage and unreadable input. */
 export const checkCommand = async (named: readonly string[], given: CheckFlags): Promise<number> => {
@@ -105,7 +102,8 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   ]);
   const baseline = options.baseline === null ? null : readBaseline(options.baseline, topology);
   const page = options.html === null ? null : readSinglePage();
-  const runs = new CheckRuns({ ...options, progress: checkProgress(options.quiet), own });
+  const display = new CheckDisplay(topology, options);
+  const runs = new CheckRuns({ ...options, progress: display, own });
   const accepted = config?.values.accept?.findings ?? [];
   const asked = {
     ...loading,
@@ -116,7 +114,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   };
   const checking =
     unstarted === null
-      ? checkDeployment(files, { ...asked, runner: runs.runner, onProgress: showRows(options) }, topology)
+      ? checkDeployment(files, { ...asked, runner: runs.runner, onProgress: display.onProgress }, topology)
       : Promise.resolve(unstartedCheck(unstarted, asked.require));
   const result = await checking.finally(() => runs.close());
   const redactor = new SourceTexts(files, read, choice.variables).redactor(topology);
@@ -179,14 +177,6 @@ const environmentOf = ({ flags, paths }: CheckSettings): LoadOptions => ({
   unreadOverride: unreadOverride(paths),
   unreadFiles: paths.below ?? [],
 });
-
-/** Shows each row on standard error as soon as its runs are complete. With `--json`, only a terminal gets them. */
-const showRows =
-  ({ quiet, json }: CheckOptions) =>
-  ({ row }: CheckProgress): void => {
-    if (!quiet && (!json || process.stderr.isTTY) && row !== undefined)
-      showLine(shown(rowLine(styleFor(process.stderr).colours, row)));
-  };
 
 const detailOf = ({ quiet, verbose, asked: { finding } }: CheckOptions): Detail => {
   if (finding !== undefined) return { finding };

@@ -13,14 +13,6 @@ export const shortTable = (style: Style, report: CheckReport, topology: Topology
   const { faults } = report;
   if (faults.length === 0) return '';
   const lines = faultLines(report, topology);
-  const [head, ...body] = bySubject(lines.slice(0, ROWS_MAX)).flatMap((own) => [
-    [worded(own[0].subject), '', ''],
-    ...own.map(({ events, marks, lost, fail }) => [
-      [`- ${worded(events)}`, ...marks.map((mark) => `(${worded(mark)})`)].join(' '),
-      harmText(style, lost),
-      harmText(style, fail),
-    ]),
-  ]);
   const unshown = faults.length - withoutLine(faults, lines.slice(ROWS_MAX)).length;
   const closing = closingWords(withoutLine(faults, lines), report, topology);
   const rest = [
@@ -28,10 +20,20 @@ export const shortTable = (style: Style, report: CheckReport, topology: Topology
     ...(unshown === 0 ? [] : [say`--verbose shows ${unshown} more that do harm.`]),
     ...closing.map((sentence) => worded(sentence)),
   ].join(' ');
-  return [
-    ...(head === undefined ? [] : [table(style, [head[0] ?? '', 'data lost', 'writes fail'], body, EVENTS_WIDTH)]),
-    indent(wrap(style, rest, 0)),
-  ].join('\n');
+  return [harmTable(style, report, topology), indent(wrap(style, rest, 0))].filter((part) => part !== '').join('\n');
+};
+
+/** The faults that do harm, the likely ones first. Empty if there is none. */
+export const harmTable = (style: Style, report: CheckReport, topology: Topology): string => {
+  const [head, ...body] = bySubject(faultLines(report, topology).slice(0, ROWS_MAX)).flatMap((own) => [
+    [worded(own[0].subject), '', ''],
+    ...own.map(({ events, marks, lost, fail }) => [
+      [`- ${worded(events)}`, ...marks.map((mark) => `(${worded(mark)})`)].join(' '),
+      harmText(style, lost),
+      harmText(style, fail),
+    ]),
+  ]);
+  return head === undefined ? '' : table(style, [head[0] ?? '', 'data lost', 'writes fail'], body, EVENTS_WIDTH);
 };
 
 const harmText = ({ colours }: Style, { words, tone }: HarmWords): string =>

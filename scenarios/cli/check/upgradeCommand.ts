@@ -22,10 +22,10 @@ import { downtimeText, lossText, verdictText } from './faultsText.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, styleFor, table, wrap } from '../../node/io/tables.ts';
 import { versionNamed } from '../options/versionFlag.ts';
-import { checkProgress } from '../output/progress.ts';
 import { Runs } from '../../check/runs.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
 import type { OwnModules } from '../../node/runner/ownModules.ts';
+import { CheckDisplay } from './checkDisplay.ts';
 
 /** Each course is long, and differs little from seed to seed. */
 const SEEDS_DEFAULT = 3;
@@ -40,7 +40,7 @@ export const upgradeCommand = async (
 ): Promise<number> => {
   const to = versionNamed('--upgrade-to', flags.upgradeTo ?? '');
   const withinMs = options.asked.withinMs ?? withinOf(topology);
-  const runs = new CheckRuns({ ...options, progress: checkProgress(options.quiet), budgetMs: null, own });
+  const runs = new CheckRuns({ ...options, progress: new CheckDisplay(topology, options), budgetMs: null, own });
   const made = new Runs({ runner: runs.runner, firstSeed: options.asked.firstSeed });
   try {
     const [baseline] = await made.sample([{ scenario: wholeScenario(topology), seeds: () => 1 }], 'baseline');
@@ -51,12 +51,16 @@ export const upgradeCommand = async (
       );
     const courses = upgradeCourses(topology, to, whole.primaries, withinMs);
     const repeat = `${again} --upgrade-to ${to}`;
-    if (flags.show !== undefined) return await show(courses, flags, repeat, own);
+    if (flags.show !== undefined) {
+      await runs.close();
+      return await show(courses, flags, repeat, own);
+    }
     const seeds = options.asked.seeds ?? SEEDS_DEFAULT;
     const samples = await made.sample(
       courses.map(({ scenario }) => ({ scenario, seeds: () => seeds })),
       'faults',
     );
+    await runs.close();
     const rows = courses.map((course, index) => upgradeRow(course, samples[index]?.outcomes ?? []));
     const ok = rows.every(({ problems }) => problems.length === 0);
     const replay = ({ name, seed }: Pick<UpgradeRow, 'name' | 'seed'>): string =>

@@ -2,9 +2,7 @@
 import { type Options, Presets, SingleBar } from 'cli-progress';
 import { say, worded } from '../../node/io/language.ts';
 import { plural } from '../../node/io/tables.ts';
-import type { CheckPhase } from '../../check/runs.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
-import { clearLine, cursorTo } from 'node:readline';
 
 export interface Progress {
   update(done: number): void;
@@ -56,27 +54,6 @@ export const progressBar = (total: number | null, quiet: boolean, noun = 'seeds'
   );
   bar.start(total ?? Number.MAX_SAFE_INTEGER, 0);
   return { update: (done) => bar.update(done), stop: () => bar.stop() };
-};
-
-/** What the progress bar counts. */
-const NOUNS: Readonly<Record<CheckPhase, string>> = {
-  baseline: 'baseline runs',
-  faults: 'runs',
-  findings: 'runs to verify findings',
-};
-
-export const checkProgress =
-  (quiet: boolean) =>
-  (total: number, phase: CheckPhase): Progress =>
-    progressBar(total, quiet, NOUNS[phase]);
-
-/** Writes a line to standard error, above the progress bar if there is one. */
-export const showLine = (line: string): void => {
-  if (isTerminal()) {
-    cursorTo(process.stderr, 0);
-    clearLine(process.stderr, 0);
-  }
-  process.stderr.write(`${line}\n`);
 };
 
 /** What a search shows while it runs: how far it is, how fast, and how many runs failed. */

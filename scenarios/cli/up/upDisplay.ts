@@ -10,6 +10,7 @@ import { runReportText, reportStyle } from '../output/runReport.ts';
 import { type Style, grouped, indent, seconds, styleFor, table, wrap } from '../../node/io/tables.ts';
 import type { UpFlags } from './upFlags.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
+import { LiveText } from '../output/liveText.ts';
 
 export interface Display {
   /** Whether standard output is for JSON alone. */
@@ -132,7 +133,7 @@ class Board {
   private readonly live: LiveDeployment;
   private readonly style: Style;
   private timer: NodeJS.Timeout | undefined;
-  private drawn = '';
+  private readonly drawn: LiveText = new LiveText(process.stdout);
   private roles = '';
 
   constructor(live: LiveDeployment, style: Style) {
@@ -142,7 +143,7 @@ class Board {
 
   start(): void {
     this.live.onEvent = (event) => {
-      this.erase();
+      this.drawn.erase();
       print(eventText(event));
     };
     this.timer = setInterval(() => this.draw(), REDRAW_MS);
@@ -161,7 +162,7 @@ class Board {
     const { isTTY, rows } = process.stdout;
     const isRedrawn = isTTY && servers.length + 3 < rows;
     const signature = [...roles, ...(isRedrawn ? servers.map(({ offset }) => offset) : [])].join();
-    if (signature === this.roles && (!isRedrawn || this.drawn !== '')) return;
+    if (signature === this.roles && (!isRedrawn || this.drawn.isShown)) return;
     this.roles = signature;
     const addresses = live.clients[0]?.addresses ?? {};
     const cells = servers.map(({ name, offset }, index) => [
@@ -171,16 +172,9 @@ class Board {
       roles[index] ?? '',
     ]);
     const text = `\n${table(style, ['server', 'address', 'offset', 'role'], cells)}\n`;
-    this.erase();
-    print(text);
-    if (isRedrawn) this.drawn = text;
-  }
-
-  private erase(): void {
-    if (this.drawn === '') return;
-    process.stdout.moveCursor(0, -this.drawn.split('\n').length);
-    process.stdout.clearScreenDown();
-    this.drawn = '';
+    this.drawn.erase();
+    if (isRedrawn) this.drawn.show(text);
+    else print(text);
   }
 }
 

@@ -291,4 +291,7 @@ export const fixesKorean: Readonly<Record<string, string>> = {
     '{0:을} 설정하고, 서버를 실행하는 사용자에게 그곳의 쓰기 권한을 주세요',
   "The server's user must be able to write to {0}, or writes fail after the first save.":
     '서버를 실행하는 사용자가 {0}에 쓸 수 있어야 합니다. 그렇지 않으면 첫 저장 이후 쓰기가 실패합니다.',
+  '{0}; trying fixes': '{0}; 수정안을 시험하는 중',
+  '{0}; injecting faults': '{0}; 장애를 주입하는 중',
+  'Measured so far:': '지금까지 측정한 결과:',
 };

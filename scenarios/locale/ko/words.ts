@@ -87,8 +87,6 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   seeds: '시드',
   claims: '주장',
   seconds: '초',
-  'runs to verify findings': '문제점 확인 실행',
-  'baseline runs': '장애 없는 실행',
 
   // The frame of `--help`.
   'Usage:': '사용법:',

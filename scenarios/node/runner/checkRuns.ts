@@ -4,10 +4,15 @@ import { Budget } from '../io/budget.ts';
 import { NOTHING_OWN, type OwnModules } from './ownModules.ts';
 import { type ScenarioPool, scenarioPool } from './scenarioPool.ts';
 
+export interface RunsProgress {
+  /** Called before the first run, and after each. `planned` grows from round to round. */
+  update(done: number, planned: number): void;
+  stop(): void;
+}
+
 export interface CheckRunsOptions {
   readonly workers: number;
-  /** Starts the display of progress for a round of runs. */
-  readonly progress?: (total: number, phase: CheckPhase) => { update(done: number): void; stop(): void };
+  readonly progress?: RunsProgress;
   /** For all runs together; null: as long as they take. */
   readonly budgetMs: number | null;
   readonly own?: OwnModules;
@@ -19,7 +24,6 @@ export class CheckRuns {
   private readonly progress: CheckRunsOptions['progress'];
   private readonly budget: Budget;
   private phase: CheckPhase | null = null;
-  /** Runs of this phase, in all its rounds. */
   private finished = 0;
 
   constructor({ workers, progress, budgetMs, own = NOTHING_OWN, usesStore = false }: CheckRunsOptions) {
@@ -30,30 +34,29 @@ export class CheckRuns {
 
   /** However small the budget is, the baseline and one fault are run. */
   readonly runner: CheckRunner = async (jobs, phase, done) => {
-    const { budget } = this;
+    const { budget, progress } = this;
     const needsOne = phase !== 'findings' && phase !== this.phase;
-    if (phase !== this.phase) this.finished = 0;
+    const planned = this.finished + jobs.length;
+    if (this.phase === null) progress?.update(0, planned);
     this.phase = phase;
-    const bar = this.progress?.(this.finished + jobs.length, phase);
-    bar?.update(this.finished);
     let started = 0;
-    await this.pool
-      .runSome(
-        jobs.map((job) => ({ ...job, kind: 'check' })),
-        {
-          onResult: (outcome, index) => {
-            bar?.update(++this.finished);
-            done(index, outcome);
-          },
-          isOver: () => !(needsOne && started++ === 0) && budget.isOver(),
-          endsAt: budget.givenUpAt,
-          needsOne,
+    await this.pool.runSome(
+      jobs.map((job) => ({ ...job, kind: 'check' })),
+      {
+        onResult: (outcome, index) => {
+          done(index, outcome);
+          this.finished++;
+          progress?.update(this.finished, planned);
         },
-      )
-      .finally(() => bar?.stop());
+        isOver: () => !(needsOne && started++ === 0) && budget.isOver(),
+        endsAt: budget.givenUpAt,
+        needsOne,
+      },
+    );
   };
 
   close(): Promise<void> {
+    this.progress?.stop();
     return this.pool.close();
   }
 }

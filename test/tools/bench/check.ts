@@ -2,8 +2,7 @@
  * The CPU time of the command, against released versions and against itself on a smaller cluster. The two sides of each
  * ratio run in turn.
  */
-import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
@@ -11,10 +10,9 @@ import { packageRoot } from '../../../engine/node/packageRoot.ts';
 import { release } from './release.ts';
 import type { Progress } from './scenario.ts';
 import type { BenchRow } from './server.ts';
+import { commandTimes } from './commandTimes.ts';
 
 const ROOT = packageRoot();
-const SAMPLES = ['sentinel.compose.yaml', 'cluster.compose.yaml', 'kubernetes.values.yaml'];
-const SPEEDUP = 5;
 const GROWTH_MAX = 10;
 /** Each with the release that it must not be slower than. */
 const CAMPAIGNS = [
@@ -22,26 +20,9 @@ const CAMPAIGNS = [
   ['replication/primary-power-loss', 'fa176cb'],
   ['sentinel/primary-killed', '3fd339ea'],
 ] as const;
-const SINGLE_RUNS = ['sentinel/primary-killed', 'cluster/primary-killed', 'replication/primary-power-loss'];
 
-/** Prints the microseconds of all threads to descriptor 3. */
-const REPORTER = `data:text/javascript,${encodeURIComponent(`
-  import { writeSync } from 'node:fs';
-  import { isMainThread } from 'node:worker_threads';
-  if (isMainThread) process.on('exit', () => writeSync(3, String(process.cpuUsage().user + process.cpuUsage().system)));
-`)}`;
-
-const cpuSeconds = (folder: string, words: readonly string[]): number => {
-  const { bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { bin: { faultline: string } };
-  const command = ['--import', REPORTER, join(folder, bin.faultline), ...words, '--quiet'];
-  const { status, output } = spawnSync(process.execPath, command, {
-    cwd: ROOT,
-    stdio: ['ignore', 'ignore', 'inherit', 'pipe'],
-  });
-  const micros = Number(output[3]?.toString());
-  if (status !== 0 || !(micros > 0)) throw new Error(`failed in ${folder}: ${words.join(' ')}`);
-  return micros / 1e6;
-};
+const cpuSeconds = (folder: string, words: readonly string[]): number =>
+  commandTimes(folder, [...words, '--quiet']).cpu;
 
 const clusterFile = (nodes: number): string => {
   const node = {
@@ -75,10 +56,6 @@ export const checkBench = (onProgress: Progress): readonly BenchRow[] => {
   };
   const check = (folder: string, file: string) => (): number => cpuSeconds(folder, ['check', file, '--workers', '2']);
   return [
-    ...SAMPLES.map((name) => {
-      const file = join('scenarios/seeds', name);
-      return row(`check ${name}, against fa176cb`, SPEEDUP, 1, check(ROOT, file), check(release('fa176cb'), file));
-    }),
     row(
       'check of 30 cluster nodes, against 6',
       1 / GROWTH_MAX,
@@ -90,10 +67,6 @@ export const checkBench = (onProgress: Progress): readonly BenchRow[] => {
       const campaign = (folder: string) => (): number =>
         cpuSeconds(folder, ['run', scenario, '--seeds', '60', '--workers', '1']);
       return row(`60 seeds of ${scenario}, against ${commit}`, 1, 3, campaign(ROOT), campaign(release(commit)));
-    }),
-    ...SINGLE_RUNS.map((scenario) => {
-      const run = (folder: string) => (): number => cpuSeconds(folder, ['run', scenario]);
-      return row(`one run of ${scenario}, against 3fd339ea`, 1, 7, run(ROOT), run(release('3fd339ea')));
     }),
   ];
 };

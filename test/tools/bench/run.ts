@@ -25,6 +25,7 @@ import { missingTools } from '../../support/tools.ts';
 import { checkBench } from './check.ts';
 import { serverStartBench } from './serverStart.ts';
 import { scriptsBench } from './scripts.ts';
+import { answersBench } from './answers.ts';
 
 const EVENTS = 2_000_000;
 const REPETITIONS = 7;
@@ -58,6 +59,7 @@ const main = async (): Promise<void> => {
     hundredNodesBench(progress),
   ];
   const rows: BenchRow[] = [
+    ...answersBench(progress),
     ...checkBench(progress),
     againstBareHeap('event queue, 256 pending', 0.6, eventQueueRate),
     // No target of its own: it shows what numbering, causes and the hash cost.

@@ -5,7 +5,7 @@ export const AREAS = {
   scenarios: /^test\/(?:simulation|golden|smoke|unit\/sim|gate\/(?:story|causes)|command\/why)/,
   scripts: /^test\/(?:scripts|installed\/(?:scripts|commonjs))/,
   check:
-    /^test\/gate\/(?:[^/]+$|storage)|ordinary|processOne|serverArguments|cannotStart|brokenScripts|check|importers|Findings|rollout|shell|startScripts|publishedFiles|renderedFiles|haproxy/i,
+    /^test\/gate\/(?:[^/]+$|storage|shortcuts)|ordinary|processOne|serverArguments|cannotStart|brokenScripts|check|importers|Findings|rollout|shell|startScripts|publishedFiles|renderedFiles|haproxy/i,
   explain: /\blogs\b|explain/,
   apps: /\/apps?\b|\/app[A-Z]|Apps|\/live|outside|pytest|python|examples|watchdog|\/clients/,
   search: /explore|search|chaos|random|shrink|merge|planted|upstreamBugs|binaries/i,

@@ -1,6 +1,6 @@
 /**
  * Compares the default check of a fault with two references: `--seeds 30`, and 30 plain seeds that use none of the code
- * that looks for races. All share their runs, which end early; `test/gate/shortcuts.test.ts` shows that this changes no
+ * that looks for races. All runs end early; `test/gate/shortcuts/seeds.test.ts` shows that this changes no
  * outcome.
  */
 import { type CaseOutcome, runFaultCase } from '../../../scenarios/check/caseRun.ts';
@@ -39,9 +39,10 @@ export const answersFor = async (
   released?: typeof checkDeployment,
 ): Promise<Answers> => {
   const known = new Map<string, CaseOutcome>();
-  const run = ({ scenario, seed }: Pick<CheckJob, 'scenario' | 'seed'>): CaseOutcome => {
-    const key = JSON.stringify([{ ...scenario, name: '' }, seed]);
-    const outcome = known.get(key) ?? runFaultCase(scenario, seed, {}, true);
+  // The reference ends its runs early too, but its clients leave nothing out.
+  const run = ({ scenario, seed, endsEarly = false }: Omit<CheckJob, 'hasApps'>): CaseOutcome => {
+    const key = JSON.stringify([{ ...scenario, name: '' }, seed, endsEarly]);
+    const outcome = known.get(key) ?? runFaultCase(scenario, seed, {}, true, endsEarly);
     known.set(key, outcome);
     return outcome;
   };

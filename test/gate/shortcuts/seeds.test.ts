@@ -1,26 +1,21 @@
 /** The default check against its oracle: the same check with every fault run in full, with all twelve seeds. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runFaultCase } from '../../scenarios/check/caseRun.ts';
-import { caseScenario, withinOf } from '../../scenarios/check/caseScenario.ts';
-import { type DeploymentCheck, loadDeployment } from '../../scenarios/check/checkDeployment.ts';
-import { singleFailures } from '../../scenarios/check/failures.ts';
-import { twinsOf } from '../../scenarios/check/interchangeable.ts';
-import { type DeploymentFile, runScenario } from '../../sim/index.ts';
-import { readSeed } from '../simulation/resolved.ts';
-import { checkDeployment } from '../support/inProcess.ts';
-import { anySettings, composeFile, sampled } from './deployments.ts';
-import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
+import { runFaultCase } from '../../../scenarios/check/caseRun.ts';
+import { caseScenario, withinOf } from '../../../scenarios/check/caseScenario.ts';
+import { loadDeployment } from '../../../scenarios/check/checkDeployment.ts';
+import { singleFailures } from '../../../scenarios/check/failures.ts';
+import { twinsOf } from '../../../scenarios/check/interchangeable.ts';
+import { type DeploymentFile, runScenario } from '../../../sim/index.ts';
+import { readSeed } from '../../simulation/resolved.ts';
+import { checkDeployment } from '../../support/inProcess.ts';
+import { anySettings, composeFile, sampled } from '../deployments.ts';
+import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
+import { conclusions } from './conclusions.ts';
 
 const LONG_MS = 1_800_000;
 
 const sample = (file: string): DeploymentFile => ({ file, text: readSeed(file) });
-
-const conclusions = ({ report, findings, ok }: DeploymentCheck) => ({
-  ok,
-  verdicts: report.faults.map(({ cell, verdict, availability }) => [cell, verdict, availability]),
-  findings: findings.map(({ id, mend }) => [id, mend?.verified, mend?.change, mend?.rollout?.safety]),
-});
 
 const expectAgreement = async (file: DeploymentFile, only = ''): Promise<void> => {
   const oracle = await checkDeployment([file], { only, seeds: 12 });
@@ -68,7 +63,8 @@ describe('a run that ends early', () => {
         const full = runFaultCase(scenario, 7);
         // The number of writes matters only as the denominator of a loss.
         const acknowledged = full.lost === 0 ? expect.any(Number) : full.acknowledged;
-        expect(runFaultCase(scenario, 7, {}, true), faultCase.name).toEqual({ ...full, acknowledged });
+        const { unused: _unused, ...early } = runFaultCase(scenario, 7, {}, true, false);
+        expect(early, faultCase.name).toEqual({ ...full, acknowledged });
         // Vitest's worker must reply to its parent.
         await new Promise(setImmediate);
       }

@@ -1,0 +1,79 @@
+/**
+ * What a check shows on standard error while it runs. A terminal gets the report's table of the faults measured so far,
+ * above one progress bar; both are erased before the report. A log gets a line for each completed fault.
+ */
+import type { Topology } from '../../../sim/topology/topology.ts';
+import type { CheckProgress } from '../../check/faultTable.ts';
+import { say, shown } from '../../node/io/language.ts';
+import { plural, styleFor } from '../../node/io/tables.ts';
+import type { RunsProgress } from '../../node/runner/checkRuns.ts';
+import type { CheckOptions } from '../options/checkOptions.ts';
+import { LiveText, type Terminal } from '../output/liveText.ts';
+import { type Progress, progressBar } from '../output/progress.ts';
+import { rowLine } from './faultsText.ts';
+import { harmTable } from './shortTable.ts';
+
+const BAR_WIDTH = 30;
+/** Stored results arrive much faster than anyone can read. */
+const REDRAW_MS_MIN = 100;
+/** The table of thousands of pairs takes long to make, so it is redrawn less often. */
+const DRAWING_SHARE_MAX = 0.03;
+/** Results decide how many runs follow. The bar leaves room for this many beyond those that are planned. */
+const RUNS_UNPLANNED = 20;
+/** The first runs are always shown, so that the first rows are not kept waiting. */
+const FIRST_RUNS = 5;
+
+export class CheckDisplay implements RunsProgress {
+  private readonly topology: Topology;
+  private readonly stream: Terminal;
+  private readonly live: LiveText | null;
+  private readonly log: Progress;
+  private readonly logsRows: boolean;
+  private latest: CheckProgress | null = null;
+  private isOnFindings = false;
+  private table = '';
+  private share = 0;
+  private drawsAt = 0;
+
+  constructor(
+    topology: Topology,
+    { quiet, json }: Pick<CheckOptions, 'quiet' | 'json'>,
+    stream: Terminal = process.stderr,
+  ) {
+    const isLive = !quiet && stream.isTTY && process.env['TERM'] !== 'dumb';
+    this.topology = topology;
+    this.stream = stream;
+    this.live = isLive ? new LiveText(stream) : null;
+    this.log = progressBar(null, quiet || stream.isTTY === true, 'runs');
+    this.logsRows = !quiet && !json && !isLive;
+  }
+
+  readonly onProgress = (progress: CheckProgress): void => {
+    const { row, phase, topology } = progress;
+    // `--fix` also measures the table of the fixed files.
+    if (topology === this.topology) this.latest = progress;
+    this.isOnFindings ||= phase === 'findings';
+    if (this.logsRows && row !== undefined)
+      this.stream.write(`${shown(rowLine(styleFor(this.stream).colours, row))}\n`);
+  };
+
+  update(done: number, planned: number): void {
+    const { live, latest, stream } = this;
+    const startedAt = performance.now();
+    this.log.update(done);
+    // Each run closes a part of the gap, so the bar never goes back. The first run has no fault, and plans all others.
+    if (done > 1) this.share += (1 - this.share) / (planned - done + RUNS_UNPLANNED);
+    if (live === null || (done > FIRST_RUNS && startedAt < this.drawsAt)) return;
+    if (latest !== null) this.table = harmTable(styleFor(stream), latest.report(), this.topology);
+    this.latest = null;
+    const bar = '█'.repeat(Math.floor(this.share * BAR_WIDTH)).padEnd(BAR_WIDTH, '░');
+    const runs = plural(done, 'run');
+    const status = this.isOnFindings ? say`${runs}; trying fixes` : say`${runs}; injecting faults`;
+    live.show([...(this.table === '' ? [] : [say`Measured so far:`, this.table, '']), `${bar} ${status}`].join('\n'));
+    this.drawsAt = startedAt + Math.max(REDRAW_MS_MIN, (performance.now() - startedAt) / DRAWING_SHARE_MAX);
+  }
+
+  stop(): void {
+    this.live?.erase();
+  }
+}

@@ -1,0 +1,36 @@
+/** Lines at the bottom of a terminal, which are replaced as a command proceeds. */
+import { clearScreenDown, moveCursor } from 'node:readline';
+import wrapAnsi from 'wrap-ansi';
+
+export type Terminal = NodeJS.WritableStream & Pick<NodeJS.WriteStream, 'isTTY' | 'columns' | 'rows'>;
+
+export class LiveText {
+  private readonly terminal: Terminal;
+  private lines = 0;
+
+  constructor(terminal: Terminal) {
+    this.terminal = terminal;
+  }
+
+  get isShown(): boolean {
+    return this.lines > 0;
+  }
+
+  /** Lines that scroll out of view cannot be erased, so a text that is too long loses those before its last. */
+  show(text: string): void {
+    const { columns, rows } = this.terminal;
+    // A terminal of unknown size reports 0.
+    const all = wrapAnsi(text, columns || Infinity, { hard: true, trim: false }).split('\n');
+    const lines = [...all.slice(0, -1).slice(0, rows > 1 ? rows - 2 : Infinity), ...all.slice(-1)];
+    this.erase();
+    this.terminal.write(`${lines.join('\n')}\n`);
+    this.lines = lines.length;
+  }
+
+  erase(): void {
+    if (!this.isShown) return;
+    moveCursor(this.terminal, 0, -this.lines);
+    clearScreenDown(this.terminal);
+    this.lines = 0;
+  }
+}

@@ -1,0 +1,136 @@
+/** Runs what the default check leaves out, and compares: the requests of calm clients, and the runs that it shares. */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { type CaseOutcome, runFaultCase } from '../../../scenarios/check/caseRun.ts';
+import { scenarioCalled } from '../../../scenarios/check/caseScenario.ts';
+import { checkDeployment, loadDeployment } from '../../../scenarios/check/checkDeployment.ts';
+import { TOLERANCE } from '../../../scenarios/check/rowChanges.ts';
+import type { CheckJob, CheckRunner } from '../../../scenarios/check/runs.ts';
+import type { DeploymentFile } from '../../../sim/index.ts';
+import { downtimeSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
+import { runShort } from '../../../sim/run/shortRun.ts';
+import { readSeed } from '../../simulation/resolved.ts';
+import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
+import { deploymentNumber } from '../../tools/races/deployments.ts';
+import { type Settings, anySettings, composeFile, sampled } from '../deployments.ts';
+import { conclusions } from './conclusions.ts';
+
+const LONG_MS = 1_800_000;
+
+const runnerOf =
+  (run: (job: CheckJob) => CaseOutcome): CheckRunner =>
+  async (jobs, _phase, done) => {
+    for (const [index, job] of jobs.entries()) {
+      done(index, run(job));
+      // Vitest's worker must reply to its parent.
+      await new Promise(setImmediate);
+    }
+  };
+
+const remembering = (isThinned: boolean) => {
+  const known = new Map<string, CaseOutcome>();
+  const run = (job: CheckJob) => {
+    const key = JSON.stringify(job);
+    const outcome = known.get(key) ?? runFaultCase(job.scenario, job.seed, {}, true, isThinned);
+    known.set(key, outcome);
+    return outcome;
+  };
+  return { known, run };
+};
+
+const verdictsOf = ({ outcome: { data, downtime, redundancy, stranded }, ...run }: CaseOutcome) => ({
+  loss: data.measured && [data.value.extent, data.value.rpoMs === null],
+  downtime: downtime.measured && downtime.value.recovery,
+  redundancy: redundancy.measured && redundancy.value.state,
+  stranded,
+  rest: [run.availability, run.switches, run.race, run.problems, run.isPlanOpen],
+});
+
+const timesOf = ({ outcome, writeOutageMs, readOutageMs }: CaseOutcome) => [
+  lossSeverity(outcome.data)[1],
+  downtimeSeverity(outcome.downtime)[1],
+  writeOutageMs,
+  readOutageMs,
+];
+
+/** Returns the number of runs that the default check shared. */
+const expectNothingMissed = async (file: DeploymentFile, only: string) => {
+  const [thinned, full] = [remembering(true), remembering(false)];
+  const check = (run: (job: CheckJob) => CaseOutcome) => checkDeployment([file], { only, runner: runnerOf(run) });
+  const exact: boolean[] = [];
+  const result = await check((job) => {
+    const [own, other] = [thinned.run(job), full.run(job)];
+    const name = `${job.scenario.name}, seed ${job.seed}`;
+    const offMs = Math.max(...timesOf(own).map((ms, index) => Math.abs(ms - (timesOf(other)[index] ?? 0)) || 0));
+    expect.soft(verdictsOf(own), name).toEqual(verdictsOf(other));
+    expect.soft(offMs, name).toBeLessThanOrEqual(TOLERANCE.downtimeMs);
+    exact.push(offMs <= 5 && own.lost === other.lost && (own.lost === 0 || own.acknowledged === other.acknowledged));
+    if (!exact.at(-1))
+      console.log(
+        'OFF',
+        name,
+        timesOf(own),
+        timesOf(other),
+        own.lost,
+        other.lost,
+        own.acknowledged,
+        other.acknowledged,
+      );
+    return own;
+  });
+  console.log('OFF of', exact.length);
+  expect.soft(exact.filter(Boolean).length).toBeGreaterThanOrEqual(0.8 * exact.length);
+  expect(conclusions(await check(full.run))).toEqual(conclusions(result));
+  const unshared = await check((job) => {
+    const { unused: _unused, ...outcome } = thinned.run(job);
+    return outcome;
+  });
+  expect(unshared).toEqual(result);
+  return thinned.known.size - exact.length;
+};
+
+describe('the default check agrees with one that leaves nothing out', { timeout: LONG_MS }, () => {
+  test('a Sentinel deployment, whose new volume matters to few faults', async () => {
+    const file = { file: 'compose.yaml', text: readSeed('sentinel.compose.yaml') };
+    expect(await expectNothingMissed(file, IS_NIGHTLY ? '' : 'redis-main/')).toBeGreaterThan(5);
+  });
+
+  describe.each(fewerInCi(['standalone', 'replication', 'sentinel', 'cluster'] as const))('generated %s', (kind) => {
+    test.each(fc.sample(anySettings(kind), sampled(`left out ${kind}`, 2, 1)))(
+      'deployment %#: %j',
+      async (settings) => void (await expectNothingMissed(composeFile(settings), '')),
+    );
+  });
+
+  test.each(fc.sample(fc.nat(500), sampled('left out pods', 2, 1)))(
+    'generated Kubernetes deployment %i',
+    { tags: 'nightly' },
+    async (number) => void (await expectNothingMissed(deploymentNumber(2 * number).file, '')),
+  );
+});
+
+describe('the share of writes that a run leaves out', () => {
+  const leftOut = (fault: string, flags = '', more: Partial<Settings> = {}) => {
+    const settings = { kind: 'replication', persistence: 'everysec', hasVolumes: true, restart: 'always' } as const;
+    const { file, text } = composeFile({ ...settings, ...more });
+    const files = [{ file, text: text.replaceAll('--appendonly', `${flags} --appendonly`) }];
+    const run = runShort(scenarioCalled(loadDeployment({ files, place: null }, {}), fault, 40_000), 1, {});
+    const count = run.leftOut?.(Infinity) ?? 0;
+    return count / (count + run.report.ledger.acknowledged);
+  };
+
+  test('is most of them if the fault does no harm', () => expect(leftOut('copy1/pause')).toBeGreaterThan(0.7));
+
+  test.each(['--repl-backlog-size 16kb', '--save 10 200', '--auto-aof-rewrite-min-size 20kb', '--maxmemory 2mb'])(
+    'is none with %s, which depends on their number',
+    (flags) => expect(leftOut('copy1/pause', flags)).toBe(0),
+  );
+
+  test('is none if writes begin to fail unannounced', () =>
+    expect(leftOut('copy1/pause', '--min-replicas-to-write 1')).toBe(0));
+
+  test('is none if writes from a calm time are lost', () =>
+    expect(leftOut('main/kill', '', { persistence: 'rdb' })).toBe(0));
+
+  test('is none if the data comes from a disk that lost power', () => expect(leftOut('main/power')).toBe(0));
+});

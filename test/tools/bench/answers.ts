@@ -1,0 +1,50 @@
+/** How soon the everyday commands answer, against 0.10.0. The two sides of each ratio run in turn. */
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { packageRoot } from '../../../engine/node/packageRoot.ts';
+import { commandTimes } from './commandTimes.ts';
+import { release } from './release.ts';
+import type { Progress } from './scenario.ts';
+import type { BenchRow } from './server.ts';
+
+const ROOT = packageRoot();
+const RELEASE = '07b7139e';
+const SAMPLES = ['sentinel.compose.yaml', 'cluster.compose.yaml', 'kubernetes.values.yaml'];
+/** Each with how many times as fast it should be. The first is `npm start`. */
+const RUNS = [
+  ['run sentinel/primary-isolated --why', 1.5],
+  ['run sentinel/primary-killed', 1.25],
+  ['run cluster/primary-killed', 1.25],
+  ['run replication/primary-power-loss', 1.25],
+] as const;
+const PAIRS = 5;
+
+/** The ratio is `against / value`: higher is better. */
+export const answersBench = (onProgress: Progress): readonly BenchRow[] => {
+  const old = release(RELEASE);
+  const row = (name: string, target: number, value: number, against: number, unit = 'CPU s'): BenchRow => {
+    onProgress(`${name}: ${value.toFixed(2)} against ${against.toFixed(2)} ${unit}`);
+    return { name: `${name}, against ${RELEASE}`, unit, target, value, against, ratio: against / value };
+  };
+  const runs = RUNS.map(([line, target]) => {
+    const cpu = (folder: string): number => commandTimes(folder, line.split(' ')).cpu;
+    const pairs = Array.from({ length: PAIRS }, () => row(line, target, cpu(ROOT), cpu(old)));
+    return pairs.sort((left, right) => left.ratio - right.ratio)[Math.floor(PAIRS / 2)] as BenchRow;
+  });
+  const checks = SAMPLES.flatMap((name) => {
+    const words = ['check', join('scenarios/seeds', name), '--workers', '2'];
+    const [before, first] = [commandTimes(old, words), commandTimes(ROOT, words)];
+    return [
+      row(`check ${name}`, 2, first.cpu, before.cpu),
+      row(`check ${name} again, with --json`, 10, commandTimes(ROOT, [...words, '--json'], true).cpu, before.cpu),
+      row(`first row of check ${name}`, 10, first.firstRow ?? first.elapsed, before.elapsed, 's'),
+    ];
+  });
+  return [...runs, ...checks];
+};
+
+/** `node build/test/tools/bench/answers.js`: these figures alone. */
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  for (const { name, ratio, target } of answersBench((line) => process.stderr.write(`${line}\n`)))
+    process.stdout.write(`${name}: ratio ${ratio.toFixed(2)} (target ${target})\n`);
+}
