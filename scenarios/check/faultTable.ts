@@ -9,7 +9,7 @@ import { said } from '../../engine/core/said.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 import type { CaseApp, CaseOutcome, Unserved } from './caseRun.ts';
-import { caseScenario, wholeScenario, withinOf } from './caseScenario.ts';
+import { caseScenario, nodeTimeoutMsOf, wholeScenario, withinOf } from './caseScenario.ts';
 import { checkOutcomeOf } from './summary/checkOutcome.ts';
 import { COMPONENT_KINDS } from './components.ts';
 import {
@@ -92,6 +92,10 @@ const urgency = ({ failures }: FaultCase, primaries: readonly string[]): number 
   if (other !== undefined || only?.component.processes.some((name) => primaries.includes(name)) !== true) return 2;
   return LOSING.includes(only.fault) && only.component.kind !== 'zone' ? 0 : 1;
 };
+
+/** Cluster nodes ping each other at least every half node timeout. In a pod, the kubelet may race with the failover. */
+const pingPhaseMs = (topology: Topology): number =>
+  topology.cluster === undefined || topology.machines.some(({ pod }) => pod) ? 0 : nodeTimeoutMsOf(topology) / 2;
 
 const allFaults = (topology: Topology, { pairs }: TablePlan): readonly FaultCase[] => [
   ...singleFailures(topology),
@@ -319,6 +323,7 @@ export class FaultTable {
     if (isExact) return max;
     return seedsNeeded(outcomes, {
       max,
+      phaseMs: pingPhaseMs(this.topology),
       disturbs: faultCase.failures.some(({ component }) =>
         component.processes.some((name) => primaries.includes(name)),
       ),

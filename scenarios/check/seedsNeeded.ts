@@ -7,6 +7,7 @@ import type { CaseOutcome } from './caseRun.ts';
 import type { Requirements } from './requirements.ts';
 import { HARM_NAMES, harmPhrases } from '../../sim/outcome/appFigures.ts';
 import { isEmptying } from './races.ts';
+import { HARM_STEPS_MS } from './summary/harms.ts';
 
 /** Seeds that must agree. */
 const SEEDS_FEW = 3;
@@ -19,6 +20,8 @@ export interface SeedLimits {
   readonly max: number;
   /** Whether the fault is known to disturb the deployment, as that of a primary does. */
   readonly disturbs?: boolean;
+  /** By how much times are known to vary without any race. Default: 0. */
+  readonly phaseMs?: number;
   /** The requirements that apply to the fault. */
   readonly requirements?: Requirements | null;
   /** Whether a pass will rest on these runs. Default: if there are requirements. */
@@ -28,14 +31,15 @@ export interface SeedLimits {
 /** `outcomes`: those of the first seeds. */
 export const seedsNeeded = (
   outcomes: readonly CaseOutcome[],
-  { max, disturbs = false, requirements = null, certifies = requirements !== null }: SeedLimits,
+  { max, disturbs = false, phaseMs = 0, requirements = null, certifies = requirements !== null }: SeedLimits,
 ): number => {
   if (!disturbs && outcomes.every(isUndisturbed)) return 1;
   if (outcomes.length < SEEDS_FEW) return Math.min(max, SEEDS_FEW);
   if (new Set(outcomes.map(kindOf)).size > 1 || isNearLimit(outcomes, requirements)) return max;
   if (certifies && outcomes.some(({ race }) => race !== undefined)) return max;
   // Times that vary reveal a race, which may now and then end in a worse verdict. None is worse than a loss.
-  return Math.min(max, !isSpread(outcomes) ? SEEDS_FEW : outcomes.some(({ lost }) => lost > 0) ? 2 * SEEDS_FEW : max);
+  const varies = isSpread(outcomes, certifies ? 0 : phaseMs);
+  return Math.min(max, !varies ? SEEDS_FEW : outcomes.some(({ lost }) => lost > 0) ? 2 * SEEDS_FEW : max);
 };
 
 const isUndisturbed = (run: CaseOutcome): boolean =>
@@ -66,8 +70,13 @@ const kindOf = ({ availability, switches, problems, apps = [], harms = {}, outco
     harmPhrases(harms).map(({ code }) => code),
   ]);
 
-const isSpread = (outcomes: readonly CaseOutcome[]): boolean =>
-  [downtimeMsOf, rpoMsOf].some((of) => Math.max(...outcomes.map(of)) - Math.min(...outcomes.map(of)) > SPREAD_MS_MAX);
+/** A difference that `phaseMs` explains counts only if another phase could raise the level of the harm. */
+const isSpread = (outcomes: readonly CaseOutcome[], phaseMs: number): boolean =>
+  [downtimeMsOf, rpoMsOf].some((of) => {
+    const [least, most] = [Math.min(...outcomes.map(of)), Math.max(...outcomes.map(of))];
+    const isExplained = most <= least + phaseMs && HARM_STEPS_MS.every((ms) => ms < most || ms > least + phaseMs);
+    return most - least > SPREAD_MS_MAX && !isExplained;
+  });
 
 /** A limit that is exceeded already needs no more seeds. `LATE_MS` separates "available" from "recovers". */
 const isNearLimit = (outcomes: readonly CaseOutcome[], requirements: Requirements | null): boolean =>

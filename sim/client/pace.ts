@@ -1,8 +1,6 @@
 /** Which of its requests a client leaves out while nothing happens. `sim/run/thinning.ts` says when that is allowed. */
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 
-/** A calm client sends one request in this many. It is prime, so that all keys take their turn. */
-const SENDS_EVERY = 11;
 /** A client that was not served sends every request for this long: more than it takes to use all of its keys. */
 const WARY_MICROS = 1.5 * MICROS_PER_SECOND;
 
@@ -13,13 +11,16 @@ export class Pace {
   readonly leftOut: number[] = [];
   /** Whether trouble began unannounced during a pause, so that its beginning is unknown. */
   wasSurprised = false;
+  private readonly sendsEvery: number;
   private readonly isCalm: () => boolean;
   private sentAt = 0;
   private troubledAt = 0;
   private inARow = 0;
   private isSampling = false;
 
-  constructor(isCalm: () => boolean) {
+  /** While `isCalm`, it sends one request in `sendsEvery`. */
+  constructor(sendsEvery: number, isCalm: () => boolean) {
+    this.sendsEvery = sendsEvery;
     this.isCalm = isCalm;
   }
 
@@ -28,7 +29,7 @@ export class Pace {
     if (!isServed) this.troubledAt = now;
     this.wasSurprised ||= !isServed && this.isSampling;
     const mayPause = now - this.troubledAt >= WARY_MICROS && this.isCalm();
-    const skips = mayPause && this.inARow < SENDS_EVERY - 1;
+    const skips = mayPause && this.inARow < this.sendsEvery - 1;
     this.isSampling = mayPause && !skips;
     if (skips || this.inARow > 0) this.pauses.set(this.sentAt, now);
     if (skips) this.leftOut.push(now);

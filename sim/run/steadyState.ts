@@ -66,6 +66,13 @@ const detectionMsOf = (topology: Topology): number =>
   Math.max(
     downAfterMsOf(topology),
     ...[...nodeTimeouts(topology).values()].map((timeoutMs) => 2 * timeoutMs),
+    replicaLagMsMax(topology),
+  );
+
+/** The longest that a primary with `min-replicas-to-write` waits for its replicas; 0 if none has that setting. */
+export const replicaLagMsMax = (topology: Topology): number =>
+  Math.max(
+    0,
     ...topology.processes
       .filter((process) => directiveOf(process, 'min-replicas-to-write') !== null)
       .map((process) => Number(directiveOf(process, 'min-replicas-max-lag')?.[0] ?? MIN_REPLICAS_MAX_LAG_DEFAULT))

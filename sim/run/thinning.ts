@@ -14,11 +14,16 @@ import type { RunReport } from '../report.ts';
 import type { ClientSpec, ExpandedScenario } from '../scenario.ts';
 import { directiveBytes } from '../topology/memorySizes.ts';
 import { savePointsOf } from '../topology/savePoints.ts';
-import type { ProcessSpec } from '../topology/topology.ts';
-import { isPredictable, isKept } from './steadyState.ts';
+import { type ProcessSpec, directiveOf } from '../topology/topology.ts';
+import { isKept, isPredictable, replicaLagMsMax } from './steadyState.ts';
 import type { World } from './world.ts';
 import { type NodeView } from '../verify/views/nodeView.ts';
+import { LAG_EXCESS_SECONDS } from '../outcome/dataLoss.ts';
 
+/** It is prime, so that all keys of a client take their turn. */
+const CLIENT_SENDS_EVERY = 17;
+/** Each shard still gets a write in every second, and so syncs its AOF as often. */
+const PROBE_SENDS_EVERY = 7;
 /** Before a step of the plan. It covers the writes that `appendfsync everysec` may lose. */
 const BEFORE_MS = 1500;
 /** After a change. It is longer than the timeout of a client. */
@@ -32,17 +37,26 @@ export class Thinning {
   readonly paces: ReadonlyMap<string, Pace>;
   private readonly world: World;
   private readonly stepsMs: readonly number[];
+  /** A primary whose replicas are cut off begins to refuse writes without a note. */
+  private readonly refusesWithinMs: number;
   private stoppingAt = 0;
 
   constructor(world: World) {
-    const { plan, workload, durationMs } = world.scenario;
+    const { plan, workload, durationMs, topology } = world.scenario;
+    const lagMs = replicaLagMsMax(topology);
+    this.refusesWithinMs = lagMs === 0 ? 0 : lagMs + LAG_EXCESS_SECONDS * MS_PER_SECOND;
     this.world = world;
     this.stepsMs = [durationMs, ...plan.flatMap(({ when }) => ('atMs' in when ? when.atMs : []))];
     // A client that the plan names may be cut off with a primary, which then loses all that it writes.
     const named = JSON.stringify(plan);
-    const thinned = canThin(world.scenario) ? [...workload.clients, ...workload.probes] : [];
+    const paced = (users: readonly { readonly name: string }[], sendsEvery: number): readonly [string, Pace][] =>
+      users
+        .filter(({ name }) => !named.includes(`"${name}"`))
+        .map(({ name }) => [name, new Pace(sendsEvery, () => this.isCalm())]);
     this.paces = new Map(
-      thinned.flatMap(({ name }) => (named.includes(`"${name}"`) ? [] : [[name, new Pace(() => this.isCalm())]])),
+      canThin(world.scenario)
+        ? [...paced(workload.clients, CLIENT_SENDS_EVERY), ...paced(workload.probes, PROBE_SENDS_EVERY)]
+        : [],
     );
   }
 
@@ -106,6 +120,7 @@ export class Thinning {
       this.stoppingAt = kernel.now;
     return (
       nowMs - Math.max(observers.changedAt, plan.changedAt, this.stoppingAt) / MICROS_PER_MS >= AFTER_MS &&
+      nowMs - plan.changedAt / MICROS_PER_MS >= this.refusesWithinMs &&
       this.stepsMs.every((atMs) => nowMs < atMs - BEFORE_MS || nowMs > atMs + AFTER_MS)
     );
   }
@@ -122,6 +137,8 @@ const canThin = ({ topology, workload: { clients, probes }, durationMs, settling
     probes.length > 0 &&
     isPredictable(topology) &&
     clients.every(isUsual) &&
+    // The time that a sync takes is drawn by its ordinal.
+    nodes.every((node) => directiveOf(node, 'appendfsync')?.[0]?.toLowerCase() !== 'always') &&
     nodes.every((node) => writes < writesUnnoticed(node, durationMs + settlingMs))
   );
 };
@@ -131,7 +148,7 @@ const isUsual = ({ kind, operationsPerSecond, rates, loop, wait, ttlMs, valueByt
   operationsPerSecond === CLIENT_DEFAULTS.operationsPerSecond &&
   (rates ?? loop ?? wait ?? ttlMs ?? valueBytes) === undefined;
 
-/** The fewest writes that could fill a buffer or start a save. Even a thinned probe writes every other second. */
+/** The fewest writes that could fill a buffer or start a save. Thinned probes suffice for a low save point. */
 const writesUnnoticed = (node: Pick<ProcessSpec, 'directives'>, lengthMs: number): number => {
   const sizes = node.directives.flatMap(([name, ...values]) => {
     if (name === 'repl-backlog-size' || name === 'auto-aof-rewrite-min-size') return values;

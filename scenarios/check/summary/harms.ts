@@ -11,6 +11,9 @@ const DOWNTIME_MS_SMALL = 15_000;
 const LOSS_MS_WIDE = 60_000;
 const DOWNTIME_MS_LONG = 30_000;
 
+/** The times beyond which a harm has a higher level. */
+export const HARM_STEPS_MS: readonly number[] = [LOSS_MS_SMALL, DOWNTIME_MS_SMALL, DOWNTIME_MS_LONG, LOSS_MS_WIDE];
+
 /** `slow` and `long` are downtimes that end while the fault lasts, and an `outage` ends with it. `wide` is a loss. */
 export const HARM = {
   none: 0,

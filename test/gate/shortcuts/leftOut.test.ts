@@ -6,7 +6,7 @@ import { scenarioCalled } from '../../../scenarios/check/caseScenario.ts';
 import { checkDeployment, loadDeployment } from '../../../scenarios/check/checkDeployment.ts';
 import { TOLERANCE } from '../../../scenarios/check/rowChanges.ts';
 import type { CheckJob, CheckRunner } from '../../../scenarios/check/runs.ts';
-import type { DeploymentFile } from '../../../sim/index.ts';
+import type { DeploymentFile, PlanEntry } from '../../../sim/index.ts';
 import { downtimeSeverity, lossSeverity } from '../../../sim/outcome/severity.ts';
 import { runShort } from '../../../sim/run/shortRun.ts';
 import { readSeed } from '../../simulation/resolved.ts';
@@ -110,24 +110,31 @@ describe('the default check agrees with one that leaves nothing out', { timeout:
 });
 
 describe('the share of writes that a run leaves out', () => {
-  const leftOut = (fault: string, flags = '', more: Partial<Settings> = {}) => {
+  const leftOut = (fault: string, flags = '', more: Partial<Settings> = {}, steps: PlanEntry[] = []) => {
     const settings = { kind: 'replication', persistence: 'everysec', hasVolumes: true, restart: 'always' } as const;
     const { file, text } = composeFile({ ...settings, ...more });
     const files = [{ file, text: text.replaceAll('--appendonly', `${flags} --appendonly`) }];
-    const run = runShort(scenarioCalled(loadDeployment({ files, place: null }, {}), fault, 40_000), 1, {});
+    const scenario = scenarioCalled(loadDeployment({ files, place: null }, {}), fault, 40_000);
+    const run = runShort({ ...scenario, plan: [...steps, ...(scenario.plan as PlanEntry[])] }, 1, {});
     const count = run.leftOut?.(Infinity) ?? 0;
     return count / (count + run.report.ledger.acknowledged);
   };
 
   test('is most of them if the fault does no harm', () => expect(leftOut('copy1/pause')).toBeGreaterThan(0.7));
 
-  test.each(['--repl-backlog-size 16kb', '--save 10 200', '--auto-aof-rewrite-min-size 20kb', '--maxmemory 2mb'])(
-    'is none with %s, which depends on their number',
-    (flags) => expect(leftOut('copy1/pause', flags)).toBe(0),
-  );
+  test.each([
+    '--repl-backlog-size 16kb',
+    '--save 10 200',
+    '--auto-aof-rewrite-min-size 20kb',
+    '--maxmemory 2mb',
+    '--appendfsync always',
+  ])('is none with %s, which depends on their number', (flags) => expect(leftOut('copy1/pause', flags)).toBe(0));
 
-  test('is none if writes begin to fail unannounced', () =>
-    expect(leftOut('copy1/pause', '--min-replicas-to-write 1')).toBe(0));
+  test('is none if writes begin to fail unannounced', () => {
+    const argv = ['CONFIG', 'SET', 'min-replicas-to-write', '1'];
+    const steps = [{ when: { atMs: 10_000 }, do: 'command', target: 'main', with: { argv } }];
+    expect(leftOut('copy1/pause', '', {}, steps)).toBe(0);
+  });
 
   test('is none if writes from a calm time are lost', () =>
     expect(leftOut('main/kill', '', { persistence: 'rdb' })).toBe(0));

@@ -42,6 +42,13 @@ describe('the default has the verdicts and findings of --seeds 12', () => {
     );
   });
 
+  const slow = fc.tuple(anySettings('cluster'), fc.integer({ min: 5, max: 30 }));
+  test.each(fc.sample(slow, sampled('shortcuts of slow clusters', 3, 1)))(
+    'the primary of a cluster whose downtime varies: %j, with a node timeout of %i s',
+    { tags: 'nightly' },
+    (settings, seconds) => expectAgreement(composeFile({ ...settings, downAfterMs: seconds * 1000 }), 'node1/'),
+  );
+
   test('a loss that one seed in twelve shows is found, because the downtime varies', async () => {
     const { report } = await checkDeployment([sample('kubernetes.values.yaml')], {
       only: 'redis-node-0/pause',

@@ -28,6 +28,8 @@ export const answersBench = (onProgress: Progress): readonly BenchRow[] => {
   };
   const runs = RUNS.map(([line, target]) => {
     const cpu = (folder: string): number => commandTimes(folder, line.split(' ')).cpu;
+    // The first command fills the code cache.
+    cpu(ROOT);
     const pairs = Array.from({ length: PAIRS }, () => row(line, target, cpu(ROOT), cpu(old)));
     return pairs.sort((left, right) => left.ratio - right.ratio)[Math.floor(PAIRS / 2)] as BenchRow;
   });

@@ -62,6 +62,21 @@ describe('seeds', () => {
     expect(seedsNeeded(outcomes, { max: 12, requirements })).toBe(seeds);
   });
 
+  test.each([
+    ['explains the differences', [19_000, 24_000, 20_000], null, 3],
+    ['does not explain them', [16_000, 24_000, 20_000], null, 12],
+    ['could make the outage a long one', [24_000, 28_000, 25_000], null, 12],
+    ['would have to certify a requirement', [19_000, 24_000, 20_000], 'rto<=60s', 12],
+  ])('when the phase of the pings %s', (_what, times, require, seeds) => {
+    const requirements = require === null ? null : parseRequirements(require);
+    expect(
+      seedsNeeded(
+        times.map((ms) => run(ms)),
+        { max: 12, phaseMs: 7500, requirements },
+      ),
+    ).toBe(seeds);
+  });
+
   test('a fault of a primary gets three even if the first shows nothing', () => {
     expect(seedsNeeded([run(0)], { max: 12, disturbs: true })).toBe(3);
   });
