@@ -30,6 +30,12 @@ const expectRepeatable = async ({ experiments }: Causes): Promise<void> => {
   }
 };
 
+test('small rounds have the same results on the main thread as on workers', async () => {
+  const causes = await causesOf('run', 'replication/primary-power-loss');
+  expect(causes.runs).toBeGreaterThan(0);
+  expect(await causesOf('run', 'replication/primary-power-loss', '--workers', '2')).toEqual(causes);
+});
+
 test(
   'the commands repeat the experiments, which depend neither on --workers nor on the caller',
   { tags: 'nightly' },

@@ -58,6 +58,7 @@ export interface RunOptions {
   readonly seeds: number | null;
   readonly shard: Shard;
   readonly workers: number;
+  readonly isWorkersGiven: boolean;
   /** Whether the experiments of `--why` use the result store. */
   readonly usesStore: boolean;
   readonly verify: boolean;
@@ -155,6 +156,7 @@ export const parseRunFlags = (flags: RunFlags): RunOptions => {
     seeds,
     shard: flags.shard === undefined ? { index: 1, count: 1 } : parseShard(flags.shard),
     workers: flags.workers === undefined ? availableParallelism() : parseCount(flags.workers, '--workers', WORKERS_MAX),
+    isWorkersGiven: flags.workers !== undefined,
     usesStore: flags.fresh !== true && flags.verify !== true,
     verify: flags.verify === true,
     trace: flags.trace ?? null,

@@ -1,4 +1,4 @@
-/** `--why`: makes the experiments on worker threads, with progress. */
+/** `--why`: makes the experiments, with progress. */
 import type { RunReport } from '../../../sim/report.ts';
 import { type Causes, searchCauses } from '../../../sim/why/causes.ts';
 import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
@@ -7,10 +7,13 @@ import type { Input } from '../options/inputs.ts';
 import type { RunOptions } from '../options/options.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
 
+/** This thread simulates about so many events in the time that a new worker needs to reach full speed (measured). */
+const WARM_UP_EVENTS = 400_000;
+
 export const causesOf = async (
   { scenario, planted, own = NOTHING_OWN, files = [] }: Pick<Input, 'scenario' | 'planted' | 'own' | 'files'>,
   report: RunReport,
-  { workers, quiet, usesStore }: RunOptions,
+  { workers, isWorkersGiven, quiet, usesStore }: RunOptions,
   untried: readonly string[] = [],
 ): Promise<Causes> => {
   let bar: Progress | undefined;
@@ -18,7 +21,8 @@ export const causesOf = async (
     bar = progressBar(runsMax, quiet, 'experiments at most');
   };
   const trials = searchCauses({ ...scenario, plan: report.plan }, report, { files, onBudget, untried });
-  return runTrials(trials, { planted, own, workers, usesStore }, (runs) => bar?.update(runs)).finally(() =>
+  const runsHereMax = isWorkersGiven ? 0 : WARM_UP_EVENTS / report.events;
+  return runTrials(trials, { planted, own, workers, usesStore, runsHereMax }, (runs) => bar?.update(runs)).finally(() =>
     bar?.stop(),
   );
 };

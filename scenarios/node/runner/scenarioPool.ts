@@ -42,15 +42,16 @@ const essential = (scenario: ResolvedScenario): ResolvedScenario => {
   return { ...scenario, topology: { ...topology, warnings: [] } };
 };
 
-export const scenarioPool = <Task extends 'check' | 'trial'>({
-  planted,
-  own,
-  workers,
-  usesStore = false,
-}: ScenarioPoolOptions): ScenarioPool<Task> => {
+/** `wrap` may do jobs without the workers. It never gets those with the user's code or binaries. */
+export const scenarioPool = <Task extends 'check' | 'trial'>(
+  { planted, own, workers, usesStore = false }: ScenarioPoolOptions,
+  wrap: (threads: ScenarioPool<Task>) => ScenarioPool<Task> = (threads) => threads,
+): ScenarioPool<Task> => {
   const setup = { scenarios: [], planted, own };
-  const pool = seedPool<Task>(setup, workers);
-  if (!usesStore || hasOwn(own)) return pool;
+  const threads = seedPool<Task>(setup, workers);
+  if (hasOwn(own)) return threads;
+  const pool = wrap(threads);
+  if (!usesStore) return pool;
   const stored = storedPool(pool, setup);
   return {
     runSome: (jobs, stop) =>

@@ -5,7 +5,14 @@ import type { AsyncRun } from '../../../sim/explore/shrink.ts';
 import type { Trial, Trials } from '../../../sim/why/lab.ts';
 import { type Observation, observe } from '../../../sim/why/observation.ts';
 import { runAll } from '../io/workerPool.ts';
-import { type ScenarioPoolOptions, scenarioPool } from './scenarioPool.ts';
+import { runnerFor } from './runWith.ts';
+import { type ScenarioPool, type ScenarioPoolOptions, scenarioPool } from './scenarioPool.ts';
+import { smallRoundsHere } from './smallRoundsHere.ts';
+
+interface TrialOptions extends ScenarioPoolOptions {
+  /** Rounds of up to this many runs start no workers. */
+  readonly runsHereMax?: number;
+}
 
 /** Null: the changed scenario cannot be set up. */
 export const observeTrial = async (run: AsyncRun, { scenario, seed }: Trial): Promise<Observation | null> => {
@@ -18,13 +25,22 @@ export const observeTrial = async (run: AsyncRun, { scenario, seed }: Trial): Pr
   }
 };
 
+const trialPool = (options: TrialOptions): ScenarioPool<'trial'> =>
+  scenarioPool<'trial'>(options, (threads) =>
+    smallRoundsHere(
+      threads,
+      async (job) => observeTrial((await runnerFor(options)).run, job),
+      options.runsHereMax ?? 0,
+    ),
+  );
+
 /** On worker threads, or with `run` on this one. `onRun` gets the number of runs that are complete. */
 export const runTrials = async <Result>(
   trials: Trials<Result>,
-  where: ScenarioPoolOptions | { readonly run: AsyncRun },
+  where: TrialOptions | { readonly run: AsyncRun },
   onRun: (runs: number) => void = () => undefined,
 ): Promise<Result> => {
-  const pool = 'run' in where ? null : scenarioPool<'trial'>(where);
+  const pool = 'run' in where ? null : trialPool(where);
   let runs = 0;
   try {
     let step = trials.next();
