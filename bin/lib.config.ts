@@ -48,7 +48,6 @@ const AS_WRITTEN = { mangle: false, compress: false } as const;
 const WITH_SHORT_LOCALS = {
   mangle: { toplevel: false, keepNames: { function: true, class: true } },
   compress: false,
-  codegen: { removeWhitespace: true },
 } as const;
 /**
  * The largest ones, that no error of a user's leaves from, are put on one line. The rest keep their
@@ -88,15 +87,31 @@ const optimised = (): Plugin => ({
     for (const chunk of Object.values(bundle)) {
       if (chunk.type !== 'chunk' || chunk.isEntry) continue;
       chunk.code = withPlainExports(chunk.code);
-      if (ON_ONE_LINE.includes(chunk.name)) chunk.code = minifySync(chunk.fileName, chunk.code, WITH_SHORT_LOCALS).code;
+      if (!ON_ONE_LINE.includes(chunk.name)) continue;
+      // Node reads a file faster if all of it is ASCII, but escapes would double the size of Korean text.
+      const codegen = { removeWhitespace: true, asciiOnly: chunk.name !== 'ko' };
+      chunk.code = minifySync(chunk.fileName, chunk.code, { ...WITH_SHORT_LOCALS, codegen }).code;
     }
   },
+});
+
+/** V8 takes 2 % of a single run's time to parse string-width's pattern of all emoji, which ASCII text never needs. */
+const emojiOnDemand = (): Plugin => ({
+  name: 'emoji-on-demand',
+  transform: (code, id) =>
+    id.endsWith('/string-width/index.js')
+      ? code.replace(
+          String.raw`/^\p{RGI_Emoji}$/v`,
+          () =>
+            String.raw`{ test(text) { return (this.pattern ??= new RegExp('^\\p{RGI_Emoji}$', 'v')).test(text); } }`,
+        )
+      : null,
 });
 
 const config: UserConfig = {
   root: ROOT,
   publicDir: false,
-  plugins: [withoutNode(), optimised(), notices().emit()],
+  plugins: [withoutNode(), emojiOnDemand(), optimised(), notices().emit()],
   // The one that asks for nothing of Node: the library's simulator runs in browsers too.
   resolve: { alias: [{ find: /^yaml$/, replacement: `${ROOT}node_modules/yaml/browser/index.js` }] },
   ssr: { noExternal: true, external: ['fast-check'] },
@@ -119,7 +134,7 @@ const config: UserConfig = {
         format: 'cjs',
         entryFileNames: '[name].cjs',
         chunkFileNames: '[name]-[hash].cjs',
-        minify: { ...AS_WRITTEN, codegen: { removeWhitespace: false } },
+        minify: { ...AS_WRITTEN, codegen: { removeWhitespace: false, asciiOnly: true } },
         // The declarations have the documentation.
         comments: { jsdoc: false },
       },

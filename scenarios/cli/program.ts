@@ -95,7 +95,8 @@ const WITH_EXCUSES: readonly string[] = ['run', 'explore', 'shrink'];
 export const runProgram = async (argv: readonly string[]): Promise<number> => {
   const [first] = argv;
   if (first !== undefined && !first.startsWith('-') && !BUILT.includes(first)) throw unknownCommand(first);
-  compileLightly();
+  // `run` does it once it is loaded: with other flags, V8 rejects the compiled code that Node.js has for its own modules.
+  if (first !== 'run') compileLightly();
   let status = 0;
   const program = buildProgram((result) => {
     status = result;

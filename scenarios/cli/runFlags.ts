@@ -1,5 +1,6 @@
 /** The flags of `run`. */
 import type { Command } from 'commander';
+import { compileLightly } from './compiling.ts';
 import { say } from '../node/io/language.ts';
 import { RUN_EXAMPLES } from './helpExamples.ts';
 import type { RunFlags } from './options/options.ts';
@@ -88,7 +89,9 @@ export const addRun = (program: Command, finish: (status: number) => void): void
     .option('--verbose', say`Print all report tables`)
     .option('--quiet', say`Print one line per run`)
     .addHelpText('after', RUN_EXAMPLES())
-    .action(async (targets: string[], flags: RunFlags) =>
-      finish(await (await import('./run/runCommand.ts')).runCommand(targets, flags)),
-    );
+    .action(async (targets: string[], flags: RunFlags) => {
+      const { runCommand } = await import('./run/runCommand.ts');
+      compileLightly();
+      finish(await runCommand(targets, flags));
+    });
 };

@@ -10,7 +10,7 @@ import { amountText, chartPhrases } from '../../../sim/text/wording.ts';
 import { type ProcessSpec, VERSION_DEFAULT } from '../../../sim/topology/topology.ts';
 import { harmsIn, observe } from '../../../sim/why/observation.ts';
 import { incidents } from '../../catalog/incidents/index.ts';
-import { findScenario } from '../../index.ts';
+import { findScenario } from '../../catalog/builtIn.ts';
 import { inTheirWords, say, shown, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import type { RunReportOptions } from './runReport.ts';

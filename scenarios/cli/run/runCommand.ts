@@ -14,8 +14,9 @@ import type { RunReport } from '../../../sim/report.ts';
 import { SHOWN_EVENTS_MAX } from '../../../sim/trace/traceEvent.ts';
 import { failureClasses } from '../../../sim/explore/failureClass.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { type SavedRun, saveRun, savedRunText } from '../../index.ts';
+import { type SavedRun, saveRun, savedRunText } from '../../authoring/savedRun.ts';
 import { gated } from '../../check/runRequirements.ts';
+import { optimiseLate } from './optimiseLate.ts';
 import { openAppLog } from './appLog.ts';
 import { campaignSeeds, runCampaign } from './campaign.ts';
 import { type CampaignRuns, campaignCsv } from './campaignCsv.ts';
@@ -108,6 +109,9 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
     process.stderr.write(
       `${say`${argument} was saved with a real server, but runs on the built-in engine now; add --binary PATH to test a server`}\n`,
     );
+  const isOneRun =
+    inputs.length === 1 && options.seeds === null && variation === null && !options.why && !options.verify;
+  if (isOneRun) optimiseLate();
   if (flags.inspect === true) waitForDebugger();
   // A saved run has its seed, but what is typed counts.
   const seeded = flags.seed === undefined ? inputs : inputs.map((input): Input => ({ ...input, seed: null }));

@@ -11,7 +11,7 @@ import type { FailureClass } from '../../../sim/explore/failureClass.ts';
 import { PROPERTY_CHECK } from '../../../sim/run/property.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
-import { type SavedRun, saveRun, savedRunText } from '../../index.ts';
+import { type SavedRun, saveRun, savedRunText } from '../../authoring/savedRun.ts';
 import { regressionTestText } from '../../authoring/regressionTest.ts';
 import { codeOf, pathFrom } from '../io/files.ts';
 import { NOTHING_OWN, type OwnModules } from './ownModules.ts';

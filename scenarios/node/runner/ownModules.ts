@@ -12,7 +12,6 @@ import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { AnyProperty, CheckFactory, OwnParts, WorkloadFactory } from '../../../sim/index.ts';
 import type { AppSpec } from '../app/appSpec.ts';
 import type { Binaries } from '../binary/binaries.ts';
-import { realServers } from '../binary/realServers.ts';
 import { shownPath } from '../io/files.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 
@@ -66,7 +65,9 @@ export const loadOwn = async ({ checks, workloads, property, apps = [], binaries
   const parts = {
     checks: await loadEach<CheckFactory>(checks, 'check'),
     workloads: [...(await loadEach<WorkloadFactory>(workloads, 'workload')), ...(await workloadsOf(apps))],
-    ...(binaries === undefined ? {} : { realServers: realServers(binaries) }),
+    ...(binaries === undefined
+      ? {}
+      : { realServers: (await import('../binary/realServers.ts')).realServers(binaries) }),
   };
   return { parts, property: found ?? null };
 };

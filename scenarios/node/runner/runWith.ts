@@ -2,9 +2,8 @@
  * How runs of a command are made besides scenario and seed: with bugs planted in the engine, and with checks, workloads
  * and a property of the user's own. The same here and in every worker.
  */
-import { runScenario } from '../../../sim/index.ts';
 import type { RunReport } from '../../../sim/report.ts';
-import { runUntilConverged } from '../../../sim/run/run.ts';
+import { runScenario, runUntilConverged } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { TraceSink } from '../../../sim/trace/traceEvent.ts';
 import { judged } from './judged.ts';

@@ -1,5 +1,5 @@
 /** The jobs of `seedPool.ts`, as each of its workers does them. */
-import { verifyScenario } from '../../../sim/index.ts';
+import { verifyScenario } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { runFaultCase } from '../../check/caseRun.ts';
 import { gated } from '../../check/runRequirements.ts';

@@ -6,7 +6,8 @@
  * search. Only an `ApplicationError` does.
  */
 import { passApplicationError } from '../../../sim/app/applicationError.ts';
-import { type OwnParts, type RunReport, runScenario } from '../../../sim/index.ts';
+import type { OwnParts, RunReport } from '../../../sim/index.ts';
+import { runScenario } from '../../../sim/run/run.ts';
 import { messageOf } from '../../../sim/explore/failureClass.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { ownFrames } from '../app/js/ownErrors.ts';
