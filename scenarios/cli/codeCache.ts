@@ -1,0 +1,65 @@
+/**
+ * Keeps V8's compiled form of the command's large files in the user's cache folder. Only Node 20 needs it: later releases
+ * have a cache of their own, which `bin/built.js` enables.
+ *
+ * Always holds: V8, which trusts what it is given, gets an entry only if its checksum matches the entry's bytes, the
+ * source, its path and this Node.js. An entry is made before its code runs, so it has no data of the user's.
+ */
+import { createHash } from 'node:crypto';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { basename, dirname, join } from 'node:path';
+import { cachedDataVersionTag } from 'node:v8';
+import { Script } from 'node:vm';
+import { cacheFolder, claimFolder } from '../node/io/cacheFolder.ts';
+
+/** Smaller files are parsed about as fast as an entry is read. */
+const SOURCE_BYTES_MIN = 30_000;
+const CHECKSUM_BYTES = 32;
+/** An entry's name omits the bundler's hash, so a new build replaces the entries of the last one. */
+const BUILD_SUFFIX = /-[\w-]{8}\.cjs$/;
+
+/** A cache that cannot be used only costs time. */
+const attempt = <Result>(act: () => Result): Result | undefined => {
+  try {
+    return act();
+  } catch {
+    return undefined;
+  }
+};
+
+/** Compiles a CommonJS module to a script that returns its function. */
+export const compileCached = (folder: string, filename: string, source: Buffer): Script => {
+  // The tag changes with V8's flags, which differ between commands.
+  const path = join(folder, `${basename(filename).replace(BUILD_SUFFIX, '')}-${cachedDataVersionTag()}`);
+  const origin = createHash('sha256').update(`${process.version} ${process.arch} ${filename}\0`).update(source);
+  const checksumOf = (data: Buffer): Buffer => origin.copy().update(data).digest();
+  const entry = attempt(() => readFileSync(path)) ?? Buffer.alloc(0);
+  const cachedData = entry.subarray(CHECKSUM_BYTES);
+  const isIntact = checksumOf(cachedData).equals(entry.subarray(0, CHECKSUM_BYTES));
+  const code = `(function (exports, require, module, __filename, __dirname) {\n${String(source)}\n})`;
+  const script = new Script(code, { filename, lineOffset: -1, ...(isIntact && { cachedData }) });
+  if (script.cachedDataRejected !== false) {
+    const data = script.createCachedData();
+    // Concurrent commands may tear an entry. It then fails its checksum, and is written again.
+    attempt(() => writeFileSync(path, Buffer.concat([checksumOf(data), data]), { mode: 0o600 }));
+  }
+  return script;
+};
+
+/** Applies to the files alongside `program` that this thread loads from now on. */
+export const useCodeCache = (program: string): void => {
+  const folder = attempt(() => join(cacheFolder(), 'code'));
+  if (folder === undefined || !claimFolder(dirname(folder)) || !claimFolder(folder)) return;
+  const [load, directory] = [createRequire(program), dirname(program)];
+  // It loads `.cjs` files too.
+  const usual = load.extensions['.js'];
+  load.extensions['.js'] = (loaded, filename): unknown => {
+    const isLarge = dirname(filename) === directory && statSync(filename).size >= SOURCE_BYTES_MIN;
+    const source = isLarge ? readFileSync(filename) : null;
+    // A cached script cannot import an ES module.
+    if (source === null || source.includes('import(')) return usual(loaded, filename);
+    const run = compileCached(folder, filename, source).runInThisContext() as (...scope: unknown[]) => void;
+    return run.call(loaded.exports, loaded.exports, load, loaded, filename, directory);
+  };
+};
