@@ -91,7 +91,7 @@ export const addRun = (program: Command, finish: (status: number) => void): void
     .addHelpText('after', RUN_EXAMPLES())
     .action(async (targets: string[], flags: RunFlags) => {
       const { runCommand } = await import('./run/runCommand.ts');
-      compileLightly();
+      compileLightly(flags.why === true);
       finish(await runCommand(targets, flags));
     });
 };
