@@ -59,7 +59,8 @@ const SCENARIO = JSON.stringify({
 });
 const WITH_FINDINGS = 'check compose.yaml --only main/kill --within 2s --seeds 1';
 const CHECK = `${WITH_FINDINGS} --no-findings`;
-const WHY = 'run short.json --why';
+/** Only the jobs of workers are counted, and so small a search would otherwise start none. */
+const WHY = 'run short.json --why --workers 1';
 const QUORUM = 'quorum --only sentinel --sentinels 1 --seeds 1';
 
 const root = mkdtempSync(join(tmpdir(), 'faultline-stored-'));
