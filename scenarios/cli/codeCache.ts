@@ -11,22 +11,13 @@ import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
-import { cacheFolder, claimFolder } from '../node/io/cacheFolder.ts';
+import { attempt, cacheFolder, claimFolder } from '../node/io/cacheFolder.ts';
 
 /** Smaller files are parsed about as fast as an entry is read. */
 const SOURCE_BYTES_MIN = 30_000;
 const CHECKSUM_BYTES = 32;
 /** An entry's name omits the bundler's hash, so a new build replaces the entries of the last one. */
 const BUILD_SUFFIX = /-[\w-]{8}\.cjs$/;
-
-/** A cache that cannot be used only costs time. */
-const attempt = <Result>(act: () => Result): Result | undefined => {
-  try {
-    return act();
-  } catch {
-    return undefined;
-  }
-};
 
 /** Compiles a CommonJS module to a script that returns its function. */
 export const compileCached = (folder: string, filename: string, source: Buffer): Script => {

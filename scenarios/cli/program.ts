@@ -96,7 +96,7 @@ export const runProgram = async (argv: readonly string[]): Promise<number> => {
   const [first] = argv;
   if (first !== undefined && !first.startsWith('-') && !BUILT.includes(first)) throw unknownCommand(first);
   // `run` does it once it is loaded: with other flags, V8 rejects the compiled code that Node.js has for its own modules.
-  if (first !== 'run') compileLightly(first === 'check' && !argv.some((word) => word.startsWith('--seeds')));
+  if (first !== 'run') compileLightly(first === 'check' && !argv.some((word) => /^--(?:seeds|pair)/.test(word)));
   let status = 0;
   const program = buildProgram((result) => {
     status = result;

@@ -28,3 +28,12 @@ export const claimFolder = (folder: string): boolean => {
     return false;
   }
 };
+
+/** A cache that cannot be used only costs time. */
+export const attempt = <Result>(act: () => Result): Result | undefined => {
+  try {
+    return act();
+  } catch {
+    return undefined;
+  }
+};

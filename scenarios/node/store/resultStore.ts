@@ -21,7 +21,7 @@ import {
 import { dirname, join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
-import { PRIVATE_FOLDER, cacheFolder, claimFolder } from '../io/cacheFolder.ts';
+import { PRIVATE_FOLDER, attempt, cacheFolder, claimFolder } from '../io/cacheFolder.ts';
 
 const STORE_BYTES_MAX = 64 * BYTES_PER_MIB;
 const SUBFOLDER_DIGITS = 2;
@@ -32,15 +32,6 @@ const CHECKSUM_BYTES = 32;
 const PRIVATE_FILE = 0o600;
 /** A result, or what a command that was killed has left of one. */
 const FILE_NAME = /^[0-9a-f]{64}/;
-
-/** A store that fails only costs time. */
-const attempt = <Value>(action: () => Value): Value | undefined => {
-  try {
-    return action();
-  } catch {
-    return undefined;
-  }
-};
 
 const checksumOf = (key: string, body: Buffer): Buffer => createHash('sha256').update(key).update(body).digest();
 
