@@ -65,20 +65,8 @@ const expectNothingMissed = async (file: DeploymentFile, only: string) => {
     expect.soft(verdictsOf(own), name).toEqual(verdictsOf(other));
     expect.soft(offMs, name).toBeLessThanOrEqual(TOLERANCE.downtimeMs);
     exact.push(offMs <= 5 && own.lost === other.lost && (own.lost === 0 || own.acknowledged === other.acknowledged));
-    if (!exact.at(-1))
-      console.log(
-        'OFF',
-        name,
-        timesOf(own),
-        timesOf(other),
-        own.lost,
-        other.lost,
-        own.acknowledged,
-        other.acknowledged,
-      );
     return own;
   });
-  console.log('OFF of', exact.length);
   expect.soft(exact.filter(Boolean).length).toBeGreaterThanOrEqual(0.8 * exact.length);
   expect(conclusions(await check(full.run))).toEqual(conclusions(result));
   const unshared = await check((job) => {
