@@ -62,7 +62,7 @@ export const isPredictable = (topology: Topology): boolean =>
   );
 
 /** The longest time that the others take to act on a server that is down. */
-const detectionMsOf = (topology: Topology): number =>
+export const detectionMsOf = (topology: Topology): number =>
   Math.max(
     downAfterMsOf(topology),
     ...[...nodeTimeouts(topology).values()].map((timeoutMs) => 2 * timeoutMs),

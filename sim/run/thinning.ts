@@ -15,7 +15,7 @@ import type { ClientSpec, ExpandedScenario } from '../scenario.ts';
 import { directiveBytes } from '../topology/memorySizes.ts';
 import { savePointsOf } from '../topology/savePoints.ts';
 import { type ProcessSpec, directiveOf } from '../topology/topology.ts';
-import { isKept, isPredictable, replicaLagMsMax } from './steadyState.ts';
+import { detectionMsOf, isKept, isPredictable, replicaLagMsMax } from './steadyState.ts';
 import type { World } from './world.ts';
 import { type NodeView } from '../verify/views/nodeView.ts';
 import { LAG_EXCESS_SECONDS } from '../outcome/dataLoss.ts';
@@ -28,6 +28,8 @@ const PROBE_SENDS_EVERY = 7;
 const BEFORE_MS = 1500;
 /** After a change. It is longer than the timeout of a client. */
 const AFTER_MS = 1200;
+/** A failover usually follows its detection within this time. */
+const ELECTION_MS = 10_000;
 /** What a write adds to the replication stream or the AOF at most, with its share of the sentinels' messages. */
 const WRITE_BYTES = 60;
 const BACKLOG_BYTES_DEFAULT = BYTES_PER_MIB;
@@ -39,12 +41,14 @@ export class Thinning {
   private readonly stepsMs: readonly number[];
   /** A primary whose replicas are cut off begins to refuse writes without a note. */
   private readonly refusesWithinMs: number;
+  private readonly failsOverWithinMs: number;
   private stoppingAt = 0;
 
   constructor(world: World) {
     const { plan, workload, durationMs, topology } = world.scenario;
     const lagMs = replicaLagMsMax(topology);
     this.refusesWithinMs = lagMs === 0 ? 0 : lagMs + LAG_EXCESS_SECONDS * MS_PER_SECOND;
+    this.failsOverWithinMs = detectionMsOf(topology) + ELECTION_MS;
     this.world = world;
     this.stepsMs = [durationMs, ...plan.flatMap(({ when }) => ('atMs' in when ? when.atMs : []))];
     // A client that the plan names may be cut off with a primary, which then loses all that it writes.
@@ -71,11 +75,12 @@ export class Thinning {
   isSpoiled(): boolean {
     const { world, paces } = this;
     if (paces.size === 0) return false;
-    const { views, sentinels, history, scenario } = world;
+    const { views, sentinels, history, scenario, kernel, observers } = world;
     const first = history.operations.find(({ outcome }) => outcome === 'ok');
     const primaries = views.filter(({ role }) => role === 'primary');
     const isCluster = scenario.topology.cluster !== undefined;
-    const canFailOver = (sentinels.length > 0 || isCluster) && views.some(({ isAlive }) => isAlive);
+    const isOverdue = (kernel.now - observers.endedAt) / MICROS_PER_MS > this.failsOverWithinMs;
+    const canFailOver = (sentinels.length > 0 || isCluster) && !isOverdue && views.some(({ isAlive }) => isAlive);
     return (
       this.wasSurprised ||
       (isCluster && primaries.some(({ process }) => process.erasures.length > 0)) ||
