@@ -277,7 +277,13 @@ const planOf = (
     throw new ConfigError(said`--finding: ${unknownName(said`finding`, options.finding, ids)}`);
   const isExact = options.seeds !== undefined;
   return {
-    runs: new Runs({ runner, firstSeed, hasApps: apps.length > 0, endsEarly: !isExact }),
+    runs: new Runs({
+      runner,
+      firstSeed,
+      hasApps: apps.length > 0,
+      endsEarly: !isExact,
+      sendsAll: !isExact && requirements !== null,
+    }),
     singles: { max: seeds, isExact },
     pairs: { max: pairSeeds, isExact: isExact || options.pairSeeds !== undefined },
     requirements,

@@ -17,8 +17,8 @@ const OPTIONS: Described<CheckDeploymentOptions> = {
 };
 
 const runHere: CheckRunner = (jobs, _phase, done) => {
-  for (const [index, { scenario, seed, endsEarly }] of jobs.entries())
-    done(index, runFaultCase(scenario, seed, {}, endsEarly));
+  for (const [index, { scenario, seed, endsEarly, sendsAll }] of jobs.entries())
+    done(index, runFaultCase(scenario, seed, {}, endsEarly, !sendsAll));
   return Promise.resolve();
 };
 

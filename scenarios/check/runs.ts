@@ -18,6 +18,8 @@ export interface CheckJob {
   readonly hasApps: boolean;
   /** Whether the run may leave out what cannot change its outcome: its end, and requests while nothing happens. */
   readonly endsEarly?: boolean;
+  /** With `endsEarly`: the clients still send all requests, so that the times are exactly those of the full run. */
+  readonly sendsAll?: boolean;
 }
 
 /** A phase of a deployment check. `baseline` is the run without faults. */
@@ -54,6 +56,7 @@ export interface RunsOptions {
   /** Whether applications take part in the baseline and the faults. They never do in findings. */
   readonly hasApps?: boolean;
   readonly endsEarly?: boolean;
+  readonly sendsAll?: boolean;
 }
 
 export class Runs {
@@ -77,7 +80,7 @@ export class Runs {
     phase: CheckPhase,
     changed?: (index: number, sample: Sample) => void,
   ): Promise<readonly Sample[]> {
-    const { runner, firstSeed, endsEarly = false } = this.options;
+    const { runner, firstSeed, endsEarly = false, sendsAll } = this.options;
     const hasApps = this.hasAppsIn(phase);
     const entries = wanted.map((one) => ({ ...one, runs: this.runsOf(one.scenario, hasApps) }));
     const sampleOf = ({ seeds, runs }: (typeof entries)[number]): Sample => {
@@ -119,7 +122,7 @@ export class Runs {
       const open = jobs.filter(({ runs, seed }) => !runs.has(seed));
       if (open.length === 0) continue;
       await runner(
-        open.map(({ scenario, seed }) => ({ scenario, seed, hasApps, endsEarly })),
+        open.map(({ scenario, seed }) => ({ scenario, seed, hasApps, endsEarly, ...(sendsAll && { sendsAll }) })),
         phase,
         (index, outcome) => record(open[index] as (typeof jobs)[number], outcome),
       );

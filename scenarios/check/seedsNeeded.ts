@@ -8,6 +8,7 @@ import type { Requirements } from './requirements.ts';
 import { HARM_NAMES, harmPhrases } from '../../sim/outcome/appFigures.ts';
 import { isEmptying } from './races.ts';
 import { HARM_STEPS_MS } from './summary/harms.ts';
+import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
 /** Seeds that must agree. */
 const SEEDS_FEW = 3;
@@ -92,5 +93,7 @@ const isNearLimit = (outcomes: readonly CaseOutcome[], requirements: Requirement
     ] as const
   ).some(([of, limit = null]) => {
     const worst = Math.max(...outcomes.map(of));
-    return limit !== null && worst >= NEAR * limit && worst <= limit;
+    // With another seed, a retry or a shutdown may take a second longer.
+    const marginMs = of === downtimeMsOf && limit === requirements?.outageMsMax ? MS_PER_SECOND : 0;
+    return limit !== null && worst >= Math.min(NEAR * limit, limit - marginMs) && worst <= limit;
   });

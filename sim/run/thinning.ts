@@ -58,7 +58,7 @@ export class Thinning {
         .filter(({ name }) => !named.includes(`"${name}"`))
         .map(({ name }) => [name, new Pace(sendsEvery, () => this.isCalm())]);
     this.paces = new Map(
-      canThin(world.scenario)
+      canThin(world.scenario) && !timesShutdown(world.scenario)
         ? [...paced(workload.clients, CLIENT_SENDS_EVERY), ...paced(workload.probes, PROBE_SENDS_EVERY)]
         : [],
     );
@@ -83,7 +83,6 @@ export class Thinning {
     const canFailOver = (sentinels.length > 0 || isCluster) && !isOverdue && views.some(({ isAlive }) => isAlive);
     return (
       this.wasSurprised ||
-      (isCluster && primaries.some(({ process }) => process.erasures.length > 0)) ||
       (primaries.length === 0 && !canFailOver && views.some(hasLostPower)) ||
       (first !== undefined && views.every(({ isAlive }) => isAlive) && !isKept(world, first, views))
     );
@@ -132,6 +131,14 @@ export class Thinning {
 }
 
 const hasLostPower = ({ process }: NodeView): boolean => process.lastEnd?.kind === 'power';
+
+/**
+ * A primary that shuts down may wait a second for its replicas, depending on the latency of its last write. A rollout of
+ * new settings is not judged by that second.
+ */
+const timesShutdown = ({ plan, topology }: ExpandedScenario): boolean =>
+  plan.some((entry) => ['recreate', 'deletePod', 'rollingUpdate', 'drain'].includes(entry.do)) &&
+  topology.processes.every(({ next }) => next === undefined);
 
 /** Whether nothing in the scenario depends on the number of writes. */
 const canThin = ({ topology, workload: { clients, probes }, durationMs, settlingMs }: ExpandedScenario): boolean => {

@@ -1,4 +1,5 @@
 /** The table of faults in the default report of a check. */
+import stringWidth from 'string-width';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { type HarmWords, bySubject, faultLines, closingWords, withoutLine } from '../../check/summary/faultLines.ts';
 import { type CheckReport, runsIn } from '../../check/table.ts';
@@ -8,6 +9,8 @@ import { type Style, indent, table, wrap } from '../../node/io/tables.ts';
 /** Further rows are only counted. */
 const ROWS_MAX = 9;
 const EVENTS_WIDTH = 54;
+/** The indent, the gaps and the narrowest last column. */
+const REST_WIDTH = 22;
 
 export const shortTable = (style: Style, report: CheckReport, topology: Topology): string => {
   const { faults } = report;
@@ -33,7 +36,9 @@ export const harmTable = (style: Style, report: CheckReport, topology: Topology)
       harmText(style, fail),
     ]),
   ]);
-  return head === undefined ? '' : table(style, [head[0] ?? '', 'data lost', 'writes fail'], body, EVENTS_WIDTH);
+  const lostWidth = Math.max(0, ...body.map(([, lost = '']) => stringWidth(lost)));
+  const eventsWidth = Math.min(EVENTS_WIDTH, style.width - lostWidth - REST_WIDTH);
+  return head === undefined ? '' : table(style, [head[0] ?? '', 'data lost', 'writes fail'], body, eventsWidth);
 };
 
 const harmText = ({ colours }: Style, { words, tone }: HarmWords): string =>

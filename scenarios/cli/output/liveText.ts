@@ -1,5 +1,5 @@
 /** Lines at the bottom of a terminal, which are replaced as a command proceeds. */
-import { clearScreenDown, moveCursor } from 'node:readline';
+import { clearLine, moveCursor } from 'node:readline';
 import wrapAnsi from 'wrap-ansi';
 
 export type Terminal = NodeJS.WritableStream & Pick<NodeJS.WriteStream, 'isTTY' | 'columns' | 'rows'>;
@@ -28,9 +28,10 @@ export class LiveText {
   }
 
   erase(): void {
-    if (!this.isShown) return;
-    moveCursor(this.terminal, 0, -this.lines);
-    clearScreenDown(this.terminal);
-    this.lines = 0;
+    // Clearing the screen from its top would copy each frame to the history of tmux.
+    for (; this.lines > 0; this.lines--) {
+      moveCursor(this.terminal, 0, -1);
+      clearLine(this.terminal, 0);
+    }
   }
 }

@@ -22,7 +22,13 @@ export const runSeedJob = (
 ): SeedTask['result'] | Promise<SeedTask['result']> => {
   const { parts } = own;
   if (job.kind === 'check')
-    return runFaultCase(job.scenario, job.seed, job.hasApps ? parts : { ...parts, workloads: [] }, job.endsEarly);
+    return runFaultCase(
+      job.scenario,
+      job.seed,
+      job.hasApps ? parts : { ...parts, workloads: [] },
+      job.endsEarly,
+      !job.sendsAll,
+    );
   const runner = runnerOf(own, planted);
   if (job.kind === 'trial') return observeTrial(runner.run, job);
   const scenario = scenarios[job.scenario] as ResolvedScenario;

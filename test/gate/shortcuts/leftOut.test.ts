@@ -97,6 +97,34 @@ describe('the default check agrees with one that leaves nothing out', { timeout:
   );
 });
 
+describe('a primary whose shutdown waits a second for its replica with some seeds', () => {
+  const service = (name: string, flags: string) =>
+    `  ${name}:\n    image: redis:7.2\n    restart: always\n    command: redis-server ${flags} --requirepass example --appendonly yes\n`;
+  const text = `services:\n${service('db', '')}${service('copy', '--replicaof db 6379 --masterauth example')}`;
+  const files = [{ file: 'compose.yaml', text }];
+
+  test('has the downtime of the full run with each seed', () => {
+    const scenario = scenarioCalled(loadDeployment({ files, place: null }, {}), 'db/replace', 30_000);
+    const times = (isThinned: boolean) =>
+      [1, 2, 3, 17].map((seed) => runFaultCase(scenario, seed, {}, true, isThinned).writeOutageMs);
+    expect(times(true)).toEqual(times(false));
+  });
+
+  test('is judged on runs with all requests, and not by three lucky seeds', async () => {
+    const runner = runnerOf(({ scenario, seed, sendsAll }) => {
+      expect(sendsAll).toBe(true);
+      return { ...runFaultCase(scenario, seed <= 3 ? 1 : seed, {}, true, false), seed };
+    });
+    const { required } = await checkDeployment(files, {
+      only: 'db/replace',
+      findings: false,
+      require: 'rto<=1s',
+      runner,
+    });
+    expect(required?.broken).toHaveLength(1);
+  });
+});
+
 describe('the share of writes that a run leaves out', () => {
   const leftOut = (fault: string, flags = '', more: Partial<Settings> = {}, steps: PlanEntry[] = []) => {
     const settings = { kind: 'replication', persistence: 'everysec', hasVolumes: true, restart: 'always' } as const;

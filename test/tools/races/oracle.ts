@@ -40,9 +40,10 @@ export const answersFor = async (
 ): Promise<Answers> => {
   const known = new Map<string, CaseOutcome>();
   // The reference ends its runs early too, but its clients leave nothing out.
-  const run = ({ scenario, seed, endsEarly = false }: Omit<CheckJob, 'hasApps'>): CaseOutcome => {
-    const key = JSON.stringify([{ ...scenario, name: '' }, seed, endsEarly]);
-    const outcome = known.get(key) ?? runFaultCase(scenario, seed, {}, true, endsEarly);
+  const run = ({ scenario, seed, endsEarly = false, sendsAll }: Omit<CheckJob, 'hasApps'>): CaseOutcome => {
+    const isThinned = endsEarly && sendsAll !== true;
+    const key = JSON.stringify([{ ...scenario, name: '' }, seed, isThinned]);
+    const outcome = known.get(key) ?? runFaultCase(scenario, seed, {}, true, isThinned);
     known.set(key, outcome);
     return outcome;
   };
