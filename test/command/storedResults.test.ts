@@ -173,7 +173,7 @@ test('quorum computes only the seeds that are new', { tags: 'nightly' }, async (
   expect(await computedShare(`${QUORUM} --seeds 2 --json`)).toBe(0.5);
 });
 
-test.for(['--upgrade-to redis-7.2 --seeds 1', '--within 2s --show main/kill --why'])(
+test.for(['--upgrade-to redis-7.2 --seeds 1', '--within 2s --show main/kill --why --workers 1'])(
   'check %s is computed once',
   { tags: 'nightly' },
   async (flags) => {
