@@ -6,7 +6,7 @@ import { type Clock, clocksOf } from './clocks.ts';
 import { DataNodeLog } from './dataNodeLog.ts';
 import type { GivenSettings } from '../read/givenSettings.ts';
 import type { Entry } from '../read/logCollector.ts';
-import { type LogEvent, type Logged, isKind, isRoleChange } from './logEvent.ts';
+import { type LogEvent, type Logged, isKind, isRoleChange, concerned, isRefusal, isVerdict } from './logEvent.ts';
 import { type LoggedNode, OF_START, loggedNodes } from './loggedNodes.ts';
 import { timeOfDayMs } from '../logTime.ts';
 import { ServerStates } from './serverStates.ts';
@@ -51,6 +51,8 @@ export class LogHistory {
   /** The lines at which a clock was set back. */
   readonly jumps: Entry[] = [];
   readonly states: ServerStates;
+  /** By server: the events in which others were refused by it, marked it down, or cleared that mark. */
+  readonly signsOfFailure: ReadonlyMap<string, readonly LogEvent[]>;
   private readonly setup: ReadonlySet<LogEvent>;
   private readonly byNode: ReadonlyMap<string, readonly LogEvent[]>;
   private readonly byKind: ReadonlyMap<string, readonly LogEvent[]>;
@@ -76,6 +78,8 @@ export class LogHistory {
     this.byNode = indexed(this.events, ({ node }) => node);
     this.byKind = indexed(this.events, ({ kind }) => kind);
     this.byNodeAndKind = indexed(this.events, ({ node, kind }) => `${kind} ${node}`);
+    const signs = this.events.filter((one) => isRefusal(one) || isVerdict(one) || one.kind === 'cleared');
+    this.signsOfFailure = indexed(signs, (one) => (isRefusal(one) ? one.subject : concerned(one)));
     this.isCluster = all.some(({ entry }) => OF_CLUSTERS.includes(entry.name) || entry.groups[0] === 'cluster');
     this.hasWatchers = this.isCluster || this.nodes.some(({ isSentinel }) => isSentinel);
     this.endMs = this.events.reduce((latest, { untilMs }) => Math.max(latest, untilMs), 0);

@@ -32,6 +32,7 @@ interface Stretch {
 const OF_SENTINELS: readonly string[] = ['event', 'sentinelId', 'voteSeen', 'failoverDelayed', 'failoverRequested'];
 const OF_PEERS: readonly string[] = ['connecting', 'following', 'replicaAsks', 'replicaOnline', 'replicaLost'];
 export const OF_START: readonly string[] = ['starting', 'version', 'clusterId', 'mode', 'initialized'];
+const OF_READINESS: readonly string[] = ['ready', 'sentinelId'];
 export const OF_ELECTION: readonly string[] = ['electionWon', 'epochWon', 'takeover'];
 export const OF_DEMOTION: readonly string[] = ['demoting', 'following', 'reconfigured'];
 export const OF_ROLE_CHANGE: readonly string[] = ['branched', 'promoted', ...OF_ELECTION, ...OF_DEMOTION];
@@ -79,7 +80,9 @@ const withoutJumps = (entries: readonly Entry[], onJump: (entry: Entry) => void)
   const isJump = (entry: Entry): boolean =>
     entry.ms > (entries[0]?.ms ?? 0) ||
     (!OF_START.includes(entry.name) &&
-      entries.slice(0, entries.indexOf(entry)).some(({ name, pid }) => name === 'ready' && pid === entry.pid));
+      entries
+        .slice(0, entries.indexOf(entry))
+        .some(({ name, pid }) => OF_READINESS.includes(name) && pid === entry.pid));
   for (const jump of jumps.length > JUMPS_MAX ? [] : jumps.filter(isJump)) {
     const index = entries.indexOf(jump);
     const shiftMs = (entries[index - 1]?.ms ?? 0) - jump.ms;
@@ -220,7 +223,7 @@ const namesOf = (stretches: readonly Stretch[]): readonly string[] => {
 const FLIPS_MAX = 4;
 
 const isMixed = (entries: readonly Entry[]): boolean => {
-  const identities = entries.filter(({ name }) => name === 'ready' || name === 'sentinelId' || name === 'clusterId');
+  const identities = entries.filter(({ name }) => OF_READINESS.includes(name) || name === 'clusterId');
   const isTwin = ({ name, ms, role, message }: Entry, index: number): boolean => {
     const last = identities[index - 1];
     return (

@@ -5,7 +5,7 @@
  * refused. If it starts again without such a sign, its role in between is `unknown`.
  */
 import { within } from '../within.ts';
-import { type LogEvent, concerned, isKind, isRefusal, isVerdict } from './logEvent.ts';
+import { type LogEvent, isKind } from './logEvent.ts';
 import type { LogHistory } from './logHistory.ts';
 import { showsReady } from './serverStates.ts';
 
@@ -26,9 +26,7 @@ const roleAfter = (event: LogEvent, before: LoggedRole['role']): LoggedRole['rol
 
 export const loggedRoles = (history: LogHistory, node: string): readonly LoggedRole[] => {
   const events = history.of(node);
-  const signs = history.events.filter((one) =>
-    isRefusal(one) ? one.subject === node : (isVerdict(one) || one.kind === 'cleared') && concerned(one) === node,
-  );
+  const signs = history.signsOfFailure.get(node) ?? [];
   const roles: LoggedRole[] = [];
   const begin = (fromMs: number, role: LoggedRole['role']): void => {
     if (roles.at(-1)?.role !== role) roles.push({ fromMs, role });

@@ -112,13 +112,9 @@ const afterRejoining = (given: Case): LossAccount | null => {
   if (asked.replicationId === branch?.replicationId && asked.offset > branch.offset)
     return bytesLost(given, asked.offset - branch.offset, asked, branch);
   // A partial resync is granted only to a server that has nothing which its new primary lacks.
-  if (
-    result?.isFull !== false ||
-    result.subject !== successor ||
-    tenures.length > 2 ||
-    own.some(isKind('discarded', 'starting'))
-  )
-    return null;
+  const isLastChange = tenures.length <= 2 && own.findLast(isKind('role'))?.subject === demotion.subject;
+  if (result?.isFull !== false || result.subject !== successor) return null;
+  if (!isLastChange || own.some(isKind('discarded', 'starting'))) return null;
   const sentence = said`No write was lost: ${successor} had all that ${name} had, and let it resume replication.`;
   return account('none', inferred('nothing', sentence, ['twoServers'], asked, result, noStart));
 };

@@ -148,8 +148,7 @@ export class Judge {
       const [fromMs, toMs] = [earliest(incident.outage?.began.earliestMs ?? 0), latest(incident.toMs)];
       const isDown =
         primary.length === 0 || isHiddenReboot(claim) || truth.events(['ended'], primary, fromMs, toMs).length > 0;
-      const isReplaced =
-        successor.length === 0 || truth.events(['role'], successor, 0, toMs).some(({ isPrimary }) => isPrimary);
+      const isReplaced = successor.length === 0 || truth.wasPrimaryUnderName(successor, toMs);
       const isTold = (words: RegExp, ...kinds: string[]) =>
         !words.test(text) || incident.statements.some(({ kind }) => kinds.includes(kind));
       // The primary logs these faults itself, so one of its events must be at that time.

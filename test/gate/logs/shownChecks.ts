@@ -174,7 +174,7 @@ export const SHOWN: Record<ShownKind, Check> = {
   requested: both(quotes(/FAILOVER|[Ff]ailover (?:user )?request|Taking over|paused/), isOrderTrue),
   attempted: happened(['candidate']),
   announced: ({ truth, text, lines: [first] }) =>
-    truth.events(['role'], truth.namedIn(text).at(-1) ?? null, 0, (first?.atMs ?? 0) + TOLERANCE_MS).some(isRole(true)),
+    truth.wasPrimaryUnderName(truth.namedIn(text).at(-1) ?? null, (first?.atMs ?? 0) + TOLERANCE_MS),
   converted: quotes(/\+convert-to-slave/),
   notElected: either(happened(['notElected']), both(repeats, quotes(/unable to failover/)), ({ text, lines }) =>
     lines.every((line) =>

@@ -94,6 +94,14 @@ export class Truth {
       : (owners[alias] ?? []);
   }
 
+  /** Whether one of these servers, or one that a wrong DNS answer gave its name to, had become a primary by then. */
+  wasPrimaryUnderName(servers: readonly string[] | null, byMs: number): boolean {
+    const misnamed = this.steps(/^wrongName$/, null, 0, byMs)
+      .filter(({ entry }) => servers?.includes(String(entry.with?.['name'])) === true)
+      .flatMap(({ targets = [] }) => targets);
+    return this.events(['role'], servers && [...servers, ...misnamed], 0, byMs).some(({ isPrimary }) => isPrimary);
+  }
+
   /** For each server that a text names: those that it can be. */
   namedIn(text: string): readonly (readonly string[])[] {
     return (text.replace(/\(likely [^)]*\)/, '').match(NAME) ?? [])
