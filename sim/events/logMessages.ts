@@ -64,7 +64,7 @@ const PATTERNS = {
   connectTimedOut: 'Timeout connecting to the <primary>',
   rejected:
     "(?:Error reply to PING from <primary>|Unable to AUTH to <primary>|<primary> aborted replication with an error|Unexpected reply to PSYNC from <primary>|<primary> is currently unable to PSYNC but should be in the future): '?-?(.*?)'?$",
-  resumeAsked: 'Trying a partial resynchronization \\(request (\\w+):(\\d+)',
+  resumeAsked: 'Trying a partial resynchronization \\(request (\\w*):(\\d+)',
   syncAsked: 'Partial resynchronization not possible \\(no cached',
   fullSync: 'Full resync from <primary>: (\\w+):(\\d+)',
   receiving: '<sync>: receiving (?:(\\d+) bytes|streamed)',

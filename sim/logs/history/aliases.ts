@@ -279,10 +279,11 @@ export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
   // Replicas ask together unless one has restarted, and logs that lack lines may each show another one's request.
   const replicas = new Set(all.filter(({ entry }) => entry.role === 'S').map(({ node }) => node));
   const restarts = named('ready').filter(({ node, atMs }) => atMs > (node.entries[0]?.ms ?? 0) + RETRY_MS);
-  const requests = named('resumeAsked', 'syncAsked').filter(
-    (one) => replicas.size === 1 || near(one, restarts, -RETRY_MS),
-  );
-  match(asks, requests, ({ primary }, { node }) => aliases.owner(primary) === node.name);
+  const requests = named('resumeAsked', 'syncAsked').map((one) => ({ ...one, address: one.primary }));
+  const single = requests.filter((one) => replicas.size === 1 || near(one, restarts, -RETRY_MS));
+  const namesWriter = ({ address }: Placed, { node }: Placed): boolean => aliases.owner(address) === node.name;
+  match(asks, single, namesWriter);
+  match(requests, asks, namesWriter);
   // A primary that exits closes the links of its replicas, and then refuses them. An ID is better evidence.
   const refusals = named('connectFailed').filter(({ entry }) => /refused/i.test(entry.message));
   const closed = named('linkLost').flatMap((lost) => {

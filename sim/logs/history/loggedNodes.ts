@@ -146,6 +146,10 @@ const idOf = ({ entries }: Stretch): string | undefined =>
 const isStranger = (chain: Stretch, next: Stretch): boolean =>
   next.label === '' && firstOf(next).followsText && (idOf(chain) ?? idOf(next)) !== (idOf(next) ?? idOf(chain));
 
+/** In a container's log, older lines after newer ones may be another server's, or follow a jump of the clock. */
+const isOutOfOrder = (older: Entry, newer: Stretch, { pid, label, file, line }: Entry = lastOf(newer)): boolean =>
+  pid === 1 && label === '' && file === older.file && firstOf(newer).line < line && line < older.line;
+
 /** Joins the stretches of one name that are the same server: after a rotation, or after a restart. */
 const joined = (stretches: readonly Stretch[]): readonly Stretch[] => {
   for (const { entries } of stretches) entries.sort((left, right) => left.ms - right.ms);
@@ -163,19 +167,16 @@ const joined = (stretches: readonly Stretch[]): readonly Stretch[] => {
         .filter(({ name }) => name !== 'unresolved')
         .slice(0, 3)
         .some(({ name }) => OF_START.includes(name) || name === 'sentinelId');
-    const ended = chains
-      .slice(-CHAINS_MAX)
+    const recent = chains.slice(-CHAINS_MAX);
+    const ended = recent
       .filter((chain) => isRestart && lastOf(chain).ms <= first.ms && (chain.port ?? port) === (port ?? chain.port))
-      .filter((chain) => !isStranger(chain, next));
+      .filter((chain) => !isStranger(chain, next) && !isOutOfOrder(firstOf(chain), next));
     // A gap may have hidden an earlier restart.
     const isSeries =
       !first.followsText &&
       ended.length === chains.length &&
       ended.slice(1).every((one, index) => firstOf(one).ms >= lastOf(ended[index] as Stretch).ms);
-    const [chain] =
-      ended.length === 1 || (ended.length > 1 && isSeries)
-        ? ended.slice(-1)
-        : chains.slice(-CHAINS_MAX).filter(isRotated);
+    const [chain] = ended.length === 1 || (ended.length > 1 && isSeries) ? ended.slice(-1) : recent.filter(isRotated);
     if (chain === undefined) chains.push({ ...next, port });
     else {
       for (const entry of next.entries) chain.entries.push(entry);

@@ -325,13 +325,13 @@ const latestEnd = (
   if (node === primary || isKind('promotionSeen', 'switched')(proof)) return [atMs + SLACK_MS];
   const ready = history.between('role', atMs - LATE_MS, atMs, primary).at(-1);
   if (ready !== undefined) return [ready.atMs + SLACK_MS, ready];
+  if (isLogged) return [atMs];
+  // An excerpt without a start or a sentinel may be from a cluster.
+  const mayBeCluster = !history.hasWatchers && !history.all('role', node).some(isRoleChange('started'));
+  if (isSync(proof) || kind === 'syncBegan') return [mayBeCluster ? atMs + SPREAD_MS : atMs];
   // A server that is loading answers sentinels, but not clients.
-  const isRestarted =
-    !isSync(proof) &&
-    kind !== 'syncBegan' &&
-    !isLogged &&
-    (events.some(isRefusal) ||
-      history.between('rebooted', atMs - 2 * SPREAD_MS, atMs + 2 * SPREAD_MS).some(({ other }) => other === primary));
+  const reboots = history.between('rebooted', atMs - 2 * SPREAD_MS, atMs + 2 * SPREAD_MS);
+  const isRestarted = events.some(isRefusal) || reboots.some(({ other }) => other === primary);
   const sync = history
     .between('syncBegan', atMs - SPREAD_MS, atMs + ELECTION_MS)
     .find(({ subject }) => subject === primary);

@@ -65,17 +65,11 @@ const hasTrueLimits: Check = (claim) => {
   const isHiddenState =
     !truth.isWhole && truth.run.scenario.topology.cluster !== undefined && claim.statement.assumes?.includes('served');
   const [sinceMs, endMs] = [isHiddenReboot(claim) || isHiddenState ? null : began.earliestMs, ended?.latestMs ?? null];
-  // A known limit, in trust.md: a replica's lines may not show a cluster, whose primary serves clients up to 5 s later.
-  const isHiddenCluster =
-    truth.run.scenario.topology.cluster !== undefined &&
-    !truth.lines.some(({ text }) => /cluster|FAIL|election/i.test(text));
   return (
     (sinceMs === null ||
       primary.length === 0 ||
       truth.wasPrimary(primary, earliest(sinceMs), latest(began.latestMs))) &&
-    (endMs === null ||
-      all.length === 0 ||
-      truth.wasPrimary(all, earliest(ended?.earliestMs ?? 0), latest(endMs) + (isHiddenCluster ? 5000 : 0)))
+    (endMs === null || all.length === 0 || truth.wasPrimary(all, earliest(ended?.earliestMs ?? 0), latest(endMs)))
   );
 };
 

@@ -247,7 +247,7 @@ export class Judge {
       const isFirstSync =
         text.includes('Flushing') &&
         line === this.truth.lines.find((one) => one.server === server && one.text.includes('Flushing old data')) &&
-        /config/.test(starts.get(server)?.text ?? '');
+        /config|just started/.test(starts.get(server)?.text ?? '');
       const isLater =
         atMs > (starts.get(server)?.atMs ?? 0) + 30_000 || (this.truth.isWhole && atMs > firstStepMs + 5000);
       const isRestart =

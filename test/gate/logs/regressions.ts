@@ -53,4 +53,23 @@ export const REGRESSIONS: readonly Regression[] = [
     seed: 9300144,
   },
   { file: 'slots-taken-away', name: 'cluster/random on redis-7.4, seed 9200153', version: 'redis-7.4', seed: 9200153 },
+  {
+    file: 'sentinel-clock-set-back',
+    name: 'sentinel/random on valkey-8, seed 9500132',
+    version: 'valkey-8',
+    seed: 9500132,
+  },
+  {
+    file: 'container-clock-set-back',
+    name: 'cluster/random on valkey-9, seed 9600193',
+    version: 'valkey-9',
+    seed: 9600193,
+  },
+  {
+    file: 'name-and-address',
+    name: 'replication/random on valkey-9, seed 9600102',
+    version: 'valkey-9',
+    seed: 9600102,
+  },
+  { file: 'two-takeovers', name: 'cluster/random on redis-7.4, seed 9200097', version: 'redis-7.4', seed: 9200097 },
 ];
