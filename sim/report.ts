@@ -373,6 +373,10 @@ export interface RunReport {
   readonly traceHash: string;
   /** The scenario's `timers`. A report without this field had `aligned` ones. */
   readonly timers?: Timers;
+  /** The version of the generator `random` that drew the run, unless that was 1. */
+  readonly drawnByVersion?: number;
+  /** The commands that clients with `countsChanges` saw changing data, by the server's own count. */
+  readonly changedData?: readonly string[];
   /** The simulated length of the run. */
   readonly virtualMs: number;
   /** The real time that the run took, or 0 if it was not timed. */

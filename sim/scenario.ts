@@ -19,6 +19,18 @@ export interface EventPattern {
   readonly fields?: Readonly<Record<string, string>>;
 }
 
+/** A passing state of a node. A step can wait for it, and aim at `a node in state NAME`. */
+export type NodeState =
+  | 'saving'
+  | 'restarted'
+  | 'handshake'
+  | 'syncing'
+  | 'synced'
+  | 'electing'
+  | 'promoted'
+  | 'migrating'
+  | 'importing';
+
 /**
  * When a step runs: at a fixed time, or after a delay from the nth record that matches a pattern. Times are in
  * simulated ms.
@@ -26,6 +38,8 @@ export interface EventPattern {
 export type PlanTime =
   /** `jitterMs`: the seed delays it by up to this much. All such steps of a run move together. */
   | { readonly atMs: number; readonly jitterMs?: number }
+  /** From `atMs` on, the step waits until a node is in this state, and then for `delayMs`. */
+  | { readonly atMs: number; readonly waitsFor: NodeState; readonly delayMs?: number }
   /** The exact form that forks write: whole microseconds. */
   | { readonly atMicros: number }
   | { readonly after: EventPattern; readonly nth?: number; readonly delayMs?: number };
@@ -77,6 +91,10 @@ export interface PlanGenerator {
    * scenario's topology then gives only the kind of deployment, its version, and whether it must have an AOF.
    */
   readonly generate: 'chaos' | 'random';
+  /** For `random`: its version, 1 or 2. Each version keeps drawing the same runs. Default: 1. */
+  readonly generatorVersion?: number;
+  /** For `random` from version 2: the write commands of the servers. Default: those that the binaries describe. */
+  readonly serverCommands?: readonly ServerCommand[];
   /** For `random`: servers start as the first of these versions, and may be upgraded to the others. */
   readonly versions?: readonly VersionName[];
   /** For `random`: further commands for its clients, in the form of a client's `commands`. */
@@ -87,6 +105,18 @@ export interface PlanGenerator {
   readonly apps?: readonly string[];
   /** Maximum number of steps. Default: `CHAOS_BOUNDS.entriesMaxDefault`. */
   readonly entriesMax?: number;
+}
+
+/** A write command that a server has described. */
+export interface ServerCommand {
+  /** In upper case, such as `HSET` or `XGROUP CREATE`. */
+  readonly name: string;
+  /** The placeholder of its keys, such as `hash`. Commands with `key` work on every type. */
+  readonly keyType: string;
+  /** Whether it can add data. */
+  readonly adds: boolean;
+  /** Ways to call it, written as a client's `commands`, with the simplest first. Empty if it is left out on purpose. */
+  readonly forms: readonly string[];
 }
 
 export type Plan = readonly PlanEntry[] | PlanGenerator;
@@ -269,9 +299,13 @@ export interface ClientWork {
   /**
    * For the kind `commands`: what it chooses from, such as `HSET <hash> <member> <value>`. ` ; ` separates commands that
    * are sent together. `<value>`, `<member>`, `<number>`, `<ms>` and `<seconds>` become random values, and any other
-   * `<name>` becomes a key.
+   * `<name>` becomes a key. The scenario reference lists further placeholders.
    */
   readonly commands?: readonly string[];
+  /** For the kind `commands`: moves on to new keys after so many operations, so that later ones overwrite no mistake. */
+  readonly newKeysAfter?: number;
+  /** For the kind `commands`: sends some in a transaction with INFO, to see whether they change data. */
+  readonly countsChanges?: boolean;
   /** Options for a queue client. Default: a producer. */
   readonly queue?: QueueSpec;
   /** Options for a lock client. Default: a 5 s lease, held for 2 s. */
@@ -399,6 +433,8 @@ export interface Scenario {
   readonly startUnixSeconds?: number;
   /** Default: `spread`. */
   readonly timers?: Timers;
+  /** The version of `random` that drew this deployment, unless that was 1. It does not affect the run. */
+  readonly drawnByVersion?: number;
   /** Whether known defects of the servers' versions are excused. Default: `true`. */
   readonly excuses?: boolean;
   readonly expects: Expectations;

@@ -24,6 +24,8 @@ export interface DataServerHandle extends ServerHandle {
   isSavingAtExit?(): boolean;
   /** Returns whether a FAILOVER command has paused its writes. */
   isHandingOver?(): boolean;
+  /** Returns whether it has a running child that it did not start through the Host, as a real binary does. */
+  hasChild?(): boolean;
   /** Returns the slots that this cluster node is importing. */
   importingSlots(): readonly number[];
   /** Returns the slots that this cluster node is moving to another. */

@@ -81,6 +81,7 @@ const runLines = ({
 const planLine = (entry: PlanEntry): string => `${timeText(entry.when)}  ${entry.do}  ${describeTarget(entry)}`;
 
 const timeText = (when: PlanTime): string => {
+  if ('waitsFor' in when) return `from ${when.atMs / MS_PER_SECOND} s, in state ${when.waitsFor}`;
   if ('atMs' in when) return `${when.atMs / MS_PER_SECOND} s`;
   if ('atMicros' in when) return `${when.atMicros / MICROS_PER_SECOND} s`;
   const { after, nth = 1, delayMs = 0 } = when;

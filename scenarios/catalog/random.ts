@@ -2,6 +2,7 @@
  * The scenarios that search for bugs in servers: each seed draws the deployment, its settings, the clients and the plan
  * (`sim/fault/random`). The topologies here give only the kind of deployment.
  */
+import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import { clientsFor } from '../../sim/client/usualClients.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
@@ -16,7 +17,7 @@ const random = (name: string, teaches: string, topology: Topology): Scenario => 
   teaches,
   topology,
   workload: clientsFor(topology, ['zone-a']),
-  plan: { generate: 'random' },
+  plan: { generate: 'random', generatorVersion: GENERATOR_VERSION },
   expects: {
     verdicts: {
       ...CHAOS.expects.verdicts,

@@ -105,6 +105,8 @@ export class History {
   readonly clients: Map<string, ClientRecord> = new Map();
   /** The commands of `commands` clients that a server did not know. */
   readonly unknownCommands: Set<string> = new Set();
+  /** Those of their commands that were seen to change data. */
+  readonly changingCommands: Set<string> = new Set();
   private readonly byToken: Map<Bytes, Operation> = new Map();
   private readonly completed: OperationListener[] = [];
   private readonly waitedFor: OperationListener[] = [];

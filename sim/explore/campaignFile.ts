@@ -59,7 +59,11 @@ export const STATE: ObjectField = {
   ...record(
     like(ALWAYS_SAVED, {
       tallies: record({ lost: TALLY, unavailableMs: TALLY, failoverMs: TALLY }, { downtimeMs: TALLY }),
-      coverage: like(NO_COVERAGE, {}, { sometimes: entries(Infinity, count()), unmodelled: listOf(FREE_TEXT) }),
+      coverage: like(
+        NO_COVERAGE,
+        {},
+        { sometimes: TALLY, statePairs: TALLY, changedData: TALLY, unmodelled: listOf(FREE_TEXT) },
+      ),
       best: record({ loss: INTERESTING, outage: INTERESTING, rare: INTERESTING }),
       groups: listOf(GROUP),
     }).fields,

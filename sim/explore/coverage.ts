@@ -12,6 +12,7 @@
 import { MARKS, type MarkName, type MarkNeed } from '../../engine/index.ts';
 import { commandText } from '../schema/commandWords.ts';
 import { chaosKinds } from '../fault/generate/chaosKinds.ts';
+import { statePairOf } from '../fault/random/stateRows.ts';
 import type { RunReport } from '../report.ts';
 import type { PlanEntry, ResolvedScenario } from '../scenario.ts';
 import { maxmemoryOf } from '../topology/memorySizes.ts';
@@ -36,6 +37,10 @@ export interface Coverage {
   readonly checks: Counts;
   /** Number of runs in which each `sometimes` assertion was true. Absent if there were no such assertions. */
   readonly sometimes?: Counts;
+  /** How often each pair of a state and a step was reached, such as `syncing: power`. Absent if none was. */
+  readonly statePairs?: Counts;
+  /** Number of runs in which each command was seen to change data. Absent if none was. */
+  readonly changedData?: Counts;
   /** Unmodelled server behaviour that any run depends on; see `Scope`. Absent if there is none. */
   readonly unmodelled?: readonly string[];
 }
@@ -58,13 +63,20 @@ export interface NeverExercised {
 export const NO_COVERAGE: Coverage = { runs: 0, marks: {}, planned: {}, fired: {}, checks: {} };
 
 /** Returns the coverage with one more run added. */
-export const addCoverage = (coverage: Coverage, { marks, plan, fired, verdicts, outcome }: RunReport): Coverage =>
+export const addCoverage = (
+  coverage: Coverage,
+  { marks, plan, fired, verdicts, outcome, strikes, changedData = [] }: RunReport,
+): Coverage =>
   mergeCoverage(coverage, {
     runs: 1,
     marks,
     fired,
     ...unmodelledOf([outcome?.scope ?? {}]),
     planned: countEach(plan.map((entry) => entry.do)),
+    statePairs: countEach(
+      strikes.flatMap(({ entry, resolved }) => (resolved === null ? [] : (statePairOf(entry) ?? []))),
+    ),
+    changedData: countEach(changedData),
     checks: Object.fromEntries(
       verdicts
         .filter(({ isSometimes }) => isSometimes !== true)
@@ -100,9 +112,11 @@ export const mergeCoverage = (left: Coverage, right: Coverage): Coverage => ({
   fired: addCounts(left.fired, right.fired),
   checks: addCounts(left.checks, right.checks),
   ...unmodelledOf([left, right]),
-  ...(left.sometimes === undefined && right.sometimes === undefined
-    ? {}
-    : { sometimes: addCounts(left.sometimes ?? {}, right.sometimes ?? {}) }),
+  ...Object.fromEntries(
+    (['sometimes', 'statePairs', 'changedData'] as const)
+      .map((field) => [field, addCounts(left[field] ?? {}, right[field] ?? {})] as const)
+      .filter(([, counts]) => Object.keys(counts).length > 0),
+  ),
 });
 
 /** Returns the coverage points, fault kinds, invariants and `sometimes` assertions that no run reached. */

@@ -87,6 +87,7 @@ const CHANGES: readonly Change[] = [
 const shifted = (when: PlanTime, { stream, durationMs }: Surroundings): PlanTime => {
   const byMs = stream.between(-SHIFT_MS_MAX / STEP_MS, SHIFT_MS_MAX / STEP_MS) * STEP_MS;
   const within = (ms: number): number => Math.max(0, Math.min(durationMs - 1, ms));
+  if ('waitsFor' in when) return { ...when, atMs: within(when.atMs + byMs) };
   if ('atMs' in when) return { atMs: within(when.atMs + byMs) };
   if ('atMicros' in when) return { atMs: within(Math.floor(when.atMicros / 1000) + byMs) };
   return { ...when, delayMs: within((when.delayMs ?? 0) + Math.abs(byMs)) };

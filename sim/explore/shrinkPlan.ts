@@ -14,6 +14,12 @@ const timeMs = (when: PlanTime): number | null => {
   return 'atMicros' in when ? when.atMicros / MICROS_PER_MS : null;
 };
 
+/** A step that waits for a state keeps doing so. */
+const movedTo = (entry: PlanEntry, atMs: number): PlanEntry => ({
+  ...entry,
+  when: 'waitsFor' in entry.when ? { ...entry.when, atMs } : { atMs },
+});
+
 const withEntry = (scenario: ExpandedScenario, place: number, entry: PlanEntry): ExpandedScenario => ({
   ...scenario,
   plan: scenario.plan.map((known, index) => (index === place ? entry : known)),
@@ -60,7 +66,7 @@ const moveFrom = (shrinking: Shrinking, fromMs: number, byMs: number): Attempts<
     ...shrinking.scenario,
     plan: shrinking.scenario.plan.map((entry) => {
       const ms = timeMs(entry.when);
-      return ms === null || ms < fromMs ? entry : { ...entry, when: { atMs: Math.max(0, Math.floor(ms + byMs)) } };
+      return ms === null || ms < fromMs ? entry : movedTo(entry, Math.max(0, Math.floor(ms + byMs)));
     }),
   });
 
@@ -69,7 +75,7 @@ export function* rounderTimes(shrinking: Shrinking): Attempts {
   for (let place = 0; place < shrinking.scenario.plan.length; place++) {
     const { when, forMs } = shrinking.scenario.plan[place] as PlanEntry;
     const ms = timeMs(when);
-    if (ms !== null) yield* tryEach(shrinking, place, rounderMs(ms), (entry, atMs) => ({ ...entry, when: { atMs } }));
+    if (ms !== null) yield* tryEach(shrinking, place, rounderMs(ms), movedTo);
     if (forMs === undefined) continue;
     // A fault without an end of its own is the simplest.
     yield* tryEach(shrinking, place, [undefined, ...rounderMsBelow(forMs), ...rounderMs(forMs)], (entry, shorter) => {

@@ -66,7 +66,7 @@ export function* plainerClients(shrinking: Shrinking): Attempts {
       const clients = workload.clients.map((client, index) => (index === place ? changed(client) : client));
       return shrinking.attempt({ ...shrinking.scenario, workload: { ...workload, clients } });
     };
-    for (const field of ['wait', 'valueBytes', 'keys', 'rates'] as const) {
+    for (const field of ['wait', 'valueBytes', 'keys', 'rates', 'countsChanges'] as const) {
       if ((shrinking.scenario.workload.clients[place] as ClientSpec)[field] === undefined) continue;
       yield* change((client) => {
         const { [field]: _, ...rest } = client;

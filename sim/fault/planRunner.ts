@@ -1,12 +1,12 @@
 /**
- * Injects the entries of a plan, at their time or at the n-th note that matches their pattern. Keeps what each did, and
- * ends faults when their time is over or settling begins.
+ * Injects the entries of a plan, at their time, in a node's state, or at the n-th note that matches their pattern. Keeps
+ * what each did, and ends faults when their time is over or settling begins.
  */
 import { type Micros, type Note, micros } from '../../engine/index.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { type Wording, inWords, phrase, phraseOf } from '../text/phrase.ts';
 import type { StrikeReport } from '../report.ts';
-import type { PlanEntry } from '../scenario.ts';
+import type { PlanEntry, PlanTime } from '../scenario.ts';
 import { KIND } from '../time/kinds.ts';
 import { Later } from '../time/simEvent.ts';
 import { checkEntry } from './checkEntry.ts';
@@ -16,10 +16,13 @@ import { isMeant } from './eventPatterns.ts';
 import type { Hindrance } from './hindrances.ts';
 import type { Strike } from './injection.ts';
 import { HEAL, type KindRow, REPAIR } from './kinds.ts';
+import { nodesInState } from './nodeStates.ts';
 import { resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { plainReply } from '../client/plainReply.ts';
+
+type StateTime = Extract<PlanTime, { readonly waitsFor: unknown }>;
 
 /** One entry and its outcome. */
 class PlanStep {
@@ -53,6 +56,8 @@ export class PlanRunner {
   private readonly parts: WorldParts;
   private readonly steps: PlanStep[];
   private waiting: PlanStep[];
+  /** The steps whose time has come, and the state that each waits for. */
+  private readonly awaitedStates: Map<PlanStep, StateTime> = new Map();
 
   /** Throws `ScenarioError` with all that is impossible. */
   constructor(parts: WorldParts, plan: readonly PlanEntry[]) {
@@ -95,6 +100,7 @@ export class PlanRunner {
 
   /** The steps that have not been taken yet never will be. */
   cancel(): void {
+    this.awaitedStates.clear();
     for (const { striking } of this.steps) if (striking !== null) this.parts.kernel.cancel(striking);
   }
 
@@ -120,6 +126,12 @@ export class PlanRunner {
   /** Settling begins: all faults end. What only a human could repair stays as it is. */
   settle(): void {
     this.waiting = [];
+    this.awaitedStates.clear();
+    for (const step of this.steps)
+      if ('waitsFor' in step.entry.when && step.atMicros === null && step.striking !== null) {
+        this.parts.kernel.cancel(step.striking);
+        step.striking = null;
+      }
     for (const step of this.steps) if (step.row.isFault) this.end(step);
   }
 
@@ -127,7 +139,7 @@ export class PlanRunner {
   isOver(): boolean {
     return this.steps.every(
       ({ atMicros, striking, undo, row, hindrance }) =>
-        (atMicros !== null || (striking === null && this.waiting.length === 0)) &&
+        (atMicros !== null || (striking === null && this.waiting.length + this.awaitedStates.size === 0)) &&
         undo === null &&
         (row.isFault || hindrance?.reach.stands?.() !== true),
     );
@@ -238,12 +250,29 @@ export class PlanRunner {
 
   private scheduleIfTimed(step: PlanStep): void {
     const { when } = step.entry;
-    if ('atMs' in when) this.schedule(step, micros(Math.floor(when.atMs * MICROS_PER_MS)));
+    const act = (): void => ('waitsFor' in when ? this.awaitState(step, when) : this.strike(step));
+    if ('atMs' in when) this.schedule(step, micros(Math.floor(when.atMs * MICROS_PER_MS)), act);
     else if ('atMicros' in when) this.schedule(step, micros(when.atMicros));
   }
 
-  private schedule(step: PlanStep, at: Micros): void {
-    step.striking = new Later(KIND.plan, 0, step.ordinal, 0, () => this.strike(step));
+  private awaitState(step: PlanStep, when: StateTime): void {
+    step.striking = null;
+    this.awaitedStates.set(step, when);
+    this.parts.kernel.afterEvent = (): void => this.checkStates();
+  }
+
+  private checkStates(): void {
+    const { kernel } = this.parts;
+    for (const [step, { waitsFor, delayMs = 0 }] of this.awaitedStates) {
+      if (nodesInState(this.parts, waitsFor).length === 0) continue;
+      this.awaitedStates.delete(step);
+      this.schedule(step, micros(kernel.now + delayMs * MICROS_PER_MS));
+    }
+    if (this.awaitedStates.size === 0) kernel.afterEvent = null;
+  }
+
+  private schedule(step: PlanStep, at: Micros, act: () => void = () => this.strike(step)): void {
+    step.striking = new Later(KIND.plan, 0, step.ordinal, 0, act);
     this.parts.kernel.schedulePlan(step.striking, at, step.ordinal);
   }
 }

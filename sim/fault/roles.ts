@@ -52,6 +52,8 @@ export interface Roster {
   readonly clients: ReadonlyMap<string, string>;
   /** Null without a cluster, or while its slots are unknown. */
   readonly slots: SlotOwners | null;
+  /** The running nodes in a state of `nodeStates.ts`. Unknown on real processes. */
+  inState?(state: string): Names;
 }
 
 export const BELIEF: RegExp = /^the primary as (.+) believes$/;
@@ -59,6 +61,7 @@ export const ZONE: RegExp = /^(the clients of )?zone (.+)$/;
 export const OF_SLOT: RegExp = /^(the primary|the replicas|a replica) of slot ([0-9]{1,9})$/;
 export const OF_KEY: RegExp = /^the primary of key (.+)$/s;
 export const PRIMARIES: RegExp = /^(?:the|a minority of the|a majority of the) primaries$/;
+const IN_STATE = /^(a node|the nodes|the peer of a node) in state (.+)$/;
 const NTH = /^(replica|sentinel|proxy) ([1-9][0-9]{0,2})$/;
 
 type Names = readonly string[];
@@ -91,6 +94,7 @@ export const processNames = (roster: Roster, target: string): Names | null => {
     machineGroup(roster, target)?.flatMap((machine) => roster.machines.get(machine) ?? []) ??
     nodeRole(roster, target) ??
     sentinelRole(roster, target) ??
+    stateRole(roster, target) ??
     proxyRole(roster, target) ??
     clusterRole(roster, target) ??
     (fullRole(target) === target ? null : processNames(roster, fullRole(target)))
@@ -193,6 +197,19 @@ const sentinelRole = ({ sentinels, leader }: Roster, target: string): Names | nu
     default:
       return nthOf(living(sentinels), 'sentinel', target);
   }
+};
+
+const stateRole = (roster: Roster, target: string): Names | null => {
+  const [, who, state] = IN_STATE.exec(target) ?? [];
+  if (state === undefined) return null;
+  const names = roster.inState?.(state) ?? [];
+  if (who !== 'the peer of a node') return who === 'a node' ? names.slice(0, 1) : names;
+  const node = roster.nodes.find(({ name }) => name === names[0]);
+  if (node === undefined) return [];
+  const follows = ({ primary }: DataNode, { name, place }: DataNode): boolean =>
+    primary === place || primary?.startsWith(`${name}:`) === true;
+  const peers = roster.nodes.filter((other) => (node.role === 'replica' ? follows(node, other) : follows(other, node)));
+  return living(peers).slice(0, 1);
 };
 
 const proxyRole = ({ proxies = [] }: Roster, target: string): Names | null => {

@@ -9,6 +9,7 @@ import type { SentinelView } from '../verify/views/sentinelView.ts';
 import type { Machine } from '../machine/machine.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
 import { unknownName } from '../text/nearest.ts';
+import { NODE_STATES, isNodeState, nodesInState } from './nodeStates.ts';
 import { PlanError } from './planError.ts';
 import { CLUSTER_ROWS, GROUP_ROWS, PROXY_ROLES, ROLES, SENTINEL_ROLES } from './targetRows.ts';
 import type { WorldParts } from './worldParts.ts';
@@ -57,6 +58,10 @@ const rosterOf = (parts: WorldParts): Roster => {
     processes: new Map([...processes].map(([name, { machine }]) => [name, machine.name])),
     machines: new Map([...machines].map(([name, machine]) => [name, machine.processes.map((process) => process.name)])),
     clients: new Map([...clients].map((name) => [name, zones.get(name) ?? ''])),
+    inState: (state) => {
+      if (!isNodeState(state)) throw new PlanError(unknownName(said`state`, state, Object.keys(NODE_STATES)));
+      return nodesInState(parts, state);
+    },
     slots: {
       owner: (slot) => cluster.owner(slot)?.node.process.name ?? null,
       owners: () => cluster.owners().map(({ node }) => node.process.name),

@@ -79,10 +79,19 @@ export const GROUP_ROWS: readonly TargetRow[] = (
   ] as const
 ).map(row('every world'));
 
+const STATE_ROWS: readonly TargetRow[] = (
+  [
+    ['the nodes in state NAME', 'all running nodes in a state that a step can wait for, such as `syncing`'],
+    ['a node in state NAME', 'the first of those nodes by name'],
+    ['the peer of a node in state NAME', "that node's primary, or else its first replica"],
+  ] as const
+).map(row('every world'));
+
 export const TARGETS: readonly TargetRow[] = [
   ...ROLES,
   ...SENTINEL_ROLES,
   ...CLUSTER_ROWS,
   ...PROXY_ROLES,
   ...GROUP_ROWS,
+  ...STATE_ROWS,
 ];

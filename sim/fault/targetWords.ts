@@ -8,6 +8,7 @@ import type { Phrase } from '../text/phrase.ts';
 const WITH_NAME: readonly RegExp[] = [
   /^(the primary as )(.+)( believes)$/,
   /^((?:the primary|the replicas|a replica) of slot |the primary of key |the clients of zone |zone |replica |sentinel |proxy )(.+)()$/,
+  /^(.+ in state )(.+)()$/,
 ];
 
 /** Null: it is the name of a process or a machine, or no target at all. */

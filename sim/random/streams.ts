@@ -62,19 +62,26 @@ export class RandomStream {
 
 export class Streams {
   private readonly seed: number;
+  private readonly prefix: string;
   private readonly streams: Map<string, RandomStream> = new Map();
 
   /** `seed` must be an integer from 0 to 2^53 - 1. */
-  constructor(seed: number) {
+  constructor(seed: number, prefix: string = '') {
     assert(Number.isSafeInteger(seed) && seed >= 0, 'the seed is not a non-negative integer');
     this.seed = seed;
+    this.prefix = prefix;
+  }
+
+  /** Returns other streams of the same seed, which are independent of these and of those of every other scope. */
+  scoped(scope: string): Streams {
+    return new Streams(this.seed, `${this.prefix}${scope}/`);
   }
 
   /** Returns the stream with the given name. The same name always returns the same object. */
   named(name: string): RandomStream {
     let stream = this.streams.get(name);
     if (stream === undefined) {
-      stream = new RandomStream(`${this.seed}/${name}`);
+      stream = new RandomStream(`${this.seed}/${this.prefix}${name}`);
       this.streams.set(name, stream);
     }
     return stream;

@@ -3,6 +3,7 @@
  *
  * Always holds: the report depends only on scenario, seed and planted bugs; a sink changes nothing.
  */
+import { drawnByVersionOf } from '../fault/random/generatorVersion.ts';
 import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { type TapeDifference, Tapes } from '../app/tapeRecorder.ts';
@@ -199,6 +200,7 @@ const sinkOf = (
     scenario: scenario.name,
     plan: scenario.plan,
     timers: timersOf(scenario),
+    ...drawnByVersionOf(scenario),
     ...(realServers === undefined ? {} : { hasBinaries: true }),
   });
   if (sink === undefined) return writer;

@@ -2,6 +2,7 @@
  * Makes the report of a run: the figures, the entries of the plan, the verdicts, and whether all is as the scenario
  * expects.
  */
+import { drawnByVersionOf } from '../fault/random/generatorVersion.ts';
 import { type Bytes, lanesHex } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { shortName } from '../verify/causes/causeRecord.ts';
@@ -120,6 +121,7 @@ export const reportOf = (
     ok: failures.length === 0,
     traceHash: kernel.hash,
     timers: timersOf(scenario),
+    ...drawnByVersionOf(scenario),
     outcome,
     virtualMs: Math.floor(kernel.now / MICROS_PER_MS),
     wallMs: 0,
@@ -156,9 +158,10 @@ const primariesFollowed = ({ views, observers: { places } }: World): ReadonlyMap
 
 /** The parts that only some reports have. */
 const optionalParts = (
-  { reconciler, managed, observers: { defects } }: World,
+  { reconciler, managed, history, observers: { defects } }: World,
   apps: readonly AppReport[],
-): Pick<RunReport, 'operator' | 'managed' | 'apps' | 'defects'> => ({
+): Pick<RunReport, 'operator' | 'managed' | 'apps' | 'defects' | 'changedData'> => ({
+  ...(history.changingCommands.size === 0 ? {} : { changedData: [...history.changingCommands].sort() }),
   ...(defects.report().length === 0 ? {} : { defects: defects.report() }),
   ...(managed === null ? {} : { managed: managed.report() }),
   ...(reconciler === null ? {} : { operator: reconciler.report() }),

@@ -47,6 +47,8 @@ export interface EventGuard {
 export class Kernel {
   /** The watchdog of the applications, if any take part. */
   guard: EventGuard | null = null;
+  /** Called after each event, while the plan waits for a state. */
+  afterEvent: (() => void) | null = null;
   now: Micros = micros(0);
   readonly seed: number;
   /** The seed as two integers, for hash-based random values. */
@@ -127,6 +129,7 @@ export class Kernel {
     const event = this.queue.pop();
     if (event === null) return false;
     this.fire(event);
+    this.afterEvent?.();
     return true;
   }
 
@@ -159,6 +162,7 @@ export class Kernel {
     const queue = this.queue;
     for (let event = queue.pop(at); event !== null; event = queue.pop(at)) {
       this.fire(event);
+      this.afterEvent?.();
       if (pauses !== null && pauses()) return false;
     }
     this.now = at;

@@ -9,7 +9,7 @@ import { CHAOS_KINDS } from '../fault/generate/chaosKinds.ts';
 import { KINDS, type KindRow } from '../fault/kinds.ts';
 import { WORDS_MAX, flag, name, target, text, whole } from '../schema/parameters.ts';
 import { unknownName } from '../text/nearest.ts';
-import type { EventPattern, PlanEntry, PlanGenerator, PlanTime, PlanValue } from '../scenario.ts';
+import type { EventPattern, PlanEntry, PlanGenerator, PlanTime, PlanValue, ServerCommand } from '../scenario.ts';
 import {
   type EitherField,
   type Field,
@@ -26,6 +26,8 @@ import {
 } from '../schema/field.ts';
 import { TEXT, listOf, record } from '../schema/stored.ts';
 import { readAs } from '../schema/readField.ts';
+import { NODE_STATES } from '../fault/nodeStates.ts';
+import { GENERATOR_VERSION } from '../fault/random/generatorVersion.ts';
 import { COMMANDS } from './workFields.ts';
 
 export const PLAN_ENTRIES_MAX = 1000;
@@ -43,7 +45,7 @@ export const PATTERN: ObjectField = object<EventPattern>('Event', 'an event in a
 
 type Form<Name extends string> = Extract<PlanTime, { readonly [Key in Name]: unknown }>;
 
-const AT_MS: ObjectField = object<Form<'atMs'>>('AtMs', 'a fixed time in the run', {
+const AT_MS: ObjectField = object<Exclude<Form<'atMs'>, Form<'waitsFor'>>>('AtMs', 'a fixed time in the run', {
   atMs: needed(whole('ms', 'time since the start of the run', { max: DURATION_MS_MAX })),
   jitterMs: whole('ms', 'the seed delays the step by up to this much; such steps move together (default: 0)', {
     max: DURATION_MS_MAX,
@@ -58,7 +60,15 @@ const AFTER: ObjectField = object<Form<'after'>>('AfterEvent', 'a time relative 
   delayMs: whole('ms', 'delay between the event and the step', { max: DURATION_MS_MAX }),
 });
 
-const WHEN: EitherField = either('when the step runs', [AT_MS, AFTER, AT_MICROS], (value) => {
+const STATES_TEXT = Object.entries(NODE_STATES).map(([state, { says }]) => `\`${state}\` ${says}`);
+const IN_STATE: ObjectField = object<Form<'waitsFor'>>('InState', 'the first time at which a node is in a state', {
+  atMs: needed(whole('ms', 'when the step begins to wait', { max: DURATION_MS_MAX })),
+  waitsFor: needed(text(`the state: ${STATES_TEXT.join('; ')}`, Object.keys(NODE_STATES))),
+  delayMs: whole('ms', 'delay between reaching the state and the step', { max: DURATION_MS_MAX }),
+});
+
+const WHEN: EitherField = either('when the step runs', [AT_MS, AFTER, IN_STATE, AT_MICROS], (value) => {
+  if (hasField(value, 'waitsFor')) return IN_STATE;
   if (hasField(value, 'atMs')) return AT_MS;
   return hasField(value, 'atMicros') ? AT_MICROS : AFTER;
 });
@@ -134,6 +144,18 @@ const readValue = (value: unknown, path: string): PlanValue => {
   );
 };
 
+const SERVER_COMMANDS_MAX = 10_000;
+const SERVER_COMMAND: ObjectField = object<ServerCommand>(
+  'ServerCommand',
+  'a write command that a server has described',
+  {
+    name: needed(text('its name, in upper case')),
+    keyType: needed(name('the placeholder of its keys, or `key` if it works on every type')),
+    adds: needed(flag('whether it can add data')),
+    forms: needed({ ...COMMANDS, min: 0, says: "ways to call it, written as a client's `commands`" }),
+  },
+);
+
 const GENERATOR: ObjectField = object<PlanGenerator>(
   'Chaos',
   'a random plan, generated from each seed',
@@ -143,6 +165,15 @@ const GENERATOR: ObjectField = object<PlanGenerator>(
         'chaos',
         'random',
       ]),
+    ),
+    generatorVersion: whole('', 'for `random`: its version; each keeps drawing the same runs (default: 1)', {
+      min: 1,
+      max: GENERATOR_VERSION,
+    }),
+    serverCommands: list(
+      'for `random` from version 2: the write commands of the servers (default: those that the binaries describe)',
+      SERVER_COMMANDS_MAX,
+      SERVER_COMMAND,
     ),
     versions: list(
       'for `random`: servers start as the first, and may be upgraded to the others',
@@ -168,7 +199,7 @@ const GENERATOR: ObjectField = object<PlanGenerator>(
     for (const [index, kind] of (generator.kinds ?? []).entries()) {
       if (!CHAOS_KINDS.includes(kind)) wrong(`kinds[${index}]`, unknownName(said`chaos kind`, kind, CHAOS_KINDS));
     }
-    for (const field of ['versions', 'commands'] as const)
+    for (const field of ['generatorVersion', 'serverCommands', 'versions', 'commands'] as const)
       if (generator.generate !== 'random' && field in generator)
         wrong(field, said`applies only to the generator random`);
     return generator;

@@ -48,6 +48,10 @@ export const SCENARIO: ObjectField = object<WrittenScenario>('Scenario', 'a scen
   startUnixSeconds: whole('s', "the Unix time on the servers' clocks at the start (default: 1700000000)", {
     max: 0xffff_ffff,
   }),
+  drawnByVersion: whole('', 'in a saved run, the version of `random` that drew it; it has no effect', {
+    min: 1,
+    max: 1000,
+  }),
   timers: text(
     "'spread' (default) gives each cluster node's timer a random phase; 'aligned' repeats runs that were saved without this field",
     ['spread', 'aligned'],

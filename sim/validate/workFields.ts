@@ -93,7 +93,7 @@ const WORKLOADS: Readonly<Record<WorkloadKind, WorkloadRow>> = {
   multiKey: { says: 'Writes several keys in one slot with MSET or MULTI, and reads them with MGET.', fields: WRITES },
   commands: {
     says: 'Sends the commands that it lists, in random order. No invariant follows its replies.',
-    fields: ['keys', 'hashTag', 'loop', 'thinkMs', 'valueBytes', 'commands'],
+    fields: ['keys', 'hashTag', 'loop', 'thinkMs', 'valueBytes', 'commands', 'newKeysAfter', 'countsChanges'],
   },
 };
 
@@ -214,7 +214,7 @@ const RATE: ObjectField = object<RateChange>('Rate', "a change in a client's req
 });
 
 export const COMMANDS: Field = list(
-  'what it chooses from, such as `HSET <hash> <member> <value>`: `<value>`, `<member>`, `<number>`, `<ms>` and `<seconds>` become random values, any other `<name>` becomes a key, and ` ; ` joins commands that are sent together',
+  'what it chooses from, such as `HSET <hash> <member> <value>`: `<value>`, `<member>`, `<number>`, `<ms>` and `<seconds>` become random values, any other `<name>` becomes a key, and ` ; ` joins commands that are sent together. `<a|b>` is one of these words, `<bytes:N>` a value of that length, `<numbers:N>` the words 1 to N, `<at-ms>` and `<at-seconds>` a Unix time, `<reply:XADD>` a recent reply to that command, and `<lua-library>` the code of the function library `lib`',
   COMMANDS_MAX,
   { ...oneByteText('a command'), min: 1 },
   1,
@@ -254,6 +254,8 @@ const CLIENT: ObjectField = object<Written<ClientSpec>>(
       max: TIME_MS_MAX,
     }),
     commands: COMMANDS,
+    newKeysAfter: whole('operations', 'how soon it moves on to new keys (default: never)', { min: 1, max: 1_000_000 }),
+    countsChanges: flag('send some commands in a transaction with INFO, to see whether they change data'),
     queue: QUEUE,
     lock: LOCK,
     servers: list('servers that a reader queries in turn, instead of `server`', READER_SERVERS_MAX, place('a server')),

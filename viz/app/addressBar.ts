@@ -2,6 +2,7 @@
  * The address bar: it names the run that is shown, its forks and the view as soon as the page rests, and what it names
  * is opened. Whether the run is the same bytes as where the link was made, its hash tells.
  */
+import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import {
   type Link,
   type LinkFork,
@@ -70,6 +71,7 @@ export class AddressBar {
     if (opened.kind === 'named') {
       address.searchParams.set('scenario', opened.scenario);
       address.searchParams.set('seed', String(opened.seed));
+      if (opened.scenario.endsWith('/random')) address.searchParams.set('generator', String(GENERATOR_VERSION));
       if (hasLesson(location.href)) return location.assign(address);
     }
     const before = location.href;
@@ -164,6 +166,7 @@ export class AddressBar {
       source: source.kind === 'named' ? { scenario: source.scenario } : { run: await this.savedRoot(root) },
       seed: root.view.report.seed,
       isAligned: root.view.report.timers === 'aligned',
+      generator: root.view.report.drawnByVersion,
       forks,
       shown: branches.indexOf(current),
       traceHash: current.view.report.traceHash,
@@ -198,12 +201,13 @@ export class AddressBar {
     }
   }
 
-  private async openLink({ source, seed, isAligned = false, forks, shown, traceHash, view }: Link): Promise<void> {
+  private async openLink(link: Link): Promise<void> {
+    const { source, seed, isAligned = false, generator = 1, forks, shown, traceHash, view } = link;
     const { session, forking, stage } = this.parts;
     const running = (virtualMs: number): void => stage.running(virtualMs);
     await this.show(
       'scenario' in source
-        ? { kind: 'named', scenario: source.scenario, seed, isAligned }
+        ? { kind: 'named', scenario: source.scenario, seed, isAligned, generator }
         : { kind: 'text', name: 'link', text: source.run, seed },
     );
     for (const { parent, change } of forks) await session.fork(change, session.branches[parent] ?? null, running);

@@ -9,6 +9,7 @@
  * Always holds: a link from a stranger opens nothing but a bounded simulation. Lengths are bounded here, before and
  * after decompression; what the texts say is validated where it is run (`source.ts`, `RunStore.fork`).
  */
+import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { type OwnLesson, readOwnLesson } from '../model/ownLesson.ts';
@@ -63,6 +64,8 @@ export interface Link {
   readonly seed: number;
   /** Set if the scenario that it names ran with aligned timers, as in links with a hash but without `timers`. */
   readonly isAligned?: boolean;
+  /** The version of the generator `random` that drew the run, unless that was 1. */
+  readonly generator?: number | undefined;
   readonly forks: readonly LinkFork[];
   /** The run that is shown: 0 is the root. */
   readonly shown: number;
@@ -78,6 +81,7 @@ const OWN: readonly string[] = [
   'shown',
   'hash',
   'timers',
+  'generator',
   'mode',
   'from',
   'to',
@@ -140,6 +144,8 @@ export const addressOf = async (link: Link, base: string): Promise<string> => {
   }
   if (traceHash !== null) address.searchParams.set('hash', traceHash);
   if ('scenario' in source) address.searchParams.set('timers', link.isAligned === true ? 'aligned' : 'spread');
+  if ('scenario' in source && link.generator !== undefined)
+    address.searchParams.set('generator', String(link.generator));
   address.hash = fragment.toString();
   return view === null ? address.href : withView(address.href, view);
 };
@@ -188,7 +194,9 @@ export const linkIn = async (href: string): Promise<Link | null> => {
   const traceHash = searchParams.get('hash');
   if (traceHash !== null && !HASH.test(traceHash)) throw new ScenarioError(said`the link has an invalid hash`);
   const timers = searchParams.get('timers') ?? (traceHash === null ? 'spread' : 'aligned');
+  const generator = integerIn(searchParams, 'generator', GENERATOR_VERSION, 1);
   return {
+    ...(generator !== null && { generator }),
     ...(packed === null && timers === 'aligned' && { isAligned: true }),
     source: packed === null ? { scenario: scenario ?? '' } : { run: await unpack(packed) },
     seed: integerIn(searchParams, 'seed', Number.MAX_SAFE_INTEGER) ?? 1,

@@ -13,7 +13,13 @@ import type { RunStoreClient } from '../worker/runStoreClient.ts';
 
 /** What a root was opened from. */
 export type Opened =
-  | { readonly kind: 'named'; readonly scenario: string; readonly seed: number; readonly isAligned?: boolean }
+  | {
+      readonly kind: 'named';
+      readonly scenario: string;
+      readonly seed: number;
+      readonly isAligned?: boolean;
+      readonly generator?: number;
+    }
   | { readonly kind: 'text'; readonly name: string; readonly text: string; readonly seed: number };
 
 export interface Branch {
@@ -124,7 +130,12 @@ export class Session {
     return opened.kind === 'named'
       ? this.client.ask(
           'open',
-          { scenario: opened.scenario, seed: opened.seed, isAligned: opened.isAligned === true },
+          {
+            scenario: opened.scenario,
+            seed: opened.seed,
+            isAligned: opened.isAligned === true,
+            generator: opened.generator,
+          },
           onProgress,
         )
       : this.client.ask('openText', { text: opened.text, name: opened.name, seed: opened.seed }, onProgress);

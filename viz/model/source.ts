@@ -9,6 +9,7 @@
  *   a Compose file, Helm values,
  *   a redis.conf, a nodes.conf    the main job for that deployment
  */
+import { withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { findScenario, isSavedRun, readSavedRun, readScenario, resolve, scenarioFor } from '../../scenarios/index.ts';
@@ -90,7 +91,7 @@ const fromSavedRun = (value: unknown, name: string): Source => {
 /** Null: it is no report. */
 const fromReport = (value: unknown, name: string, readText: ReadText): Source | null => {
   if (typeof value !== 'object' || value === null || !('ledger' in value) || !('traceHash' in value)) return null;
-  const { scenario, seed, traceHash, plan, timers } = value as { readonly [name: string]: unknown };
+  const { scenario, seed, traceHash, plan, timers, drawnByVersion } = value as { readonly [name: string]: unknown };
   if (
     typeof scenario !== 'string' ||
     typeof traceHash !== 'string' ||
@@ -101,7 +102,7 @@ const fromReport = (value: unknown, name: string, readText: ReadText): Source | 
     throw new ScenarioError(said`${name}: the report is missing its scenario, seed or hash`);
   }
   if ((value as RunReport).outcome?.scope?.hasBinaries === true) throw new ScenarioError(needsBinaries(name));
-  const found = planned({ scenario, seed, plan, timers }, name, readText);
+  const found = planned({ scenario, seed, plan, timers, drawnByVersion }, name, readText);
   if (found === null)
     throw new ScenarioError(
       said`${name}: the report's scenario '${scenario.slice(0, 80)}' is not bundled with the web UI; open a saved run, which includes its scenario`,
@@ -111,12 +112,19 @@ const fromReport = (value: unknown, name: string, readText: ReadText): Source | 
 
 /** Our scenario of that name with that plan; null when there is none. */
 const planned = (
-  { scenario, seed, plan, timers }: Pick<TraceFile, 'scenario' | 'seed' | 'plan' | 'timers'>,
+  {
+    scenario,
+    seed,
+    plan,
+    timers,
+    drawnByVersion,
+  }: Pick<TraceFile, 'scenario' | 'seed' | 'plan' | 'timers' | 'drawnByVersion'>,
   name: string,
   readText: ReadText,
 ): ResolvedScenario | null => {
   const known = findScenario(scenario);
   if (known === null) return null;
-  const resolved = withRecordedTimers(drawnScenario(resolve(known, readText), seed), timers);
+  const drawn = drawnScenario(withRecordedGenerator(resolve(known, readText), drawnByVersion), seed);
+  const resolved = withRecordedTimers(drawn, timers);
   return { ...resolved, plan: validateScenario({ ...resolved, plan }, name).plan };
 };

@@ -24,6 +24,7 @@ export interface TraceFile {
   /** As the header says it; not validated yet. */
   readonly plan: unknown;
   readonly timers?: unknown;
+  readonly drawnByVersion?: unknown;
   readonly text: string;
   /** Whether real servers ran, so that the page cannot repeat the run. */
   readonly hasBinaries: boolean;
@@ -43,7 +44,7 @@ export const readTraceHeader = (text: string, name: string): TraceFile | null =>
       said`${name}: trace version ${String(header['version'])} is not supported; the web UI reads version ${TRACE_VERSION}`,
     );
   }
-  const { seed, scenario, plan, timers, hasBinaries, run = null } = header;
+  const { seed, scenario, plan, timers, drawnByVersion, hasBinaries, run = null } = header;
   if (typeof seed !== 'number' || !Number.isSafeInteger(seed) || seed < 0)
     throw new ScenarioError(said`${name}: line 1: missing seed`);
   return {
@@ -52,6 +53,7 @@ export const readTraceHeader = (text: string, name: string): TraceFile | null =>
     scenario: typeof scenario === 'string' ? scenario : '',
     plan,
     timers,
+    drawnByVersion,
     text,
     hasBinaries: hasBinaries === true,
     run: run as TraceFile['run'],

@@ -28,7 +28,12 @@ export interface Questions {
   /** Runs a scenario of ours without keeping anything but the report. */
   readonly report: { readonly ask: { readonly scenario: string; readonly seed: number }; readonly answer: RunReport };
   readonly open: {
-    readonly ask: { readonly scenario: string; readonly seed: number; readonly isAligned?: boolean };
+    readonly ask: {
+      readonly scenario: string;
+      readonly seed: number;
+      readonly isAligned?: boolean;
+      readonly generator?: number | undefined;
+    };
     readonly answer: RunView;
   };
   /** What `source.ts` reads, as text; `seed` for what names none. */

@@ -1,6 +1,7 @@
 /**
  * Runs simulations away from the page, so that it stays responsive. The same modules as on Node, hence the same hashes.
  */
+import { GENERATOR_VERSION, withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
@@ -88,10 +89,10 @@ const handlers: Handlers = {
 };
 
 const longHandlers: LongHandlers = {
-  open: ({ scenario, seed, isAligned }) => {
+  open: ({ scenario, seed, isAligned, generator = GENERATOR_VERSION }) => {
     const source = named(scenario);
     const open = (read: ResolvedScenario): Opening =>
-      runStore.open(isAligned === true ? { ...read, timers: 'aligned' } : read, seed);
+      runStore.open(withRecordedGenerator(isAligned === true ? { ...read, timers: 'aligned' } : read, generator), seed);
     return source instanceof Promise ? source.then(open) : open(source);
   },
   openText: async ({ text, name, seed }) => runStore.openSource((await files()).openedSource(text, name, seed)),

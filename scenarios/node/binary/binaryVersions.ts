@@ -4,6 +4,7 @@ import { drawsDeployment } from '../../../sim/fault/expandPlan.ts';
 import type { Software } from '../../../sim/machine/simProcess.ts';
 import type { PlanGenerator, ResolvedScenario } from '../../../sim/scenario.ts';
 import type { Binaries } from './binaries.ts';
+import { serverCommandsOf } from './commands/serverCommands.ts';
 
 /** Major and minor version as one number. */
 const lineOf = (number: string): number => {
@@ -17,12 +18,20 @@ export const versionNameOf = ({ product, number }: Software): VersionName =>
     (name) => versionOf(name).product === product && lineOf(name.slice(product.length + 1)) <= lineOf(number),
   ) ?? (product === 'valkey' ? 'redis-7.2' : 'redis-6.2');
 
-/** Servers start as the version of `--binary PATH`, or else as the oldest of `--binary VERSION=PATH`. */
+/**
+ * Gives the generator the versions and commands of the binaries. Servers start as the version of `--binary PATH`, or
+ * else as the oldest of `--binary VERSION=PATH`.
+ */
 export const withBinaryVersions = (scenario: ResolvedScenario, binaries: Binaries | undefined): ResolvedScenario => {
   const generator = scenario.plan as PlanGenerator;
-  if (binaries === undefined || !drawsDeployment(scenario) || generator.versions !== undefined) return scenario;
+  if (binaries === undefined || !drawsDeployment(scenario)) return scenario;
   const first = binaries.servers.find(({ name }) => name === '')?.version;
   const named = VERSION_NAMES.filter((version) => binaries.servers.some(({ name }) => name === version));
-  const versions = [...new Set([...(first === undefined ? [] : [first]), ...named])];
-  return versions.length === 0 ? scenario : { ...scenario, plan: { ...generator, versions } };
+  const { versions = [...new Set([...(first === undefined ? [] : [first]), ...named])], generatorVersion = 1 } =
+    generator;
+  if (versions.length === 0) return scenario;
+  const usesEngine = first === undefined && versions.some((version) => !named.includes(version));
+  const derived = generatorVersion === 1 || usesEngine ? [] : serverCommandsOf(binaries);
+  const { serverCommands = derived } = generator;
+  return { ...scenario, plan: { ...generator, versions, ...(serverCommands.length > 0 && { serverCommands }) } };
 };

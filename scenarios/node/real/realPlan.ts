@@ -70,7 +70,8 @@ export class RealPlan {
   start(): void {
     for (const step of this.steps) {
       const { when } = step.entry;
-      if ('after' in when) {
+      if ('waitsFor' in when) step.notDone = `the state '${when.waitsFor}' is not observed on real processes`;
+      else if ('after' in when) {
         if (!isHeard(when.after)) step.notDone = `'${when.after.kind}' does not appear in server logs`;
       } else this.schedule(step, 'atMs' in when ? when.atMs : when.atMicros / MICROS_PER_MS);
     }

@@ -5,28 +5,36 @@
  * Always holds: removing a command from the list changes only the operations that would have used it, so a failure
  * survives shrinking.
  */
-import { type Bytes, ErrorReply, bytes } from '../../../engine/index.ts';
+import { type Bytes, ErrorReply, type Reply, bytes } from '../../../engine/index.ts';
 import { hashText, mix32 } from '../../../engine/core/hash.ts';
 import type { ClientSpec } from '../../scenario.ts';
 import { type ServerClient, pinnedTo } from '../serverClient.ts';
+import { type Filling, fillWord } from './placeholders.ts';
 import { type Errand, type ErrandEnd, type Work, type Worker, choose, endOfReply } from './work.ts';
 
 /** Separates commands that are sent together, as those of a transaction. */
 const SEPARATOR = ' ; ';
-const PLACEHOLDER = /^<([a-z]+)>$/;
 const KEYS_DEFAULT = 2;
-const MEMBERS = 8;
-const TTLS_MS: readonly number[] = [1, 50, 300, 1000, 3000, 600_000, 600_000];
-const TTLS_SECONDS: readonly number[] = [1, 3, 600];
+const REPLIES_KEPT = 3;
+/** With `countsChanges`, one operation in so many is measured. */
+const MEASURED_ONE_IN = 4;
 const CHOICES = 0x7fff_ffff;
 
-type CommandsSpec = Pick<ClientSpec, 'commands' | 'hashTag' | 'keys' | 'valueBytes'>;
+type CommandsSpec = Pick<ClientSpec, 'commands' | 'hashTag' | 'keys' | 'valueBytes' | 'newKeysAfter' | 'countsChanges'>;
+type Words = readonly string[];
+
+/** Such as `HSET` or `XGROUP CREATE`. A word in upper case before a key may also be an option, as in `BITOP AND`. */
+const nameOf = ([first = '', second = '']: Words): string => (/^[A-Z]+$/.test(second) ? `${first} ${second}` : first);
+
+const INFO: Words = ['INFO', 'persistence'];
+const changesIn = (info: unknown): number => Number(/rdb_changes_since_last_save:(\d+)/.exec(String(info))?.[1]);
 
 export class CommandsWork implements Work {
   private readonly worker: Worker;
   private readonly spec: CommandsSpec;
   private readonly lines: readonly { readonly hash: number; readonly commands: readonly (readonly string[])[] }[];
   private readonly prefix: string;
+  private readonly replies: Map<string, Words> = new Map();
   private sent = 0;
 
   constructor(worker: Worker, spec: CommandsSpec) {
@@ -47,35 +55,43 @@ export class CommandsWork implements Work {
     if (first === undefined) return null;
     const { commands } = others.reduce((best, line) => (rankOf(line) > rankOf(best) ? line : best), first);
     const below = (count: number): number => ((draw = mix32(draw + 1)) >>> 0) % count;
-    const filled = commands.map((words) => words.map((word) => bytes(this.filled(word, ordinal, below))));
+    const filling = this.fillingOf(ordinal, below);
+    const [only] = commands;
+    const isMeasured = this.spec.countsChanges === true && commands.length === 1 && mix32(draw) % MEASURED_ONE_IN === 0;
+    const sent = isMeasured ? [['MULTI'], INFO, ...commands, INFO, ['EXEC']] : commands;
+    const filled = sent.map((words) => words.flatMap((word) => fillWord(word, filling)).map(bytes));
     const key = bytes(this.prefix);
-    const { unknownCommands } = this.worker.recorder.history;
+    const heard = (index: number, reply: Reply | undefined): void => {
+      if (isMeasured && Array.isArray(reply)) this.measured(only ?? [], reply);
+      else this.answered(sent[index] ?? [], reply);
+    };
+    return { key, complete: () => undefined, send: (client, over) => sendAll(client, key, filled, heard, over) };
+  }
+
+  private fillingOf(ordinal: number, below: Filling['below']): Filling {
+    const { keys = KEYS_DEFAULT, valueBytes = 0, newKeysAfter = Infinity } = this.spec;
+    const firstKey = keys * Math.floor(ordinal / newKeysAfter);
     return {
-      key,
-      complete: () => undefined,
-      send: (client, over) => sendAll(client, key, filled, unknownCommands, over),
+      below,
+      key: (name) => `${this.prefix}${name}:${firstKey + below(keys)}`,
+      value: `${this.worker.name}-${ordinal}`,
+      valueBytes,
+      nowMs: this.worker.host.wallMs(),
+      replies: this.replies,
     };
   }
 
-  private filled(word: string, ordinal: number, below: (count: number) => number): string {
-    const { keys = KEYS_DEFAULT, valueBytes = 0 } = this.spec;
-    const [, name] = PLACEHOLDER.exec(word) ?? [];
-    switch (name) {
-      case undefined:
-        return word;
-      case 'value':
-        return `${this.worker.name}-${ordinal}`.padEnd(valueBytes, '.');
-      case 'member':
-        return `m${below(MEMBERS)}`;
-      case 'number':
-        return String(1 + below(MEMBERS));
-      case 'ms':
-        return String(TTLS_MS[below(TTLS_MS.length)]);
-      case 'seconds':
-        return String(TTLS_SECONDS[below(TTLS_SECONDS.length)]);
-      default:
-        return `${this.prefix}${name}:${below(keys)}`;
-    }
+  private measured(command: Words, [before, reply, after]: readonly Reply[]): void {
+    if (changesIn(after) > changesIn(before)) this.worker.recorder.history.changingCommands.add(nameOf(command));
+    this.answered(command, reply);
+  }
+
+  private answered(command: Words, reply: Reply | undefined): void {
+    const name = nameOf(command);
+    if (typeof reply === 'string')
+      this.replies.set(name, [reply, ...(this.replies.get(name) ?? [])].slice(0, REPLIES_KEPT));
+    if (reply instanceof ErrorReply && reply.text.startsWith('ERR unknown command'))
+      this.worker.recorder.history.unknownCommands.add(command[0] ?? '');
   }
 }
 
@@ -84,15 +100,15 @@ const sendAll = (
   client: ServerClient,
   key: Bytes,
   commands: readonly (readonly Bytes[])[],
-  unknown: Set<string>,
+  heard: (index: number, reply: Reply | undefined) => void,
   over: (end: ErrandEnd) => void,
 ): void => {
   const sender = commands.length === 1 && commands[0]?.[1]?.startsWith(key) === true ? client : pinnedTo(client, key);
   if (sender === null) return over('failed');
   const ends: ErrandEnd[] = [];
-  for (const argv of commands)
+  for (const [index, argv] of commands.entries())
     sender.send(argv, (reply) => {
-      if (reply instanceof ErrorReply && reply.text.startsWith('ERR unknown command')) unknown.add(argv[0] ?? '');
+      heard(index, reply);
       if (ends.push(endOfReply(reply)) === commands.length) over(ends.includes('refused') ? 'refused' : 'ok');
     });
 };

@@ -5,6 +5,8 @@
  * Bugs need several things to happen to one shard at nearly the same time. So the steps of a run come in bursts,
  * and most runs aim at the first shard only.
  *
+ * Version 2 adds focused clients, further settings, steps that wait for a state, and durations near timeouts.
+ *
  * Always holds: the result depends only on the scenario and the seed.
  */
 import type { VersionName } from '../../../engine/index.ts';
@@ -19,6 +21,10 @@ import { drawBursts, inBursts } from './bursts.ts';
 import { oneIn } from './choices.ts';
 import { drawDeployment } from './deployments.ts';
 import { operatorRows, drawPast } from './operatorRows.ts';
+import { withFurtherSettings } from './settings.ts';
+import { stateRows } from './stateRows.ts';
+import { drawFocusedWork } from './focusedWork.ts';
+import { nearTimeouts } from './boundaries.ts';
 import { drawWorkload } from './workloads.ts';
 
 /** By then replicas have synchronised, a cluster has formed, and sentinels have found the replicas. */
@@ -27,11 +33,12 @@ const FIRST_MS: Readonly<Record<Deployment, number>> = { replication: 5000, sent
 const TAILS_MS: readonly number[] = [4000, 8000, 20_000];
 /** After the deadline for recovery, long enough to see that syncs have ended. */
 const QUIET_MS = 15_000;
-/** The probability of each kind, per million: of chaos, of what operators do anywhere, and in this deployment. */
+/** The probability of each kind, per million: of chaos, of what operators do anywhere and here, and in states. */
 const DENSITIES = {
   chaos: [0, 30_000, 60_000, 120_000],
   general: [60_000, 120_000, 250_000],
   own: [120_000, 250_000, 400_000],
+  states: [0, 60_000, 150_000],
 } as const;
 
 /** More than in chaos, because many actions have several steps. */
@@ -47,22 +54,36 @@ const versionsOf = ({ topology }: ResolvedScenario, { versions }: PlanGenerator)
 export const randomScenario = (
   given: ResolvedScenario,
   generator: PlanGenerator,
-  streams: Streams,
+  ofSeed: Streams,
 ): ExpandedScenario => {
   const { deployment, hasAof: needsAof } = shapeOf(given.topology);
+  const { generatorVersion = 1, commands = [], serverCommands = [] } = generator;
+  const isFirstVersion = generatorVersion === 1;
+  const streams = isFirstVersion ? ofSeed : ofSeed.scoped(`${deployment}${needsAof ? ' with AOF' : ''}`);
   const versions = versionsOf(given, generator);
   const needs = { deployment, versions, needsAof };
-  const topology = drawDeployment(streams.named('random/deployment'), streams.named('random/settings'), needs);
+  const settingDraws = streams.named('random/settings');
+  const plain = drawDeployment(streams.named('random/deployment'), settingDraws, needs);
+  const topology = isFirstVersion ? plain : withFurtherSettings(settingDraws, plain, versions);
   const draws = streams.named('random/focus');
   const firstMs = FIRST_MS[deployment];
   const bursts = drawBursts(draws, firstMs);
   const lastMs = bursts.at(-1)?.lastMs ?? firstMs;
   const durationMs = lastMs + draws.pick(TAILS_MS);
-  const commands = generator.commands ?? [];
+  const more = isFirstVersion
+    ? []
+    : drawFocusedWork(streams.named('random/commands'), topology, { versions, durationMs, serverCommands });
   const scenario = {
     ...given,
+    ...(!isFirstVersion && { drawnByVersion: generatorVersion }),
     topology,
-    workload: drawWorkload(streams.named('random/workload'), topology, { versions, bursts, durationMs, commands }),
+    workload: drawWorkload(streams.named('random/workload'), topology, {
+      versions,
+      bursts,
+      durationMs,
+      commands,
+      more,
+    }),
     durationMs,
     settlingMs: recoveryMsOf(topology) + QUIET_MS,
   };
@@ -88,18 +109,19 @@ export const randomScenario = (
       ground,
       streams,
     );
+  const chaos = CHAOS_ROWS.filter(({ name }) => generator.kinds?.includes(name) ?? name !== OWN_SETTINGS);
+  const fitting = [...chaos, ...general, ...own].filter((row) => row.fits(ground));
   const steps = [
-    ...stepsOf(
-      CHAOS_ROWS.filter(({ name }) => generator.kinds?.includes(name) ?? name !== OWN_SETTINGS),
-      DENSITIES.chaos,
-    ),
+    ...stepsOf(chaos, DENSITIES.chaos),
     ...stepsOf(general, DENSITIES.general),
     ...stepsOf(own, DENSITIES.own),
+    ...(isFirstVersion ? [] : stepsOf(stateRows(deployment, fitting), DENSITIES.states)),
   ];
   const fallback = draws.pick([...general, ...own].filter((row) => row.fits(ground)));
   const drawn = steps.length > 0 ? steps : drawSteps([fallback], 1_000_000, ground, streams);
   const past = { entries: drawPast(draws, ground), rank: -Infinity };
-  const plan = planOf([past, ...drawn], generator.entriesMax ?? ENTRIES_MAX);
+  const kept = planOf([past, ...drawn], generator.entriesMax ?? ENTRIES_MAX);
+  const plan = isFirstVersion ? kept : nearTimeouts(streams.named('random/durations'), topology, kept);
   // A step may bring others that follow after its burst.
   const latestMs = Math.max(0, ...plan.map(({ when }) => ('atMs' in when ? when.atMs : 0)));
   return { ...scenario, plan, durationMs: Math.max(durationMs, latestMs + Math.min(...TAILS_MS)) };

@@ -6,7 +6,7 @@
  */
 import type { VersionName } from '../../../engine/index.ts';
 import type { RandomStream } from '../../random/streams.ts';
-import type { ProcessSpec } from '../../topology/topology.ts';
+import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 import { type Versioned, isAvailable, oneIn, since, subsetOf } from './choices.ts';
 
 type Directives = ProcessSpec['directives'];
@@ -80,11 +80,59 @@ export const drawSettings = (draws: RandomStream, { versions, isCluster, needsAo
     ['repl-ping-replica-period', draws.pick(['1', '2'])],
     ['repl-diskless-sync-delay', draws.pick(['0', '0', '0', '1', '2'])],
   ];
-  const chosen = subsetOf(draws, [...SETTINGS, ...(isCluster ? CLUSTER_SETTINGS : [])]).map(
-    (row) => [row, draws.pick(row.values)] as const,
-  );
-  return [
-    ...always,
-    ...chosen.flatMap(([row, value]) => (isAvailable(row, versions) ? [[row.name, ...value.split(' ')]] : [])),
+  return [...always, ...drawSome(draws, [...SETTINGS, ...(isCluster ? CLUSTER_SETTINGS : [])], versions)];
+};
+
+const drawSome = (draws: RandomStream, rows: readonly Setting[], versions: readonly VersionName[]): Directives =>
+  subsetOf(draws, rows)
+    .map((row) => [row, draws.pick(row.values)] as const)
+    .flatMap(([row, value]) => (isAvailable(row, versions) ? [[row.name, ...value.split(' ')]] : []));
+
+const REDIS_8: Versioned = { versions: ['redis-8.2', 'redis-8.8'] };
+
+const FURTHER_SETTINGS: readonly Setting[] = [
+  setting('hash-max-ziplist-value', '8'),
+  setting('zset-max-ziplist-value', '8'),
+  { ...setting('set-max-listpack-value', '8'), ...since('redis-7.2') },
+  { ...setting('set-max-listpack-entries', '0', '2'), ...since('redis-7.2') },
+  setting('stream-node-max-bytes', '100'),
+  setting('hll-sparse-max-bytes', '20'),
+  setting('sanitize-dump-payload', 'yes'),
+  setting('lazyfree-lazy-user-flush', 'yes', 'no'),
+  setting('rdbchecksum', 'no'),
+  { ...setting('repl-diskless-sync-max-replicas', '1', '2'), ...since('redis-7.0') },
+  { ...setting('replica-full-sync-buffer-limit', '1024', '16384'), ...REDIS_8 },
+  { ...setting('repl-rdb-channel', 'no'), ...REDIS_8 },
+];
+
+/** Adds the settings of version 2. Those that rank the replicas differ between nodes. */
+export const withFurtherSettings = (
+  draws: RandomStream,
+  topology: Topology,
+  versions: readonly VersionName[],
+): Topology => {
+  const { cluster, processes } = topology;
+  // A drawn cluster may have shards without a replica, which would never accept a write.
+  const needsReplica = cluster === undefined && processes.length > 1 && oneIn(draws, 8);
+  const common = [
+    ...drawSome(draws, FURTHER_SETTINGS, versions),
+    ...(needsReplica
+      ? [
+          ['min-replicas-to-write', '1'],
+          ['min-replicas-max-lag', draws.pick(['2', '5'])],
+        ]
+      : []),
   ];
+  const rank =
+    cluster === undefined
+      ? setting('replica-priority', '0', '1', '100')
+      : setting('cluster-replica-no-failover', 'yes', 'no');
+  const isRanked = oneIn(draws, 8);
+  const own = (): Directives => (isRanked ? [[rank.name, draws.pick(rank.values)]] : []);
+  return {
+    ...topology,
+    processes: processes.map((one) =>
+      one.kind === 'redis' ? { ...one, directives: [...one.directives, ...common, ...own()] } : one,
+    ),
+  };
 };

@@ -5,13 +5,14 @@
 import type { VersionName } from '../../../engine/index.ts';
 import { CLIENT_DEFAULTS, clusterClients, locatorOf } from '../../client/usualClients.ts';
 import type { RandomStream } from '../../random/streams.ts';
-import type { ClientSpec, ClientWork, Locator, WorkloadSpec } from '../../scenario.ts';
+import type { ClientSpec, Locator, WorkloadSpec } from '../../scenario.ts';
 import { type Topology, directiveOf } from '../../topology/topology.ts';
 import { shapeOf, timeIn } from '../generate/ground.ts';
 import { type Burst } from './bursts.ts';
 import { isAvailable, oneIn, since, subsetOf } from './choices.ts';
 import { BLOCKING, type CommandFamily, FAMILIES, STANDALONE } from './commands.ts';
 import { FOCUS_TAG, SERVICE } from './deployments.ts';
+import type { Work } from './focusedWork.ts';
 
 /** Longer than the commands of `BLOCKING` block. */
 const BLOCKED_MS_MAX = 3000;
@@ -22,9 +23,9 @@ export interface WorkloadNeeds {
   readonly versions: readonly VersionName[];
   /** Further commands, which every run sends. */
   readonly commands: readonly string[];
+  /** Further clients. */
+  readonly more: readonly Work[];
 }
-
-type Work = Pick<ClientWork, 'kind'> & Partial<ClientWork>;
 
 const ledgerWork = (draws: RandomStream, topology: Topology, { versions }: WorkloadNeeds): readonly Work[] => {
   const hasAof = topology.processes.some((process) => directiveOf(process, 'appendonly')?.[0] === 'yes');
@@ -70,9 +71,11 @@ export const drawWorkload = (draws: RandomStream, topology: Topology, needs: Wor
   const idleMs = oneIn(draws, 3) ? timeIn(draws, draws.pick(needs.bursts)) : null;
   const resumesMs = (idleMs ?? 0) + draws.pick([3000, 10_000, 60_000]);
   const works: readonly Work[] = [
-    ...[...ledgerWork(draws, topology, needs), ...commandWork(draws, deployment === 'cluster', needs)].map((work) =>
-      idleMs === null ? work : { ...work, untilMs: idleMs },
-    ),
+    ...[
+      ...ledgerWork(draws, topology, needs),
+      ...commandWork(draws, deployment === 'cluster', needs),
+      ...needs.more,
+    ].map((work) => (idleMs === null ? work : { ...work, untilMs: idleMs })),
     ...(idleMs === null || resumesMs >= needs.durationMs
       ? []
       : [{ kind: 'setAdd', hashTag: FOCUS_TAG, fromMs: resumesMs } as const]),

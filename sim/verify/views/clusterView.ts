@@ -99,6 +99,7 @@ export class ClusterView {
         else if (this.commands > 0) for (const slot of note.slots) this.commandRanks[slot] = 0;
         break;
       case 'cluster':
+        if (note.event === 'election') this.node.electionAt = this.node.process.kernel.now;
         if (note.event === 'ok' || note.event === 'down') this.isOk = note.event === 'ok';
         break;
       default:

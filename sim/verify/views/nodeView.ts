@@ -48,7 +48,11 @@ export class NodeView {
   roleAt = 0;
   /** When it was last promoted, in simulated microseconds; 0 if it never was. A restart keeps this. */
   promotedAt = 0;
+  /** When it last asked a cluster for votes, in simulated microseconds; 0 if it never has. */
+  electionAt = 0;
   sync: SyncState = 'none';
+  /** When it last completed a sync, in simulated microseconds; 0 if it never has. */
+  syncedAt = 0;
   /**
    * When the node lost the link to its primary, in simulated microseconds. `null` if the link is up or has not been up
    * since the process started.
@@ -165,6 +169,7 @@ export class NodeView {
       case 'sync':
         if (note.state === 'connected') {
           this.wasConnected = true;
+          this.syncedAt = this.process.kernel.now;
           this.linkLostAt = null;
         } else if (this.sync === 'connected') this.linkLostAt = this.process.kernel.now;
         this.sync = note.state;

@@ -110,6 +110,10 @@ export class DataNode implements Witness {
     return this.history.place === null ? 'loading' : 'serving';
   }
 
+  hasChild(): boolean {
+    return this.storage.child?.status === null;
+  }
+
   importingSlots(): readonly number[] {
     return this.cluster?.importing ?? [];
   }

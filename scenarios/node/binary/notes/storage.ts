@@ -37,7 +37,7 @@ export class Storage {
   /** The end of what the server itself has appended to its AOF. */
   private written: Place | null = null;
   private hasSyncFailed = false;
-  private child: Task | null = null;
+  child: Task | null = null;
 
   constructor(
     host: Host,

@@ -1,0 +1,103 @@
+/**
+ * Clients that send a few commands to keys of one type, so that those commands meet on one field or member.
+ *
+ * Data is compared only at the end of a run, and later writes to a key would hide a difference. So such a client soon
+ * moves on to new keys, and each key keeps the result of one short sequence.
+ */
+import { MS_PER_SECOND } from '../../../engine/core/units.ts';
+import type { VersionName } from '../../../engine/index.ts';
+import type { RandomStream } from '../../random/streams.ts';
+import type { ClientWork, ServerCommand } from '../../scenario.ts';
+import type { Topology } from '../../topology/topology.ts';
+import { drawFilling, drawSizes } from './boundaries.ts';
+import { isAvailable, oneIn } from './choices.ts';
+import { FAMILIES } from './commands.ts';
+import { FOCUS_TAG } from './deployments.ts';
+
+export type Work = Pick<ClientWork, 'kind'> & Partial<ClientWork>;
+
+export interface FocusNeeds {
+  readonly durationMs: number;
+  readonly versions: readonly VersionName[];
+  /** Empty if the servers do not describe their commands. The built-in lists are used then. */
+  readonly serverCommands: readonly ServerCommand[];
+}
+
+interface Focus {
+  readonly keyType: string;
+  readonly lines: readonly string[];
+}
+
+const ANY_TYPE = 'key';
+
+/** Gives the other commands of a type something to work on. Reads make expired data disappear. */
+const PREPARATIONS: Readonly<Record<string, string>> = {
+  string: 'GET <string> ; SET <string> <1|2> NX',
+  hash: 'HGETALL <hash> ; HSETNX <hash> m0 1 ; HSETNX <hash> m1 <value>',
+  list: 'RPUSH <list> <1|2> <value> <value>',
+  set: 'SADD <set> <member> <member>',
+  zset: 'ZADD <zset> <1|2> <member> <1|2> <member>',
+  geo: 'GEOADD <geo> 1 1 m0 2 2 m1',
+  stream:
+    'XADD <stream> * f <value> ; XADD <stream> * f 1 ; XGROUP CREATE <stream> g 0 ; XREADGROUP GROUP g m0 COUNT 1 STREAMS <stream> >',
+  scripting: 'FUNCTION LOAD REPLACE <lua-library> ; FUNCTION DUMP',
+};
+
+const some = <Item>(draws: RandomStream, items: readonly Item[], counts: readonly number[]): readonly Item[] =>
+  draws.shuffle(items).slice(0, draws.pick(counts));
+
+/** A type is as likely as its share of the commands. */
+const drawDerived = (draws: RandomStream, commands: readonly ServerCommand[]): Focus => {
+  const { keyType } = draws.pick(commands.filter((one) => one.keyType !== ANY_TYPE));
+  const ofType = (type: string): readonly ServerCommand[] => commands.filter((one) => one.keyType === type);
+  const chosen = [...some(draws, ofType(keyType), [3, 5, 8]), ...some(draws, ofType(ANY_TYPE), [0, 0, 1, 2])];
+  const adding = some(
+    draws,
+    ofType(keyType).filter(({ adds }) => adds),
+    [2],
+  );
+  const lines = [
+    PREPARATIONS[keyType] ?? adding.flatMap(({ forms }) => some(draws, forms, [2])),
+    ...chosen.map(({ forms }) => (oneIn(draws, 3) ? forms.slice(0, 1) : some(draws, forms, [1, 2]))),
+  ].flat();
+  const dumps = lines.some((line) => line.includes('<reply:DUMP>')) ? [`DUMP <${keyType}>`] : [];
+  return { keyType, lines: [...lines, ...dumps].map((line) => line.replaceAll(`<${ANY_TYPE}>`, `<${keyType}>`)) };
+};
+
+const drawListed = (draws: RandomStream, versions: readonly VersionName[]): Focus => {
+  const { commands } = draws.pick(FAMILIES.filter((family) => isAvailable(family, versions)));
+  const [first = '', ...others] = commands;
+  const [, keyType = ''] = /<(\w+)>/.exec(first) ?? [];
+  const alike = others.filter((line) => line.includes(`<${keyType}>`));
+  return { keyType, lines: [first, ...some(draws, alike, [3, 5, 8])] };
+};
+
+/** Every key makes snapshots and slot migrations longer, so a client uses only about this many. */
+const KEYS_PER_CLIENT = { cluster: 4, other: 12 } as const;
+
+const drawClient = (draws: RandomStream, topology: Topology, needs: FocusNeeds): Work => {
+  const derived = needs.serverCommands.filter(({ forms }) => forms.length > 0);
+  const isDerived = derived.some(({ keyType }) => keyType !== ANY_TYPE);
+  const { keyType, lines } = isDerived ? drawDerived(draws, derived) : drawListed(draws, needs.versions);
+  const sizes = oneIn(draws, 4) ? drawSizes(draws, topology, keyType).map((size) => `<bytes:${size}>`) : [];
+  const values = ['<1|2>', ...(oneIn(draws, 3) ? ['<value>'] : []), ...sizes];
+  const members = ['<m0|m1>', ...(keyType.endsWith('set') ? ['<1|m0>', ...sizes] : [])];
+  const commands = [...lines, ...(oneIn(draws, 6) ? drawFilling(draws, topology, keyType) : [])].map((line) =>
+    line.replace(/<value>|<member>/g, (word) => draws.pick(word === '<value>' ? values : members)),
+  );
+  const keys = draws.pick([1, 1, 2]);
+  const newKeysAfter = keys * commands.length * draws.pick([1, 2, 3]);
+  const operations = (newKeysAfter * KEYS_PER_CLIENT[topology.cluster === undefined ? 'other' : 'cluster']) / keys;
+  return {
+    kind: 'commands',
+    hashTag: FOCUS_TAG,
+    commands: [...new Set(commands)],
+    keys,
+    newKeysAfter,
+    operationsPerSecond: Math.ceil((operations * MS_PER_SECOND) / needs.durationMs),
+    ...(isDerived && { countsChanges: true }),
+  };
+};
+
+export const drawFocusedWork = (draws: RandomStream, topology: Topology, needs: FocusNeeds): readonly Work[] =>
+  Array.from({ length: draws.pick([1, 2, 3]) }, () => drawClient(draws, topology, needs));

@@ -1,0 +1,110 @@
+/**
+ * Steps that hit a node in a passing state. Most states last only milliseconds, so a step at a fixed time seldom meets
+ * one. Each row draws a step that brings the state about, and one that waits for it.
+ */
+import { CLIENT_TYPE_PRIMARY } from '../../../engine/index.ts';
+import type { RandomStream } from '../../random/streams.ts';
+import type { NodeState, PlanEntry, PlanTime } from '../../scenario.ts';
+import { commandText } from '../../schema/commandWords.ts';
+import { type ChaosRow, type Deployment, type Ground, entry, timeIn } from '../generate/ground.ts';
+import { THE_OTHERS } from '../linkKinds.ts';
+import { oneIn } from './choices.ts';
+
+/** The names of the rows that can bring each state about. */
+const CAUSES: Readonly<Record<NodeState, readonly string[]>> = {
+  saving: ['save', 'rewrite', 'slowRewrite', 'switchAof'],
+  restarted: ['restart', 'powerCycle', 'reschedule'],
+  handshake: ['restart', 'powerCycle', 'swapRoles', 'manualFailover', 'sentinelFailover'],
+  syncing: ['powerCycle', 'recreate', 'moveReplica'],
+  synced: ['restart', 'powerCycle', 'swapRoles', 'takeover', 'sentinelFailover'],
+  electing: ['primaryLost', 'manualFailover', 'forcedFailover', 'sentinelFailover'],
+  promoted: ['primaryLost', 'switchover', 'swapRoles', 'manualFailover', 'takeover', 'sentinelFailover'],
+  migrating: ['moveSlot'],
+  importing: ['moveSlot'],
+};
+
+const statesOf = (deployment: Deployment): readonly NodeState[] => [
+  ...(['saving', 'restarted', 'handshake', 'syncing', 'synced', 'promoted'] as const),
+  ...(deployment === 'replication' ? [] : (['electing'] as const)),
+  ...(deployment === 'cluster' ? (['migrating', 'importing'] as const) : []),
+];
+
+const LASTING_FAULTS: readonly string[] = ['power', 'terminate', 'pause', 'partition'];
+const FAULTS: readonly string[] = ['kill', 'reset', ...LASTING_FAULTS];
+const COMMANDS: readonly string[] = [
+  'BGSAVE',
+  'BGREWRITEAOF',
+  'CLIENT PAUSE 1000 WRITE',
+  'CLIENT KILL TYPE replica',
+  `CLIENT KILL TYPE ${CLIENT_TYPE_PRIMARY}`,
+  'CONFIG SET appendonly yes',
+  'CONFIG SET appendonly no',
+];
+const OWN_STEPS: Readonly<Record<Deployment, readonly string[]>> = {
+  replication: ['promote'],
+  sentinel: ['stop', 'promote'],
+  cluster: ['stop', 'CLUSTER FAILOVER', 'CLUSTER FAILOVER FORCE', 'CLUSTER FAILOVER TAKEOVER', 'CLUSTER BUMPEPOCH'],
+};
+
+/** Kinds of steps, and commands in upper case. A sentinel has none of these commands. */
+const stepsFor = (deployment: Deployment, state: NodeState): readonly string[] =>
+  deployment === 'sentinel' && state === 'electing' ? FAULTS : [...FAULTS, ...COMMANDS, ...OWN_STEPS[deployment]];
+
+const pairName = (state: NodeState, step: string): string => `${state}: ${step}`;
+
+/** The pairs of state and step that can be drawn for this kind of deployment, such as `syncing: power`. */
+export const statePairsOf = (deployment: Deployment): readonly string[] =>
+  statesOf(deployment).flatMap((state) => stepsFor(deployment, state).map((step) => pairName(state, step)));
+
+/** The pair of a step that waits for a state and aims at it. Null for other steps. */
+export const statePairOf = ({ when, do: kind, target, with: options }: PlanEntry): string | null =>
+  'waitsFor' in when && (target?.endsWith(when.waitsFor) ?? true)
+    ? pairName(when.waitsFor, kind === 'command' ? commandText(options?.['argv']) : kind)
+    : null;
+
+const stepOf = (draws: RandomStream, when: PlanTime, step: string, target: string): PlanEntry => {
+  if (/^[A-Z]/.test(step)) return entry(when, 'command', { target, with: { argv: step.split(' ') } });
+  const length = LASTING_FAULTS.includes(step) ? { forMs: draws.pick([500, 1000, 3000]) } : {};
+  return entry(when, step, {
+    ...length,
+    ...(step === 'partition' ? { with: { groups: [[target], [THE_OTHERS]] } } : { target }),
+  });
+};
+
+/** The peer comes first, since a step on the node itself may end its state. */
+const VICTIMS: readonly (readonly string[])[] = [
+  ['a node'],
+  ['a node'],
+  ['the nodes'],
+  ['the peer of a node'],
+  ['the peer of a node', 'a node'],
+];
+
+const drawHits = (
+  draws: RandomStream,
+  { deployment }: Ground,
+  state: NodeState,
+  atMs: number,
+): readonly PlanEntry[] => {
+  const isBrief = state === 'handshake' || (state === 'electing' && deployment === 'cluster');
+  const when = { atMs, waitsFor: state, ...(isBrief || oneIn(draws, 3) ? {} : { delayMs: draws.pick([2, 20, 200]) }) };
+  return draws
+    .pick(VICTIMS)
+    .map((who) => stepOf(draws, when, draws.pick(stepsFor(deployment, state)), `${who} in state ${state}`));
+};
+
+/** `rows`: all others that fit the deployment. */
+export const stateRows = (deployment: Deployment, rows: readonly ChaosRow[]): readonly ChaosRow[] =>
+  statesOf(deployment).map((state) => {
+    const causes = rows.filter(({ name }) => CAUSES[state].includes(name));
+    return {
+      name: `in state ${state}`,
+      fits: ({ replicas }) =>
+        causes.length > 0 && (replicas > 0 || !['handshake', 'syncing', 'synced'].includes(state)),
+      draw: (draws, ground) => {
+        const atMs = timeIn(draws, ground);
+        const cause = draws.pick(causes).draw(draws, { ...ground, firstMs: atMs, lastMs: atMs });
+        return [...cause, ...drawHits(draws, ground, state, atMs)];
+      },
+    };
+  });
