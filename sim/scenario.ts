@@ -115,6 +115,8 @@ export interface ServerCommand {
   readonly keyType: string;
   /** Whether it can add data. */
   readonly adds: boolean;
+  /** Whether half of the search should go to such commands, as to those of the user's modules. */
+  readonly isPreferred?: boolean;
   /** Ways to call it, written as a client's `commands`, with the simplest first. Empty if it is left out on purpose. */
   readonly forms: readonly string[];
 }

@@ -28,6 +28,9 @@ export const targetsKorean: Readonly<Record<string, string>> = {
   'the clients of zone {0}': '존 {0}의 클라이언트',
   'a minority of the machines': '서버 소수',
   'a majority of the machines': '서버 과반수',
+  'the nodes in state {0}': '{0} 상태인 모든 노드',
+  'a node in state {0}': '{0} 상태인 노드',
+  'the peer of a node in state {0}': '{0} 상태인 노드의 상대 노드',
   'the dead nodes': '다운된 노드',
   'the others': '나머지',
 };

@@ -48,7 +48,9 @@ const some = <Item>(draws: RandomStream, items: readonly Item[], counts: readonl
 
 /** A type is as likely as its share of the commands. */
 const drawDerived = (draws: RandomStream, commands: readonly ServerCommand[]): Focus => {
-  const { keyType } = draws.pick(commands.filter((one) => one.keyType !== ANY_TYPE));
+  const typed = commands.filter((one) => one.keyType !== ANY_TYPE);
+  const preferred = typed.filter(({ isPreferred }) => isPreferred === true);
+  const { keyType } = draws.pick(preferred.length > 0 && oneIn(draws, 2) ? preferred : typed);
   const ofType = (type: string): readonly ServerCommand[] => commands.filter((one) => one.keyType === type);
   const chosen = [...some(draws, ofType(keyType), [3, 5, 8]), ...some(draws, ofType(ANY_TYPE), [0, 0, 1, 2])];
   const adding = some(

@@ -29,6 +29,7 @@ const BY_NAME: readonly (readonly [RegExp, ...string[]])[] = [
   [/\/XREADGROUP\/.*\/id$/, '>', '>', '0'],
   [/^stream\/.*\/threshold$/, '<0|1|2>', STREAM_ID],
   [/^stream\/.*(?:[/-]id|\/lastid|\/start)$/, STREAM_ID, STREAM_ID, '0'],
+  [/^bitmap\/.*\/operation$/, 'AND', 'OR', 'XOR', 'NOT'],
   [/\/encoding$/, '<u8|i5>'],
   [/^bitmap\/.*\/value$/, '<0|1>'],
   [/\/(?:radius|width|height)$/, '<1|500>'],

@@ -27,7 +27,9 @@ const commandsOf = (server: ServerFile, modules: Binaries['modules']): readonly 
   if (!known.has(key)) {
     const options = { realServers: realServers({ servers: [{ ...server, name: '' }], modules }) };
     const [commands, docs] = runScenario(SCENARIO, 1, options).strikes;
-    known.set(key, readWriteCommands(commands?.reply, docs?.reply).map(deriveCommand));
+    const all = readWriteCommands(commands?.reply, docs?.reply).map(deriveCommand);
+ const builtIn = new Set((modules.length === 0 ? all : commandsOf(server, [])).map(({ name }) => name));
+ known.set(key, all.map((one) => (builtIn.has(one.name) ? one : { ...one, isPreferred: true })));
   }
   return known.get(key) ?? [];
 };

@@ -206,6 +206,7 @@ export class DataNode implements Witness {
           replies += chunk;
           const [, id, offset] = FULL_RESYNC.exec(replies) ?? [];
           if (id !== undefined) this.storage.announced = { id: bytes(id), offset: Number(offset) };
+          if (id !== undefined && this.link === 'handshake') this.noteLink('transfer', '');
         }
         witness?.read(chunk);
       },

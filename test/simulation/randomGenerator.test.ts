@@ -1,0 +1,85 @@
+/** What the generator `random` draws, and that its released versions keep drawing the same. */
+import { createHash } from 'node:crypto';
+import { describe, expect, test } from 'vitest';
+import { expandScenario } from '../../sim/fault/expandPlan.ts';
+import { GENERATOR_VERSION, withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
+import { statePairOf, statePairsOf } from '../../sim/fault/random/stateRows.ts';
+import { runScenario } from '../../sim/run/run.ts';
+import type { ExpandedScenario } from '../../sim/scenario.ts';
+import { addressOf, linkIn } from '../../viz/app/link.ts';
+import { readSource } from '../../viz/model/source.ts';
+import { resolvedScenario } from './resolved.ts';
+
+const FAMILIES = ['replication', 'persistence', 'sentinel', 'cluster'];
+
+const scenarioOf = (family: string, version: number) => withRecordedGenerator(resolvedScenario(`${family}/random`), version);
+
+const drawn = (family: string, version = GENERATOR_VERSION, count = 200) => {
+  const scenario = scenarioOf(family, version);
+  return Array.from({ length: count }, (_, index) => expandScenario(scenario, index + 1));
+};
+
+const textOf = ({ topology, workload, plan, durationMs }: ExpandedScenario) => JSON.stringify([topology, workload, plan, durationMs]);
+
+describe('versions', () => {
+  // The hashes of version 1 are those of release 0.10.0. To draw other runs, add a version.
+  test.for([
+    ['replication', 1, '363645b36721ad82'],
+    ['persistence', 1, '78d70a2a9f9fb092'],
+    ['sentinel', 1, '8403607ca2a38eb5'],
+    ['cluster', 1, '0fcdcc62f0001f43'],
+  ] as const)('%s/random draws the same runs as ever in version %i', ([family, version, hash]) =>
+    expect(createHash('sha256').update(drawn(family, version).map(textOf).join()).digest('hex').slice(0, 16)).toBe(hash),
+  );
+
+  test('a scenario file without a version gets version 1', () => {
+    const first = scenarioOf('sentinel', 1);
+    expect(expandScenario({ ...first, plan: { generate: 'random' } }, 5)).toEqual(expandScenario(first, 5));
+  });
+
+  test.for([1, 2])('a report and a trace of version %i open with their own deployment', (version) => {
+    const scenario = scenarioOf('persistence', version);
+    let trace = '';
+    const report = runScenario(scenario, 3, { writeTrace: (text) => void (trace += `${text}\n`) });
+    const { topology, workload } = expandScenario(scenario, 3);
+    for (const text of [JSON.stringify(report), trace])
+      expect(readSource(text, 'file', 1, () => '').scenario).toMatchObject({ topology, workload });
+  });
+
+  test('a link records the version, and one of a later version is refused', async () => {
+    const old = 'https://example.com/?scenario=cluster/random&seed=7';
+    const link = (await linkIn(old)) ?? expect.fail('no link');
+    expect(link.generator).toBeUndefined();
+    expect(await linkIn(await addressOf({ ...link, generator: 2 }, old))).toMatchObject({ generator: 2 });
+    await expect(linkIn(`${old}&generator=${GENERATOR_VERSION + 1}`)).rejects.toThrow(/generator/);
+  });
+});
+
+test('no two scenarios draw the same run', () => {
+  const all = FAMILIES.flatMap((family) => drawn(family).map(textOf));
+  expect(new Set(all).size).toBe(all.length);
+});
+
+test.for(['replication', 'sentinel', 'cluster'] as const)('%s/random draws exactly the pairs of state and step that it reports on', (family) => {
+  const pairs = drawn(family, GENERATOR_VERSION, 1500).flatMap(({ plan }) => plan.flatMap((step) => statePairOf(step) ?? []));
+  expect(new Set(pairs)).toEqual(new Set(statePairsOf(family)));
+});
+
+describe('boundaries', () => {
+  const runs = drawn('cluster', GENERATOR_VERSION, 1000);
+  const distances = (setting: string, valuesOf: (run: ExpandedScenario) => number[]) =>
+    runs.flatMap((run) => {
+      const [, limit] = run.topology.processes[0]?.directives.find(([name]) => name === setting) ?? [];
+      return limit === undefined ? [] : valuesOf(run).map((value) => value - Number(limit));
+    });
+
+  test('faults end just before and just after the node timeout of their run', () => {
+    const all = distances('cluster-node-timeout', ({ plan }) => plan.flatMap(({ forMs }) => forMs ?? []));
+    expect(all).toEqual(expect.arrayContaining([-100, 100]));
+  });
+
+  test.for([['hash-max-ziplist-value', 0], ['repl-backlog-size', -200]] as const)('values are just below and just above %s', ([setting, below]) => {
+    const all = distances(setting, ({ workload }) => [...JSON.stringify(workload).matchAll(/<bytes:(\d+)>/g)].map(([, size]) => Number(size)));
+    expect(all).toEqual(expect.arrayContaining([below, 1]));
+  });
+});
