@@ -72,6 +72,7 @@ export const EXPLORE_EXAMPLES = (): string =>
       ['faultline explore replication/link-cut --objective loss', say`Mutate the plan to find the worst data loss`],
       ['faultline explore sentinel/chaos --shard 2/4 --junit r.xml --github', say`Run one of four CI jobs`],
       ['faultline explore sentinel/chaos --inject-bug votesTwice', say`Test whether the search finds an injected bug`],
+      ['faultline explore cluster/random --binary NEW --against OLD', say`Fail only for what is new in a build`],
     ],
     say`Exit status: 0 no failures; 1 at least one run failed; 2 invalid usage or unreadable input; 130 interrupted.`,
   )}`;

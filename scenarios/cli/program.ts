@@ -40,6 +40,8 @@ import { addExplain } from './explainFlags.ts';
 import { addRun } from './runFlags.ts';
 import { addInject, addUp } from './liveCommands.ts';
 import {
+  AGAINST,
+  AGAINST_MODULE,
   APP,
   APP_LOG,
   AS,
@@ -170,6 +172,8 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
   program.commands.forEach(addSizeOptions);
   for (const command of program.commands)
     if (WITH_BINARIES.includes(command.name())) command.option(...BINARY()).option(...BINARY_MODULE());
+  for (const command of program.commands)
+    if (['explore', 'merge'].includes(command.name())) command.option(...AGAINST()).option(...AGAINST_MODULE());
   for (const command of program.commands) if (WITH_EXCUSES.includes(command.name())) command.option(...NO_EXCUSES());
   for (const [name, text] of Object.entries(SHORT_EXAMPLES()))
     program.commands.find((command) => command.name() === name)?.addHelpText('after', text);

@@ -92,6 +92,16 @@ export const BINARY_MODULE = (): RepeatedFlag => [
   say`Load this module into the data nodes that --binary runs (repeatable)`,
   collect,
 ];
+export const AGAINST = (): RepeatedFlag => [
+  '--against <base>',
+  say`Rerun each failed run on this server binary, and accept the failures that it has too; give one for each --binary, with the same NAME= or VERSION=`,
+  collect,
+];
+export const AGAINST_MODULE = (): RepeatedFlag => [
+  '--against-module <path>',
+  say`Load this module into the base, which does not load those of --binary-module (repeatable)`,
+  collect,
+];
 export const SERVER_LOGS = (): Flag => [
   '--server-logs <directory>',
   say`Write the log of each server in a single run to this directory`,

@@ -16,6 +16,7 @@ import {
   NEW_CAMPAIGN,
   type Tallies,
   detailIn,
+  sameGroup,
   tallyFrom,
 } from './campaignState.ts';
 import { type Candidate, expandedOf } from './candidate.ts';
@@ -168,6 +169,12 @@ export class Campaign {
       firsts: isFirst ? [...known.firsts, interestingOf(candidate, run)] : known.firsts,
       groups: failure === undefined ? known.groups : addToGroups(known.groups, candidate, run, failure),
       excuses: run.excuses.reduce((excuses, excuse) => addExcuse(excuses, candidate, excuse), known.excuses),
+      ...(run.alreadyInBase && {
+        alreadyInBase: run.alreadyInBase.reduce(
+          (all, one) => addExcuse(all, candidate, one),
+          known.alreadyInBase ?? [],
+        ),
+      }),
     };
   }
 }
@@ -188,20 +195,12 @@ const addToGroups = (
   failure: FailureClass,
 ): readonly FailureGroup[] => {
   const failed = { ...candidateOf(candidate), traceHash: run.traceHash, entries: run.entries };
-  const place = groups.findIndex((group) => sameFailure(group, failure));
+  const smallest = { ...failed, ...detailIn(run), ...(run.comparison && { comparison: run.comparison }) };
+  const place = groups.findIndex((group) => sameGroup(group, { ...failure, smallest }));
   if (place < 0) {
     return groups.length >= GROUPS_MAX
       ? groups
-      : [
-          ...groups,
-          {
-            ...classIn(failure),
-            ...detailIn(run),
-            count: 1,
-            runs: [failed],
-            smallest: { ...failed, ...detailIn(run) },
-          },
-        ];
+      : [...groups, { ...classIn(failure), ...detailIn(run), count: 1, runs: [failed], smallest }];
   }
   return groups.map((group, index) =>
     index !== place
@@ -210,7 +209,7 @@ const addToGroups = (
           ...group,
           count: group.count + 1,
           runs: group.runs.length >= GROUP_RUNS_MAX ? group.runs : [...group.runs, failed],
-          smallest: failed.entries < group.smallest.entries ? { ...failed, ...detailIn(run) } : group.smallest,
+          smallest: failed.entries < group.smallest.entries ? smallest : group.smallest,
         },
   );
 };

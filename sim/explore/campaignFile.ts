@@ -34,11 +34,15 @@ const HARM: Fields = { downtimeMs: orNull(count()), cutOffMs: count(), caveats: 
 
 const INTERESTING = listOf(candidateLike({ lost: 0, unavailableMs: 0, signature: '', features: [], tried: 0 }, HARM));
 
+const COMPARED: Fields = { comparison: like({ result: '', reason: '' }) };
+
+const EXCUSES = listOf(classLike({ detail: '', count: 0, seeds: [] }));
+
 const GROUP: ObjectField = {
   ...classLike(
     { detail: '', count: 0 },
     { runs: listOf(candidateLike({}), Infinity, 1) },
-    { smallest: candidateLike({ detail: '' }) },
+    { smallest: candidateLike({ detail: '' }, COMPARED) },
   ),
   // Earlier builds did not record the smallest run. It is the one with the fewest steps among those kept, and of equal
   // ones the earliest.
@@ -67,7 +71,7 @@ export const STATE: ObjectField = {
       best: record({ loss: INTERESTING, outage: INTERESTING, rare: INTERESTING }),
       groups: listOf(GROUP),
     }).fields,
-    { excuses: listOf(classLike({ detail: '', count: 0, seeds: [] })), firsts: INTERESTING, caveats: TALLY },
+    { excuses: EXCUSES, alreadyInBase: EXCUSES, firsts: INTERESTING, caveats: TALLY },
   ),
   // Earlier builds saved none of the optional fields, and no downtimes. Fields keep the order in which they are written.
   finish: (state: CampaignState) => ({
@@ -97,7 +101,7 @@ const SUMMARY = like(
     excuses: [],
   },
   {},
-  HARM,
+  { ...HARM, ...COMPARED, alreadyInBase: listOf(classLike({ detail: '' })) },
 );
 
 const SOURCES = record({

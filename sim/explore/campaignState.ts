@@ -2,10 +2,11 @@
  * The state of a campaign between two rounds as plain data for JSON, so that a search can be interrupted and continued.
  */
 import { type Lanes, lanesHex, rollText } from '../../engine/core/hash.ts';
+import type { BaseComparison } from './baseComparison.ts';
 import type { CampaignSetup } from './campaign.ts';
 import type { Candidate } from './candidate.ts';
 import { type Coverage, NO_COVERAGE } from './coverage.ts';
-import type { Detail, FailureClass } from './failureClass.ts';
+import { type Detail, type FailureClass, sameFailure } from './failureClass.ts';
 import { type Best, type Interesting, NOTHING_YET } from './objectives.ts';
 import type { RunSummary } from './runSummary.ts';
 import { proxiesWithoutOrigins } from '../topology/proxies.ts';
@@ -20,7 +21,10 @@ export interface FailedRun extends Candidate {
 }
 
 /** A failed run, with its own description of the failure. */
-export interface SmallestRun extends FailedRun, Detail {}
+export interface SmallestRun extends FailedRun, Detail {
+  /** With `--against`: why the failure fails the search. */
+  readonly comparison?: BaseComparison;
+}
 
 /** Runs that failed in the same way, the earliest first. */
 export interface FailureGroup extends FailureClass, Detail {
@@ -30,7 +34,11 @@ export interface FailureGroup extends FailureClass, Detail {
   readonly smallest: SmallestRun;
 }
 
-/** Runs in which an invariant was violated by expected unavailability, for the same reason. */
+/** A new failure is never grouped with one that was not compared with the base. */
+export const sameGroup = (left: FailureClass & Partial<FailureGroup>, right: typeof left): boolean =>
+  sameFailure(left, right) && left.smallest?.comparison?.result === right.smallest?.comparison?.result;
+
+/** Runs with the same violation that does not fail them: it is expected unavailability, or the base has it too. */
 export interface ExcuseGroup extends FailureClass, Detail {
   readonly count: number;
   /** The seeds of such runs whose plan was not mutated. */
@@ -64,6 +72,8 @@ export interface CampaignState {
   readonly firsts: readonly Interesting[];
   readonly groups: readonly FailureGroup[];
   readonly excuses: readonly ExcuseGroup[];
+  /** The failures that the base of `--against` has too. Absent if no run was compared. */
+  readonly alreadyInBase?: readonly ExcuseGroup[];
   /** How many runs had each feature, and each signature. */
   readonly features: Readonly<Record<string, number>>;
   readonly signatures: Readonly<Record<string, number>>;

@@ -5,9 +5,9 @@
  * order of the seeds is that of the runs. Plans that a shard has made of its own runs count as runs of their seeds.
  */
 import { EXCUSED_SEEDS_MAX, FIRSTS_MAX, GROUPS_MAX, GROUP_RUNS_MAX, ROUND_RUNS } from './campaign.ts';
-import { type CampaignState, type ExcuseGroup, type FailureGroup, NEW_CAMPAIGN } from './campaignState.ts';
+import { type CampaignState, type ExcuseGroup, type FailureGroup, NEW_CAMPAIGN, sameGroup } from './campaignState.ts';
 import { mergeCoverage } from './coverage.ts';
-import { type FailureClass, sameFailure } from './failureClass.ts';
+import type { FailureClass } from './failureClass.ts';
 import { type Best, type Interesting, KEPT_MAX, byDowntime } from './objectives.ts';
 
 type Counts = Readonly<Record<string, number>>;
@@ -17,6 +17,7 @@ export const mergeCampaigns = (shards: readonly CampaignState[]): CampaignState 
   const sum = (of: (state: CampaignState) => number): number => shards.reduce((total, state) => total + of(state), 0);
   const counts = (of: (state: CampaignState) => Counts): Counts => shards.map(of).reduce(addCounts, {});
   const runs = sum((state) => state.runs);
+  const inBase = shards.flatMap(({ alreadyInBase = [] }) => alreadyInBase);
   return {
     runs,
     rounds: Math.ceil(runs / ROUND_RUNS),
@@ -40,11 +41,8 @@ export const mergeCampaigns = (shards: readonly CampaignState[]): CampaignState 
       ({ runs: [first] }) => first?.seed ?? 0,
       addGroup,
     ),
-    excuses: mergeClasses(
-      shards.flatMap(({ excuses }) => excuses),
-      ({ seeds: [first] }) => first ?? Number.MAX_SAFE_INTEGER,
-      addExcuses,
-    ),
+    excuses: mergeExcuses(shards.flatMap(({ excuses }) => excuses)),
+    ...(inBase.length === 0 ? {} : { alreadyInBase: mergeExcuses(inBase) }),
     features: counts(({ features }) => features),
     signatures: counts(({ signatures }) => signatures),
   };
@@ -91,7 +89,7 @@ const mergeClasses = <Group extends FailureClass>(
 ): readonly Group[] => {
   const merged: Group[] = [];
   for (const group of [...groups].sort((left, right) => first(left) - first(right))) {
-    const place = merged.findIndex((known) => sameFailure(known, group));
+    const place = merged.findIndex((known) => sameGroup(known, group));
     if (place < 0) merged.push(group);
     else merged[place] = add(merged[place] as Group, group);
   }
@@ -107,6 +105,9 @@ const addGroup = (known: FailureGroup, more: FailureGroup): FailureGroup => ({
       ? more.smallest
       : known.smallest,
 });
+
+const mergeExcuses = (groups: readonly ExcuseGroup[]): readonly ExcuseGroup[] =>
+  mergeClasses(groups, ({ seeds: [first] }) => first ?? Number.MAX_SAFE_INTEGER, addExcuses);
 
 const addExcuses = (known: ExcuseGroup, more: ExcuseGroup): ExcuseGroup => ({
   ...known,

@@ -7,6 +7,7 @@ import { type DowntimeLengths, downtimeLengths } from '../outcome/availability.t
 import { type Caveat, caveatsOf } from '../outcome/caveats.ts';
 import type { RunReport } from '../report.ts';
 import type { ResolvedScenario } from '../scenario.ts';
+import type { BaseComparison } from './baseComparison.ts';
 import { type Candidate, candidateFailures } from './candidate.ts';
 import { causeOf } from './cause.ts';
 import { type Coverage, NO_COVERAGE, addCoverage } from './coverage.ts';
@@ -39,6 +40,10 @@ export interface RunSummary extends Detail, Partial<DowntimeLengths> {
   readonly signature: string;
   /** What was forgiven in this run. */
   readonly excuses: readonly Excuse[];
+  /** With a base: the failures that it has too. They are not in `failures`. */
+  readonly alreadyInBase?: readonly Excuse[];
+  /** With a base: why `failures` fail the search. */
+  readonly comparison?: BaseComparison;
 }
 
 /** Each with the class of its reason, so that those of many runs can be counted. */
@@ -60,15 +65,18 @@ const defectsOf = ({ defects = [] }: RunReport): readonly Excuse[] =>
     detailPhrase: phrase,
   }));
 
+/** The report's line about a failure; empty without one. */
+export const describeFailure = (report: RunReport, failure: FailureClass | undefined): Detail =>
+  failure === undefined ? { detail: '' } : (detailOf(report, failure) ?? { detail: report.failures[0] ?? '' });
+
 export const summaryOf = (scenario: ResolvedScenario, candidate: Candidate, report: RunReport): RunSummary => {
   const failures = candidateFailures(scenario, candidate, report);
   const features = featuresOf(report);
-  const [first] = failures;
   const caveats = report.outcome === undefined ? [] : caveatsOf(report.outcome);
   return {
     traceHash: report.traceHash,
     failures,
-    ...(first === undefined ? { detail: '' } : (detailOf(report, first) ?? { detail: report.failures[0] ?? '' })),
+    ...describeFailure(report, failures[0]),
     entries: report.plan.length,
     lost: report.ledger.lost,
     bugs: report.ledger.bugs,

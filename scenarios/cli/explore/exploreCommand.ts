@@ -18,6 +18,7 @@ import { say } from '../../node/io/language.ts';
 import { checkOutput, checkOutputDirectory } from '../../node/io/outputs.ts';
 import { ownModules } from '../../node/runner/ownModules.ts';
 import { ExploreProgress } from '../output/progress.ts';
+import { baseOf } from '../options/againstFlags.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 
 /** As a shell says of a program that SIGINT ended. */
@@ -37,6 +38,7 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
   const own = {
     ...(await ownModules(options.modules, options.property)),
     ...binariesOf(flags),
+    ...baseOf(flags),
     apps: await appsOf(flags, () => deploymentIn(targets, chart)),
   };
   const progress = new ExploreProgress(options.quiet);

@@ -3,8 +3,8 @@ import { githubLines, junitText } from '../output/ciReports.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import { type ExploreReport, exploreReport } from './exploreReport.ts';
 import type { Explored } from './exploreRun.ts';
-import { exploreText } from './exploreText.ts';
-import { say } from '../../node/io/language.ts';
+import { comparisonText, exploreText } from './exploreText.ts';
+import { say, worded } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import type { Outputs } from '../../node/io/outputs.ts';
 import { styleFor } from '../../node/io/tables.ts';
@@ -30,14 +30,19 @@ export const printExplored = async (
   if (options.junit !== null) outputs.write(options.junit, () => junitText(reports).trimEnd());
   if (options.json) print(JSON.stringify(reports.length === 1 ? reports[0] : reports, null, 2));
   else if (options.quiet) {
-    for (const { scenario, ok, runs, failedRuns, failed, neverTrue } of reports) {
+    for (const { scenario, ok, runs, failedRuns, failed, neverTrue, alreadyInBase = [] } of reports) {
       print(
         ok
           ? `${say`ok`}  ${scenario}  ${say`${runs} {0|run|runs}`}`
           : `${say`FAILED`}  ${scenario}  ${say`${runs} {0|run|runs}, ${failedRuns} failed`}`,
       );
       neverTrueText(runs, neverTrue).forEach(print);
-      for (const { check, seed, replay } of failed) print(say`${check}, seed ${seed}, reproduce: ${replay}`);
+      for (const { detail, detailPhrase, comparison, seed, replay } of failed) {
+        const what = [worded(detailPhrase, detail), ...(comparison === undefined ? [] : [comparisonText(comparison)])];
+        print(say`${what.join('; ')}, seed ${seed}, reproduce: ${replay}`);
+      }
+      for (const { detail, detailPhrase } of alreadyInBase)
+        print(say`already in the base: ${worded(detailPhrase, detail)}`);
     }
   } else {
     const style = styleFor(process.stdout);

@@ -2,6 +2,7 @@
  * What a search says: the JSON document that others build on. Everything in it follows from the runs, nothing from the
  * clock.
  */
+import type { BaseComparison } from '../../../sim/explore/baseComparison.ts';
 import { type CampaignState, detailIn, tallyFrom } from '../../../sim/explore/campaignState.ts';
 import { candidateOf } from '../../../sim/explore/campaign.ts';
 import { expandedOf } from '../../../sim/explore/candidate.ts';
@@ -57,6 +58,8 @@ export interface FailedRow extends FailureClass, Detail {
   readonly consequences: readonly Consequence[];
   /** The command that replays the failure. */
   readonly replay: string;
+  /** With `--against`: why this failure fails the search. */
+  readonly comparison?: BaseComparison;
 }
 
 export interface WorstRow extends Harm {
@@ -84,10 +87,12 @@ export interface ExploreReport {
   readonly rounds: number;
   /** Whether no run failed, and each `sometimes` assertion was true in some run. */
   readonly ok: boolean;
-  /** The number of failed runs. */
+  /** The number of failed runs. With `--against`, a run whose failures are all in the base does not count. */
   readonly failedRuns: number;
   /** One for each way of failing, in the order in which they were found. */
   readonly failed: readonly FailedRow[];
+  /** With `--against`: the failures that the base has too. They do not fail the search. */
+  readonly alreadyInBase?: readonly ExcuseGroup[];
   /** The worst run for each objective. */
   readonly worst: Readonly<Record<Objective, WorstRow | null>>;
   /** The coverage points, faults, invariants and `sometimes` assertions that no run reached. */
@@ -143,6 +148,7 @@ export const exploreReport = async (explored: Explored, options: Search, outputs
     ok: state.failedRuns === 0 && untested.length === 0,
     failedRuns: state.failedRuns,
     failed,
+    ...(options.own.base === undefined ? {} : { alreadyInBase: state.alreadyInBase ?? [] }),
     worst: worst as ExploreReport['worst'],
     notExercised: [
       // A real server shows few coverage points.
@@ -225,6 +231,7 @@ const failedRow = async (
     steps: shrunk?.steps ?? [],
     consequences: shrunk?.consequences ?? [],
     replay: files.replay,
+    ...(run.comparison && { comparison: run.comparison }),
   };
 };
 

@@ -162,7 +162,8 @@ export class Exploration {
           this.progress.update(++done, failed);
         },
         isOver: () => budget.isSearchOver(failed > 0) || (this.options.stopsAtFirst && firstFailure < round.length),
-        endsAt: budget.givenUpAt,
+        // A new failure takes longest to compare, so it would be the most likely run to be given up.
+        endsAt: this.options.own.base === undefined ? budget.givenUpAt : null,
         needsOne: runs === 0,
       },
     );

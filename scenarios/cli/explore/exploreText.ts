@@ -2,7 +2,8 @@
  * What a search says, as text: failures by the way in which they fail, distributions, the most interesting runs, what
  * was not tried.
  */
-import { labelsOf } from '../../../sim/explore/failureClass.ts';
+import { type BaseComparison, NOT_IN_BASE } from '../../../sim/explore/baseComparison.ts';
+import { labelsOf, sameFailure } from '../../../sim/explore/failureClass.ts';
 import { tallyFrom } from '../../../sim/explore/campaignState.ts';
 import { histogram } from '../../../sim/explore/histogram.ts';
 import { OBJECTIVES, type Objective } from '../../../sim/explore/objectives.ts';
@@ -53,7 +54,8 @@ export const exploreText = (
   ];
   return [
     verdictText(style, report),
-    ...report.failed.map((row) => failureText(style, row, appFlags(own?.apps ?? []), verbose)),
+    ...report.failed.map((row) => failureText(style, report, row, appFlags(own?.apps ?? []), verbose)),
+    inBaseText(style, report),
     ...charts
       .filter(
         ([, counts]) => Object.keys(counts).length > Number(!verbose) && (verbose || report.runs >= HISTOGRAM_RUNS_MIN),
@@ -77,12 +79,15 @@ const verdictText = (style: Style, report: ExploreReport): string => {
   const { colours } = style;
   const [name, all] = [shown(report.scenario), plural(report.runs, 'run')];
   const few = fewRunsText(report.runs, say`--seeds or --budget`);
+  const hasKnown = (report.alreadyInBase ?? []).length > 0;
   const verdict = !report.ok
     ? colours.red(say`NOT OK: ${grouped(report.failedRuns)} of ${all} of ${name} failed.`)
     : few === null
-      ? colours.green(say`OK: no failure in ${all} of ${name}.`)
-      : `${colours.yellow(say`No failure in ${all} of ${name}.`)} ${few}`;
-  const lost = report.ok ? report.lost.max : 0;
+      ? colours.green(
+          hasKnown ? say`OK: no new failure in ${all} of ${name}.` : say`OK: no failure in ${all} of ${name}.`,
+        )
+      : `${colours.yellow(hasKnown ? say`No new failure in ${all} of ${name}.` : say`No failure in ${all} of ${name}.`)} ${few}`;
+  const lost = report.ok && !hasKnown ? report.lost.max : 0;
   return [
     wrap(style, verdict),
     ...neverTrueText(report.runs, report.neverTrue).map(colours.red),
@@ -96,23 +101,54 @@ const verdictText = (style: Style, report: ExploreReport): string => {
   ].join('\n');
 };
 
-const failureText = (style: Style, row: FailedRow, apps: readonly string[], verbose: boolean): string => {
+export const comparisonText = ({ result, reason, reasonPhrase }: BaseComparison): string =>
+  result === 'new' ? say`new: ${worded(reasonPhrase, reason)}` : say`not compared: ${worded(reasonPhrase, reason)}`;
+
+const runsText = (runs: number, seeds: readonly number[]): string => {
+  const first = seeds.slice(0, SEEDS_SHOWN_MAX);
+  const list = [...first, ...(runs > first.length ? ['…'] : [])].join(', ');
+  return first.length === 0
+    ? plural(runs, 'run')
+    : `${plural(runs, 'run')}, ${runs === 1 ? say`seed ${list}` : say`seeds ${list}`}`;
+};
+
+const inBaseText = (style: Style, { alreadyInBase = [] }: ExploreReport): string =>
+  alreadyInBase.length === 0
+    ? ''
+    : [
+        style.colours.bold(say`Already in the base (these do not fail the search)`),
+        ...alreadyInBase.flatMap(({ detail, detailPhrase, count, seeds }) => [
+          indent(wrap(style, worded(detailPhrase, detail), 2)),
+          indent(indent(runsText(count, seeds))),
+        ]),
+      ].join('\n');
+
+const failureText = (
+  style: Style,
+  { alreadyInBase = [] }: ExploreReport,
+  row: FailedRow,
+  apps: readonly string[],
+  verbose: boolean,
+): string => {
   const { colours } = style;
   const { check, cause } = labelsOf(row);
-  const seeds = row.seeds.slice(0, SEEDS_SHOWN_MAX).join(', ');
+  const { comparison } = row;
   const size = [
     plural(row.entries, 'plan step'),
     plural(row.processes, 'process', 'processes'),
     plural(row.clients, 'client'),
   ].join(', ');
   return [
-    colours.red(`${check}  ${plural(row.runs, 'run')}`),
-    // Elsewhere the line below says it, of one run.
-    ...(verbose && (isEnglish() || row.detailPhrase === undefined)
-      ? [indent(wrap(style, say`pattern: ${cause}`))]
+    colours.red(wrap(style, worded(row.detailPhrase, row.detail))),
+    ...(comparison === undefined ? [] : [indent(wrap(style, comparisonText(comparison), 2))]),
+    ...(comparison?.reason === NOT_IN_BASE.reason && alreadyInBase.some((known) => sameFailure(known, row))
+      ? [indent(wrap(style, say`The base fails in this way in other runs, so this may be the same bug.`, 2))]
       : []),
-    indent(wrap(style, say`smallest case: ${worded(row.detailPhrase, row.detail)}`, 2)),
-    indent(row.runs === 1 ? say`seed ${seeds}` : say`seeds ${`${seeds}${row.runs > SEEDS_SHOWN_MAX ? ', …' : ''}`}`),
+    // A pattern has only English words.
+    ...(verbose && (isEnglish() || row.detailPhrase === undefined)
+      ? [indent(wrap(style, say`pattern: ${`${check}: ${cause}`}`))]
+      : []),
+    indent(runsText(row.runs, row.seeds)),
     indent(
       row.shrunk === null
         ? say`not shrunk: ${size}`
@@ -121,7 +157,8 @@ const failureText = (style: Style, row: FailedRow, apps: readonly string[], verb
     ...consequenceLines(row.consequences).map((line) => indent(wrap(style, line, 2))),
     indent(say`test: ${row.test}`),
     indent(say`reproduce: ${row.replay}`),
-    ...(row.shrunk === null ? [indent(say`shrink: ${shrinkLine(row.replay, apps)}`)] : []),
+    // The command `shrink` has no base, so it could turn a new failure into a known one.
+    ...(row.shrunk === null && comparison === undefined ? [indent(say`shrink: ${shrinkLine(row.replay, apps)}`)] : []),
   ].join('\n');
 };
 

@@ -4,8 +4,7 @@
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
-import type { FailureGroup } from '../../../sim/explore/campaignState.ts';
-import { sameFailure } from '../../../sim/explore/failureClass.ts';
+import { type FailureGroup, sameGroup } from '../../../sim/explore/campaignState.ts';
 import { mergeCampaigns } from '../../../sim/explore/mergeCampaigns.ts';
 import { appsOf, deploymentIn } from '../options/appFlags.ts';
 import { Budget } from '../../node/io/budget.ts';
@@ -26,6 +25,7 @@ import { withSecretNames } from '../../node/app/js/appSecrets.ts';
 import { loadInput } from '../options/inputs.ts';
 import type { ShrunkFailure } from '../../node/runner/exploreJob.ts';
 import { seedPool } from '../../node/runner/seedPool.ts';
+import { baseOf } from '../options/againstFlags.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 
 export type MergeFlags = Pick<
@@ -45,6 +45,8 @@ export type MergeFlags = Pick<
   | 'standIns'
   | 'binary'
   | 'binaryModule'
+  | 'against'
+  | 'againstModule'
 >;
 
 type Shards = readonly Told<ShardPart>[];
@@ -61,6 +63,8 @@ export const mergeCommand = async (files: readonly string[], flags: MergeFlags):
       throw new ConfigError(
         said`${files[other] ?? ''}: is an explore report, but ${files[isOfRun.indexOf(true)] ?? ''} is a run report`,
       );
+    if ((flags.against ?? flags.againstModule) !== undefined)
+      throw new ConfigError(said`--against: applies only to the reports of explore`);
     return mergeRuns(documents, options);
   }
   const searches = shardsOf(documents, readShardPart);
@@ -69,6 +73,7 @@ export const mergeCommand = async (files: readonly string[], flags: MergeFlags):
   const own = {
     ...(await ownModules(options.modules, options.property)),
     ...binariesOf(flags),
+    ...baseOf(flags),
     apps: apps.length === 0 ? apps : withSecretNames(apps, deployedAt(first.target)),
   };
   checkOwn(first, [...ownCode(own), ...settingsOf(own)]);
@@ -143,7 +148,7 @@ const mergeAll = async (searches: readonly Shards[], search: Search): Promise<re
 /** Null: no shard has shrunk the run that stands for the group now. */
 const shrunkIn = (shards: Shards, group: FailureGroup): ShrunkFailure | null => {
   for (const { state, shrunk } of shards) {
-    const place = state.groups.findIndex((one) => sameFailure(one, group) && one.smallest.seed === group.smallest.seed);
+    const place = state.groups.findIndex((one) => sameGroup(one, group) && one.smallest.seed === group.smallest.seed);
     const found = shrunk[place] ?? null;
     if (found !== null) return found;
   }

@@ -28,6 +28,7 @@ import { type SavedRun, saveRun } from '../../index.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { say, shown } from '../../node/io/language.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
+import { baseCode } from '../../node/runner/ownCode.ts';
 import { appFlags } from '../../node/runner/savedOwn.ts';
 import { type DeploymentFlags, choiceOf } from '../options/deploymentFlags.ts';
 import type { Search } from '../options/exploreOptions.ts';
@@ -59,13 +60,19 @@ const setupOf = (
 });
 
 /** What decides a search beside its setup. */
-const decisiveFlags = ({ planted, modules, property, own: { apps = [], binaries } }: Search): readonly string[] => [
+const decisiveFlags = ({
+  planted,
+  modules,
+  property,
+  own: { apps = [], binaries, base },
+}: Search): readonly string[] => [
   ...planted,
   ...modules,
   ...(property === null ? [] : [`property ${property}`]),
   // Digests keep the flag's earlier name.
   ...appFlags(apps).map((flag) => flag.replace(/^--mocks /, '--stand-ins ')),
   ...binaryFlags(binaries).map(({ flag, hash }) => `${flag} ${hash}`),
+  ...baseCode(base).map(({ hash }) => hash),
 ];
 
 /** Stored states have the hash of this list, so it may not change for the flags that exist. */
@@ -162,7 +169,7 @@ const resumed = async (
 
 const ofOtherSearch = (file: string, name: string): ConfigError =>
   new ConfigError(
-    said`--resume: ${file} was saved by a different search of ${name}: --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --binary, --chart, --as or the size has changed`,
+    said`--resume: ${file} was saved by a different search of ${name}: --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --binary, --against, --chart, --as or the size has changed`,
   );
 
 const checkSources = (before: SearchSources, now: SearchSources, file: string, name: string): void => {

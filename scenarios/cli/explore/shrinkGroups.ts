@@ -38,6 +38,7 @@ export const shrinkGroups = async (
     scenario: place,
     candidate: group.smallest,
     failure: classIn(group),
+    comparison: group.smallest.comparison,
     endsAtWall: budget.endsAtWall,
   }));
   progress.startShrinking(jobs.length);

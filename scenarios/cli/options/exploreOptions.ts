@@ -8,13 +8,14 @@ import { unknownName } from '../../../sim/text/nearest.ts';
 import { NO_ENGINE_BUGS } from '../../../sim/machine/serverProgram.ts';
 import { OBJECTIVES, type Objective } from '../../../sim/explore/objectives.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
+import type { AgainstFlags } from './againstFlags.ts';
 import type { AppFlags } from './appFlags.ts';
 import type { BinaryFlags } from './binaryFlags.ts';
 import type { RunWith } from '../../node/runner/runWith.ts';
 import { durationMsOf, type Shard, WORKERS_MAX, parseCount, parseSeed, parseShard } from './options.ts';
 
 /** Flags of `explore`, as commander hands them over. */
-export interface ExploreFlags extends AppFlags, BinaryFlags {
+export interface ExploreFlags extends AppFlags, BinaryFlags, AgainstFlags {
   readonly seed?: string;
   readonly seeds?: string;
   readonly workers?: string;

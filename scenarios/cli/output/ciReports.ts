@@ -5,7 +5,7 @@
  * Source: "Workflow commands for GitHub Actions" (escaping of messages and properties).
  */
 import builderOf, { type Builder, type TestCase } from 'junit-report-builder';
-import type { ExploreReport } from '../explore/exploreReport.ts';
+import type { ExploreReport, FailedRow } from '../explore/exploreReport.ts';
 
 /** The package's module is a builder itself; its types say that it had one as `default`. */
 const module = builderOf as unknown as Builder;
@@ -24,17 +24,24 @@ export const failWith = (testCase: TestCase, type: string, lines: readonly strin
 export const withOutput = (testCase: TestCase, lines: readonly string[]): TestCase =>
   testCase.standardOutput(junitBody(lines));
 
+const comparisonLines = (comparison: FailedRow['comparison']): readonly string[] =>
+  comparison === undefined ? [] : [`${comparison.result}: ${comparison.reason}`];
+
 /** The text of a JUnit file. A search that found nothing is one case that passed. */
 export const junitText = (results: readonly ExploreReport[]): string => {
   const builder = junitBuilder();
-  for (const { scenario, runs, failed, neverTrue = [] } of results) {
+  for (const { scenario, runs, failed, neverTrue = [], alreadyInBase = [] } of results) {
     const suite = builder.testSuite().name(scenario);
     const add = (name: string): TestCase => suite.testCase().className(scenario).name(name);
     for (const name of neverTrue) failWith(add(`sometimes: ${name}`), 'sometimes', [`never true in ${runs} runs`]);
-    if (failed.length + neverTrue.length === 0) add(`no failures in ${runs} runs`);
-    for (const { check, cause, detail, seed, replay, shrunk, entries } of failed) {
-      failWith(add(`${check}: ${cause}`), check, [
+    if (failed.length + neverTrue.length === 0)
+      add(`no ${alreadyInBase.length > 0 ? 'new ' : ''}failures in ${runs} runs`);
+    for (const { check, cause, detail } of alreadyInBase)
+      withOutput(add(`already in the base: ${check}: ${cause}`), [detail]).skipped();
+    for (const { check, cause, detail, seed, replay, shrunk, entries, comparison } of failed) {
+      failWith(add(`${comparison === undefined ? '' : `${comparison.result}: `}${check}: ${cause}`), check, [
         `seed ${seed}: ${detail}`,
+        ...comparisonLines(comparison),
         `plan with ${entries} steps${shrunk === null ? '' : ' (shrunk)'}`,
         `reproduce: ${replay}`,
       ]);
@@ -47,11 +54,15 @@ export const junitText = (results: readonly ExploreReport[]): string => {
 export const githubLines = (results: readonly ExploreReport[]): readonly string[] =>
   results.flatMap(({ scenario, runs: all, failed, neverTrue = [] }) => [
     ...neverTrue.map((name) => annotation('error', { title: `${scenario}: ${name}` }, `never true in ${all} runs`)),
-    ...failed.map(({ check, detail, seed, runs, replay }) =>
+    ...failed.map(({ check, detail, seed, runs, replay, comparison }) =>
       annotation(
         'error',
         { title: `${scenario}: ${check}` },
-        `seed ${seed}: ${detail} (${runs} ${runs === 1 ? 'run' : 'runs'})\nreproduce: ${replay}`,
+        [
+          `seed ${seed}: ${detail} (${runs} ${runs === 1 ? 'run' : 'runs'})`,
+          ...comparisonLines(comparison),
+          `reproduce: ${replay}`,
+        ].join('\n'),
       ),
     ),
   ]);

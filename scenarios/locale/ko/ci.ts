@@ -164,3 +164,36 @@ export const ciKorean: Readonly<Record<string, string>> = {
   'What the baseline recorded of the deployment is unchanged, but this release models more of it. Write a new baseline after you have read these results':
     '기준 보고서에 기록된 부분은 그대로이지만 이번 릴리스가 더 많은 부분을 모델링합니다. 다음 결과를 확인한 뒤 기준 보고서를 새로 작성하세요',
 };
+
+/** `explore --against`, in Korean. */
+export const againstKorean: Readonly<Record<string, string>> = {
+  'Rerun each failed run on this server binary, and accept the failures that it has too; give one for each --binary, with the same NAME= or VERSION=':
+    '실패한 실행을 이 서버 바이너리에서 다시 실행하고, 여기에도 있는 실패는 허용. --binary마다 같은 NAME= 또는 VERSION=으로 하나씩 지정',
+  'Load this module into the base, which does not load those of --binary-module (repeatable)':
+    '기준 빌드에 이 모듈 로드. 기준 빌드는 --binary-module의 모듈을 로드하지 않음 (반복 가능)',
+  'Fail only for what is new in a build': '빌드에 새로 생긴 문제만 실패로 처리',
+  '--against-module: requires --against': '--against-module: --against가 필요합니다',
+  '--against: requires --binary, the build to compare with this base':
+    '--against: 기준 빌드와 비교할 빌드를 --binary로 지정하세요',
+  '--against: cannot be used with --queue; use --shard to search on several machines':
+    '--against: --queue와 함께 쓸 수 없습니다. 여러 서버에서 탐색하려면 --shard를 쓰세요',
+  '--against: each --binary needs a base with the same name; specify {0}':
+    '--against: --binary마다 이름이 같은 기준 빌드가 필요합니다. 다음과 같이 지정하세요: {0}',
+  '--against: applies only to the reports of explore': '--against: explore의 보고서에만 쓸 수 있습니다',
+  'OK: no new failure in {0} of {1}.': '통과: {1}의 {0} 가운데 새로운 실패가 없습니다.',
+  'No new failure in {0} of {1}.': '{1}의 {0} 가운데 새로운 실패가 없습니다.',
+  'Already in the base (these do not fail the search)': '기준 빌드에도 있는 실패 (탐색 실패로 치지 않음)',
+  'already in the base: {0}': '기준 빌드에도 있음: {0}',
+  'new: {0}': '새로운 실패: {0}',
+  'not compared: {0}': '비교하지 못함: {0}',
+  'The base fails in this way in other runs, so this may be the same bug.':
+    '다른 실행에서는 기준 빌드도 이렇게 실패하므로 같은 버그일 수 있습니다.',
+  'the base cannot execute this run: {0}': '기준 빌드에서는 실행할 수 없습니다: {0}',
+  'the base does not fail in this way with any of {0} seeds':
+    '기준 빌드는 시드 {0}개 중 어느 것에서도 이렇게 실패하지 않습니다',
+  'the base has this failure too, but not another one of the same run: {0}':
+    '이 실패는 기준 빌드에도 있지만, 같은 실행의 다음 실패는 없습니다: {0}',
+  'the base has the first violation too, but fewer violations in all, so a later one may be new':
+    '첫 위반은 기준 빌드에도 있지만 전체 위반 수가 더 적으므로, 이후의 위반은 새로운 것일 수 있습니다',
+  'the run ended in an error before it was checked': '검사하기 전에 실행이 오류로 끝났습니다',
+};

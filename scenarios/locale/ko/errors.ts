@@ -96,8 +96,8 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '--module and --property are supported only for simulated runs':
     '--module과 --property는 시뮬레이션 실행에만 쓸 수 있습니다',
   '--resume: {0} was saved for {1}, not for {2}': '--resume: {0:은} {2:이} 아니라 {1}의 탐색입니다',
-  '--resume: {0} was saved by a different search of {1}: --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --binary, --chart, --as or the size has changed':
-    '--resume: {0:은} {1}의 다른 탐색입니다. --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --binary, --chart, --as, 데이터 크기 중 다른 것이 있습니다',
+  '--resume: {0} was saved by a different search of {1}: --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --binary, --against, --chart, --as or the size has changed':
+    '--resume: {0:은} {1}의 다른 탐색입니다. --seed, --shard, --machines, --objective, --no-mutate, --inject-bug, --module, --property, --app, --binary, --against, --chart, --as, 데이터 크기 중 다른 것이 있습니다',
   '--resume: {0} was saved by a different search of {1}: {2} has changed':
     '--resume: {0:은} {1}의 다른 탐색입니다. {2:이} 바뀌었습니다',
   'a shell variable that its files use': '파일에서 쓰는 셸 변수',

@@ -3,7 +3,7 @@ import { type PhraseTable, prefixed } from '../../../engine/core/message.ts';
 import { causeTable } from '../../../sim/text/causeWords.ts';
 import { causesKorean } from './causes.ts';
 import { checksKorean } from './checks.ts';
-import { ciKorean } from './ci.ts';
+import { againstKorean, ciKorean } from './ci.ts';
 import { claimsKorean } from './claims.ts';
 import { deploymentsKorean } from './deployments.ts';
 import { errorsKorean } from './errors.ts';
@@ -44,6 +44,7 @@ export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
   checksKorean,
   fixesKorean,
   ciKorean,
+  againstKorean,
   errorsKorean,
   runtimeKorean,
   deploymentsKorean,

@@ -192,7 +192,6 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   '{0}, and {1}': '{0}, {1}',
   '{0} simulated, {1}; {2} in {3} ({4}/s)': '가상 시간 {0}, {1}; {3}에 {2}(초당 {4}회)',
   '{0} simulated, {1}': '가상 시간 {0}, {1}',
-  'smallest case: {0}': '가장 작은 것: {0}',
   'not shrunk: {0}': '줄이지 않음: {0}',
   'shrunk from {0} to {1} in {2}': '단계 {0}개에서 {1:으로} 줄임({2})',
   'test: {0}': '테스트: {0}',

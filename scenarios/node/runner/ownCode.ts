@@ -27,12 +27,20 @@ const FILES_MAX = 1000;
 const RELATIVE = /\b(?:from|import|require)\s*\(?\s*(['"])(\.{1,2}\/[^'"\n]+)\1/g;
 const ENDINGS: readonly string[] = ['', '.ts', '.js', '.mjs', '.cjs', '.json', '/index.ts', '/index.js'];
 
-export const ownCode = ({ checks, workloads, property, apps = [], binaries }: OwnModules): readonly OwnCode[] => [
+export const ownCode = ({ checks, workloads, property, apps = [], binaries, base }: OwnModules): readonly OwnCode[] => [
   ...[...new Set([...checks, ...workloads])].map((address) => codeOf('--module', fileURLToPath(address))),
   ...(property === null ? [] : [codeOf('--property', fileURLToPath(property))]),
   ...apps.map(appCode),
   ...(binaries === undefined ? [] : binaryCode(binaries)),
+  ...baseCode(base),
 ];
+
+/** The flags that name the base. Their hashes differ from those of the same files as `--binary`. */
+export const baseCode = (base: Binaries | undefined): readonly OwnCode[] =>
+  (base === undefined ? [] : binaryCode(base)).map(({ flag, hash }) => ({
+    flag: flag.replace('--binary', '--against'),
+    hash: `${hash} base`,
+  }));
 
 /** A server's hash ends with the process or version that it runs. Its path may differ between machines. */
 const binaryCode = ({ servers, modules }: Binaries): readonly OwnCode[] =>
@@ -49,7 +57,7 @@ export const differentBinaries = (
   other: readonly OwnCode[],
 ): readonly [Said | string, Said | string] | null => {
   const binaries = (own: readonly OwnCode[]): readonly OwnCode[] =>
-    own.filter(({ flag }) => flag.startsWith('--binary'));
+    own.filter(({ flag }) => /^--(?:binary|against)/.test(flag));
   const key = (own: readonly OwnCode[]): string =>
     binaries(own)
       .map(({ hash }) => hash)

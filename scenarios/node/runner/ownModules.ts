@@ -24,6 +24,8 @@ export interface OwnModules {
   readonly apps?: readonly AppSpec[];
   /** Real servers that run in place of the engine. */
   readonly binaries?: Binaries;
+  /** The real servers on which a search reruns its failures. */
+  readonly base?: Binaries;
 }
 
 export const NOTHING_OWN: OwnModules = { checks: [], workloads: [], property: null };
@@ -32,6 +34,8 @@ export interface LoadedOwn {
   /** What takes part in a run. */
   readonly parts: OwnParts & Required<Pick<OwnParts, 'checks' | 'workloads'>>;
   readonly property: AnyProperty | null;
+  /** What replaces the real servers of `parts` in a run on the base. */
+  readonly base?: Pick<OwnParts, 'realServers'>;
 }
 
 /**
@@ -60,17 +64,26 @@ export const ownModules = async (files: readonly string[], propertyFile: string 
 };
 
 /** Rejects with a `ScenarioError` for a module that cannot be loaded, or lacks what it is named for. */
-export const loadOwn = async ({ checks, workloads, property, apps = [], binaries }: OwnModules): Promise<LoadedOwn> => {
+export const loadOwn = async ({
+  checks,
+  workloads,
+  property,
+  apps = [],
+  binaries,
+  base,
+}: OwnModules): Promise<LoadedOwn> => {
   const [found] = await loadEach<AnyProperty>(property === null ? [] : [property], 'property');
   const parts = {
     checks: await loadEach<CheckFactory>(checks, 'check'),
     workloads: [...(await loadEach<WorkloadFactory>(workloads, 'workload')), ...(await workloadsOf(apps))],
-    ...(binaries === undefined
-      ? {}
-      : { realServers: (await import('../binary/realServers.ts')).realServers(binaries) }),
+    ...(binaries === undefined ? {} : await serversOf(binaries)),
   };
-  return { parts, property: found ?? null };
+  return { parts, property: found ?? null, ...(base === undefined ? {} : { base: await serversOf(base) }) };
 };
+
+const serversOf = async (binaries: Binaries): Promise<Pick<OwnParts, 'realServers'>> => ({
+  realServers: (await import('../binary/realServers.ts')).realServers(binaries),
+});
 
 /** A run without applications does not pay for loading their runtime. */
 const workloadsOf = async (apps: readonly AppSpec[]): Promise<readonly WorkloadFactory[]> => {

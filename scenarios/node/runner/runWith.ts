@@ -3,7 +3,7 @@
  * and a property of the user's own. The same here and in every worker.
  */
 import type { RunReport } from '../../../sim/report.ts';
-import { runScenario, runUntilConverged } from '../../../sim/run/run.ts';
+import { type RunOptions, runScenario, runUntilConverged } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { TraceSink } from '../../../sim/trace/traceEvent.ts';
 import { judged } from './judged.ts';
@@ -18,7 +18,11 @@ export interface RunWith {
 
 export interface Runner {
   /** A run, judged by the property too. */
-  readonly run: (scenario: ResolvedScenario, seed: number) => Promise<RunReport>;
+  readonly run: (
+    scenario: ResolvedScenario,
+    seed: number,
+    logs?: Pick<RunOptions, 'onServerLine'>,
+  ) => Promise<RunReport>;
   /**
    * A run that ends once it has converged. Null on the engine, whose runs are cheap, and with custom code, which may
    * count what the rest of the run adds.
@@ -26,10 +30,12 @@ export interface Runner {
   readonly runEarly: ((scenario: ResolvedScenario, seed: number) => RunReport) | null;
   /** A run without the property. `sink` gets the trace. */
   readonly trace: (scenario: ResolvedScenario, seed: number, sink: TraceSink) => RunReport;
+  /** The same runs on the base of `--against`; null without one. */
+  readonly base: Runner | null;
 }
 
-export const runnerOf = ({ parts, property }: LoadedOwn, bugs: readonly string[]): Runner => ({
-  run: async (scenario, seed) => judged(property, runScenario(scenario, seed, { ...parts, bugs })),
+export const runnerOf = ({ parts, property, base }: LoadedOwn, bugs: readonly string[]): Runner => ({
+  run: async (scenario, seed, logs) => judged(property, runScenario(scenario, seed, { ...parts, ...logs, bugs })),
   runEarly:
     parts.realServers === undefined ||
     property !== null ||
@@ -37,6 +43,7 @@ export const runnerOf = ({ parts, property }: LoadedOwn, bugs: readonly string[]
       ? null
       : (scenario, seed) => runUntilConverged(scenario, seed, { ...parts, bugs }),
   trace: (scenario, seed, sink) => runScenario(scenario, seed, { ...parts, bugs, sink }),
+  base: base === undefined ? null : runnerOf({ parts: { ...parts, ...base }, property }, bugs),
 });
 
 /** Rejects with a `ScenarioError` where a module cannot be used. */

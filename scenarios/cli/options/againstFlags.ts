@@ -1,0 +1,47 @@
+/** `--against` and `--against-module`: the base with which a search compares its failures. */
+import { ConfigError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { type Binaries, readBinaries } from '../../node/binary/binaries.ts';
+import { testedBinaries } from '../../node/binary/selfTest.ts';
+import { worded } from '../../node/io/language.ts';
+import type { OwnModules } from '../../node/runner/ownModules.ts';
+import type { BinaryFlags } from './binaryFlags.ts';
+
+export interface AgainstFlags {
+  readonly against?: readonly string[];
+  readonly againstModule?: readonly string[];
+}
+
+/** The base is read like `--binary`, but its errors name its own flags. */
+const asBase = (read: () => Binaries): Binaries => {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof ConfigError ? new ConfigError(worded(error.said).replace(/^--binary/, '--against')) : error;
+  }
+};
+
+const usageOf = ({ servers }: Binaries): string =>
+  servers
+    .map(({ name }) => (name === '' ? '--against PATH' : `--against ${name}=PATH`))
+    .sort()
+    .join(' ');
+
+/**
+ * Empty without these flags. Throws `ConfigError` if the base cannot be used. It inherits no server or module from
+ * `--binary`, because a new bug in that file would then pass as a known one.
+ */
+export const baseOf = (flags: AgainstFlags & BinaryFlags & { readonly queue?: string }): Pick<OwnModules, 'base'> => {
+  const { against = [], againstModule = [], binary = [] } = flags;
+  if (against.length + againstModule.length === 0) return {};
+  if (against.length === 0) throw new ConfigError(said`--against-module: requires --against`);
+  if (binary.length === 0)
+    throw new ConfigError(said`--against: requires --binary, the build to compare with this base`);
+  if (flags.queue !== undefined)
+    throw new ConfigError(said`--against: cannot be used with --queue; use --shard to search on several machines`);
+  const expected = usageOf(readBinaries(binary, []));
+  const base = asBase(() => testedBinaries(against, againstModule));
+  if (usageOf(base) !== expected)
+    throw new ConfigError(said`--against: each --binary needs a base with the same name; specify ${expected}`);
+  return { base };
+};

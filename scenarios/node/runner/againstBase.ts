@@ -1,0 +1,70 @@
+/** The runs of `explore --against`: each that fails is compared with the base at once, by the same worker. */
+import {
+  type BaseComparison,
+  type LoggedRun,
+  compareWithBase,
+  crashesIn,
+} from '../../../sim/explore/baseComparison.ts';
+import { type Candidate, expandedOf, scenarioOf } from '../../../sim/explore/candidate.ts';
+import { type FailureClass, PLAN_CHECK, failureClasses, sameFailure } from '../../../sim/explore/failureClass.ts';
+import { type RunSummary, describeFailure, summaryOf } from '../../../sim/explore/runSummary.ts';
+import type { AsyncRun } from '../../../sim/explore/shrink.ts';
+import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { Runner } from './runWith.ts';
+
+const loggedRun = async ({ run }: Runner, scenario: ResolvedScenario, seed: number): Promise<LoggedRun> => {
+  const crashes = new Set<string>();
+  const report = await run(scenario, seed, {
+    onServerLine: (_, line) => crashesIn(line).forEach((crash) => crashes.add(crash)),
+  });
+  return { report, crashes: [...crashes] };
+};
+
+/** The summary of a run, whose `failures` are only those that fail the search. */
+export const comparedSummary = async (
+  runner: Runner,
+  base: Runner,
+  scenario: ResolvedScenario,
+  candidate: Candidate,
+): Promise<RunSummary> => {
+  const run = await loggedRun(runner, scenarioOf(scenario, candidate), candidate.seed);
+  const { detailPhrase: _phrase, ...summary } = summaryOf(scenario, candidate, run.report);
+  if (summary.failures.length === 0) return summary;
+  const expanded = expandedOf(scenario, candidate);
+  const left = await compareWithBase(run, summary.failures, (seed) => loggedRun(base, expanded, seed));
+  return {
+    ...summary,
+    ...left,
+    ...describeFailure(run.report, left.failures[0]),
+    alreadyInBase: summary.failures
+      .filter((failure) => !left.failures.includes(failure))
+      .map((failure) => ({ ...failure, ...describeFailure(run.report, failure) })),
+  };
+};
+
+/**
+ * Runs for shrinking. A smaller run counts as passed unless `failure` keeps its `result` against the base, so that a new
+ * failure never shrinks into a known one. It also counts as passed if the time is over before that is known.
+ */
+export const keepingResult = (
+  runner: Runner,
+  base: Runner,
+  failure: FailureClass,
+  result: BaseComparison['result'],
+  isOver: () => boolean,
+): AsyncRun => {
+  const isTarget = (one: FailureClass): boolean => sameFailure(one, failure);
+  let runs = 0;
+  return async (scenario, seed) => {
+    const run = await loggedRun(runner, scenario, seed);
+    const failures = failureClasses(run.report).filter((one) => one.check !== PLAN_CHECK || isTarget(one));
+    // The search has compared the first run.
+    if (runs++ === 0 || !failures.some(isTarget)) return run.report;
+    const left = await compareWithBase(run, failures, (other) =>
+      isOver() ? Promise.reject(new Error('the budget is spent')) : loggedRun(base, scenario, other),
+    );
+    return !isOver() && left.comparison?.result === result && left.failures.some(isTarget)
+      ? run.report
+      : { ...run.report, ok: true, failures: [], failurePhrases: [] };
+  };
+};

@@ -1,0 +1,154 @@
+/**
+ * Compares a failed run with reruns of its deployment, commands and plan on the base of `explore --against`.
+ *
+ * Always holds: a run passes only if its own reruns show every one of its failures. What other runs have found does not
+ * count, so the result depends on neither their order nor the number of workers and shards.
+ */
+import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
+import { said } from '../../engine/core/said.ts';
+import { passApplicationError } from '../app/applicationError.ts';
+import type { RunReport, VerdictReport } from '../report.ts';
+import { failuresOf } from '../run/failures.ts';
+import { EXCUSE_CHECK, SERVED_CHECK } from '../run/judge.ts';
+import { type Wording, inWords } from '../text/phrase.ts';
+import { type FailureClass, failureClasses, messageOf, sameFailure } from './failureClass.ts';
+
+/** The run's own seed and the following ones. Another binary has another timing, so one seed may miss a race. */
+const BASE_SEEDS = 6;
+
+/** Why a failure does not count as one that the base has too. */
+export interface BaseComparison {
+  readonly result: 'new' | 'not compared';
+  readonly reason: string;
+  /** `reason` in localisable form. */
+  readonly reasonPhrase: Wording;
+}
+
+export interface LoggedRun {
+  readonly report: RunReport;
+  /** The failed assertions, panics and fatal signals in the servers' logs. */
+  readonly crashes: readonly string[];
+}
+
+export interface ComparedFailures {
+  /** Those that fail the search, in the order in which they were given. */
+  readonly failures: readonly FailureClass[];
+  /** Absent if there are none. */
+  readonly comparison?: BaseComparison;
+}
+
+const CRASH_CHECK = 'no-crash';
+const CRASH = /(?<===> ).* is not true|Guru Meditation: .*|crashed by signal: \d+/;
+const UNSUPPORTED = /ERR (?:unknown (?:\w+ )?(?:(?:sub)?command|option)|unsupported|syntax error|wrong number of arg)/i;
+
+/** The crash that a line of a server's log reports, if any. */
+export const crashesIn = (line: string): readonly string[] => CRASH.exec(line) ?? [];
+
+export const comparisonOf = (result: BaseComparison['result'], reason: Wording): BaseComparison => ({
+  result,
+  reason: inWords(reason),
+  reasonPhrase: reason,
+});
+
+export const NOT_IN_BASE: BaseComparison = comparisonOf(
+  'new',
+  said`the base does not fail in this way with any of ${BASE_SEEDS} seeds`,
+);
+
+/** `failures`: those of `run`, at least one. `runBase` reruns its expanded scenario on the base. */
+export const compareWithBase = async (
+  run: LoggedRun,
+  failures: readonly FailureClass[],
+  runBase: (seed: number) => Promise<LoggedRun>,
+): Promise<ComparedFailures> => {
+  const notCompared = (why: Wording): ComparedFailures => ({
+    failures,
+    comparison: comparisonOf('not compared', said`the base cannot execute this run: ${why}`),
+  });
+  const reruns: LoggedRun[] = [];
+  let left: ComparedFailures = { failures };
+  while (left.failures.length > 0 && reruns.length < BASE_SEEDS) {
+    try {
+      const rerun = await runBase(run.report.seed + reruns.length);
+      const obstacle = obstacleIn(rerun.report, run.report);
+      if (obstacle !== null) return notCompared(obstacle);
+      reruns.push(rerun);
+    } catch (error) {
+      passApplicationError(error);
+      return notCompared(
+        error instanceof ConfigError || error instanceof ScenarioError ? error.said : messageOf(error),
+      );
+    }
+    left = unmatched(run, failures, reruns);
+  }
+  return left;
+};
+
+const violationOf = ({ verdicts }: RunReport, check: string): VerdictReport | undefined =>
+  verdicts.find(({ name, verdict, excuse }) => name === check && verdict === 'violated' && excuse === undefined);
+
+/** Why the base did not execute the run; null if it did. */
+const obstacleIn = (base: RunReport, own: RunReport): Wording | null => {
+  const unserved = violationOf(base, SERVED_CHECK);
+  if (unserved?.phrase?.code === 'service.unknownCommand') return unserved.phrase;
+  // If it fails the run on both binaries, neither has been tested.
+  if (unserved !== undefined && base.seed === own.seed && failedChecks(base).includes(SERVED_CHECK))
+    return unserved.phrase ?? unserved.detail;
+  const rejected = base.strikes.find(({ outcome }, index) => {
+    const step = own.strikes[index];
+    return UNSUPPORTED.test(outcome) && step !== undefined && step.resolved !== null && !UNSUPPORTED.test(step.outcome);
+  });
+  return rejected === undefined ? null : (rejected.phrase ?? rejected.outcome);
+};
+
+const failedChecks = (report: RunReport): readonly string[] =>
+  failuresOf(report).flatMap(({ kind, about }) => (kind === 'check' ? [about] : []));
+
+const unmatched = (
+  run: LoggedRun,
+  failures: readonly FailureClass[],
+  reruns: readonly LoggedRun[],
+): ComparedFailures => {
+  const inBase = reruns.flatMap(({ report }) => failureClasses(report));
+  const missing = failures.filter((failure) => !inBase.some((one) => sameFailure(one, failure)));
+  if (missing.length > 0) return { failures: missing, comparison: NOT_IN_BASE };
+  const failed = failedChecks(run.report);
+  // The class of a stall describes only one of the invariants that it violates.
+  for (const check of failed.includes(EXCUSE_CHECK) ? run.report.verdicts.map(({ name }) => name) : failed) {
+    const comparison = hiddenViolation(check, run, reruns);
+    const own = failures.filter((failure) => failure.check === check);
+    if (comparison !== null) return { failures: own.length > 0 ? own : failures, comparison };
+  }
+  return { failures: [] };
+};
+
+const countOf = (violation: VerdictReport | undefined): number =>
+  violation === undefined
+    ? 0
+    : 1 + Number(violation.phrase?.code === 'found.more' ? violation.phrase.values['count'] : 0);
+
+/** Line numbers and addresses differ between builds. */
+const withoutNumbers = (crash: string): string => crash.replace(/\b\d\w*/g, '*');
+
+/**
+ * A report describes only the first violation of an invariant. Later crashes are compared by the logs, and other later
+ * violations by their number.
+ */
+const hiddenViolation = (check: string, run: LoggedRun, reruns: readonly LoggedRun[]): BaseComparison | null => {
+  const violation = violationOf(run.report, check);
+  if (violation === undefined) return null;
+  const count = countOf(violation);
+  const countInBase = Math.max(...reruns.map(({ report }) => countOf(violationOf(report, check))));
+  const known = new Set(reruns.flatMap(({ crashes }) => crashes.map(withoutNumbers)));
+  const crashes = check === CRASH_CHECK && count > 1 ? run.crashes : [];
+  const other =
+    countInBase === 0 ? (violation.phrase ?? violation.detail) : crashes.find((one) => !known.has(withoutNumbers(one)));
+  if (other !== undefined)
+    return comparisonOf('new', said`the base has this failure too, but not another one of the same run: ${other}`);
+  return count > countInBase
+    ? comparisonOf(
+        'not compared',
+        said`the base has the first violation too, but fewer violations in all, so a later one may be new`,
+      )
+    : null;
+};
