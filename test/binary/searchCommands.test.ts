@@ -12,6 +12,7 @@ import { withBinaryVersions } from '../../scenarios/node/binary/binaryVersions.t
 import { serverCommandsOf } from '../../scenarios/node/binary/commands/serverCommands.ts';
 import { testedBinaries } from '../../scenarios/node/binary/selfTest.ts';
 import { fillWord } from '../../sim/client/work/placeholders.ts';
+import type { Reached } from '../../sim/explore/reach.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import type { ClientSpec, PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
@@ -59,7 +60,7 @@ const derived = (): void => {
 
     test('nine commands in ten change data in 200 seeds', { tags: 'nightly', timeout: 3_600_000 }, async () => {
       const flags = ['--binary', binary, '--seeds', '200', '--no-mutate', '--no-shrink', '--out', scratch()];
-      const { commands: reach } = await faultlineJson(['explore', 'persistence/random', ...flags]);
+      const reach = (await faultlineJson('explore', 'persistence/random', '--json', ...flags))['commands'] as Reached;
       expect(reach.reached.length).toBeGreaterThanOrEqual(9 * reach.missed.length);
     });
   });

@@ -6,6 +6,7 @@ import type { BaseComparison } from '../../../sim/explore/baseComparison.ts';
 import { type CampaignState, detailIn, tallyFrom } from '../../../sim/explore/campaignState.ts';
 import { candidateOf } from '../../../sim/explore/campaign.ts';
 import { expandedOf } from '../../../sim/explore/candidate.ts';
+import { type SearchReach, reachOf } from '../../../sim/explore/reach.ts';
 import { neverExercised } from '../../../sim/explore/coverage.ts';
 import { type Detail, type FailureClass, INTERNAL_CHECK, classIn } from '../../../sim/explore/failureClass.ts';
 import { type Distribution, distribution } from '../../../sim/explore/histogram.ts';
@@ -78,7 +79,7 @@ export type NotExercised =
   | { readonly kind: 'mark'; readonly name: string; readonly means: string }
   | { readonly kind: 'fault' | 'check' | 'sometimes'; readonly name: string };
 
-export interface ExploreReport {
+export interface ExploreReport extends SearchReach {
   /** The name of the scenario. */
   readonly scenario: string;
   /** The number of runs. */
@@ -167,6 +168,7 @@ export const exploreReport = async (explored: Explored, options: Search, outputs
       ? {}
       : { sometimes: Object.entries(state.coverage.sometimes).map(([name, runs]) => ({ name, runs })) }),
     ...(untested.length === 0 ? {} : { neverTrue: untested }),
+    ...reachOf(state.coverage, scenario),
     ...unmodelledOf([state.coverage]),
     excuses: state.excuses,
     lost: distribution(tallyFrom(state.tallies.lost)),

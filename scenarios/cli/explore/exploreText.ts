@@ -7,6 +7,7 @@ import { labelsOf, sameFailure } from '../../../sim/explore/failureClass.ts';
 import { tallyFrom } from '../../../sim/explore/campaignState.ts';
 import { histogram } from '../../../sim/explore/histogram.ts';
 import { OBJECTIVES, type Objective } from '../../../sim/explore/objectives.ts';
+import { reachText } from './reachText.ts';
 import { consequenceLines } from './consequenceText.ts';
 import { caveatLines } from '../output/caveatText.ts';
 import { excuseText } from '../output/excuseText.ts';
@@ -65,6 +66,7 @@ export const exploreText = (
     excuseText(style, report.excuses, verbose),
     interestingText(style, report),
     sometimesText(style, report),
+    reachText(style, report, verbose),
     notExercisedText(style, report.notExercised, verbose),
     ...unmodelledPhrases(report).map((message) => wrap(style, worded(message), 2)),
     pace === null

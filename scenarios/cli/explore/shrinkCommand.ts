@@ -153,7 +153,7 @@ const text = (
   const { check, cause } = labelsOf(result);
   const style = styleFor(process.stdout);
   const rows = scenario.plan.map((entry) => [
-    'atMs' in entry.when
+    'waitsFor' in entry.when ? `≥ ${seconds(entry.when.atMs)}, ${entry.when.waitsFor}` : 'atMs' in entry.when
       ? seconds(entry.when.atMs)
       : 'atMicros' in entry.when
         ? seconds(entry.when.atMicros / 1000)
