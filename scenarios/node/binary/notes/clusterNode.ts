@@ -16,6 +16,8 @@ import type { Rules } from '../../../../sim/events/logMessages.ts';
 /** The header of a message on the bus: where its fields are, and the type of a vote. */
 const BUS = { signature: 'RCmb', length: 4, type: 12, epoch: 20, sender: 40, size: 80, vote: 6 } as const;
 const SETS_SLOTS = /^(?:addslots|delslots|setslot|flushslots|reset|forget)/i;
+/** Valkey deletes such keys when it starts as a primary, and when it is promoted. */
+const DROPS_SLOT = /^I (?:have keys for|am importing keys from .* to) slot (\d+), .*Deleting keys in the slot/;
 
 interface Member {
   readonly id: Bytes;
@@ -56,6 +58,7 @@ export class ClusterNode {
   private readonly ordered: Map<number, string> = new Map();
   /** The ranges of each member, as `owners` has them. */
   private layout = '';
+  private readonly dropped: number[] = [];
   private epochs = '';
   private ownEpoch = 0;
   private currentEpoch = 0;
@@ -90,6 +93,13 @@ export class ClusterNode {
 
   private get self(): Member | undefined {
     return this.members.find(({ isSelf }) => isSelf);
+  }
+
+  /** `isLoaded`: whether the node has a position. Until then, deletions are kept for a later line. */
+  logged(message: string, isLoaded: boolean): void {
+    const slot = DROPS_SLOT.exec(message)?.[1];
+    if (slot !== undefined) this.dropped.push(Number(slot));
+    if (isLoaded && this.dropped.length > 0) this.onClaimed(new Set(this.dropped.splice(0)));
   }
 
   /** For a connection that may belong to the bus. */

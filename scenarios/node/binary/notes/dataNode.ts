@@ -101,6 +101,7 @@ export class DataNode implements Witness {
     if (role === 'C') return;
     if (role !== '') this.history.role = role === 'M' ? 'primary' : 'replica';
     applyRules(this.rules, message);
+    this.cluster?.logged(message, this.history.place !== null);
     // The line after it says only that loading failed.
     if (!(this.lastMessage.startsWith(WRONG_FORMAT) && message.startsWith('Failed trying to load')))
       this.lastMessage = message;
