@@ -3,6 +3,7 @@
  *
  * Always holds: rewording a message changes neither its `code` nor, if it is in `releasedWords.ts`, its `cause`.
  */
+import { kindOf, plainFinding } from '../verify/evidence/findings.ts';
 import { lossClass } from '../verify/ledger/lossExplanation.ts';
 import { type Phrase, type Wording, inWords } from '../text/phrase.ts';
 import type { LostWrite, RunReport } from '../report.ts';
@@ -25,6 +26,26 @@ export const CAUSE_LENGTH_MAX = 160;
 /** Saved runs hold no longer text. */
 const CODE_LENGTH_MAX = 400;
 const PLACES = /\{(\w+)\}/g;
+
+/** Begins the code of a finding about a key or an exit. Older files have another code for the same finding. */
+const KIND_PREFIX = 'kind:';
+
+/** Compares the codes if both were made by the same rules, and otherwise the released English. */
+export const sameCause = (left: Cause, right: Cause): boolean =>
+  left.code !== undefined && left.code.startsWith(KIND_PREFIX) === right.code?.startsWith(KIND_PREFIX)
+    ? left.code === right.code
+    : left.cause === right.cause;
+
+/** The cause of one finding of a violated invariant. */
+export const findingCauseOf = (finding: Wording, report: RunReport): Cause => {
+  const { cause, code = '' } = causeOf(finding, report);
+  const kind = kindOf(finding);
+  return causeWith(
+    cause,
+    kind === null ? code : KIND_PREFIX + kind,
+    withoutNames(inWords(plainFinding(finding)), report),
+  );
+};
 
 /** Omits the fields that say nothing. */
 export const causeWith = (cause: string, code: string, label: string): Cause => ({

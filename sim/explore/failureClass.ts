@@ -3,12 +3,23 @@
  *
  * Always holds: rewording a message changes no comparison, and no file name that is made of `check`.
  */
-import { type Failure, failuresOf } from '../run/failures.ts';
+import { type Failure, failuresOf, plainFailure } from '../run/failures.ts';
 import { FIGURES, type FigureName } from '../outcome/figures.ts';
 import { PROPERTY_CHECK } from '../run/property.ts';
-import type { Wording } from '../text/phrase.ts';
+import { type Wording, inWords } from '../text/phrase.ts';
+import { LEDGER_CHECK, followsFromViolation } from '../verify/evidence/failedVerdicts.ts';
+import { findingsIn } from '../verify/evidence/findings.ts';
 import type { LostWrite, RunReport, VerdictReport } from '../report.ts';
-import { CAUSE_LENGTH_MAX, type Cause, causeOf, causeWith, lossCauseOf, lossKeyOf } from './cause.ts';
+import {
+  CAUSE_LENGTH_MAX,
+  type Cause,
+  causeOf,
+  causeWith,
+  findingCauseOf,
+  lossCauseOf,
+  lossKeyOf,
+  sameCause,
+} from './cause.ts';
 import { RELEASED_FIGURES } from '../text/releasedWords.ts';
 
 /** A way in which a run fails, without the details that differ between runs. */
@@ -25,8 +36,7 @@ export interface FailureClass extends Cause {
  * `{ check, cause }` literal, compares `cause` instead.
  */
 export const sameFailure = (left: FailureClass, right: FailureClass): boolean =>
-  left.check === right.check &&
-  (left.code === undefined || right.code === undefined ? left.cause === right.cause : left.code === right.code);
+  left.check === right.check && sameCause(left, right);
 
 /** The class alone, without the other fields of the object. */
 export const classIn = ({ check, cause, code = '', label = cause }: FailureClass): FailureClass => ({
@@ -57,7 +67,6 @@ export const messageOf = (error: unknown): string =>
 
 /** The check's name for entries of the plan that did nothing. */
 export const PLAN_CHECK = 'plan';
-const LEDGER_CHECK = 'ledger-no-bugs';
 const LOSS_FIGURES: readonly FigureName[] = ['lost', 'waitedLost'];
 
 /**
@@ -69,15 +78,33 @@ export const failureClasses = (report: RunReport): readonly FailureClass[] => {
     const verdict = verdictOf(report, failure);
     const rank =
       verdict?.verdict === 'violated' && verdict.event !== undefined ? verdict.event : Number.MAX_SAFE_INTEGER;
-    return classesOf(report, failure).map((one) => ({ failure: one, order, rank, isPlan: one.check === PLAN_CHECK }));
+    return classesOf(report, failure).map((one) => ({
+      failure: one,
+      order,
+      rank,
+      isPlan: one.check === PLAN_CHECK,
+      follows: followsFromAnother(report, one),
+    }));
   });
   found.sort(
-    (left, right) => Number(left.isPlan) - Number(right.isPlan) || left.rank - right.rank || left.order - right.order,
+    (left, right) =>
+      Number(left.isPlan) - Number(right.isPlan) ||
+      Number(left.follows) - Number(right.follows) ||
+      left.rank - right.rank ||
+      left.order - right.order,
   );
   const distinct: FailureClass[] = [];
   for (const { failure } of found) if (!distinct.some((known) => sameFailure(known, failure))) distinct.push(failure);
   return distinct;
 };
+
+/**
+ * Whether this failure is only a consequence of another in the run, and so makes no group of its own.
+ * `failureClasses` lists it after its cause, because saved failures may name it.
+ */
+export const followsFromAnother = (report: RunReport, failure: FailureClass): boolean =>
+  failure.check === LEDGER_CHECK &&
+  unexplainedLosses(report).some((write) => followsFromViolation(report, write) && sameFailure(ofLoss(write), failure));
 
 /** A human-readable description of a failure, taken from the report. */
 export interface Detail {
@@ -86,13 +113,15 @@ export interface Detail {
   readonly detailPhrase?: Wording;
 }
 
-/** The report's own line for a failure of that class; null: it has none. */
-export const detailOf = (report: RunReport, { check }: FailureClass): Detail | null => {
-  const place = failuresOf(report).findIndex((failure) =>
-    classesOf(report, failure).some((one) => one.check === check),
-  );
-  const [detail, detailPhrase] = [report.failures[place], report.failurePhrases?.[place]];
-  return detail === undefined ? null : { detail, ...(detailPhrase === undefined ? {} : { detailPhrase }) };
+/** What happened in the failure of that class, or else in another of the same check; null if the run has neither. */
+export const detailOf = (report: RunReport, wanted: FailureClass): Detail | null => {
+  const all = failuresOf(report).flatMap((failure, index) => {
+    const lines = plainFailure(report.failurePhrases?.[index] ?? failure.text);
+    return classesOf(report, failure).map((one, place) => ({ one, line: lines[place] ?? lines[0] ?? failure.text }));
+  });
+  const found = all.find(({ one }) => sameFailure(one, wanted)) ?? all.find(({ one }) => one.check === wanted.check);
+  if (found === undefined) return null;
+  return { detail: inWords(found.line), ...(report.failurePhrases === undefined ? {} : { detailPhrase: found.line }) };
 };
 
 const verdictOf = ({ verdicts }: RunReport, { kind, about }: Failure): VerdictReport | undefined =>
@@ -117,15 +146,21 @@ const classesOf = (report: RunReport, failure: Failure): readonly FailureClass[]
 const ofVerdict = (report: RunReport, found: VerdictReport | undefined): readonly FailureClass[] => {
   if (found === undefined) return [];
   const { name: check, verdict, detail, phrase: message = detail } = found;
-  if (check === LEDGER_CHECK && report.ledger.bugs > 0) {
-    return byFrequency(report.ledger.lostWrites.filter(({ permitted }) => !permitted))
-      .sort(byKey)
-      .map(({ write }) => ({ check, ...within(lossCauseOf(write), (words) => `bug: ${words}`, 'bug') }));
-  }
-  const cause = causeOf(message, report);
-  if (verdict === 'violated') return [{ check, ...cause }];
-  return [{ check, ...within(cause, (words) => `${verdict}: ${words}`, verdict) }];
+  if (check === LEDGER_CHECK && report.ledger.bugs > 0) return unexplainedLosses(report).map(ofLoss);
+  if (verdict === 'violated') return findingsIn(message).map((one) => ({ check, ...findingCauseOf(one, report) }));
+  return [{ check, ...within(causeOf(message, report), (words) => `${verdict}: ${words}`, verdict) }];
 };
+
+/** The first write of each cause. */
+const unexplainedLosses = ({ ledger }: RunReport): readonly LostWrite[] =>
+  byFrequency(ledger.lostWrites.filter(({ permitted }) => !permitted))
+    .sort(byKey)
+    .map(({ write }) => write);
+
+const ofLoss = (write: LostWrite): FailureClass => ({
+  check: LEDGER_CHECK,
+  ...within(lossCauseOf(write), (words) => `bug: ${words}`, 'bug'),
+});
 
 const ofFigure = ({ ledger }: RunReport, { about, figure, isBelow }: Failure): FailureClass => {
   const check = figure === undefined ? about : checkOf(figure);

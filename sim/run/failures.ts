@@ -5,7 +5,10 @@
 import { RELEASED_FIGURES } from '../text/releasedWords.ts';
 import { FIGURES, type FigureName } from '../outcome/figures.ts';
 import { PROPERTY_CHECK } from './property.ts';
-import type { Phrase } from '../text/phrase.ts';
+import { type Phrase, type Wording, phrase } from '../text/phrase.ts';
+import { CHECKS } from '../verify/checkRows.ts';
+import { isConsequence } from '../verify/evidence/failedVerdicts.ts';
+import { findingsIn, partOf, plainFinding } from '../verify/evidence/findings.ts';
 import type { RunReport } from '../report.ts';
 
 export interface Failure {
@@ -38,6 +41,31 @@ export const failuresOf = (report: Failed): readonly Failure[] =>
           : ofPhrase(said, text)),
     };
   });
+
+/**
+ * A failure for people. A violated built-in invariant gives what happened, with one line for each finding. Any other
+ * failure stays as it is: the name of a custom invariant is what its author looks for.
+ */
+export const plainFailure = (failure: Wording): readonly Wording[] => {
+  if (typeof failure === 'string') return [failure];
+  const [check, detail, verdict] = [partOf(failure, 'check'), partOf(failure, 'detail'), partOf(failure, 'verdict')];
+  if (!CHECKS.some(({ name }) => name === check)) return [failure];
+  if (failure.code === 'failure.unserved') return [phrase('failure.unlessIntended', { check, detail })];
+  const isViolated =
+    failure.code === 'failure.violated' || (typeof verdict !== 'string' && verdict.code === 'verdict.violated');
+  if (!isViolated) return [failure];
+  // Programs still find the invariant and its verdict among the values.
+  return findingsIn(detail).map((finding) => {
+    const values = { ...failure.values, detail: finding, sentence: plainFinding(finding) };
+    return phrase('failure.plain', values);
+  });
+};
+
+/** The failures of a run for people, without those that only follow from another. */
+export const plainFailures = (report: Failed & Pick<RunReport, 'ledger'>): readonly Wording[] =>
+  failuresOf(report).flatMap(({ kind, about, text }, index) =>
+    kind === 'check' && isConsequence(report, about) ? [] : plainFailure(report.failurePhrases?.[index] ?? text),
+  );
 
 type Subject = Omit<Failure, 'text'>;
 

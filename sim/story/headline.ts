@@ -1,10 +1,13 @@
 /** The outcome of a run in whole sentences, the gravest harm first, each with the faults that explain it. */
 import { probesLostMs } from '../outcome/availability.ts';
+import { CHECKS } from '../verify/checkRows.ts';
+import { leadingViolation } from '../verify/evidence/failedVerdicts.ts';
+import { findingsIn, plainFinding } from '../verify/evidence/findings.ts';
 import { type RunOutcome, type SummaryLine, statement } from '../outcome/outcome.ts';
 import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { duration, extentPhrase, instant } from '../text/wording.ts';
-import { ASSERTIONS_CHECK } from '../verify/evidence/appsServed.ts';
+import { APPS_CHECK, ASSERTIONS_CHECK } from '../verify/evidence/appsServed.ts';
 import type { Course } from './course.ts';
 import type { HarmName, Harms } from './harms.ts';
 import { type Outage, failedMs, isEveryone, isPartlyStuck, partValues, workOf } from './outageSteps.ts';
@@ -22,12 +25,18 @@ interface Claim extends Pick<HeadLine, 'topic' | 'tone'> {
 
 /** More faults are counted. The events mark them. */
 const NAMED_MAX = 3;
+const CLAIMED_ELSEWHERE: readonly string[] = [ASSERTIONS_CHECK, APPS_CHECK, 'clients-served', 'service-restored'];
 
 export const headlineOf = (course: Course, outcome: RunOutcome, harms: Harms): readonly HeadLine[] => {
   const [data, service] = [dataClaims(course, outcome), serviceClaims(course, outcome, harms)];
-  const [violation, redundancy] = [violationClaims(harms), redundancyClaims(course, harms)];
+  const failure = failureClaims(course);
+  const [violation, redundancy] = [
+    failure.length > 0 && harms.anomalies.length === 0 ? [] : violationClaims(harms),
+    redundancyClaims(course, harms),
+  ];
   const isEndless = service[0]?.tone === 'bad';
   const claims = [
+    ...failure,
     ...(isEndless ? [...service, ...data, ...violation] : [...data, ...violation, ...service]),
     ...redundancy,
   ];
@@ -151,6 +160,16 @@ const outageClaim = (course: Course, { group, span, step }: Outage): Claim => {
     count: outages.length,
   });
   return { topic: 'downtime', tone: 'warning', claim };
+};
+
+/** What a built-in invariant has found, if that fails the run. Missing service and what clients saw have their own claims. */
+const failureClaims = ({ report }: Course): readonly Claim[] => {
+  const { name, phrase: found, evidence = [] } = leadingViolation(report) ?? {};
+  const isBuiltIn = CHECKS.some((row) => row.name === name);
+  if (found === undefined || !isBuiltIn || evidence.length > 0 || CLAIMED_ELSEWHERE.some((one) => one === name))
+    return [];
+  const [detail = found] = findingsIn(found).map(plainFinding);
+  return [{ topic: 'violation', tone: 'bad', claim: phrase('account.found', { detail }) }];
 };
 
 const violationClaims = ({ violated, anomalies }: Harms): readonly Claim[] => {

@@ -3,6 +3,7 @@
 export const EXCUSES = {
   'stall.none': 'no unavailability at the end',
   'stall.unproven': '{check}: {detail}, and nothing shows that this was unavoidable',
+  'stall.noRecovery': 'the deployment does not recover as it should: {detail}',
   'stall.excused': '{detail}; expected unavailability: {why}',
   'stall.nobodyReplaces': '{why}; there are no sentinels to replace it',
   'stall.follows': '{node} replicates from {primary}: {why}',
@@ -72,6 +73,8 @@ export const EXCUSES = {
     'a time to live is replicated as a duration, so the key expires later on a replica that gets it late',
   'defect.renameNotSynced':
     'the directory is not synced after a save, so a power loss can bring back the previous file',
+  'defect.nodesFileTorn':
+    'nodes.conf is overwritten in place, so after a full disk a node can reject it and never start again',
   'defect.openTransaction':
     'an AOF that is cut off inside a transaction stays inside it, so the next start discards all later writes',
   'defect.lostSlotKept':
@@ -116,6 +119,8 @@ export const FAILURES = {
   'failure.violated': '{check}: violated ({detail})',
   'failure.unserved':
     '{check}: violated ({detail}. If this is intended, set "{check}": "violated" in expects.verdicts)',
+  'failure.unlessIntended': '{detail}. If this is intended, set "{check}": "violated" in expects.verdicts',
+  'failure.plain': '{sentence}',
   'failure.fatesUnknown': '{detail}; so the {count,} acknowledged {count|write|writes} could not be verified',
   'failure.because': '{detail}: {why}',
   'failure.bound': '{what}: {value,}, expected {min,} to {max,}',

@@ -202,6 +202,7 @@ export const OUTCOME = {
   'account.outage': '{failed} for {time}',
   'account.outages': '{failed} for {time} in {count} outages',
   'account.endless': '{failed} from {since} to the end of the run',
+  'account.found': 'The run failed because {detail}',
   'account.violated': 'The invariant {check} was violated',
   'account.asserted': 'An assertion of the application failed',
   'account.stalled': '{work} of {app} made no progress',

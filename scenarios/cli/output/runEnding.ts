@@ -1,5 +1,6 @@
 /** The end of a run's report: its verdict, what it assumes, and the next commands. */
 import stringWidth from 'string-width';
+import { plainFailures } from '../../../sim/run/failures.ts';
 import { LATE_MS, covers } from '../../../sim/outcome/spans.ts';
 import type { RunOutcome } from '../../../sim/outcome/outcome.ts';
 import type { RunReport } from '../../../sim/report.ts';
@@ -118,7 +119,7 @@ export const limitsText = (style: Style, scenario: ResolvedScenario, report: Run
   const item = (text: string): string => indent(wrap(style, text, 2));
   return [
     ...(report.ok ? [] : [colours.red(say`NOT OK`)]),
-    ...report.failures.map((failure, index) => colours.red(item(worded(report.failurePhrases?.[index], failure)))),
+    ...plainFailures(report).map((failure) => colours.red(item(worded(failure)))),
     ...[
       ...summaryNotes(style, report, isBuiltIn),
       ...unservedNotes(report),

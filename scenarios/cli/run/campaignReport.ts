@@ -1,5 +1,6 @@
 /** What a campaign says: as text with distributions, and as the JSON document that others build on. */
 import { addExcuse } from '../../../sim/explore/campaign.ts';
+import { plainFailure } from '../../../sim/run/failures.ts';
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
 import { type Distribution, distribution, histogram, tallyOf } from '../../../sim/explore/histogram.ts';
 import { FIGURES, type FigureName } from '../../../sim/outcome/figures.ts';
@@ -293,7 +294,7 @@ export const campaignText = (
       .map((run) =>
         [
           colours.red(say`seed ${run.seed} failed`),
-          ...run.failures.map((failure, index) => indent(worded(run.failurePhrases?.[index], failure))),
+          ...(run.failurePhrases ?? run.failures).flatMap(plainFailure).map((failure) => indent(worded(failure))),
           indent(say`reproduce: ${replay(run.seed)}`),
         ].join('\n'),
       ),

@@ -3,6 +3,7 @@
  * expectation or invariant failed. Bad input throws before anything is written.
  */
 import { dirname } from 'node:path';
+import { plainFailures } from '../../../sim/run/failures.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { Tapes } from '../../../sim/app/tapeRecorder.ts';
@@ -218,7 +219,7 @@ export const runOnce = async (
       options.quiet
         ? [
             summary,
-            ...failures.map((failure, index) => worded(final.failurePhrases?.[index], failure)),
+            ...plainFailures(final).map((failure) => worded(failure)),
             ...(causes === null ? [] : causeLines(causes)),
             ...(ok ? [] : [say`reproduce: ${final.replay}`]),
           ].join('\n')

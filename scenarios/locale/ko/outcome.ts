@@ -257,6 +257,7 @@ export const outcomeKorean: Readonly<Record<keyof typeof OUTCOME, string>> = {
   'account.outage': '{time} 동안 {failed}',
   'account.outages': '중단 {count}번에 걸쳐 {time} 동안 {failed}',
   'account.endless': '{since}부터 실행이 끝날 때까지 {failed}',
+  'account.found': '실행이 실패했습니다({detail})',
   'account.violated': '불변 조건 {check:이} 위반됐습니다',
   'account.lock': '두 클라이언트가 같은 잠금을 잡았습니다',
   'account.degraded': '{nodes:이} 끝까지 다운됐거나 동기화되지 않았습니다',

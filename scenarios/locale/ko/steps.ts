@@ -441,6 +441,7 @@ export const stallsKorean: Readonly<Record<Extract<PhraseCode, `${'stall.' | 'de
   {
     'stall.none': '멈춘 곳 없음',
     'stall.unproven': '{check}: {detail}, 불가피했다는 근거가 없음',
+    'stall.noRecovery': '배포가 제대로 복구되지 않음: {detail}',
     'stall.excused': '{detail}, 예상된 중단: {why}',
     'stall.nobodyReplaces': '{why}, 센티널이 없어 아무도 교체하지 않음',
     'stall.follows': '{node:이} {primary:을} 따름: {why}',
@@ -500,6 +501,8 @@ export const stallsKorean: Readonly<Record<Extract<PhraseCode, `${'stall.' | 'de
     defect: '알려진 결함({issue}): {what}',
     'defect.relativeExpiry': 'TTL이 기간으로 복제되어, 늦게 받은 복제본에서는 키가 더 늦게 만료됨',
     'defect.renameNotSynced': '저장한 뒤 디렉터리를 동기화하지 않아, 정전 시 이전 파일로 돌아갈 수 있음',
+    'defect.nodesFileTorn':
+      'nodes.conf를 제자리에서 덮어쓰므로, 디스크가 가득 찬 뒤 노드가 이 파일을 거부하고 다시 시작하지 못할 수 있음',
     'defect.openTransaction': '트랜잭션 도중에 잘린 AOF가 그대로 남아, 다음 시작에서 이후의 쓰기가 모두 버려짐',
     'defect.lostSlotKept': '프라이머리는 잃은 슬롯의 키를 지우지만 복제본과 AOF에는 남음',
     'defect.entriesRead': 'XREADGROUP이 그룹의 entries-read 카운터를 복제하지 않음',

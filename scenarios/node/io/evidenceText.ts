@@ -2,7 +2,7 @@
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import type { RunReport, ViolationReport } from '../../../sim/report.ts';
 import { phrase } from '../../../sim/text/phrase.ts';
-import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
+import { leadingViolation } from '../../../sim/verify/evidence/failedVerdicts.ts';
 import { lossEvidence } from '../../../sim/verify/evidence/lossEvidence.ts';
 import { paragraphs } from './accountText.ts';
 import { say, worded } from './language.ts';
@@ -25,7 +25,7 @@ export const evidenceText = (style: Style, report: RunReport, verbose: boolean):
   const further = verbose ? report.verdicts.filter(({ event }) => event !== undefined) : [];
   const [lost] = verbose && report.outcome !== undefined ? report.ledger.lostWrites : [];
   return paragraphs([
-    ...[...new Set([...failedVerdicts(report).slice(0, 1), ...further])].map(({ name, violation }) =>
+    ...[...new Set([leadingViolation(report) ?? [], further].flat())].map(({ name, violation }) =>
       violation === undefined ? '' : section(style, say`What ${name} compared`, violation),
     ),
     lost === undefined ? '' : section(style, say`The first lost write`, lossEvidence(lost)),

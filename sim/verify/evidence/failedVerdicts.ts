@@ -1,5 +1,7 @@
 /** The violations that make a run fail. */
-import type { RunReport, VerdictReport } from '../../report.ts';
+import type { LostWrite, RunReport, VerdictReport } from '../../report.ts';
+
+export const LEDGER_CHECK = 'ledger-no-bugs';
 
 /** Those with an event come first, in its order, since later ones often follow from it. */
 export const failedVerdicts = ({
@@ -12,3 +14,20 @@ export const failedVerdicts = ({
     .filter(({ name, verdict }) => verdict === 'violated' && failed.has(name))
     .sort((left, right) => rankOf(left) - rankOf(right));
 };
+
+type Judged = Pick<RunReport, 'verdicts' | 'failurePhrases' | 'ledger'>;
+
+/** Whether the loss counts as a bug only because of another violation that fails the run. */
+export const followsFromViolation = (report: Judged, { phrase: cause }: LostWrite): boolean =>
+  cause?.code.startsWith('doubt.') === true &&
+  failedVerdicts(report).some(({ name }) => name === cause.values['check']);
+
+/** Whether everything that this check has found follows from another violation that fails the run. */
+export const isConsequence = (report: Judged, check: string): boolean =>
+  check === LEDGER_CHECK &&
+  report.ledger.bugs > 0 &&
+  report.ledger.lostWrites.every((write) => write.permitted || followsFromViolation(report, write));
+
+/** The violation that a report leads with; undefined if none fails the run. */
+export const leadingViolation = (report: Judged): VerdictReport | undefined =>
+  failedVerdicts(report).find(({ name }) => !isConsequence(report, name));

@@ -7,6 +7,7 @@
  */
 import type { SimProcess, Software } from '../../machine/simProcess.ts';
 import { type Phrase, inWords, phrase, type PhraseCode, type Wording, allOf } from '../../text/phrase.ts';
+import { compareReleases } from '../views/releases.ts';
 
 /** A known defect of the server's version that the run has met, and that did not fail it. */
 export interface ExcusedDefect {
@@ -36,6 +37,7 @@ export type DefectName = PhraseCode extends infer Code ? (Code extends `defect.$
 const DEFECTS: Readonly<Record<DefectName, Defect>> = {
   relativeExpiry: { issue: 'redis#8474', fixedIn: { redis: ['7.0.0'], valkey: [FORK] } },
   renameNotSynced: { issue: 'redis#10737', fixedIn: { redis: ['7.0.3'], valkey: [FORK] } },
+  nodesFileTorn: { issue: 'redis#10924', fixedIn: { redis: ['7.2.0'], valkey: [FORK] } },
   lostSlotKept: { issue: 'redis#11084', fixedIn: { redis: ['7.2.0'], valkey: [FORK] } },
   entriesRead: { issue: 'redis#12898', fixedIn: { redis: ['7.4.0'], valkey: ['8.0.0'] } },
   migrationForgotten: { issue: 'valkey#445', fixedIn: { redis: [], valkey: ['8.0.0'] } },
@@ -51,20 +53,11 @@ const DEFECTS: Readonly<Record<DefectName, Defect>> = {
 const urlOf = (issue: string): string =>
   `https://github.com/${issue.replace('redis#', 'redis/redis/pull/').replace('valkey#', 'valkey-io/valkey/pull/')}`;
 
-const partsOf = (number: string): readonly number[] => number.split('.').map(Number);
-
-/** Compares the first `count` parts of two version numbers. */
-const compare = (left: string, right: string, count: number): number =>
-  partsOf(left)
-    .slice(0, count)
-    .map((part, index) => part - (partsOf(right)[index] ?? 0))
-    .find((difference) => difference !== 0) ?? 0;
-
 /** Whether this release has the defect. */
 export const hasDefect = (name: DefectName, { product, number }: Software): boolean => {
   const fixes = DEFECTS[name].fixedIn[product];
-  const fix = fixes.find((one) => compare(number, one, 2) <= 0) ?? fixes.at(-1);
-  return fix === undefined || compare(number, fix, 3) < 0;
+  const fix = fixes.find((one) => compareReleases(number, one, 2) <= 0) ?? fixes.at(-1);
+  return fix === undefined || compareReleases(number, fix, 3) < 0;
 };
 
 /** What the defect does, with its issue. */

@@ -8,7 +8,9 @@
 import { commandText } from '../../schema/commandWords.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
+import { type Check, type FinalState, resultOf } from '../check.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
+import type { ExcusableResult } from '../evidence/defectViolations.ts';
 import { clusterExcuse } from './clusterExcuse.ts';
 import { LISTS_CHECK, MEMBERS_CHECK } from '../checkRows.ts';
 import { whyNotInStep } from '../invariants/convergence.ts';
@@ -50,13 +52,15 @@ const STALLS: readonly string[] = [
   ...BY_TIMERS,
 ];
 
-export interface NamedResult extends CheckResult {
+export interface NamedResult extends ExcusableResult {
   readonly name: string;
   readonly isSafety: Check['isSafety'];
   /** Why a violation is forgiven: for a stall the proof that it was unavoidable. */
   readonly excuse?: Wording;
   /** Of a campaign's runs one is enough in which it holds. */
   readonly isSometimes?: true;
+  /** The servers that this check has shown to fail at every start, and why. Stalls that follow are not further failures. */
+  readonly failingStarts?: ReadonlyMap<SimProcess, Phrase>;
 }
 
 /**
@@ -64,18 +68,27 @@ export interface NamedResult extends CheckResult {
  * exercised`; otherwise its check stays `violated`.
  */
 export const withExcuses = (
-  results: readonly NamedResult[],
-  world: StalledWorld,
+  found: readonly NamedResult[],
+  given: StalledWorld,
   state: FinalState,
   isAsked: boolean,
 ): readonly NamedResult[] => {
+  const failing = new Map(found.flatMap(({ failingStarts = [] }) => [...failingStarts]));
+  const world: StalledWorld = {
+    ...given,
+    deadForGood: (process) => given.deadForGood(process) ?? failing.get(process) ?? null,
+  };
+  const results = found.map((result) => withKnownDefect(result, world));
   const stalls = results.filter(({ name, verdict }) => verdict === 'violated' && STALLS.includes(name));
   const proofs = new Map(
     stalls.map(
       (stall) =>
         [
           stall,
-          excuse(stall.name, world, state) ?? clockExcuse(stall, world, state) ?? operatorExcuse(stall, world, state),
+          excuse(stall.name, world, state) ??
+            restartExcuse(stall, world, state) ??
+            clockExcuse(stall, world, state) ??
+            operatorExcuse(stall, world, state),
         ] as const,
     ),
   );
@@ -100,6 +113,14 @@ export const withExcuses = (
   return [...shown, { name: 'stall-is-excusable', isSafety: false, comparisons: stalls.length, ...result }];
 };
 
+/** The violations with the symptom of a known defect count, unless it is excused on every server that shows them. */
+const withKnownDefect = ({ known, ...result }: NamedResult, { defects }: StalledWorld): NamedResult => {
+  if (known === undefined) return result;
+  const { defect, servers, unexcused } = known;
+  const isExcused = servers.every((one) => defects.wouldExcuse(defect, one)) && defects.excuses(defect, ...servers);
+  return isExcused ? result : { ...result, ...unexcused };
+};
+
 const excuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
   sizeExcuse(check, world, state) ??
   versionExcuse(check, world, state) ??
@@ -109,6 +130,18 @@ const excuse = (check: string, world: StalledWorld, state: FinalState): Wording 
   slowSaveExcuse(check, world, state) ??
   excuseByRoles(check, world, state) ??
   pauseExcuse(check, world, state);
+
+/** A run can end while a server that fails at every start is trying again. That server counts as down. */
+const restartExcuse = (stall: NamedResult, world: StalledWorld, state: FinalState): Wording | null => {
+  if (stall.name !== 'convergence' && stall.phrase?.code !== 'primary.notFollowed') return null;
+  const whyDown = ({ isAlive, process }: NodeView): Phrase | null => (isAlive ? world.deadForGood(process) : null);
+  const reasons = state.views.flatMap((view) => whyDown(view) ?? []);
+  if (reasons.length === 0 || state.serving.primaries.length === 0) return null;
+  const views = state.views.filter((view) => whyDown(view) === null);
+  if (views.every((view) => whyNotInStep(state.serving, view) === null)) return allOf(reasons);
+  const ofOthers = excuse(stall.name, world, { ...state, views });
+  return ofOthers === null ? null : allOf([...reasons, ofOthers]);
+};
 
 /** All was well in the end, but not in time. */
 const isLate = (stall: NamedResult): boolean => stall.phrase?.code.endsWith('.late') === true;

@@ -14,9 +14,12 @@ export const versionOf = ({ topology }: Pick<StalledWorld, 'topology'>, { name, 
 /** Null: some node is behind for another reason. */
 export const versionExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (check !== 'convergence' && check !== 'one-writable-primary' && check !== SYNCS_CHECK) return null;
-  const reasons = state.views
-    .filter((view) => whyNotInStep(state.serving, view) !== null)
-    .map((view) => newerSnapshots(world, view));
+  // While nothing serves, no node is in step, but only replicas without a link still synchronise.
+  const isBehind = (view: NodeView): boolean =>
+    check === SYNCS_CHECK && state.serving.primaries.length === 0
+      ? view.role === 'replica' && view.sync !== 'connected'
+      : whyNotInStep(state.serving, view) !== null;
+  const reasons = state.views.filter(isBehind).map((view) => newerSnapshots(world, view));
   return reasons.length === 0 || reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
 };
 

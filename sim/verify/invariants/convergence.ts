@@ -10,6 +10,7 @@ import type { Serving } from '../views/serving.ts';
 const disagreement = (serving: NodeView, view: NodeView): Phrase | null => {
   if (view === serving || !view.isAlive) return null;
   const node = view.name;
+  if (view.role === null) return phrase('primary.starting', { node });
   if (view.role !== 'replica') return phrase('primary.ofItsOwn', { node });
   if (view.sync !== 'connected') return phrase('primary.notConnected', { node });
   if (view.id !== serving.id) return phrase('primary.otherHistory', { node });

@@ -8,7 +8,8 @@
  */
 import { type Bytes, type CauseId, type EpochNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
+import type { Check, Observation } from '../check.ts';
+import { DefectViolations, type ExcusableResult, ifSaveUndone } from '../evidence/defectViolations.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import { observe } from '../evidence/observations.ts';
 
@@ -38,7 +39,7 @@ export class EpochsNeverGoBack implements Check {
   private readonly epochs: Map<SentinelView, Epochs> = new Map();
   /** The last epochs that each sentinel has reported, by `sentinel name`. */
   private readonly reported: Map<string, Observation> = new Map();
-  private readonly violations: Violations = new Violations();
+  private readonly violations: DefectViolations = new DefectViolations('renameNotSynced');
   private compared = 0;
 
   sentinelNote(view: SentinelView, note: Note, cause: CauseId): void {
@@ -56,6 +57,7 @@ export class EpochsNeverGoBack implements Check {
 
   private entered(view: SentinelView, known: Epochs, note: EpochNote, cause: CauseId): void {
     const config = known.config.get(note.name) ?? 0;
+    const undone = ifSaveUndone(view.process, this.reported.get(`${view.name} ${note.name}`)?.at ?? Infinity);
     const observations = this.observeChange(view, note, cause);
     this.compared++;
     if (note.current < known.current) {
@@ -63,6 +65,7 @@ export class EpochsNeverGoBack implements Check {
         phrase('election.epochBack', { node: view.name, before: known.current, after: note.current }),
         cause,
         observations,
+        undone,
       );
     }
     if (note.config < config) {
@@ -70,7 +73,15 @@ export class EpochsNeverGoBack implements Check {
         phrase('election.configBack', { node: view.name, before: config, after: note.config, name: note.name }),
         cause,
         observations,
+        undone,
       );
+    }
+    // A sentinel whose last save was undone continues from the older file.
+    if (undone !== null) {
+      known.current = known.saved = known.savedBefore = note.current;
+      known.config.set(note.name, note.config);
+      known.savedConfig.set(note.name, note.config);
+      return;
     }
     if (note.current > known.current) {
       known.savedBefore = known.saved;
@@ -119,7 +130,7 @@ export class EpochsNeverGoBack implements Check {
     return known;
   }
 
-  finish(): CheckResult {
+  finish(): ExcusableResult {
     return this.violations.result(this.compared, phrase('compared.epochs'));
   }
 }

@@ -5,7 +5,8 @@
  */
 import { type Bytes, type CauseId, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
+import type { Check, Observation } from '../check.ts';
+import { DefectViolations, type ExcusableResult, ifSaveUndone } from '../evidence/defectViolations.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
 import { observeVote, shortId } from '../evidence/observations.ts';
 
@@ -20,7 +21,7 @@ export class OneVotePerEpoch implements Check {
   private readonly votes: Map<SentinelView, Map<Bytes, Map<number, Vote>>> = new Map();
   /** Which configuration file of the sentinel they are in. */
   private readonly files: Map<SentinelView, number> = new Map();
-  private readonly violations: Violations = new Violations();
+  private readonly violations: DefectViolations = new DefectViolations('renameNotSynced');
   private compared = 0;
 
   sentinelNote(view: SentinelView, note: Note, cause: CauseId): void {
@@ -49,11 +50,12 @@ export class OneVotePerEpoch implements Check {
         }),
         cause,
         [before.seen, seen],
+        ifSaveUndone(view.process, before.seen.at),
       );
     }
   }
 
-  finish(): CheckResult {
+  finish(): ExcusableResult {
     return this.violations.result(this.compared, phrase('compared.votes'));
   }
 }

@@ -5,16 +5,18 @@
  *   loads-own-files   a server starts with the files that it wrote
  *
  * Not judged: what the platform ends, DEBUG commands that crash a server, the documented reactions to a failing disk or
- * to an error in the replication stream, and files that a fault, a start script or another version has touched.
+ * to an error in the replication stream, and files that a fault, a start script or a newer version has touched.
  */
 import { commandText } from '../../schema/commandWords.ts';
 import { type CauseId, MICROS_PER_MS } from '../../../engine/core/units.ts';
-import { type ProcessEnd, type SimProcess, TERMINATED } from '../../machine/simProcess.ts';
+import { type ProcessEnd, type SimProcess, type Software, TERMINATED } from '../../machine/simProcess.ts';
 import type { StrikeReport } from '../../report.ts';
 import type { ExpandedScenario } from '../../scenario.ts';
-import { phrase } from '../../text/phrase.ts';
+import { type Phrase, phrase } from '../../text/phrase.ts';
 import { directiveOf } from '../../topology/topology.ts';
-import { type Observation, Violations } from '../check.ts';
+import type { Observation } from '../check.ts';
+import { DefectViolations, SeparateViolations } from '../evidence/defectViolations.ts';
+import { isSameOrNewer } from '../views/releases.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
 
 const CRASH_CHECK = 'no-crash';
@@ -31,27 +33,46 @@ const DATA_REJECTED =
 /** Only a power loss cuts off a file that is not the last, and the server refuses that by design. */
 const CUT_OFF = /^Fatal error: the truncated file is not the last/;
 const TAIL_REJECTED = /^Unexpected end of file reading the append only file/;
-const CONFIG_REJECTED = /^(?:>>> |Unrecoverable error: corrupted cluster config file)/;
+const CONFIG_REJECTED = /^>>> /;
+const NODES_REJECTED = /^Unrecoverable error: corrupted cluster config file/;
+const MANIFEST_REJECTED = /FATAL AOF MANIFEST/;
+const REJECTIONS: readonly RegExp[] = [DATA_REJECTED, CUT_OFF, TAIL_REJECTED, CONFIG_REJECTED, NODES_REJECTED];
+/** A frame of a stack trace that names its function. */
+const FRAME = /\((\w+)[\w.]*\+0x[0-9a-f]+\)/;
+/** A start that takes twice as long as the one that failed, and this much more, is not repeating it. */
+const START_SLACK_MS = 1000;
 
 interface Exit {
   readonly process: SimProcess;
+  readonly software: Software | null;
   readonly atMs: number;
+  /** Which start of the process ended, and how long it had run. */
+  readonly start: number;
+  readonly ranMs: number;
   readonly event: CauseId;
   /** The line of its log that says why. */
   readonly reason: string;
+  /** What later lines add: the function that got a signal, or what is wrong with a rejected line. */
+  detail: string | null;
   readonly isHang: boolean;
 }
 
 /** What a process has logged since its start. */
 interface Life {
+  /** The version that a step has changed it to. */
+  readonly version: SimProcess['version'];
   isReady: boolean;
   last: string;
-  hasCrashed: boolean;
+  /** The crash of the latest crash report. A server outlives the crash of its child. */
+  crash: Exit | null;
   rejection: string | null;
+  rejectionDetail: string | null;
 }
 
 export class ServerExits {
   private readonly lives: Map<SimProcess, Life> = new Map();
+  /** What each process ran as when it last became ready, and so what wrote its files. */
+  private readonly writers: Map<SimProcess, Pick<SimProcess, 'version' | 'software'>> = new Map();
   private readonly crashes: Exit[] = [];
   private readonly rejections: Exit[] = [];
   private starts = 0;
@@ -59,69 +80,97 @@ export class ServerExits {
 
   logged(process: SimProcess, message: string): void {
     const life = this.lifeOf(process);
+    const previous = life.last;
     // The engine finishes its turn before it exits.
     if (!DOCUMENTED.test(life.last)) life.last = message;
+    if (message.includes('BUG REPORT START')) life.crash = null;
     const [, ...reasons] = CRASH.exec(message) ?? [];
     const reason = reasons.find((one) => one !== undefined);
-    if (reason !== undefined && !life.hasCrashed) {
-      life.hasCrashed = true;
-      this.crashes.push(exitOf(process, reason));
+    if (reason !== undefined && life.crash === null) {
+      life.crash = exitOf(process, reason);
+      this.crashes.push(life.crash);
     }
+    if (previous === 'EIP:' && life.crash?.reason.startsWith('crashed by signal') === true)
+      life.crash.detail ??= FRAME.exec(message)?.[1] ?? null;
     if (life.isReady) return;
     life.isReady = READY.test(message);
-    if ([DATA_REJECTED, CUT_OFF, TAIL_REJECTED, CONFIG_REJECTED].some((pattern) => pattern.test(message)))
-      life.rejection ??= message;
+    if (life.isReady) this.writers.set(process, { version: life.version, software: process.software });
+    if (CONFIG_REJECTED.test(previous) && message !== '') life.rejectionDetail ??= message;
+    if (REJECTIONS.some((pattern) => pattern.test(message))) life.rejection ??= message;
   }
 
   ended(process: SimProcess, end: ProcessEnd): void {
     const life = this.lives.get(process);
     this.lives.delete(process);
-    if (life === undefined || end.kind !== 'exit' || end.why !== undefined || life.hasCrashed) return;
+    if (life === undefined || end.kind !== 'exit' || end.why !== undefined || life.crash !== null) return;
+    const { isReady, rejection, rejectionDetail } = life;
     if (end.status > SIGNALLED && end.status !== TERMINATED) this.crashes.push(exitOf(process, life.last));
-    // An upgraded server may find what another version wrote.
-    else if (
-      end.status !== 0 &&
-      !life.isReady &&
-      life.rejection !== null &&
-      process.starts > 1 &&
-      process.version === null
-    )
-      this.rejections.push(exitOf(process, life.rejection));
+    else if (end.status !== 0 && !isReady && rejection !== null && this.mustRead(process, life))
+      this.rejections.push({ ...exitOf(process, rejection), detail: rejectionDetail });
   }
 
   results(scenario: ExpandedScenario, strikes: readonly StrikeReport[], hasApps: boolean): readonly NamedResult[] {
-    const [crashed, rejected] = [new Violations(), new Violations()];
+    const crashed = new SeparateViolations();
+    const rejected = new DefectViolations('nodesFileTorn', () => new SeparateViolations());
+    const [crashing, rejecting] = [new Map<SimProcess, Phrase>(), new Map<SimProcess, Phrase>()];
     const before = ({ process, atMs }: Exit): readonly StrikeReport[] =>
       strikes.filter(
         ({ targets = [], atMs: stepMs }) =>
           (stepMs ?? Infinity) <= atMs && (targets.includes(process.name) || targets.includes(process.machine.name)),
       );
-    const valuesOf = ({ process, atMs, reason }: Exit): { node: string; at: number; reason: string } => ({
-      node: process.name,
-      at: Math.floor(atMs) / 1000,
-      reason,
-    });
     for (const exit of this.crashes.filter((one) => !isExplained(one, before(one), hasApps))) {
-      const { node, at, reason } = valuesOf(exit);
-      crashed.add(
-        exit.isHang ? phrase('exit.hung', { node, at }) : phrase('exit.crashed', { node, at, reason }),
-        exit.event,
-        [observeExit(exit)],
+      crashed.add(crashPhrase(exit), exit.event, [observeExit(exit)]);
+      const isRepeated = this.crashes.some(
+        ({ process, start }) => process === exit.process && start === exit.start - 1,
       );
+      if (isRepeated && this.isStillDown(exit)) crashing.set(exit.process, crashPhrase(exit));
     }
-    for (const exit of this.rejections)
-      if (!isTouched(exit, before(exit), scenario))
-        rejected.add(phrase('exit.rejected', valuesOf(exit)), exit.event, [observeExit(exit)]);
+    for (const exit of this.rejections) {
+      const { process, software, reason } = exit;
+      const steps = before(exit);
+      const isOwn = !isTouched(exit, steps, scenario);
+      const isTorn = NODES_REJECTED.test(reason) && steps.some(({ entry }) => entry.do === 'fullDisk');
+      const finding = rejectionPhrase(exit);
+      if (isOwn)
+        rejected.add(finding, exit.event, [observeExit(exit)], isTorn ? { name: process.name, software } : null);
+      if ((isOwn || process.machine.disk.isDamaged) && this.isStillDown(exit)) rejecting.set(process, finding);
+    }
     return [
-      { name: CRASH_CHECK, isSafety: true, ...crashed.result(this.starts, phrase('compared.starts')) },
-      { name: FILES_CHECK, isSafety: true, ...rejected.result(this.restarts, phrase('compared.restarts')) },
+      {
+        name: CRASH_CHECK,
+        isSafety: true,
+        failingStarts: crashing,
+        ...crashed.result(this.starts, phrase('compared.starts')),
+      },
+      {
+        name: FILES_CHECK,
+        isSafety: true,
+        failingStarts: rejecting,
+        ...rejected.result(this.restarts, phrase('compared.restarts')),
+      },
     ];
+  }
+
+  /** A release must read its own files, and the data of older releases. It need not know their directives. */
+  private mustRead(process: SimProcess, { version, rejection }: Life): boolean {
+    const writer = this.writers.get(process);
+    if (version === null || version === writer?.version) return process.starts > 1;
+    const [now, then] = [process.software, writer?.software ?? null];
+    return now !== null && then !== null && isSameOrNewer(now, then) && !CONFIG_REJECTED.test(rejection ?? '');
+  }
+
+  /** Whether the process has been down since this exit, or is only in its next attempt to start. */
+  private isStillDown({ process, start, ranMs }: Exit): boolean {
+    if (process.state === 'dead') return process.starts === start;
+    const isStarting = process.starts === start + 1 && this.lives.get(process)?.isReady !== true;
+    return isStarting && ranMsOf(process) <= 2 * ranMs + START_SLACK_MS;
   }
 
   private lifeOf(process: SimProcess): Life {
     const known = this.lives.get(process);
     if (known !== undefined) return known;
-    const life = { isReady: false, last: '', hasCrashed: false, rejection: null };
+    const { version } = process;
+    const life = { version, isReady: false, last: '', crash: null, rejection: null, rejectionDetail: null };
     this.lives.set(process, life);
     this.starts++;
     if (process.starts > 1) this.restarts++;
@@ -129,13 +178,44 @@ export class ServerExits {
   }
 }
 
+const ranMsOf = ({ kernel, startedAt }: SimProcess): number => (kernel.now - startedAt) / MICROS_PER_MS;
+
 const exitOf = (process: SimProcess, reason: string): Exit => ({
   process,
+  software: process.software,
   atMs: process.kernel.now / MICROS_PER_MS,
+  start: process.starts,
+  ranMs: ranMsOf(process),
   event: process.kernel.lastId,
   reason,
+  detail: null,
   isHang: process.hungStart === process.starts,
 });
+
+const nodeAndTime = ({ process, atMs }: Exit): { readonly node: string; readonly at: number } => ({
+  node: process.name,
+  at: Math.floor(atMs) / 1000,
+});
+
+const crashPhrase = (exit: Exit): Phrase => {
+  const { isHang, reason: line, detail: name } = exit;
+  const reason = name === null ? line : phrase('exit.inFunction', { line, name });
+  return isHang ? phrase('exit.hung', nodeAndTime(exit)) : phrase('exit.crashed', { ...nodeAndTime(exit), reason });
+};
+
+const fileOf = (line: string): Phrase => {
+  if (CONFIG_REJECTED.test(line)) return phrase('exit.configFile');
+  if (NODES_REJECTED.test(line)) return phrase('exit.nodesFile');
+  if (MANIFEST_REJECTED.test(line)) return phrase('exit.manifest');
+  return phrase(/AOF|append|truncated file|RDB (?:preamble|base)/.test(line) ? 'exit.aof' : 'exit.snapshot');
+};
+
+const rejectionPhrase = (exit: Exit): Phrase => {
+  const { reason: line, detail: why } = exit;
+  const values = { file: fileOf(line), line };
+  const reason = why === null ? phrase('exit.rejects', values) : phrase('exit.rejectsBecause', { ...values, why });
+  return phrase('exit.rejected', { ...nodeAndTime(exit), reason });
+};
 
 const observeExit = ({ process: { name: node }, atMs, reason }: Exit): Observation => ({
   at: atMs * MICROS_PER_MS,
@@ -163,5 +243,6 @@ const isTouched = (
   if (spec.entrypoint?.script !== undefined || process.revision !== null) return true;
   if (CUT_OFF.test(reason)) return process.machine.powerLosses.length > 0;
   if (TAIL_REJECTED.test(reason)) return directiveOf(spec, 'aof-load-truncated')?.[0] === 'no' || had('command');
+  if (NODES_REJECTED.test(reason)) return spec.entrypoint !== undefined;
   return CONFIG_REJECTED.test(reason) && (spec.entrypoint !== undefined || had('fullDisk'));
 };

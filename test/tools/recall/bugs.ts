@@ -8,7 +8,7 @@ export interface Bug {
   readonly family: Family;
   readonly affected: string;
   readonly fixed: string;
-  /** Matches a failure of the run. Absent if the bug has an excuse: the run must then report that excuse. */
+  /** Matches the sentence of a failure. Absent if the bug has an excuse: the run must then report that excuse. */
   readonly symptom?: RegExp;
   /** Matches the shrunk scenario as JSON. */
   readonly trigger?: RegExp;
@@ -17,8 +17,8 @@ export interface Bug {
 }
 
 const VALKEY = 'valkey-9.0.3';
-const STALL = /^stall-is-excusable/;
-const CRASH = /^no-crash/;
+const STALL = /^the deployment does not recover/;
+const CRASH = /^\S+ (?:crashed|hung) at /;
 
 const bug = (
   issue: string,
@@ -38,31 +38,32 @@ const bug = (
 
 export const BUGS: readonly Bug[] = [
   bug('redis#10798', 'cluster', '7.0.0', '7.0.4', 'A takeover after a restart gets no new epoch.', {
-    symptom: /^(?:one-owner-per-slot-and-epoch|stall-is-excusable)/,
+    symptom: /owned it in that epoch|^the deployment does not recover/,
     trigger: /TAKEOVER/,
   }),
   bug('valkey#2178', 'cluster', '7.2.11', VALKEY, 'A replica that missed an epoch is denied every vote.'),
   bug('valkey#782', 'cluster', '7.2.11', VALKEY, 'A replica wins again with old votes.'),
   bug('redis#11263', 'cluster', '7.0.4', '7.0.10', 'A node follows itself after crossed takeovers, and crashes.', {
-    symptom: /^no-crash.*myself/,
+    symptom: /^\S+ crashed at .*myself/,
   }),
   bug('valkey#965', 'cluster', '7.2.4', VALKEY, 'A replica keeps connecting to the old address of its primary.'),
   bug('redis#11176', 'cluster', '7.0.0', '7.0.10', 'An expired key in a migrating slot crashes the source.', {
-    symptom: /^no-crash.*also_propagate/,
+    symptom: /^\S+ crashed at .*also_propagate/,
     trigger: /moveSlots/,
   }),
   bug('redis#11084', 'cluster', '7.0.12', '7.2.0', 'Replicas keep the keys of a lost slot.'),
   bug('redis#12344', 'cluster', '7.0.12', '7.2.0', 'A moved slot reverts to its source.', {
-    symptom: /^(?:slot-epochs-never-go-back|newest-claim-stays|no-key-lost)|slot-maps-agree/,
+    symptom:
+      /as the owner of slot \d+(?: with epoch|, but)|slot \d+ (?:has no owner|belongs to)|which it (?:does not own|should have)/,
     trigger: /moveSlots/,
   }),
   bug('valkey#445', 'cluster', '7.2.11', VALKEY, 'A failover interrupts a slot migration.'),
   bug('redis#13311', 'cluster', '7.2.4', '7.4.0', 'A blocked stream reader is redirected, and the server crashes.', {
-    symptom: /^no-crash.*c->duration == 0/,
+    symptom: /^\S+ crashed at .*c->duration == 0/,
     trigger: /BLOCK/,
   }),
   bug('redis#9448', 'replication', '6.2.5', '6.2.6', 'A paused replica counts writes that it has not applied.', {
-    symptom: /^(?:model-agrees|replica-data-matches|ledger-no-bugs)/,
+    symptom: /reports a history|the ledger expects|(?:which|and|differs from) its primary|lost without explanation/,
     trigger: /PAUSE/,
   }),
   bug('redis#12898', 'replication', '7.2.4', '7.4.0', 'The read counter of a consumer group is not replicated.'),
@@ -76,20 +77,21 @@ export const BUGS: readonly Bug[] = [
     trigger: /wrongName|silentNames/,
   }),
   bug('redis#11775', 'sentinel', '7.0.12', '7.2.0', 'A sentinel rejects the configuration that it has rewritten.', {
-    symptom: /^loads-own-files/,
+    symptom: /does not start: it rejects/,
     trigger: /known-slave/,
   }),
   bug('redis#10197', 'sentinel', '6.2.6', '7.0.0', 'Sentinels in containers split the vote again and again.', {
-    symptom: /^stall-is-excusable[^(]*\((?:recovers-in-time|service-restored)/,
+    symptom:
+      /^the deployment does not recover[^:]*: (?:writes were accepted again|writes still fail|clients cannot find|no node serves)/,
     trigger: /"isContainer":true/,
   }),
   bug('redis#11004', 'persistence', '7.0.0', '7.0.10', 'The old AOF is not synced when a rewrite starts.', {
-    symptom: /^(?:ledger-no-bugs|everysec-window)/,
+    symptom: /lost without explanation|the allowed window is/,
     trigger: /"power"/,
     stillIn: 'redis-7.0.4',
   }),
   bug('redis#10737', 'persistence', '7.0.0', '7.0.4', 'A power loss undoes the rename of a manifest or snapshot.'),
   bug('redis#11973', 'persistence', '7.0.10', '7.0.11', 'Writes before an idle period are never synced.', {
-    symptom: /^everysec-window/,
+    symptom: /the allowed window is/,
   }),
 ];

@@ -1,0 +1,69 @@
+/** The violations of an invariant, some of which have the proven symptom of one known defect. */
+import type { CauseId } from '../../../engine/index.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
+import type { Phrase, Wording } from '../../text/phrase.ts';
+import { type CheckResult, type Observation, Violations } from '../check.ts';
+import { severalFindings } from './findings.ts';
+import type { DefectName } from '../excuses/defects.ts';
+
+type Server = Pick<SimProcess, 'name' | 'software'>;
+
+/** A result that leaves out the violations of a known defect. `withExcuses` decides whether it applies. */
+export interface ExcusableResult extends CheckResult {
+  readonly known?: {
+    readonly defect: DefectName;
+    readonly servers: readonly Server[];
+    readonly unexcused: CheckResult;
+  };
+}
+
+/** Violations whose result names each kind of finding. */
+export class SeparateViolations extends Violations {
+  private readonly findings: Phrase[] = [];
+
+  override add(finding: Phrase, event: CauseId, observations: readonly Observation[]): void {
+    super.add(finding, event, observations);
+    this.findings.push(finding);
+  }
+
+  override result(comparisons: number, what: Wording): CheckResult {
+    const result = super.result(comparisons, what);
+    return this.findings.length === 0 ? result : { ...result, ...severalFindings(this.findings, comparisons) };
+  }
+}
+
+export class DefectViolations {
+  private readonly defect: DefectName;
+  private readonly all: Violations;
+  private readonly others: Violations;
+  private readonly servers: Server[] = [];
+
+  constructor(defect: DefectName, create: () => Violations = () => new Violations()) {
+    this.defect = defect;
+    this.all = create();
+    this.others = create();
+  }
+
+  /** `suspect` is the server that shows the symptom of the defect, or null if this violation does not have it. */
+  add(finding: Phrase, event: CauseId, observations: readonly Observation[], suspect: Server | null): void {
+    this.all.add(finding, event, observations);
+    if (suspect !== null) this.servers.push({ name: suspect.name, software: suspect.software });
+    else this.others.add(finding, event, observations);
+  }
+
+  result(comparisons: number, what: Wording): ExcusableResult {
+    const { defect, servers } = this;
+    const unexcused = this.all.result(comparisons, what);
+    return servers.length === 0
+      ? unexcused
+      : { ...this.others.result(comparisons, what), known: { defect, servers, unexcused } };
+  }
+}
+
+/** The server, if it has lost power since that time and a power loss has undone a rename of its files. Otherwise null. */
+export const ifSaveUndone = (process: SimProcess, sinceMicros: number): SimProcess | null =>
+  process.startedAt > sinceMicros &&
+  process.directory.hasLostRename &&
+  process.machine.powerLosses.some((at) => at >= sinceMicros)
+    ? process
+    : null;

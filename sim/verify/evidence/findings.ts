@@ -1,0 +1,103 @@
+/** What a violated invariant has found: its separate findings, and what identifies each across runs and builds. */
+import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
+import { type CheckResult, resultOf } from '../check.ts';
+
+/** A result names at most this many kinds of findings. */
+const KINDS_MAX = 16;
+const DIRECTIVE = /^>>> '((?:sentinel )?[^\s']*)/;
+const ASSERTION = /^(\S+):\d+ (.* is not true)$/;
+
+/** A value of a phrase, as a message. */
+export const partOf = ({ values }: Phrase, name: string): Wording => {
+  const value = values[name] ?? '';
+  return typeof value === 'number' ? String(value) : value;
+};
+
+/** The findings that `severalFindings` has joined. Any other message is one finding. */
+export const findingsIn = (message: Wording): readonly Wording[] =>
+  typeof message !== 'string' && message.code === 'found.several'
+    ? [...findingsIn(partOf(message, 'first')), partOf(message, 'second')]
+    : [message];
+
+/**
+ * The constant part of a server's log line. An assertion keeps its file and expression, but not its line number, which
+ * changes between builds. Other lines lose what they quote, their numbers and the advice to run a repair tool.
+ */
+const patternOf = (line: string): string => {
+  if (ASSERTION.test(line)) return line.replace(ASSERTION, '$1 $2');
+  if (line.startsWith('crashed by signal')) return line;
+  return line
+    .replace(/: make a backup.*/, '')
+    .replace(/(?<!\w)(?:'[^']*'|"[^"]*"?)|[\w.+-]*\d[\w.+-]*/g, '')
+    .replace(/[\s.]+/g, ' ')
+    .trim();
+};
+
+/**
+ * Identifies a finding about a key or about a server's exit, whatever its nodes, key names and data. The `type` of a
+ * key counts if the finding has one. Returns null for other findings.
+ */
+export const kindOf = (finding: Wording): string | null => {
+  if (typeof finding === 'string') return null;
+  const { code, values } = finding;
+  const by = (name: string): string => {
+    const part = partOf(finding, name);
+    return `${code}(${typeof part === 'string' ? patternOf(part) : kindOf(part)})`;
+  };
+  switch (code) {
+    case 'found.more':
+    case 'both':
+      return kindOf(partOf(finding, 'first'));
+    case 'stall.unproven':
+      return kindOf(partOf(finding, 'detail'));
+    case 'exit.crashed':
+    case 'exit.rejected':
+      return by('reason');
+    case 'exit.inFunction':
+      return `${by('line')} ${String(values['name'])}`;
+    case 'exit.rejects':
+      return by('line');
+    case 'exit.rejectsBecause':
+      return `${by('why')} ${DIRECTIVE.exec(String(values['line']))?.[1] ?? ''}`;
+    default:
+      return 'key' in values ? `${code}(${String(values['type'] ?? '')})` : null;
+  }
+};
+
+/** The codes of a finding's first statement, and the types that it names. */
+const shapeOf = (finding: Wording): string => {
+  if (typeof finding === 'string') return finding;
+  if (finding.code === 'both') return shapeOf(partOf(finding, 'first'));
+  const parts = Object.entries(finding.values).filter(([name, value]) => name === 'type' || typeof value === 'object');
+  return `${finding.code}(${parts.map(([name]) => shapeOf(partOf(finding, name))).join()})`;
+};
+
+/** A violation that names the first finding of each kind, so that one bug does not hide another. */
+export const severalFindings = (findings: readonly Wording[], comparisons: number): CheckResult => {
+  const kinds = new Map<string, { readonly first: Wording; readonly count: number }>();
+  for (const finding of findings) {
+    const kind = kindOf(finding) ?? shapeOf(finding);
+    const known = kinds.get(kind);
+    kinds.set(kind, known === undefined ? { first: finding, count: 0 } : { ...known, count: known.count + 1 });
+  }
+  const detail = [...kinds.values()]
+    .slice(0, KINDS_MAX)
+    .map((one) => (one.count === 0 ? one.first : phrase('found.more', one)))
+    .reduce((first, second) => phrase('found.several', { first, second }));
+  return resultOf('violated', detail, comparisons);
+};
+
+/** A finding for people: without the names of invariants, and without a count of a server's attempts to start. */
+export const plainFinding = (finding: Wording): Wording => {
+  if (typeof finding === 'string') return finding;
+  const first = partOf(finding, 'first');
+  if (finding.code === 'found.more' && typeof first !== 'string' && first.code === 'exit.rejected') return first;
+  const stalls = stallsIn(finding);
+  return stalls.length === 0 ? finding : phrase('stall.noRecovery', { detail: allOf(stalls) });
+};
+
+const stallsIn = (message: Wording): readonly Wording[] => {
+  if (typeof message === 'string') return [];
+  if (message.code === 'both') return ['first', 'second'].flatMap((name) => stallsIn(partOf(message, name)));
+  return message.code === 'stall.unproven' ? [partOf(message, 'detail')] : [];
+};
