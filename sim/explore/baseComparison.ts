@@ -24,12 +24,6 @@ export interface BaseComparison {
   readonly reasonPhrase: Wording;
 }
 
-export interface LoggedRun {
-  readonly report: RunReport;
-  /** The failed assertions, panics and fatal signals in the servers' logs. */
-  readonly crashes: readonly string[];
-}
-
 export interface ComparedFailures {
   /** Those that fail the search, in the order in which they were given. */
   readonly failures: readonly FailureClass[];
@@ -37,12 +31,9 @@ export interface ComparedFailures {
   readonly comparison?: BaseComparison;
 }
 
-const CRASH_CHECK = 'no-crash';
-const CRASH = /(?<===> ).* is not true|Guru Meditation: .*|crashed by signal: \d+/;
+/** These report each kind of violation as a failure of its own. Other invariants describe only their first. */
+const REPORT_EACH_KIND: readonly string[] = ['no-crash', 'loads-own-files'];
 const UNSUPPORTED = /ERR (?:unknown (?:\w+ )?(?:(?:sub)?command|option)|unsupported|syntax error|wrong number of arg)/i;
-
-/** The crash that a line of a server's log reports, if any. */
-export const crashesIn = (line: string): readonly string[] => CRASH.exec(line) ?? [];
 
 export const comparisonOf = (result: BaseComparison['result'], reason: Wording): BaseComparison => ({
   result,
@@ -57,20 +48,20 @@ export const NOT_IN_BASE: BaseComparison = comparisonOf(
 
 /** `failures`: those of `run`, at least one. `runBase` reruns its expanded scenario on the base. */
 export const compareWithBase = async (
-  run: LoggedRun,
+  run: RunReport,
   failures: readonly FailureClass[],
-  runBase: (seed: number) => Promise<LoggedRun>,
+  runBase: (seed: number) => Promise<RunReport>,
 ): Promise<ComparedFailures> => {
   const notCompared = (why: Wording): ComparedFailures => ({
     failures,
     comparison: comparisonOf('not compared', said`the base cannot execute this run: ${why}`),
   });
-  const reruns: LoggedRun[] = [];
+  const reruns: RunReport[] = [];
   let left: ComparedFailures = { failures };
   while (left.failures.length > 0 && reruns.length < BASE_SEEDS) {
     try {
-      const rerun = await runBase(run.report.seed + reruns.length);
-      const obstacle = obstacleIn(rerun.report, run.report);
+      const rerun = await runBase(run.seed + reruns.length);
+      const obstacle = obstacleIn(rerun, run);
       if (obstacle !== null) return notCompared(obstacle);
       reruns.push(rerun);
     } catch (error) {
@@ -105,16 +96,16 @@ const failedChecks = (report: RunReport): readonly string[] =>
   failuresOf(report).flatMap(({ kind, about }) => (kind === 'check' ? [about] : []));
 
 const unmatched = (
-  run: LoggedRun,
+  run: RunReport,
   failures: readonly FailureClass[],
-  reruns: readonly LoggedRun[],
+  reruns: readonly RunReport[],
 ): ComparedFailures => {
-  const inBase = reruns.flatMap(({ report }) => failureClasses(report));
+  const inBase = reruns.flatMap((report) => failureClasses(report));
   const missing = failures.filter((failure) => !inBase.some((one) => sameFailure(one, failure)));
   if (missing.length > 0) return { failures: missing, comparison: NOT_IN_BASE };
-  const failed = failedChecks(run.report);
+  const failed = failedChecks(run);
   // The class of a stall describes only one of the invariants that it violates.
-  for (const check of failed.includes(EXCUSE_CHECK) ? run.report.verdicts.map(({ name }) => name) : failed) {
+  for (const check of failed.includes(EXCUSE_CHECK) ? run.verdicts.map(({ name }) => name) : failed) {
     const comparison = hiddenViolation(check, run, reruns);
     const own = failures.filter((failure) => failure.check === check);
     if (comparison !== null) return { failures: own.length > 0 ? own : failures, comparison };
@@ -127,23 +118,14 @@ const countOf = (violation: VerdictReport | undefined): number =>
     ? 0
     : 1 + Number(violation.phrase?.code === 'found.more' ? violation.phrase.values['count'] : 0);
 
-/** Line numbers and addresses differ between builds. */
-const withoutNumbers = (crash: string): string => crash.replace(/\b\d\w*/g, '*');
-
-/**
- * A report describes only the first violation of an invariant. Later crashes are compared by the logs, and other later
- * violations by their number.
- */
-const hiddenViolation = (check: string, run: LoggedRun, reruns: readonly LoggedRun[]): BaseComparison | null => {
-  const violation = violationOf(run.report, check);
-  if (violation === undefined) return null;
+/** Compares the violations that no failure describes. Those after an invariant's first are known only by their number. */
+const hiddenViolation = (check: string, run: RunReport, reruns: readonly RunReport[]): BaseComparison | null => {
+  const violation = violationOf(run, check);
+  if (violation === undefined || REPORT_EACH_KIND.includes(check)) return null;
   const count = countOf(violation);
-  const countInBase = Math.max(...reruns.map(({ report }) => countOf(violationOf(report, check))));
-  const known = new Set(reruns.flatMap(({ crashes }) => crashes.map(withoutNumbers)));
-  const crashes = check === CRASH_CHECK && count > 1 ? run.crashes : [];
-  const other =
-    countInBase === 0 ? (violation.phrase ?? violation.detail) : crashes.find((one) => !known.has(withoutNumbers(one)));
-  if (other !== undefined)
+  const countInBase = Math.max(...reruns.map((report) => countOf(violationOf(report, check))));
+  const other = violation.phrase ?? violation.detail;
+  if (countInBase === 0)
     return comparisonOf('new', said`the base has this failure too, but not another one of the same run: ${other}`);
   return count > countInBase
     ? comparisonOf(

@@ -89,8 +89,7 @@ const releases = (): void => {
       const modules = ['--binary-module', BASE_MODULE, '--against-module', BASE_MODULE];
       const { failed, alreadyInBase = [] } = await search(written(scenario), ...flags, '--against', fixed, ...modules);
       expect(failed).toMatchObject([{ check, comparison: { result: 'new' } }]);
-      expect([...alreadyInBase, ...failed][0]?.detail).toContain("'old' is not true");
-      if (check === 'no-crash') expect(JSON.stringify(failed)).toContain('also_propagate');
+      expect(alreadyInBase[0]?.detail).toContain("'old' is not true");
     });
   });
 
@@ -138,11 +137,14 @@ const results = (): void => {
 
   test.each([
     ['BUG.OLD', []],
-    ['BUG.NEW', failing('new', /'new' is not true/)],
-    ['BUG.CHANGED', failing('new', /'new' is not true/)],
-    ['BUG.ABORT', failing('not compared', /fewer violations/)],
-  ])('the crash of %s is compared, although a known crash comes first', async (command, failed) => {
-    expect((await search(sending(['BUG.OLD', command]), ...ONE, ...BOTH)).failed).toMatchObject(failed);
+    ['BUG.NEW', [/'new' is not true/]],
+    ['BUG.CHANGED', [/'new' is not true/]],
+    ['BUG.ABORT', [/crashed at 3/]],
+  ])('the crash of %s is compared, although a known crash comes first', async (command, details) => {
+    expect(await search(sending(['BUG.OLD', command]), ...ONE, ...BOTH)).toMatchObject({
+      failed: details.map((detail) => ({ detail: expect.stringMatching(detail), comparison: { result: 'new' } })),
+      alreadyInBase: [{ detail: expect.stringContaining("'old' is not true") }],
+    });
   });
 
   test('a generated plan is compared even if its run cannot end early', async () => {

@@ -1,24 +1,11 @@
 /** The runs of `explore --against`: each that fails is compared with the base at once, by the same worker. */
-import {
-  type BaseComparison,
-  type LoggedRun,
-  compareWithBase,
-  crashesIn,
-} from '../../../sim/explore/baseComparison.ts';
+import { type BaseComparison, compareWithBase } from '../../../sim/explore/baseComparison.ts';
 import { type Candidate, expandedOf, scenarioOf } from '../../../sim/explore/candidate.ts';
 import { type FailureClass, PLAN_CHECK, failureClasses, sameFailure } from '../../../sim/explore/failureClass.ts';
 import { type RunSummary, describeFailure, summaryOf } from '../../../sim/explore/runSummary.ts';
 import type { AsyncRun } from '../../../sim/explore/shrink.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { Runner } from './runWith.ts';
-
-const loggedRun = async ({ run }: Runner, scenario: ResolvedScenario, seed: number): Promise<LoggedRun> => {
-  const crashes = new Set<string>();
-  const report = await run(scenario, seed, {
-    onServerLine: (_, line) => crashesIn(line).forEach((crash) => crashes.add(crash)),
-  });
-  return { report, crashes: [...crashes] };
-};
 
 /** The summary of a run, whose `failures` are only those that fail the search. */
 export const comparedSummary = async (
@@ -27,18 +14,18 @@ export const comparedSummary = async (
   scenario: ResolvedScenario,
   candidate: Candidate,
 ): Promise<RunSummary> => {
-  const run = await loggedRun(runner, scenarioOf(scenario, candidate), candidate.seed);
-  const { detailPhrase: _phrase, ...summary } = summaryOf(scenario, candidate, run.report);
+  const report = await runner.run(scenarioOf(scenario, candidate), candidate.seed);
+  const { detailPhrase: _phrase, ...summary } = summaryOf(scenario, candidate, report);
   if (summary.failures.length === 0) return summary;
   const expanded = expandedOf(scenario, candidate);
-  const left = await compareWithBase(run, summary.failures, (seed) => loggedRun(base, expanded, seed));
+  const left = await compareWithBase(report, summary.failures, (seed) => base.run(expanded, seed));
   return {
     ...summary,
     ...left,
-    ...describeFailure(run.report, left.failures[0]),
+    ...describeFailure(report, left.failures[0]),
     alreadyInBase: summary.failures
       .filter((failure) => !left.failures.includes(failure))
-      .map((failure) => ({ ...failure, ...describeFailure(run.report, failure) })),
+      .map((failure) => ({ ...failure, ...describeFailure(report, failure) })),
   };
 };
 
@@ -56,15 +43,15 @@ export const keepingResult = (
   const isTarget = (one: FailureClass): boolean => sameFailure(one, failure);
   let runs = 0;
   return async (scenario, seed) => {
-    const run = await loggedRun(runner, scenario, seed);
-    const failures = failureClasses(run.report).filter((one) => one.check !== PLAN_CHECK || isTarget(one));
+    const report = await runner.run(scenario, seed);
+    const failures = failureClasses(report).filter((one) => one.check !== PLAN_CHECK || isTarget(one));
     // The search has compared the first run.
-    if (runs++ === 0 || !failures.some(isTarget)) return run.report;
-    const left = await compareWithBase(run, failures, (other) =>
-      isOver() ? Promise.reject(new Error('the budget is spent')) : loggedRun(base, scenario, other),
+    if (runs++ === 0 || !failures.some(isTarget)) return report;
+    const left = await compareWithBase(report, failures, (other) =>
+      isOver() ? Promise.reject(new Error('the budget is spent')) : base.run(scenario, other),
     );
     return !isOver() && left.comparison?.result === result && left.failures.some(isTarget)
-      ? run.report
-      : { ...run.report, ok: true, failures: [], failurePhrases: [] };
+      ? report
+      : { ...report, ok: true, failures: [], failurePhrases: [] };
   };
 };

@@ -3,7 +3,7 @@
  * and a property of the user's own. The same here and in every worker.
  */
 import type { RunReport } from '../../../sim/report.ts';
-import { type RunOptions, runScenario, runUntilConverged } from '../../../sim/run/run.ts';
+import { runScenario, runUntilConverged } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { TraceSink } from '../../../sim/trace/traceEvent.ts';
 import { judged } from './judged.ts';
@@ -18,11 +18,7 @@ export interface RunWith {
 
 export interface Runner {
   /** A run, judged by the property too. */
-  readonly run: (
-    scenario: ResolvedScenario,
-    seed: number,
-    logs?: Pick<RunOptions, 'onServerLine'>,
-  ) => Promise<RunReport>;
+  readonly run: (scenario: ResolvedScenario, seed: number) => Promise<RunReport>;
   /**
    * A run that ends once it has converged. Null on the engine, whose runs are cheap, and with custom code, which may
    * count what the rest of the run adds.
@@ -35,7 +31,7 @@ export interface Runner {
 }
 
 export const runnerOf = ({ parts, property, base }: LoadedOwn, bugs: readonly string[]): Runner => ({
-  run: async (scenario, seed, logs) => judged(property, runScenario(scenario, seed, { ...parts, ...logs, bugs })),
+  run: async (scenario, seed) => judged(property, runScenario(scenario, seed, { ...parts, bugs })),
   runEarly:
     parts.realServers === undefined ||
     property !== null ||
