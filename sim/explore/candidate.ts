@@ -8,7 +8,7 @@ import { expandScenario, isExpanded, drawnScenario } from '../fault/expandPlan.t
 import { SAFETY_ONLY, SERVED_CHECK } from '../run/judge.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario, PlanEntry, ResolvedScenario } from '../scenario.ts';
-import { type FailureClass, PLAN_CHECK, failureClasses } from './failureClass.ts';
+import { type FailureClass, PLAN_CHECK, failureClasses, followsFromAnother } from './failureClass.ts';
 
 export interface Candidate {
   readonly seed: number;
@@ -38,7 +38,7 @@ export const candidateFailures = (
   candidate: Candidate,
   report: RunReport,
 ): readonly FailureClass[] => {
-  const failures = failureClasses(report);
+  const failures = failureClasses(report).filter((failure) => !followsFromAnother(report, failure));
   if (candidate.plan === undefined && isExpanded(scenario)) return failures;
   const unjudged = report.verdicts.filter(({ verdict }) => verdict !== 'violated').map(({ name }) => name);
   return failures.filter(

@@ -83,8 +83,10 @@ export class SimFiles implements Files {
   holdForSync(path: Bytes, inode: Inode | null): void {
     const { running } = this;
     const from = running.currentMicros();
-    const outcome = this.disk.syncNow(this.directory, inode, from, () => running.release());
+    const { unfinishedSyncs } = running.process;
+const outcome = this.disk.syncNow(this.directory, inode, from, () => {unfinishedSyncs.delete(from); running.release();});
     if (outcome.kind === 'stuck') {
+unfinishedSyncs.add(from);
       running.hold();
       return;
     }

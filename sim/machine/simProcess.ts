@@ -178,6 +178,8 @@ export class SimProcess {
   hasNewConfig = true;
   /** Whether the process has ever been paused or slowed down. If so, timing invariants are skipped for it. */
   wasHindered = false;
+  /** When it began each blocking sync that a hung disk has not completed. The engine reports a sync before it waits. */
+  readonly unfinishedSyncs: Set<number> = new Set();
   /**
    * The data server of the running process. `null` if the process is down, has not started its server yet, or is not a
    * data node.

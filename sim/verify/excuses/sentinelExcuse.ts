@@ -25,7 +25,7 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
  * configuration epoch.
  */
 export const sentinelExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
-  const reset = resetAsLeader(state);
+  const reset = resetAsLeader(state) ?? failsOverBlindly(world, state);
   if (reset !== null) return reset;
   const divided = check === 'sentinels-agree' || check === 'service-restored' ? dividedEpoch(world, state) : null;
   if (divided !== null || check === 'sentinels-agree') return divided;
@@ -151,6 +151,19 @@ const tooFewLeft = (
     absent === 0 ? why : [...why, said`${absent} known {0|sentinel no longer exists|sentinels no longer exist}`];
   return able >= needed ? null : phrase('stall.fewSentinels', { left: able, all, needed, why: allOf(reasons, 'list') });
 };
+
+/**
+ * A sentinel whose clock is behind its last pings sends none, and finds each new primary down. With a quorum of 1, it
+ * leads one failover after another.
+ */
+const failsOverBlindly = (world: StalledWorld, { sentinels }: FinalState): Phrase | null => {
+  const leadsLate = ({ watched }: SentinelView): boolean =>
+    [...watched.values()].some(({ vote, votedAt, ledEpoch }) => ledEpoch === vote?.epoch && votedAt > (world.nowMs - RECENT_MS) * MICROS_PER_MS);
+  return sentinels.filter(leadsLate).map((view) => clockWentBack(world, view)).find((why) => why !== null) ?? null;
+};
+
+/** A former primary is made a replica within this time of a failover. */
+const RECENT_MS = 20_000;
 
 /** A sentinel does nothing in TILT mode, and none of its timeouts ends while its clock is behind its last pings. */
 const tilted = (world: StalledWorld, { sentinels }: FinalState): Phrase | null => {

@@ -55,24 +55,14 @@ export const clockWentBack = (
   { strikes, nowMs }: Pick<StalledWorld, 'strikes' | 'nowMs'>,
   { name, process }: Pick<NodeView, 'name' | 'process'>,
 ): Phrase | null => {
-  const jump = strikes.find(({ entry, targets = [], atMs }) => {
-    const byMs = entry.with?.['byMs'];
-    return (
-      entry.do === 'clockJump' &&
-      typeof byMs === 'number' &&
-      byMs < 0 &&
-      atMs !== null &&
-      atMs - byMs > nowMs &&
-      targets.includes(process.machine.name)
-    );
-  });
-  return jump === undefined
-    ? null
-    : phrase('stall.clockBack', {
-        node: name,
-        seconds: -Number(jump.entry.with?.['byMs']) / 1000,
-        at: (jump.atMs ?? 0) / 1000,
-      });
+  const jumps = strikes
+    .filter(({ entry, targets = [] }) => entry.do === 'clockJump' && targets.includes(process.machine.name))
+    .map(({ entry, atMs }) => ({ atMs: atMs ?? 0, backMs: Math.max(0, -Number(entry.with?.['byMs'])) }));
+  for (const { atMs } of jumps.filter((jump) => jump.backMs > 0)) {
+    const backMs = jumps.reduce((sum, later) => sum + (later.atMs >= atMs ? later.backMs : 0), 0);
+    if (atMs + backMs > nowMs) return phrase('stall.clockBack', { node: name, seconds: backMs / 1000, at: atMs / 1000 });
+  }
+  return null;
 };
 
 /** Actions and commands by which a human sets roles. */

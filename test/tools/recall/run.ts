@@ -4,14 +4,13 @@
  * resumes from the state directory, which also gets the shrunk failures. One thread runs at a time, so the minutes are
  * an upper bound of the CPU time.
  */
-import { execFileSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { flagsOf, positiveOf } from '../../support/flags.ts';
+import { releasePath } from '../../support/releasePath.ts';
 import { BUGS, type Bug, type Family } from './bugs.ts';
 import { scenarioFor, searchSeed } from './search.ts';
 
-const SERVERS = 'build/recall/servers';
 const MS_PER_MINUTE = 60_000;
 
 /** One seed of one scenario on one release. */
@@ -36,19 +35,6 @@ const budgetMs = positiveOf('minutes', values.minutes) * MS_PER_MINUTE;
 const shrinkRuns = positiveOf('shrink-runs', values['shrink-runs']);
 const stateFile = join(values.state, 'runs.jsonl');
 
-const pathOf = (release: string): string => {
-  const [product, number] = release.split('-');
-  const home = resolve(SERVERS, release);
-  const path = join(home, 'bin', `${product}-server`);
-  if (!existsSync(path))
-    execFileSync(
-      'micromamba',
-      ['create', '-y', '-q', '-p', home, '-c', 'conda-forge', '--override-channels', `${product}-server=${number}`],
-      { stdio: 'inherit' },
-    );
-  return path;
-};
-
 const stored = (release: string): Line[] =>
   (existsSync(stateFile) ? readFileSync(stateFile, 'utf8').split('\n').slice(0, -1) : [])
     .map((line) => JSON.parse(line) as Line)
@@ -59,7 +45,7 @@ const msOf = (lines: readonly Line[]): number => lines.reduce((sum, { ms }) => s
 /** The scenario that has had the least time gets the next seed, while it is expected to reach a bug that is still missing. */
 const search = (release: string): void => {
   const lines = stored(release);
-  const path = pathOf(release);
+  const path = releasePath(release);
   const of = (family: Family): readonly Line[] => lines.filter((line) => line.family === family);
   while (msOf(lines) < budgetMs) {
     const missing = BUGS.filter(
@@ -68,7 +54,7 @@ const search = (release: string): void => {
     const [family] = missing.map((bug) => bug.family).sort((left, right) => msOf(of(left)) - msOf(of(right)));
     if (family === undefined) return;
     const [seed, started] = [of(family).length + 1, performance.now()];
-    const { failures, finds } = searchSeed(missing, scenarioFor(family, path), seed, { path, pathOf, shrinkRuns });
+    const { failures, finds } = searchSeed(missing, scenarioFor(family, path), seed, { path, pathOf: releasePath, shrinkRuns });
     for (const { issue, scenario, detail } of finds) {
       writeFileSync(
         join(values.state, `${issue.replace('#', '-')}-seed${seed}.json`),
