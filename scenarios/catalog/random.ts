@@ -22,6 +22,8 @@ const random = (name: string, teaches: string, topology: Topology): Scenario => 
     verdicts: {
       ...CHAOS.expects.verdicts,
       'replica-data-matches': 'holds',
+      'aof-data-matches': 'holds',
+      'no-stuck-clients': 'holds',
       'recovers-in-time': 'any',
       'syncs-end': 'any',
     },

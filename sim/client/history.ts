@@ -73,6 +73,16 @@ export const shownToken = (token: Bytes): string => token.slice(0, TOKEN_SHOWN_M
 export const describeOperation = ({ kind, key, token }: Operation): string =>
   kind === 'command' ? shownToken(token) : `${kind} ${key} ${shownToken(token)}`;
 
+/** The commands that a `commands` client has sent together. */
+export interface OpenCommands {
+  /** In simulated microseconds. */
+  readonly sentAt: number;
+  /** Those that still wait for a reply, in order. */
+  readonly unanswered: (readonly Bytes[])[];
+  /** Whether the run has ended early, so that the client must send nothing after them. */
+  isLast: boolean;
+}
+
 /** The requests of one application. Used to identify the request that a node has executed. */
 export interface Requests {
   /**
@@ -107,6 +117,8 @@ export class History {
   readonly unknownCommands: Set<string> = new Set();
   /** Those of their commands that were seen to change data. */
   readonly changingCommands: Set<string> = new Set();
+  /** What each `commands` client has sent last, keyed by client name. */
+  readonly openCommands: Map<string, OpenCommands> = new Map();
   private readonly byToken: Map<Bytes, Operation> = new Map();
   private readonly completed: OperationListener[] = [];
   private readonly waitedFor: OperationListener[] = [];

@@ -18,13 +18,14 @@ import type { Locator } from '../scenario.ts';
 import { clusterPassword } from '../topology/clusterSetup.ts';
 import { serviceWay } from '../topology/serviceWay.ts';
 import { directiveOf } from '../topology/topology.ts';
-import { type Inspection, inspect, isInspected, newInspection, passwordsOf } from './inspection.ts';
+import { type Inspection, inspectionScripts, isInspected, newInspection, passwordsOf } from './inspection.ts';
 import type { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { probeKey } from '../client/probe.ts';
 
 /** Time limits for answers and for nodes to agree, and the interval of looks. */
 const FINAL_READ_MS = 10_000;
+const INSPECTION_MS = 60_000;
 const AGREEMENT_MS = 1000;
 const FINAL_STEP_MS = 50;
 
@@ -161,19 +162,24 @@ const takeInventory = (world: World): Inventory | null => {
 
 const takeInspection = (world: World, serving: Serving): Inspection => {
   const inspection = newInspection();
-  runTask(world, {
-    name: 'inspection',
-    password: undefined,
-    passwords: passwordsOf(world),
-    answerTimeoutMs: AGREEMENT_MS,
-    script: () => inspect(world, serving, inspection),
-    ended: () => undefined,
-  });
+  for (const script of inspectionScripts(world, serving, inspection))
+    runTask(
+      world,
+      {
+        name: 'inspection',
+        password: undefined,
+        passwords: passwordsOf(world),
+        answerTimeoutMs: AGREEMENT_MS,
+        script: () => script,
+        ended: () => undefined,
+      },
+      INSPECTION_MS,
+    );
   return inspection;
 };
 
 /** Runs the world until the task has ended, or its time is up. */
-const runTask = (world: World, task: AdminTask): void => {
+const runTask = (world: World, task: AdminTask, limitMs: number = FINAL_READ_MS): void => {
   const { kernel } = world;
   let isDone = false;
   const ended: AdminTask['ended'] = (...outcome) => {
@@ -181,7 +187,7 @@ const runTask = (world: World, task: AdminTask): void => {
     task.ended(...outcome);
   };
   world.addClientProcess(world.freeName(task.name), 'reader', adminProgram({ ...task, ended })).start();
-  const until = kernel.now + FINAL_READ_MS * MICROS_PER_MS;
+  const until = kernel.now + limitMs * MICROS_PER_MS;
   const isOver = (): boolean => isDone || kernel.now >= until;
   while (!isOver()) kernel.runUntil(micros(kernel.now + FINAL_STEP_MS * MICROS_PER_MS));
 };

@@ -1,16 +1,20 @@
 /**
  * Asks the servers for their data and their lists of members, after the final read. It happens with real binaries, whose
- * data has no digest, and if the scenario lists one of these checks or turns excuses off.
+ * data has no digest, and if the scenario lists one of these checks or turns excuses off. AOFs and blocked clients are
+ * examined only if the scenario also has `commands` clients, or lists their invariants.
  *
  * Always holds: nothing is sent before the end of the run.
  */
 import { type Bytes, bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Script } from '../client/cluster/clusterAdmin.ts';
+import { commandText } from '../schema/commandWords.ts';
 import { passwordOf } from '../topology/topology.ts';
 import type { FinalState } from '../verify/check.ts';
 import { LISTS_CHECK, MEMBERS_CHECK } from '../verify/checkRows.ts';
 import type { NamedResult } from '../verify/excuses/excuses.ts';
+import { AOF_DATA_CHECK, type AofCopy, aofDataMatches, compareAof, copyAof } from '../verify/inspection/aofData.ts';
+import type { ContentAspect } from '../verify/inspection/readContent.ts';
 import {
   type ListComparison,
   compareMembers,
@@ -23,30 +27,79 @@ import {
   compareReplica,
   replicaDataMatches,
 } from '../verify/inspection/replicaData.ts';
+import {
+  type ExaminedClients,
+  STUCK_CHECK,
+  type WaitingClient,
+  type WaitingWorld,
+  examineClients,
+  noStuckClients,
+} from '../verify/inspection/waitingClients.ts';
 import { NEWS_MS_MAX } from '../verify/invariants/sentinelsAgree.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
 import type { Serving } from '../verify/views/serving.ts';
+import { restartCopy } from './restartCopy.ts';
 import type { World } from './world.ts';
 
-const INSPECTION_CHECKS: readonly string[] = [REPLICA_DATA_CHECK, MEMBERS_CHECK, LISTS_CHECK];
+const INSPECTION_CHECKS: readonly string[] = [
+  REPLICA_DATA_CHECK,
+  MEMBERS_CHECK,
+  LISTS_CHECK,
+  AOF_DATA_CHECK,
+  STUCK_CHECK,
+];
 
-/** Filled in while its script runs. */
+/** Filled in while its scripts run. */
 export interface Inspection {
   readonly replicas: ComparedReplica[];
+  readonly aofs: AofCopy[];
+  readonly clients: ExaminedClients;
   members: ListComparison;
   sentinels: ListComparison;
 }
 
 export const newInspection = (): Inspection => {
   const none = { compared: 0, differences: [] };
-  return { replicas: [], members: none, sentinels: none };
+  return { replicas: [], aofs: [], clients: { blocked: 0, stuck: null }, members: none, sentinels: none };
 };
 
 /** A declared size has no real keys to read. */
 export const isInspected = ({ scenario: { expects, excuses, topology }, servers }: World): boolean =>
   INSPECTION_CHECKS.some((name) => name in expects.verdicts) ||
   (topology.size === undefined && (excuses === false || servers.some(({ hasRunBinary }) => hasRunBinary)));
+
+const evaluates = (world: World, check: string): boolean =>
+  check in world.scenario.expects.verdicts ||
+  (isInspected(world) && world.scenario.workload.clients.some(({ kind }) => kind === 'commands'));
+
+/** The clients that `no-stuck-clients` examines. One with an open loop disconnects when its time is over. */
+export const waitingClients = (world: World): readonly WaitingClient[] =>
+  (evaluates(world, STUCK_CHECK) ? world.scenario.workload.clients : []).flatMap(({ name, loop }) => {
+    const [process, open] = [world.process(name), world.history.openCommands.get(name)];
+    const waits = loop === 'closed' && open !== undefined && open.unanswered.length > 0;
+    return waits && process?.state === 'running' ? [{ process, open }] : [];
+  });
+
+/** Whether the run may have had such a command. An application can send any. */
+const maySend = ({ scenario: { workload, plan }, applications }: World, command: RegExp): boolean =>
+  applications.apps.length > 0 ||
+  workload.clients.some(({ commands = [] }) => commands.some((line) => command.test(line))) ||
+  plan.some((entry) => command.test(commandText(entry.with?.['argv'])));
+
+/** Reading pending entries again raises their delivery counts only in the memory of that server. */
+const REREADS_PENDING = /xreadgroup [^;]*streams (?![^ ;]+ >(?: ;|$))/i;
+
+/** The aspects of streams that servers do not preserve in this run. Redis 6.2 lacks the counters. */
+const unpreserved = (world: World): readonly ContentAspect[] => [
+  ...(maySend(world, REREADS_PENDING) ? (['deliveries'] as const) : []),
+  ...(world.scenario.topology.processes.some(({ version }) => version === 'redis-6.2')
+    ? (['entriesAdded', 'maxDeletedId'] as const)
+    : []),
+];
+
+const runningNodes = ({ views }: World): readonly NodeView[] =>
+  views.filter(({ process }) => process.state === 'running');
 
 const placeOf = ({ process, port }: NodeView | SentinelView): Bytes => bytes(`${process.machine.address}:${port}`);
 
@@ -58,15 +111,47 @@ export const passwordsOf = ({ views, sentinels, scenario }: World): ReadonlyMap<
     }),
   );
 
-export function* inspect(world: World, serving: Serving, inspection: Inspection): Script<string> {
-  const { views, sentinels, observers } = world;
-  const running = views.filter(({ process }) => process.state === 'running');
+/** Each script needs its own connections and time limit. */
+export const inspectionScripts = (
+  world: World,
+  serving: Serving,
+  inspection: Inspection,
+): readonly Script<string>[] => [
+  inspect(world, serving, inspection),
+  ...(evaluates(world, AOF_DATA_CHECK) ? [copyAofs(world, inspection)] : []),
+  ...(waitingClients(world).length > 0 ? [inspectClients(world, inspection)] : []),
+];
+
+function* copyAofs(world: World, { aofs }: Inspection): Script<string> {
+  for (const view of runningNodes(world)) {
+    const copy = yield* copyAof(view, placeOf(view));
+    if (copy !== null) aofs.push(copy);
+  }
+  return 'asked';
+}
+
+function* inspectClients(world: World, { clients }: Inspection): Script<string> {
+  const { ledger, places } = world.observers;
+  const seen: WaitingWorld = {
+    nodes: runningNodes(world),
+    hasWritableReplicas: ledger.hasWritableReplicas,
+    rewindsGroups: maySend(world, /xgroup setid \S+ \S+ [^$]/i),
+    placeOf,
+    primaryOf: ({ primary }) => (primary === null ? null : places.node(primary)),
+  };
+  yield* examineClients(seen, waitingClients(world), clients);
+  return 'asked';
+}
+
+function* inspect(world: World, serving: Serving, inspection: Inspection): Script<string> {
+  const { sentinels, observers } = world;
+  const running = runningNodes(world);
   // What clients write to a replica is replicated nowhere.
   for (const replica of observers.ledger.hasWritableReplicas ? [] : running) {
     const primary = serving.above(replica);
     if (primary === null || primary === replica || replica.sync !== 'connected' || replica.id !== primary.id) continue;
     if (replica.lacksSomething || primary.lacksSomething) continue;
-    const compared = yield* compareReplica(primary, replica, placeOf);
+    const compared = yield* compareReplica(primary, replica, placeOf, unpreserved(world));
     if (compared !== null) inspection.replicas.push(compared);
   }
   // A node whose joining has not ended may know the others, and be unknown to them.
@@ -91,11 +176,24 @@ export function* inspect(world: World, serving: Serving, inspection: Inspection)
   return 'asked';
 }
 
+const aofResult = (world: World, { aofs }: Inspection): NamedResult => {
+  const { topology, plan } = world.scenario;
+  // A rewrite without an RDB preamble leaves out the pending IDs of deleted entries.
+  const mayLackPreamble = JSON.stringify([topology, plan]).includes('aof-use-rdb-preamble');
+  const ignored = [...unpreserved(world), ...(mayLackPreamble ? (['deletedPending'] as const) : [])];
+  const compared = aofs.flatMap((copy) => {
+    const restarted = restartCopy(world, copy);
+    return restarted === null ? [] : [compareAof(copy, restarted, ignored)];
+  });
+  return aofDataMatches(compared, world.views, world.observers.defects);
+};
+
 export const inspectionResults = (
-  { views, observers, plan }: World,
+  world: World,
   { sentinels, clusterNodes, now }: FinalState,
   inspection: Inspection,
 ): readonly NamedResult[] => {
+  const { views, observers, plan } = world;
   const hadTime = now - plan.changedAt >= NEWS_MS_MAX * MICROS_PER_MS;
   const listed = (name: string, comparison: ListComparison): NamedResult => ({
     name,
@@ -104,6 +202,8 @@ export const inspectionResults = (
   });
   return [
     replicaDataMatches(inspection.replicas, views, observers.defects),
+    ...(evaluates(world, AOF_DATA_CHECK) ? [aofResult(world, inspection)] : []),
+    ...(evaluates(world, STUCK_CHECK) ? [noStuckClients(inspection.clients)] : []),
     ...(clusterNodes.length === 0 ? [] : [listed(MEMBERS_CHECK, inspection.members)]),
     ...(sentinels.length === 0 ? [] : [listed(LISTS_CHECK, inspection.sentinels)]),
   ];

@@ -13,6 +13,7 @@ import type { History } from '../client/history.ts';
 import type { ProbeRecord } from '../client/probe.ts';
 import { expandScenario } from '../fault/expandPlan.ts';
 import { finalQueries, isAllServed, readBack } from './finalQueries.ts';
+import { waitingClients } from './inspection.ts';
 import { unknownName } from '../text/nearest.ts';
 import { type Bugs, NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import { SAMPLE_MS } from '../outcome/nodeLog.ts';
@@ -105,7 +106,7 @@ export function* finishInSteps(world: World, options: RunOptions): Generator<num
   const settledFrom = kernel.now;
   world.settle();
   isOver ||= yield* advance(world, () => scenario.durationMs + scenario.settlingMs, isSteady);
-  if (isOver) world.stopClients();
+  if (isOver) world.stopClients(waitingClients(world));
   const outageEnd = kernel.now;
   let read = readBack(world);
   const restarted = scenario.restartsIfDown === true && !isAllServed(world, read) ? world.restartServers() : [];

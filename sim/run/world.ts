@@ -5,6 +5,7 @@
 import { type Bytes, type Note, ScenarioError, bytes } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { EventOrder } from '../verify/evidence/eventOrder.ts';
+import type { WaitingClient } from '../verify/inspection/waitingClients.ts';
 import { StatementBook } from '../verify/statements.ts';
 import { NodeView } from '../verify/views/nodeView.ts';
 import { SentinelView } from '../verify/views/sentinelView.ts';
@@ -65,6 +66,7 @@ export class World {
   readonly scenario: ExpandedScenario;
   readonly kernel: Kernel;
   readonly network: Network;
+  readonly bugs: Bugs;
   readonly history: History = new History();
   /** The data nodes by name; the sentinels by name too. */
   readonly views: readonly NodeView[];
@@ -130,6 +132,7 @@ export class World {
     const hindrances = new Hindrances();
     this.scenario = scenario;
     this.kernel = kernel;
+    this.bugs = bugs;
     this.binaries = own.realServers?.(scenario) ?? null;
     this.statements = new StatementBook(kernel);
     this.order = scenario.expects.order === undefined ? null : new EventOrder(scenario.expects.order);
@@ -289,10 +292,12 @@ export class World {
     return this.pods.isSpare(machine);
   }
 
-  /** Stops the built-in clients and availability probes before their planned end. */
-  stopClients(): void {
+  /** Stops the built-in clients and availability probes before their planned end. `waiting` stay connected. */
+  stopClients(waiting: readonly WaitingClient[]): void {
     const { clients, probes } = this.scenario.workload;
-    for (const { name } of [...clients, ...probes]) this.processes.get(name)?.kill();
+    for (const { open } of waiting) open.isLast = true;
+    for (const { name } of [...clients, ...probes])
+      if (!waiting.some(({ process }) => process.name === name)) this.processes.get(name)?.kill();
   }
 
   /** For a client of the run's own: the scenario may call somebody so. */

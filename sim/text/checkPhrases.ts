@@ -13,6 +13,8 @@ const THINGS = {
   'compared.inStep': '{count|write|writes} that required in-sync replicas',
   'compared.starts': '{count|start|starts} of servers',
   'compared.restarts': '{count|restart|restarts} of servers',
+  'compared.reloadedKeys': '{count|key|keys} compared after a restart from the AOF',
+  'compared.blockedClients': 'blocked {count|client|clients} examined',
   'compared.keys': '{count|key|keys} compared between a primary and a replica',
   'compared.lists': '{count|list|lists} of members compared',
   'compared.waitedLoads': '{count|restart|restarts} after a reply to WAITAOF',

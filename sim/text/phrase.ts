@@ -9,6 +9,7 @@ import { CAUSE_WORDS, causeTable } from './causeWords.ts';
 import { COMPARED, FINDINGS } from './checkPhrases.ts';
 import { EVIDENCE } from './evidencePhrases.ts';
 import { GATE } from './gatePhrases.ts';
+import { INSPECTION } from './inspectionPhrases.ts';
 import { EXCUSES, FAILURES } from './judgementPhrases.ts';
 import { LOSS_CAUSES, LOSS_RULES, LOSS_STEPS } from './lossPhrases.ts';
 import { MOMENTS } from './momentPhrases.ts';
@@ -25,6 +26,7 @@ type Phrases = typeof LOSS_CAUSES &
   typeof COMPARED &
   typeof FINDINGS &
   typeof EVIDENCE &
+  typeof INSPECTION &
   typeof EXCUSES &
   typeof FAILURES &
   typeof MOMENTS &
@@ -45,6 +47,7 @@ export const ENGLISH: Phrases = {
   ...COMPARED,
   ...FINDINGS,
   ...EVIDENCE,
+  ...INSPECTION,
   ...EXCUSES,
   ...FAILURES,
   ...MOMENTS,

@@ -29,6 +29,10 @@ export const CHECKS: readonly CheckRow[] = [
       'At the end, clients find a primary, and all running nodes have the same replication history and data as theirs.',
     'replica-data-matches':
       'At the end, each replica has the values, expiry times and stream groups of its primary. Evaluated with real binaries, without excuses, or if listed.',
+    'aof-data-matches':
+      'A server that restarts from a copy of its final AOF has the data that it had. Evaluated if listed, or with replica-data-matches if a client is of kind commands.',
+    'no-stuck-clients':
+      'At the end, no server still blocks a client for something that has happened. Evaluated if listed, or with replica-data-matches, for clients of kind commands with a closed loop.',
     'no-crash': 'No server fails an assertion, panics or gets a fatal signal, unless a step or a fault explains it.',
     'loads-own-files': 'A server starts with the undamaged files that it wrote.',
     'history-prefix': 'Replicas apply exactly the stream that their primary produced.',

@@ -22,7 +22,14 @@ const run = (name: string, seed: number, binary: string, excuses = false) => {
 
 requireVersions(() => {
   test.each([
-    ['lost-slot-digest', 1, 'redis-7.0', 'redis-7.2', 'redis#11084', /^replica-data-matches: .*n4 has the key \{3\}k/],
+    [
+      'lost-slot-digest',
+      1,
+      'redis-7.0',
+      'redis-7.2',
+      'redis#11084',
+      /^replica-data-matches: .*n4 .* extra key .* \{3\}k/,
+    ],
     ['votes-reused', 2, 'redis-7.2', 'valkey-9', 'valkey#782', /^elected-by-majority: .*took over again/],
     ['replica-missed-epoch', 1, 'redis-7.2', 'valkey-9', 'valkey#2178', /^service-restored: violated/],
   ] as const)(

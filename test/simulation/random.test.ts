@@ -133,7 +133,10 @@ describe('a check fails', () => {
       comparisons: 1,
     });
     expect(verdictOf(runScenario(pair({}), 1, { bugs: ['writeNotPropagated'] }), 'replica-data-matches')).toMatchObject(
-      { verdict: 'violated', detail: 'the value of set:C1 differs between n2 and its primary n1' },
+      {
+        verdict: 'violated',
+        detail: 'n2 differs from its primary n1: a key of type set has another value; the key is set:C1',
+      },
     );
   });
 
@@ -158,7 +161,7 @@ describe('a check fails', () => {
       });
     expect(details([])).toEqual([]);
     expect(details(['writeNotPropagated'])).toContainEqual(
-      expect.stringMatching(/^the expiry times of the fields of h differ/),
+      expect.stringMatching(/a field of a hash has another expiry time; the key is h$/),
     );
   });
 

@@ -6,12 +6,14 @@
 import type { GATE } from '../../../sim/text/gatePhrases.ts';
 import type { PhraseCode } from '../../../sim/text/phrase.ts';
 import { evidenceKorean, operatedKorean, outcomeKorean, plainKorean } from './outcome.ts';
+import { inspectionKorean } from './runtime.ts';
 import { sizePhrasesKorean } from './sizes.ts';
 import { stallsKorean, stepsKorean } from './steps.ts';
 
 /** Without those of `check`, which the web UI loads only for a check. */
 export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GATE>, string>> = {
   ...evidenceKorean,
+  ...inspectionKorean,
   ...operatedKorean,
   ...outcomeKorean,
   ...plainKorean,

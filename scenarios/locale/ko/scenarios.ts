@@ -109,6 +109,10 @@ export const scenariosKorean: Readonly<Record<string, string>> = {
     '서버는 자신이 쓴, 손상되지 않은 파일로 시작할 수 있습니다.',
   'A node that WAITAOF counted still has the write after a restart.':
     'WAITAOF가 센 노드는 재시작한 뒤에도 그 쓰기를 가지고 있습니다.',
+  'A server that restarts from a copy of its final AOF has the data that it had. Evaluated if listed, or with replica-data-matches if a client is of kind commands.':
+    '마지막 AOF의 사본으로 다시 시작한 서버는 이전과 같은 데이터를 가집니다. 시나리오에 명시했을 때, 또는 commands 클라이언트가 있으면 replica-data-matches와 함께 검사합니다.',
+  'At the end, no server still blocks a client for something that has happened. Evaluated if listed, or with replica-data-matches, for clients of kind commands with a closed loop.':
+    '끝날 때 어떤 서버도 이미 일어난 일을 기다리는 클라이언트를 블로킹하고 있지 않습니다. 시나리오에 명시했을 때 또는 replica-data-matches와 함께, 닫힌 루프의 commands 클라이언트를 검사합니다.',
   'At the end, each sentinel lists every running sentinel and connected replica once. Evaluated with replica-data-matches.':
     '끝날 때 각 센티널의 목록에 실행 중인 모든 센티널과 연결된 모든 복제본이 한 번씩 있습니다. replica-data-matches와 함께 검사합니다.',
   'At the end, each node lists every running member with its role. Evaluated with replica-data-matches.':

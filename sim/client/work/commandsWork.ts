@@ -65,7 +65,7 @@ export class CommandsWork implements Work {
       if (isMeasured && Array.isArray(reply)) this.measured(only ?? [], reply);
       else this.answered(sent[index] ?? [], reply);
     };
-    return { key, complete: () => undefined, send: (client, over) => sendAll(client, key, filled, heard, over) };
+    return { key, complete: () => undefined, send: (client, over) => sendAll(client, key, filled, this.worker, heard, over) };
   }
 
   private fillingOf(ordinal: number, below: Filling['below']): Filling {
@@ -100,14 +100,19 @@ const sendAll = (
   client: ServerClient,
   key: Bytes,
   commands: readonly (readonly Bytes[])[],
+  { name, recorder }: Worker,
   heard: (index: number, reply: Reply | undefined) => void,
   over: (end: ErrandEnd) => void,
 ): void => {
   const sender = commands.length === 1 && commands[0]?.[1]?.startsWith(key) === true ? client : pinnedTo(client, key);
   if (sender === null) return over('failed');
   const ends: ErrandEnd[] = [];
+  const open = { sentAt: recorder.now(), unanswered: [...commands], isLast: false };
+  recorder.history.openCommands.set(name, open);
   for (const [index, argv] of commands.entries())
     sender.send(argv, (reply) => {
+      open.unanswered.shift();
+      if (open.isLast) return;
       heard(index, reply);
       if (ends.push(endOfReply(reply)) === commands.length) over(ends.includes('refused') ? 'refused' : 'ok');
     });

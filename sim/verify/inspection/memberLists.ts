@@ -14,7 +14,7 @@ import { type CheckResult, comparedAll, resultOf, violated } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { Places } from '../views/places.ts';
 import type { SentinelView } from '../views/sentinelView.ts';
-import { fieldsOf, listOf } from './readDataset.ts';
+import { fieldsOf, listOf } from './readContent.ts';
 
 export interface ListComparison {
   readonly compared: number;

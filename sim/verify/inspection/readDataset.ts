@@ -1,116 +1,84 @@
-/**
- * Reads all data of one server with ordinary commands, in a form that is equal on a primary and its replica: members
- * are sorted, and what each node keeps for itself, such as the idle times of consumers, is left out.
- */
+/** Reads all data of one server with ordinary commands: the keys of every database, and the function libraries. */
 import { type Bytes, ErrorReply, type Reply } from '../../../engine/index.ts';
 import { type Script, askAll, textOf } from '../../client/cluster/clusterAdmin.ts';
+import { type Content, type Words, fieldsOf, listOf, readerOf } from './readContent.ts';
 
-/** What is compared of a key. A part is absent if the server did not give it, as for a slot that it does not serve. */
-export interface StoredKey {
+/** What is compared of a key. It has only its name if the server lists it, but does not serve its slot. */
+export interface StoredKey extends Content {
   readonly key: Bytes;
-  /** The type and the content. Only the type for the types of modules. */
-  readonly value?: string;
+  readonly database: number;
+  readonly type?: string;
   /** In Unix ms; -1 if it does not expire. Before Redis 7.0 it is computed from the time to live. */
   readonly expiresMs?: number;
-  /** By field of a hash, in Unix ms. */
-  readonly fieldsExpireMs?: readonly number[];
-  /** A stream's groups with their last delivered IDs and pending entries, and their counters of read entries. */
-  readonly groups?: string;
-  readonly entriesRead?: string;
 }
 
 export interface Dataset {
   /** By `database key`. */
   readonly keys: ReadonlyMap<string, StoredKey>;
+  /** The code of all libraries. Undefined before Redis 7.0. */
+  readonly libraries: string | undefined;
   /** The server's clock after the read, in Unix ms. */
   readonly clockMs: number;
 }
 
-type Words = readonly (string | number)[];
+/** The fields of INFO. Empty if the server did not reply. */
+export function* readInfo(node: Bytes): Script<ReadonlyMap<string, string>> {
+  const [info = null] = (yield* askAll(node, [['INFO']])) ?? [];
+  return new Map([...textOf(info).matchAll(/^(\w+):(.*)$/gm)].map(([, name = '', value = '']) => [name, value]));
+}
 
-const READS: Readonly<Record<string, (key: Bytes) => Words>> = {
-  string: (key) => ['GET', key],
-  list: (key) => ['LRANGE', key, 0, -1],
-  set: (key) => ['SMEMBERS', key],
-  zset: (key) => ['ZRANGE', key, 0, -1, 'WITHSCORES'],
-  hash: (key) => ['HGETALL', key],
-  stream: (key) => ['XINFO', 'STREAM', key, 'FULL', 'COUNT', 0],
-};
-
-export const listOf = (reply: Reply | undefined): readonly Reply[] =>
-  Array.isArray(reply) ? (reply as readonly Reply[]) : [];
-
-/** A flat list of names and values. */
-export const fieldsOf = (reply: Reply | undefined): ReadonlyMap<string, Reply> => {
-  const list = listOf(reply);
-  return new Map(list.flatMap((name, index) => (index % 2 === 0 ? [[textOf(name), list[index + 1] ?? null]] : [])));
-};
-
-const jsonOf = (value: unknown): string =>
-  JSON.stringify(value, (_, part: unknown) => (typeof part === 'bigint' ? String(part) : part));
+/** Whether INFO shows an AOF that is switched on, and to which everything has been written. */
+export const hasCompleteAof = (info: ReadonlyMap<string, string>): boolean =>
+  info.get('aof_enabled') === '1' &&
+  info.get('aof_last_write_status') === 'ok' &&
+  ['loading', 'aof_rewrite_in_progress', 'aof_rewrite_scheduled', 'aof_buffer_length'].every(
+    (name) => info.get(name) === '0',
+  );
 
 const clockOf = (reply: Reply | undefined): number => {
   const [seconds, micros] = listOf(reply).map(Number);
   return (seconds ?? NaN) * 1000 + Math.floor((micros ?? NaN) / 1000);
 };
 
-const contentOf = (type: string, reply: Reply): Pick<StoredKey, 'value' | 'groups' | 'entriesRead'> => {
-  const value = (content: unknown): string => `${type} ${jsonOf(content)}`;
-  if (type === 'set') return { value: value(listOf(reply).map(textOf).sort()) };
-  if (type === 'hash') return { value: value([...fieldsOf(reply)].map(jsonOf).sort()) };
-  // Versions print the same score with different numbers of digits.
-  if (type === 'zset') return { value: value([...fieldsOf(reply)].map(([member, score]) => [member, Number(score)])) };
-  if (type !== 'stream') return { value: value(type in READS ? reply : null) };
-  const stream = fieldsOf(reply);
-  const groups = listOf(stream.get('groups')).map(fieldsOf);
-  const pendingIn = (group: ReadonlyMap<string, Reply>): unknown =>
-    listOf(group.get('pending')).map((entry) => listOf(entry).slice(0, 2));
-  return {
-    value: value([stream.get('last-generated-id'), stream.get('entries')]),
-    groups: jsonOf(groups.map((group) => [group.get('name'), group.get('last-delivered-id'), pendingIn(group)])),
-    ...(stream.has('entries-added') ? { entriesRead: jsonOf(groups.map((group) => group.get('entries-read'))) } : {}),
-  };
-};
+/** Sends all commands together, and returns their replies in the same groups. */
+function* askGroups(node: Bytes, groups: readonly (readonly Words[])[]): Script<readonly (readonly Reply[])[] | null> {
+  const replies = yield* askAll(node, groups.flat());
+  let end = 0;
+  return replies === null ? null : groups.map(({ length }) => replies.slice(end, (end += length)));
+}
 
-/** The keys of the selected database. */
-function* readKeys(node: Bytes, keys: readonly Bytes[]): Script<readonly StoredKey[]> {
+/** The keys of the selected database. Null: the server did not reply. */
+function* readKeys(node: Bytes, database: number, keys: readonly Bytes[]): Script<readonly StoredKey[] | null> {
   const types = yield* askAll(
     node,
     keys.map((key) => ['TYPE', key]),
   );
-  const typeAt = (index: number): string => textOf(types?.[index] ?? null);
-  const reads = keys.map((key, index) => [
-    READS[typeAt(index)]?.(key) ?? ['TYPE', key],
-    ['PEXPIRETIME', key],
-    ['PTTL', key],
-    ['TIME'],
-  ]);
-  const replies = (yield* askAll(node, reads.flat())) ?? [];
-  const stored: StoredKey[] = [];
-  for (const [index, key] of keys.entries()) {
-    const [content, absolute, left, time] = replies.slice(4 * index, 4 * index + 4);
-    const type = typeAt(index);
-    if (type === 'none' || left === -2) continue;
-    if (content === undefined || content instanceof ErrorReply || typeof left !== 'number') {
-      stored.push({ key });
-      continue;
-    }
-    const fields = type === 'hash' ? [...fieldsOf(content).keys()].sort() : [];
-    const [times] =
-      fields.length === 0
-        ? []
-        : ((yield* askAll(node, [['HPEXPIRETIME', key, 'FIELDS', fields.length, ...fields]])) ?? []);
-    stored.push({
-      key,
-      ...contentOf(type, content),
-      expiresMs: absolute instanceof ErrorReply ? (left < 0 ? left : clockOf(time) + left) : Number(absolute),
-      ...(Array.isArray(times) ? { fieldsExpireMs: listOf(times).map(Number) } : {}),
-    });
-  }
-  return stored;
+  if (types === null) return null;
+  const typed = keys.map((key, index) => ({ key, type: textOf(types[index] ?? null) }));
+  const served = typed.filter(({ type }) => type !== '' && type !== 'none');
+  const replies = yield* askGroups(
+    node,
+    served.map(({ key, type }) => [readerOf(type).read(key), ['PEXPIRETIME', key], ['PTTL', key], ['TIME']]),
+  );
+  if (replies === null) return null;
+  const details = yield* askGroups(
+    node,
+    served.map(({ key, type }, index) => readerOf(type).details?.(key, replies[index]?.[0] ?? null) ?? []),
+  );
+  if (details === null) return null;
+  const stored = served.flatMap(({ key, type }, index): readonly StoredKey[] => {
+    const [reply = null, absolute, left, time] = replies[index] ?? [];
+    if (left === -2) return [];
+    if (left instanceof ErrorReply) return [{ key, database }];
+    const computedMs = left === -1 ? left : clockOf(time) + Number(left);
+    const expiresMs = absolute instanceof ErrorReply ? computedMs : Number(absolute);
+    const content = reply instanceof ErrorReply ? {} : readerOf(type).content(reply, details[index] ?? []);
+    return [{ key, database, type, expiresMs, ...content }];
+  });
+  return [...stored, ...typed.flatMap(({ key, type }) => (type === '' ? [{ key, database }] : []))];
 }
 
-/** Null: the server did not answer, or refused to list its keys. */
+/** Null: the server did not reply, or refused to list its keys. */
 export function* readDataset(node: Bytes): Script<Dataset | null> {
   // Outside a cluster READONLY is an error, and is not needed.
   const [, info] = (yield* askAll(node, [['READONLY'], ['INFO', 'keyspace']])) ?? [];
@@ -123,9 +91,12 @@ export function* readDataset(node: Bytes): Script<Dataset | null> {
         ['KEYS', '*'],
       ])) ?? [];
     if (selected instanceof ErrorReply || !Array.isArray(names)) return null;
-    for (const stored of yield* readKeys(node, (names as readonly Bytes[]).toSorted()))
-      keys.set(`${database} ${stored.key}`, stored);
+    const stored = yield* readKeys(node, Number(database), (names as readonly Bytes[]).toSorted());
+    if (stored === null) return null;
+    for (const one of stored) keys.set(`${database} ${one.key}`, one);
   }
-  const [time] = (yield* askAll(node, [['TIME']])) ?? [];
-  return Array.isArray(time) ? { keys, clockMs: clockOf(time) } : null;
+  const [listed, time] = (yield* askAll(node, [['FUNCTION', 'LIST', 'WITHCODE'], ['TIME']])) ?? [];
+  const codes = listOf(listed).map((library) => textOf(fieldsOf(library).get('library_code') ?? null));
+  const libraries = Array.isArray(listed) ? JSON.stringify(codes.sort()) : undefined;
+  return Array.isArray(time) ? { keys, libraries, clockMs: clockOf(time) } : null;
 }

@@ -1,0 +1,155 @@
+/**
+ * Compares a dataset with a copy of it, and reports the differences. Keys and hash fields that are about to expire by
+ * either clock are not compared.
+ *
+ * Always holds: the first statement of a result names an aspect and a type, but no key. It is the failure's class.
+ */
+import { shownToken } from '../../client/history.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
+import { comparedAll, resultOf, violated } from '../check.ts';
+import { type DefectName, type Defects, defectPhrase, hasDefect } from '../excuses/defects.ts';
+import type { NamedResult } from '../excuses/excuses.ts';
+import type { NodeView } from '../views/nodeView.ts';
+import { CONTENT_ASPECTS, type ContentAspect, type HashField, KNOWN_TYPES } from './readContent.ts';
+import type { Dataset, StoredKey } from './readDataset.ts';
+
+/** A key that expires this soon after a read may have been gone in the other. */
+const EXPIRING_MS = 1000;
+/** A time to live that is replicated as a duration starts later by the delay of the link. */
+const RELATIVE_EXPIRY_MS = 100;
+
+type KeyAspect =
+  | 'missing'
+  | 'extra'
+  | 'type'
+  | 'expiry'
+  | 'missingFields'
+  | 'extraFields'
+  | 'fieldExpiry'
+  | ContentAspect;
+
+export interface Difference {
+  readonly aspect: KeyAspect | 'libraries';
+  /** The key in the original and in the copy, where it exists. */
+  readonly own?: StoredKey | undefined;
+  readonly copy?: StoredKey | undefined;
+}
+
+interface Tolerance {
+  readonly expiryMs: number;
+  readonly ignored: readonly ContentAspect[];
+  isExpiring(stored: StoredKey | HashField | undefined): boolean;
+}
+
+const differs = (left: string | undefined, right: string | undefined): boolean =>
+  left !== undefined && right !== undefined && left !== right;
+
+const fieldAspect = (
+  own: StoredKey | undefined,
+  copy: StoredKey | undefined,
+  { isExpiring }: Tolerance,
+): KeyAspect | null => {
+  const pairs = [...(own?.fields ?? []), ...(copy?.fields ?? [])]
+    .map(([name]) => [own?.fields?.get(name), copy?.fields?.get(name)] as const)
+    .filter((pair) => !pair.some(isExpiring));
+  if (pairs.some(([, copied]) => copied === undefined)) return 'missingFields';
+  if (pairs.some(([field]) => field === undefined)) return 'extraFields';
+  if (pairs.some(([field, copied]) => field?.value !== copied?.value)) return 'value';
+  return pairs.some(([field, copied]) => field?.expiresMs !== copied?.expiresMs) ? 'fieldExpiry' : null;
+};
+
+const aspectOf = (own: StoredKey | undefined, copy: StoredKey | undefined, tolerance: Tolerance): KeyAspect | null => {
+  if ([own, copy].some(tolerance.isExpiring)) return null;
+  // A hash ends with its last field, so an absent key counts as a hash without fields.
+  const areHashes = [own, copy].every((stored) => stored === undefined || stored.fields !== undefined);
+  const ofFields = areHashes ? fieldAspect(own, copy, tolerance) : null;
+  if (own === undefined) return areHashes ? ofFields : 'extra';
+  if (copy === undefined) return areHashes ? ofFields : 'missing';
+  if (differs(own.type, copy.type)) return 'type';
+  if (Math.abs((own.expiresMs ?? NaN) - (copy.expiresMs ?? NaN)) > tolerance.expiryMs) return 'expiry';
+  return (
+    ofFields ?? CONTENT_ASPECTS.find((one) => !tolerance.ignored.includes(one) && differs(own[one], copy[one])) ?? null
+  );
+};
+
+const replicatesDurations = ({ process: { software } }: NodeView): boolean =>
+  software !== null && hasDefect('relativeExpiry', software);
+
+/** `nodes`: the servers that were read. */
+export const differencesOf = (
+  original: Dataset,
+  copied: Dataset,
+  nodes: readonly NodeView[],
+  ignored: readonly ContentAspect[],
+): readonly Difference[] => {
+  const untilMs = Math.max(original.clockMs, copied.clockMs) + EXPIRING_MS;
+  const tolerance: Tolerance = {
+    expiryMs: nodes.some(replicatesDurations) ? RELATIVE_EXPIRY_MS : 0,
+    ignored,
+    isExpiring: (stored) => stored?.expiresMs !== undefined && stored.expiresMs !== -1 && stored.expiresMs <= untilMs,
+  };
+  const ofKeys = [...new Set([...original.keys.keys(), ...copied.keys.keys()])].flatMap((name) => {
+    const [own, copy] = [original.keys.get(name), copied.keys.get(name)];
+    const aspect = aspectOf(own, copy, tolerance);
+    return aspect === null ? [] : [{ aspect, own, copy }];
+  });
+  return differs(original.libraries, copied.libraries) ? [...ofKeys, { aspect: 'libraries' }] : ofKeys;
+};
+
+export const keyOf = ({ own, copy }: Difference): StoredKey | undefined => own ?? copy;
+
+const differencePhrase = (difference: Difference): Phrase => {
+  const { aspect } = difference;
+  if (aspect !== 'missing' && aspect !== 'extra' && aspect !== 'value') return phrase(`differs.${aspect}`);
+  const type = keyOf(difference)?.type;
+  if (type !== undefined) return phrase(`differs.${aspect}`, { type });
+  return phrase(aspect === 'extra' ? 'differs.unserved.extra' : 'differs.unserved.missing');
+};
+
+export interface Finding {
+  readonly detail: Wording;
+  /** The finding with the lowest rank is reported. */
+  readonly rank: number;
+  /** The known defect that has this symptom; null if there is none. */
+  readonly defect: DefectName | null;
+}
+
+/** A bug that loses any kind of write shows in many types. Ranking the simplest first gives it fewer classes. */
+export const findingOf = (
+  difference: Difference,
+  defect: DefectName | null,
+  statement: (difference: Phrase) => Phrase,
+): Finding => {
+  const first = statement(differencePhrase(difference));
+  const stored = keyOf(difference);
+  if (stored === undefined) return { detail: first, rank: KNOWN_TYPES.length, defect };
+  const { database, type = '' } = stored;
+  const key = shownToken(stored.key);
+  const place = database === 0 ? phrase('dataset.key', { key }) : phrase('dataset.keyInDatabase', { key, database });
+  const rank = KNOWN_TYPES.includes(type) ? KNOWN_TYPES.indexOf(type) : KNOWN_TYPES.length;
+  return { detail: allOf([first, place]), rank, defect };
+};
+
+/** `processes`: the servers whose known defects can explain a finding. */
+export const comparisonResult = (
+  findings: readonly Finding[],
+  { keys, what }: { readonly keys: number; readonly what: Phrase },
+  defects: Defects,
+  processes: readonly SimProcess[],
+): Omit<NamedResult, 'name' | 'isSafety'> => {
+  const found: Wording[] = [];
+  const known: Wording[] = [];
+  const excuses: Wording[] = [];
+  for (const { detail, defect } of findings.toSorted((left, right) => left.rank - right.rank)) {
+    if (defect === null) found.push(detail);
+    else if (!defects.excuses(defect, ...processes)) known.push(detail);
+    else if (excuses.length === 0) excuses.push(detail, defectPhrase(defect));
+  }
+  // A known defect must not hide another difference.
+  const [first] = [...found, ...known];
+  if (first !== undefined) return violated(first, found.length + known.length, keys);
+  const [, excuse] = excuses;
+  if (excuse !== undefined) return { excuse, ...resultOf('holds', allOf(excuses), 0) };
+  return { ...comparedAll(keys, what), verdict: 'holds' };
+};

@@ -1,0 +1,202 @@
+/**
+ * Invariant `no-stuck-clients`: after recovery, no client still waits for something that has happened.
+ *
+ * It examines the `commands` clients with a closed loop that a server lists as blocked. A client whose connection has
+ * died unnoticed is not the server's fault. A reason counts only if it still holds some seconds later, and the server
+ * is not paused. Only the server knows which ID `$` stands for, so such a read is not judged by its stream's entries.
+ */
+import { type Bytes, ErrorReply, keySlot } from '../../../engine/index.ts';
+import { MICROS_PER_MS } from '../../../engine/core/units.ts';
+import { type Script, askAll, rest, textOf } from '../../client/cluster/clusterAdmin.ts';
+import { type OpenCommands, shownToken } from '../../client/history.ts';
+import type { SimProcess } from '../../machine/simProcess.ts';
+import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
+import { comparedAll, violated } from '../check.ts';
+import type { NamedResult } from '../excuses/excuses.ts';
+import type { NodeView } from '../views/nodeView.ts';
+import { type KeyWait, type ReplicaWait, waitOf } from './blockingCommands.ts';
+import { fieldsOf, listOf } from './readContent.ts';
+import { hasCompleteAof, readInfo } from './readDataset.ts';
+
+export const STUCK_CHECK = 'no-stuck-clients';
+
+/** Longer than a replica takes to sync its AOF and to acknowledge that. */
+const GRACE_MS = 3000;
+const STEP_MS = 50;
+
+export interface WaitingClient {
+  readonly process: SimProcess;
+  readonly open: OpenCommands;
+}
+
+export interface WaitingWorld {
+  /** The data nodes that are running. */
+  readonly nodes: readonly NodeView[];
+  readonly hasWritableReplicas: boolean;
+  /** XGROUP SETID can give a group unread entries, and no server wakes its readers for that. */
+  readonly rewindsGroups: boolean;
+  placeOf(view: NodeView): Bytes;
+  primaryOf(view: NodeView): NodeView | null;
+}
+
+/** Filled in while the script runs. */
+export interface ExaminedClients {
+  blocked: number;
+  stuck: Wording | null;
+}
+
+interface Blocked extends WaitingClient {
+  readonly view: NodeView;
+  readonly database: string;
+  readonly argv: readonly Bytes[];
+}
+
+function* blockedOn(
+  world: WaitingWorld,
+  view: NodeView,
+  clients: readonly WaitingClient[],
+): Script<readonly Blocked[]> {
+  const place = world.placeOf(view);
+  const connections = clients.flatMap((client) =>
+    [...client.process.machine.stack.sockets]
+      .filter(({ isOpen, remoteAddress, remotePort }) => isOpen && `${remoteAddress}:${remotePort}` === place)
+      .map(({ localAddress, localPort }) => ({ client, field: ` addr=${localAddress}:${localPort} ` })),
+  );
+  if (connections.length === 0) return [];
+  const [list = null] = (yield* askAll(place, [['CLIENT', 'LIST']])) ?? [];
+  const lines = textOf(list).split('\n');
+  return connections.flatMap(({ client, field }) => {
+    const line = lines.find((one) => one.includes(field)) ?? '';
+    const [, database, name] = / flags=\S*b.* db=(\d+) .* cmd=([^ |]+)/.exec(line) ?? [];
+    // Replies may be under way, so the server's word decides which command it is.
+    const [argv, other] = client.open.unanswered.filter(([command]) => command?.toLowerCase() === name?.toLowerCase());
+    if (database === undefined || argv === undefined || (other !== undefined && waitOf(argv) !== null)) return [];
+    return [{ ...client, view, database, argv }];
+  });
+}
+
+function* keyReason(world: WaitingWorld, { view, database }: Blocked, wait: KeyWait): Script<Phrase | null> {
+  const [node, place] = [view.name, world.placeOf(view)];
+  const { type, keys, ids = [], group } = wait;
+  // Redis 6.2 leaves the readers of a deleted stream blocked.
+  const endsWithGroup = view.process.software?.number.startsWith('6.') === false;
+  for (const [index, key] of keys.entries()) {
+    const [, found = null] =
+      (yield* askAll(place, [
+        ['SELECT', database],
+        ['TYPE', key],
+      ])) ?? [];
+    if (found === null) return null;
+    if (found instanceof ErrorReply) {
+      const isImporting = view.process.server?.importingSlots().includes(keySlot(key)) === true;
+      return found.code === 'MOVED' && !isImporting ? phrase('waiting.moved', { node }) : null;
+    }
+    if (textOf(found) !== type) {
+      if (group !== undefined && endsWithGroup) return phrase('waiting.noGroup', { node });
+      continue;
+    }
+    if (type !== 'stream') return phrase('waiting.hasData', { node, type });
+    let id: string = ids[index] ?? '$';
+    if (group !== undefined) {
+      const [groups] = (yield* askAll(place, [['XINFO', 'GROUPS', key]])) ?? [];
+      const own = listOf(groups)
+        .map(fieldsOf)
+        .find((one) => one.get('name') === group);
+      if (own === undefined) return Array.isArray(groups) && endsWithGroup ? phrase('waiting.noGroup', { node }) : null;
+      if (world.rewindsGroups) continue;
+      id = textOf(own.get('last-delivered-id') ?? null);
+    }
+    if (!/^\d/.test(id)) continue;
+    const [entries] = (yield* askAll(place, [['XREAD', 'COUNT', 1, 'STREAMS', key, id]])) ?? [];
+    if (listOf(entries).length > 0) return phrase('waiting.hasData', { node, type });
+  }
+  return null;
+}
+
+/** Whether the server syncs all that it has within a second. */
+function* syncsAof(place: Bytes, info: ReadonlyMap<string, string>): Script<boolean> {
+  if (!hasCompleteAof(info) || info.get('rdb_bgsave_in_progress') !== '0') return false;
+  const [setting] = (yield* askAll(place, [['CONFIG', 'GET', 'appendfsync']])) ?? [];
+  return ['always', 'everysec'].includes(textOf(listOf(setting)[1] ?? null));
+}
+
+function* replicaReason(world: WaitingWorld, { view }: Blocked, wait: ReplicaWait): Script<Phrase | null> {
+  const info = yield* readInfo(world.placeOf(view));
+  if (info.size === 0 || (wait.needsOwnAof && !(yield* syncsAof(world.placeOf(view), info)))) return null;
+  const links = [...info.values()].filter((value) => /^ip=.*,state=/.test(value));
+  const areHeard = links.length >= wait.replicas && links.every((link) => /,state=online,.*,lag=[01]\b/.test(link));
+  let count = 0;
+  for (const replica of areHeard ? world.nodes.filter((one) => world.primaryOf(one) === view) : []) {
+    const own = yield* readInfo(world.placeOf(replica));
+    const hasAll = Number(own.get('master_repl_offset')) >= Number(info.get('master_repl_offset'));
+    if (replica.sync !== 'connected' || !hasAll) continue;
+    // An older replica may not report what it has synced.
+    const isSameRelease = replica.process.software?.number === view.process.software?.number;
+    if (wait.type === 'replicas' || (isSameRelease && (yield* syncsAof(world.placeOf(replica), own)))) count++;
+  }
+  if (count < wait.replicas) return null;
+  return phrase(wait.type === 'replicas' ? 'waiting.replicated' : 'waiting.synced', { node: view.name });
+}
+
+/** Why the client should have got its reply, unless the server is paused. */
+function* reasonOf(world: WaitingWorld, blocked: Blocked): Script<Phrase | null> {
+  const { view, argv, open } = blocked;
+  const node = view.name;
+  const wait = waitOf(argv);
+  if (wait === null) {
+    const [rows] = (yield* askAll(world.placeOf(view), [['COMMAND', 'INFO', argv[0] ?? '']])) ?? [];
+    const flags = listOf(listOf(listOf(rows)[0])[2]).map(textOf);
+    const mayBlock = flags.length === 0 || flags.some((flag) => ['blocking', 'module', 'admin'].includes(flag));
+    return mayBlock ? null : phrase('waiting.unpaused', { node });
+  }
+  const isRead = wait.type === 'stream' && wait.group === undefined;
+  if (view.role === 'replica' && !isRead && !world.hasWritableReplicas) return phrase('waiting.demoted', { node });
+  const reason = yield* 'keys' in wait ? keyReason(world, blocked, wait) : replicaReason(world, blocked, wait);
+  const { kernel, machine } = view.process;
+  const isLate = wait.timeoutMs > 0 && kernel.now - open.sentAt > (wait.timeoutMs + GRACE_MS) * MICROS_PER_MS;
+  return reason ?? (isLate && !machine.clockWasWrong ? phrase('waiting.timedOut', { node }) : null);
+}
+
+/** Every kind of pause holds back PUBLISH, which changes no data. */
+function* isUnpaused(place: Bytes): Script<boolean> {
+  const [receivers] = (yield* askAll(place, [['PUBLISH', 'faultline:inspection', '']])) ?? [];
+  return typeof receivers === 'number';
+}
+
+function* lastingReason(world: WaitingWorld, blocked: Blocked): Script<Phrase | null> {
+  const { view, open, argv } = blocked;
+  const reason = yield* reasonOf(world, blocked);
+  if (reason === null || !(yield* isUnpaused(world.placeOf(view)))) return null;
+  // A pause or the network may have delayed the start of the timeout until now.
+  const graceMs = GRACE_MS + (reason.code === 'waiting.timedOut' ? (waitOf(argv)?.timeoutMs ?? 0) : 0);
+  for (let waitedMs = 0; waitedMs < graceMs && open.unanswered.includes(argv); waitedMs += STEP_MS)
+    yield* rest(STEP_MS);
+  if ((yield* reasonOf(world, blocked))?.code !== reason.code || !(yield* isUnpaused(world.placeOf(view)))) return null;
+  return (yield* blockedOn(world, view, [blocked])).some((one) => one.argv === argv) ? reason : null;
+}
+
+/** It stops at the first client that is stuck. */
+export function* examineClients(
+  world: WaitingWorld,
+  clients: readonly WaitingClient[],
+  examined: ExaminedClients,
+): Script<void> {
+  for (const view of world.nodes) {
+    for (const blocked of yield* blockedOn(world, view, clients)) {
+      examined.blocked++;
+      const reason = yield* lastingReason(world, blocked);
+      if (reason === null) continue;
+      const command = blocked.argv.map(shownToken).join(' ');
+      examined.stuck = allOf([reason, phrase('waiting.client', { client: blocked.process.name, command })]);
+      return;
+    }
+  }
+}
+
+export const noStuckClients = ({ blocked, stuck }: ExaminedClients): NamedResult => ({
+  name: STUCK_CHECK,
+  isSafety: true,
+  ...(stuck === null
+    ? { ...comparedAll(blocked, phrase('compared.blockedClients')), verdict: 'holds' }
+    : violated(stuck, 1, blocked)),
+});
