@@ -32,7 +32,7 @@ export interface ComparedFailures {
 }
 
 /** These report each kind of violation as a failure of its own. Other invariants describe only their first. */
-const REPORT_EACH_KIND: readonly string[] = ['no-crash', 'loads-own-files'];
+const REPORT_EACH_KIND: readonly string[] = ['no-crash', 'loads-own-files', 'replica-data-matches', 'aof-data-matches'];
 const UNSUPPORTED = /ERR (?:unknown (?:\w+ )?(?:(?:sub)?command|option)|unsupported|syntax error|wrong number of arg)/i;
 
 export const comparisonOf = (result: BaseComparison['result'], reason: Wording): BaseComparison => ({

@@ -36,7 +36,11 @@ export interface FailureClass extends Cause {
  * `{ check, cause }` literal, compares `cause` instead.
  */
 export const sameFailure = (left: FailureClass, right: FailureClass): boolean =>
-  left.check === right.check && sameCause(left, right);
+  left.check === right.check && (sameCause(left, right) || isOldDifference(left) !== isOldDifference(right));
+
+/** Files of 0.10.0 do not record the type of a key that differs, so such a failure matches any difference of today. */
+const isOldDifference = ({ check, code = '' }: FailureClass): boolean =>
+  check === 'replica-data-matches' && code.startsWith('copy.');
 
 /** The class alone, without the other fields of the object. */
 export const classIn = ({ check, cause, code = '', label = cause }: FailureClass): FailureClass => ({

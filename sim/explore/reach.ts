@@ -25,7 +25,10 @@ const split = (all: readonly string[], seen: readonly string[]): Reached => ({
 });
 
 /** Empty unless the scenario uses `random` in version 2 or later. */
-export const reachOf = ({ changedData = {}, statePairs = {} }: Coverage, { plan, topology }: ResolvedScenario): SearchReach => {
+export const reachOf = (
+  { changedData = {}, statePairs = {} }: Coverage,
+  { plan, topology }: ResolvedScenario,
+): SearchReach => {
   const { generatorVersion = 1, serverCommands = [] } = 'generate' in plan ? plan : {};
   if (generatorVersion === 1) return {};
   const namesOf = (isSearched: boolean): readonly string[] =>

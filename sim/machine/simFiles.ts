@@ -84,9 +84,12 @@ export class SimFiles implements Files {
     const { running } = this;
     const from = running.currentMicros();
     const { unfinishedSyncs } = running.process;
-const outcome = this.disk.syncNow(this.directory, inode, from, () => {unfinishedSyncs.delete(from); running.release();});
+    const outcome = this.disk.syncNow(this.directory, inode, from, () => {
+      unfinishedSyncs.delete(from);
+      running.release();
+    });
     if (outcome.kind === 'stuck') {
-unfinishedSyncs.add(from);
+      unfinishedSyncs.add(from);
       running.hold();
       return;
     }

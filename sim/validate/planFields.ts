@@ -153,7 +153,7 @@ const SERVER_COMMAND: ObjectField = object<ServerCommand>(
     keyType: needed(name('the placeholder of its keys, or `key` if it works on every type')),
     adds: needed(flag('whether it can add data')),
     isPreferred: flag("give half of the search to such commands, as to those of the user's modules"),
-forms: needed({ ...COMMANDS, min: 0, says: "ways to call it, written as a client's `commands`" }),
+    forms: needed({ ...COMMANDS, min: 0, says: "ways to call it, written as a client's `commands`" }),
   },
 );
 

@@ -34,26 +34,46 @@ const single = (plan: PlanEntry[], clients: ClientSpec[] = []): ResolvedScenario
 const replies = (binary: string, commands: readonly (readonly string[])[]) =>
   runScenario(single(commands.map((words, index) => command(at(200 + index), 'n1', ...words))), 1, { binary }).strikes;
 
-const FILLING = { below: () => 0, key: (name: string) => name, value: '1', valueBytes: 0, nowMs: 2e12, replies: new Map() };
+const FILLING = {
+  below: () => 0,
+  key: (name: string) => name,
+  value: '1',
+  valueBytes: 0,
+  nowMs: 2e12,
+  replies: new Map(),
+};
 const LEFT_OUT = ['FLUSHALL', 'FLUSHDB', 'MIGRATE', 'PFDEBUG', 'RESTORE-ASKING'];
 
 const derived = (): void => {
-  describe.for([['redis-7.0', []], ['redis-8.8', ['TRIMSLOTS']], ['valkey-9', ['CLUSTER FLUSHSLOT']]] as const)('%s', ([version, leftOut]) => {
+  describe.for([
+    ['redis-7.0', []],
+    ['redis-8.8', ['TRIMSLOTS']],
+    ['valkey-9', ['CLUSTER FLUSHSLOT']],
+  ] as const)('%s', ([version, leftOut]) => {
     const binary = serverOf(version);
     const commands = () => serverCommandsOf(testedBinaries([binary], []));
 
     test('every command of ACL CAT write is searched, except those that the guide lists', () => {
       const names = replies(binary, [['ACL', 'CAT', 'write']]).flatMap(({ reply }) => reply as string[]);
       const searched = commands().flatMap(({ name, forms }) => (forms.length > 0 ? name : []));
-      const others = names.map((name) => name.toUpperCase().replace('|', ' ')).filter((name) => !searched.includes(name));
+      const others = names
+        .map((name) => name.toUpperCase().replace('|', ' '))
+        .filter((name) => !searched.includes(name));
       expect(new Set(others)).toEqual(new Set([...LEFT_OUT, ...leftOut]));
     });
 
     test('the server accepts the syntax of nine forms in ten, and of some form of each command', () => {
       // A step cannot contain the line break of a library.
-      const forms = commands().flatMap(({ name, forms: all }) => name === 'FUNCTION LOAD' ? [] : all.slice(0, 8).map((form) => ({ name, form })));
-      const sent = replies(binary, forms.map(({ form }) => form.split(' ').flatMap((word) => fillWord(word, FILLING))));
-      const accepted = forms.filter((_, index) => !/syntax|number of arg|unknown|invalid/i.test(sent[index]?.outcome ?? 'unknown'));
+      const forms = commands().flatMap(({ name, forms: all }) =>
+        name === 'FUNCTION LOAD' ? [] : all.slice(0, 8).map((form) => ({ name, form })),
+      );
+      const sent = replies(
+        binary,
+        forms.map(({ form }) => form.split(' ').flatMap((word) => fillWord(word, FILLING))),
+      );
+      const accepted = forms.filter(
+        (_, index) => !/syntax|number of arg|unknown|invalid/i.test(sent[index]?.outcome ?? 'unknown'),
+      );
       expect(new Set(accepted.map(({ name }) => name))).toEqual(new Set(forms.map(({ name }) => name)));
       expect(accepted.length / forms.length).toBeGreaterThan(0.9);
     });
@@ -66,8 +86,23 @@ const derived = (): void => {
   });
 
   test('only commands that change data are counted', () => {
-    const commands = ['SET <a> <value>', 'GET <a>', 'DEL <b>', 'LPOP <c>', 'SET <d> 1 ; GET <d>', 'INCR <e>', 'HSET <f> odd'];
-    const client = { name: 'C1', zone: 'zone-a', kind: 'commands', operationsPerSecond: 100, timeoutMs: 500, server: 'n1:6379' } as const;
+    const commands = [
+      'SET <a> <value>',
+      'GET <a>',
+      'DEL <b>',
+      'LPOP <c>',
+      'SET <d> 1 ; GET <d>',
+      'INCR <e>',
+      'HSET <f> odd',
+    ];
+    const client = {
+      name: 'C1',
+      zone: 'zone-a',
+      kind: 'commands',
+      operationsPerSecond: 100,
+      timeoutMs: 500,
+      server: 'n1:6379',
+    } as const;
     const scenario = single([], [{ ...client, commands, countsChanges: true }]);
     expect(runScenario(scenario, 1, { binary: serverOf('valkey-9') }).changedData).toEqual(['INCR', 'SET']);
   });
@@ -87,7 +122,12 @@ const derived = (): void => {
     const isFound = (seed: number) => {
       const text = savedRunText(saveRun(expandScenario(scenario, seed), seed, ''));
       const saved = readSavedRun(JSON.parse(text), 'run.json').scenario;
-      return text.includes('NOTE.SET') && runScenario(saved, seed, { binary, binaryModules: [module] }).failures.join().includes(':notes:');
+      return (
+        text.includes('NOTE.SET') &&
+        runScenario(saved, seed, { binary, binaryModules: [module] })
+          .failures.join()
+          .includes(':notes:')
+      );
     };
     expect([1, 2, 3, 4, 5, 6, 7, 8].some(isFound)).toBe(true);
   });

@@ -9,16 +9,29 @@ import { resolvedScenario } from '../simulation/resolved.ts';
 import { requireTool } from '../support/requireTool.ts';
 import { requireVersions, serverOf } from '../support/versionPrograms.ts';
 
-const directives = [['repl-diskless-sync-delay', '2'], ['rdb-key-save-delay', '100000'], ['save', '']];
+const directives = [
+  ['repl-diskless-sync-delay', '2'],
+  ['rdb-key-save-delay', '100000'],
+  ['save', ''],
+];
 const topology = topologyOf('trio', [
   { name: 'n1', directives },
   { name: 'n2', follows: 'n1', directives },
   { name: 'n3', follows: 'n1', directives },
 ]);
-const TRIO: ResolvedScenario = { ...resolvedScenario('replication/chaos'), topology, workload: clientsFor(topology, ['zone-a']) };
+const TRIO: ResolvedScenario = {
+  ...resolvedScenario('replication/chaos'),
+  topology,
+  workload: clientsFor(topology, ['zone-a']),
+};
 
 const FROM_MS = 11_000;
-const step = (kind: string, target: string, more: Partial<PlanEntry> = {}): PlanEntry => ({ when: at(12_000), do: kind, target, ...more });
+const step = (kind: string, target: string, more: Partial<PlanEntry> = {}): PlanEntry => ({
+  when: at(12_000),
+  do: kind,
+  target,
+  ...more,
+});
 const asking = (state: NodeState, argv: string, who = 'a node'): PlanEntry =>
   command({ atMs: FROM_MS, waitsFor: state }, `${who} in state ${state}`, ...argv.split(' '));
 
@@ -42,7 +55,17 @@ const states = (options: { binary?: string }): void => {
         asking('synced', 'ROLE'),
         asking('promoted', 'ROLE'),
       ),
-    ).toEqual(like(/^n3 .*uptime_in_seconds:[01]\s/s, /^n3 .* handshake/, /^n1 .*rdb_bgsave_in_progress:1/s, /^n3 .* sync /, /^n1 master/, /^n3 .* connected/, /^null /)));
+    ).toEqual(
+      like(
+        /^n3 .*uptime_in_seconds:[01]\s/s,
+        /^n3 .* handshake/,
+        /^n1 .*rdb_bgsave_in_progress:1/s,
+        /^n3 .* sync /,
+        /^n1 master/,
+        /^n3 .* connected/,
+        /^null /,
+      ),
+    ));
 
   test('a sentinel is electing, and then a replica is promoted', () =>
     expect(
@@ -58,7 +81,10 @@ const states = (options: { binary?: string }): void => {
     expect(
       answers(
         resolvedScenario('cluster/chaos'),
-        [step('moveSlots', 'n1', { with: { to: 'n2', slots: '5-5', pauseMs: 300 } }), command(at(16_000), 'n6', 'CLUSTER', 'FAILOVER')],
+        [
+          step('moveSlots', 'n1', { with: { to: 'n2', slots: '5-5', pauseMs: 300 } }),
+          command(at(16_000), 'n6', 'CLUSTER', 'FAILOVER'),
+        ],
         asking('migrating', 'CLUSTER NODES'),
         asking('importing', 'CLUSTER NODES'),
         asking('electing', 'CLUSTER INFO'),
@@ -68,8 +94,12 @@ const states = (options: { binary?: string }): void => {
 
 describe('the engine', () => states({}));
 requireTool('gcc', () =>
-  requireVersions(() => describe.for(['redis-8.8', 'valkey-9'] as const)('%s', (version) => states({ binary: serverOf(version) }))),
+  requireVersions(() =>
+    describe.for(['redis-8.8', 'valkey-9'] as const)('%s', (version) => states({ binary: serverOf(version) })),
+  ),
 );
 
 test('an unknown state is an error that lists the known ones', () =>
-  expect(() => runScenario({ ...TRIO, plan: [step('kill', 'a node in state synching')] }, 1)).toThrow(/synching.*syncing/));
+  expect(() => runScenario({ ...TRIO, plan: [step('kill', 'a node in state synching')] }, 1)).toThrow(
+    /synching.*syncing/,
+  ));

@@ -12,14 +12,16 @@ import { resolvedScenario } from './resolved.ts';
 
 const FAMILIES = ['replication', 'persistence', 'sentinel', 'cluster'];
 
-const scenarioOf = (family: string, version: number) => withRecordedGenerator(resolvedScenario(`${family}/random`), version);
+const scenarioOf = (family: string, version: number) =>
+  withRecordedGenerator(resolvedScenario(`${family}/random`), version);
 
 const drawn = (family: string, version = GENERATOR_VERSION, count = 200) => {
   const scenario = scenarioOf(family, version);
   return Array.from({ length: count }, (_, index) => expandScenario(scenario, index + 1));
 };
 
-const textOf = ({ topology, workload, plan, durationMs }: ExpandedScenario) => JSON.stringify([topology, workload, plan, durationMs]);
+const textOf = ({ topology, workload, plan, durationMs }: ExpandedScenario) =>
+  JSON.stringify([topology, workload, plan, durationMs]);
 
 describe('versions', () => {
   // The hashes of version 1 are those of release 0.10.0. To draw other runs, add a version.
@@ -29,7 +31,9 @@ describe('versions', () => {
     ['sentinel', 1, '8403607ca2a38eb5'],
     ['cluster', 1, '0fcdcc62f0001f43'],
   ] as const)('%s/random draws the same runs as ever in version %i', ([family, version, hash]) =>
-    expect(createHash('sha256').update(drawn(family, version).map(textOf).join()).digest('hex').slice(0, 16)).toBe(hash),
+    expect(createHash('sha256').update(drawn(family, version).map(textOf).join()).digest('hex').slice(0, 16)).toBe(
+      hash,
+    ),
   );
 
   test('a scenario file without a version gets version 1', () => {
@@ -60,10 +64,15 @@ test('no two scenarios draw the same run', () => {
   expect(new Set(all).size).toBe(all.length);
 });
 
-test.for(['replication', 'sentinel', 'cluster'] as const)('%s/random draws exactly the pairs of state and step that it reports on', (family) => {
-  const pairs = drawn(family, GENERATOR_VERSION, 1500).flatMap(({ plan }) => plan.flatMap((step) => statePairOf(step) ?? []));
-  expect(new Set(pairs)).toEqual(new Set(statePairsOf(family)));
-});
+test.for(['replication', 'sentinel', 'cluster'] as const)(
+  '%s/random draws exactly the pairs of state and step that it reports on',
+  (family) => {
+    const pairs = drawn(family, GENERATOR_VERSION, 1500).flatMap(({ plan }) =>
+      plan.flatMap((step) => statePairOf(step) ?? []),
+    );
+    expect(new Set(pairs)).toEqual(new Set(statePairsOf(family)));
+  },
+);
 
 describe('boundaries', () => {
   const runs = drawn('cluster', GENERATOR_VERSION, 1000);
@@ -78,8 +87,13 @@ describe('boundaries', () => {
     expect(all).toEqual(expect.arrayContaining([-100, 100]));
   });
 
-  test.for([['hash-max-ziplist-value', 0], ['repl-backlog-size', -200]] as const)('values are just below and just above %s', ([setting, below]) => {
-    const all = distances(setting, ({ workload }) => [...JSON.stringify(workload).matchAll(/<bytes:(\d+)>/g)].map(([, size]) => Number(size)));
+  test.for([
+    ['hash-max-ziplist-value', 0],
+    ['repl-backlog-size', -200],
+  ] as const)('values are just below and just above %s', ([setting, below]) => {
+    const all = distances(setting, ({ workload }) =>
+      [...JSON.stringify(workload).matchAll(/<bytes:(\d+)>/g)].map(([, size]) => Number(size)),
+    );
     expect(all).toEqual(expect.arrayContaining([below, 1]));
   });
 });

@@ -6,21 +6,32 @@ import { type Style, indent, wrap } from '../../node/io/tables.ts';
 
 const totalOf = ({ reached, missed }: Reached): number => reached.length + missed.length;
 
-export const reachText = (style: Style, { commands, commandsLeftOut = [], statePairs }: SearchReach, verbose: boolean): string => {
+export const reachText = (
+  style: Style,
+  { commands, commandsLeftOut = [], statePairs }: SearchReach,
+  verbose: boolean,
+): string => {
   const lines: string[] = [];
   const list = (title: string, names: readonly string[]): void => {
     if (verbose && names.length > 0) lines.push(indent(wrap(style, `${title}: ${names.join(', ')}`, 2)));
   };
   if (commands !== undefined) {
-    lines.push(say`${commands.reached.length} of the ${totalOf(commands)} searched write commands were seen to change data.`);
+    lines.push(
+      say`${commands.reached.length} of the ${totalOf(commands)} searched write commands were seen to change data.`,
+    );
     list(say`not seen to change data`, commands.missed);
     list(say`left out on purpose`, commandsLeftOut);
   }
   if (statePairs !== undefined) {
-    lines.push(say`${statePairs.reached.length} of ${totalOf(statePairs)} pairs of a node's state and a step were reached.`);
+    lines.push(
+      say`${statePairs.reached.length} of ${totalOf(statePairs)} pairs of a node's state and a step were reached.`,
+    );
     const missed = statePairs.missed.map((pair) => pair.split(': '));
     for (const same of groupBy(missed, ([state]) => state))
-      list(say`not reached in state ${same[0][0] ?? ''}`, same.map(([, step = '']) => step));
+      list(
+        say`not reached in state ${same[0][0] ?? ''}`,
+        same.map(([, step = '']) => step),
+      );
   }
   return lines.join('\n');
 };

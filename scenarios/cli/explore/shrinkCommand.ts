@@ -153,11 +153,13 @@ const text = (
   const { check, cause } = labelsOf(result);
   const style = styleFor(process.stdout);
   const rows = scenario.plan.map((entry) => [
-    'waitsFor' in entry.when ? `≥ ${seconds(entry.when.atMs)}, ${entry.when.waitsFor}` : 'atMs' in entry.when
-      ? seconds(entry.when.atMs)
-      : 'atMicros' in entry.when
-        ? seconds(entry.when.atMicros / 1000)
-        : say`after ${entry.when.after.kind}`,
+    'waitsFor' in entry.when
+      ? `≥ ${seconds(entry.when.atMs)}, ${entry.when.waitsFor}`
+      : 'atMs' in entry.when
+        ? seconds(entry.when.atMs)
+        : 'atMicros' in entry.when
+          ? seconds(entry.when.atMicros / 1000)
+          : say`after ${entry.when.after.kind}`,
     entry.do,
     targetText(entry),
   ]);

@@ -185,10 +185,12 @@ export const againstKorean: Readonly<Record<string, string>> = {
   'Already in the base (these do not fail the search)': '기준 빌드에도 있는 실패 (탐색 실패로 치지 않음)',
   'already in the base: {0}': '기준 빌드에도 있음: {0}',
   'new: {0}': '새로운 실패: {0}',
-  '{0} of the {1} searched write commands were seen to change data.': '탐색한 쓰기 명령 {1}개 중 {0}개에서 데이터 변경을 확인했습니다.',
+  '{0} of the {1} searched write commands were seen to change data.':
+    '탐색한 쓰기 명령 {1}개 중 {0}개에서 데이터 변경을 확인했습니다.',
   'not seen to change data': '데이터 변경을 확인하지 못함',
   'left out on purpose': '의도적으로 제외',
-  "{0} of {1} pairs of a node's state and a step were reached.": '노드 상태와 단계의 조합 {1}개 중 {0}개에 도달했습니다.',
+  "{0} of {1} pairs of a node's state and a step were reached.":
+    '노드 상태와 단계의 조합 {1}개 중 {0}개에 도달했습니다.',
   'not reached in state {0}': '{0} 상태에서 도달하지 못함',
   'not compared: {0}': '비교하지 못함: {0}',
   'The base fails in this way in other runs, so this may be the same bug.':

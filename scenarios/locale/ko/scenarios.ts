@@ -83,7 +83,8 @@ export const scenariosKorean: Readonly<Record<string, string>> = {
   "the largest minority of the deployment's machines, whether on or off":
     '켜졌든 꺼졌든 배포된 전체 서버의 절반에 못 미치는 가장 큰 수만큼',
   'all the other machines in the deployment': '배포된 나머지 서버',
-  'all running nodes in a state that a step can wait for, such as `syncing`': '단계가 기다릴 수 있는 상태(예: `syncing`)에 있는 실행 중인 모든 노드',
+  'all running nodes in a state that a step can wait for, such as `syncing`':
+    '단계가 기다릴 수 있는 상태(예: `syncing`)에 있는 실행 중인 모든 노드',
   'the first of those nodes by name': '그 노드 중 이름순으로 첫 번째',
   "that node's primary, or else its first replica": '그 노드의 프라이머리, 없으면 첫 번째 복제본',
   "the deployment's processes that are not running": '배포된 프로세스 중 실행 중이 아닌 것',

@@ -65,7 +65,11 @@ export class CommandsWork implements Work {
       if (isMeasured && Array.isArray(reply)) this.measured(only ?? [], reply);
       else this.answered(sent[index] ?? [], reply);
     };
-    return { key, complete: () => undefined, send: (client, over) => sendAll(client, key, filled, this.worker, heard, over) };
+    return {
+      key,
+      complete: () => undefined,
+      send: (client, over) => sendAll(client, key, filled, this.worker, heard, over),
+    };
   }
 
   private fillingOf(ordinal: number, below: Filling['below']): Filling {

@@ -10,7 +10,7 @@ import type { RandomStream } from '../../random/streams.ts';
 import type { ClientWork, ServerCommand } from '../../scenario.ts';
 import type { Topology } from '../../topology/topology.ts';
 import { drawFilling, drawSizes } from './boundaries.ts';
-import { isAvailable, oneIn } from './choices.ts';
+import { isAvailable, oneIn, since } from './choices.ts';
 import { FAMILIES } from './commands.ts';
 import { FOCUS_TAG } from './deployments.ts';
 
@@ -75,7 +75,7 @@ const drawListed = (draws: RandomStream, versions: readonly VersionName[]): Focu
 };
 
 /** Every key makes snapshots and slot migrations longer, so a client uses only about this many. */
-const KEYS_PER_CLIENT = { cluster: 4, other: 12 } as const;
+const keysPerClient = ({ cluster }: Topology): number => (cluster === undefined ? 12 : 4);
 
 const drawClient = (draws: RandomStream, topology: Topology, needs: FocusNeeds): Work => {
   const derived = needs.serverCommands.filter(({ forms }) => forms.length > 0);
@@ -89,7 +89,7 @@ const drawClient = (draws: RandomStream, topology: Topology, needs: FocusNeeds):
   );
   const keys = draws.pick([1, 1, 2]);
   const newKeysAfter = keys * commands.length * draws.pick([1, 2, 3]);
-  const operations = (newKeysAfter * KEYS_PER_CLIENT[topology.cluster === undefined ? 'other' : 'cluster']) / keys;
+  const operations = (newKeysAfter * keysPerClient(topology)) / keys;
   return {
     kind: 'commands',
     hashTag: FOCUS_TAG,
@@ -101,5 +101,39 @@ const drawClient = (draws: RandomStream, topology: Topology, needs: FocusNeeds):
   };
 };
 
-export const drawFocusedWork = (draws: RandomStream, topology: Topology, needs: FocusNeeds): readonly Work[] =>
-  Array.from({ length: draws.pick([1, 2, 3]) }, () => drawClient(draws, topology, needs));
+/** By the placeholder of their keys: commands that wait without a timeout. */
+const BLOCKING: Readonly<Record<string, readonly string[]>> = {
+  '<list>': ['BLPOP <list> <list> <list> 0', 'BLMOVE <list> <list> LEFT RIGHT 0'],
+  '<zset>': ['BZPOPMIN <zset> <zset> <zset> 0'],
+  '<stream>': ['XGROUP CREATE <stream> g 0 MKSTREAM ; XREADGROUP GROUP g m2 BLOCK 0 STREAMS <stream> >'],
+};
+
+/** Clients that wait for the keys of the others, or for a replica. `no-stuck-clients` looks at them in the end. */
+const drawWaiters = (
+  draws: RandomStream,
+  topology: Topology,
+  { versions }: FocusNeeds,
+  others: readonly Work[],
+): readonly Work[] => {
+  const sent = others.flatMap(({ commands = [] }) => commands).join();
+  const waits = ['WAIT 1 0', ...(isAvailable(since('redis-7.2'), versions) ? ['WAITAOF 1 0 0', 'WAITAOF 0 1 0'] : [])];
+  return [
+    ...Object.entries(BLOCKING).flatMap(([key, lines]) =>
+      sent.includes(key) && oneIn(draws, 2) ? draws.pick(lines) : [],
+    ),
+    ...(oneIn(draws, 4) ? [`INCR <waited> ; ${draws.pick(waits)}`] : []),
+  ].map((line) => ({
+    kind: 'commands',
+    hashTag: FOCUS_TAG,
+    commands: [line],
+    keys: line.includes('<waited>') ? 1 : keysPerClient(topology),
+    loop: 'closed',
+    thinkMs: 200,
+    timeoutMs: 0,
+  }));
+};
+
+export const drawFocusedWork = (draws: RandomStream, topology: Topology, needs: FocusNeeds): readonly Work[] => {
+  const clients = Array.from({ length: draws.pick([1, 2, 3]) }, () => drawClient(draws, topology, needs));
+  return [...clients, ...drawWaiters(draws, topology, needs, clients)];
+};

@@ -158,8 +158,15 @@ const tooFewLeft = (
  */
 const failsOverBlindly = (world: StalledWorld, { sentinels }: FinalState): Phrase | null => {
   const leadsLate = ({ watched }: SentinelView): boolean =>
-    [...watched.values()].some(({ vote, votedAt, ledEpoch }) => ledEpoch === vote?.epoch && votedAt > (world.nowMs - RECENT_MS) * MICROS_PER_MS);
-  return sentinels.filter(leadsLate).map((view) => clockWentBack(world, view)).find((why) => why !== null) ?? null;
+    [...watched.values()].some(
+      ({ vote, votedAt, ledEpoch }) => ledEpoch === vote?.epoch && votedAt > (world.nowMs - RECENT_MS) * MICROS_PER_MS,
+    );
+  return (
+    sentinels
+      .filter(leadsLate)
+      .map((view) => clockWentBack(world, view))
+      .find((why) => why !== null) ?? null
+  );
 };
 
 /** A former primary is made a replica within this time of a failover. */

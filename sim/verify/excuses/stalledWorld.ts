@@ -60,7 +60,8 @@ export const clockWentBack = (
     .map(({ entry, atMs }) => ({ atMs: atMs ?? 0, backMs: Math.max(0, -Number(entry.with?.['byMs'])) }));
   for (const { atMs } of jumps.filter((jump) => jump.backMs > 0)) {
     const backMs = jumps.reduce((sum, later) => sum + (later.atMs >= atMs ? later.backMs : 0), 0);
-    if (atMs + backMs > nowMs) return phrase('stall.clockBack', { node: name, seconds: backMs / 1000, at: atMs / 1000 });
+    if (atMs + backMs > nowMs)
+      return phrase('stall.clockBack', { node: name, seconds: backMs / 1000, at: atMs / 1000 });
   }
   return null;
 };

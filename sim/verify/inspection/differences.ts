@@ -7,7 +7,8 @@
 import { shownToken } from '../../client/history.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
-import { comparedAll, resultOf, violated } from '../check.ts';
+import { comparedAll, resultOf } from '../check.ts';
+import { severalFindings } from '../evidence/findings.ts';
 import { type DefectName, type Defects, defectPhrase, hasDefect } from '../excuses/defects.ts';
 import type { NamedResult } from '../excuses/excuses.ts';
 import type { NodeView } from '../views/nodeView.ts';
@@ -109,13 +110,13 @@ const differencePhrase = (difference: Difference): Phrase => {
 
 export interface Finding {
   readonly detail: Wording;
-  /** The finding with the lowest rank is reported. */
+  /** The finding with the lowest rank comes first, and decides the run's group. */
   readonly rank: number;
   /** The known defect that has this symptom; null if there is none. */
   readonly defect: DefectName | null;
 }
 
-/** A bug that loses any kind of write shows in many types. Ranking the simplest first gives it fewer classes. */
+/** A bug that loses any kind of write shows in many types. Ranking the simplest first gives it fewer groups. */
 export const findingOf = (
   difference: Difference,
   defect: DefectName | null,
@@ -147,8 +148,7 @@ export const comparisonResult = (
     else if (excuses.length === 0) excuses.push(detail, defectPhrase(defect));
   }
   // A known defect must not hide another difference.
-  const [first] = [...found, ...known];
-  if (first !== undefined) return violated(first, found.length + known.length, keys);
+  if (found.length + known.length > 0) return severalFindings([...found, ...known], keys);
   const [, excuse] = excuses;
   if (excuse !== undefined) return { excuse, ...resultOf('holds', allOf(excuses), 0) };
   return { ...comparedAll(keys, what), verdict: 'holds' };

@@ -54,7 +54,11 @@ const search = (release: string): void => {
     const [family] = missing.map((bug) => bug.family).sort((left, right) => msOf(of(left)) - msOf(of(right)));
     if (family === undefined) return;
     const [seed, started] = [of(family).length + 1, performance.now()];
-    const { failures, finds } = searchSeed(missing, scenarioFor(family, path), seed, { path, pathOf: releasePath, shrinkRuns });
+    const { failures, finds } = searchSeed(missing, scenarioFor(family, path), seed, {
+      path,
+      pathOf: releasePath,
+      shrinkRuns,
+    });
     for (const { issue, scenario, detail } of finds) {
       writeFileSync(
         join(values.state, `${issue.replace('#', '-')}-seed${seed}.json`),

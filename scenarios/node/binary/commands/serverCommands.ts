@@ -28,8 +28,11 @@ const commandsOf = (server: ServerFile, modules: Binaries['modules']): readonly 
     const options = { realServers: realServers({ servers: [{ ...server, name: '' }], modules }) };
     const [commands, docs] = runScenario(SCENARIO, 1, options).strikes;
     const all = readWriteCommands(commands?.reply, docs?.reply).map(deriveCommand);
- const builtIn = new Set((modules.length === 0 ? all : commandsOf(server, [])).map(({ name }) => name));
- known.set(key, all.map((one) => (builtIn.has(one.name) ? one : { ...one, isPreferred: true })));
+    const builtIn = new Set((modules.length === 0 ? all : commandsOf(server, [])).map(({ name }) => name));
+    known.set(
+      key,
+      all.map((one) => (builtIn.has(one.name) ? one : { ...one, isPreferred: true })),
+    );
   }
   return known.get(key) ?? [];
 };
