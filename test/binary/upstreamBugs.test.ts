@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runScenario } from '../../scenarios/api/runScenario.ts';
 import { readScenario } from '../../scenarios/authoring/resolve.ts';
+import { type SavedRun, readSavedRun } from '../../scenarios/authoring/savedRun.ts';
 import { findScenario } from '../../scenarios/index.ts';
 import { checkBinaryNames, readBinaries } from '../../scenarios/node/binary/binaries.ts';
 import { realServers } from '../../scenarios/node/binary/realServers.ts';
@@ -19,6 +20,16 @@ const run = (name: string, seed: number, binary: string, excuses = false) => {
   const text = readFileSync(new URL(`cases/${name}.json`, import.meta.url), 'utf8');
   return runScenario({ ...readScenario(JSON.parse(text), name, noOtherFiles), excuses }, seed, { binary });
 };
+
+const savedExample = (name: string): SavedRun =>
+  readSavedRun(JSON.parse(readFileSync(`scenarios/examples/${name}.json`, 'utf8')), name);
+
+test('the saved run late-vote shows the election that the manual pictures', () => {
+  const { scenario, seed } = savedExample('late-vote');
+  expect(runScenario(scenario, seed).failures).toEqual([
+    expect.stringMatching(/^elected-by-majority: .*n11 took over in epoch 15/),
+  ]);
+});
 
 requireVersions(() => {
   test.each([
@@ -93,6 +104,19 @@ requireVersions(() => {
     );
   });
 
+  test.for([
+    ['hpersist-ignored', 'redis-8.8', /^replica-data-matches: .*hash/],
+    ['paused-replica-stalls', 'redis-8.8', /^replica-data-matches/],
+    ['takeover-replicated', 'valkey-9', /^no-crash: .*c->conn/],
+    ['expiry-during-pause', 'valkey-9', /^no-crash: .*PAUSE_ACTION_REPLICA/],
+  ] as const)('the saved run %s shows a bug of %s that the engine does not have', ([name, version, failure]) => {
+    const { scenario, seed } = savedExample(name);
+    expect(runScenario(scenario, seed, { binary: serverOf(version) }).failures).toContainEqual(
+      expect.stringMatching(failure),
+    );
+    expect(runScenario(scenario, seed).failures).toEqual([]);
+  });
+
   test('a drawn deployment takes binaries by version, since its servers have no fixed names', () => {
     const binaries = readBinaries([`redis-main=${serverOf('redis-8.8')}`], []);
     expect(() => checkBinaryNames(binaries, findScenario('replication/random') as ResolvedScenario)).toThrow(
@@ -107,19 +131,8 @@ requireVersions(() => {
       { realServers: realServers(readBinaries([serverOf(version)], [])) },
     ).failures;
 
-  test.for(
-    fewerInCi(
-      [
-        ['replication', 'redis-8.8', 20_448, /^replica-data-matches: .*hash/],
-        ['replication', 'redis-8.8', 20_699, /replica-data-matches|convergence/],
-        ['cluster', 'valkey-9', 10_139, /^no-crash: .*c->conn/],
-        ['sentinel', 'valkey-9', 10_081, /^no-crash: .*PAUSE_ACTION_REPLICA/],
-        ['sentinel', 'valkey-9', 10_196, /^waitaof-is-durable/],
-      ] as const,
-      2,
-    ),
-  )('%s/random finds a bug of %s with seed %i', ([family, version, seed, failure]) =>
-    expect(drawn(family, version, seed)).toContainEqual(expect.stringMatching(failure)),
+  test('sentinel/random finds that Valkey 9.1 answers WAITAOF before the sync', { tags: 'nightly' }, () =>
+    expect(drawn('sentinel', 'valkey-9', 10_196)).toContainEqual(expect.stringMatching(/^waitaof-is-durable/)),
   );
 
   test.for(

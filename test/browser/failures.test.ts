@@ -10,6 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { PageTrace } from '../../scenarios/cli/output/pageTrace.ts';
 import { savedRunText } from '../../scenarios/index.ts';
+import { withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
 import { resolvedScenario } from '../simulation/resolved.ts';
 import { useHashPage } from '../support/hashInPage.ts';
@@ -115,9 +116,10 @@ describeInChromium('the first view of a failure', () => {
     await open(new URL('/', served).href);
   });
 
-  test('seed 101386 of cluster/random shows both votes, and search finds them', async () => {
+  test('an old link to seed 101386 of cluster/random shows both votes, and search finds them', async () => {
     await open('?lang=en&scenario=cluster/random&seed=101386');
-    await expectViolation(runScenario(resolvedScenario('cluster/random'), 101_386), 'elected-by-majority');
+    const scenario = withRecordedGenerator(resolvedScenario('cluster/random'), 1);
+    await expectViolation(runScenario(scenario, 101_386), 'elected-by-majority');
     expect(await seen('.names .lane')).toEqual(['n1', 'n5', 'n11']);
     expect(await seen('.labels .message')).toEqual(
       expect.arrayContaining(['FAILOVER_AUTH_ACK epoch=13', 'FAILOVER_AUTH_ACK epoch=15']),
