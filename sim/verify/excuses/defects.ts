@@ -23,7 +23,7 @@ export interface ExcusedDefect {
 }
 
 interface Defect {
-  /** The pull request that fixes it. Null: no report was found, and docs/reference/incidents.md describes it. */
+  /** The pull request that fixes it. Null: no report was found, and docs/reference/found-bugs.md describes it. */
   readonly issue: `${Software['product']}#${number}` | null;
   /** The first release with the fix in each release line, oldest first. Lines after the last have it from their start. */
   readonly fixedIn: Readonly<Record<Software['product'], readonly string[]>>;
