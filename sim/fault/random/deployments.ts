@@ -30,6 +30,7 @@ export interface DeploymentNeeds {
   /** The servers start as the first. */
   readonly versions: readonly VersionName[];
   readonly needsAof: boolean;
+  readonly isFirstVersion: boolean;
 }
 
 const nodeName = (index: number): string => `n${index + 1}`;
@@ -134,11 +135,18 @@ const slotsOfShards = (shards: number, ownsFew: boolean): readonly ClusterPart[]
   }));
 };
 
+/** A run's cost grows with the square of its nodes, so version 2 has fewer outside the shard that the steps aim at. */
+const CLUSTER_SIZES = {
+  first: { shards: [3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 5, 6, 7], ownReplicas: [0, 1, 1, 1, 1, 2, 2, 3], otherReplicas: [0, 0, 0, 1, 1, 2] },
+  later: { shards: [3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5], ownReplicas: [0, 1, 1, 1, 1, 1, 1, 1, 2, 2, 2, 3], otherReplicas: [0, 0, 0, 0, 0, 1] },
+} as const;
+
 const drawCluster = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
-  const shards = slotsOfShards(draws.pick([3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 5, 6, 7]), oneIn(draws, 5));
+  const sizes = CLUSTER_SIZES[needs.isFirstVersion ? 'first' : 'later'];
+ const shards = slotsOfShards(draws.pick(sizes.shards), oneIn(draws, 5));
   const [own, others] = [
-    draws.pick([0, 1, 1, 1, 1, 2, 2, 3]),
-    draws.pick(shards.length > 4 ? [0, 0, 1] : [0, 0, 0, 1, 1, 2]),
+    draws.pick(sizes.ownReplicas),
+    draws.pick(shards.length > 4 ? [0, 0, 1] : sizes.otherReplicas),
   ];
   const parts: ClusterPart[] = [];
   for (const [index, shard] of shards.entries()) {

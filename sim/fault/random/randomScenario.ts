@@ -11,7 +11,7 @@
  */
 import type { VersionName } from '../../../engine/index.ts';
 import type { Streams } from '../../random/streams.ts';
-import type { ExpandedScenario, PlanGenerator, ResolvedScenario } from '../../scenario.ts';
+import type { ExpandedScenario, PlanEntry, PlanGenerator, ResolvedScenario } from '../../scenario.ts';
 import { VERSION_DEFAULT } from '../../topology/topology.ts';
 import { recoveryMsOf } from '../../verify/invariants/recovery.ts';
 import { CHAOS_ROWS } from '../generate/chaosKinds.ts';
@@ -51,6 +51,12 @@ const OWN_SETTINGS = 'setting';
 const versionsOf = ({ topology }: ResolvedScenario, { versions }: PlanGenerator): readonly VersionName[] =>
   versions ?? [topology.processes[0]?.version ?? VERSION_DEFAULT];
 
+/** Turns further stops into restarts. A shard that loses all its nodes for good makes a long run that shows little. */
+const withFewStops = (plan: readonly PlanEntry[], stopsMax: number): readonly PlanEntry[] => {
+  const further = plan.filter((step) => step.do === 'stop').slice(stopsMax);
+  return plan.map((step) => (further.includes(step) ? { ...step, do: 'terminate', forMs: 5000 } : step));
+};
+
 export const randomScenario = (
   given: ResolvedScenario,
   generator: PlanGenerator,
@@ -61,7 +67,7 @@ export const randomScenario = (
   const isFirstVersion = generatorVersion === 1;
   const streams = isFirstVersion ? ofSeed : ofSeed.scoped(`${deployment}${needsAof ? ' with AOF' : ''}`);
   const versions = versionsOf(given, generator);
-  const needs = { deployment, versions, needsAof };
+  const needs = { deployment, versions, needsAof, isFirstVersion };
   const settingDraws = streams.named('random/settings');
   const plain = drawDeployment(streams.named('random/deployment'), settingDraws, needs);
   const topology = isFirstVersion ? plain : withFurtherSettings(settingDraws, plain, versions);
@@ -121,7 +127,7 @@ export const randomScenario = (
   const drawn = steps.length > 0 ? steps : drawSteps([fallback], 1_000_000, ground, streams);
   const past = { entries: drawPast(draws, ground), rank: -Infinity };
   const kept = planOf([past, ...drawn], generator.entriesMax ?? ENTRIES_MAX);
-  const plan = isFirstVersion ? kept : nearTimeouts(streams.named('random/durations'), topology, kept);
+  const plan = isFirstVersion ? kept : nearTimeouts(streams.named('random/durations'), topology, withFewStops(kept, shard.length - 1));
   // A step may bring others that follow after its burst.
   const latestMs = Math.max(0, ...plan.map(({ when }) => ('atMs' in when ? when.atMs : 0)));
   return { ...scenario, plan, durationMs: Math.max(durationMs, latestMs + Math.min(...TAILS_MS)) };

@@ -87,7 +87,9 @@ const drawHits = (
   atMs: number,
 ): readonly PlanEntry[] => {
   const isBrief = state === 'handshake' || (state === 'electing' && deployment === 'cluster');
-  const when = { atMs, waitsFor: state, ...(isBrief || oneIn(draws, 3) ? {} : { delayMs: draws.pick([2, 20, 200]) }) };
+  // A slow child outlasts the two seconds for which `everysec` may postpone a sync.
+  const delaysMs = [2, 20, 200, ...(state === 'saving' ? [2500] : [])];
+  const when = { atMs, waitsFor: state, ...(isBrief || oneIn(draws, 3) ? {} : { delayMs: draws.pick(delaysMs) }) };
   return draws
     .pick(VICTIMS)
     .map((who) => stepOf(draws, when, draws.pick(stepsFor(deployment, state)), `${who} in state ${state}`));

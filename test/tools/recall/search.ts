@@ -57,18 +57,16 @@ export const searchSeed = (
   seed: number,
   { path, pathOf, shrinkRuns }: { readonly path: string; readonly pathOf: PathOf; readonly shrinkRuns: number },
 ): { readonly failures: readonly FailureClass[]; readonly finds: readonly Find[] } => {
-  const report = runOn(path, given, seed);
-  const failures = candidateFailures(given, { seed }, report);
   const scenario = expandScenario(given, seed);
-  const excused =
-    failures.length > 0 && bugs.some(({ symptom }) => symptom === undefined)
-      ? runOn(path, { ...scenario, excuses: true }, seed)
-      : null;
-  const remaining = excused === null ? [] : candidateFailures(given, { seed }, excused).map(({ check }) => check);
+  const excused = runOn(path, { ...scenario, excuses: true }, seed);
+  const met = (excused.defects ?? []).map(({ issue }) => issue);
+  const report = bugs.some(({ issue }) => met.includes(issue)) ? runOn(path, given, seed) : excused;
+  const failures = candidateFailures(given, { seed }, report);
+  const remaining = candidateFailures(given, { seed }, excused).map(({ check }) => check);
   const finds = bugs.flatMap((bug): readonly Find[] => {
     const shows = (failure: FailureClass): boolean =>
       bug.symptom?.test(detailOf(report, failure)?.detail ?? '') ??
-      (excused?.defects?.some(({ issue }) => issue === bug.issue) === true && !remaining.includes(failure.check));
+      (met.includes(bug.issue) && !remaining.includes(failure.check));
     for (const failure of failures.filter(shows)) {
       if (!isBug(bug, scenario, seed, pathOf)) break;
       const shrunk = shrink(scenario, seed, failure, (smaller, at) => runOn(path, smaller, at), {
