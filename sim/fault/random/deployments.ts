@@ -137,13 +137,21 @@ const slotsOfShards = (shards: number, ownsFew: boolean): readonly ClusterPart[]
 
 /** A run's cost grows with the square of its nodes, so version 2 has fewer outside the shard that the steps aim at. */
 const CLUSTER_SIZES = {
-  first: { shards: [3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 5, 6, 7], ownReplicas: [0, 1, 1, 1, 1, 2, 2, 3], otherReplicas: [0, 0, 0, 1, 1, 2] },
-  later: { shards: [3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5], ownReplicas: [0, 1, 1, 1, 1, 1, 1, 1, 2, 2, 2, 3], otherReplicas: [0, 0, 0, 0, 0, 1] },
+  first: {
+    shards: [3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 5, 6, 7],
+    ownReplicas: [0, 1, 1, 1, 1, 2, 2, 3],
+    otherReplicas: [0, 0, 0, 1, 1, 2],
+  },
+  later: {
+    shards: [3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5],
+    ownReplicas: [0, 1, 1, 1, 1, 1, 1, 1, 2, 2, 2, 3],
+    otherReplicas: [0, 0, 0, 0, 0, 1],
+  },
 } as const;
 
 const drawCluster = (draws: RandomStream, needs: DeploymentNeeds, settings: Directives): Topology => {
   const sizes = CLUSTER_SIZES[needs.isFirstVersion ? 'first' : 'later'];
- const shards = slotsOfShards(draws.pick(sizes.shards), oneIn(draws, 5));
+  const shards = slotsOfShards(draws.pick(sizes.shards), oneIn(draws, 5));
   const [own, others] = [
     draws.pick(sizes.ownReplicas),
     draws.pick(shards.length > 4 ? [0, 0, 1] : sizes.otherReplicas),

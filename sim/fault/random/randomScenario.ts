@@ -127,7 +127,9 @@ export const randomScenario = (
   const drawn = steps.length > 0 ? steps : drawSteps([fallback], 1_000_000, ground, streams);
   const past = { entries: drawPast(draws, ground), rank: -Infinity };
   const kept = planOf([past, ...drawn], generator.entriesMax ?? ENTRIES_MAX);
-  const plan = isFirstVersion ? kept : nearTimeouts(streams.named('random/durations'), topology, withFewStops(kept, shard.length - 1));
+  const plan = isFirstVersion
+    ? kept
+    : nearTimeouts(streams.named('random/durations'), topology, withFewStops(kept, shard.length - 1));
   // A step may bring others that follow after its burst.
   const latestMs = Math.max(0, ...plan.map(({ when }) => ('atMs' in when ? when.atMs : 0)));
   return { ...scenario, plan, durationMs: Math.max(durationMs, latestMs + Math.min(...TAILS_MS)) };

@@ -41,7 +41,11 @@ export class MinReplicasStopWrites implements Check {
       // A replica that waits for its snapshot to begin has not been granted anything yet.
       else if (note.event === 'dropped' && !UNGRANTED.includes(note.detail))
         this.attached.set(view, Math.max(0, attached - 1));
-    } else if (note.kind === 'write' && view.role === 'primary' && NEVER_WAIT.includes((note.argv[0] ?? '').toLowerCase())) {
+    } else if (
+      note.kind === 'write' &&
+      view.role === 'primary' &&
+      NEVER_WAIT.includes((note.argv[0] ?? '').toLowerCase())
+    ) {
       this.compared++;
       if (attached >= needed) return;
       this.violations.add(

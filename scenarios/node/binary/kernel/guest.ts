@@ -150,12 +150,17 @@ export class Guest implements System {
     this.shownMicros = monotonicMicros + Math.ceil((ticks * TICK_NANOS) / 1000);
     options.work((ticks + CALL_TICKS) * TICK_NANOS);
     for (const call of calls) if (call !== last) this.take(call, thread);
-    options.witness.calling?.();
+    this.announce(last);
     const outcome = this.handlers[last.number]?.(last, thread) ?? ERROR.notImplemented;
     if (!this.threads.includes(thread)) return null;
     if (!(outcome instanceof Wait)) return [thread, outcome];
     thread.wait = outcome;
     return null;
+  }
+
+  /** A server may wake another thread in the middle of a command, as its allocator does. Other calls come after it. */
+  private announce({ number }: Call): void {
+    if (number !== CALL.futex) this.options.witness.calling?.();
   }
 
   private childrenOf(task: Task): number {
@@ -175,7 +180,7 @@ export class Guest implements System {
       witness.moved?.({ id: this.replicationId, offset: call.long(0), hasFormerId: call.long(1) >= 0 });
       return;
     }
-    witness.calling?.();
+    this.announce(call);
     const file = WRITES.includes(call.number) ? task.files[call.int(0)] : undefined;
     if (file instanceof Socket) return file.send(call.input);
     const outcome = this.handlers[call.number]?.(call, thread);
