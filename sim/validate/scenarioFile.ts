@@ -49,6 +49,8 @@ export interface ScenarioFile {
   readonly restartsIfDown?: boolean;
   /** The Unix time on the servers' clocks at the start (default: 1700000000). */
   readonly startUnixSeconds?: number;
+  /** In a saved run, the version of `random` that drew it; it has no effect. */
+  readonly drawnByVersion?: number;
   /** 'spread' (default) gives each cluster node's timer a random phase; 'aligned' repeats runs that were saved without this field. */
   readonly timers?: 'spread' | 'aligned';
   /** False makes the known defects of the servers' versions fail the run (default: true). */
@@ -789,8 +791,12 @@ interface Client {
   readonly loop?: 'open' | 'closed';
   /** In a closed loop, the delay between a reply and the next operation. */
   readonly thinkMs?: number;
-  /** What it chooses from, such as `HSET <hash> <member> <value>`: `<value>`, `<member>`, `<number>`, `<ms>` and `<seconds>` become random values, any other `<name>` becomes a key, and ` ; ` joins commands that are sent together. */
+  /** What it chooses from, such as `HSET <hash> <member> <value>`: `<value>`, `<member>`, `<number>`, `<ms>` and `<seconds>` become random values, any other `<name>` becomes a key, and ` ; ` joins commands that are sent together. `<a|b>` is one of these words, `<bytes:N>` a value of that length, `<numbers:N>` the words 1 to N, `<at-ms>` and `<at-seconds>` a Unix time, `<reply:XADD>` a recent reply to that command, and `<lua-library>` the code of the function library `lib`. */
   readonly commands?: readonly string[];
+  /** How soon it moves on to new keys (default: never). */
+  readonly newKeysAfter?: number;
+  /** Send some commands in a transaction with INFO, to see whether they change data. */
+  readonly countsChanges?: boolean;
   /** The client's role in its queue. */
   readonly queue?: Queue;
   /** How long locks are held (default: 2 s of a 5 s lease). */
@@ -899,51 +905,51 @@ interface Probe {
 
 /** A step of the plan: a fault or an action. */
 export type Strike =
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'power'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'kill'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'pause'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'slow'; readonly target: Target; readonly forMs?: number; readonly with: { readonly times: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'clockJump'; readonly target: Target; readonly with: { readonly byMs: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'drift'; readonly target: Target; readonly forMs?: number; readonly with: { readonly ppm: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'partition'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly groups: readonly (readonly Target[])[]; readonly oneWay?: boolean }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'clog'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly delayMs: number; readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'jitter'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly upToMs: number; readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'lossy'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly percent: number; readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'bandwidth'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly bytesPerSecond: number; readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'reset'; readonly target?: Target; readonly with?: { readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'silentNames'; readonly target?: Target; readonly forMs?: number; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'slowNames'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly delayMs: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'wrongName'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly name: string; readonly to?: Target }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'point'; readonly target?: Target; readonly with: { readonly name: string; readonly to: Target }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'slowDisk'; readonly target: Target; readonly forMs?: number; readonly with: { readonly byMs: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'stuckDisk'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'fullDisk'; readonly target: Target; readonly forMs?: number; readonly with?: { readonly roomBytes?: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'ioError'; readonly target: Target; readonly forMs?: number; readonly with: { readonly on: 'read' | 'write' | 'sync'; readonly times?: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'lyingFsync'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'tornWrites'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'undoneRename'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'bitRot'; readonly target: Target; readonly with: { readonly file: string }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'recreate'; readonly target: Target; readonly forMs?: number; readonly with?: { readonly graceMs?: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'newAddress'; readonly target: Target; readonly forMs?: number; readonly with: { readonly address: string }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'terminate'; readonly target: Target; readonly forMs?: number; readonly with?: { readonly graceMs?: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'upgrade'; readonly target: Target; readonly with: { readonly to: 'redis-6.2' | 'redis-7.0' | 'redis-7.2' | 'redis-7.4' | 'redis-8.2' | 'redis-8.8' | 'valkey-8' | 'valkey-8.1' | 'valkey-9'; readonly graceMs?: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'stop'; readonly target: Target; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'deletePod'; readonly target: Target; readonly with?: { readonly startMs?: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'rollingUpdate'; readonly target: Target; readonly with?: { readonly startMs?: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'drain'; readonly target: Target; readonly with?: { readonly startMs?: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'scale'; readonly target: Target; readonly with: { readonly pods: number; readonly startMs?: number }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'moveSlots'; readonly target: Target; readonly with: { readonly to: Target; readonly slots: number | string; readonly pauseMs?: number; readonly perMigrate?: number; readonly replace?: boolean; readonly atomic?: boolean }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'fixSlots'; readonly target: Target; readonly with?: { readonly withUnreachable?: boolean; readonly pauseMs?: number; readonly perMigrate?: number; readonly replace?: boolean }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'addNode'; readonly target: Target; readonly with: { readonly member: Target; readonly follows?: Target }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'moveReplica'; readonly target: Target; readonly with: { readonly to: Target }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'removeNode'; readonly target: Target; readonly with?: { readonly to?: Target; readonly pauseMs?: number; readonly perMigrate?: number; readonly replace?: boolean }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'boot'; readonly target: Target; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'start'; readonly target: Target; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'command'; readonly target: Target; readonly with: { readonly argv: readonly (string | { readonly idOf: Target })[]; readonly stranger?: boolean }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'promote'; readonly target: Target; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'follow'; readonly target: Target; readonly with: { readonly primary: Target }; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'heal'; readonly target?: Target; readonly mayMiss?: boolean }
-  | { readonly when: AtMs | AfterEvent | AtMicros; readonly do: 'repair'; readonly target?: Target; readonly mayMiss?: boolean };
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'power'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'kill'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'pause'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'slow'; readonly target: Target; readonly forMs?: number; readonly with: { readonly times: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'clockJump'; readonly target: Target; readonly with: { readonly byMs: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'drift'; readonly target: Target; readonly forMs?: number; readonly with: { readonly ppm: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'partition'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly groups: readonly (readonly Target[])[]; readonly oneWay?: boolean }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'clog'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly delayMs: number; readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'jitter'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly upToMs: number; readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'lossy'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly percent: number; readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'bandwidth'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly bytesPerSecond: number; readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'reset'; readonly target?: Target; readonly with?: { readonly from?: Target; readonly to?: Target }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'silentNames'; readonly target?: Target; readonly forMs?: number; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'slowNames'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly delayMs: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'wrongName'; readonly target?: Target; readonly forMs?: number; readonly with: { readonly name: string; readonly to?: Target }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'point'; readonly target?: Target; readonly with: { readonly name: string; readonly to: Target }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'slowDisk'; readonly target: Target; readonly forMs?: number; readonly with: { readonly byMs: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'stuckDisk'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'fullDisk'; readonly target: Target; readonly forMs?: number; readonly with?: { readonly roomBytes?: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'ioError'; readonly target: Target; readonly forMs?: number; readonly with: { readonly on: 'read' | 'write' | 'sync'; readonly times?: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'lyingFsync'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'tornWrites'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'undoneRename'; readonly target: Target; readonly forMs?: number; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'bitRot'; readonly target: Target; readonly with: { readonly file: string }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'recreate'; readonly target: Target; readonly forMs?: number; readonly with?: { readonly graceMs?: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'newAddress'; readonly target: Target; readonly forMs?: number; readonly with: { readonly address: string }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'terminate'; readonly target: Target; readonly forMs?: number; readonly with?: { readonly graceMs?: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'upgrade'; readonly target: Target; readonly with: { readonly to: 'redis-6.2' | 'redis-7.0' | 'redis-7.2' | 'redis-7.4' | 'redis-8.2' | 'redis-8.8' | 'valkey-8' | 'valkey-8.1' | 'valkey-9'; readonly graceMs?: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'stop'; readonly target: Target; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'deletePod'; readonly target: Target; readonly with?: { readonly startMs?: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'rollingUpdate'; readonly target: Target; readonly with?: { readonly startMs?: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'drain'; readonly target: Target; readonly with?: { readonly startMs?: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'scale'; readonly target: Target; readonly with: { readonly pods: number; readonly startMs?: number }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'moveSlots'; readonly target: Target; readonly with: { readonly to: Target; readonly slots: number | string; readonly pauseMs?: number; readonly perMigrate?: number; readonly replace?: boolean; readonly atomic?: boolean }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'fixSlots'; readonly target: Target; readonly with?: { readonly withUnreachable?: boolean; readonly pauseMs?: number; readonly perMigrate?: number; readonly replace?: boolean }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'addNode'; readonly target: Target; readonly with: { readonly member: Target; readonly follows?: Target }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'moveReplica'; readonly target: Target; readonly with: { readonly to: Target }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'removeNode'; readonly target: Target; readonly with?: { readonly to?: Target; readonly pauseMs?: number; readonly perMigrate?: number; readonly replace?: boolean }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'boot'; readonly target: Target; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'start'; readonly target: Target; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'command'; readonly target: Target; readonly with: { readonly argv: readonly (string | { readonly idOf: Target })[]; readonly stranger?: boolean }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'promote'; readonly target: Target; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'follow'; readonly target: Target; readonly with: { readonly primary: Target }; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'heal'; readonly target?: Target; readonly mayMiss?: boolean }
+  | { readonly when: AtMs | AfterEvent | InState | AtMicros; readonly do: 'repair'; readonly target?: Target; readonly mayMiss?: boolean };
 
 /** A fixed time in the run. */
 interface AtMs {
@@ -973,6 +979,16 @@ interface Event {
   readonly fields?: Readonly<Record<string, string>>;
 }
 
+/** The first time at which a node is in a state. */
+interface InState {
+  /** When the step begins to wait. */
+  readonly atMs: number;
+  /** The state: `saving` has a child that writes a snapshot or an AOF; `restarted` has restarted within the last second; `handshake` has reached its primary, and waits for a sync; `syncing` receives or loads the snapshot of a full sync; `synced` has completed a sync within the last second; `electing` is a sentinel in a failover, or a replica that has asked for votes within the last second; `promoted` has become a primary within the last second; `migrating` is moving a slot away; `importing` is receiving a slot. */
+  readonly waitsFor: 'saving' | 'restarted' | 'handshake' | 'syncing' | 'synced' | 'electing' | 'promoted' | 'migrating' | 'importing';
+  /** Delay between reaching the state and the step. */
+  readonly delayMs?: number;
+}
+
 /** A fixed time in the run, in microseconds. */
 interface AtMicros {
   /** Time since the start of the run. */
@@ -983,6 +999,10 @@ interface AtMicros {
 interface Chaos {
   /** `chaos` draws the plan; `random` also draws the deployment, its settings and the clients. */
   readonly generate: 'chaos' | 'random';
+  /** For `random`: its version; each keeps drawing the same runs (default: 1). */
+  readonly generatorVersion?: number;
+  /** For `random` from version 2: the write commands of the servers (default: those that the binaries describe). */
+  readonly serverCommands?: readonly ServerCommand[];
   /** For `random`: servers start as the first, and may be upgraded to the others. */
   readonly versions?: readonly ('redis-6.2' | 'redis-7.0' | 'redis-7.2' | 'redis-7.4' | 'redis-8.2' | 'redis-8.8' | 'valkey-8' | 'valkey-8.1' | 'valkey-9')[];
   /** For `random`: further commands for its clients, written as a client's `commands`. */
@@ -993,6 +1013,20 @@ interface Chaos {
   readonly apps?: readonly string[];
   /** The maximum number of steps in a plan (default: 14, and 20 for `random`). */
   readonly entriesMax?: number;
+}
+
+/** A write command that a server has described. */
+interface ServerCommand {
+  /** Its name, in upper case. */
+  readonly name: string;
+  /** The placeholder of its keys, or `key` if it works on every type. */
+  readonly keyType: string;
+  /** Whether it can add data. */
+  readonly adds: boolean;
+  /** Give half of the search to such commands, as to those of the user's modules. */
+  readonly isPreferred?: boolean;
+  /** Ways to call it, written as a client's `commands`. */
+  readonly forms: readonly string[];
 }
 
 /** The expected results; safety invariants must hold even if they are not listed. */
