@@ -121,7 +121,6 @@ export const reportOf = (
     ok: failures.length === 0,
     traceHash: kernel.hash,
     timers: timersOf(scenario),
-    ...drawnByVersionOf(scenario),
     outcome,
     virtualMs: Math.floor(kernel.now / MICROS_PER_MS),
     wallMs: 0,
@@ -158,9 +157,10 @@ const primariesFollowed = ({ views, observers: { places } }: World): ReadonlyMap
 
 /** The parts that only some reports have. */
 const optionalParts = (
-  { reconciler, managed, history, observers: { defects } }: World,
+  { scenario, reconciler, managed, history, observers: { defects } }: World,
   apps: readonly AppReport[],
-): Pick<RunReport, 'operator' | 'managed' | 'apps' | 'defects' | 'changedData'> => ({
+): Pick<RunReport, 'operator' | 'managed' | 'apps' | 'defects' | 'changedData' | 'drawnByVersion'> => ({
+  ...drawnByVersionOf(scenario),
   ...(history.changingCommands.size === 0 ? {} : { changedData: [...history.changingCommands].sort() }),
   ...(defects.report().length === 0 ? {} : { defects: defects.report() }),
   ...(managed === null ? {} : { managed: managed.report() }),
