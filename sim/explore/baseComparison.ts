@@ -4,17 +4,15 @@
  * Always holds: a run passes only if its own reruns show every one of its failures. What other runs have found does not
  * count, so the result depends on neither their order nor the number of workers and shards.
  */
-import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
-import { passApplicationError } from '../app/applicationError.ts';
 import type { RunReport, VerdictReport } from '../report.ts';
 import { failuresOf } from '../run/failures.ts';
 import { EXCUSE_CHECK, SERVED_CHECK } from '../run/judge.ts';
 import { type Wording, inWords } from '../text/phrase.ts';
-import { type FailureClass, failureClasses, messageOf, sameFailure } from './failureClass.ts';
+import { type FailureClass, failureClasses, sameFailure } from './failureClass.ts';
 
 /** The run's own seed and the following ones. Another binary has another timing, so one seed may miss a race. */
-const BASE_SEEDS = 6;
+export const BASE_SEEDS = 6;
 
 /** Why a failure does not count as one that the base has too. */
 export interface BaseComparison {
@@ -46,40 +44,11 @@ export const NOT_IN_BASE: BaseComparison = comparisonOf(
   said`the base does not fail in this way with any of ${BASE_SEEDS} seeds`,
 );
 
-/** `failures`: those of `run`, at least one. `runBase` reruns its expanded scenario on the base. */
-export const compareWithBase = async (
-  run: RunReport,
-  failures: readonly FailureClass[],
-  runBase: (seed: number) => Promise<RunReport>,
-): Promise<ComparedFailures> => {
-  const notCompared = (why: Wording): ComparedFailures => ({
-    failures,
-    comparison: comparisonOf('not compared', said`the base cannot execute this run: ${why}`),
-  });
-  const reruns: RunReport[] = [];
-  let left: ComparedFailures = { failures };
-  while (left.failures.length > 0 && reruns.length < BASE_SEEDS) {
-    try {
-      const rerun = await runBase(run.seed + reruns.length);
-      const obstacle = obstacleIn(rerun, run);
-      if (obstacle !== null) return notCompared(obstacle);
-      reruns.push(rerun);
-    } catch (error) {
-      passApplicationError(error);
-      return notCompared(
-        error instanceof ConfigError || error instanceof ScenarioError ? error.said : messageOf(error),
-      );
-    }
-    left = unmatched(run, failures, reruns);
-  }
-  return left;
-};
-
 const violationOf = ({ verdicts }: RunReport, check: string): VerdictReport | undefined =>
   verdicts.find(({ name, verdict, excuse }) => name === check && verdict === 'violated' && excuse === undefined);
 
 /** Why the base did not execute the run; null if it did. */
-const obstacleIn = (base: RunReport, own: RunReport): Wording | null => {
+export const obstacleIn = (base: RunReport, own: RunReport): Wording | null => {
   const unserved = violationOf(base, SERVED_CHECK);
   if (unserved?.phrase?.code === 'service.unknownCommand') return unserved.phrase;
   // If it fails the run on both binaries, neither has been tested.
@@ -95,7 +64,8 @@ const obstacleIn = (base: RunReport, own: RunReport): Wording | null => {
 const failedChecks = (report: RunReport): readonly string[] =>
   failuresOf(report).flatMap(({ kind, about }) => (kind === 'check' ? [about] : []));
 
-const unmatched = (
+/** The failures of the run that these reruns on the base do not show. */
+export const unmatched = (
   run: RunReport,
   failures: readonly FailureClass[],
   reruns: readonly RunReport[],

@@ -36,11 +36,12 @@ export interface FailureClass extends Cause {
  * `{ check, cause }` literal, compares `cause` instead.
  */
 export const sameFailure = (left: FailureClass, right: FailureClass): boolean =>
-  left.check === right.check && (sameCause(left, right) || isOldDifference(left) !== isOldDifference(right));
+  left.check === right.check &&
+  (sameCause(left, right) || coversDifference(left, right) || coversDifference(right, left));
 
 /** Files of 0.10.0 do not record the type of a key that differs, so such a failure matches any difference of today. */
-const isOldDifference = ({ check, code = '' }: FailureClass): boolean =>
-  check === 'replica-data-matches' && code.startsWith('copy.');
+const coversDifference = (old: FailureClass, current: FailureClass): boolean =>
+  old.code?.startsWith('copy.') === true && current.code?.includes('dataset.ofReplica') === true;
 
 /** The class alone, without the other fields of the object. */
 export const classIn = ({ check, cause, code = '', label = cause }: FailureClass): FailureClass => ({

@@ -158,6 +158,7 @@ requireVersions(() => {
 
   test.for([
     ['replication', 'redis-7.0.4', 14, 'the allocator wakes a thread in the middle of a write'],
+    ['persistence', 'redis-7.0.10', 137, 'a replica gives up while it waits for a snapshot'],
     ['replication', 'valkey-9.1.0', 33, 'a writable replica ignores min-replicas-to-write'],
   ] as const)(
     'version 2 of %s/random on %s, seed %i, raises no alarm when %s',

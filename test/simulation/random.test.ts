@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { command, at } from '../../scenarios/authoring/plan.ts';
 import { findScenario, readSavedRun, saveRun, savedRunText } from '../../scenarios/index.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
+import { sameFailure } from '../../sim/explore/failureClass.ts';
 import { shrink } from '../../sim/explore/shrink.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 import type { RunReport } from '../../sim/report.ts';
@@ -258,6 +259,8 @@ test('a known defect is excused and listed; without excuses it fails, and shrink
   expect(excused.defects).toMatchObject([{ issue: 'redis#12898', url: 'https://github.com/redis/redis/pull/12898' }]);
   const shrunk = shrink({ ...scenario, excuses: false }, 1, null, (smaller, seed) => runScenario(smaller, seed));
   expect(shrunk.check).toBe('replica-data-matches');
+  const ofRelease = { check: shrunk.check, cause: 'entries-read differs', code: 'copy.entriesRead(data:{data}*)' };
+  expect(sameFailure(shrunk, ofRelease)).toBe(true);
   expect(shrunk.scenario.workload.clients[0]?.commands).toEqual(needed);
   expect(JSON.stringify(shrunk.scenario.topology)).not.toContain('rdbcompression');
 });

@@ -1,11 +1,58 @@
 /** The runs of `explore --against`: each that fails is compared with the base at once, by the same worker. */
-import { type BaseComparison, compareWithBase } from '../../../sim/explore/baseComparison.ts';
+import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
+import { said } from '../../../engine/core/said.ts';
+import { passApplicationError } from '../../../sim/app/applicationError.ts';
+import {
+  BASE_SEEDS,
+  type BaseComparison,
+  type ComparedFailures,
+  comparisonOf,
+  obstacleIn,
+  unmatched,
+} from '../../../sim/explore/baseComparison.ts';
 import { type Candidate, expandedOf, scenarioOf } from '../../../sim/explore/candidate.ts';
-import { type FailureClass, PLAN_CHECK, failureClasses, sameFailure } from '../../../sim/explore/failureClass.ts';
+import {
+  type FailureClass,
+  PLAN_CHECK,
+  failureClasses,
+  messageOf,
+  sameFailure,
+} from '../../../sim/explore/failureClass.ts';
 import { type RunSummary, describeFailure, summaryOf } from '../../../sim/explore/runSummary.ts';
 import type { AsyncRun } from '../../../sim/explore/shrink.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
+import type { RunReport } from '../../../sim/report.ts';
+import type { Wording } from '../../../sim/text/phrase.ts';
 import type { Runner } from './runWith.ts';
+
+/** `failures`: those of `run`, at least one. `runBase` reruns its expanded scenario on the base. */
+export const compareWithBase = async (
+  run: RunReport,
+  failures: readonly FailureClass[],
+  runBase: (seed: number) => Promise<RunReport>,
+): Promise<ComparedFailures> => {
+  const notCompared = (why: Wording): ComparedFailures => ({
+    failures,
+    comparison: comparisonOf('not compared', said`the base cannot execute this run: ${why}`),
+  });
+  const reruns: RunReport[] = [];
+  let left: ComparedFailures = { failures };
+  while (left.failures.length > 0 && reruns.length < BASE_SEEDS) {
+    try {
+      const rerun = await runBase(run.seed + reruns.length);
+      const obstacle = obstacleIn(rerun, run);
+      if (obstacle !== null) return notCompared(obstacle);
+      reruns.push(rerun);
+    } catch (error) {
+      passApplicationError(error);
+      return notCompared(
+        error instanceof ConfigError || error instanceof ScenarioError ? error.said : messageOf(error),
+      );
+    }
+    left = unmatched(run, failures, reruns);
+  }
+  return left;
+};
 
 /** The summary of a run, whose `failures` are only those that fail the search. */
 export const comparedSummary = async (

@@ -26,7 +26,7 @@ type Words = readonly string[];
 /** Such as `HSET` or `XGROUP CREATE`. A word in upper case before a key may also be an option, as in `BITOP AND`. */
 const nameOf = ([first = '', second = '']: Words): string => (/^[A-Z]+$/.test(second) ? `${first} ${second}` : first);
 
-const INFO: Words = ['INFO', 'persistence'];
+const INFO: readonly string[] = ['INFO', 'persistence'];
 const changesIn = (info: unknown): number => Number(/rdb_changes_since_last_save:(\d+)/.exec(String(info))?.[1]);
 
 export class CommandsWork implements Work {

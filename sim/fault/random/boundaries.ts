@@ -69,7 +69,7 @@ export const drawFilling = (draws: RandomStream, topology: Topology, keyType: st
   return [`${command} <${keyType}> <numbers:${entries * wordsPerEntry}>`];
 };
 
-export const timeoutsMsOf = (topology: Topology): readonly number[] => [
+const timeoutsMsOf = (topology: Topology): readonly number[] => [
   ...configured(topology, 'repl-timeout', 'repl-backlog-ttl', 'min-replicas-max-lag').map(
     (seconds) => seconds * MS_PER_SECOND,
   ),

@@ -5,7 +5,7 @@
  * died unnoticed is not the server's fault. A reason counts only if it still holds some seconds later, and the server
  * is not paused. Only the server knows which ID `$` stands for, so such a read is not judged by its stream's entries.
  */
-import { type Bytes, ErrorReply, keySlot } from '../../../engine/index.ts';
+import { type Bytes, ErrorReply, INFO_REPLICATION, keySlot } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { type Script, askAll, rest, textOf } from '../../client/cluster/clusterAdmin.ts';
 import { type OpenCommands, shownToken } from '../../client/history.ts';
@@ -128,7 +128,8 @@ function* replicaReason(world: WaitingWorld, { view }: Blocked, wait: ReplicaWai
   let count = 0;
   for (const replica of areHeard ? world.nodes.filter((one) => world.primaryOf(one) === view) : []) {
     const own = yield* readInfo(world.placeOf(replica));
-    const hasAll = Number(own.get('master_repl_offset')) >= Number(info.get('master_repl_offset'));
+    const hasAll =
+      Number(own.get(INFO_REPLICATION.replicationOffset)) >= Number(info.get(INFO_REPLICATION.replicationOffset));
     if (replica.sync !== 'connected' || !hasAll) continue;
     // An older replica may not report what it has synced.
     const isSameRelease = replica.process.software?.number === view.process.software?.number;

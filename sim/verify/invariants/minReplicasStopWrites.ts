@@ -16,7 +16,7 @@ import { observe, observeExecution } from '../evidence/observations.ts';
 const NEVER_WAIT: readonly string[] = ['set', 'sadd', 'incr', 'rpush', 'lpush', 'hset', 'zadd'];
 
 /** States of links to replicas before the snapshot begins. */
-const UNGRANTED: readonly string[] = ['waitStart', 'waitChannel'];
+const UNGRANTED: readonly string[] = ['waitStart', 'waitChannel', 'possiblyWaiting'];
 
 export class MinReplicasStopWrites implements Check {
   readonly name = 'min-replicas-stop-writes';
@@ -43,7 +43,7 @@ export class MinReplicasStopWrites implements Check {
         this.attached.set(view, Math.max(0, attached - 1));
     } else if (
       note.kind === 'write' &&
-      view.role === 'primary' &&
+      view.role !== 'replica' &&
       NEVER_WAIT.includes((note.argv[0] ?? '').toLowerCase())
     ) {
       this.compared++;

@@ -64,6 +64,8 @@ export class DataNode implements Witness {
   private role: readonly [Role, string | null] | null = null;
   private link: SyncState = 'none';
   private lastMessage = '';
+  /** The requests for a sync that it has neither granted nor lost. */
+  private ungranted = 0;
   private isValkey = false;
   /** Whether it has dropped its data for a snapshot, in this iteration of the event loop. */
   private isFlushed = false;
@@ -282,7 +284,9 @@ export class DataNode implements Witness {
       backlogLacking: replica('partial-refused'),
       resumeRefused: (reason) => replica('partial-refused')('', reason),
       replicaOnline: replica('online'),
-      replicaLost: replica('dropped'),
+      replicaAsks: () => this.ungranted++,
+      // The line does not say which connection has ended, so it may be one that still waited for its sync.
+      replicaLost: (name) => replica('dropped')(name, this.ungranted > 0 ? 'possiblyWaiting' : ''),
       handedOver: () => mark(host, 'failoverHandedOver'),
       overflowed: (held) => this.overflowed(Number(held)),
       crashed: (reason) => host.obstacle?.({ kind: 'crashed', reason }),
@@ -331,6 +335,7 @@ export class DataNode implements Witness {
   }
 
   private noteReplica(event: ReplicaNote['event'], replica: string, detail: string, offset: number): void {
+    if (event !== 'online' && event !== 'partial-refused') this.ungranted = Math.max(0, this.ungranted - 1);
     this.host.note({
       kind: 'replica',
       event,

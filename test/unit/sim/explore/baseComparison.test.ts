@@ -1,6 +1,6 @@
 /** Violations that the class of a failure does not describe. `test/binary/against.test.ts` has whole searches. */
 import { expect, test } from 'vitest';
-import { compareWithBase } from '../../../../sim/explore/baseComparison.ts';
+import { compareWithBase } from '../../../../scenarios/node/runner/againstBase.ts';
 import { failureClasses } from '../../../../sim/explore/failureClass.ts';
 import type { RunReport } from '../../../../sim/report.ts';
 import { EXCUSE_CHECK, judge } from '../../../../sim/run/judge.ts';
