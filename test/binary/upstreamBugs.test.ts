@@ -80,12 +80,14 @@ requireVersions(() => {
     },
   );
 
-  test('a transaction that is left open is not reported while no later start has lost writes', () => {
+  test('a transaction that is left open fails only the trial restart while no later start has lost writes', () => {
     const text = readFileSync(new URL('cases/transaction-left-open.json', import.meta.url), 'utf8');
     const file = JSON.parse(text);
     const scenario = readScenario({ ...file, plan: file.plan.slice(0, 1) }, 'one start', noOtherFiles);
-    expect(runScenario({ ...scenario, excuses: false }, 1).failures).toEqual([]);
-    expect(runScenario(scenario, 1).defects).toBeUndefined();
+    expect(runScenario({ ...scenario, excuses: false }, 1).failures).toEqual([
+      expect.stringMatching(/^aof-data-matches: /),
+    ]);
+    expect(runScenario(scenario, 1)).toMatchObject({ failures: [], defects: [{ issue: 'valkey#4342' }] });
   });
 
   test('a sentinel never ends a failover whose promoted replica is down', () => {

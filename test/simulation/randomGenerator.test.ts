@@ -30,6 +30,10 @@ describe('versions', () => {
     ['persistence', 1, '78d70a2a9f9fb092'],
     ['sentinel', 1, '8403607ca2a38eb5'],
     ['cluster', 1, '0fcdcc62f0001f43'],
+    ['replication', 2, '3fba420945896477'],
+    ['persistence', 2, '478deda5df815907'],
+    ['sentinel', 2, 'ac4aad888ecafc39'],
+    ['cluster', 2, '06b89b0806222328'],
   ] as const)('%s/random draws the same runs as ever in version %i', ([family, version, hash]) =>
     expect(createHash('sha256').update(drawn(family, version).map(textOf).join()).digest('hex').slice(0, 16)).toBe(
       hash,

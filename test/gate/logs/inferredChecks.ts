@@ -406,6 +406,8 @@ const noFailover: Check = (claim) =>
       claim.lines[0]?.atMs ?? 0,
       (claim.truth.lines.at(-1)?.atMs ?? 0) - 1,
     )
+    // CLUSTER RESET makes a removed replica an empty primary, which is no promotion.
+    .filter(({ node, atMs }) => claim.truth.steps(/^removeNode$/, [node], 0, atMs).length === 0)
     .every(
       ({ change, former }) =>
         change !== 'promoted' || !claim.truth.ownersOf(former ?? '').some((one) => claim.primary.includes(one)),
