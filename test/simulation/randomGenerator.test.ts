@@ -6,7 +6,6 @@ import { GENERATOR_VERSION, withRecordedGenerator } from '../../sim/fault/random
 import { statePairOf, statePairsOf } from '../../sim/fault/random/stateRows.ts';
 import { runScenario } from '../../sim/run/run.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
-import { addressOf, linkIn } from '../../viz/app/link.ts';
 import { readSource } from '../../viz/model/source.ts';
 import { resolvedScenario } from './resolved.ts';
 
@@ -52,14 +51,6 @@ describe('versions', () => {
     const { topology, workload } = expandScenario(scenario, 3);
     for (const text of [JSON.stringify(report), trace])
       expect(readSource(text, 'file', 1, () => '').scenario).toMatchObject({ topology, workload });
-  });
-
-  test('a link records the version, and one of a later version is refused', async () => {
-    const old = 'https://example.com/?scenario=cluster/random&seed=7';
-    const link = (await linkIn(old)) ?? expect.fail('no link');
-    expect(link.generator).toBeUndefined();
-    expect(await linkIn(await addressOf({ ...link, generator: 2 }, old))).toMatchObject({ generator: 2 });
-    await expect(linkIn(`${old}&generator=${GENERATOR_VERSION + 1}`)).rejects.toThrow(/generator/);
   });
 });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { GENERATOR_VERSION } from '../../../../sim/fault/random/generatorVersion.ts';
 import {
   FILTER_NAMES_MAX,
   LINK_FORKS_MAX,
@@ -157,4 +158,12 @@ test('the link to a deployment file that was opened has no password', async () =
   );
   expect(JSON.stringify(link)).toContain('redacted-1');
   expect(JSON.stringify(link)).not.toContain('marker-4711');
+});
+
+test('a link records the version of the generator, and one of a later version is refused', async () => {
+  const old = 'https://example.com/?scenario=cluster/random&seed=7';
+  const link = (await linkIn(old)) ?? expect.fail('no link');
+  expect(link.generator).toBeUndefined();
+  expect(await linkIn(await addressOf({ ...link, generator: 2 }, old))).toMatchObject({ generator: 2 });
+  await expect(linkIn(`${old}&generator=${GENERATOR_VERSION + 1}`)).rejects.toThrow(/generator/);
 });
