@@ -62,6 +62,26 @@ const sending = (commands: readonly string[], directives: string[][] = [], clien
 const failing = (result: string, reason: RegExp) => [{ comparison: { result, reason: expect.stringMatching(reason) } }];
 
 const releases = (): void => {
+  test('a bug that affects keys of many types is listed once, and a resumed search keeps what it has reached', async () => {
+    const flags = [
+      'persistence/random',
+      '--binary',
+      OLD,
+      '--against',
+      SERVER,
+      '--seed',
+      '11',
+      '--resume',
+      join(directory, 'reach.json'),
+    ];
+    const first = await search(...flags, '--seeds', '1');
+    expect(first).toMatchObject({ ok: true, alreadyInBase: [{ check: 'replica-data-matches' }] });
+    expect(first.commands?.reached.length).toBeGreaterThan(0);
+    const { runs, commands } = await search(...flags, '--seeds', '2');
+    expect(runs).toBe(2);
+    expect(commands?.reached).toEqual(expect.arrayContaining([...(first.commands?.reached ?? [])]));
+  });
+
   const bugs = [
     ['redis#11176', 'expired-key-in-migration', 1, OLD, SERVER, 'no-crash'],
     ['redis#11004', 'old-aof-not-synced', 2, OLD, SERVER, 'ledger-no-bugs'],

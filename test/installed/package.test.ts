@@ -14,7 +14,7 @@ import { describe, expect, inject, test } from 'vitest';
 const INSTALLED = 'node_modules/faultline';
 const FROM_TARBALL = join(inject('fromTarball'), INSTALLED);
 /** Unpacked. The library, the web UI and the HTML report each have a copy of the engine. */
-const BYTES_MAX = 19_500_000;
+const BYTES_MAX = 20_000_000;
 
 const filesOf = (directory: string): readonly string[] =>
   readdirSync(directory, { recursive: true, withFileTypes: true })

@@ -72,6 +72,8 @@ export const comparedSummary = async (
     ...describeFailure(report, left.failures[0]),
     alreadyInBase: summary.failures
       .filter((failure) => !left.failures.includes(failure))
+      // One bug often shows in keys of many types. All are compared, but only the first is listed.
+      .filter(({ check }, index, known) => !check.endsWith('-data-matches') || known[index - 1]?.check !== check)
       .map((failure) => ({ ...failure, ...describeFailure(report, failure) })),
   };
 };
