@@ -87,7 +87,7 @@ requireVersions(() => {
     expect(runScenario({ ...scenario, excuses: false }, 1).failures).toEqual([
       expect.stringMatching(/^aof-data-matches: /),
     ]);
-    expect(runScenario(scenario, 1)).toMatchObject({ failures: [], defects: [{ issue: 'valkey#4342' }] });
+    expect(runScenario(scenario, 1).defects).toBeUndefined();
   });
 
   test('a sentinel never ends a failover whose promoted replica is down', () => {

@@ -18,7 +18,7 @@ const WORDED: ReadonlySet<string> = new Set(['detail', 'cause', 'detailPhrase', 
 
 /** What a command says on standard error without anything being wrong. */
 const NOTICES =
-  /^faultline: (?:checking |--resume: an earlier release made |--resume: this build reads \w+\/random differently).*\n|^\d+ of \d+ [a-z ]+\n/gm;
+  /^faultline: (?:checking |--resume: an earlier release made |--resume: this build reads \w+\/random differently).*\n|^\d+ (?:of \d+ )?[a-z ]+\n/gm;
 
 const { directory: project } = outsideProject();
 for (const generation of GENERATIONS) cpSync(join(CORPUS, generation), join(project, generation), { recursive: true });
