@@ -5,9 +5,14 @@
  */
 import type { GATE } from '../../../sim/text/gatePhrases.ts';
 import type { PhraseCode } from '../../../sim/text/phrase.ts';
-import { evidenceKorean, operatedKorean, outcomeKorean, plainKorean } from './outcome.ts';
-import { inspectionKorean } from './runtime.ts';
-import { sizePhrasesKorean } from './sizes.ts';
+import {
+  evidenceKorean,
+  inspectionKorean,
+  operatedKorean,
+  outcomeKorean,
+  plainKorean,
+  sizePhrasesKorean,
+} from './outcome.ts';
 import { stallsKorean, stepsKorean } from './steps.ts';
 
 /** Without those of `check`, which the web UI loads only for a check. */

@@ -1,45 +1,4 @@
 /** Korean: dataset sizes and write rates. */
-import type { SIZE } from '../../../sim/text/sizePhrases.ts';
-
-export const sizePhrasesKorean: Readonly<Record<keyof typeof SIZE, string>> = {
-  'scope.sized': '{software}, {placement}, 키 {keys,}개에 데이터 {data}, 쓰기 속도 {rate}',
-  'size.speeds':
-    '가정한 속도(--speeds): network {network}, disk {disk}, save {save}, load {load}, write {write}, flush {flush}, fork {fork}. 서버당 4 GB를 넘는 크기의 시간은 외삽한 값입니다.',
-  'size.unfilled': '계획이 시작되기 전에 지정한 데이터를 모두 저장하지 못해({why}) 결과가 그 크기에 대한 것이 아님',
-  'size.tooEarly': '제때 받아 준 프라이머리가 없음. 첫 단계를 15초 이후로 미루세요',
-  'size.lost': '{extent}, 이 규모에서는 쓰기 약 {writes,}건({amount})',
-  'size.lostKeys': '{extent}, 키 약 {keys,}개({amount})',
-  'size.summary': '이 규모에서: {facts}',
-  'size.noWork': '전체 동기화나 로딩이 필요하지 않았음',
-  'size.synced': '가장 긴 전체 동기화 {time}',
-  'size.loaded': '가장 긴 로딩 {time}',
-  'size.noneSynced': '전체 동기화가 {count}번 시작되었으나 하나도 끝나지 않음',
-  'size.unfinished': '실행이 끝날 때까지 {nodes}의 로딩이나 동기화가 끝나지 않음',
-  'size.loop': '{node}의 로딩이나 동기화가 끝나지 않음: {cause}({attempts}번 시도)',
-  'size.attempts': '{cause}({attempts}회 시도)',
-  'size.work.load': '데이터 로딩',
-  'size.work.sync': '전체 동기화',
-  'size.work.service': '복구',
-  'size.interrupted': '{node:이} {at}에 중단됨: {cause}',
-  'size.outputBuffer': '전체 동기화 중의 쓰기가 client-output-buffer-limit을 넘음',
-  'size.timeout': '전체 동기화 중에 repl-timeout이 만료됨',
-  'size.memory': '서버가 메모리 제한을 넘음',
-  'size.probe': '쿠버네티스 프로브가 서버를 재시작함',
-  'size.grace': '저장을 마치기 전에 유예 기간이 끝남',
-  'size.capacity': '데이터가 들어가지 않거나 서버가 속도를 감당하지 못함',
-  'headroom.sync': '복제본이 재동기화하지 못함',
-  'headroom.save': '백그라운드 저장이 실패함',
-  'headroom.above': '{at}에서의 여유 용량: {limit} 초과 시 {what}({cause}).',
-  'headroom.always': '{at}에서의 여유 용량: 없음. {limit}에서도 {what}({cause}).',
-  'headroom.none': '{at}에서의 여유 용량: 시도한 최댓값인 {limit}까지 실패 없음.',
-  'headroom.unknown': '여유 용량을 측정하지 못함: {why}.',
-  'headroom.outOfTime': '제한 시간이 끝남',
-  'headroom.noPrimary': '배포에 독립된 프라이머리가 여러 개 있음',
-  'gate.killed': '{faults} 이후 서버가 강제 종료됨: {cause}.',
-  'gate.loops': '{faults} 이후 서버의 로딩이나 동기화가 끝나지 않음: {cause}.',
-  'gate.unfinishedSyncs': '{faults} 이후 제한 시간까지 서버가 로딩이나 동기화 중이었음.',
-  'gate.marginal': '가정한 속도의 절반이나 두 배에서 결과가 달라지는 경계 사례: {faults}.',
-};
 
 export const sizesKorean: Readonly<Record<string, string>> = {
   'must be at least 1MB/s': '1MB/s 이상이어야 합니다',
