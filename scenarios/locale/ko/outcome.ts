@@ -1,4 +1,4 @@
-/** The outcome of a run, in Korean. */
+/** Korean for the outcome of a run, its evidence and its sizes. The web UI's first screen loads this whole file. */
 import type { SIZE } from '../../../sim/text/sizePhrases.ts';
 import type { EVIDENCE } from '../../../sim/text/evidencePhrases.ts';
 import type { OUTCOME } from '../../../sim/text/outcomePhrases.ts';
