@@ -83,13 +83,13 @@ export class SimFiles implements Files {
   holdForSync(path: Bytes, inode: Inode | null): void {
     const { running } = this;
     const from = running.currentMicros();
-    const { unfinishedSyncs } = running.process;
+    const { process } = running;
     const outcome = this.disk.syncNow(this.directory, inode, from, () => {
-      unfinishedSyncs.delete(from);
+      if (running.isAlive) process.syncHungSince = null;
       running.release();
     });
     if (outcome.kind === 'stuck') {
-      unfinishedSyncs.add(from);
+      process.syncHungSince ??= from;
       running.hold();
       return;
     }

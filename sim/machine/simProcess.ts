@@ -178,8 +178,8 @@ export class SimProcess {
   hasNewConfig = true;
   /** Whether the process has ever been paused or slowed down. If so, timing invariants are skipped for it. */
   wasHindered = false;
-  /** When it began each blocking sync that a hung disk has not completed. The engine reports a sync before it waits. */
-  readonly unfinishedSyncs: Set<number> = new Set();
+  /** Since when the process has been blocked in a sync on a hung disk, or `null` if it is not. */
+  syncHungSince: number | null = null;
   /**
    * The data server of the running process. `null` if the process is down, has not started its server yet, or is not a
    * data node.
@@ -267,6 +267,7 @@ export class SimProcess {
     this.isNewPod = this.lastEnd === null || this.lastEnd.kind === 'power' || this.isReplaced;
     this.isReplaced = false;
     this.startedAt = this.kernel.now;
+    this.syncHungSince = null;
     this.kernel.schedule(new Callback(KIND.start, running, this.starts, () => program(host)), this.kernel.now);
     this.onStart?.();
   }

@@ -250,10 +250,7 @@ class CopySearch {
 
   /** If there is an append-only file, no snapshot is loaded. */
   private leftToAof(end: PositionChange, what: Phrase, aof: AofPosition, hasLostPower: boolean): LostCopy {
-    const { unfinishedSyncs, machine } = this.holder.process;
-    const bootedAt = machine.powerLosses.findLast((at) => at < end.at) ?? 0;
-    const wasSyncing = aof.policy !== 'always' && [...unfinishedSyncs].some((at) => at > bootedAt && at <= end.at);
-    const onDisk = !hasLostPower ? aof.written : wasSyncing ? null : aof.synced;
+    const onDisk = hasLostPower ? aof.synced : aof.written;
     const held = phrase('step.aofHeld', { end: what });
     const isInTransaction = (this.holder.process.transactionOpenSince ?? Infinity) < end.at;
     if (!aof.isStopped && onDisk !== null && this.has(onDisk))

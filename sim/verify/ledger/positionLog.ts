@@ -70,6 +70,8 @@ interface NodeLog {
   readonly changes: PositionChange[];
   readonly saved: SavedPosition[];
   aof: OpenAof | null;
+  /** The engine reports a blocking sync before it waits for the disk. This is what was synced before the last one that hung. */
+  beforeHungSync?: { readonly since: number; readonly synced: Place | null };
 }
 
 export class PositionLog {
@@ -106,13 +108,19 @@ export class PositionLog {
 
   /** The same as `note`, if the caller knows the kind already. */
   logged(view: NodeView, note: LoggedNote): void {
-    reached(this.log(view), note);
+    const log = this.log(view);
+    const since = view.process.syncHungSince;
+    if (since !== null && log.beforeHungSync?.since !== since)
+      log.beforeHungSync = { since, synced: log.aof?.synced ? { ...log.aof.synced } : null };
+    reached(log, note);
   }
 
   /** `view` does not know of the end yet. */
   ended(view: NodeView, how: ProcessEnd['kind'], event: CauseId, at: Micros, why?: Phrase): void {
     this.lastChange = event;
     const log = this.log(view);
+    if (log.aof !== null && log.beforeHungSync?.since === view.process.syncHungSince)
+      log.aof.synced = log.beforeHungSync.synced;
     log.changes.push({
       event,
       at,
