@@ -6,9 +6,6 @@ import { readScenario } from '../../scenarios/authoring/resolve.ts';
 import { type SavedRun, readSavedRun } from '../../scenarios/authoring/savedRun.ts';
 import { findScenario } from '../../scenarios/index.ts';
 import { checkBinaryNames, readBinaries } from '../../scenarios/node/binary/binaries.ts';
-import { withBinaryVersions } from '../../scenarios/node/binary/binaryVersions.ts';
-import { testedBinaries } from '../../scenarios/node/binary/selfTest.ts';
-import { withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
 import { releasePath } from '../support/releasePath.ts';
 import { realServers } from '../../scenarios/node/binary/realServers.ts';
 import { runUntilConverged } from '../../sim/run/run.ts';
@@ -158,19 +155,14 @@ requireVersions(() => {
     expect(drawn(family, version, seed)).toEqual([]),
   );
 
+  test('a writable replica that ignores min-replicas-to-write raises no alarm', () =>
+    expect(run('writable-replica', 33, serverOf('valkey-9'), true).failures).toEqual([]));
+
   test.for([
-    ['replication', 'redis-7.0.4', 14, 'the allocator wakes a thread in the middle of a write'],
-    ['persistence', 'redis-7.0.10', 137, 'a replica gives up while it waits for a snapshot'],
-    ['replication', 'valkey-9.1.0', 33, 'a writable replica ignores min-replicas-to-write'],
-  ] as const)(
-    'version 2 of %s/random on %s, seed %i, raises no alarm when %s',
-    { tags: 'nightly' },
-    ([family, release, seed]) => {
-      const binaries = testedBinaries([releasePath(release)], []);
-      const scenario = withRecordedGenerator(findScenario(`${family}/random`) as ResolvedScenario, 2);
-      const options = { realServers: realServers(binaries) };
-      expect(runUntilConverged(withBinaryVersions(scenario, binaries), seed, options).failures).toEqual([]);
-    },
+    ['the allocator wakes a thread in the middle of a write', 'allocator-wakes-thread', 'redis-7.0.4', 14],
+    ['a replica gives up while it waits for a snapshot', 'replica-gives-up', 'redis-7.0.10', 137],
+  ] as const)('no alarm is raised when %s', { tags: 'nightly' }, ([, name, release, seed]) =>
+    expect(run(name, seed, releasePath(release), true).failures).toEqual([]),
   );
 
   if (!existsSync(OLD)) return reportMissing(`${OLD}: run .ci/install`);

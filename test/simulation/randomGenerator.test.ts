@@ -29,10 +29,10 @@ describe('versions', () => {
     ['persistence', 1, '78d70a2a9f9fb092'],
     ['sentinel', 1, '8403607ca2a38eb5'],
     ['cluster', 1, '0fcdcc62f0001f43'],
-    ['replication', 2, '3fba420945896477'],
-    ['persistence', 2, '478deda5df815907'],
-    ['sentinel', 2, 'ac4aad888ecafc39'],
-    ['cluster', 2, '06b89b0806222328'],
+    ['replication', 2, '38ff795e93a6c339'],
+    ['persistence', 2, '3a4321607916fa52'],
+    ['sentinel', 2, '6836b53d6341bda0'],
+    ['cluster', 2, '6a0967129212f129'],
   ] as const)('%s/random draws the same runs as ever in version %i', ([family, version, hash]) =>
     expect(createHash('sha256').update(drawn(family, version).map(textOf).join()).digest('hex').slice(0, 16)).toBe(
       hash,
@@ -68,6 +68,17 @@ test.for(['replication', 'sentinel', 'cluster'] as const)(
     expect(new Set(pairs)).toEqual(new Set(statePairsOf(family)));
   },
 );
+
+test('version 2 has more short plans in which a primary changes and stops while one node is cut off', () => {
+  const isEpisode = ({ plan }: ExpandedScenario) =>
+    plan.some(({ do: kind, when, forMs = 0 }, index) => {
+      if (kind !== 'partition' || !('atMs' in when)) return false;
+      const during = plan.slice(index).filter((step) => 'atMs' in step.when && step.when.atMs < when.atMs + forMs);
+      return plan.length <= 6 && /(?:BUMPEPOCH|moveSlots|newAddress).*"stop"/.test(JSON.stringify(during));
+    });
+  const [before = 0, now] = [1, 2].map((version) => drawn('cluster', version, 1000).filter(isEpisode).length);
+  expect(now).toBeGreaterThan(3 * (before + 1));
+});
 
 describe('boundaries', () => {
   const runs = drawn('cluster', GENERATOR_VERSION, 1000);

@@ -23,3 +23,7 @@ export const subsetOf = <Item>(draws: RandomStream, items: readonly Item[]): rea
   const count = draws.pick([2, 4, 8]);
   return items.filter(() => oneIn(draws, count));
 };
+
+/** As many items as one of `counts` says, in random order. */
+export const someOf = <Item>(draws: RandomStream, items: readonly Item[], counts: readonly number[]): readonly Item[] =>
+  draws.shuffle(items).slice(0, draws.pick(counts));

@@ -10,7 +10,7 @@ import type { RandomStream } from '../../random/streams.ts';
 import type { ClientWork, ServerCommand } from '../../scenario.ts';
 import type { Topology } from '../../topology/topology.ts';
 import { drawFilling, drawSizes } from './boundaries.ts';
-import { isAvailable, oneIn, since } from './choices.ts';
+import { isAvailable, oneIn, since, someOf } from './choices.ts';
 import { FAMILIES } from './commands.ts';
 import { FOCUS_TAG } from './deployments.ts';
 
@@ -43,24 +43,21 @@ const PREPARATIONS: Readonly<Record<string, string>> = {
   scripting: 'FUNCTION LOAD REPLACE <lua-library> ; FUNCTION DUMP',
 };
 
-const some = <Item>(draws: RandomStream, items: readonly Item[], counts: readonly number[]): readonly Item[] =>
-  draws.shuffle(items).slice(0, draws.pick(counts));
-
 /** A type is as likely as its share of the commands. */
 const drawDerived = (draws: RandomStream, commands: readonly ServerCommand[]): Focus => {
   const typed = commands.filter((one) => one.keyType !== ANY_TYPE);
   const preferred = typed.filter(({ isPreferred }) => isPreferred === true);
   const { keyType } = draws.pick(preferred.length > 0 && oneIn(draws, 2) ? preferred : typed);
   const ofType = (type: string): readonly ServerCommand[] => commands.filter((one) => one.keyType === type);
-  const chosen = [...some(draws, ofType(keyType), [3, 5, 8]), ...some(draws, ofType(ANY_TYPE), [0, 0, 1, 2])];
-  const adding = some(
+  const chosen = [...someOf(draws, ofType(keyType), [3, 5, 8]), ...someOf(draws, ofType(ANY_TYPE), [0, 0, 1, 2])];
+  const adding = someOf(
     draws,
     ofType(keyType).filter(({ adds }) => adds),
     [2],
   );
   const lines = [
-    PREPARATIONS[keyType] ?? adding.flatMap(({ forms }) => some(draws, forms, [2])),
-    ...chosen.map(({ forms }) => (oneIn(draws, 3) ? forms.slice(0, 1) : some(draws, forms, [1, 2]))),
+    PREPARATIONS[keyType] ?? adding.flatMap(({ forms }) => someOf(draws, forms, [2])),
+    ...chosen.map(({ forms }) => (oneIn(draws, 3) ? forms.slice(0, 1) : someOf(draws, forms, [1, 2]))),
   ].flat();
   const dumps = lines.some((line) => line.includes('<reply:DUMP>')) ? [`DUMP <${keyType}>`] : [];
   return { keyType, lines: [...lines, ...dumps].map((line) => line.replaceAll(`<${ANY_TYPE}>`, `<${keyType}>`)) };
@@ -71,7 +68,7 @@ const drawListed = (draws: RandomStream, versions: readonly VersionName[]): Focu
   const [first = '', ...others] = commands;
   const [, keyType = ''] = /<(\w+)>/.exec(first) ?? [];
   const alike = others.filter((line) => line.includes(`<${keyType}>`));
-  return { keyType, lines: [first, ...some(draws, alike, [3, 5, 8])] };
+  return { keyType, lines: [first, ...someOf(draws, alike, [3, 5, 8])] };
 };
 
 /** Every key makes snapshots and slot migrations longer, so a client uses only about this many. */
@@ -84,7 +81,10 @@ const drawClient = (draws: RandomStream, topology: Topology, needs: FocusNeeds):
   const sizes = oneIn(draws, 4) ? drawSizes(draws, topology, keyType).map((size) => `<bytes:${size}>`) : [];
   const values = ['<1|2>', ...(oneIn(draws, 3) ? ['<value>'] : []), ...sizes];
   const members = ['<m0|m1>', ...(keyType.endsWith('set') ? ['<1|m0>', ...sizes] : [])];
-  const commands = [...lines, ...(oneIn(draws, 6) ? drawFilling(draws, topology, keyType) : [])].map((line) =>
+  const filling = oneIn(draws, 6) ? drawFilling(draws, topology, keyType) : [];
+  // The next command often comes after the key has expired, but before the server has deleted it.
+  const expiry = oneIn(draws, 4) ? [`PEXPIRE <${keyType}> <1|20|100|300>`] : [];
+  const commands = [...lines, ...filling, ...expiry].map((line) =>
     line.replace(/<value>|<member>/g, (word) => draws.pick(word === '<value>' ? values : members)),
   );
   const keys = draws.pick([1, 1, 2]);

@@ -5,7 +5,8 @@
  * Bugs need several things to happen to one shard at nearly the same time. So the steps of a run come in bursts,
  * and most runs aim at the first shard only.
  *
- * Version 2 adds focused clients, further settings, steps that wait for a state, and durations near timeouts.
+ * Version 2 adds focused clients, further settings, steps that wait for a state, and durations near timeouts. Half of its
+ * runs are episodes with few other steps.
  *
  * Always holds: the result depends only on the scenario and the seed.
  */
@@ -20,6 +21,7 @@ import { type ChaosRow, type Deployment, type Ground, groundOf, shapeOf } from '
 import { drawBursts, inBursts } from './bursts.ts';
 import { oneIn } from './choices.ts';
 import { drawDeployment } from './deployments.ts';
+import { drawEpisode, drawEpisodeBursts } from './episodes.ts';
 import { operatorRows, drawPast } from './operatorRows.ts';
 import { withFurtherSettings } from './settings.ts';
 import { stateRows } from './stateRows.ts';
@@ -31,6 +33,7 @@ import { drawWorkload } from './workloads.ts';
 const FIRST_MS: Readonly<Record<Deployment, number>> = { replication: 5000, sentinel: 12_000, cluster: 8000 };
 /** From the end of the last burst until the faults end. */
 const TAILS_MS: readonly number[] = [4000, 8000, 20_000];
+const EPISODE_TAIL_MS = 6000;
 /** After the deadline for recovery, long enough to see that syncs have ended. */
 const QUIET_MS = 15_000;
 /** The probability of each kind, per million: of chaos, of what operators do anywhere and here, and in states. */
@@ -40,6 +43,8 @@ const DENSITIES = {
   own: [120_000, 250_000, 400_000],
   states: [0, 60_000, 150_000],
 } as const;
+
+const DENSITIES_BESIDE_EPISODES: readonly number[] = [0, 0, 30_000];
 
 /** More than in chaos, because many actions have several steps. */
 const ENTRIES_MAX = 20;
@@ -73,9 +78,10 @@ export const randomScenario = (
   const topology = isFirstVersion ? plain : withFurtherSettings(settingDraws, plain, versions);
   const draws = streams.named('random/focus');
   const firstMs = FIRST_MS[deployment];
-  const bursts = drawBursts(draws, firstMs);
+  const hasEpisodes = !isFirstVersion && oneIn(draws, 2);
+  const bursts = (hasEpisodes ? drawEpisodeBursts : drawBursts)(draws, firstMs);
   const lastMs = bursts.at(-1)?.lastMs ?? firstMs;
-  const durationMs = lastMs + draws.pick(TAILS_MS);
+  const durationMs = lastMs + (hasEpisodes ? EPISODE_TAIL_MS : draws.pick(TAILS_MS));
   const more = isFirstVersion
     ? []
     : drawFocusedWork(streams.named('random/commands'), topology, { versions, durationMs, serverCommands });
@@ -103,7 +109,7 @@ export const randomScenario = (
     ...whole,
     firstMs,
     lastMs,
-    ...(oneIn(draws, 4) || topology.cluster === undefined
+    ...((oneIn(draws, 4) && !hasEpisodes) || topology.cluster === undefined
       ? {}
       : { nodes: shard, damaged: { machine: victim, node: victim } }),
   };
@@ -111,13 +117,18 @@ export const randomScenario = (
   const stepsOf = (rows: readonly ChaosRow[], densities: readonly number[]): ReturnType<typeof drawSteps> =>
     drawSteps(
       rows.filter((row) => row.fits(ground)).map((row) => inBursts(row, bursts)),
-      draws.pick(densities),
+      draws.pick(hasEpisodes ? DENSITIES_BESIDE_EPISODES : densities),
       ground,
       streams,
     );
   const chaos = CHAOS_ROWS.filter(({ name }) => generator.kinds?.includes(name) ?? name !== OWN_SETTINGS);
   const fitting = [...chaos, ...general, ...own].filter((row) => row.fits(ground));
+  const kind = needsAof && deployment === 'replication' ? 'persistence' : deployment;
   const steps = [
+    ...(hasEpisodes ? bursts : []).map((burst) => ({
+      entries: drawEpisode(draws, kind, fitting, { ...ground, ...burst }),
+      rank: -Infinity,
+    })),
     ...stepsOf(chaos, DENSITIES.chaos),
     ...stepsOf(general, DENSITIES.general),
     ...stepsOf(own, DENSITIES.own),

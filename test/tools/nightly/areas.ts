@@ -8,7 +8,7 @@ export const AREAS = {
     /^test\/gate\/(?:[^/]+$|storage|shortcuts)|ordinary|processOne|serverArguments|cannotStart|brokenScripts|check|importers|Findings|rollout|shell|startScripts|publishedFiles|renderedFiles|haproxy/i,
   explain: /\blogs\b|explain/,
   apps: /\/apps?\b|\/app[A-Z]|Apps|\/live|outside|pytest|python|examples|watchdog|\/clients/,
-  search: /explore|search|chaos|random|shrink|merge|planted|upstreamBugs|binaries/i,
+  search: /explore|search|chaos|random|shrink|merge|planted|upstreamBugs|foundBugs|against|binaries/i,
   real: /^test\/(?:realtime|unit\/scenarios\/node\/real)/,
   command: /^test\/(?:command|smoke|unit\/scenarios)/,
   web: /^test\/browser|\/viz\/|singlePage|compat\/page/,

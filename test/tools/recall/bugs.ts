@@ -86,7 +86,7 @@ export const BUGS: readonly Bug[] = [
     trigger: /"isContainer":true/,
   }),
   bug('redis#11004', 'persistence', '7.0.0', '7.0.10', 'The old AOF is not synced when a rewrite starts.', {
-    symptom: /lost without explanation|the allowed window is/,
+    symptom: /lost without explanation|the allowed window is|reports a history/,
     trigger: /"power"/,
     stillIn: 'redis-7.0.4',
   }),

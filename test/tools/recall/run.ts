@@ -1,6 +1,6 @@
 /**
- * `npm run recall [-- --minutes 60 --state DIRECTORY --only redis-7.0.0]`: searches each release of `bugs.ts` for at most
- * that long, shrinking included, and prints which of its bugs were found. It installs the releases from conda-forge, and
+ * `npm run recall [-- --minutes 60 --state DIRECTORY --only redis-7.0.0 --family cluster]`: searches each release of
+ * `bugs.ts` for at most that long, shrinking included, and prints which of its bugs were found. It installs the releases from conda-forge, and
  * resumes from the state directory, which also gets the shrunk failures. One thread runs at a time, so the minutes are
  * an upper bound of the CPU time.
  */
@@ -28,6 +28,7 @@ const { values } = flagsOf({
     minutes: { type: 'string', default: '60' },
     state: { type: 'string', default: 'faultline-nightly/recall' },
     only: { type: 'string', multiple: true },
+    family: { type: 'string' },
     'shrink-runs': { type: 'string', default: '60' },
   },
 });
@@ -51,7 +52,10 @@ const search = (release: string): void => {
     const missing = BUGS.filter(
       ({ affected, issue }) => affected === release && !lines.some(({ found }) => found.includes(issue)),
     );
-    const [family] = missing.map((bug) => bug.family).sort((left, right) => msOf(of(left)) - msOf(of(right)));
+    const [family] = missing
+      .map((bug) => bug.family)
+      .filter((one) => one === (values.family ?? one))
+      .sort((left, right) => msOf(of(left)) - msOf(of(right)));
     if (family === undefined) return;
     const [seed, started] = [of(family).length + 1, performance.now()];
     const { failures, finds } = searchSeed(missing, scenarioFor(family, path), seed, {

@@ -1,0 +1,74 @@
+/**
+ * An episode is three things in order: a node goes away, its shard changes, and then the shard must fail over or start
+ * from its files. Steps that are drawn independently seldom come in this order without another step undoing the effect.
+ */
+import type { RandomStream } from '../../random/streams.ts';
+import type { PlanEntry } from '../../scenario.ts';
+import { CHAOS_BOUNDS } from '../generate/bounds.ts';
+import { type ChaosRow, type Ground, entry } from '../generate/ground.ts';
+import { THE_OTHERS } from '../linkKinds.ts';
+import type { Burst } from './bursts.ts';
+import { oneIn, someOf } from './choices.ts';
+
+const STEP_MS = CHAOS_BOUNDS.gapMsMin;
+const CHANGES_WITHIN_MS = 300;
+const EPISODE_MS = 8000;
+
+export type EpisodeKind = Ground['deployment'] | 'persistence';
+
+/** Names of rows: what changes while the node is away, and what then depends on that change. */
+const PARTS: Readonly<Record<EpisodeKind, Readonly<Record<'changes' | 'endings', readonly string[]>>>> = {
+  persistence: {
+    changes: ['rewriteAof', 'slowRewrite', 'slowSave', 'switchAof', 'swapRoles'],
+    endings: ['powerCycle', 'powerCycle', 'restart'],
+  },
+  replication: {
+    changes: ['swapRoles', 'switchover', 'restart', 'pauseClients', 'slowSave', 'switchAof', 'writeToReplica'],
+    endings: ['swapRoles', 'switchover', 'powerCycle', 'restart'],
+  },
+  sentinel: {
+    changes: ['sentinelFailover', 'sentinelReset', 'sentinelRestart', 'unknownName', 'restart'],
+    endings: ['primaryLost', 'sentinelFailover', 'powerCycle'],
+  },
+  cluster: {
+    changes: ['bumpEpoch', 'moveSlot', 'reschedule', 'takeover', 'addNode'],
+    endings: ['primaryLost', 'primaryLost', 'takeover', 'takeover', 'forcedFailover', 'manualFailover'],
+  },
+};
+
+/** When the changes of each episode happen. */
+export const drawEpisodeBursts = (draws: RandomStream, fromMs: number): readonly Burst[] =>
+  Array.from({ length: draws.pick([1, 1, 2]) }, (_, index) => {
+    const firstMs = fromMs + draws.below(10) * STEP_MS + index * EPISODE_MS;
+    return { firstMs, lastMs: firstMs + CHANGES_WITHIN_MS };
+  });
+
+/** A replica restarts, or is cut off from all nodes or only from the first primary. */
+const drawAbsence = (draws: RandomStream, { nodes }: Ground, atMs: number, forMs: number): readonly PlanEntry[] => {
+  const [primary = '', ...others] = nodes;
+  if (others.length === 0 || oneIn(draws, 4)) return [];
+  const target = draws.pick(others);
+  return oneIn(draws, 3)
+    ? [entry(atMs, 'terminate', { target, forMs })]
+    : [entry(atMs, 'partition', { forMs, with: { groups: [[target], [draws.pick([primary, THE_OTHERS])]] } })];
+};
+
+/** `rows`: all that fit the deployment. The changes happen between the first and last time of `ground`. */
+export const drawEpisode = (
+  draws: RandomStream,
+  kind: EpisodeKind,
+  rows: readonly ChaosRow[],
+  ground: Ground,
+): readonly PlanEntry[] => {
+  const named = (names: readonly string[]): readonly ChaosRow[] =>
+    names.flatMap((name) => rows.filter((row) => row.name === name));
+  const [leavesMs, awayMs] = [ground.firstMs - STEP_MS, draws.pick([1000, 2000, 3000])];
+  const endsMs = leavesMs + awayMs + draws.pick([-200, -200, 300, 2000]);
+  return [
+    ...drawAbsence(draws, ground, leavesMs, awayMs),
+    ...someOf(draws, named(PARTS[kind].changes), [1, 1, 2]).flatMap((row) => row.draw(draws, ground)),
+    ...someOf(draws, named(PARTS[kind].endings), [0, 1, 1, 1, 2]).flatMap((row) =>
+      row.draw(draws, { ...ground, firstMs: endsMs, lastMs: endsMs }),
+    ),
+  ];
+};
