@@ -185,7 +185,8 @@ export class DataNode implements Witness {
 
   appended(path: Bytes, chunk: Bytes, task: Task, hasFailed: boolean): void {
     if (task.parent === null && !path.startsWith('temp-')) this.writes.appending(chunk);
-    if (this.storage.appended(path, chunk, task, hasFailed, () => this.writes.endsIn(chunk))) this.writes.logged(chunk);
+    const streamed = this.storage.appended(path, chunk, task, hasFailed, () => this.writes.endsIn(chunk));
+    if (streamed !== null) this.writes.logged(chunk, streamed);
     this.cluster?.changed(path);
   }
 

@@ -73,16 +73,25 @@ export class Storage {
     this.host.cost('keyLoaded', commands);
   }
 
-  /** Returns whether it was the server's own AOF. `requests`: the extents of the chunk that clients' requests show. */
-  appended(path: Bytes, chunk: Bytes, task: Task, hasFailed: boolean, requests: () => readonly Extent[]): boolean {
+  /**
+   * `requests`: the extents of the chunk that clients' requests show. Returns those that the replication stream shows,
+   * or null if the chunk was not written to the server's own AOF.
+   */
+  appended(
+    path: Bytes,
+    chunk: Bytes,
+    task: Task,
+    hasFailed: boolean,
+    requests: () => readonly Extent[],
+  ): readonly Extent[] | null {
     const inode = this.directory.find(path);
-    if (inode === null || !(this.contents.has(inode) || DATA_FILE.test(path))) return false;
+    if (inode === null || !(this.contents.has(inode) || DATA_FILE.test(path))) return null;
     const own = RECEIVED_SNAPSHOT.test(path) ? this.announced : this.history.place;
     const place = task.parent === null ? own : (this.forkedAt.get(task) ?? null);
-    if (place === null) return false;
+    if (place === null) return null;
     const isLog = task.parent === null && !path.startsWith('temp-');
     if (isLog) this.noteLogged(hasFailed ? 'failed' : 'written', hasFailed ? this.written : (this.written = place));
-    if (hasFailed) return false;
+    if (hasFailed) return null;
     const sizes = this.contents.get(inode) ?? [];
     while ((sizes.at(-1)?.size ?? 0) >= inode.size && sizes.length > 0) sizes.pop();
     const streamed = isLog ? this.placesWithin(chunk, sizes.at(-1)?.place ?? null) : [];
@@ -91,7 +100,7 @@ export class Storage {
     // A replica cuts the end mark off a streamed snapshot, so its last size is less than any that was written.
     sizes.push({ size: RECEIVED_SNAPSHOT.test(path) ? 0 : inode.size, place });
     this.contents.set(inode, sizes);
-    return isLog;
+    return isLog ? streamed : null;
   }
 
   syncing(path: Bytes): ((hasFailed: boolean) => void) | null {

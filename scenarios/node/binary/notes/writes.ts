@@ -99,8 +99,16 @@ export class Writes {
     });
   }
 
-  logged(chunk: Bytes): void {
-    for (const [request, report] of this.unproven) if (chunk.includes(encodeCommand(request.argv))) report();
+  /** Requests that were executed in one go, as after a pause, get their own positions from where they end in the chunk. */
+  logged(chunk: Bytes, streamed: readonly Extent[]): void {
+    for (const [request, report] of this.unproven) {
+      const command = encodeCommand(request.argv);
+      const index = chunk.indexOf(command);
+      if (index < 0) continue;
+      if (index === chunk.lastIndexOf(command))
+        request.place = streamed.find(({ size }) => size === index + command.length)?.place ?? request.place;
+      report();
+    }
     this.postponed = [];
   }
 

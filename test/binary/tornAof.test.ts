@@ -1,0 +1,58 @@
+/** After a pause, a real server appends the writes of many clients at once. A power loss may keep any part of them. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { runScenario } from '../../scenarios/api/runScenario.ts';
+import { readScenario } from '../../scenarios/authoring/resolve.ts';
+import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
+import { requireVersions, serverOf } from '../support/versionPrograms.ts';
+
+const primary = {
+  name: 'n1',
+  restart: 'always',
+  directives: [
+    ['appendonly', 'yes'],
+    ['appendfsync', 'no'],
+    ['repl-diskless-sync-delay', '0'],
+  ],
+};
+const replica = { name: 'n2', directives: [['replicaof', 'n1', '6379']] };
+const client = { server: 'n1:6379', operationsPerSecond: 20, timeoutMs: 3000, fromMs: 1400, untilMs: 2400 };
+
+const file = (processes: object[]) => ({
+  name: 'torn AOF',
+  topology: { processes },
+  workload: {
+    clients: [
+      { ...client, name: 'C1', kind: 'setAdd' },
+      { ...client, name: 'C2', kind: 'setAdd' },
+      // The server logs these in another form.
+      { ...client, name: 'C3', kind: 'commands', commands: ['SETEX <string> 100 <value>', 'INCRBYFLOAT <float> 0.1'] },
+    ],
+    probes: [],
+  },
+  plan: [
+    { when: { atMs: 1500 }, do: 'command', target: 'n1', with: { argv: ['CLIENT', 'PAUSE', '1000', 'WRITE'] } },
+    { when: { atMs: 3000 }, do: 'power', target: 'n1', forMs: 500 },
+  ],
+  durationMs: 4000,
+  settlingMs: 3000,
+});
+
+requireVersions(() => {
+  test('a write in the part that is kept counts as kept', () => {
+    const text = readFileSync(new URL('cases/torn-after-pause.json', import.meta.url), 'utf8');
+    const scenario = readScenario(JSON.parse(text), 'file', noOtherFiles);
+    const { failures, ledger } = runScenario(scenario, 9204, { binary: serverOf('redis-8.8') });
+    expect(failures).toEqual([]);
+    expect(ledger.lost).toBeGreaterThan(0);
+  });
+
+  test.for([[primary], [primary, replica]])('the ledger agrees with the final read (deployment %#)', (processes) => {
+    const scenario = readScenario(file(processes), 'file', noOtherFiles);
+    const reports = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) =>
+      runScenario(scenario, seed, { binary: serverOf('redis-8.8') }),
+    );
+    expect(reports.flatMap(({ failures }) => failures)).toEqual([]);
+    expect(reports.some(({ ledger }) => ledger.lost > 0 && ledger.lost < 30)).toBe(true);
+  });
+});
