@@ -9,7 +9,7 @@ import type { RunReport, VerdictReport } from '../report.ts';
 import { failuresOf } from '../run/failures.ts';
 import { EXCUSE_CHECK, SERVED_CHECK } from '../run/judge.ts';
 import { type Wording, inWords } from '../text/phrase.ts';
-import { type FailureClass, failureClasses, sameFailure } from './failureClass.ts';
+import { type FailureClass, PLAN_CHECK, REPORT_EACH_KIND, failureClasses, sameFailure } from './failureClass.ts';
 
 /** The run's own seed and the following ones. Another binary has another timing, so one seed may miss a race. */
 export const BASE_SEEDS = 6;
@@ -29,8 +29,6 @@ export interface ComparedFailures {
   readonly comparison?: BaseComparison;
 }
 
-/** These report each kind of violation as a failure of its own. Other invariants describe only their first. */
-const REPORT_EACH_KIND: readonly string[] = ['no-crash', 'loads-own-files', 'replica-data-matches', 'aof-data-matches'];
 const UNSUPPORTED = /ERR (?:unknown (?:\w+ )?(?:(?:sub)?command|option)|unsupported|syntax error|wrong number of arg)/i;
 
 export const comparisonOf = (result: BaseComparison['result'], reason: Wording): BaseComparison => ({
@@ -50,7 +48,8 @@ const violationOf = ({ verdicts }: RunReport, check: string): VerdictReport | un
 /** Why the base did not execute the run; null if it did. */
 export const obstacleIn = (base: RunReport, own: RunReport): Wording | null => {
   const unserved = violationOf(base, SERVED_CHECK);
-  if (unserved?.phrase?.code === 'service.unknownCommand') return unserved.phrase;
+  if (unserved?.phrase?.code === 'service.unknownCommand')
+    return said`it does not know the command ${String(unserved.phrase.values['command'])}; a module is loaded with --against-module`;
   // If it fails the run on both binaries, neither has been tested.
   if (unserved !== undefined && base.seed === own.seed && failedChecks(base).includes(SERVED_CHECK))
     return unserved.phrase ?? unserved.detail;
@@ -73,6 +72,12 @@ export const unmatched = (
   const inBase = reruns.flatMap((report) => failureClasses(report));
   const missing = failures.filter((failure) => !inBase.some((one) => sameFailure(one, failure)));
   if (missing.length > 0) return { failures: missing, comparison: NOT_IN_BASE };
+  const untested = failures.filter(({ check }) => check === PLAN_CHECK);
+  if (untested.length > 0)
+    return {
+      failures: untested,
+      comparison: comparisonOf('not compared', said`the step was tested on neither binary`),
+    };
   const failed = failedChecks(run);
   // The class of a stall describes only one of the invariants that it violates.
   for (const check of failed.includes(EXCUSE_CHECK) ? run.verdicts.map(({ name }) => name) : failed) {

@@ -156,6 +156,8 @@ export class Campaign {
     if (typeof run.downtimeMs === 'number') count(this.tallies.downtimeMs, run.downtimeMs);
     for (const ms of run.failoverMs) count(this.tallies.failoverMs, ms);
     const [failure] = run.failures;
+    const added = (found: readonly Excuse[], groups: readonly ExcuseGroup[] = []): readonly ExcuseGroup[] =>
+      found.reduce((all, one) => addExcuse(all, candidate, one), groups);
     this.known = {
       ...known,
       runs: known.runs + 1,
@@ -168,13 +170,9 @@ export class Campaign {
       best: remember(known.best, candidate, run, this.features),
       firsts: isFirst ? [...known.firsts, interestingOf(candidate, run)] : known.firsts,
       groups: failure === undefined ? known.groups : addToGroups(known.groups, candidate, run, failure),
-      excuses: run.excuses.reduce((excuses, excuse) => addExcuse(excuses, candidate, excuse), known.excuses),
-      ...(run.alreadyInBase && {
-        alreadyInBase: run.alreadyInBase.reduce(
-          (all, one) => addExcuse(all, candidate, one),
-          known.alreadyInBase ?? [],
-        ),
-      }),
+      excuses: added(run.excuses, known.excuses),
+      ...(run.alreadyInBase && { alreadyInBase: added(run.alreadyInBase, known.alreadyInBase) }),
+      ...(run.laterFailures && { laterFailures: added(run.laterFailures, known.laterFailures) }),
     };
   }
 }

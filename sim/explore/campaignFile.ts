@@ -36,6 +36,7 @@ const INTERESTING = listOf(candidateLike({ lost: 0, unavailableMs: 0, signature:
 
 const COMPARED: Fields = { comparison: like({ result: '', reason: '' }) };
 
+const LISTED = listOf(classLike({ detail: '' }));
 const EXCUSES = listOf(classLike({ detail: '', count: 0, seeds: [] }));
 
 const GROUP: ObjectField = {
@@ -71,7 +72,7 @@ export const STATE: ObjectField = {
       best: record({ loss: INTERESTING, outage: INTERESTING, rare: INTERESTING }),
       groups: listOf(GROUP),
     }).fields,
-    { excuses: EXCUSES, alreadyInBase: EXCUSES, firsts: INTERESTING, caveats: TALLY },
+    { excuses: EXCUSES, alreadyInBase: EXCUSES, laterFailures: EXCUSES, firsts: INTERESTING, caveats: TALLY },
   ),
   // Earlier builds saved none of the optional fields, and no downtimes. Fields keep the order in which they are written.
   finish: (state: CampaignState) => ({
@@ -101,7 +102,7 @@ const SUMMARY = like(
     excuses: [],
   },
   {},
-  { ...HARM, ...COMPARED, alreadyInBase: listOf(classLike({ detail: '' })) },
+  { ...HARM, ...COMPARED, alreadyInBase: LISTED, laterFailures: LISTED },
 );
 
 const SOURCES = record({

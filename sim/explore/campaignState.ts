@@ -38,7 +38,7 @@ export interface FailureGroup extends FailureClass, Detail {
 export const sameGroup = (left: FailureClass & Partial<FailureGroup>, right: typeof left): boolean =>
   sameFailure(left, right) && left.smallest?.comparison?.result === right.smallest?.comparison?.result;
 
-/** Runs with the same violation that does not fail them: it is expected unavailability, or the base has it too. */
+/** Runs with the same violation, which is only listed: it is expected, the base has it too, or it follows another. */
 export interface ExcuseGroup extends FailureClass, Detail {
   readonly count: number;
   /** The seeds of such runs whose plan was not mutated. */
@@ -74,6 +74,8 @@ export interface CampaignState {
   readonly excuses: readonly ExcuseGroup[];
   /** The failures that the base of `--against` has too. Absent if no run was compared. */
   readonly alreadyInBase?: readonly ExcuseGroup[];
+  /** The crashes, rejected files and differences in data that followed another failure of their run. */
+  readonly laterFailures?: readonly ExcuseGroup[];
   /** How many runs had each feature, and each signature. */
   readonly features: Readonly<Record<string, number>>;
   readonly signatures: Readonly<Record<string, number>>;

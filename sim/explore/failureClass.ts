@@ -72,6 +72,13 @@ export const messageOf = (error: unknown): string =>
 
 /** The check's name for entries of the plan that did nothing. */
 export const PLAN_CHECK = 'plan';
+/** These report each kind of violation as a failure of its own. Other invariants describe only their first. */
+export const REPORT_EACH_KIND: readonly string[] = [
+  'no-crash',
+  'loads-own-files',
+  'replica-data-matches',
+  'aof-data-matches',
+];
 const LOSS_FIGURES: readonly FigureName[] = ['lost', 'waitedLost'];
 
 /**

@@ -18,6 +18,7 @@ export const mergeCampaigns = (shards: readonly CampaignState[]): CampaignState 
   const counts = (of: (state: CampaignState) => Counts): Counts => shards.map(of).reduce(addCounts, {});
   const runs = sum((state) => state.runs);
   const inBase = shards.flatMap(({ alreadyInBase = [] }) => alreadyInBase);
+  const later = shards.flatMap(({ laterFailures = [] }) => laterFailures);
   return {
     runs,
     rounds: Math.ceil(runs / ROUND_RUNS),
@@ -43,6 +44,7 @@ export const mergeCampaigns = (shards: readonly CampaignState[]): CampaignState 
     ),
     excuses: mergeExcuses(shards.flatMap(({ excuses }) => excuses)),
     ...(inBase.length === 0 ? {} : { alreadyInBase: mergeExcuses(inBase) }),
+    ...(later.length === 0 ? {} : { laterFailures: mergeExcuses(later) }),
     features: counts(({ features }) => features),
     signatures: counts(({ signatures }) => signatures),
   };

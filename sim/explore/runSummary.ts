@@ -11,7 +11,7 @@ import type { BaseComparison } from './baseComparison.ts';
 import { type Candidate, candidateFailures } from './candidate.ts';
 import { causeOf } from './cause.ts';
 import { type Coverage, NO_COVERAGE, addCoverage } from './coverage.ts';
-import { type Detail, type FailureClass, detailOf, errorClass, messageOf } from './failureClass.ts';
+import { type Detail, type FailureClass, REPORT_EACH_KIND, detailOf, errorClass, messageOf } from './failureClass.ts';
 import { type Feature, featuresOf, signatureOf } from './signature.ts';
 
 /** A violated invariant, and why that is expected unavailability. */
@@ -40,6 +40,8 @@ export interface RunSummary extends Detail, Partial<DowntimeLengths> {
   readonly signature: string;
   /** What was forgiven in this run. */
   readonly excuses: readonly Excuse[];
+  /** The crashes, rejected files and differences in data among `failures` after the first. */
+  readonly laterFailures?: readonly Excuse[];
   /** With a base: the failures that it has too. They are not in `failures`. */
   readonly alreadyInBase?: readonly Excuse[];
   /** With a base: why `failures` fail the search. */
@@ -66,8 +68,25 @@ const defectsOf = ({ defects = [] }: RunReport): readonly Excuse[] =>
   }));
 
 /** The report's line about a failure; empty without one. */
-export const describeFailure = (report: RunReport, failure: FailureClass | undefined): Detail =>
+const describeFailure = (report: RunReport, failure: FailureClass | undefined): Detail =>
   failure === undefined ? { detail: '' } : (detailOf(report, failure) ?? { detail: report.failures[0] ?? '' });
+
+/** One bug often shows in keys of many types, so only the first such difference is listed. */
+export const listFailures = (report: RunReport, failures: readonly FailureClass[]): readonly Excuse[] =>
+  failures
+    .filter(({ check }, index) => !check.endsWith('-data-matches') || failures[index - 1]?.check !== check)
+    .map((failure) => ({ ...failure, ...describeFailure(report, failure) }));
+
+/** The fields of a summary that describe its failures. */
+export const describeFailures = (
+  report: RunReport,
+  failures: readonly FailureClass[],
+): Detail & Pick<RunSummary, 'laterFailures'> => {
+  const laterFailures = listFailures(report, failures).filter(
+    ({ check }, index) => index > 0 && REPORT_EACH_KIND.includes(check),
+  );
+  return { ...describeFailure(report, failures[0]), ...(laterFailures.length > 0 && { laterFailures }) };
+};
 
 export const summaryOf = (scenario: ResolvedScenario, candidate: Candidate, report: RunReport): RunSummary => {
   const failures = candidateFailures(scenario, candidate, report);
@@ -76,7 +95,7 @@ export const summaryOf = (scenario: ResolvedScenario, candidate: Candidate, repo
   return {
     traceHash: report.traceHash,
     failures,
-    ...describeFailure(report, failures[0]),
+    ...describeFailures(report, failures),
     entries: report.plan.length,
     lost: report.ledger.lost,
     bugs: report.ledger.bugs,

@@ -48,6 +48,9 @@ export const judge = (
     const { name: check, isSafety, verdict } = result;
     const detail = result.phrase ?? result.detail;
     const wanted = expected[check];
+    // Saved failures accept any verdict here. They must still not pass on a server that lacks their commands.
+    if (wanted === 'any' && result.phrase?.code === 'service.unknownCommand')
+      return [phrase('failure.violated', { check, detail })];
     if (wanted === 'any' || verdict === 'not observable') return [];
     if (wanted !== undefined)
       return wanted === verdict

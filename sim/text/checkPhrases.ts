@@ -60,6 +60,7 @@ export const FINDINGS = {
   'found.gone': 'missing',
 
   'exit.crashed': '{node} crashed at {at} s: {reason}',
+  'exit.childOf': 'a child process of {node}',
   'exit.hung': '{node} hung at {at} s: it computed for 5 s without a system call, and was ended',
   'exit.rejected': '{node} does not start: {reason}, at {at} s',
   'exit.rejects': 'it rejects its {file} ({line})',

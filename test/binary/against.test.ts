@@ -62,20 +62,17 @@ const sending = (commands: readonly string[], directives: string[][] = [], clien
 const failing = (result: string, reason: RegExp) => [{ comparison: { result, reason: expect.stringMatching(reason) } }];
 
 const releases = (): void => {
-  test('a bug that affects keys of many types is listed once, and a resumed search keeps what it has reached', async () => {
-    const flags = [
-      'persistence/random',
-      '--binary',
-      OLD,
-      '--against',
-      SERVER,
-      '--seed',
-      '11',
-      '--resume',
-      join(directory, 'reach.json'),
-    ];
+  test('a bug that affects keys of many types is listed once', async () => {
+    const flags = [...ONE, '--seed', '11', '--binary', OLD, '--against', SERVER];
+    expect(await search(written(caseOf('many-types-differ')), ...flags)).toMatchObject({
+      ok: true,
+      alreadyInBase: [{ check: 'replica-data-matches' }],
+    });
+  });
+
+  test('a resumed search keeps what it has reached', async () => {
+    const flags = ['persistence/random', '--binary', OLD, '--resume', join(directory, 'reach.json')];
     const first = await search(...flags, '--seeds', '1');
-    expect(first).toMatchObject({ ok: true, alreadyInBase: [{ check: 'replica-data-matches' }] });
     expect(first.commands?.reached.length).toBeGreaterThan(0);
     const { runs, commands } = await search(...flags, '--seeds', '2');
     expect(runs).toBe(2);
@@ -215,6 +212,33 @@ const results = (): void => {
   });
 };
 
+const nothingHidden = (): void => {
+  test('a step that never happens fails the search, although it never happens on the base either', async () => {
+    const plan = [{ when: { atMs: 1000, waitsFor: 'syncing' }, do: 'kill', target: 'n1' }];
+    const target = written({ ...JSON.parse(readFileSync(sending(['PING']), 'utf8')), plan });
+    expect((await search(target, ...ONE, ...BOTH)).failed).toMatchObject(failing('not compared', /neither binary/));
+  });
+
+  test('a second crash of a run is listed without a base too', async () => {
+    const { out } = await explore(sending(['BUG.OLD', 'BUG.NEW']), ...ONE, ...BUILD);
+    expect(out).toMatch(/'old' is not true[^]*Later in the same runs.*\n.*'new' is not true/);
+  });
+
+  test('the crash of a child is told apart from a later one of its server', async () => {
+    expect(await search(sending(['BUG.CHILD', 'BGSAVE', 'BUG.ABORT']), ...ONE, ...BUILD)).toMatchObject({
+      failed: [{ detail: expect.stringMatching(/^a child process of n1 crashed at 3/) }],
+      laterFailures: [{ detail: expect.stringMatching(/^n1 crashed at 5/) }],
+    });
+  });
+
+  test('a shrunk failure does not pass on a server that lacks its command', async () => {
+    const client = { name: 'C2', kind: 'commands', server: 'n1:6379', commands: ['BUG.OLD'], fromMs: 1500 };
+    const { failed } = await search(sending(['PING'], [], [client]), '--seeds', '1', ...BUILD);
+    const { status, out } = await faultline('run', failed[0]?.file ?? '', '--binary', SERVER);
+    expect([status, out]).toEqual([1, expect.stringContaining('BUG.OLD')]);
+  });
+};
+
 const otherFlags = (): void => {
   test.each(['BUG.OLD', 'BUG.NEW'])('shards and a resumed search of %s equal one search', async (command) => {
     const target = sending([command]);
@@ -273,6 +297,7 @@ requireTool('gcc', () =>
     });
     describe('releases', releases);
     describe('results', results);
+    describe('failures that could be hidden', nothingHidden);
     describe('other flags', otherFlags);
   }),
 );

@@ -8,7 +8,13 @@ import { candidateOf } from '../../../sim/explore/campaign.ts';
 import { expandedOf } from '../../../sim/explore/candidate.ts';
 import { type SearchReach, reachOf } from '../../../sim/explore/reach.ts';
 import { neverExercised } from '../../../sim/explore/coverage.ts';
-import { type Detail, type FailureClass, INTERNAL_CHECK, classIn } from '../../../sim/explore/failureClass.ts';
+import {
+  type Detail,
+  type FailureClass,
+  INTERNAL_CHECK,
+  classIn,
+  sameFailure,
+} from '../../../sim/explore/failureClass.ts';
 import { type Distribution, distribution } from '../../../sim/explore/histogram.ts';
 import {
   type Harm,
@@ -92,6 +98,8 @@ export interface ExploreReport extends SearchReach {
   readonly failedRuns: number;
   /** One for each way of failing, in the order in which they were found. */
   readonly failed: readonly FailedRow[];
+  /** The crashes, rejected files and differences in data that were seen only after another failure of the same run. */
+  readonly laterFailures?: readonly ExcuseGroup[];
   /** With `--against`: the failures that the base has too. They do not fail the search. */
   readonly alreadyInBase?: readonly ExcuseGroup[];
   /** The worst run for each objective. */
@@ -142,6 +150,9 @@ export const exploreReport = async (explored: Explored, options: Search, outputs
   for (const failure of explored.failures) failed.push(await failedRow(explored, failure, { options, outputs, used }));
   const worst: Partial<Record<Objective, WorstRow | null>> = {};
   for (const objective of OBJECTIVES) worst[objective] = await worstRow(explored, objective, options, outputs);
+  const laterFailures = (state.laterFailures ?? []).filter(
+    (later) => !state.groups.some((group) => sameFailure(group, later)),
+  );
   return {
     scenario: scenario.name,
     runs: state.runs,
@@ -149,6 +160,7 @@ export const exploreReport = async (explored: Explored, options: Search, outputs
     ok: state.failedRuns === 0 && untested.length === 0,
     failedRuns: state.failedRuns,
     failed,
+    ...(laterFailures.length > 0 && { laterFailures }),
     ...(options.own.base === undefined ? {} : { alreadyInBase: state.alreadyInBase ?? [] }),
     worst: worst as ExploreReport['worst'],
     notExercised: [

@@ -56,7 +56,8 @@ export const exploreText = (
   return [
     verdictText(style, report),
     ...report.failed.map((row) => failureText(style, report, row, appFlags(own?.apps ?? []), verbose)),
-    inBaseText(style, report),
+    listText(style, say`Later in the same runs (other bugs, or consequences of those above)`, report.laterFailures),
+    listText(style, say`Already in the base (these do not fail the search)`, report.alreadyInBase),
     ...charts
       .filter(
         ([, counts]) => Object.keys(counts).length > Number(!verbose) && (verbose || report.runs >= HISTOGRAM_RUNS_MIN),
@@ -114,12 +115,12 @@ const runsText = (runs: number, seeds: readonly number[]): string => {
     : `${plural(runs, 'run')}, ${runs === 1 ? say`seed ${list}` : say`seeds ${list}`}`;
 };
 
-const inBaseText = (style: Style, { alreadyInBase = [] }: ExploreReport): string =>
-  alreadyInBase.length === 0
+const listText = (style: Style, title: string, groups: ExploreReport['laterFailures'] = []): string =>
+  groups.length === 0
     ? ''
     : [
-        style.colours.bold(say`Already in the base (these do not fail the search)`),
-        ...alreadyInBase.flatMap(({ detail, detailPhrase, count, seeds }) => [
+        style.colours.bold(title),
+        ...groups.flatMap(({ detail, detailPhrase, count, seeds }) => [
           indent(wrap(style, worded(detailPhrase, detail), 2)),
           indent(indent(runsText(count, seeds))),
         ]),

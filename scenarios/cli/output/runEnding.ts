@@ -42,10 +42,10 @@ const isExpecting = ({ verdicts, ...bounds }: ResolvedScenario['expects']): bool
   Object.values(verdicts).some((verdict) => verdict !== 'any') ||
   Object.values(bounds).some((bound) => JSON.stringify(bound) !== '{"min":0}');
 
-/** A built-in scenario describes and expects what its own versions do. */
+/** A built-in scenario describes and expects what its own versions do. Those that draw a deployment fit all versions. */
 const otherVersionNote = ({ name, topology }: ResolvedScenario): readonly string[] => {
   const own = findScenario(name)?.topology;
-  if (own === undefined) return [];
+  if (own === undefined || name.endsWith('/random')) return [];
   const versionsOf = (processes: readonly Pick<ProcessSpec, 'version'>[]): string =>
     [...new Set(processes.map(({ version }) => version ?? VERSION_DEFAULT))].join(', ');
   const written = 'processes' in own ? versionsOf(own.processes) : VERSION_DEFAULT;

@@ -183,6 +183,11 @@ export const againstKorean: Readonly<Record<string, string>> = {
   'OK: no new failure in {0} of {1}.': '통과: {1}의 {0} 가운데 새로운 실패가 없습니다.',
   'No new failure in {0} of {1}.': '{1}의 {0} 가운데 새로운 실패가 없습니다.',
   'Already in the base (these do not fail the search)': '기준 빌드에도 있는 실패 (탐색 실패로 치지 않음)',
+  'Later in the same runs (other bugs, or consequences of those above)':
+    '같은 실행에서 뒤이어 난 실패 (다른 버그이거나 위 실패의 결과)',
+  'the step was tested on neither binary': '이 단계는 어느 바이너리에서도 시험되지 않음',
+  'it does not know the command {0}; a module is loaded with --against-module':
+    '{0} 명령을 알지 못함. 모듈은 --against-module로 불러옵니다',
   'already in the base: {0}': '기준 빌드에도 있음: {0}',
   'new: {0}': '새로운 실패: {0}',
   '{0} of the {1} searched write commands were seen to change data.':

@@ -289,6 +289,7 @@ export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GAT
   'found.gone': '사라진 상태',
 
   'exit.crashed': '{node:이} {at}초에 비정상 종료함: {reason}',
+  'exit.childOf': '{node}의 자식 프로세스',
   'exit.hung': '{node:이} {at}초에 멈춤: 시스템 호출 없이 5초 동안 계산하여 종료됨',
   'exit.rejected': '{node:이} 시작하지 못함: {reason}, {at}초',
   'exit.rejects': '자신의 {file:을} 거부함({line})',

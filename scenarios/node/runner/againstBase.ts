@@ -18,7 +18,7 @@ import {
   messageOf,
   sameFailure,
 } from '../../../sim/explore/failureClass.ts';
-import { type RunSummary, describeFailure, summaryOf } from '../../../sim/explore/runSummary.ts';
+import { type RunSummary, describeFailures, listFailures, summaryOf } from '../../../sim/explore/runSummary.ts';
 import type { AsyncRun } from '../../../sim/explore/shrink.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { RunReport } from '../../../sim/report.ts';
@@ -62,19 +62,18 @@ export const comparedSummary = async (
   candidate: Candidate,
 ): Promise<RunSummary> => {
   const report = await runner.run(scenarioOf(scenario, candidate), candidate.seed);
-  const { detailPhrase: _phrase, ...summary } = summaryOf(scenario, candidate, report);
+  const { detailPhrase: _phrase, laterFailures: _later, ...summary } = summaryOf(scenario, candidate, report);
   if (summary.failures.length === 0) return summary;
   const expanded = expandedOf(scenario, candidate);
   const left = await compareWithBase(report, summary.failures, (seed) => base.run(expanded, seed));
   return {
     ...summary,
     ...left,
-    ...describeFailure(report, left.failures[0]),
-    alreadyInBase: summary.failures
-      .filter((failure) => !left.failures.includes(failure))
-      // One bug often shows in keys of many types. All are compared, but only the first is listed.
-      .filter(({ check }, index, known) => !check.endsWith('-data-matches') || known[index - 1]?.check !== check)
-      .map((failure) => ({ ...failure, ...describeFailure(report, failure) })),
+    ...describeFailures(report, left.failures),
+    alreadyInBase: listFailures(
+      report,
+      summary.failures.filter((failure) => !left.failures.includes(failure)),
+    ),
   };
 };
 

@@ -26,6 +26,7 @@ const FILES_CHECK = 'loads-own-files';
 const SIGNALLED = 128;
 const READY = /^(?:Ready to accept connections|The server is now ready|Sentinel ID is)/;
 const CRASH = /^(?:==> (.* is not true)|Guru Meditation: (.*?)(?: #\S+)?$|\w+ [\d.]+ (crashed by signal: \d+))/;
+const CHILD_CRASHED = /terminated by signal (?:4|6|7|8|11)$/;
 /** `replica-ignore-disk-write-errors no` and `propagation-error-behavior panic` ask for these. */
 const DOCUMENTED = /^Replica was unable to write command to disk|^This \w+ panicked sending an error/;
 const DATA_REJECTED =
@@ -55,6 +56,8 @@ interface Exit {
   /** What later lines add: the function that got a signal, or what is wrong with a rejected line. */
   detail: string | null;
   readonly isHang: boolean;
+  /** Whether only a child has crashed, which is known once the server logs its end. */
+  isChild?: true;
 }
 
 /** What a process has logged since its start. */
@@ -92,6 +95,10 @@ export class ServerExits {
     }
     if (previous === 'EIP:' && life.crash?.reason.startsWith('crashed by signal') === true)
       life.crash.detail ??= FRAME.exec(message)?.[1] ?? null;
+    if (life.crash !== null && CHILD_CRASHED.test(message)) {
+      life.crash.isChild = true;
+      life.crash = null;
+    }
     if (life.isReady) return;
     life.isReady = READY.test(message);
     if (life.isReady) this.writers.set(process, { version: life.version, software: process.software });
@@ -200,7 +207,9 @@ const nodeAndTime = ({ process, atMs }: Exit): { readonly node: string; readonly
 const crashPhrase = (exit: Exit): Phrase => {
   const { isHang, reason: line, detail: name } = exit;
   const reason = name === null ? line : phrase('exit.inFunction', { line, name });
-  return isHang ? phrase('exit.hung', nodeAndTime(exit)) : phrase('exit.crashed', { ...nodeAndTime(exit), reason });
+  const { node, at } = nodeAndTime(exit);
+  if (isHang) return phrase('exit.hung', { node, at });
+  return phrase('exit.crashed', { node: exit.isChild === true ? phrase('exit.childOf', { node }) : node, at, reason });
 };
 
 const fileOf = (line: string): Phrase => {

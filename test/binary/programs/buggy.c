@@ -4,8 +4,10 @@
  *   BUG.OLD       fails the assertion "old", unless BUG.GUARD was called and the build is not REGRESSED
  *   BUG.NEW       fails the assertion "new" if the build is REGRESSED
  *   BUG.CHANGED   fails the assertion "new" if the build is REGRESSED, and otherwise "old"
+ *   BUG.CHILD     makes every later child process fail the assertion "child"
  *   BUG.ABORT     ends the server without a message if the build is REGRESSED
  */
+#include <pthread.h>
 #include <unistd.h>
 
 #ifndef REGRESSED
@@ -52,6 +54,13 @@ static int silent_bug(void *context, void **words, int count) {
   return reply_with_integer(context, 1);
 }
 
+static void fail_in_child(void) { fail("child", "buggy.c", 20); }
+
+static int child_bug(void *context, void **words, int count) {
+  (void)words, (void)count;
+  return reply_with_integer(context, pthread_atfork(0, 0, fail_in_child));
+}
+
 int RedisModule_OnLoad(void *context, void **words, int count) {
   (void)words, (void)count;
   const Lookup lookup = *(Lookup *)context;
@@ -65,5 +74,6 @@ int RedisModule_OnLoad(void *context, void **words, int count) {
          create(context, "bug.old", old_bug, "readonly", 0, 0, 0) ||
          create(context, "bug.new", new_bug, "readonly", 0, 0, 0) ||
          create(context, "bug.changed", changed_bug, "readonly", 0, 0, 0) ||
+         create(context, "bug.child", child_bug, "readonly", 0, 0, 0) ||
          create(context, "bug.abort", silent_bug, "readonly", 0, 0, 0);
 }
