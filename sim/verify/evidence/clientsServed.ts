@@ -54,7 +54,7 @@ export const clientsServed = (
     );
   if (served(firstFaultMs)) return resultOf('holds', phrase('service.served'), asked);
   if (firstFaultMs !== Infinity && served(Infinity)) {
-    return resultOf('violated', phrase('service.tooEarly', { seconds: Math.round(firstFaultMs) / MS_PER_SECOND }));
+    return resultOf('violated', phrase('service.tooEarly', { seconds: Math.floor(firstFaultMs) / MS_PER_SECOND }));
   }
   const reason = why();
   return resultOf(
