@@ -235,13 +235,20 @@ const neverConnected = ({ topology }: StalledWorld, node: NodeView): Phrase | nu
     : null;
 };
 
-/** Faults went on until the replica's data was too old, or left it no time for an election. */
-const tooOld = ({ topology, changedMs }: StalledWorld, { name, linkLostAt }: NodeView): Phrase | null => {
+/** Faults went on until the replica's data was too old by its own clock, or left it no time for an election. */
+const tooOld = ({ topology, changedMs, strikes }: StalledWorld, { name, linkLostAt }: NodeView): Phrase | null => {
   const spec = topology.processes.find((process) => process.name === name);
   const limitMs = spec === undefined ? null : dataAgeLimitMs(spec);
   if (limitMs === null || linkLostAt === null) return null;
   const electionMs = ELECTION_TIMEOUTS * (nodeTimeouts(topology).get(name) ?? 0);
-  return linkLostAt / MICROS_PER_MS + limitMs <= changedMs + electionMs ? phrase('stall.tooOld', { node: name }) : null;
+  const lostMs = linkLostAt / MICROS_PER_MS;
+  const jumpedMs = strikes
+    .filter(({ entry, atMs }) => entry.do === 'clockJump' && entry.forMs === undefined && (atMs ?? 0) >= lostMs)
+    .filter(({ targets = [] }) => targets.some((target) => target === name || target === spec?.machine))
+    .reduce((sum, { entry }) => sum + Number(entry.with?.['byMs'] ?? 0), 0);
+  return lostMs + limitMs - Math.max(0, jumpedMs) <= changedMs + electionMs
+    ? phrase('stall.tooOld', { node: name })
+    : null;
 };
 
 const missedEpoch = ({ defects }: StalledWorld, node: NodeView): Wording | null =>
