@@ -128,11 +128,14 @@ export const withFurtherSettings = (
       ? setting('replica-priority', '0', '1', '100')
       : setting('cluster-replica-no-failover', 'yes', 'no');
   const isRanked = oneIn(draws, 8);
+  // With this setting, a replica of Redis 6.2 whose primary is cut off reconnects without a pause, and the run takes minutes.
+  const isKept = ([name]: Directives[number]): boolean =>
+    name !== 'replica-serve-stale-data' || isAvailable(since('redis-7.0'), versions);
   const own = (): Directives => (isRanked ? [[rank.name, draws.pick(rank.values)]] : []);
   return {
     ...topology,
     processes: processes.map((one) =>
-      one.kind === 'redis' ? { ...one, directives: [...one.directives, ...common, ...own()] } : one,
+      one.kind === 'redis' ? { ...one, directives: [...one.directives.filter(isKept), ...common, ...own()] } : one,
     ),
   };
 };
