@@ -11,25 +11,30 @@ const directives = [
 const shard = (first: number, last: number) => ({ kind: 'primary', slots: [{ first, last }] });
 
 test.for([
-  [60_000, 8200, 'violated'],
-  [60_000, 4000, 'holds'],
-  [5000, 8200, 'holds'],
-] as const)('a jump of %i ms at %i ms does not fail the run, and convergence is %s', ([byMs, atMs, verdict]) => {
-  const file = {
-    name: 'aged by its clock',
-    topology: {
-      processes: ['n1', 'n2', 'n3', 'n4'].map((name) => ({ name, directives })),
-      cluster: { parts: [shard(0, 5460), shard(5461, 10_922), shard(10_923, 16_383), { kind: 'replica', primary: 0 }] },
-    },
-    plan: [
-      { when: { atMs: 8000 }, do: 'stop', target: 'n1' },
-      { when: { atMs }, do: 'clockJump', target: 'n4', with: { byMs } },
-    ],
-    durationMs: 15_000,
-    settlingMs: 20_000,
-    expects: { verdicts: { 'stall-is-excusable': 'holds' } },
-  };
-  const { failures, verdicts } = runScenario(readScenario(file, 'file', noOtherFiles), 1);
-  expect(failures).toEqual([]);
-  expect(verdicts).toContainEqual(expect.objectContaining({ name: 'convergence', verdict }));
-});
+  [60_000, 8200, true],
+  [60_000, 4000, false],
+  [5000, 8200, false],
+] as const)(
+  'a jump of %i ms at %i ms does not fail the run, and makes the data too old: %s',
+  ([byMs, atMs, isTooOld]) => {
+    const file = {
+      name: 'aged by its clock',
+      topology: {
+        processes: ['n1', 'n2', 'n3', 'n4'].map((name) => ({ name, directives })),
+        cluster: {
+          parts: [shard(0, 5460), shard(5461, 10_922), shard(10_923, 16_383), { kind: 'replica', primary: 0 }],
+        },
+      },
+      plan: [
+        { when: { atMs: 8000 }, do: 'stop', target: 'n1' },
+        { when: { atMs }, do: 'clockJump', target: 'n4', with: { byMs } },
+      ],
+      durationMs: 15_000,
+      settlingMs: 20_000,
+      expects: { verdicts: { 'stall-is-excusable': 'holds' } },
+    };
+    const { failures, verdicts } = runScenario(readScenario(file, 'file', noOtherFiles), 1);
+    expect(failures).toEqual([]);
+    expect(verdicts.some(({ excuse = '' }) => excuse.includes('the data of n4 became too old'))).toBe(isTooOld);
+  },
+);
