@@ -34,12 +34,15 @@ export const scenarioFor = (family: Family, path: string): ResolvedScenario => (
 });
 
 /** Other known defects of the fixed release are excused. A step without a target is no failure. */
-const fails = (path: string, scenario: ExpandedScenario, seed: number): boolean => {
+const fails = (path: string, scenario: ExpandedScenario, seed: number, check?: string): boolean => {
   const excusing = { ...scenario, excuses: true };
-  return candidateFailures(excusing, { seed, plan: scenario.plan }, runOn(path, excusing, seed)).length > 0;
+  return candidateFailures(excusing, { seed, plan: scenario.plan }, runOn(path, excusing, seed)).some(
+    (failure) => failure.check === (check ?? failure.check),
+  );
 };
 
-const isBug = (bug: Bug, scenario: ExpandedScenario, seed: number, pathOf: PathOf): boolean =>
+/** With `check`, the fixed release may fail other checks, since a run that is not yet shrunk can meet a second bug. */
+const isBug = (bug: Bug, scenario: ExpandedScenario, seed: number, pathOf: PathOf, check?: string): boolean =>
   bug.trigger?.test(JSON.stringify(scenario)) !== false &&
   // A bug without an excuse must not be another known defect.
   (bug.symptom === undefined
@@ -47,7 +50,7 @@ const isBug = (bug: Bug, scenario: ExpandedScenario, seed: number, pathOf: PathO
         ({ issue }) => issue === bug.issue,
       ) === true
     : fails(pathOf(bug.affected), scenario, seed)) &&
-  !fails(pathOf(bug.fixed), scenario, seed) &&
+  !fails(pathOf(bug.fixed), scenario, seed, check) &&
   (bug.stillIn === undefined || fails(pathOf(bug.stillIn), scenario, seed));
 
 /** Runs one seed, and returns the bugs that its failures show after shrinking. `bugs` are all of one release. */
@@ -68,7 +71,7 @@ export const searchSeed = (
       bug.symptom?.test(detailOf(report, failure)?.detail ?? '') ??
       (met.includes(bug.issue) && !remaining.includes(failure.check));
     for (const failure of failures.filter(shows)) {
-      if (!isBug(bug, scenario, seed, pathOf)) break;
+      if (!isBug(bug, scenario, seed, pathOf, failure.check)) break;
       const shrunk = shrink(scenario, seed, failure, (smaller, at) => runOn(path, smaller, at), {
         runsMax: shrinkRuns,
       });
