@@ -47,6 +47,31 @@ requireVersions(() => {
     expect(ledger.lost).toBeGreaterThan(0);
   });
 
+  test('Redis 6.2 loses no write that it has logged only in a rewritten AOF', () => {
+    const directives = [
+      ['appendonly', 'yes'],
+      ['appendfsync', 'always'],
+    ];
+    const rewriting = (killMs: number) => ({
+      ...file([{ ...primary, directives }]),
+      workload: {
+        clients: [{ ...client, name: 'C1', kind: 'setAdd', operationsPerSecond: 200, untilMs: 1650 }],
+        probes: [],
+      },
+      plan: [
+        { when: { atMs: 1630 }, do: 'command', target: 'n1', with: { argv: ['BGREWRITEAOF'] } },
+        { when: { atMs: killMs }, do: 'kill', target: 'n1' },
+      ],
+    });
+    for (const killMs of [1640, 1700, 2000, 2500]) {
+      const scenario = readScenario(rewriting(killMs), 'file', noOtherFiles);
+      const { failures, ledger } = runScenario(scenario, killMs, { binary: serverOf('redis-6.2') });
+      expect(failures).toEqual([]);
+      expect(ledger.lost).toBe(0);
+      expect(ledger.acknowledged).toBeGreaterThan(10);
+    }
+  });
+
   test.for([[primary], [primary, replica]])('the ledger agrees with the final read (deployment %#)', (processes) => {
     const scenario = readScenario(file(processes), 'file', noOtherFiles);
     const reports = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) =>

@@ -161,6 +161,10 @@ requireVersions(() => {
   test.for([
     ['the allocator wakes a thread in the middle of a write', 'allocator-wakes-thread', 'redis-7.0.4', 14],
     ['a replica gives up while it waits for a snapshot', 'replica-gives-up', 'redis-7.0.10', 137],
+    ['a power loss tears writes that were executed with a WAIT', 'torn-before-wait', 'redis-7.0.10', 214],
+    ['a write is synced only in a rewritten AOF', 'synced-by-rewrite', 'redis-6.2.5', 169],
+    ['redis#10737 loses a write despite appendfsync always', 'rewrite-undone', 'redis-6.2.5', 205],
+    ['a node takes over while it is being removed', 'takeover-during-removal', 'redis-7.2.11', 72],
   ] as const)('no alarm is raised when %s', { tags: 'nightly' }, ([, name, release, seed]) =>
     expect(run(name, seed, releasePath(release), true).failures).toEqual([]),
   );

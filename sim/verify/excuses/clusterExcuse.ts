@@ -35,7 +35,7 @@ export const clusterExcuse = (check: string, world: StalledWorld, state: FinalSt
       stillImporting(check, world, state) ??
       unclaimed(state) ??
       forcedSlotExcuse(world, state) ??
-      removedOwner(world) ??
+      removedOwner(world, state) ??
       oldAddress(world, state) ??
       (check === 'convergence' ? withoutSlots(world, state) : null) ??
       (check === 'service-restored'
@@ -174,9 +174,11 @@ const leftMigrating = ({ strikes, refusals }: StalledWorld, { clusterNodes }: Fi
 };
 
 /** A node was promoted while an operator removed it, and the others have forgotten it with its slots. */
-const removedOwner = ({ strikes, claimants }: StalledWorld): Phrase | null => {
+const removedOwner = ({ strikes, claimants }: StalledWorld, { clusterNodes }: FinalState): Phrase | null => {
   const removed = strikes.flatMap(({ entry, targets = [] }) => (entry.do === 'removeNode' ? targets : []));
-  const owner = claimants().find(({ name }) => removed.includes(name));
+  // Another node may have claimed the same slots later, without the removed node learning of it.
+  const ownersByOwnMap = clusterNodes.filter(({ id, slotOwners }) => id !== null && slotOwners.has(id));
+  const owner = [...claimants(), ...ownersByOwnMap].find(({ name }) => removed.includes(name));
   return owner === undefined ? null : phrase('stall.removedOwner', { node: owner.name });
 };
 

@@ -6,7 +6,8 @@ import type { Bytes, CauseId, HistoryNote, LoggedNote, Note } from '../../../eng
 import type { History, Operation } from '../../client/history.ts';
 import type { ProcessEnd } from '../../machine/simProcess.ts';
 import { phrase } from '../../text/phrase.ts';
-import { type Check, type CheckResult, type Observation, Violations } from '../check.ts';
+import type { Check, CheckResult, Observation } from '../check.ts';
+import { DefectViolations, ifSaveUndone } from '../evidence/defectViolations.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { Ledger, WriteRecord } from '../ledger/ledger.ts';
 import type { NodeView } from '../views/nodeView.ts';
@@ -43,7 +44,7 @@ export class AlwaysNoLoss implements Check {
   private readonly ledger: Ledger;
   private readonly tree: HistoryTree;
   private readonly promises: Map<NodeView, Owing> = new Map();
-  private readonly violations: Violations = new Violations();
+  private readonly violations: DefectViolations = new DefectViolations('renameNotSynced');
   private compared = 0;
 
   constructor(history: History, ledger: Ledger, tree: HistoryTree) {
@@ -111,6 +112,7 @@ export class AlwaysNoLoss implements Check {
             }),
           ),
         ],
+        null,
       );
       return;
     }
@@ -128,6 +130,7 @@ export class AlwaysNoLoss implements Check {
         phrase('disk.cameBackWithout', { node: view.name, place: `${owed.id.slice(0, 8)}:${owed.offset}` }),
         cause,
         [...observeWrite(owed), ...(promise.end === undefined ? [] : [promise.end]), observeStart(view, note, cause)],
+        ifSaveUndone(view.process, promise.changedAt),
       );
     }
   }

@@ -89,6 +89,7 @@ export class DataNode implements Witness {
     this.writes = new Writes(host, this.history, keys);
     this.migrations = new Migrations(host, this.history);
     this.storage = new Storage(host, this.history, directory, contents, policy);
+    this.storage.isAofOn = setting('appendonly') === 'yes';
     this.storage.suspends = setting(SUSPENDS) === 'yes';
     const nodesFile = inDataDirectory(
       directives.findLast(({ name }) => name === 'cluster-config-file')?.values[0] ?? 'nodes.conf',
@@ -165,6 +166,7 @@ export class DataNode implements Witness {
           this.storage.policy = value as LoggedNote['policy'];
         if (request.name === 'config' && second === 'set' && name === SUSPENDS) this.storage.suspends = value === 'yes';
         if (`${request.name} ${second} ${name} ${value}` === 'config set appendonly no') this.storage.stopped();
+        if (`${request.name} ${second} ${name} ${value}` === 'config set appendonly yes') this.storage.isAofOn = true;
         const [, offset] = (request.name === 'psync' && /^FULLRESYNC \S+ (\d+)/.exec(statusOf(reply))) || [];
         if (offset !== undefined) this.noteReplica('full-sync', connection.remoteAddress, '', Number(offset));
       },

@@ -20,6 +20,17 @@ interface Step extends Place {
 }
 
 const STEPS_KEPT = 4096;
+/** The length of `REPLCONF GETACK *`, which follows the writes in the stream if a client has sent WAIT. */
+const GETACK_BYTES = 37;
+
+/** Returns the lengths that the writes of a step can have in all. */
+export const writeBytesOf = ({ bytes }: Step): readonly number[] => [bytes, bytes - GETACK_BYTES];
+
+/** Returns the position after the first `bytes` of the `total` that a step has written. */
+export const placeWithin = (step: Step, bytes: number, total: number): Place => ({
+  id: step.id,
+  offset: bytes === total ? step.offset : step.offset - step.bytes + bytes,
+});
 
 /** The data of a real server has no digest. */
 const NO_DIGEST = { digestLo: 0, digestHi: 0 } as const;
@@ -55,9 +66,11 @@ export class History {
   wroteAll(lengths: readonly number[]): readonly (Place | null)[] {
     const places = lengths.map(() => this.wrote());
     const step = this.steps.at(-1);
-    let after = lengths.reduce((sum, length) => sum + length, 0);
-    if (!this.hasBacklog || step?.bytes !== after || step.offset !== this.place?.offset) return places;
-    return lengths.map((length) => ({ id: step.id, offset: step.offset - (after -= length) }));
+    const total = lengths.reduce((sum, length) => sum + length, 0);
+    if (!this.hasBacklog || step === undefined || step.offset !== this.place?.offset) return places;
+    if (!writeBytesOf(step).includes(total)) return places;
+    let bytes = 0;
+    return lengths.map((length) => placeWithin(step, (bytes += length), total));
   }
 
   /** The server has executed a write. Returns its position. */

@@ -4,7 +4,7 @@ import { type Bytes, type Host, type LoggedNote, replOffset } from '../../../../
 import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import type { Inode } from '../../../../sim/disk/inode.ts';
 import type { Task } from '../kernel/task.ts';
-import type { History, Place } from './history.ts';
+import { type History, type Place, placeWithin, writeBytesOf } from './history.ts';
 
 /** The position that the first `size` bytes of a file contain. */
 export interface Extent {
@@ -18,11 +18,14 @@ export type Contents = WeakMap<Inode, Extent[]>;
 const COMMAND_END = /\r\n(?=\*\d+\r\n\$)/g;
 const SNAPSHOT = /^temp-[\d.]+\.rdb$/;
 const RECEIVED_SNAPSHOT = /^temp-\d+\.\d+\.rdb$/;
+const REWRITTEN_AOF = /^temp-rewriteaof-bg-\d+\.aof$/;
+const AOF_BASE = /\.base\.(?:rdb|aof)$/;
 /** The name under which a server creates a file with data. */
 const DATA_FILE = /^temp-.*\.rdb$|\.aof(?:\.incr)?$/;
 
 export class Storage {
   policy: LoggedNote['policy'];
+  isAofOn = false;
   /** Whether the AOF is not synced while a child runs. */
   suspends = false;
   /** The position of the last data file that was read. */
@@ -116,15 +119,26 @@ export class Storage {
 
   /** A command has switched the AOF off. */
   stopped(): void {
+    this.isAofOn = false;
     this.noteLogged('stopped', this.written);
     this.written = null;
   }
 
   renamed(from: Bytes, to: Bytes): void {
     const inode = this.directory.find(to);
+    if (inode !== null && this.isAofOn && REWRITTEN_AOF.test(from) && !AOF_BASE.test(to)) this.replacedAof(inode);
     const place = inode === null ? null : this.placeOf(inode);
     if (place !== null && SNAPSHOT.test(from))
       this.host.note({ kind: 'saved', id: place.id, offset: replOffset(place.offset) });
+  }
+
+  /** Before Redis 7, a rewritten AOF also contains all writes since the fork, even those that the old file lacks. */
+  private replacedAof(inode: Inode): void {
+    const { place } = this.history;
+    if (place === null) return;
+    this.contents.set(inode, [...(this.contents.get(inode) ?? []), { size: inode.size, place }]);
+    this.noteLogged('written', (this.written = place));
+    if (inode.durable === inode.size) this.noteLogged('synced', place);
   }
 
   /**
@@ -142,10 +156,11 @@ export class Storage {
     ends.push(chunk.length);
     let at = chunk.length;
     for (const step of steps.reverse()) {
-      const from = at - step.bytes;
-      if (!starts.has(from)) continue;
+      const total = writeBytesOf(step).find((bytes) => bytes > 0 && starts.has(at - bytes));
+      if (total === undefined) continue;
+      const from = at - total;
       for (let one = ends.at(-1) ?? 0; one > from; ends.pop(), one = ends.at(-1) ?? 0)
-        found.push({ size: one, place: { id: step.id, offset: step.offset - (at - one) } });
+        found.push({ size: one, place: placeWithin(step, one - from, total) });
       at = from;
     }
     return found.reverse();
