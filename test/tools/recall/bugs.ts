@@ -1,4 +1,4 @@
-/** Twenty bugs that Redis and Valkey have fixed, with a release that has each and one that does not. */
+/** Bugs that Redis and Valkey have fixed, with a release that has each and one that does not. */
 export type Family = 'replication' | 'persistence' | 'sentinel' | 'cluster';
 
 export interface Bug {
@@ -14,6 +14,8 @@ export interface Bug {
   readonly trigger?: RegExp;
   /** A release on which the shrunk failure must still fail, because another bug with this symptom is fixed there. */
   readonly stillIn?: string;
+  /** For a bug of mixed versions: the release that the servers run until they are upgraded. */
+  readonly upgradedFrom?: string;
 }
 
 const VALKEY = 'valkey-9.0.3';
@@ -36,6 +38,7 @@ const bug = (
   ...more,
 });
 
+/** The twenty bugs for which the scenarios were tuned. */
 export const BUGS: readonly Bug[] = [
   bug('redis#10798', 'cluster', '7.0.0', '7.0.4', 'A takeover after a restart gets no new epoch.', {
     symptom: /owned it in that epoch|^the deployment does not recover/,
@@ -93,5 +96,49 @@ export const BUGS: readonly Bug[] = [
   bug('redis#10737', 'persistence', '7.0.0', '7.0.4', 'A power loss undoes the rename of a manifest or snapshot.'),
   bug('redis#11973', 'persistence', '7.0.10', '7.0.11', 'Writes before an idle period are never synced.', {
     symptom: /the allowed window is/,
+  }),
+];
+
+/** A random sample from release notes, drawn after version 2 of the generator was final. Do not tune for these. */
+export const UNSEEN_BUGS: readonly Bug[] = [
+  bug('redis#14794', 'persistence', '8.6.1', '8.6.2', 'An AOF rewrite drops the IDMP state of streams.', {
+    symptom: /other IDMP settings|restart from its AOF: .*stream/,
+    trigger: /IDMP|XCFGSET/,
+  }),
+  bug('redis#12604', 'cluster', '7.2.1', '7.2.2', 'A node crashes when a slot leaves a node of Redis 7.0.', {
+    symptom: /^\S+ crashed at .*nodes_for_slot/,
+    upgradedFrom: 'redis-7.0.12',
+  }),
+  bug('redis#13465', 'cluster', '7.4.0', '7.4.7', 'Nodes of Redis 6.2 discard the pings of an upgraded node.', {
+    symptom: /^the deployment does not recover|\blists?\b/,
+    trigger: /"upgrade"|"redis-7\.4"/,
+    upgradedFrom: 'redis-6.2.6',
+  }),
+  bug('redis#12451', 'persistence', '7.0.12', '7.2.0', 'A slow server times out while it loads stored functions.', {
+    symptom: /FUNCTION LOAD timeout|function libraries|does not start/,
+    trigger: /FUNCTION LOAD/,
+  }),
+  bug('redis#9323', 'replication', '6.2.6', '7.0.0', 'No snapshot is saved after a diskless load.', {
+    symptom: /lost without explanation/,
+    trigger: /"repl-diskless-load","(?:swapdb|on-empty-db)"/,
+  }),
+  bug('redis#11463', 'replication', '7.0.4', '7.0.10', 'The child of a diskless sync hangs after its parent dies.', {
+    symptom: /hung at /,
+    trigger: /"kill"/,
+  }),
+  bug('redis#13853', 'replication', '7.4.0', '7.4.7', '`REPLICAOF` during a blocking flush crashes the server.', {
+    symptom: /^\S+ crashed at .*c->duration == 0/,
+    trigger: /FLUSH(?:ALL|DB)/,
+  }),
+  bug('redis#14420', 'replication', '7.4.7', '8.6.0', 'A command after a cancelled `SHUTDOWN` crashes the server.', {
+    symptom: /^\S+ crashed at .*c->argc == 0/,
+  }),
+  bug('redis#10400', 'sentinel', '6.2.6', '7.0.0', 'A sentinel does not reconnect with a new password.', {
+    symptom: STALL,
+    trigger: /auth-pass/,
+  }),
+  bug('redis#9776', 'persistence', '6.2.6', '7.0.0', 'Compression damages a value of more than 4 GB.', {
+    symptom: /has another value|does not start/,
+    trigger: /proto-max-bulk-len/,
   }),
 ];

@@ -3,19 +3,20 @@
  * `bugs.ts` for at most that long, shrinking included, and prints which of its bugs were found. It installs the releases from conda-forge, and
  * resumes from the state directory, which also gets the shrunk failures. One thread runs at a time, so the minutes are
  * an upper bound of the CPU time.
+ *
+ * With `--unseen`, each of the ten unseen bugs gets a search of its own, and `--only` takes a name such as redis#9323.
  */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { flagsOf, positiveOf } from '../../support/flags.ts';
-import { releasePath } from '../../support/releasePath.ts';
-import { BUGS, type Bug, type Family } from './bugs.ts';
-import { scenarioFor, searchSeed } from './search.ts';
+import { flagsOf, positiveOf, refuse } from '../../support/flags.ts';
+import { BUGS, type Bug, type Family, UNSEEN_BUGS } from './bugs.ts';
+import { binariesFor, scenarioFor, searchSeed } from './search.ts';
 
 const MS_PER_MINUTE = 60_000;
 
 /** One seed of one scenario on one release. */
 interface Line {
-  readonly release: string;
+  readonly searchName: string;
   readonly family: Family;
   readonly seed: number;
   readonly ms: number;
@@ -29,6 +30,7 @@ const { values } = flagsOf({
     state: { type: 'string', default: 'faultline-nightly/recall' },
     only: { type: 'string', multiple: true },
     family: { type: 'string' },
+    unseen: { type: 'boolean', default: false },
     'shrink-runs': { type: 'string', default: '60' },
   },
 });
@@ -36,33 +38,37 @@ const budgetMs = positiveOf('minutes', values.minutes) * MS_PER_MINUTE;
 const shrinkRuns = positiveOf('shrink-runs', values['shrink-runs']);
 const stateFile = join(values.state, 'runs.jsonl');
 
-const stored = (release: string): Line[] =>
+const bugs = values.unseen ? UNSEEN_BUGS : BUGS;
+/** Returns the name of the search that looks for a bug. The tuned bugs of a release share one. */
+const searchOf = ({ issue, affected }: Bug): string => (values.unseen ? issue : affected);
+const searches = new Set(bugs.map(searchOf));
+for (const name of values.only ?? [])
+  if (!searches.has(name)) refuse(`--only must be one of ${[...searches].join(', ')}`);
+if (!bugs.some(({ family }) => family === (values.family ?? family)))
+  refuse('--family must be replication, persistence, sentinel or cluster');
+
+const stored = (searchName: string): Line[] =>
   (existsSync(stateFile) ? readFileSync(stateFile, 'utf8').split('\n').slice(0, -1) : [])
     .map((line) => JSON.parse(line) as Line)
-    .filter((line) => line.release === release);
+    .filter((line) => line.searchName === searchName);
 
 const msOf = (lines: readonly Line[]): number => lines.reduce((sum, { ms }) => sum + ms, 0);
 
 /** The scenario that has had the least time gets the next seed, while it is expected to reach a bug that is still missing. */
-const search = (release: string): void => {
-  const lines = stored(release);
-  const path = releasePath(release);
+const search = (searchName: string): void => {
+  const lines = stored(searchName);
   const of = (family: Family): readonly Line[] => lines.filter((line) => line.family === family);
   while (msOf(lines) < budgetMs) {
-    const missing = BUGS.filter(
-      ({ affected, issue }) => affected === release && !lines.some(({ found }) => found.includes(issue)),
+    const missing = bugs.filter(
+      (bug) => searchOf(bug) === searchName && !lines.some(({ found }) => found.includes(bug.issue)),
     );
-    const [family] = missing
-      .map((bug) => bug.family)
-      .filter((one) => one === (values.family ?? one))
-      .sort((left, right) => msOf(of(left)) - msOf(of(right)));
-    if (family === undefined) return;
+    const [next] = missing
+      .filter(({ family }) => family === (values.family ?? family))
+      .sort((left, right) => msOf(of(left.family)) - msOf(of(right.family)));
+    if (next === undefined) return;
+    const [family, binaries] = [next.family, binariesFor(next)];
     const [seed, started] = [of(family).length + 1, performance.now()];
-    const { failures, finds } = searchSeed(missing, scenarioFor(family, path), seed, {
-      path,
-      pathOf: releasePath,
-      shrinkRuns,
-    });
+    const { failures, finds } = searchSeed(missing, scenarioFor(family, binaries), seed, { binaries, shrinkRuns });
     for (const { issue, scenario, detail } of finds) {
       writeFileSync(
         join(values.state, `${issue.replace('#', '-')}-seed${seed}.json`),
@@ -71,7 +77,7 @@ const search = (release: string): void => {
       process.stdout.write(`${issue}: ${family}/random, seed ${seed}: ${detail}\n`);
     }
     const line: Line = {
-      release,
+      searchName,
       family,
       seed,
       ms: Math.round(performance.now() - started),
@@ -83,8 +89,9 @@ const search = (release: string): void => {
   }
 };
 
-const rowOf = ({ issue, says, affected, family }: Bug): { readonly isFound: boolean; readonly text: string } => {
-  const lines = stored(affected);
+const rowOf = (bug: Bug): { readonly isFound: boolean; readonly text: string } => {
+  const { issue, says, affected, family } = bug;
+  const lines = stored(searchOf(bug));
   const find = lines.find(({ found }) => found.includes(issue));
   const seeds = lines.filter((line) => line.family === family).length;
   const result =
@@ -98,8 +105,8 @@ const rowOf = ({ issue, says, affected, family }: Bug): { readonly isFound: bool
 };
 
 mkdirSync(values.state, { recursive: true });
-for (const release of values.only ?? new Set(BUGS.map(({ affected }) => affected))) search(release);
-const rows = BUGS.map(rowOf);
+for (const searchName of values.only ?? searches) search(searchName);
+const rows = bugs.map(rowOf);
 process.stdout.write(
   [
     '| Fix | Bug | Redis | Found by |',
