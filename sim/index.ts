@@ -28,7 +28,8 @@ export type {
 } from './outcome/outcome.ts';
 export * from './report.ts';
 export * from './scenario.ts';
-export type { ScenarioFile, Strike, Target } from './validate/scenarioFile.ts';
+export type { ScenarioFile } from './validate/scenarioFile.ts';
+export type { Strike, Target } from './validate/planInput.ts';
 export * from './topology/topology.ts';
 export type {
   HandOver,

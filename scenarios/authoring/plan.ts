@@ -15,7 +15,7 @@ import type {
   WorkloadKind,
   WorkloadSpec,
 } from '../../sim/scenario.ts';
-import type { Strike } from '../../sim/validate/scenarioFile.ts';
+import type { Strike } from '../../sim/validate/planInput.ts';
 import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
 
 /** Defines a plan from steps written as in a scenario file. Unknown or mistyped fault parameters are compile errors. */

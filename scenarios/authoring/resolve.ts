@@ -10,7 +10,8 @@ import {
   importDeployment,
   noOtherFiles,
 } from '../../sim/importers/deployment/importDeployment.ts';
-import type { ScenarioFile, Strike } from '../../sim/validate/scenarioFile.ts';
+import type { ScenarioFile } from '../../sim/validate/scenarioFile.ts';
+import type { Strike } from '../../sim/validate/planInput.ts';
 import { hasField } from '../../sim/schema/field.ts';
 import { PATTERNS } from '../../sim/schema/parameters.ts';
 import { withDns } from '../../sim/topology/dns.ts';

@@ -8,17 +8,17 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarioPage } from '../tools/reference/scenarioPage.ts';
-import { scenarioTypes } from '../tools/reference/scenarioTypes.ts';
+import { MODULES, scenarioTypes } from '../tools/reference/scenarioTypes.ts';
 import { schemaText } from '../../scenarios/cli/catalog/schemaCommand.ts';
 import { configSchemaText } from '../../scenarios/cli/ci/configFields.ts';
 import { openApi } from '../../scenarios/node/live/openApi.ts';
 
-test.each([
+test.each<readonly [string, () => string]>([
   ['docs/reference/scenarios.md', scenarioPage],
   ['scenario.schema.json', schemaText],
   ['faultline.schema.json', configSchemaText],
   ['openapi.json', () => `${JSON.stringify(openApi(), null, 2)}\n`],
-  ['sim/validate/scenarioFile.ts', scenarioTypes],
+  ...Object.keys(MODULES).map((name) => [`sim/validate/${name}.ts`, () => scenarioTypes(name)] as const),
 ])('%s is made of the description', (path, make) => {
   const file = new URL(`../../${path}`, import.meta.url);
   const made = make();

@@ -4,7 +4,7 @@ import type { KindName } from '../../../sim/fault/kindName.ts';
 import { CURRENT_PRIMARY } from '../../../sim/fault/roles.ts';
 import type { InteractiveRun, Step, StrikeReport } from '../../../sim/index.ts';
 import { mapTargets } from '../../../sim/live/steps.ts';
-import type { Strike, Target } from '../../../sim/validate/scenarioFile.ts';
+import type { Strike, Target } from '../../../sim/validate/planInput.ts';
 import { isObject } from '../../authoring/checkOptions.ts';
 
 /** The name of a server or machine, or a role. `primary` is the current one, unless a server has that name. */

@@ -1,7 +1,7 @@
 /** What the body of `simulate` is given. */
 import type { FaultName } from '../../../sim/fault/kindName.ts';
 import type { LiveEvent, LiveState, RunReport, StrikeReport } from '../../../sim/index.ts';
-import type { Strike } from '../../../sim/validate/scenarioFile.ts';
+import type { Strike } from '../../../sim/validate/planInput.ts';
 import type { FaultTarget, Faults } from '../live/faults.ts';
 import type { WaitOptions, WaitedFor } from '../live/waits.ts';
 

@@ -1,48 +1,88 @@
-/**
- * The types of `sim/validate/scenarioFile.ts`, made of the description of scenarios: what is wrong in a file does not
- * compile in a program.
- */
+/** Generates the types of scenario files from their schema, so that an invalid scenario does not compile. */
 import type { Parameter } from '../../../sim/schema/parameters.ts';
 import { TARGETS } from '../../../sim/fault/targetRows.ts';
 import type { Field, Fields, ObjectField, Variants } from '../../../sim/schema/field.ts';
 import { SCENARIO } from '../../../sim/validate/scenarioFields.ts';
 
-const HEAD =
-  '/**\n * The scenario file format as types: a parameter that a fault does not accept is a compile error. Generated from the scenario schema\n * by `FAULTLINE_GOLDEN=write npx vitest run test/golden`.\n */\n';
+interface Module {
+  /** What the module's types describe. */
+  readonly subject: string;
+  /** The name under which each object of the schema is exported. Other objects go to the module that uses them. */
+  readonly exports: Readonly<Record<string, string>>;
+}
 
-/** By name, in the order in which they are first needed. */
-type Parts = Map<string, string>;
+/** The generated files in `sim/validate`, without their extension. */
+export const MODULES: Readonly<Record<string, Module>> = {
+  scenarioFile: { subject: 'a scenario file', exports: { Scenario: 'ScenarioFile' } },
+  topologyInput: {
+    subject: "a scenario file's topology",
+    exports: { Topology: 'TopologyInput', Size: 'SizeInput', Dns: 'DnsInput' },
+  },
+  processInput: {
+    subject: "a process in a scenario file's topology",
+    exports: {
+      Process: 'ProcessInput',
+      DockerDns: 'DockerDnsInput',
+      HealthProbes: 'HealthProbesInput',
+      PreStop: 'PreStopInput',
+      RestartDelays: 'RestartDelaysInput',
+    },
+  },
+  workloadInput: { subject: "a scenario file's workload", exports: { Workload: 'WorkloadInput' } },
+  planInput: {
+    subject: "a scenario file's plan",
+    exports: { PlanEntry: 'Strike', Chaos: 'ChaosInput', Event: 'EventInput' },
+  },
+};
 
-export const scenarioTypes = (): string => {
-  const parts: Parts = new Map();
-  typeOf(SCENARIO, parts);
+interface Output {
+  /** The module that is being written. */
+  readonly module: string;
+  /** The text of each declaration by its type's name, in the order of first use. */
+  readonly declarations: Map<string, { readonly module: string; readonly text: string }>;
+  /** Each use of a named type. */
+  readonly uses: { readonly module: string; readonly name: string }[];
+}
+
+/** Returns the text of one of `MODULES`. */
+export const scenarioTypes = (module: string): string => {
   const roles = TARGETS.map(({ name }) => quoted(name)).filter((name) => !/\b(?:N|K|NAME)\b/.test(name));
   const target = `/** The target of a step: a role, a process name or a machine name. */\nexport type Target =\n${roles.map((role) => `  | ${role}\n`).join('')}  | (string & {});\n`;
-  return [HEAD, target, ...parts.values()].join('\n');
+  const output: Output = {
+    module: 'scenarioFile',
+    declarations: new Map([['Target', { module: 'planInput', text: target }]]),
+    uses: [],
+  };
+  typeOf(SCENARIO, output);
+  const used = [...new Set(output.uses.filter((use) => use.module === module).map(({ name }) => name))].sort();
+  const imports = Object.keys(MODULES).map((other) => {
+    const names = used.filter((name) => other !== module && output.declarations.get(name)?.module === other);
+    return names.length === 0 ? '' : `import type { ${names.join(', ')} } from './${other}.ts';\n`;
+  });
+  const header = `/**\n * The types of ${MODULES[module]?.subject}.\n * Generated from the scenario schema by \`FAULTLINE_GOLDEN=write npx vitest run test/golden\`.\n */\n`;
+  const own = [...output.declarations.values()].filter((declaration) => declaration.module === module);
+  return [header + imports.join(''), ...own.map(({ text }) => text)].join('\n');
 };
 
 const quoted = (text: string): string => `'${text}'`;
 
-/** Names that programs use; the others are parts of these. */
-const EXPORTED: Readonly<Record<string, string>> = { Scenario: 'ScenarioFile', PlanEntry: 'Strike' };
-
-const typeOf = (field: Field, parts: Parts): string => {
-  const type = formOf(field, parts);
+const typeOf = (field: Field, output: Output): string => {
+  const type = formOf(field, output);
   return field.orNull === true ? `${type} | null` : type;
 };
 
-const formOf = (field: Field, parts: Parts): string => {
+const formOf = (field: Field, output: Output): string => {
   switch (field.type) {
     case 'list':
-      return `readonly ${bracketed(typeOf(field.of, parts))}[]`;
+      return `readonly ${bracketed(typeOf(field.of, output))}[]`;
     case 'map':
-      return `Readonly<Record<string, ${typeOf(field.of, parts)}>>`;
+      return `Readonly<Record<string, ${typeOf(field.of, output)}>>`;
     case 'either':
-      return [...new Set(field.forms.map((form) => typeOf(form, parts)))].join(' | ');
+      return [...new Set(field.forms.map((form) => typeOf(form, output)))].join(' | ');
     case 'made':
       return 'unknown';
     case 'object':
-      return nameOf(field, parts);
+      return nameOf(field, output);
     default:
       return parameterType(field);
   }
@@ -71,37 +111,37 @@ const parameterType = ({ type, oneOf }: Parameter): string => {
   }
 };
 
-const nameOf = (field: ObjectField, parts: Parts): string => {
+const nameOf = (field: ObjectField, user: Output): string => {
   const { name, is, fields, variants } = field;
-  const known = EXPORTED[name] ?? name;
-  if (parts.has(name)) return known;
-  parts.set(name, '');
+  const module = Object.entries(MODULES).find(([, { exports }]) => name in exports)?.[0] ?? user.module;
+  const known = MODULES[module]?.exports[name] ?? name;
+  const output = { ...user, module };
+  output.uses.push({ module: user.module, name: known });
+  if (output.declarations.has(known)) return known;
+  output.declarations.set(known, { module, text: '' });
   const head = `/** ${is[0]?.toUpperCase() ?? ''}${is.slice(1)}. */\n${known === name ? '' : 'export '}`;
   // Where another field decides, each of its values has a form of its own.
   const isUnion = variants !== undefined && variants.rows.some((row) => Object.keys(row.fields).length > 0);
-  parts.set(
-    name,
-    isUnion
-      ? `${head}type ${known} =\n${unionOf(fields, variants, parts)};\n`
-      : `${head}interface ${known} {\n${linesOf(fields, parts)
-          .map(
-            ({ says: meaning, line }) =>
-              `  /** ${meaning[0]?.toUpperCase() ?? ''}${meaning.slice(1)}. */\n  ${line};\n`,
-          )
-          .join('')}}\n`,
-  );
+  const text = isUnion
+    ? `${head}type ${known} =\n${unionOf(fields, variants, output)};\n`
+    : `${head}interface ${known} {\n${linesOf(fields, output)
+        .map(
+          ({ says: meaning, line }) => `  /** ${meaning[0]?.toUpperCase() ?? ''}${meaning.slice(1)}. */\n  ${line};\n`,
+        )
+        .join('')}}\n`;
+  output.declarations.set(known, { module, text });
   return known;
 };
 
-const linesOf = (fields: Fields, parts: Parts): readonly { readonly says: string; readonly line: string }[] =>
+const linesOf = (fields: Fields, output: Output): readonly { readonly says: string; readonly line: string }[] =>
   Object.entries(fields)
     .filter(([, field]) => field.type !== 'made')
     .map(([name, field]) => ({
       says: field.says,
-      line: `readonly ${name}${field.isNeeded === true ? '' : '?'}: ${typeOf(field, parts)}`,
+      line: `readonly ${name}${field.isNeeded === true ? '' : '?'}: ${typeOf(field, output)}`,
     }));
 
-const unionOf = (fields: Fields, { by, rows }: Variants, parts: Parts): string =>
+const unionOf = (fields: Fields, { by, rows }: Variants, output: Output): string =>
   rows
     .map(({ name, needs, refuses, fields: own }) => {
       const members = Object.entries(fields)
@@ -112,10 +152,10 @@ const unionOf = (fields: Fields, { by, rows }: Variants, parts: Parts): string =
             field === by
               ? quoted(name)
               : changed?.type === 'object'
-                ? `{ ${linesOf(changed.fields, parts)
+                ? `{ ${linesOf(changed.fields, output)
                     .map(({ line }) => line)
                     .join('; ')} }`
-                : typeOf(one, parts);
+                : typeOf(one, output);
           return `readonly ${field}${one.isNeeded === true || needs.includes(field) ? '' : '?'}: ${type}`;
         });
       return `  | { ${members.join('; ')} }`;
