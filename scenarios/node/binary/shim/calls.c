@@ -78,7 +78,7 @@ static Output add_call(long number, const long arguments[6], const char *shape) 
   return output;
 }
 
-/* Leaves the call to the next frame, and returns `result`. */
+/* Queues the call for the next frame, and returns `result` without waiting for the simulator. */
 long post(long number, const long arguments[6], long result) {
   add_call(number, arguments, shape_of(number));
   set_result(result);

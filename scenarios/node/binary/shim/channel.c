@@ -1,4 +1,4 @@
-/* Frames to and from the simulator, and the baton that lets one thread run. */
+/* Exchanges frames with the simulator, and passes the baton: the permission that lets exactly one thread run. */
 #include <errno.h>
 #include <linux/futex.h>
 #include <string.h>
@@ -9,10 +9,10 @@
 
 /* Reading the clock takes a tick, since a loop that waits for it must end. `wire.ts` has the same numbers. */
 enum { TICK_NANOS = 250, CALL_TICKS = 4 };
-/* Calls in a row that need no reply. A loop of them must let the simulation move. */
+/* The limit of consecutive calls without a reply, so that a loop of such calls lets simulated time advance. */
 enum { UNSENT_CALLS_MAX = 128 };
 
-/* Children share this, so that whoever reads a reply can leave it to the thread that it names. */
+/* Memory shared with child processes, so that the reader of a reply can pass it to the thread that it names. */
 static struct {
   int batons[THREADS_MAX];
   union {
@@ -58,10 +58,10 @@ void set_result(long result) {
   memcpy(sent.calls + call_at + offsetof(Call, result), &given, sizeof given);
 }
 
-/* Returns whether another call may do without a reply. */
+/* Returns whether one more call may be answered without the simulator. */
 int may_go_on(void) { return unsent_calls < UNSENT_CALLS_MAX && sent_size <= TRANSFER_MAX; }
 
-/* For each call that has done without a reply. */
+/* Counts a call that was answered without the simulator. */
 void count_call(void) {
   unsent_calls++;
   sent.ticks += CALL_TICKS;

@@ -32,7 +32,10 @@ enum { ORDER_MAX = 65536, ARGUMENTS_MAX = 1024, START_SECONDS = 20, STACK_BYTES 
   BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, number, 0, 4), LOAD(args[argument]),                                             \
       BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, bits, 0, 1), DENY, RETURN(SECCOMP_RET_ALLOW)
 
-/* What the dynamic linker and the shim need. With or without the shim, nothing can open a socket or change a file. */
+/*
+ * Allows only the system calls that the dynamic linker and the shim need. Even without the shim, the server cannot open
+ * a socket or change a file.
+ */
 static int confine(void) {
   struct sock_filter rules[] = {
       LOAD(arch),
@@ -46,7 +49,7 @@ static int confine(void) {
       ALLOW(SYS_writev), ALLOW(SYS_arch_prctl), ALLOW(SYS_set_tid_address), ALLOW(SYS_set_robust_list),
       ALLOW(SYS_rt_sigaction), ALLOW(SYS_prctl), ALLOW(SYS_alarm), ALLOW(SYS_setitimer),
       ALLOW_WITHOUT(SYS_openat, 2, O_ACCMODE | O_CREAT | O_TRUNC),
-      /* Only its own process group. */
+      /* The server may signal only its own process group. */
       ALLOW_WITHOUT(SYS_kill, 0, UINT32_MAX),
       DENY,
   };

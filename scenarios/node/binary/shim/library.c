@@ -96,7 +96,7 @@ EXPORTED int mkostemp(char *path, int flags) { return mkostemp64(path, flags); }
 EXPORTED int mkstemp64(char *path) { return mkostemp64(path, 0); }
 EXPORTED int mkstemp(char *path) { return mkostemp64(path, 0); }
 
-/* A server cancels its threads when it crashes, so that they leave its memory alone. They do: they have no baton. */
+/* Does nothing. A crashing server cancels its threads to stop them, but here only one thread runs anyway. */
 EXPORTED int pthread_cancel(pthread_t thread) {
   (void)thread;
   return ESRCH;

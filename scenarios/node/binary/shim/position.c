@@ -34,7 +34,7 @@ static const char *search(void) {
   return found == NULL || found - server < ID_LENGTH ? NULL : found - ID_LENGTH;
 }
 
-/* Adds a call to the frame if anything has changed since the last one. */
+/* Adds the replication position to the frame if it has changed since the last report. */
 void report_position(void) {
   if (ids == NULL && server_size > 0) ids = search();
   if (ids == NULL) return;

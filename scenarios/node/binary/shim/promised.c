@@ -2,7 +2,7 @@
  * Answers the calls whose result follows from the last reply, since a round trip costs more than most of the server's
  * work. A call that has an effect is posted: it travels with the next frame, and the simulator verifies its result.
  *
- * Always holds: the simulation stands still while the server runs, so only the calls below can outdate a promise.
+ * Invariant: the simulation is paused while the server runs, so only the calls below can outdate a promise.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -21,7 +21,7 @@ enum { WHOLE_WRITE_MAX = 4096 };
 
 static struct sockaddr_in own_names[PROMISED_FDS];
 
-/* Without any flag if nothing is known. */
+/* Returns the known state of a file descriptor. No flag is set if nothing is known. */
 static Descriptor *descriptor(long number) {
   static Descriptor unknown;
   const int fd = (int)number;
@@ -104,7 +104,10 @@ static long own_name(const Descriptor *file, const long arguments[6]) {
   return 0;
 }
 
-/* A server looks for its memory usage there at each tick. Its log file may be there too, but is opened for writing. */
+/*
+ * Fails reads of /proc without asking the simulator, since a server looks for its memory usage there at each tick.
+ * Its log file may be in /proc too, but is opened for writing.
+ */
 static long open_path(const char *path, long flags) {
   return path != NULL && (flags & O_ACCMODE) == O_RDONLY && strncmp(path, "/proc/", 6) == 0 ? -ENOENT : UNANSWERED;
 }

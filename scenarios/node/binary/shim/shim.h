@@ -1,7 +1,7 @@
 /*
  * The shim: a library that is preloaded into an unmodified server, and passes its system calls to the simulator.
  *
- * Always holds: one thread of the server and its children runs at a time. It runs until it makes a call, and the reply
+ * Invariant: one thread of the server and its children runs at a time. It runs until it makes a call, and the reply
  * names the thread that runs next. `wire.ts` has the other side of the formats below.
  */
 #ifndef FAULTLINE_SHIM_H
@@ -19,7 +19,7 @@ enum {
   REPLIES_FD = 3,
   CALLS_FD = 4,
   THREADS_MAX = 256,
-  /* A longer read or write is a short one. */
+  /* The most bytes that one read or write transfers. */
   TRANSFER_MAX = 256 * 1024,
   FRAME_MAX = 4 * TRANSFER_MAX,
   /* Calls on higher descriptors always wait for a reply. */
@@ -53,7 +53,7 @@ typedef struct {
   uint16_t descriptor_count, children;
 } Reply;
 
-/* `PROMISE` in `wire.ts` explains them. */
+/* The flags of a descriptor. `PROMISE` in `wire.ts` explains them. */
 enum {
   IS_OPEN = 1,
   IS_NONBLOCKING = 2,

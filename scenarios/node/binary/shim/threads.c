@@ -6,7 +6,7 @@
 
 #include "shim.h"
 
-/* The word that `pthread_join` waits on. The kernel would clear it at a moment that nobody controls. */
+/* The word that `pthread_join` waits on. The shim clears it, because the kernel would do so at a random moment. */
 static PER_THREAD int *cleared_at_exit;
 
 void enter_thread(int thread, int *cleared) {
@@ -14,7 +14,7 @@ void enter_thread(int thread, int *cleared) {
   await_first_turn(thread);
 }
 
-/* `clone`. `return_address`: where the C library continues, in both threads. */
+/* Implements `clone`. The C library continues at `return_address` in both threads. */
 long start_thread(const long arguments[6], long return_address) {
   const long flags = arguments[0];
   int32_t thread = 0;
