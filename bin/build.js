@@ -1,9 +1,9 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * `npm run build`: makes each part of dist/ anew whose sources have changed since it was made. When nothing has, it takes a moment, so npm
- * may call it as often as it likes (it does when it installs from git), and so may the tests, which run what is built here.
- * Named parts (`node bin/build.js lib`) are made alone.
+ * `npm run build`: rebuilds each part of dist/ whose sources have changed. It returns quickly if nothing has changed,
+ * so npm (on an install from git) and the tests (which run the build output) can call it freely. Arguments select
+ * single parts, as in `node bin/build.js lib`.
  */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -17,12 +17,15 @@ const RECORDS = join(DIST, '.built');
 const SOURCES = ['package.json', 'package-lock.json', 'bin', 'engine', 'sim', 'scenarios'];
 const VITE = 'node_modules/vite/bin/vite.js';
 const ROLLDOWN = 'node_modules/rolldown/bin/cli.mjs';
-/** Vite would otherwise parse the whole simulator once more, to check the configurations that import it. */
+/**
+ * The build's environment. The flag stops Vite from parsing the whole simulator again to check the configurations that
+ * import it.
+ */
 const ENVIRONMENT = { ...process.env, VITE_CONFIG_NATIVE_IGNORE_WARNING: 'true' };
 
 /** @typedef {{ from: readonly string[], command: readonly string[] }} Part */
 
-/** What each is made of (files and directories) and by what. @type {Readonly<Record<string, Part>>} */
+/** The sources and the build command of each part of dist/. @type {Readonly<Record<string, Part>>} */
 const PARTS = {
   lib: {
     from: [...SOURCES, 'viz/bundling'],
@@ -46,11 +49,11 @@ const filesIn = (path) =>
     : readdirSync(join(ROOT, path), { recursive: true, withFileTypes: true })
         .filter((entry) => entry.isFile())
         .map((entry) => join(entry.parentPath, entry.name).slice(ROOT.length))
-        // Python's tools leave these beside the pytest plugin.
+        // Skip the caches that Python's tools leave next to the pytest plugin.
         .filter((file) => !/__pycache__|\.\w+_cache/.test(file))
         .sort();
 
-/** Changes with any source. @type {(part: Part) => string} */
+/** Returns a hash of a part's source files. @type {(part: Part) => string} */
 const stateOf = ({ from }) => {
   const hash = createHash('sha256');
   for (const file of from.flatMap(filesIn)) hash.update(`\0${file}\0`).update(readFileSync(join(ROOT, file)));
@@ -88,7 +91,7 @@ const make = async (name) => {
   writeFileSync(record, state);
 };
 
-/** What an earlier build has left there under another name would be packed with the rest. */
+/** Removes leftovers of earlier builds from dist/, which would otherwise end up in the package. */
 const clear = () => {
   for (const name of existsSync(DIST) ? readdirSync(DIST) : []) {
     if (name !== basename(RECORDS) && PARTS[name] === undefined) rmSync(join(DIST, name), { recursive: true });

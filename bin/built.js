@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * What the launchers start: the programs in dist/lib. Modules that are loaded one by one would take four times as long as the rest of a start.
- * Where npm has not built them, one line says what to do about it.
+ * Loads the bundled programs in dist/lib for the launchers. Loading unbundled modules would take four times as long as
+ * the rest of start-up. If the programs are not built, a one-line error explains how to build them.
  */
 import { existsSync } from 'node:fs';
 import module from 'node:module';
@@ -12,9 +12,9 @@ const IN_PROJECT =
   "was installed without being built, as npm was told to run no scripts (ignore-scripts). 'npm uninstall faultline', and install it " +
   'again with --ignore-scripts=false';
 
-/** The exports of the program of this name. Ends the process where there is none. @type {(name: string) => any} */
+/** Returns the exports of the named program, or exits if it is not built. @type {(name: string) => any} */
 export const built = (name) => {
-  // Node 22 and later need not compile again what they have compiled once.
+  // Node 22 and later can cache compiled code between runs.
   // @ts-ignore: the types are those of Node 20
   module.enableCompileCache?.();
   const path = fileURLToPath(new URL(`../dist/lib/${name}.cjs`, import.meta.url));

@@ -1,7 +1,6 @@
 /**
- * Part of `npm run build`: what of this package runs on Node, and the library for bundlers, as CommonJS in `dist/lib`.
- * One file for each program and entry, and what they share in files between them; packages are in them, so a user
- * installs no others.
+ * Part of `npm run build`: bundles the Node programs and the library as CommonJS in `dist/lib`. Each program and entry
+ * point gets one file, and shared code goes into chunks. Dependencies are bundled, so users install no other packages.
  */
 import { fileURLToPath } from 'node:url';
 import { minifySync } from 'rolldown/utils';
@@ -11,7 +10,7 @@ import { notices } from '../viz/bundling/notices.ts';
 
 const ROOT: string = fileURLToPath(new URL('..', import.meta.url));
 
-/** The entries of package.json's `exports`, then programs: processes, and worker threads. */
+/** The entry points: first package.json's `exports`, then the programs that run as processes or worker threads. */
 const ENTRIES: Readonly<Record<string, string>> = {
   index: 'scenarios/api/library',
   browser: 'scenarios/index',
@@ -32,7 +31,7 @@ const ENTRIES: Readonly<Record<string, string>> = {
   quorumWorker: 'scenarios/cli/catalog/quorumWorker',
 };
 
-/** What runs inside the context of an application; its modules are loaded by these names (`insidePath`). */
+/** The modules that run inside an application's context. They are loaded by these names (`insidePath`). */
 const INSIDE: readonly string[] = [
   'calls',
   'fileStreams',
@@ -50,8 +49,8 @@ const WITH_SHORT_LOCALS = {
   compress: false,
 } as const;
 /**
- * The largest ones, that no error of a user's leaves from, are put on one line. The rest keep their
- * lines: Node prints that of an error that nobody catches.
+ * The chunks to minify to one line: the largest ones that throw no errors at users. Other chunks keep their line
+ * breaks, because Node prints the source line of an uncaught error.
  */
 const ON_ONE_LINE: readonly string[] = [
   'engine',
@@ -65,13 +64,13 @@ const ON_ONE_LINE: readonly string[] = [
 
 const GETTER =
   /^Object\.defineProperty\(exports, "([\w$]+)", \{\s+enumerable: true,\s+get: function\(\) \{\s+return ([\w$]+);\s+\}\s+\}\);$/gm;
-/** The bundler turns `const` and `let` alike into `var`. */
+/** Matches top-level definitions. It includes `var` because the bundler turns both `const` and `let` into `var`. */
 const DEFINED = /^(?:function|class|(?:const|var)(?= [\w$]+ = )) ([\w$]+)/gm;
 const REASSIGNED = /(?<![\w$.]|(?:const|let|var) )[\w$]+(?= [-+*/|&?]*= |\+\+|--)|(?<=\+\+|--)[\w$]+/g;
 
 /**
- * The bundler exports what files share through getters, which cost a simulation about 4 % of its time. A constant needs
- * none.
+ * Replaces the bundler's export getters with plain assignments for constants. The getters cost a simulation about 4 %
+ * of its time.
  */
 const withPlainExports = (code: string): string => {
   const constants = new Set([...code.matchAll(DEFINED)].map(([, name]) => name));
@@ -95,7 +94,10 @@ const optimised = (): Plugin => ({
   },
 });
 
-/** V8 takes 2 % of a single run's time to parse string-width's pattern of all emoji, which ASCII text never needs. */
+/**
+ * A plugin that compiles string-width's emoji pattern lazily. Parsing it takes 2 % of a single run's time, and ASCII
+ * text never needs it.
+ */
 const emojiOnDemand = (): Plugin => ({
   name: 'emoji-on-demand',
   transform: (code, id) =>
@@ -112,7 +114,7 @@ const config: UserConfig = {
   root: ROOT,
   publicDir: false,
   plugins: [withoutNode(), emojiOnDemand(), optimised(), notices().emit()],
-  // The one that asks for nothing of Node: the library's simulator runs in browsers too.
+  // Use the browser build of `yaml`, because the simulator also runs in browsers.
   resolve: { alias: [{ find: /^yaml$/, replacement: `${ROOT}node_modules/yaml/browser/index.js` }] },
   ssr: { noExternal: true, external: ['fast-check'] },
   build: {
@@ -127,15 +129,15 @@ const config: UserConfig = {
           INSIDE.map((name) => [`inside/${name}`, `${ROOT}scenarios/node/app/js/inside/${name}.cjs`]),
         ),
       },
-      // An entry exports what its module does, and nothing that the other files need of it.
+      // An entry point exposes only its module's exports, not internals that other chunks need.
       preserveEntrySignatures: 'strict',
-      // Names stay: whoever reads a stack finds the function in the sources.
+      // Keep names, so that the functions in a stack trace can be found in the sources.
       output: {
         format: 'cjs',
         entryFileNames: '[name].cjs',
         chunkFileNames: '[name]-[hash].cjs',
         minify: { ...AS_WRITTEN, codegen: { removeWhitespace: false, asciiOnly: true } },
-        // The declarations have the documentation.
+        // Strip JSDoc, because the type declarations already contain it.
         comments: { jsdoc: false },
       },
     },

@@ -1,6 +1,6 @@
 /**
- * Part of `npm run build`: the declarations of what package.json exports, for each entry in one file, and what they
- * share in others.
+ * Part of `npm run build`: bundles the type declarations of package.json's exports into one file per entry point, plus
+ * shared chunks.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Plugin, RolldownOptions } from 'rolldown';
@@ -10,7 +10,7 @@ const LIBRARY = 'scenarios/api/library.ts';
 /** The opening comment of the main entry, which names the exports that most tests need. */
 const [INTRODUCTION = ''] = /^\/\*\*.*?\*\//s.exec(readFileSync(LIBRARY, 'utf8')) ?? [];
 
-/** The declarations of `bin/arbitraries.mjs`. Like CommonJS, it also has all its exports as its default. */
+/** Writes the declarations of `bin/arbitraries.mjs`. As in CommonJS, the default export holds all the exports. */
 const arbitrariesForModules: Plugin = {
   name: 'arbitraries-for-modules',
   writeBundle: () =>

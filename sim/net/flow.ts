@@ -1,15 +1,15 @@
 /**
  * One direction of a connection: an ordered byte stream over a directed link.
  *
- * What always holds: bytes arrive in the order they were written, each once. There are no events for acknowledgements:
- * the sender learns at once what was delivered, unless the way back is cut. Flow control counts the bytes that left and
- * were not read (`unread`); what finds no room waits in `pending`.
+ * Invariant: bytes arrive exactly once, in the order written. ACKs have no events: the sender learns of a delivery
+ * immediately, unless the reverse link is cut. Flow control counts the bytes sent but not yet read (`unread`). Bytes
+ * that do not fit in the window wait in `pending`.
  *
  *     written -> fresh -> (turn's end) -> pending while the window is full -> wire -> receiver's buffer -> read
  *                                                     wire -> dropped -> stalled -> (retransmission) -> wire
  *
- * A dropped segment stalls the stream: everything behind it joins it and arrives with it. Source: RFC 9293, RFC 6298,
- * read for what applications notice.
+ * A dropped segment stalls the stream: later segments are merged into it and arrive with it. Source: RFC 9293 and RFC
+ * 6298, limited to the behaviour that applications can observe.
  */
 import { ballastBytes, upToOneGrain } from '../../engine/core/ballast.ts';
 import { type Bytes, EMPTY } from '../../engine/core/bytes.ts';
@@ -35,10 +35,7 @@ import { Later } from '../time/simEvent.ts';
 import { FIN, Segment } from './segment.ts';
 import type { SimSocket } from './simSocket.ts';
 
-/**
- * Retransmissions and first transmissions use separate ranges of random draws; this is where those of retransmissions
- * begin.
- */
+/** The first index of the random values for retransmissions. First transmissions use a separate range. */
 const RETRANSMIT_DRAWS = 0x20000000;
 const HASTEN_DRAWS = 0x28000000;
 const RESET_DRAW = 0x30000000;
@@ -60,9 +57,9 @@ export class Flow {
   private fresh: Bytes = EMPTY;
   private readonly pending: ChunkList = new ChunkList();
   private unread = 0;
-  /** When ballast begins to take room and time; never if no size is declared. */
+  /** The time from which ballast (simulated data volume) takes space and time. Infinity if no size is declared. */
   private readonly ballastFrom: number;
-  /** The room that ballast takes in `fresh` and `pending`, and beside `unread`. */
+  /** The bytes of ballast (simulated data volume) in `fresh` and `pending`. `unreadBallast` has those in `unread`. */
   private queuedBallast = 0;
   private unreadBallast = 0;
   /** Bytes that were delivered but whose acknowledgement was lost. */
@@ -292,22 +289,22 @@ export class Flow {
     return RECEIVE_BUFFER_BYTES - this.unread - this.unreadBallast;
   }
 
-  /** Frees the room of bytes that were sent. Ballast that was sent during the warm-up has taken none. */
+  /** Frees the window space of a sent chunk. Ballast (simulated data volume) sent during the warm-up took none. */
   private release(chunk: Bytes): void {
     this.unread -= chunk.length;
     if (this.unreadBallast > 0) this.unreadBallast = Math.max(0, this.unreadBallast - this.roomFor(chunk));
   }
 
   /**
-   * The room that the ballast of `chunk` takes in buffers. A grain of a snapshot counts as one window at most, so that
-   * the next one is made while it is being sent.
+   * Returns the buffer space taken by the ballast (simulated data volume) of `chunk`. A piece of a snapshot counts as
+   * at most one window, so that the next piece is produced while it is being sent.
    */
   private roomFor(chunk: Bytes): number {
     if (this.kernel.now < this.ballastFrom) return 0;
     return ballastBytes(chunk, 'written') + ballastBytes(chunk, 'stored', RECEIVE_BUFFER_BYTES);
   }
 
-  /** The time that `chunk` takes on the link. The link slows ballast down only while a fault limits its bandwidth. */
+  /** Returns the transmission time of `chunk`. Its ballast counts only while a fault limits the link's bandwidth. */
   private lineMicros(chunk: Bytes): number {
     const isLimited = this.unreadBallast > 0 && this.link.bandwidthBytesPerMs < BANDWIDTH_BYTES_PER_MS;
     return this.link.lineMicros(chunk.length + (isLimited ? ballastBytes(chunk) : 0));

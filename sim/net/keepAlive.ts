@@ -1,8 +1,9 @@
 /**
- * TCP keepalive of one end: after an idle time it asks whether the other machine is still there, and gives up after
- * three questions without an answer, a third of the idle time apart (the intervals that Redis sets on Linux).
+ * TCP keepalive for one end of a connection. After the idle time it probes the peer, and gives up after three
+ * unanswered probes, a third of the idle time apart (the intervals that Redis sets on Linux).
  *
- * One timer, armed again only when it fires: traffic costs nothing. A probe and its answer are not events of their own.
+ * The single timer is re-armed only when it fires, so traffic costs nothing. Probes and their replies are not separate
+ * events.
  */
 import { micros } from '../../engine/core/units.ts';
 import { KIND } from '../time/kinds.ts';
@@ -35,7 +36,7 @@ export class KeepAlive {
     const { socket } = this;
     const { kernel } = socket.stack;
     const idleEnd = socket.lastHeardAt + this.idleMicros;
-    // A retransmission is under way, which finds out the same sooner.
+    // Do not probe before the idle time ends, or during a retransmission, which detects a dead peer itself.
     if (kernel.now < idleEnd && this.unanswered === 0) return kernel.schedule(this.timer, micros(idleEnd));
     if (socket.out === null || socket.out.isRetransmitting()) return this.arm();
     if (kernel.now - socket.lastHeardAt < this.idleMicros || this.isAnswered(socket)) {
@@ -49,7 +50,7 @@ export class KeepAlive {
     kernel.schedule(this.timer, micros(kernel.now + Math.ceil(this.idleMicros / KEEPALIVE_PROBES_MAX)));
   }
 
-  /** Sends a probe. The answer is a RST if the machine was restarted or the other end is closed. */
+  /** Sends a probe and returns whether it is acknowledged. A rebooted or closed peer resets the connection. */
   private isAnswered(socket: SimSocket): boolean {
     const out = socket.out;
     const back = socket.in;

@@ -1,8 +1,8 @@
 /**
- * One direction between two machines: its latency, its losses, and whether it is cut. Made when it is first used.
+ * A one-way link between two machines: its latency, its packet loss and whether it is cut. Created on first use.
  *
- * Faults can overlap. Each partition that cuts the link counts, and healing one ends only that one. Delays and losses
- * add up; of several bandwidths the lowest counts, of several latency tables the last.
+ * Faults can overlap. The link stays cut until every partition that cuts it has healed. Delays and loss rates add up.
+ * The lowest bandwidth and the most recent latency table apply.
  */
 import { hashText, mix32 } from '../../engine/core/hash.ts';
 import type { QuantileTable } from '../random/quantiles.ts';

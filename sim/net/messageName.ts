@@ -4,7 +4,7 @@
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 
-/** Commands that need their first argument to say anything. */
+/** Commands whose label includes their first argument, because the command name alone is not informative. */
 const WITH_SUBCOMMAND: ReadonlySet<string> = new Set([
   'SENTINEL',
   'CLUSTER',
@@ -16,11 +16,11 @@ const WITH_SUBCOMMAND: ReadonlySet<string> = new Set([
   'SCRIPT',
   'DEBUG',
 ]);
-/** Longer words are cut. */
+/** The maximum length of a word in a label. Longer words are truncated. */
 const WORD_MAX = 24;
 const SIGNATURE_BUS = 'RCmb';
 
-/** `''` for a segment without bytes. */
+/** Returns a short label for a segment's content, or `''` if the segment is empty. */
 export const messageName = (chunk: Bytes): string => {
   if (chunk.length === 0) return '';
   if (chunk.startsWith(SIGNATURE_BUS)) return 'bus';

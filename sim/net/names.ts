@@ -1,6 +1,6 @@
 /**
- * DNS: names and their addresses as each machine's resolver sees them. A resolver caches each answer for its TTL, also
- * that a name does not exist. So machines notice a changed record at different times.
+ * DNS: names and their addresses as each machine's resolver sees them. A resolver caches each answer for its TTL,
+ * including negative answers, so machines notice a changed record at different times.
  */
 import { type Bytes, EMPTY } from '../../engine/core/bytes.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -14,7 +14,7 @@ const NAME_TTL_MICROS_DEFAULT = 30_000_000;
 const NO_NAME_TTL_MICROS = 5_000_000;
 const LOOKUP_MICROS = 500;
 const CACHED_LOOKUP_MICROS = 20;
-/** How long a resolver waits for a silent name server: that of glibc asks twice. */
+/** How long a resolver waits for an unresponsive DNS server. This covers glibc's two attempts. */
 const SILENCE_MICROS = 10_000_000;
 
 interface NameRecord {
@@ -143,7 +143,7 @@ export interface Lookup {
 
 /** The DNS resolver of one machine. */
 export class Resolver {
-  /** The settings of the machine's containers. */
+  /** The DNS settings of the machine's Docker containers. */
   docker: DockerDns = {};
   private readonly names: Names;
   private readonly kernel: Kernel;

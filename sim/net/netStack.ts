@@ -1,6 +1,6 @@
 /**
- * The network side of one machine: its addresses, listening ports, open sockets and links. The machine tells it when
- * power comes and goes.
+ * The network stack of one machine: its addresses, listening ports, open sockets and links. The machine notifies it of
+ * power-off and power-on.
  */
 import { Bandwidth } from '../time/bandwidth.ts';
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
@@ -22,7 +22,7 @@ export const LOOPBACK: Bytes = bytes('127.0.0.1');
 const ANY_IPV4: readonly string[] = ['', '*', '-*', '0.0.0.0'];
 const ANY_IPV6: readonly string[] = ['::', '::*', '-::*'];
 const ANY_ADDRESSES: readonly string[] = [...ANY_IPV4, ...ANY_IPV6];
-/** The same in the form that listeners have. */
+/** The normalised wildcard addresses, as stored in listeners. */
 const ALL_IPV4: Bytes = bytes('');
 const ALL_IPV6: Bytes = bytes('::');
 
@@ -35,7 +35,7 @@ export class NetStack {
   readonly node: number;
   /** The machine's index among all machines. */
   readonly place: number;
-  /** The network card that its connections share for ballast. `null` if no size is declared. */
+  /** The network card's bandwidth, shared by all connections. `null` if the scenario declares no data size. */
   readonly card: Bandwidth | null;
   address: Bytes;
   isUp = true;
@@ -189,7 +189,7 @@ export class NetStack {
   }
 }
 
-/** Every address of the same family. */
+/** Returns the wildcard address of the same family (IPv4 or IPv6) as `address`. */
 const allOf = (address: Bytes): Bytes => (address.includes(':') ? ALL_IPV6 : ALL_IPV4);
 
 export const isLoopback = (address: Bytes): boolean => address === '::1' || address.startsWith('127.');

@@ -1,5 +1,5 @@
 /**
- * The network of a world: the machines' stacks, the links between them, names, and faults of links.
+ * The simulated network: the machines' network stacks, the links between them, DNS and link faults.
  *
  * Every fault returns, or takes, the function that ends it. So overlapping faults can be ended one by one, in any
  * order.
@@ -25,7 +25,7 @@ import { NetStack, isLoopback } from './netStack.ts';
 import { Partition } from './partition.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-/** The declared size of a run. Until `warmMicros` its ballast takes no time. */
+/** The data size declared for a run. Before `warmMicros`, transferring that data takes no time. */
 export interface RunSize extends SizeModel {
   readonly warmMicros: number;
 }
@@ -53,7 +53,7 @@ export class Network {
    * run.
    */
   readonly certificatesEndMicros: number;
-  /** Undefined if no size is declared. */
+  /** The data size declared for the run, if any. */
   readonly size: RunSize | undefined;
   /** Addresses that no machine serves, and to which the network refuses connections instead of dropping them. */
   readonly refusing: Set<Bytes> = new Set();
@@ -134,7 +134,7 @@ export class Network {
   changeLinks(from: readonly NetStack[], to: readonly NetStack[], change: LinkChange): { undo(): void } {
     const { kernel } = this;
     const links = this.linksBetween(from, to);
-    // A copy, so that the same change can be made twice and ended one by one.
+    // Copy the change, so that it can be applied twice and each use undone separately.
     const own = { ...change };
     for (const link of links) link.addChange(own);
     kernel.observe(
@@ -181,12 +181,12 @@ export class Network {
   }
 }
 
-/** What has queued up on the link does not wait for the bandwidth of before. */
+/** Reschedules the segments queued on a link after its bandwidth has increased. */
 const hasten = (link: Link): void => {
   for (const { out } of link.from.sockets) if (out?.link === link) out.hasten();
 };
 
-/** The change without its latency table, which would say nothing in a trace. */
+/** Returns the trace fields of a link change. Omits the latency table, which is not useful in a trace. */
 const describe = (change: LinkChange): TraceDetail => ({
   clogMicros: 0,
   lossPerMillion: 0,

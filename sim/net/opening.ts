@@ -1,5 +1,5 @@
 /**
- * A connection being made: SYN, its answer, and the retries when there is none.
+ * The TCP handshake of a new connection: the SYN, its response, and retries if no response arrives.
  *
  *     start -> SYN ---> listener: answer ---> established, the first segment completes it at the listener
  *                  `--> no listener: RST ---> refused
@@ -17,7 +17,7 @@ import type { NetStack } from './netStack.ts';
 import { SimSocket } from './simSocket.ts';
 
 const ROUTER_MICROS = 200;
-/** Random draws of handshakes are separate from those of segments. */
+/** The first index of the random values for SYNs. Data segments use a separate range. */
 const SYN_DRAWS = 0x10000000;
 const ANSWER_DRAWS = 0x11000000;
 
@@ -118,7 +118,7 @@ export class Opening {
     stack.kernel.schedule(syn, micros(departure + link.latencyMicros(draw)));
   }
 
-  /** A router answers in the place of the other machine. */
+  /** Refuses the connection as a router would, without reaching the destination machine. */
   private refuse(departure: Micros): void {
     const { socket } = this;
     const answer = new Later(
@@ -194,7 +194,7 @@ const pair = (socket: SimSocket, other: SimSocket, connection: number): void => 
   const there = socket.stack.linkTo(other.stack);
   const back = other.stack.linkTo(socket.stack);
   socket.out = new Flow(kernel, socket, other, there, back, connection);
-  // On the loopback both directions are one link, so the answer needs a draw of its own.
+  // On loopback both directions share one link, so `~connection` gives the reverse flow its own random values.
   other.out = new Flow(kernel, other, socket, back, there, ~connection);
   socket.in = other.out;
   other.in = socket.out;

@@ -1,4 +1,4 @@
-/** What the network needs from a process, and how it gives work to it. The network never calls a program directly. */
+/** The interfaces through which the network submits work to a process. The network never calls a program directly. */
 import type { CauseId } from '../../engine/core/units.ts';
 import type { SimSocket } from './simSocket.ts';
 
@@ -26,7 +26,7 @@ export interface Owner {
    * Returns whether a child process also holds the connection. If so, the peer sees it close only when the child exits.
    */
   isHeldByChild(socket: SimSocket): boolean;
-  /** Whether a connection that has just been read must let other waiting work go first, before its end is seen. */
+  /** Whether, after a read, other pending work runs before the process sees that the connection has closed. */
   readonly defersClose: boolean;
   /** Marks the socket to be flushed at the end of the current turn. */
   touch(socket: SimSocket): void;

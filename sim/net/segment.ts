@@ -1,4 +1,4 @@
-/** A segment under way, and the event of its arrival. */
+/** A TCP segment in flight, which is also the event of its arrival. */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import type { TraceDetail } from '../trace/traceEvent.ts';
 import { KIND } from '../time/kinds.ts';
@@ -6,9 +6,9 @@ import { SimEvent } from '../time/simEvent.ts';
 import type { Flow } from './flow.ts';
 import { messageName } from './messageName.ts';
 
-/** The sender has closed, so nothing follows. */
+/** The segment flag for the end of the stream: the sender has closed the connection. */
 export const FIN = 1;
-/** The last packet of the handshake: the listener may accept now. */
+/** The segment flag for the last packet of the handshake, after which the listener can accept the connection. */
 export const ACCEPT = 2;
 
 /** Bytes in flight. The event belongs to the receiver's machine. */

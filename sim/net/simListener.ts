@@ -1,4 +1,4 @@
-/** A listening port, with the connections that wait to be accepted; one turn accepts one. */
+/** A listening port and its accept queue. Each event loop turn accepts one connection. */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { type CauseId, NO_CAUSE } from '../../engine/core/units.ts';
 import type { Connection, ConnectionHandlers, Listener } from '../../engine/host.ts';

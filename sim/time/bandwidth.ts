@@ -1,37 +1,37 @@
 /**
- * A network card or a disk that ballast passes through. Snapshots wait for each other. The stream of writes waits only
- * for itself and delays snapshots instead, because a grain of a snapshot stands for many small transfers that would
- * interleave with it.
+ * The bandwidth of a network card or a disk, as used by ballast (placeholders for a declared data size). Snapshots
+ * queue behind each other. Writes queue only behind writes and delay snapshots, because one grain of a snapshot
+ * represents many small transfers that would interleave with them.
  */
 import { type Bytes, ballastBytes } from '../../engine/index.ts';
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 
 export class Bandwidth {
-  /** When all writes so far will have passed, in simulated microseconds. */
+  /** The time at which all queued writes will have been transferred, in simulated microseconds. */
   streamFreeAt = 0;
   private bulkFreeAt = 0;
   private readonly bytesPerSecond: number;
   private readonly freeUntil: number;
 
-  /** Before `freeUntil` nothing takes time. */
+  /** Transfers before the time `freeUntil` are instantaneous. */
   constructor(bytesPerSecond: number, freeUntil: number) {
     this.bytesPerSecond = bytesPerSecond;
     this.freeUntil = freeUntil;
   }
 
-  /** Queues the ballast of `chunk` at time `at`, and returns when it has passed. */
+  /** Queues the ballast (simulated data volume) of `chunk` at time `at`, and returns the time its transfer ends. */
   pass(chunk: Bytes, at: number): number {
     return Math.max(this.stream(ballastBytes(chunk, 'written'), at), this.bulk(ballastBytes(chunk, 'stored'), at));
   }
 
-  /** The same for so many bytes of a snapshot. */
+  /** Queues `size` bytes of a snapshot at time `at`, and returns the time their transfer ends. */
   bulk(size: number, at: number): number {
     if (size === 0 || at < this.freeUntil) return at;
     this.bulkFreeAt = Math.max(this.bulkFreeAt, this.streamFreeAt, at) + this.microsFor(size);
     return this.bulkFreeAt;
   }
 
-  /** The same for so many bytes of writes. */
+  /** Queues `size` bytes of writes at time `at`, and returns the time their transfer ends. */
   stream(size: number, at: number): number {
     if (size === 0 || at < this.freeUntil) return at;
     this.streamFreeAt = Math.max(this.streamFreeAt, at) + this.microsFor(size);

@@ -1,16 +1,16 @@
 /**
  * The pending events, ordered by (time, sequence): a binary heap.
  *
- * What always holds: no two pending events are equal in that order, so the order of popping depends on nothing else.
- * Cancelling only marks an event; it is dropped when it comes to the top, or when the marked ones outnumber the others.
+ * Invariant: no two pending events have the same time and sequence, so the pop order is deterministic. Cancelling only
+ * marks an event. It is dropped when it reaches the top, or when cancelled events outnumber pending ones.
  *
- * The keys stand in typed arrays of their own, beside the events: events are of many classes, and reading a field of
- * an object that may be any of twenty costs V8 several times what reading an array of doubles does.
+ * The sort keys are kept in separate typed arrays. Events have many classes, and in V8 a polymorphic field read costs
+ * several times as much as reading an array of doubles.
  */
 import { assert } from '../../engine/core/errors.ts';
 import { CANCELLED, IDLE, PENDING, type SimEvent } from './simEvent.ts';
 
-/** With fewer cancelled events than this the heap is not cleaned. */
+/** Cancelled events are swept from the heap only once there are more than this many. */
 const SWEEP_CANCELLED_MIN = 64;
 const CAPACITY_FIRST = 256;
 
@@ -21,17 +21,17 @@ export class EventQueue {
   private length = 0;
   private cancelled = 0;
 
-  /** Events that will fire. */
+  /** The number of pending events, excluding cancelled ones. */
   get size(): number {
     return this.length - this.cancelled;
   }
 
-  /** In no particular order. */
+  /** Returns the pending events, in no particular order. */
   pending(): readonly SimEvent[] {
     return this.events.filter(({ state }) => state === PENDING);
   }
 
-  /** `event.time` and `event.sequence` are set and stay as they are while it is pending. */
+  /** Adds an event. Its `time` and `sequence` must already be set, and must not change while it is pending. */
   push(event: SimEvent): void {
     assert(event.state === IDLE, 'event scheduled twice');
     event.state = PENDING;
@@ -55,7 +55,7 @@ export class EventQueue {
     events[place] = event;
   }
 
-  /** The next event to fire, left in place. */
+  /** Returns the next event to fire, without removing it. */
   peek(): SimEvent | null {
     while (this.length > 0) {
       const top = this.events[0] as SimEvent;
@@ -75,7 +75,7 @@ export class EventQueue {
     return top;
   }
 
-  /** False: it is not pending. */
+  /** Cancels an event. Returns `false` if it is not pending. */
   cancel(event: SimEvent): boolean {
     if (event.state !== PENDING) return false;
     event.state = CANCELLED;
@@ -91,7 +91,7 @@ export class EventQueue {
     if (last > 0) this.sink(event, times[last] as number, sequences[last] as number, 0);
   }
 
-  /** Inserts `event` at `place` or below. */
+  /** Sifts `event` down the heap from index `start`. */
   private sink(event: SimEvent, time: number, sequence: number, start: number): void {
     const { times, sequences, events, length } = this;
     let place = start;

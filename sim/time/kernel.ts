@@ -1,7 +1,7 @@
 /**
- * Virtual time: the one loop that makes things happen, their numbering, their causes and the rolling hash.
+ * The simulation's event loop: virtual time, event IDs and causes, and the rolling trace hash.
  *
- * How a world is put together:
+ * To set up a simulation:
  *
  *     const kernel = new Kernel(seed);
  *     const network = new Network(kernel);                     // names, links, partitions
@@ -11,12 +11,12 @@
  *     kernel.runUntil(micros(10_000_000));
  *     kernel.hash;                                             // the same for the same seed, on any machine
  *
- * Whoever wants something to happen later makes a subclass of `SimEvent` and schedules it. Whoever sees something
- * happen inside an event (a dropped segment, a note, a fault's injection) calls `observe`.
+ * To make something happen later, schedule a subclass of `SimEvent`. To record something that happens during an event
+ * (a dropped segment, an instrumentation event, an injected fault), call `observe`.
  *
- * What always holds: events fire in (time, sequence) order and time never goes back; every event that fires and every
- * observation gets the next id and is mixed into the hash, whether or not a trace is written; a sink sees the same
- * records that the hash does, and can change nothing.
+ * Invariants: events fire in (time, sequence) order, and time never goes backwards. Every fired event and every
+ * observation gets the next ID and is mixed into the hash, whether or not a trace is written. A sink sees the same
+ * records as the hash, and cannot change the run.
  */
 import { assert } from '../../engine/core/errors.ts';
 import { type Lanes, lanesHex, mix32, rollText } from '../../engine/core/hash.ts';
@@ -27,15 +27,13 @@ import { EventQueue } from './eventQueue.ts';
 import { KIND_COUNT, KIND_NAMES, type KindName } from './kinds.ts';
 import type { SimEvent } from './simEvent.ts';
 
-/** Entries of the plan have sequence numbers from here on, and so come before all other events of the same time. */
+/** The first sequence number of plan steps. It is negative, so they fire before other events at the same time. */
 const PLAN_SEQUENCE_BASE = -0x40000000;
 const PLAN_ENTRIES_MAX = 0x3fffffff;
-/** The default wall clock at the start, plus a random part of a second: 2023-11-14 22:13:20 UTC. */
+/** The default wall-clock time at the start: 2023-11-14 22:13:20 UTC. A random fraction of a second is added. */
 const START_UNIX_SECONDS = 1_700_000_000;
 
-/**
- * Fires events. It asks `pauses` after each, and returns `false` if it has paused; the next call continues from there.
- */
+/** A function that fires events and calls `pauses` after each. Returns `false` if it paused; the next call resumes. */
 export type GuardedWork = (pauses: (() => boolean) | null) => boolean;
 
 /** Supervises the firing of events from outside the simulation. It may throw, but cannot change an event. */
@@ -45,7 +43,7 @@ export interface EventGuard {
 }
 
 export class Kernel {
-  /** The watchdog of the applications, if any take part. */
+  /** The watchdog for users' applications, or null if none run in the simulation. */
   guard: EventGuard | null = null;
   /** Called after each event, while the plan waits for a state. */
   afterEvent: (() => void) | null = null;

@@ -1,16 +1,16 @@
 /**
- * Something that happens at a point of virtual time. The common kinds (segments, timers, callbacks) are subclasses that
- * override `fire` and carry what they need in their own fields; everything else is a `Later` with a closure. There are
- * so few classes because the kernel reads the fields of all: V8 does that fast for up to four classes in one place.
+ * An event at a point in virtual time. Common kinds (segments, timers, callbacks) are subclasses that override `fire`
+ * and keep their data in fields. All others are a `Later` with a closure. There are few subclasses because the kernel
+ * reads the fields of all of them, and V8 keeps a property access fast only for up to four classes.
  *
- * An event stands in the queue at most once. One that has fired may be scheduled again; one that was cancelled may not,
- * since it is still in the heap until its time comes.
+ * An event is in the queue at most once. A fired event may be scheduled again. A cancelled event may not, because it
+ * can remain in the heap until it is due.
  */
 import type { CauseId, Micros } from '../../engine/core/units.ts';
 import type { TraceDetail } from '../trace/traceEvent.ts';
 import { NO_CAUSE, micros } from '../../engine/core/units.ts';
 
-/** Not in the queue: never scheduled, or fired already. */
+/** The state of an event that is not in the queue: never scheduled, or already fired. */
 export const IDLE = 0;
 export const PENDING = 1;
 export const CANCELLED = 2;
@@ -52,7 +52,7 @@ export abstract class SimEvent {
     return null;
   }
 
-  /** Returns the bytes that it carries. */
+  /** Returns the bytes that the event carries, for the trace. */
   payload(): string {
     return '';
   }
@@ -63,7 +63,7 @@ export class Later extends SimEvent {
   declare private readonly happen: () => void;
   declare private readonly describe: (() => TraceDetail) | null;
 
-  /** `describe`: see `SimEvent.detail`. */
+  /** `happen` runs when the event fires. `describe` supplies the result of `SimEvent.detail`. */
   constructor(
     kind: number,
     node: number,
