@@ -1,9 +1,9 @@
 /**
- * Connections of the bus that come while the node loads its data: it takes none of them up before it has them, since
- * what the others say may change the data. To its peers it is silent, and after the node timeout they replace it.
+ * Queues cluster bus connections that arrive while the node is loading its data, because messages from peers may change
+ * the data. Peers get no reply meanwhile, and fail the node over after the node timeout.
  *
- * Always holds: nothing is read of a connection that waits, so it costs no more than the kernel's buffer; what came and
- * how it ended is heard in that order once the node accepts.
+ * Invariant: a queued connection is not read, so it uses no memory beyond the kernel's buffer. Once it is accepted, its
+ * data and its close event are delivered in order.
  * Source: clusterAcceptHandler in cluster.c of Redis 7.0, for behaviour.
  */
 import type { Connection, ConnectionHandlers, NetError } from '../host.ts';
@@ -11,7 +11,7 @@ import type { Bytes } from '../core/bytes.ts';
 
 export class BusBacklog {
   private readonly take: (connection: Connection) => ConnectionHandlers;
-  /** Null: connections are taken up at once. */
+  /** The queued connections, or null once connections are accepted immediately. */
   private waiting: WaitingConnection[] | null = [];
 
   constructor(take: (connection: Connection) => ConnectionHandlers) {
@@ -26,7 +26,7 @@ export class BusBacklog {
     return waiting;
   }
 
-  /** The data are there: takes up whoever waits, and from now on everybody. */
+  /** Accepts the queued connections and stops queueing. Called when the data has been loaded. */
   open(): void {
     const waiting = this.waiting ?? [];
     this.waiting = null;

@@ -1,16 +1,16 @@
 /**
- * What may stand behind the gossip of a PING, PONG or MEET: the sender's hostname; from Redis 7.2 on also its shard,
- * and which nodes were forgotten. Each has a length, a type, and a form that is filled up to a multiple of eight bytes.
- * Those of unknown types are passed over.
- * Source: cluster.h of Redis 7.2 (clusterMsgPingExt and what it holds).
+ * The extensions that may follow the gossip section of a PING, PONG or MEET: the sender's hostname and, since Redis
+ * 7.2, its shard ID and forgotten nodes. Each has a length, a type, and a payload padded to a multiple of eight bytes.
+ * Unknown types are skipped.
+ * Source: cluster.h of Redis 7.2 (clusterMsgPingExt and its members).
  */
 import { type Bytes, EMPTY, detach } from '../core/bytes.ts';
 import { NODE_NAME_LENGTH, padded, readName, readText, readU16, readU32, readU64, u16, u32, u64 } from './busWire.ts';
 
-/** CLUSTER FORGET was said somewhere. */
+/** A node that was removed with CLUSTER FORGET. */
 export interface ForgottenNode {
   readonly name: Bytes;
-  /** How long it is still not to be believed in. */
+  /** The remaining time for which the node is blacklisted. */
   readonly seconds: number;
 }
 
@@ -25,7 +25,7 @@ const HEADER_BYTES = 8;
 const HOSTNAME_FORM = /^[-.0-9A-Za-z]*$/;
 const NAME_FORM = /^[0-9a-f]{40}$/;
 
-/** One text for each. */
+/** Encodes the extensions in wire format, one string per extension. */
 export const extensionsWire = ({ hostname, shard, forgotten = [] }: Extensions): readonly string[] => [
   ...(hostname === null ? [] : [wire(TYPE.hostname, padded(hostname, Math.ceil((hostname.length + 1) / 8) * 8))]),
   ...forgotten.map(({ name, seconds }) => wire(TYPE.forgotten, name + u64(seconds))),
@@ -35,7 +35,9 @@ export const extensionsWire = ({ hostname, shard, forgotten = [] }: Extensions):
 const wire = (type: number, content: string): string =>
   u32(HEADER_BYTES + content.length) + u16(type) + u16(0) + content;
 
-/** A string: why they cannot be used. They must end where the message does. */
+/**
+ * Decodes the extensions, which must end exactly at the end of the message. Returns an error text if they are invalid.
+ */
 export const readExtensions = (text: Bytes, from: number, count: number): Extensions | string => {
   let at = from;
   let hostname: Bytes | null = null;

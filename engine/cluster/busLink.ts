@@ -1,9 +1,9 @@
 /**
- * One connection of the cluster bus: whole messages in, whole messages out. Each pair of nodes has two, one opened by
- * each side; a node sends over its own, and answers over the other's.
+ * One cluster bus connection, which sends and receives whole messages. Each pair of nodes has two, one opened by each
+ * side. A node sends on its outbound link and replies on the inbound link.
  *
- * Always holds: what is sent before the connection is open waits for it; after `close` nothing comes any more; what is
- * no message ends the connection.
+ * Invariant: messages sent before the connection opens are queued; nothing is delivered after `close`; input that is
+ * not a bus message closes the connection.
  * Source: clusterLink and clusterReadHandler in cluster.c of Redis 7.0.
  */
 import type { Connection, ConnectionHandlers } from '../host.ts';
@@ -12,14 +12,14 @@ import { messageLength } from './busMessage.ts';
 import type { ClusterNode } from './clusterNode.ts';
 
 export interface BusLinkUser {
-  /** A whole message. */
+  /** Called for each complete message. */
   received(link: BusLink, message: Bytes): void;
-  /** The connection is gone, or was no bus: the link is of no more use. */
+  /** Called when the connection is lost or its input is not the bus protocol. The link cannot be used again. */
   lost(link: BusLink, reason: string): void;
 }
 
 export class BusLink {
-  /** For an outbound link its node; for an inbound one the node once it is known. */
+  /** The peer node. For an inbound link, null until the sender is known. */
   node: ClusterNode | null;
   readonly isInbound: boolean;
   readonly createdMs: number;
@@ -27,15 +27,15 @@ export class BusLink {
   private connection: Connection | null = null;
   private waiting: Bytes[] = [];
   private waitingBytes = 0;
-  /** The connection takes no more until it says so. */
+  /** Whether the connection's send buffer is full. Cleared by `onWritable`. */
   private isFull = false;
   /**
-   * Of a message that is not whole yet; null: nothing. A list that waited empty would be old when a message comes, and
-   * V8 keeps what a dead old list holds until it looks through the whole heap.
+   * The chunks of an incomplete message, or null if there is none. An idle empty array would move to V8's old
+   * generation, and would then retain its chunks until a full garbage collection.
    */
   private input: Bytes[] | null = null;
   private inputBytes = 0;
-  /** So many bytes must be there before it is worth looking. */
+  /** The number of bytes that must be buffered before parsing is tried again. */
   private wanted = 0;
   private isClosed = false;
 
@@ -57,7 +57,7 @@ export class BusLink {
     };
   }
 
-  /** The address at this end; empty before the connection is open. */
+  /** The local address, or empty until the connection is open. */
   get localAddress(): Bytes {
     return this.connection?.localAddress ?? EMPTY;
   }
@@ -111,7 +111,7 @@ export class BusLink {
     this.connection?.close();
   }
 
-  /** Ends it without sending what this turn has queued. */
+  /** Resets the connection, discarding the output queued in this event loop turn. */
   abandon(): void {
     this.isClosed = true;
     this.connection?.reset();
@@ -134,7 +134,7 @@ export class BusLink {
     }
   }
 
-  /** Takes whole messages out of all that has come. */
+  /** Delivers the complete messages in `input`, and buffers the remainder. */
   private take(input: Bytes): void {
     let rest = input;
     while (!this.isClosed && rest.length > 0) {

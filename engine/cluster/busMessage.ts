@@ -1,11 +1,11 @@
 /**
- * Messages of the cluster bus in wire form: a header of 2256 bytes, the same for all, and what follows it by type.
- * Numbers are in network order.
+ * The wire format of cluster bus messages: a common header of 2256 bytes, then a body that depends on the type. Numbers
+ * are in network byte order.
  *
- * Always holds: what `decode` returns has the length that its type and counts ask for; anything else is refused with a
- * reason, so that no peer can make us read what is not there. Names, slots and addresses of a decoded header or gossip
- * are parts of the message, and keep it alive: whoever stores one detaches it first.
- * Source: cluster.h of Redis 7.0 (clusterMsg and what it holds), version 1.
+ * Invariant: `decodeMessage` rejects a message whose length does not match its type and counts, so a peer cannot cause
+ * an out-of-bounds read. Decoded names, slots and addresses are slices that keep the whole message in memory: call
+ * `detach` before storing them.
+ * Source: cluster.h of Redis 7.0 (clusterMsg and its members), version 1.
  */
 import { type Bytes, bytes, detach, slice } from '../core/bytes.ts';
 import { type Extensions, WRONG_LENGTH, extensionsWire, readExtensions } from './busExtensions.ts';
@@ -45,12 +45,12 @@ const VERSION = 1;
 const HEADER_BYTES = 2256;
 const LENGTH_BYTES = 8;
 const NO_NAME: Bytes = bytes('\0'.repeat(NODE_NAME_LENGTH));
-/** Between the count of extensions and the bus port: reserved, and the port without TLS, which is none. */
+/** The zero bytes between the extension count and the bus port: reserved space and the unset plaintext port. */
 const UNUSED: string = '\0'.repeat(32);
-/** A message says how long it is; nobody sends more than this. */
+/** The largest length that a message may declare. */
 const MESSAGE_BYTES_MAX = 64 * 1024 * 1024;
 
-/** Bits of `flags` in headers and gossip: what a node is and how it is seen. */
+/** Bits of `flags` in headers and gossip: a node's role, and its state as the sender sees it. */
 export const NODE_FLAG = {
   primary: 1,
   replica: 2,
@@ -71,10 +71,10 @@ export const MESSAGE_FLAG = { paused: 1, forceAck: 2, hasExtensions: 4 } as cons
 export interface Header {
   readonly type: MessageType;
   readonly sender: Bytes;
-  /** Its own, or for a replica its primary's. */
+  /** The slot bitmap of the sender, or of its primary if the sender is a replica. */
   readonly slots: Bytes;
   readonly primary: Bytes | null;
-  /** Empty: to be taken from the connection. */
+  /** The sender's IP address, or empty if the receiver should take it from the connection. */
   readonly ip: Bytes;
   readonly port: number;
   readonly busPort: number;
@@ -84,11 +84,11 @@ export interface Header {
   readonly currentEpoch: number;
   readonly configEpoch: number;
   readonly offset: number;
-  /** `identityWire` of this header, where the sender keeps it. */
+  /** The result of `identityWire` for this header, if the sender has cached it. */
   readonly identity?: string;
 }
 
-/** Entries in wire form: see `gossip.ts`. */
+/** The body of a PING, PONG or MEET. The entries are in wire format: see `gossip.ts`. */
 export interface GossipBody extends Extensions {
   readonly kind: 'gossip';
   readonly entries: Bytes;
@@ -108,7 +108,7 @@ export interface BusMessage {
 
 const NONE: readonly string[] = [];
 
-/** The whole message. */
+/** Encodes a message in wire format. */
 export const encodeMessage = (header: Header, body: MessageBody): Bytes => {
   const count = body.kind === 'gossip' ? body.entries.length / GOSSIP_BYTES : 0;
   const extensions =
@@ -135,7 +135,7 @@ export const encodeMessage = (header: Header, body: MessageBody): Bytes => {
   );
 };
 
-/** The part of a header that says who speaks, of which slots: nearly all of it, and it seldom changes. */
+/** Encodes the sender's name, slots, primary and IP address. These fields fill most of the header and rarely change. */
 export const identityWire = ({
   sender,
   slots,
@@ -159,7 +159,10 @@ const encodeBody = (body: MessageBody): string => {
   }
 };
 
-/** How many bytes the message at the head of `input` has; null: not to be seen yet. A string: why it is none. */
+/**
+ * Returns the length in bytes of the first message in `input`, null if more input is needed, or an error text if the
+ * input is not a bus message.
+ */
 export const messageLength = (input: Bytes): number | null | string => {
   if (input.length < LENGTH_BYTES)
     return SIGNATURE.startsWith(input.slice(0, SIGNATURE.length)) ? null : 'wrong signature';
@@ -168,7 +171,7 @@ export const messageLength = (input: Bytes): number | null | string => {
   return length < HEADER_BYTES || length > MESSAGE_BYTES_MAX ? 'impossible length' : length;
 };
 
-/** A message of exactly its own length. A string: why it cannot be used. */
+/** Decodes `text`, which must be exactly one message. Returns an error text if the message is invalid. */
 export const decodeMessage = (text: Bytes): BusMessage | string => {
   if (readU16(text, 8) !== VERSION) return 'another version';
   const type = MESSAGE_TYPES[readU16(text, 12)];

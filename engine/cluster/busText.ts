@@ -10,7 +10,7 @@ const TYPE_AT = 12;
 /** Valkey sets the highest bit of the type if a message has a short header. */
 const TYPE_BITS = 0x7fff;
 
-/** By their names in Redis. */
+/** The names that Redis uses for these message types. */
 export const BUS_TEXTS = {
   'auth-req': 'FAILOVER_AUTH_REQUEST',
   'auth-ack': 'FAILOVER_AUTH_ACK',
@@ -30,7 +30,7 @@ export const splitBusMessages = (stream: string): { readonly messages: readonly 
   return { messages, rest };
 };
 
-/** Needs only the first 14 bytes. */
+/** Returns the name of a message's type. Reads only the first 14 bytes. */
 export const busType = (message: string): string => {
   const number = readU16(message as Bytes, TYPE_AT) & TYPE_BITS;
   const type = MESSAGE_TYPES[number];
@@ -38,7 +38,7 @@ export const busType = (message: string): string => {
   return type === undefined ? `bus type=${number}` : (names[type] ?? type.toUpperCase());
 };
 
-/** `shown` words the user's own data. */
+/** Formats a bus message as one line. `shown` formats user data: the channel and payload of a PUBLISH. */
 export const busText = (message: string, shown: (words: readonly string[]) => string): string => {
   const decoded = decodeMessage(message as Bytes);
   if (typeof decoded === 'string') return busType(message);

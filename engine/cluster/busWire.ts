@@ -1,6 +1,6 @@
 /**
- * Numbers, texts and names in the messages of the bus: written in network order, read at a place of a message. What is
- * read lies within the message, which the caller has seen to.
+ * Encodes and decodes the numbers, strings and node names of cluster bus messages, in network byte order. The caller
+ * must ensure that reads are within bounds.
  * Source: cluster.h of Redis 7.0 (the fields of clusterMsg and clusterMsgDataGossip).
  */
 import { type Bytes, slice } from '../core/bytes.ts';
@@ -14,7 +14,7 @@ export const u32 = (value: number): string =>
 export const u64 = (value: number): string => {
   return u32Pair(Math.floor(value / 0x100000000), value);
 };
-/** Two in a row, made in one call. */
+/** Encodes two consecutive 32-bit integers in one call. */
 export const u32Pair = (first: number, second: number): string =>
   String.fromCharCode(
     (first >>> 24) & 0xff,
@@ -26,7 +26,7 @@ export const u32Pair = (first: number, second: number): string =>
     (second >>> 8) & 0xff,
     second & 0xff,
   );
-/** Longer text is cut, as its field has no room for more; a zero stands at the end in any case. */
+/** Pads or truncates text to a fixed-size field, which always ends with a zero byte. */
 export const padded = (text: Bytes, length: number): string => text.slice(0, length - 1).padEnd(length, '\0');
 
 export const readU16 = (text: Bytes, at: number): number => (text.charCodeAt(at) << 8) | text.charCodeAt(at + 1);

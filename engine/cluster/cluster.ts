@@ -1,8 +1,8 @@
 /**
- * The cluster part of one node: its bus, its timer, what it does at the end of each turn, and the file that it keeps.
+ * The cluster subsystem of one node: its bus, its timer, its work at the end of each event loop turn, and nodes.conf.
  *
- * Always holds: nodes.conf is written and synced before sockets are written, when a vote, an election or an epoch rests
- * on it.
+ * Invariant: when a vote, an election or an epoch depends on nodes.conf, the file is written and fsynced before any
+ * socket is written.
  * Source: clusterInit, clusterCron, clusterBeforeSleep, clusterSaveConfig in cluster.c of Redis 7.0.
  */
 import { type Connection, type ConnectionHandlers, type Host, HostFileError } from '../host.ts';
@@ -33,7 +33,7 @@ import { noteMovedSlots } from './slotNotes.ts';
 const TICK_MS = ms(100);
 const HANDSHAKE_MS_MIN = 1000;
 const CONNECTS_PER_TIMEOUT = 10;
-/** A random node is pinged once in so many ticks; the one of so many draws whose pong is oldest. */
+/** The ticks between pings to a random node, and the sample size. The sampled node with the oldest pong is pinged. */
 const RANDOM_PING_TICKS = 10;
 const RANDOM_PING_DRAWS = 5;
 
@@ -45,16 +45,16 @@ export class Cluster {
   private ticks = 0;
   /** `cluster-announce-ip` as it was last applied. */
   private lastAnnouncedIp: Bytes = EMPTY;
-  /** The `cluster-node-timeout` by which it is known when to look at a node. */
+  /** The `cluster-node-timeout` from which the nodes' next check times were computed. */
   private checkedTimeoutMs = 0;
-  /** DEBUG DROP-CLUSTER-PACKET-FILTER: messages of this type are not heard; -1: all are. */
+  /** The message type that DEBUG DROP-CLUSTER-PACKET-FILTER drops, or -1 for none. */
   dropFilter = -1;
   private readonly user = {
     received: (link: BusLink, message: Bytes): void => this.received(link, message),
     lost: (link: BusLink, reason: string): void => this.lost(link, reason),
   };
 
-  /** Reads nodes.conf. Throws `ConfigError` for one that is damaged, or cannot be read. */
+  /** Reads nodes.conf. Throws `ConfigError` if the file is corrupt or unreadable. */
   constructor(services: ClusterServices) {
     this.services = services;
     const file = services.settings.text('cluster-config-file');
@@ -76,7 +76,7 @@ export class Cluster {
     this.updateMyself();
   }
 
-  /** The data are loaded: from now on the node talks to others, and its timer runs. */
+  /** Starts the cluster bus and the timer. Called when the data has been loaded. */
   start(firstTickMs?: number): void {
     adoptLoadedSlots(this.state);
     this.save();
@@ -85,12 +85,12 @@ export class Cluster {
     this.followPrimary();
     this.backlog.open();
     const { host, random } = this.services;
-    // Where an election follows a timeout without a random delay, timers in phase would split most votes.
+    // In versions that start elections without a random delay, timers in phase would split most votes.
     const delayMs = firstTickMs ?? (this.state.behaviour.electsBestAtOnce ? 1 + random.below(TICK_MS) : TICK_MS);
     host.setTimer(ms(delayMs), this.tickAndSchedule);
   }
 
-  /** Before `start` nobody is heard. */
+  /** Accepts a bus connection. Its messages are not read until `start` is called. */
   accept(connection: Connection): ConnectionHandlers {
     return this.backlog.accept(connection);
   }
@@ -101,7 +101,7 @@ export class Cluster {
     return link.handlers;
   }
 
-  /** In beforeSleep's place: what messages and commands of this turn made necessary. */
+  /** Does the work deferred by the messages and commands of this event loop turn, like Redis's clusterBeforeSleep. */
   endOfTurn(): void {
     const { state } = this;
     if (this.services.isLoading()) return;
@@ -123,15 +123,15 @@ export class Cluster {
   }
 
   /**
-   * A failed save ends the process: its promises could not be kept. Without `isDurable` a power loss may bring the file
-   * before back, as redis-server has it for what gossip will tell again.
+   * Saves nodes.conf, and exits the process on failure, because votes and epochs would not survive a restart. Without
+   * `isDurable`, a power loss may restore the previous file; Redis accepts this for state that gossip repeats.
    */
   private save(isDurable = true): void {
     const { host } = this.services;
     const problem = this.write(isDurable);
     if (problem === null) return;
     host.log('warning', `Fatal: can't update cluster config file: ${problem}`);
-    // What was said in this turn rests on what could not be saved: it must not leave.
+    // The messages queued in this turn depend on the unsaved state, so they must not be sent.
     for (const { link, inboundLink } of this.state.nodes.values()) {
       link?.abandon();
       inboundLink?.abandon();
@@ -139,7 +139,7 @@ export class Cluster {
     host.exit(1);
   }
 
-  /** Writes `nodes.conf`. Returns null, or why it could not. */
+  /** Writes `nodes.conf`. Returns the error message, or null on success. */
   write(isDurable: boolean): string | null {
     const { host, settings } = this.services;
     this.state.mustSave = false;
@@ -166,7 +166,7 @@ export class Cluster {
     );
   }
 
-  /** What is announced of us changed, or may have. */
+  /** Updates this node's announced address, ports, hostname and no-failover flag from the settings. */
   updateMyself(): void {
     const {
       state,
@@ -175,7 +175,7 @@ export class Cluster {
     const { myself } = state;
     myself.port = state.announcedPort;
     myself.busPort = state.announcedBusPort;
-    // Without an address of its own choice the node learns the one that others call it by.
+    // Without `cluster-announce-ip`, the node keeps the address that it learnt from its peers' connections.
     if (state.announcedIp !== EMPTY || this.lastAnnouncedIp !== EMPTY) myself.ip = state.announcedIp;
     this.lastAnnouncedIp = state.announcedIp;
     myself.hostname = settings.text('cluster-announce-hostname');
@@ -189,7 +189,7 @@ export class Cluster {
 
   private tick(): void {
     const { state } = this;
-    // While a replica loads its primary's snapshot it answers what it is asked, and does nothing by itself.
+    // While a replica loads its primary's snapshot, it replies to messages but does no periodic work.
     if (this.services.isLoading()) return;
     const { myself } = state;
     this.ticks++;
@@ -213,7 +213,7 @@ export class Cluster {
     if (hasNewFailure || !state.isOk) this.health.update(state);
   }
 
-  /** A replica that has just started, or whose primary had no address, follows nobody yet. */
+  /** Starts replication if this replica is not replicating yet: it has just started, or its primary had no address. */
   private followPrimary(): void {
     const {
       state: {
@@ -225,7 +225,7 @@ export class Cluster {
     services.follow(primary.ip, primary.port);
   }
 
-  /** Every node is to be looked at by this tick. */
+  /** Makes every node due for a check in this tick. */
   private checkAll(): void {
     const { state } = this;
     this.checkedTimeoutMs = state.nodeTimeoutMs;
@@ -266,7 +266,7 @@ export class Cluster {
         return;
       }
       host.log('verbose', `Connection with Node ${node.name} at ${node.ip}:${node.busPort} failed: ${result}`);
-      // On one's own machine a refusal comes at once, before a ping could be queued: failure detection needs one.
+      // A local connection is refused before a ping can be queued, but failure detection needs a pending ping.
       if (result === 'refused' && node.ip === state.myself.ip && node.pingSentMs === 0) node.pingSentMs = state.nowMs;
       link.fail(result);
     });
@@ -277,7 +277,7 @@ export class Cluster {
     if (node.link !== link) return;
     const before = node.pingSentMs;
     sendPing(this.state, link, node.needsMeet ? 'meet' : 'ping');
-    // An older ping without an answer goes on counting.
+    // Keep the send time of an earlier unanswered ping, so that its timeout keeps running.
     if (before !== 0) node.pingSentMs = before;
     node.needsMeet = false;
   }
@@ -295,7 +295,7 @@ export class Cluster {
     if (link !== null) sendPing(state, link, 'ping');
   }
 
-  /** Looks at the nodes that have come to it; true when one is found to be failing. */
+  /** Checks the nodes that are due. Returns true if any node was newly marked PFAIL. */
   private checkNodes(): boolean {
     const { state } = this;
     const { nowMs, nodeTimeoutMs, allNodes, nodeTimes } = state;
@@ -310,7 +310,7 @@ export class Cluster {
     return hasNewFailure;
   }
 
-  /** Pings what was silent for long, renews dead connections; true when the node is found to be failing. */
+  /** Pings a node that has been silent, and closes its link if it is dead. Returns true if it is newly marked PFAIL. */
   private checkNode(node: ClusterNode, now: number, timeoutMs: number): boolean {
     const { state } = this;
     const pingMs = now - node.pingSentMs;
@@ -365,8 +365,8 @@ export class Cluster {
   }
 
   /**
-   * An inbound link belongs to its sender, once that is known. A peer that connects anew may be faster than the end of
-   * its old link.
+   * Associates an inbound link with its sender, if the sender is known. Closes the sender's previous link, because a
+   * peer may reconnect before the old link is seen to close.
    */
   private bindInbound(link: BusLink, name: Bytes): void {
     const sender = this.state.nodes.get(name);

@@ -1,6 +1,6 @@
 /**
- * CLUSTER and its subcommands, READONLY, READWRITE, ASKING: the rows of the command table. Without a cluster all of
- * them say so.
+ * The command table rows for CLUSTER and its subcommands, READONLY, READWRITE and ASKING. With cluster mode disabled
+ * they reply with an error, except READONLY and READWRITE in versions that allow them.
  * Source: the command table of Redis 7.0 (COMMAND's reply); clusterCommand in its cluster.c.
  */
 import type { Bytes } from '../core/bytes.ts';
@@ -30,9 +30,9 @@ import { helpRow } from '../commands/help.ts';
 
 export const NO_CLUSTER: Reply = error('ERR This instance has cluster support disabled');
 
-/** Anybody may ask. */
+/** The flags of subcommands that any client may call. */
 const OPEN: readonly CommandFlag[] = ['stale'];
-/** For operators: asking, and changing. */
+/** The flags of administrative subcommands: `ADMIN` for queries, `CHANGES` for changes. */
 const ADMIN: readonly CommandFlag[] = ['admin', 'stale'];
 const CHANGES: readonly CommandFlag[] = ['admin', 'stale', 'no_async_loading'];
 
@@ -94,7 +94,7 @@ export const clusterCommands = (cluster: Cluster | null): readonly CommandRow[] 
   ];
 };
 
-/** What a client says of its own requests. */
+/** Returns the rows of READONLY, READWRITE and ASKING, which set flags on the client's connection. */
 const sessionRows = (isCluster: boolean): readonly CommandRow[] => {
   const row = (name: string, flags: readonly CommandFlag[], set: (client: Client) => void): CommandRow => ({
     name,

@@ -1,6 +1,6 @@
 /**
- * What DEBUG does to a cluster's bus: CLUSTERLINK KILL, DROP-CLUSTER-PACKET-FILTER. Source: debug.c of Redis 7.0, for
- * behaviour.
+ * The DEBUG subcommands for the cluster bus: CLUSTERLINK KILL and DROP-CLUSTER-PACKET-FILTER. Source: debug.c of Redis
+ * 7.0, for behaviour.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { parseInt64 } from '../core/integers.ts';
@@ -10,7 +10,7 @@ import type { Cluster } from './cluster.ts';
 
 const NO_CLUSTER = error('ERR Debug option only available for cluster mode enabled setup!');
 
-/** `CLUSTERLINK KILL <to|from|all> <node>`; `words` begin with KILL. */
+/** Handles `DEBUG CLUSTERLINK KILL <to|from|all> <node>`. `words` starts at KILL. */
 export const killClusterLink = (cluster: Cluster | null, words: readonly Bytes[]): Reply => {
   const [action, direction, name] = words;
   if (!isWord(action, 'kill') || direction === undefined || name === undefined || words.length !== 3) {
@@ -22,15 +22,15 @@ export const killClusterLink = (cluster: Cluster | null, words: readonly Bytes[]
   const isAll = isWord(direction, 'all');
   const isTo = isAll || isWord(direction, 'to');
   const isFrom = isAll || isWord(direction, 'from');
-  // redis-server 7.0.15 says OK behind that error, which puts its client out of step: not imitated.
+  // Redis 7.0.15 also sends OK after this error, which desynchronises the client. The engine does not.
   if (!isTo && !isFrom) return error(`ERR Unknown direction ${direction}`);
-  // A connection that fails takes itself out of the node.
+  // `fail` also removes the link from the node.
   if (isTo) node.link?.fail('killed by DEBUG');
   if (isFrom) node.inboundLink?.fail('killed by DEBUG');
   return OK;
 };
 
-/** `DROP-CLUSTER-PACKET-FILTER <type>`: messages of that type go unheard; -1: none do. */
+/** Handles `DEBUG DROP-CLUSTER-PACKET-FILTER <type>`, which drops received messages of that type (-1 for none). */
 export const dropClusterPackets = (cluster: Cluster | null, type: Bytes): Reply => {
   if (cluster === null) return NO_CLUSTER;
   cluster.dropFilter = Number(parseInt64(type) ?? 0n);

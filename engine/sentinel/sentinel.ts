@@ -1,7 +1,7 @@
 /**
  * The state of a sentinel, which all its parts share: primaries, epochs, events, configuration.
  *
- * Always holds: what must survive a crash (epochs, known replicas and sentinels, own ID) is saved before any message
+ * Invariant: what must survive a crash (epochs, known replicas and sentinels, own ID) is saved before any message
  * that depends on it is sent. Source: sentinelState, sentinelEvent in sentinel.c of Redis 7.0.
  */
 import type { Host, LogLevel } from '../host.ts';
@@ -36,7 +36,7 @@ import { ScriptQueue } from './scripts.ts';
 export const ID_LENGTH = 40;
 
 export interface SentinelServices {
-  /** A name that has been resolved is never looked up again, as before Redis 6.2. */
+  /** Whether a hostname is never looked up again once it has been resolved, as before Redis 6.2. */
   readonly resolvesOnce?: boolean | undefined;
   readonly host: Host;
   readonly random: Random;
@@ -44,7 +44,7 @@ export interface SentinelServices {
   readonly settings: Settings;
   /** Publishes to clients that are subscribed at this sentinel. */
   publish(channel: Bytes, message: Bytes): void;
-  /** The client waits for the answer that the returned function is given. */
+  /** Defers the reply to a client. Returns the function that sends the reply. */
   answerLater(client: Client): (reply: Reply) => void;
   /** Writes the configuration file. Returns false if that failed; the reason is logged. */
   saveConfig(): boolean;
@@ -81,13 +81,16 @@ export class Sentinel {
   readonly periods: Periods = newPeriods();
   readonly primaries: Map<Bytes, WatchedPrimary> = new Map();
   readonly scripts: ScriptQueue;
-  /** Its run ID, which is saved in the configuration file. */
+  /** This sentinel's run ID, which is saved in the configuration file. */
   id: Bytes = EMPTY;
   currentEpoch = 0;
   isTilted = false;
   tiltStartMs = 0;
   lastTickMs: number;
-  /** Null: use the connection's own address. CONFIG SET can also make it empty, and it is then announced as empty. */
+  /**
+   * The `announce-ip` setting, or null to announce the connection's local address. CONFIG SET can also set it to the
+   * empty string, which is announced as it is.
+   */
   announceIp: Bytes | null = null;
   announcePort = 0;
   resolveHostnames = false;
@@ -97,7 +100,7 @@ export class Sentinel {
   /** Credentials for other sentinels. */
   sentinelUser: Bytes = EMPTY;
   sentinelPass: Bytes = EMPTY;
-  /** SENTINEL SIMULATE-FAILURE. */
+  /** The crashes requested by SENTINEL SIMULATE-FAILURE. */
   crashAfterElection = false;
   crashAfterPromotion = false;
 
@@ -114,26 +117,26 @@ export class Sentinel {
     return this.host.wallMs();
   }
 
-  /** Returns false for an option of the file and of SENTINEL SET that only later versions have. */
+  /** Returns false if the directive or SENTINEL SET option exists only in later server versions. */
   knowsOption(name: Bytes): boolean {
     const { noticesReboots, saysPrimary } = this.services.settings.version.behaviour;
     if (name === SENTINEL_DIRECTIVE.rebootPeriodNew) return saysPrimary;
     return name !== SENTINEL_DIRECTIVE.rebootPeriod || noticesReboots;
   }
 
-  /** The address as it is shown to others: name or IP address. */
+  /** Returns the hostname if `announce-hostnames` is on, otherwise the IP address. */
   shown(address: InstanceAddress): Bytes {
     return this.announceHostnames ? address.hostname : address.ip;
   }
 
-  /** `address:port`, used as the name of a replica and in notes. */
+  /** Returns `address:port`, which is used as a replica's name and in instrumentation events. */
   place(address: InstanceAddress): Bytes {
     return `${this.shown(address)}:${address.port}` as Bytes;
   }
 
   /**
-   * Makes an address from an IP address, or from a name if names are resolved. A new name is not resolved yet. Returns
-   * null if `hostname` is neither.
+   * Creates an address from an IP address, or from a hostname if `resolve-hostnames` is on. A new hostname is left
+   * unresolved. Returns null if the host or the port is invalid.
    */
   address(hostname: Bytes, port: number): InstanceAddress | null {
     if (port < 0 || port > PORT_MAX) return null;
@@ -167,8 +170,8 @@ export class Sentinel {
   }
 
   /**
-   * Redis looks a name up whenever it compares it, and stands still meanwhile. Here the answer counts from the next
-   * time on.
+   * Resolves a hostname and caches the result for later comparisons. Redis instead does a blocking lookup each time it
+   * compares a hostname.
    */
   lookUp(hostname: Bytes, done?: (isFound: boolean) => void): void {
     if (hostname === EMPTY) return;
@@ -187,7 +190,7 @@ export class Sentinel {
     this.host.log('warning', `Failed to resolve hostname '${hostname}'`);
   }
 
-  /** Resolved names. They may come from hellos, which anybody can publish, so their number is bounded. */
+  /** Cache of resolved hostnames. Its size is limited, because any client can publish a hello with a new name. */
   private readonly knownNames: Map<Bytes, Bytes> = new Map();
 
   /** Whether `hostname` (from INFO or a hello) is the same machine as `address`. */
@@ -203,8 +206,8 @@ export class Sentinel {
   }
 
   /**
-   * Logs an event, publishes it on the channel of its name, and notes it. If it is about an instance, the text begins
-   * with its type, name and address. `because`: the events that caused it.
+   * Logs an event, publishes it on the channel of the same name, and emits an instrumentation event. If it concerns an
+   * instance, the text begins with the instance's type, name and address. `because` lists the events that caused it.
    */
   event(
     level: LogLevel,
@@ -217,7 +220,7 @@ export class Sentinel {
     this.announce(level, event, instance === null ? null : primaryOf(instance), instance, message, because);
   }
 
-  /** An event about a primary whose text does not begin with the primary (`+new-epoch 3`). */
+  /** Emits an event about a primary without prefixing the primary's name and address, such as `+new-epoch 3`. */
   plainEvent(
     level: LogLevel,
     event: SentinelEventName,
@@ -301,7 +304,7 @@ export class Sentinel {
     this.primaries.delete(primary.name);
   }
 
-  /** A command's name at this primary's nodes, where it may have been renamed. */
+  /** Returns the name under which this primary and its replicas accept a command, after `rename-command`. */
   command(primary: WatchedPrimary, name: string): Bytes {
     const { renamedCommands } = primary.options;
     return renamedCommands.size === 0 ? bytes(name) : (renamedCommands.get(lower(bytes(name)))?.to ?? bytes(name));
@@ -320,7 +323,7 @@ export class Sentinel {
     this.host.note({ kind: 'epoch', name: primary.name, current: this.currentEpoch, config: primary.configEpoch });
   }
 
-  /** Enters a newer epoch, which another sentinel announced or which begins here. */
+  /** Advances the current epoch, when another sentinel announces a newer epoch or this sentinel starts one. */
   enterEpoch(epoch: number, primary: WatchedPrimary): void {
     assert(epoch >= this.currentEpoch, 'the current epoch must not decrease');
     this.currentEpoch = epoch;

@@ -62,7 +62,7 @@ const rowOfPrimary = (
   answer: (primary: WatchedPrimary) => Reply,
 ): CommandRow => row(name, 3, since, (argv) => withPrimary(sentinel, argv[2] as Bytes, answer));
 
-/** Valkey has its own names beside those of Redis. */
+/** Returns the SENTINEL subcommands that query state, including Valkey's aliases. */
 const lookingCommands = (sentinel: Sentinel): readonly CommandRow[] => {
   const show = (instance: Instance): Reply => instanceReply(sentinel, instance);
   const primaries = (): Reply => [...sentinel.primaries.values()].map(show);

@@ -36,7 +36,7 @@ const text = (get: (sentinel: Sentinel) => Bytes, set: (sentinel: Sentinel, valu
   },
 });
 
-/** The credentials for other sentinels have changed, so connections to them are reopened. */
+/** Closes the connections to other sentinels, so that they are reopened with the new credentials. */
 const dropPeerConnections = (sentinel: Sentinel): void => {
   for (const primary of sentinel.primaries.values()) {
     for (const { link } of primary.sentinels.values()) {
@@ -56,7 +56,7 @@ const announcePort: Setting = {
   },
 };
 
-/** In the order of CONFIG GET. */
+/** The global settings, in the order in which SENTINEL CONFIG GET lists them. */
 const SETTINGS: ReadonlyMap<string, Setting> = new Map([
   [
     'resolve-hostnames',
@@ -108,7 +108,7 @@ const SETTINGS: ReadonlyMap<string, Setting> = new Map([
   ],
 ]);
 
-/** CONFIG GET pattern, CONFIG SET setting value. */
+/** Handles `SENTINEL CONFIG GET pattern` and `SENTINEL CONFIG SET setting value`. */
 export const sentinelConfig = (sentinel: Sentinel, argv: readonly Bytes[]): Reply => {
   const [, , what, name, value] = argv;
   if (isWord(what, 'get') && argv.length === 4) return get(sentinel, name as Bytes);

@@ -19,8 +19,8 @@ const SENTINEL = 'sentinel';
 type Words = readonly [directive: string, ...values: readonly (string | number)[]];
 
 /**
- * One entry per line, in the order in which new lines are appended. Every directive has an entry without lines at the
- * end, so that old lines are removed if the directive has none any more.
+ * Returns one entry per `sentinel` line, in the order in which new lines are appended. An empty entry for every
+ * directive follows, so that the rewrite removes lines that no longer apply.
  */
 export const sentinelConfigLines = (sentinel: Sentinel): readonly RewrittenOption[] => [
   option(['myid', sentinel.id]),
@@ -35,7 +35,7 @@ export const sentinelConfigLines = (sentinel: Sentinel): readonly RewrittenOptio
   ...DIRECTIVES.map((directive) => ({ name: `${SENTINEL} ${directive}`, lines: [] })),
 ];
 
-/** The name of the option that an old line belongs to. */
+/** Returns the name of the option that an existing line of the file sets. */
 export const sentinelOptionOf = (words: readonly Bytes[]): string => {
   const directive = lower(words[1] ?? EMPTY);
   if (directive === SENTINEL_DIRECTIVE.rebootPeriodNew) return `${SENTINEL} ${SENTINEL_DIRECTIVE.rebootPeriod}`;
@@ -69,7 +69,7 @@ const DIRECTIVES: readonly string[] = [
   'sentinel-pass',
 ];
 
-/** `isForced` false: write it only if the file has such a line already. */
+/** Builds the entry for one line. Unless `isForced`, the line is written only if the file already sets the option. */
 const option = (words: Words, isForced = true): RewrittenOption => ({
   name: `${SENTINEL} ${words[0]}`,
   lines: [{ text: bytes(`${SENTINEL} ${words.join(' ')}`), isForced }],
@@ -110,7 +110,10 @@ const primaryLines = (sentinel: Sentinel, primary: WatchedPrimary): readonly Wor
   ];
 };
 
-/** If a name has not been resolved, the name itself is written: an empty address could not be read again. */
+/**
+ * Returns the host to write to the file. An unresolved hostname is written as it is, because an empty address could not
+ * be read back.
+ */
 const written = (sentinel: Sentinel, address: InstanceAddress): Bytes =>
   address.ip === EMPTY ? address.hostname : sentinel.shown(address);
 

@@ -11,8 +11,8 @@ import { PERIOD_NAMES } from './periods.ts';
 import type { Sentinel } from './sentinel.ts';
 
 /**
- * DEBUG without arguments lists all periods; DEBUG name ms … changes them. If one is invalid, the changes before it
- * stay.
+ * Handles SENTINEL DEBUG, which lists all periods, or sets them from `name ms` pairs. If a pair is invalid, the earlier
+ * pairs remain applied.
  */
 export const sentinelDebug = (sentinel: Sentinel, argv: readonly Bytes[]): Reply => {
   const { periods } = sentinel;
@@ -37,7 +37,7 @@ export const sentinelDebug = (sentinel: Sentinel, argv: readonly Bytes[]): Reply
 const AFTER_ELECTION = bytes('crash-after-election');
 const AFTER_PROMOTION = bytes('crash-after-promotion');
 
-/** Each call replaces the earlier settings. */
+/** Handles SENTINEL SIMULATE-FAILURE. Each call replaces the earlier settings. */
 export const simulateFailure = (sentinel: Sentinel, argv: readonly Bytes[]): Reply => {
   sentinel.crashAfterElection = false;
   sentinel.crashAfterPromotion = false;

@@ -1,7 +1,7 @@
 /**
  * Applies the `sentinel …` lines of a configuration file.
  *
- * Always holds: global directives (resolve-hostnames, myid) are applied first, then `monitor`, then directives that
+ * Invariant: global directives (resolve-hostnames, myid) are applied first, then `monitor`, then directives that
  * refer to primaries; in each group the order of the file is kept. Source: queueSentinelConfig,
  * sentinelHandleConfiguration in sentinel.c of Redis 7.0.
  */
@@ -15,21 +15,21 @@ import { yesOrNo } from './yesOrNo.ts';
 
 export interface PlacedDirective {
   readonly name: Bytes;
-  /** The words after `sentinel`. */
+  /** The arguments after `sentinel`. */
   readonly values: readonly Bytes[];
   readonly place: string;
 }
 
-/** Null if it was applied, else the reason why not. */
+/** The error message, or null if the directive was applied. */
 type Outcome = string | null;
 
 interface Rule {
-  /** Allowed numbers of words after the directive. */
+  /** The allowed argument counts. */
   readonly words: readonly number[];
   apply(sentinel: Sentinel, words: readonly Bytes[]): Outcome;
 }
 
-/** Throws the error that `complain` makes for the first invalid directive. */
+/** Applies the directives. Throws the error that `complain` creates for the first invalid directive. */
 export const applySentinelDirectives = (
   sentinel: Sentinel,
   directives: readonly PlacedDirective[],
@@ -111,7 +111,7 @@ const GLOBAL_RULES: ReadonlyMap<string, Rule> = new Map([
   }),
 ]);
 
-/** A line about a primary: its name, then `count` more words. */
+/** Creates the rule for a directive that takes a primary's name followed by `count` arguments. */
 const about = (
   name: string,
   count: number,
@@ -150,7 +150,7 @@ const knownReplica = (name: string): readonly [string, Rule] =>
     return typeof replica === 'string' ? replica : null;
   });
 
-/** Very old files contain no run ID. Such a sentinel is skipped; its next hello adds it. */
+/** The `known-sentinel` directive. Very old files have no run ID; that peer is skipped until its next hello. */
 const knownSentinel: Rule = {
   words: [3, 4],
   apply: (sentinel, words) => {

@@ -1,5 +1,5 @@
 /**
- * SENTINEL SET: changes options of a primary one by one. If one is invalid, the changes before it stay.
+ * SENTINEL SET: changes a primary's options in order. If an option is invalid, the earlier changes remain applied.
  * Source: sentinelSetCommand in sentinel.c of Redis 7.0.
  */
 import { type Bytes, EMPTY, bytes, detach, lower } from '../core/bytes.ts';
@@ -11,19 +11,19 @@ import { setDownAfter } from './createInstance.ts';
 import type { WatchedPrimary } from './instance.ts';
 import type { Sentinel } from './sentinel.ts';
 
-/** Null: done. Bytes: the invalid argument. */
+/** The result of setting an option: null on success, otherwise the invalid argument or an error reply. */
 type Outcome = null | Bytes | ErrorReply;
 
 interface Option {
   readonly values: 1 | 2;
-  /** Shown in the event instead of the value. */
+  /** Whether the value is masked in the `+set` event. */
   readonly isSecret?: true;
   apply(primary: WatchedPrimary, values: readonly Bytes[], sentinel: Sentinel): Outcome;
 }
 
 const SECRET = bytes('******');
 
-/** SET name option value [option value …]. */
+/** Handles `SENTINEL SET name option value [option value …]`. */
 export const sentinelSet = (sentinel: Sentinel, argv: readonly Bytes[]): Reply =>
   withPrimary(sentinel, argv[2] as Bytes, (primary) => {
     let at = 3;
@@ -45,7 +45,7 @@ export const sentinelSet = (sentinel: Sentinel, argv: readonly Bytes[]): Reply =
     return saveAndReply(sentinel);
   });
 
-/** `at`: index of the invalid argument. The changes before it are saved. */
+/** Saves the changes made before the invalid option at index `at`, and returns the error reply. */
 const failed = (sentinel: Sentinel, at: number, reply: ErrorReply): Reply => {
   if (at > 3) sentinel.services.saveConfig();
   return reply;
@@ -79,7 +79,7 @@ const script = (title: string, apply: (primary: WatchedPrimary, path: Bytes | nu
   },
 });
 
-/** Credentials for the nodes have changed, so connections are reopened. */
+/** Creates a credential option. Setting it closes the connections to the data nodes, so that they are reopened. */
 const credential = (apply: (primary: WatchedPrimary, value: Bytes | null) => void): Option => ({
   values: 1,
   apply: (primary, [value]) => {
@@ -104,7 +104,7 @@ const renameCommand: Option = {
   },
 };
 
-/** Wrapped to 32 bits, as Redis stores these numbers. */
+/** Wraps a value to 32 bits, the size in which Redis stores these options. */
 const uint32 = (value: bigint): number => Number(BigInt.asUintN(32, value));
 const int32 = (value: bigint): number => Number(BigInt.asIntN(32, value));
 

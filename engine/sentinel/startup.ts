@@ -1,6 +1,6 @@
 /**
- * The last steps of a sentinel's start, after its configuration was read and its port opened: it gets an ID and reports
- * whom it watches.
+ * The last steps of a sentinel's start-up, after its configuration is read and its port is open: it generates an ID if
+ * needed, and reports the primaries that it monitors.
  * Source: sentinelIsRunning, sentinelGenerateInitialMonitorEvents in sentinel.c of Redis 7.0.
  */
 import { EMPTY } from '../core/bytes.ts';

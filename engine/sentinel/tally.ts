@@ -1,4 +1,7 @@
-/** Adds to the notes of a few events the numbers that explain them. It only reads: no decision depends on it. */
+/**
+ * Adds the quorum, vote count and expired timeout to the instrumentation events for SDOWN and lost elections. This code
+ * only reads state, and no decision depends on it.
+ */
 import { lower } from '../core/bytes.ts';
 import type { SentinelNote } from '../core/notes.ts';
 import { SENTINEL_EVENT } from '../protocol/sentinelNames.ts';

@@ -1,7 +1,7 @@
 /** `yes` and `no` as configuration directives spell them. Source: yesnotoi in config.c of Redis 7.0. */
 import { type Bytes, lower } from '../core/bytes.ts';
 
-/** Returns null for any other word. */
+/** Parses `yes` or `no`, ignoring case. Returns null for any other text. */
 export const yesOrNo = (text: Bytes): boolean | null => {
   const word = lower(text);
   return word === 'yes' ? true : word === 'no' ? false : null;
