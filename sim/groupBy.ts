@@ -1,6 +1,6 @@
 /** Groups items by a key. Node.js 20 has no `Map.groupBy`. */
 
-/** The groups in the order of their first items. */
+/** Groups items by key, and returns the groups in the order of their first items. */
 export const groupBy = <Item>(
   items: readonly Item[],
   keyOf: (item: Item) => unknown,

@@ -1,12 +1,12 @@
 /**
- * Shrinking: from a run that fails to the smallest plan, workload and deployment that still fail in the same way: the
- * same check, the same class of cause, for a loss also just as permitted, or as much of a bug.
+ * Shrinks a failing run to the smallest plan, workload and deployment that still fail in the same way. That means the
+ * same check and class of cause and, for data loss, the same classification as expected or as a bug.
  *
  *     const { scenario, seed, check, cause } = shrink(failing, 17, null, (smaller, at) => runScenario(smaller, at));
  *
- * What always holds: every accepted step failed in the same way, so the result does; it has no more
- * entries, processes and clients than what was given, and takes no longer.
- * The same scenario, seed and bound give the same result: the bound counts runs, never time.
+ * Invariant: every accepted step fails in the same way, so the result does too. The result has no more plan steps,
+ * processes or clients than the input, and runs no longer. The same scenario, seed and limit give the same result,
+ * because the limit counts runs and not time.
  */
 import { passApplicationError } from '../app/applicationError.ts';
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
@@ -35,7 +35,10 @@ export type Run = (scenario: ExpandedScenario, seed: number) => RunReport;
 /** A `Run` whose report arrives later, as it does with an asynchronous property. */
 export type AsyncRun = (scenario: ExpandedScenario, seed: number) => RunReport | PromiseLike<RunReport>;
 
-/** Work that yields each scenario to run, and is resumed with its report or its error. The caller may wait in between. */
+/**
+ * A generator that yields each scenario to run, and is resumed with that run's report or error. The caller may wait in
+ * between.
+ */
 export type Attempts<Result = void> = Generator<ExpandedScenario, Result, RunReport>;
 
 /** The parts of a scenario that can be excluded from shrinking. `plan` includes the duration of the run. */
@@ -60,7 +63,7 @@ export interface ShrinkOptions {
 
 /** A successful simplification. */
 export interface ShrinkStep {
-  /** The kind of change, such as `fewer entries`. */
+  /** The kind of change, such as `fewer steps`. */
   readonly pass: string;
   /** Number of runs so far. `entries` and the fields after it give the size of the remaining scenario. */
   readonly runs: number;
@@ -73,7 +76,7 @@ export interface ShrinkStep {
 export interface Shrunk extends FailureClass, Detail {
   /** The shrunk scenario. */
   readonly scenario: ExpandedScenario;
-  /** The seed with which it fails. */
+  /** The seed with which the shrunk scenario fails. */
   readonly seed: number;
   /** The trace hash of the shrunk run. */
   readonly traceHash: string;
@@ -84,18 +87,21 @@ export interface Shrunk extends FailureClass, Detail {
 }
 
 export const SHRINK_RUNS_MAX = 400;
-/** After a pass an earlier one may find something again. */
+/** The maximum number of rounds over all passes. One pass can enable an earlier pass to shrink further. */
 const ROUNDS_MAX = 4;
 
-/** What a pass can use. */
+/** The state and operations available to a shrinking pass. */
 export interface Shrinking {
   /** The smallest scenario so far that fails. */
   readonly scenario: ExpandedScenario;
-  /** What became of the entries of its plan. */
+  /** The outcome of each plan step in the run of `scenario`. */
   readonly strikes: readonly StrikeReport[];
-  /** The failure has an event during the run, or for another reason needs no time to settle. */
+  /** Whether the failure can be detected without a recovery phase, usually by an event during the run. */
   readonly isOnline: boolean;
-  /** Runs the scenario. True: it fails in the same way, and is now the smallest. False also if no runs are left. */
+  /**
+   * Runs a candidate, and makes it the current scenario if it fails in the same way. Returns whether it was accepted;
+   * the result is also false if no runs are left.
+   */
   attempt(scenario: ExpandedScenario): Attempts<boolean>;
 }
 
@@ -162,7 +168,7 @@ function* search(
   return work.result();
 }
 
-/** Makes the runs that `attempts` asks for. It is synchronous for as long as `run` is. */
+/** Runs each scenario that `attempts` yields. Stays synchronous until `run` returns a promise. */
 const withRuns = <Result>(
   attempts: Attempts<Result>,
   run: AsyncRun,
@@ -236,9 +242,9 @@ class Work implements Shrinking {
 
   get isOnline(): boolean {
     return (
-      // Only replicas that are in step are compared.
+      // This check needs no recovery phase, because it compares only replicas that are in sync.
       this.target.check === REPLICA_DATA_CHECK ||
-      // A claim has an event, but needs time to spread.
+      // `newest-claim-stays` reports an event, but a slot claim needs time to propagate.
       (this.target.check !== 'newest-claim-stays' &&
         this.outcome.report?.verdicts.some(
           ({ name, verdict, event }) => name === this.target.check && verdict === 'violated' && event !== undefined,
@@ -250,7 +256,7 @@ class Work implements Shrinking {
     return this.runs >= this.runsMax || this.isOver();
   }
 
-  /** Expects only what fails; everything else may be different in a smaller world. */
+  /** Removes all expectations except the failing one, since the others may not hold in a smaller scenario. */
   *narrow(): Attempts {
     this.name = 'only the failing expectations';
     const { scenario } = this;
@@ -303,7 +309,7 @@ class Work implements Shrinking {
     return { scenario, seed, ...target, ...detail, traceHash: report?.traceHash ?? '', steps, runs };
   }
 
-  /** A scenario that cannot be set up does not count as failing: something that it needs was removed. */
+  /** Runs a candidate. If its setup fails, shrinking removed something that it needs, so no failure is reported. */
   private *outcomeOf(scenario: ExpandedScenario): Attempts<Outcome> {
     try {
       return yield* outcomeOf(scenario);
@@ -314,7 +320,9 @@ class Work implements Shrinking {
   }
 }
 
-/** Throws `ScenarioError` or `ConfigError` if it cannot be set up; any other error is the failure. */
+/**
+ * Runs a scenario. Rethrows setup errors (`ScenarioError`, `ConfigError`); any other error counts as the run's failure.
+ */
 function* outcomeOf(scenario: ExpandedScenario): Attempts<Outcome> {
   try {
     const report = yield scenario;
@@ -325,7 +333,7 @@ function* outcomeOf(scenario: ExpandedScenario): Attempts<Outcome> {
   }
 }
 
-/** All ways in which a run fails. Throws `ScenarioError` or `ConfigError` if it cannot be set up. */
+/** Returns all the ways in which a run fails. Throws `ScenarioError` or `ConfigError` if it cannot be set up. */
 export const failuresOf = (
   run: AsyncRun,
   scenario: ExpandedScenario,
@@ -351,7 +359,7 @@ const partOf = (part: ShrinkPart, { topology, workload, plan, durationMs, settli
   }
 };
 
-/** No entry without a target is left, so `mayMiss` is not needed. */
+/** Removes `mayMiss` from a plan step. Shrinking drops the steps that find no target, so the flag is not needed. */
 const injectedOrNot = (entry: PlanEntry): PlanEntry => {
   const { mayMiss: _, ...plain } = entry;
   return plain;
@@ -363,7 +371,10 @@ interface Outcome {
   readonly failures: readonly FailureClass[];
 }
 
-/** Simpler expectations to try, the simplest first: none (safety is always judged), only the check, only the bounds. */
+/**
+ * Returns simpler expectations to try, simplest first: none (safety is always checked), only `check`, then each bound
+ * alone.
+ */
 const narrowed = (expects: Expectations, check: string): readonly Expectations[] => {
   const { verdicts, ...bounds } = expects;
   const named = verdicts[check];

@@ -1,5 +1,5 @@
 /**
- * Makes plans smaller: fewer entries, earlier and rounder times, simpler targets and parameters.
+ * Shrinks plans: fewer steps, earlier and rounder times, simpler targets and parameters.
  *
  * Each pass asks `attempt` whether a changed scenario still fails in the same way, and continues with it if so.
  */
@@ -14,7 +14,7 @@ const timeMs = (when: PlanTime): number | null => {
   return 'atMicros' in when ? when.atMicros / MICROS_PER_MS : null;
 };
 
-/** A step that waits for a state keeps doing so. */
+/** Returns the plan step moved to `atMs`, keeping its `waitsFor` condition if it has one. */
 const movedTo = (entry: PlanEntry, atMs: number): PlanEntry => ({
   ...entry,
   when: 'waitsFor' in entry.when ? { ...entry.when, atMs } : { atMs },
@@ -25,7 +25,7 @@ const withEntry = (scenario: ExpandedScenario, place: number, entry: PlanEntry):
   plan: scenario.plan.map((known, index) => (index === place ? entry : known)),
 });
 
-/** First removes all entries that did nothing, then uses delta debugging. */
+/** Removes all plan steps that had no effect, then minimises the rest by delta debugging. */
 export function* fewerEntries(shrinking: Shrinking): Attempts {
   const injected = shrinking.strikes.filter(({ resolved }) => resolved !== null).map(({ entry }) => entry);
   if (injected.length < shrinking.scenario.plan.length)
@@ -34,7 +34,7 @@ export function* fewerEntries(shrinking: Shrinking): Attempts {
   yield* minimise(base.plan, (plan) => shrinking.attempt({ ...base, plan }));
 }
 
-/** Entries that wait for an event get the time at which they took effect; all times become whole milliseconds. */
+/** Gives event-triggered plan steps the fixed time at which they fired. All times become whole milliseconds. */
 export function* plainTimes(shrinking: Shrinking): Attempts {
   for (const [place, step] of shrinking.strikes.entries()) {
     const { atMs } = step;
@@ -46,7 +46,7 @@ export function* plainTimes(shrinking: Shrinking): Attempts {
   }
 }
 
-/** Moves all entries together towards the start, then each towards the one before it. */
+/** Moves all plan steps together towards the start, then moves each step towards the previous step. */
 export function* earlierTimes(shrinking: Shrinking): Attempts {
   const order = (): readonly number[] =>
     [...new Set(shrinking.scenario.plan.flatMap(({ when }) => timeMs(when) ?? []))].sort((left, right) => left - right);
@@ -60,7 +60,7 @@ export function* earlierTimes(shrinking: Shrinking): Attempts {
   }
 }
 
-/** Moves every entry at `fromMs` or later by `byMs`. */
+/** Tries moving every plan step at `fromMs` or later by `byMs`. */
 const moveFrom = (shrinking: Shrinking, fromMs: number, byMs: number): Attempts<boolean> =>
   shrinking.attempt({
     ...shrinking.scenario,
@@ -70,14 +70,14 @@ const moveFrom = (shrinking: Shrinking, fromMs: number, byMs: number): Attempts<
     }),
   });
 
-/** Makes each time and each length rounder, and lengths shorter. */
+/** Rounds the time of each plan step, and shortens or rounds its duration. */
 export function* rounderTimes(shrinking: Shrinking): Attempts {
   for (let place = 0; place < shrinking.scenario.plan.length; place++) {
     const { when, forMs } = shrinking.scenario.plan[place] as PlanEntry;
     const ms = timeMs(when);
     if (ms !== null) yield* tryEach(shrinking, place, rounderMs(ms), movedTo);
     if (forMs === undefined) continue;
-    // A fault without an end of its own is the simplest.
+    // Try removing the duration first: a fault without `forMs` is the simplest.
     yield* tryEach(shrinking, place, [undefined, ...rounderMsBelow(forMs), ...rounderMs(forMs)], (entry, shorter) => {
       const { forMs: _, ...rest } = entry;
       return shorter === undefined ? rest : shorter === 0 ? entry : { ...rest, forMs: shorter };
@@ -85,7 +85,7 @@ export function* rounderTimes(shrinking: Shrinking): Attempts {
   }
 }
 
-/** Takes the first value with which the scenario still fails. */
+/** Applies each value to a plan step in turn, and keeps the first with which the scenario still fails. */
 function* tryEach<Value>(
   shrinking: Shrinking,
   place: number,
@@ -98,7 +98,7 @@ function* tryEach<Value>(
   }
 }
 
-/** Roles, the simplest first: one that everybody knows, then one of several. */
+/** Patterns of targets, each with the simpler targets to try in its stead, simplest first. */
 const PLAINER: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^the (?:primary as .+ believes)$/, ['the primary']],
   [/^(?:replica \d+|the (?:most|least) advanced replica)$/, ['a replica']],
@@ -106,7 +106,7 @@ const PLAINER: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^(?:the sentinels|a (?:minority|majority) of the sentinels)$/, ['a sentinel', 'a minority of the sentinels']],
 ];
 
-/** Replaces targets by simpler roles, and a name by the role that it had if that was the primary's. */
+/** Replaces targets with simpler roles. For a node's name, it tries `the primary`. */
 export function* plainerTargets(shrinking: Shrinking): Attempts {
   for (let place = 0; place < shrinking.scenario.plan.length; place++) {
     const { target } = shrinking.scenario.plan[place] as PlanEntry;
@@ -122,7 +122,7 @@ export function* plainerTargets(shrinking: Shrinking): Attempts {
   }
 }
 
-/** Makes numbers rounder and lists shorter, and leaves out optional parameters. */
+/** Rounds the numeric parameters of plan steps, and shortens their lists of groups. */
 export function* plainerParameters(shrinking: Shrinking): Attempts {
   for (let place = 0; place < shrinking.scenario.plan.length; place++) {
     for (const name of Object.keys((shrinking.scenario.plan[place] as PlanEntry).with ?? {})) {

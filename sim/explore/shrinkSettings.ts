@@ -1,16 +1,22 @@
-/** Makes servers and clients plainer: fewer settings, and fewer commands. */
+/** Shrinking passes that remove server settings and client commands. */
 import type { ClientSpec, ExpandedScenario } from '../scenario.ts';
 import { minimise } from './minimise.ts';
 import type { Attempts, Shrinking } from './shrink.ts';
 
-/** They make the deployment what it is: without them it would fail in some other way that looks the same. */
+/**
+ * Directives that define the deployment and are never removed. Without them it would fail for another reason that looks
+ * the same.
+ */
 const STRUCTURAL =
   /^(?:port|bind|dir|replicaof|sentinel|cluster-(?:enabled|node-timeout)|requirepass|user|aclfile|tls-.*|.*auth|.*user|.*-announce-.*|rename-command|protected-mode)$/;
 
-/** The time for settling follows from them, and with their defaults a sound server can be too late. */
+/**
+ * Settings from which the recovery phase's length is derived. With their defaults, a correct server may recover too
+ * late.
+ */
 const TIMERS: readonly string[] = ['repl-timeout', 'repl-ping-replica-period'];
 
-/** Removes a setting from all data nodes at once, so that it has its default. */
+/** Removes optional settings, each from all data nodes together, so that the defaults apply. */
 export function* fewerSettings(shrinking: Shrinking): Attempts {
   const base = shrinking.scenario;
   const { processes } = base.topology;

@@ -1,8 +1,8 @@
 /**
- * Makes worlds smaller: a shorter run, fewer clients and probes, lower rates, fewer nodes.
+ * Shrinks the workload and deployment: a shorter run, fewer clients and probes, lower rates, fewer nodes.
  *
- * Nobody else gets another name. Random draws about links, clocks and clients depend on names, so they stay the same
- * for all that are left.
+ * The remaining nodes and clients keep their names. Random values for links, clocks and clients are derived from names,
+ * so those values stay the same.
  */
 import type { ClientSpec, ExpandedScenario, Locator, PlanEntry, PlanValue } from '../scenario.ts';
 import { type Entrypoint, type Topology, isClusterNode, type ClusterSetup } from '../topology/topology.ts';
@@ -13,7 +13,7 @@ import { allProcesses, isProxied } from '../topology/proxies.ts';
 
 const SETTLINGS_MS: readonly number[] = [0, 1000, 5000, 10_000, 20_000, 30_000];
 
-/** Shortens the phase of faults, but not below the time of the last entry. */
+/** Shortens the fault phase, but not below the time of the last plan step. */
 export function* shorterRun(shrinking: Shrinking): Attempts {
   const { plan, durationMs } = shrinking.scenario;
   const last = Math.max(
@@ -26,8 +26,8 @@ export function* shorterRun(shrinking: Shrinking): Attempts {
 }
 
 /**
- * Shortens settling only if the failure has an event during the run. If it is about the state at the end, nodes need
- * the time to get there.
+ * Shortens the recovery phase, but only if the failure is detected during the run. If the failure concerns the final
+ * state, the nodes need that time to converge.
  */
 export function* shorterSettling(shrinking: Shrinking): Attempts {
   if (!shrinking.isOnline) return;
@@ -57,7 +57,7 @@ const namesLeft = (
   after: readonly { readonly name: string }[],
 ): readonly string[] => before.filter((one) => !after.includes(one)).map(({ name }) => name);
 
-/** Lower rates, fewer keys, and no optional settings of clients. */
+/** Simplifies each client: removes optional settings, and lowers the number of keys and the request rate. */
 export function* plainerClients(shrinking: Shrinking): Attempts {
   for (let place = 0; place < shrinking.scenario.workload.clients.length; place++) {
     const { operationsPerSecond, keys } = shrinking.scenario.workload.clients[place] as ClientSpec;
@@ -80,7 +80,7 @@ export function* plainerClients(shrinking: Shrinking): Attempts {
   }
 }
 
-/** First removes everything that can go at once, then one after the other. */
+/** Tries removing all removable nodes together, and if that fails, one group at a time. */
 export function* fewerNodes(shrinking: Shrinking): Attempts {
   const base = shrinking.scenario;
   const groups = removable(base, shrinking.isOnline);
@@ -94,13 +94,13 @@ export function* fewerNodes(shrinking: Shrinking): Attempts {
 }
 
 /**
- * Groups of processes to remove together: sentinels, replicas without followers, spare nodes, one replica of each
- * primary in a cluster. One sentinel stays if clients ask it, or if the failure is about the state at the end: without
- * any there is no primary to find, which looks like many a failure and is none of them.
+ * Returns groups of processes to remove together: sentinels, replicas without sub-replicas, spare nodes, and one
+ * replica of each cluster primary. One sentinel stays if clients query sentinels or the failure concerns the final
+ * state. Otherwise no primary could be found, which would be mistaken for the original failure.
  */
 const removable = ({ topology, workload }: ExpandedScenario, isOnline: boolean): readonly (readonly string[])[] => {
   const { cluster, processes } = topology;
-  // The hooks of an operator's pods, and the counts that it expects, refer to all of them.
+  // No pod can be removed under an operator: its pod hooks and expected counts refer to every pod.
   if (topology.operator !== undefined || topology.managed !== undefined) return [];
   const asksSentinels = [...workload.clients, ...workload.probes].some(
     ({ sentinel, sentinelOnce }) => (sentinel ?? sentinelOnce) !== undefined,
@@ -121,13 +121,12 @@ const removable = ({ topology, workload }: ExpandedScenario, isOnline: boolean):
       ...cluster.create.flatMap((name, index) => (cluster.parts?.[index]?.kind === 'replica' ? [[name]] : [])),
     ];
   if (cluster === undefined || cluster.replicas === 0) return sets;
-  // redis-cli assigns roles by the number of nodes. If one replica of each primary goes, the primaries keep their
-  // slots.
+  // redis-cli assigns roles by node count. Removing one replica of each primary leaves the primaries' slots unchanged.
   const primaries = Math.floor(cluster.create.length / (cluster.replicas + 1));
   return [...sets, cluster.create.slice(primaries * cluster.replicas)];
 };
 
-/** Whether another process is configured to follow or monitor it, by its name, an alias, or its machine's address. */
+/** Whether another process replicates from or monitors the named process, by name, alias or machine address. */
 const isMentioned = ({ machines, processes }: Topology, name: string): boolean => {
   const process = processes.find((one) => one.name === name);
   const address = machines.find((machine) => machine.name === process?.machine)?.address;
@@ -182,7 +181,7 @@ const withoutNodes = (scenario: ExpandedScenario, names: readonly string[]): Exp
   );
 };
 
-/** `names`: replicas, or nodes that are no members. */
+/** Returns the cluster setup without the nodes in `names`, which must be replicas or non-members. */
 const clusterWithout = (cluster: ClusterSetup, names: readonly string[]): ClusterSetup => {
   const create = cluster.create.filter((name) => !names.includes(name));
   if (cluster.parts === undefined)

@@ -1,9 +1,8 @@
 /**
- * The signature of a run: what kind of course it took, without times, names and counts. The search continues from runs
- * with rare signatures.
+ * A run's signature summarises its behaviour without exact times, names or counts. The search continues from runs with
+ * rare signatures.
  *
- * Always holds: the same report gives the same features in the same order, and nothing in them depends on the seed's
- * own numbers.
+ * Invariant: the same report gives the same features in the same order, and no feature contains a seed-specific value.
  */
 import { type Lanes, lanesHex, rollText } from '../../engine/core/hash.ts';
 import type { RunReport } from '../report.ts';
@@ -12,7 +11,7 @@ import { lossKeyOf } from './cause.ts';
 /** One feature of a run: `mark:tilt~2`, `fired:power~1`, `verdict:convergence=violated`. */
 export type Feature = string;
 
-/** Sorted, each once. */
+/** Returns the features of a run, sorted and without duplicates. */
 export const featuresOf = (report: RunReport): readonly Feature[] => {
   const { ledger, syncs } = report;
   const features = new Set<Feature>([
@@ -35,7 +34,7 @@ export const featuresOf = (report: RunReport): readonly Feature[] => {
   return [...features].sort();
 };
 
-/** 16 hex digits from a run's features. */
+/** Hashes a run's features to 16 hex digits. */
 export const signatureOf = (features: readonly Feature[]): string => {
   const lanes: Lanes = { lo: 0x6a09e667, hi: 0x3c6ef372 };
   for (const feature of features) rollText(lanes, feature);
@@ -45,7 +44,7 @@ export const signatureOf = (features: readonly Feature[]): string => {
 const counted = (what: string, counts: Readonly<Record<string, number>>): readonly Feature[] =>
   Object.entries(counts).map(([name, count]) => `${what}:${name}~${magnitude(count)}`);
 
-/** 0, 1, 2, 4, 8, …: the largest power of two up to the count. */
+/** Rounds a count down to zero or a power of two: 0, 1, 2, 4, 8, … */
 const magnitude = (count: number): number => (count <= 0 ? 0 : 1 << (31 - Math.clz32(count)));
 
 const endings = ({ nodes }: RunReport): readonly (readonly [string, number])[] => {

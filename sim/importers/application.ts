@@ -1,4 +1,7 @@
-/** The container of a user's own program, as a deployment file describes it. What runs in it is not in the file. */
+/**
+ * The container of a user's application, as a deployment file describes it. The file does not contain the application's
+ * code.
+ */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { oneOf, said } from '../../engine/core/said.ts';
 import { nearest } from '../text/nearest.ts';
@@ -6,17 +9,17 @@ import type { RestartPolicy } from '../topology/topology.ts';
 
 export interface DeployedApplication {
   readonly environment: Readonly<Record<string, string>>;
-  /** The variables whose values come from Kubernetes Secrets; if missing: none. */
+  /** The variables whose values come from Kubernetes Secrets. Default: none. */
   readonly fromSecrets?: readonly string[];
   readonly replicas: number;
   readonly restart: RestartPolicy;
   /** The zone, or `null` if the file does not specify one. */
   readonly zone: string | null;
-  /** The computer that it shares with other containers; null: the file does not say it. */
+  /** The host that the application shares with other containers, or null if the file does not specify one. */
   readonly host: string | null;
 }
 
-/** The error for a service that is not in the file; `choices` are those that are. */
+/** Returns the error for a service that is not in the file. `choices` lists the file's services. */
 export const noService = (service: string, file: string, choices: readonly string[]): ScenarioError => {
   const near = nearest(service, choices);
   const missing = said`no service '${service}' in ${file}`;

@@ -1,6 +1,6 @@
 /**
- * Files that were understood, and whose real server, image or start script would exit. For `check` this is a result,
- * whereas any other `ScenarioError` means that the input cannot be read.
+ * Errors for deployments whose files were parsed, but whose real server, image or start script would exit. `check`
+ * reports this as a result, whereas any other `ScenarioError` means that the input cannot be read.
  *
  * Throw `cannotStart(place, mainFile, { why, output, fix })`, or `reader.cannotStart(place, { why, output, fix })`, and
  * only if the real program is known to exit. A limit of an importer, or a file that was not passed, is a plain error.
@@ -9,17 +9,17 @@ import { type Sentence, said } from '../../engine/core/said.ts';
 import { type Place, asLine, placedError } from './placed.ts';
 import { ImportError } from './warnings.ts';
 
-/** Why a program exits at its start. */
+/** The reason why a program exits at start-up, and the fix. */
 export interface Exit {
-  /** What is wrong. It follows `file:line: key:`, like the message of any other error. */
+  /** The description of the problem. It is printed after `file:line: key:`, like any other error message. */
   readonly why: Sentence;
-  /** The program's own error, word for word; missing if it prints none, or if that is not known. */
+  /** The program's error output, verbatim. Absent if the program prints none or the output is unknown. */
   readonly output?: Sentence | undefined;
-  /** What to change, as an instruction in lower case. */
+  /** The suggested fix, as a lower-case instruction. */
   readonly fix: Sentence;
 }
 
-/** An exit with its place in the user's files. `why` begins with that place. */
+/** A start-up exit with its location in the user's files. `why` begins with that location. */
 export interface StartFailure extends Exit {
   readonly file: string;
   readonly line: number;
@@ -44,7 +44,7 @@ export class CannotStartError extends ImportError {
   }
 }
 
-/** `mainFile` is the file of a place that names none. */
+/** Creates the error for a deployment that cannot start. `mainFile` is used if the location has no file name. */
 export const cannotStart = (place: Place, mainFile: string, { why, output, fix }: Exit): CannotStartError => {
   const { file = mainFile, line } = place.writtenBy?.at ?? place;
   return new CannotStartError({
@@ -60,14 +60,17 @@ export const cannotStart = (place: Place, mainFile: string, { why, output, fix }
 export interface CannotStart {
   /** The file that has the defect. */
   readonly file: string;
-  /** Its line in that file. */
+  /** The line of the defect in `file`. */
   readonly line: number;
   /** The error that the server, image or script prints, or `null` if none is known. */
   readonly error: string | null;
-  /** What to change. */
+  /** The suggested fix. */
   readonly fix: string;
 }
 
-/** The same message as a plain error, for an exit that something unknown to the importer may prevent. */
+/**
+ * Converts a `CannotStartError` to a plain error, for cases where something unknown to the importer may prevent the
+ * exit.
+ */
 export const unproven = ({ failure: { why, output }, warnings }: CannotStartError): ImportError =>
   new ImportError(output === undefined ? why : said`${why}: ${output}`, warnings);

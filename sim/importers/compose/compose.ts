@@ -2,10 +2,11 @@
  * Imports a Docker Compose file: text in, topology out. It reads no files itself, so that browser and command line can
  * share it; files that the text refers to come through a reader.
  *
- * Always holds: the same text gives the same topology (addresses are numbered in the file's order); what cannot be
- * modelled is a `ScenarioError` of one line, `file:line: key: message`; what was assumed or ignored is a warning.
+ * Invariant: the same text gives the same topology, with addresses numbered in file order. Input that cannot be
+ * modelled raises a one-line `ScenarioError`, `file:line: key: message`. Assumptions and ignored input produce
+ * warnings.
  *
- * Source: compose-spec; what the images do is in `officialImage.ts`, `bitnamiRedis.ts`, `bitnamiSentinel.ts` and
+ * Source: compose-spec. The images are modelled in `officialImage.ts`, `bitnamiRedis.ts`, `bitnamiSentinel.ts` and
  * `bitnamiCluster.ts`.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -52,7 +53,7 @@ import { checkVersion } from '../conf/checkLines.ts';
 
 const TOP_LEVEL: readonly string[] = ['version', 'name', 'services', 'networks', 'volumes', 'configs', 'secrets'];
 
-/** `applications`: see `importDeployment`. Throws `ScenarioError`. */
+/** Converts a Compose project to a topology. See `importDeployment` for `applications`. Throws `ScenarioError`. */
 export const importCompose = (
   project: ComposeProject,
   read: ReadText,
@@ -100,7 +101,7 @@ const deployProject = (
   const cluster = clusterOf(reader, nodes, tools);
   for (const name of applications) checkReached(reader, tree, name, nodes, read);
   const placed = { unplaced: unplacedMachines(nodes, processes), published: nodes.flatMap(publishedBy) };
-  // Only a swarm has restart delays of its own.
+  // Only swarm services have `restartDelays`, so the last condition excludes them.
   const isOnHost = ({ service }: ComposeNode): boolean =>
     processes.some(
       ({ name, machine, restartDelays }) =>
@@ -128,7 +129,10 @@ const deployProject = (
 
 const PORT_MAX = 65_535;
 
-/** On the host's network, `bind` decides. */
+/**
+ * Returns whether the data nodes' ports are published or internal. Left unset on the host's network, where `bind`
+ * decides.
+ */
 const exposureOf = (nodes: readonly ComposeNode[]): Pick<Topology, 'exposure'> => {
   const data = nodes.filter(({ kind }) => kind !== 'sentinel');
   if (data.some((node) => node.service.openPorts?.includes(portOf(node)))) return { exposure: 'published' };
@@ -137,7 +141,7 @@ const exposureOf = (nodes: readonly ComposeNode[]): Pick<Topology, 'exposure'> =
     : { exposure: 'internal' };
 };
 
-/** In a swarm, several replicas may share a port; the first is taken to get the connections. */
+/** Returns a node's published ports. If swarm replicas share a port, the first is assumed to get the connections. */
 const publishedBy = (node: ComposeNode): readonly PublishedPort[] => {
   const [process = ''] = containerNames(node.service);
   return node.service.hostPorts
@@ -147,7 +151,7 @@ const publishedBy = (node: ComposeNode): readonly PublishedPort[] => {
     .map(({ port }) => ({ port, process }));
 };
 
-/** The machines and processes of nodes whose primaries are all among them. Throws `ScenarioError`. */
+/** Builds the machines and processes for `nodes`, which must include each node's primary. Throws `ScenarioError`. */
 export const deployNodes = (
   reader: ComposeReader,
   nodes: readonly ComposeNode[],
@@ -191,7 +195,7 @@ export interface ReadServices {
   readonly dormant: readonly ComposeService[];
 }
 
-/** Throws `ScenarioError` if the input is invalid. */
+/** Reads the services of a Compose file and classifies them. Throws `ScenarioError` if the input is invalid. */
 export const readNodes = (
   reader: ComposeReader,
   tree: YamlMap,
@@ -217,7 +221,7 @@ export const readNodes = (
     (service) => service.profiles.length > 0 && !service.profiles.some(({ text }) => isChosen(text)),
   );
   const started = services.filter((service) => !dormant.includes(service));
-  // Without any other server, the error names the profile.
+  // Skip these warnings if no service is started: the resulting error already names the profile.
   for (const { name, profiles: own } of started.length === 0 ? [] : dormant)
     for (const profile of own.slice(0, 1))
       reader.warnAt(profile, said`${name} belongs to the profile '${profile.text}' and is not started`);
@@ -271,7 +275,7 @@ const memberOf = (
 interface KnownServices {
   readonly services: readonly ComposeService[];
   readonly bystanders: Bystander[];
-  /** For each service that is built from sources: what it is if it cannot be understood. */
+  /** For each service built from source, a function that turns it into an ignored service if it cannot be analysed. */
   readonly built: ReadonlyMap<ComposeService, (error: ScenarioError) => Bystander>;
 }
 
@@ -320,7 +324,10 @@ const readServices = (
   return { services, bystanders, built };
 };
 
-/** If a Dockerfile cannot be understood without building it, the service is left out. */
+/**
+ * Reads a service that is built from source. The service is ignored if its Dockerfile cannot be analysed without a
+ * build.
+ */
 const readBuilt = (
   reader: ComposeReader,
   serviceOf: () => ComposeService,
@@ -338,7 +345,10 @@ const readBuilt = (
   }
 };
 
-/** A script would call the ports of the containers, which the simulation replaces with those of their host. */
+/**
+ * Returns the entrypoint that runs a node's start script. Omits it, with a warning, if the simulation replaces
+ * container ports with host ports, because the script would connect to the container ports.
+ */
 const scriptOf = (
   reader: ComposeReader,
   { script, service }: ComposeNode,
@@ -356,7 +366,7 @@ type Deployed = Pick<
   'kind' | 'directives' | 'configFile' | 'entrypoint' | 'persistentData' | 'dataDirectory' | 'nodesFileLostAt'
 >;
 
-/** The process in each container of the service. */
+/** Returns the settings of the process that runs in each container of the service. */
 const deploy = (reader: ComposeReader, node: ComposeNode, nodes: readonly ComposeNode[]): Deployed => {
   if (!isClusterMember(node) && !isDataNode(node)) {
     const { configFile, persistentData } = node.sentinel;

@@ -1,9 +1,9 @@
 /**
- * A service of a Compose file that runs a user's own program: its variables, how many containers it has, and where they
- * run. Its image is not needed; of a Dockerfile only the variables count.
+ * Reads a Compose service that runs a user's application: its variables, its number of containers, and their placement.
+ * The image is not needed, and only the variables of a Dockerfile are read.
  *
- * Source: compose-spec, "environment": a variable without a value that has none outside either is not set in the
- * container.
+ * Source: compose-spec, "environment". A variable listed without a value is unset in the container unless the outer
+ * environment sets it.
  */
 import { said } from '../../../engine/core/said.ts';
 import { type DeployedApplication, noService } from '../application.ts';
@@ -20,7 +20,7 @@ import type { ComposeReader } from './composeReader.ts';
 import type { ComposeNode } from './composeNode.ts';
 import { readDockerfile } from './dockerfile.ts';
 
-/** Throws `ScenarioError`, also if the file has no such service. */
+/** Reads the named service as an application. Throws `ScenarioError` if the service is invalid or missing. */
 export const composeApplication = (project: ComposeProject, service: string, read: ReadText): DeployedApplication => {
   const { reader, tree } = readProject(project, read);
   const { file } = reader;
@@ -31,7 +31,7 @@ export const composeApplication = (project: ComposeProject, service: string, rea
   return readApplication(reader, tree, service, withExtended(reader, tree, file, service, entry, read), read);
 };
 
-/** `map` is the service with everything that it extends. */
+/** Reads an application's container settings from `map`, the service definition with `extends` resolved. */
 const readApplication = (
   reader: ComposeReader,
   tree: YamlMap,
@@ -89,8 +89,8 @@ const imageVariables = (
 };
 
 /**
- * Compose lets only containers of one network find each other. Throws `ScenarioError` if the application would find
- * none of the nodes.
+ * Throws `ScenarioError` if the application shares no network with any node. In Compose, only containers on the same
+ * network can reach each other.
  */
 export const checkReached = (
   reader: ComposeReader,

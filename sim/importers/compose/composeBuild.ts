@@ -1,6 +1,6 @@
 /**
- * Turns a service that is built from sources into one with an image: the base image of its Dockerfile, with the files,
- * variables and commands that this adds.
+ * Converts a service built from source to a service with an image: the Dockerfile's base image, plus the files,
+ * variables and commands that the Dockerfile adds.
  *
  * Source: compose-spec, "build"; Docker's reference of the Dockerfile.
  */
@@ -15,13 +15,13 @@ import { type BuiltImage, readDockerfile } from './dockerfile.ts';
 
 export interface Build {
   readonly image: BuiltImage;
-  /** The entry `build`. */
+  /** The line of the `build` key. */
   readonly line: number;
   /** The build context: the directory that files are copied from, as the Compose file names it. */
   readonly context: string;
 }
 
-/** The text of a scalar in `value`; empty if there is none. */
+/** Returns the text of the scalar under the key `name` in `value`, or an empty string if there is none. */
 export const plainText = (value: YamlValue | undefined, name: string): string => {
   const found = value?.kind === 'map' ? value.entries.get(name)?.value : undefined;
   return found?.kind === 'scalar' && found.value !== null ? String(found.value) : '';
@@ -30,7 +30,7 @@ export const plainText = (value: YamlValue | undefined, name: string): string =>
 export const contextOf = (build: YamlValue): string =>
   build.kind === 'scalar' && build.value !== null ? String(build.value) : plainText(build, 'context') || '.';
 
-/** How the service is built; null: that cannot be read here. */
+/** Returns the text of a build's Dockerfile, or null if it cannot be read. */
 export const dockerfileOf = (reader: ComposeReader, build: YamlValue, read: ReadText): string | null => {
   const inline = plainText(build, 'dockerfile_inline');
   if (inline !== '') return inline;
@@ -40,7 +40,10 @@ export const dockerfileOf = (reader: ComposeReader, build: YamlValue, read: Read
   );
 };
 
-/** Null: the service is not built, its base image is unknown, or the result cannot be predicted. */
+/**
+ * Analyses a service's build. Returns null if it has none, the base image is unknown, or the result cannot be
+ * predicted.
+ */
 export const buildOf = (reader: ComposeReader, map: YamlMap, path: string, read: ReadText): Build | null => {
   const build = map.entries.get('build');
   const text = build === undefined ? null : dockerfileOf(reader, build.value, read);
@@ -52,17 +55,17 @@ export const buildOf = (reader: ComposeReader, map: YamlMap, path: string, read:
       ? null
       : { image, line: build.line, context: contextOf(build.value) };
   };
-  // The arguments of other builds are no reason for a warning or an error.
+  // Try a throwaway reader first, so that the arguments of non-Redis builds cause no warning or error.
   return builtBy(reader.aside()) === null && !/^\s*FROM\b.*(?:redis|valkey)/im.test(text) ? null : builtBy(reader);
 };
 
-/** The service with its base image instead of `build`. */
+/** Returns the service definition with `build` replaced by the base image. */
 export const withImage = (map: YamlMap, { image, line }: Build): YamlMap => {
   const entry: YamlEntry = { line, value: { kind: 'scalar', line, value: image.from } };
   return { ...map, entries: new Map([...map.entries, ['image', entry] as const].filter(([name]) => name !== 'build')) };
 };
 
-/** The service with the settings of its image, except those that it sets itself. */
+/** Adds the built image's settings to the service. The service's own settings take precedence. */
 export const withBaseImage = (service: ComposeService, { image, line, context }: Build): ComposeService => {
   const key = `${service.path}.build`;
   const words = (said: readonly string[] | null): PlacedWords | null =>

@@ -1,9 +1,9 @@
 /**
- * Services that do not run Redis: applications, databases, exporters. Their image tells, so nothing else in them is
- * read or has to be understood.
+ * Recognises services that do not run Redis, such as applications, databases and exporters. The image name identifies
+ * them, so the rest of their definition need not be parsed.
  *
- * A service that is built from sources has no image name. Its Dockerfile or its own name may tell what it runs. If it
- * could be a Redis server or sentinel, nobody can claim that the deployment has none.
+ * A service built from source has no image name, but its Dockerfile or service name may show what it runs. If it could
+ * be a Redis server or sentinel, reports must not claim that the deployment has none.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { isLikeRedis, knownImage } from '../images/images.ts';
@@ -21,16 +21,16 @@ import { readMounts } from './composeMounts.ts';
 
 export interface Bystander {
   readonly name: string;
-  /** Null: it certainly does not run Redis. */
+  /** The Redis process that this ignored service may run, or null if it certainly does not run Redis. */
   readonly leftOut: LeftOut | null;
-  /** What is still to be said of it, at that line. */
+  /** The line and image name for a pending warning that the service is ignored. */
   readonly note?: { readonly line: number; readonly runs: string };
 }
 
-/** So many services have a line each; a file with dozens of them has one for all. */
+/** The maximum number of ignored services that get a warning each. Above it, one warning lists them all. */
 const TOLD_MAX = 3;
 
-/** Services whose images say that they are no Redis. */
+/** Warns about the services that are ignored because their images are not Redis. */
 export const tellBystanders = (reader: ComposeReader, bystanders: readonly Bystander[]): void => {
   const plain = bystanders.flatMap(({ name, note }) => (note === undefined ? [] : [{ name, ...note }]));
   const [first] = plain;
@@ -45,7 +45,7 @@ export const tellBystanders = (reader: ComposeReader, bystanders: readonly Bysta
       reader.warn(line, `services.${name}`, routine(said`runs ${runs} and is ignored`));
 };
 
-/** Null: the service runs Redis, or it is unknown what it runs. Services that do not run Redis get a note. */
+/** Describes a service that the simulation ignores. Returns null if the image is Redis or looks like Redis. */
 export const bystanderOf = (
   reader: ComposeReader,
   tree: YamlMap,
@@ -57,12 +57,12 @@ export const bystanderOf = (
   const path = `services.${name}`;
   const image = plainText(map, 'image');
   const shown = interpolate(image, reader.valueOf).text;
-  // A variable without a value can still tell something by its name.
+  // Also test the uninterpolated image: the name of an unset variable may still suggest Redis.
   if (knownImage(shown) !== null || isLikeRedis(shown) || isLikeRedis(image.toLowerCase())) return null;
   const build = map.entries.get('build')?.value;
   if (build === undefined) {
     const isNamed = map.entries.has('image');
-    // In a file that changes another one, services say only what is new.
+    // Services in an override file list only their changes and may have no image, so judge by the service name.
     const kind = isNamed || !isLikeRedis(name) ? null : isSentinel(name) ? 'sentinel' : 'redis';
     if (isNamed && !mayProxyRedis(shown, map, () => configurationsOf(reader.aside(), tree, map, shown, read)))
       return { name, leftOut: null, note: { line, runs: shown === '' ? image : shown } };
@@ -76,7 +76,10 @@ export const bystanderOf = (
   return leftOut(reader, name, line, map, build, read, null);
 };
 
-/** The files that may configure a proxy, with null for an unknown one. Traefik also reads the labels of the servers. */
+/**
+ * Returns the contents of the files that may configure a proxy, with null for an unreadable file. For Traefik, the
+ * servers' labels are included.
+ */
 const configurationsOf = (
   reader: ComposeReader,
   tree: YamlMap,
@@ -97,7 +100,10 @@ const configurationsOf = (
   }
 };
 
-/** `reason`: why the build could not be understood, if that was tried. */
+/**
+ * Warns that a service built from source is ignored, and describes it. `reason` is why analysing the build failed, or
+ * null if that was not tried.
+ */
 export const leftOut = (
   reader: ComposeReader,
   name: string,
@@ -126,7 +132,7 @@ export const leftOut = (
   return { name, leftOut: kind === null ? null : { name: path, kind } };
 };
 
-/** What a built service may run; null: something other than Redis. */
+/** Returns the kind of Redis process that a built service may run, or null if it runs something else. */
 const builtKind = (
   reader: ComposeReader,
   name: string,

@@ -1,8 +1,9 @@
 /**
- * What the platform allows a container, and when it ends it: its memory, its grace period and its health check. Docker itself only shows
- * who is unhealthy; a swarm replaces them, and `autoheal`, where it runs, restarts them.
+ * Reads a container's memory limit, stop grace period and health check. Docker itself only reports unhealthy
+ * containers. A swarm replaces them, and `autoheal`, if deployed, restarts them.
  *
- * Always holds: a check is modelled only where somebody acts on it, and only if it asks the server itself.
+ * Invariant: a health check is modelled only if a swarm or `autoheal` acts on it, and only if it queries the server
+ * itself.
  * Source: compose-spec, "healthcheck" and "deploy"; Docker, "Swarm mode: how services work"; the README of
  * willfarrell/autoheal.
  */
@@ -33,7 +34,7 @@ const MS_LEAST = 100;
 const DURATION =
   /^(?:(\d{1,5})h)?(?:(\d{1,6})m(?!s))?(?:(\d{1,8}(?:\.\d{1,9})?)s)?(?:(\d{1,9})ms)?(?:\d{1,12}(?:us|µs|ns))?$/;
 
-/** `1m30s`; null: it is no duration. */
+/** Parses a duration such as `1m30s` into milliseconds. Returns null if the text is invalid. */
 const durationMs = (text: string): number | null => {
   const parts = text === '' ? null : DURATION.exec(text.trim());
   if (parts === null) return null;
@@ -54,7 +55,7 @@ const durationAt = (reader: ComposeReader, map: YamlMap, name: string, path: str
   return found ?? 0;
 };
 
-/** `autoheal` restarts containers with its label, or all. */
+/** Whether an `autoheal` service restarts this container, because of its label or because it watches all containers. */
 const isHealed = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): boolean => {
   const services = tree.entries.get('services')?.value;
   const healer =
@@ -71,7 +72,10 @@ const isHealed = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: stri
   return label === 'all' || reader.pairs(map, 'labels', path).get(label)?.text === 'true';
 };
 
-/** Null: nobody acts on it. */
+/**
+ * Reads `healthcheck` as a liveness probe. Returns null if it is absent, disabled or unsupported, or if neither a swarm
+ * nor `autoheal` acts on it.
+ */
 const readLiveness = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): HealthProbe | null => {
   const entry = map.entries.get('healthcheck');
   if (entry === undefined || (swarmKeyOf(tree, map) === null && !isHealed(reader, tree, map, path))) return null;
@@ -107,7 +111,7 @@ const readLiveness = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: 
   };
 };
 
-/** A swarm waits the same time before each start; null: Docker starts it again by its own rule. */
+/** Returns a swarm's constant restart delay, or null outside a swarm, where Docker's default back-off applies. */
 const readRestartDelays = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): RestartDelays | null => {
   if (swarmKeyOf(tree, map) === null) return null;
   const policy = deployOf(reader, map, path)?.entries.get('restart_policy')?.value;
@@ -118,7 +122,9 @@ const readRestartDelays = (reader: ComposeReader, tree: YamlMap, map: YamlMap, p
   return { firstMs: waitMs, nextMs: Math.max(1, waitMs), maxMs: Math.max(1, waitMs), resetAfterMs: 0 };
 };
 
-/** `deploy.resources.limits.memory`, or the older `mem_limit`; null: there is no limit. */
+/**
+ * Returns the limit in bytes from `deploy.resources.limits.memory` or the older `mem_limit`, or null if there is none.
+ */
 const readMemoryMax = (reader: ComposeReader, map: YamlMap, path: string): number | null => {
   let at = `${path}.deploy`;
   let limits = deployOf(reader, map, path);

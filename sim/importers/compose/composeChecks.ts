@@ -1,6 +1,6 @@
 /**
- * Checks of what services say about each other, apart from Redis: dependencies, host ports, volumes, networks, names.
- * Compose itself refuses most of these errors.
+ * Checks that Compose services are consistent with each other in dependencies, host ports, volumes, networks and names.
+ * Compose itself rejects most of these errors.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type ProcessSpec, isClusterNode } from '../../topology/topology.ts';
@@ -10,7 +10,10 @@ import { containerNames, namesOf } from './composeNode.ts';
 import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService } from './composeService.ts';
 
-/** `others` are names of services in the file that do not run Redis. */
+/**
+ * Validates the services' dependencies, host ports, volumes and networks. `others` names the services that do not run
+ * Redis.
+ */
 export const checkAgainstEachOther = (
   reader: ComposeReader,
   tree: YamlMap,
@@ -55,7 +58,7 @@ const checkDeclared = (
   throw reader.error(line, `${path}.${section}`, said`'${name}' is not declared in the file's top-level ${section}`);
 };
 
-/** Compose starts nothing if services wait for each other in a circle. */
+/** Throws if `depends_on` has a cycle, because Compose then starts nothing. */
 const checkOrder = (reader: ComposeReader, services: readonly ComposeService[], others: readonly string[]): void => {
   const started = new Set<string>(others);
   let waiting = [...services];
@@ -70,7 +73,7 @@ const checkOrder = (reader: ComposeReader, services: readonly ComposeService[], 
   }
 };
 
-/** If two services had the same name, it would be chance which one a client reaches. */
+/** Throws if two services share a host name, because a client could then reach either service. */
 export const checkNames = (reader: ComposeReader, nodes: readonly ComposeNode[]): void => {
   const owners = new Map<string, string>();
   for (const { service } of nodes) {
@@ -89,8 +92,9 @@ export const checkNames = (reader: ComposeReader, nodes: readonly ComposeNode[])
 };
 
 /**
- * Sentinels and cluster nodes tell clients the addresses of containers, which cannot be reached from outside of Docker.
- * The clients of a run are inside, so a run cannot show this problem, and it is only a note.
+ * Returns a warning if ports are published but no address is announced. Sentinels and cluster nodes then give clients
+ * container addresses, which are unreachable from outside Docker. Simulated clients are inside, so a run cannot show
+ * this.
  */
 export const announceNotes = (
   nodes: readonly ComposeNode[],

@@ -1,7 +1,8 @@
 /**
  * The cluster of a Compose file: its containers, their order, and the number of replicas per primary.
  *
- * Always holds: every name in the creator's `REDIS_NODES` is a container with a cluster node on that port.
+ * Invariant: every entry in `REDIS_NODES` of the service that creates the cluster is a cluster node listening on the
+ * given port.
  */
 import { said } from '../../../engine/core/said.ts';
 import { CLUSTER_PRIMARIES_MIN } from '../../topology/clusterSetup.ts';
@@ -14,7 +15,10 @@ import type { ComposeReader } from './composeReader.ts';
 import type { ComposeService } from './composeService.ts';
 import { unproven } from '../cannotStart.ts';
 
-/** Null if no service runs a cluster node. `tools` are services that run redis-cli to create the cluster. */
+/**
+ * Returns the cluster setup, or null if no service runs a cluster node. `tools` are services that run redis-cli to
+ * create the cluster.
+ */
 export const clusterOf = (
   reader: ComposeReader,
   nodes: readonly ComposeNode[],
@@ -63,7 +67,8 @@ export const clusterOf = (
 };
 
 /**
- * Bitnami's nodes wait for the one that creates the cluster. Of other images we assume that somebody runs redis-cli.
+ * Returns the setup when no service creates the cluster, assuming that an operator runs redis-cli. Throws for Bitnami's
+ * image, whose nodes wait for a creator.
  */
 const unordered = (reader: ComposeReader, first: ClusterMember, members: readonly ClusterMember[]): ClusterSetup => {
   const { service, image } = first;
@@ -94,11 +99,11 @@ const unordered = (reader: ComposeReader, first: ClusterMember, members: readonl
 interface Creator {
   readonly service: ComposeService;
   readonly order: ClusterOrder;
-  /** The port of a node that is named without one. */
+  /** The default port for nodes that are listed without a port. */
   readonly port: number;
 }
 
-/** The containers that the creator's variable names. */
+/** Resolves and validates the cluster creator's list of nodes, and returns the container names. */
 const namedBy = (
   reader: ComposeReader,
   { service, order: { nodes }, port: standard }: Creator,

@@ -10,13 +10,13 @@ import type { RestartPolicy } from '../../topology/topology.ts';
 import type { YamlMap } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 
-/** Where the container runs, as far as the file says it. */
+/** The placement of a container, as far as the Compose file specifies it. */
 export interface ComposePlace {
   readonly machine: string | null;
   readonly zone: string | null;
-  /** It uses the host's network: `network_mode: host`. */
+  /** Whether the container uses the host's network (`network_mode: host`). */
   readonly isOnHost: boolean;
-  /** The service whose network, and so whose machine, it uses: `network_mode: service:NAME`. */
+  /** The service whose network, and therefore machine, the container shares (`network_mode: service:NAME`). */
   readonly beside: Placed | null;
 }
 
@@ -51,8 +51,8 @@ export const readReplicas = (reader: ComposeReader, map: YamlMap, path: string):
 const OF_SWARM: readonly string[] = ['mode', 'endpoint_mode', 'placement', 'update_config', 'rollback_config'];
 
 /**
- * The first such key of the service, or else of any service: a file is deployed as a whole. `mode` is common outside a
- * swarm too, so it says nothing about the other services. Null if there is none.
+ * Returns the first swarm-only `deploy` key of this service, or else of any service, since a file is deployed as a
+ * whole. Returns null if there is none. `mode` is also common outside a swarm, so it counts only for its own service.
  */
 export const swarmKeyOf = (tree: YamlMap, map: YamlMap): string | null => {
   const services = tree.entries.get('services')?.value;
@@ -72,7 +72,10 @@ const restartPolicyOf = (reader: ComposeReader, map: YamlMap, path: string): Yam
   return entry === undefined ? null : reader.map(entry, `${path}.deploy.restart_policy`);
 };
 
-/** `deploy.restart_policy` takes precedence over `restart`. Without either, only a swarm restarts a container. */
+/**
+ * Reads the restart policy. `deploy.restart_policy` overrides `restart`; without either, only a swarm restarts a
+ * container.
+ */
 export const readRestart = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): RestartPolicy => {
   const placed = reader.optionalText(map, 'restart', path);
   if (placed !== null && !RESTART.test(placed.text))
@@ -96,7 +99,7 @@ export const readRestart = (reader: ComposeReader, tree: YamlMap, map: YamlMap, 
   return 'always';
 };
 
-/** `on-failure:3`, or `max_attempts` beside that condition; null: there is no limit. */
+/** Returns the restart limit of an `on-failure` policy (`on-failure:3` or `max_attempts`), or null if there is none. */
 export const readRestartsMax = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): number | null => {
   if (readRestart(reader, tree, map, path) !== 'on-failure') return null;
   const policy = restartPolicyOf(reader, map, path);
@@ -137,7 +140,9 @@ export const readPlace = (reader: ComposeReader, map: YamlMap, path: string): Co
   };
 };
 
-/** Constraints of `deploy.placement.constraints` with `==`. Others have no effect here. */
+/**
+ * Returns the host and zone `==` constraints of `deploy.placement.constraints`. Other constraints produce a warning.
+ */
 const constraintsOf = (reader: ComposeReader, deploy: YamlMap | null, path: string): ReadonlyMap<string, string> => {
   const at = `${path}.deploy.placement`;
   const placement = deploy?.entries.get('placement');
