@@ -1,9 +1,9 @@
 /**
- * What a script returned, as a reply. A table with one field `ok`, `err`, `double`, `map`, `set`, `big_number` or
- * `verbatim_string` is what that name says; any other table is a list up to its first hole.
+ * Converts a script's return value to a reply. A table with a field `ok`, `err`, `double`, `map`, `set`, `big_number`
+ * or `verbatim_string` becomes that reply type. Any other table becomes an array up to its first nil.
  *
- * Always holds: no value is too deep or too large: levels are kept in a list, not on the stack of JavaScript, here and
- * in whoever walks through the reply.
+ * Invariant: no value is too deep or too large to handle. Nesting levels are kept in an array, and cannot overflow the
+ * JavaScript stack, either here or in code that traverses the reply.
  * Source: script_lua.c of Redis 7.0 (luaReplyToRedisReply), for behaviour.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
@@ -25,31 +25,31 @@ import { keyOfName } from './luaRules.ts';
 import { C_SLOTS_MAX, pushText, tableAt, textAt } from './luaStack.ts';
 import { CountedError } from './scriptEngine.ts';
 
-/** How many slots Redis asks for at each value. */
+/** The number of free Lua stack slots that Redis requires before it converts a value. */
 const SLOTS_ASKED = 4;
-/** What is on the stack of a C function when the outermost value is converted. */
+/** The number of Lua stack slots that Redis already uses when it converts the outermost value. */
 const SLOTS_BEFORE = 2;
 const STACK_LIMIT = error('ERR reached lua stack limit');
 const TOO_LARGE = error('ERR not enough memory');
 const INTEGER_MIN = -(2n ** 63n);
-/** So many levels of a reply are objects; what is deeper is wire text already. */
+/** The maximum nesting depth of reply objects. Deeper structures are encoded as RESP in advance. */
 const HEIGHT_MAX = 64;
 /**
- * Somewhat less than the longest string that JavaScript has, and what a value counts for beside its text: some million
- * take seconds.
+ * The size limit of a reply, slightly below JavaScript's maximum string length. Each value counts as `VALUE_LENGTH`
+ * plus its text, because a few million values take seconds to convert.
  */
 const WIRE_LENGTH_MAX = 510_000_000;
 const VALUE_LENGTH = 200;
 
 const NAMES: readonly string[] = ['err', 'ok', 'double', 'big_number', 'verbatim_string', 'map', 'set'];
 
-/** What `takeReply` has to know of the client that gets the reply, and of `redis.setresp`. */
+/** The RESP versions of the client that receives the reply, and of the script (`redis.setresp`). */
 export interface ReplyShape {
   readonly client: 2 | 3;
   readonly script: 2 | 3;
 }
 
-/** The value on top as a reply; it is taken from the stack. */
+/** Pops the top value of the Lua stack and returns it as a reply. */
 export const takeReply = (L: LuaState, shape: ReplyShape): Reply => {
   const top = lua.lua_gettop(L) - 1;
   const reply = new Converter(L, shape).take();
@@ -61,9 +61,9 @@ export const takeReply = (L: LuaState, shape: ReplyShape): Reply => {
 interface Level {
   readonly kind: 'list' | 'map' | 'set';
   readonly parts: Reply[];
-  /** What Redis has on its stack below the values of this table. */
+  /** The number of Lua stack slots that Redis would use below this table's values. */
   readonly slots: number;
-  /** How many levels its deepest value has. */
+  /** The nesting depth of the table's converted values so far, counting the table itself. */
   height: number;
 }
 
@@ -72,7 +72,7 @@ class Converter {
   private readonly shape: ReplyShape;
   private readonly levels: Level[] = [];
   private length = 0;
-  /** The fields that make something else of a table than a list. */
+  /** The table keys of the special fields (`err`, `ok`, `map`, …) that select a reply type other than an array. */
   private readonly names: readonly unknown[] = NAMES.map(keyOfName);
 
   constructor(L: LuaState, shape: ReplyShape) {
@@ -94,7 +94,7 @@ class Converter {
     }
   }
 
-  /** Takes the value on top. Undefined: it has values of its own, and the first of them is on top now. */
+  /** Pops and converts the top value. For a table with elements, pushes the first one and returns undefined. */
   private begin(): Reply | undefined {
     const { L } = this;
     const slots = this.slots();
@@ -113,7 +113,7 @@ class Converter {
     return reply;
   }
 
-  /** Most tables have none of the fields that mean something. */
+  /** Returns whether the table on top of the stack has a special field such as `err`. Most tables have none. */
   private hasName(): boolean {
     const { strong } = tableAt(this.L, -1);
     return this.names.some((name) => strong.has(name));
@@ -122,7 +122,7 @@ class Converter {
   private slots(): number {
     const level = this.levels.at(-1);
     if (level === undefined) return SLOTS_BEFORE;
-    // Of a map a key is converted while its value waits below it.
+    // While a map's key is converted, its value occupies another stack slot below it.
     return level.slots + (level.kind === 'map' && level.parts.length % 2 === 0 ? 2 : 1);
   }
 
@@ -143,7 +143,7 @@ class Converter {
     }
   }
 
-  /** Null: the table on top has values to be converted. */
+  /** Converts a table such as `{ok=…}` or `{err=…}` on top of the stack. Returns null for an array, map or set. */
   private simpleTable(): Reply {
     const { L, shape } = this;
     const failure = fieldText(L, 'err');
@@ -162,7 +162,7 @@ class Converter {
     );
   }
 
-  /** Begins with the values of the table on top. */
+  /** Starts converting the elements of the table on top of the stack. */
   private open(slots: number, isList: boolean): Reply | undefined {
     const { L } = this;
     const kind = isList ? 'list' : this.pushTable('map') ? 'map' : this.pushTable('set') ? 'set' : 'list';
@@ -172,7 +172,7 @@ class Converter {
     return this.advance(level);
   }
 
-  /** False: the table on top has no table in that field. */
+  /** Pushes the field `name` of the table on top of the stack. Returns false instead if the field is not a table. */
   private pushTable(name: string): boolean {
     const { L } = this;
     pushRawField(L, name);
@@ -181,14 +181,14 @@ class Converter {
     return false;
   }
 
-  /** Puts the next value of a table on top; undefined. There is none: what the table is as a reply. */
+  /** Pushes the table's next value and returns undefined. After the last value, returns the table as a reply. */
   private advance(level: Level): Reply | undefined {
     const { L } = this;
     const { kind, parts } = level;
     if (kind === 'list') {
       if (lua.lua_rawgeti(L, -1, parts.length + 1) !== lua.LUA_TNIL) return undefined;
     } else {
-      // The value follows its key.
+      // After a map's key is converted, its value is already on top of the stack.
       if (kind === 'map' && parts.length % 2 === 1) return undefined;
       if (lua.lua_next(L, -2) !== 0) {
         if (kind === 'set') lua.lua_pop(L, 1);
@@ -196,7 +196,7 @@ class Converter {
         return undefined;
       }
     }
-    // The table, and what is above it: the hole, or the table of its field.
+    // Pop the table and the value above it: the nil that ended the array, or the inner `map` or `set` table.
     lua.lua_pop(L, 2);
     return this.close(level);
   }
@@ -218,7 +218,7 @@ const inPairs = (parts: readonly Reply[]): (readonly [Reply, Reply])[] => {
   return pairs;
 };
 
-/** As a cast to a 64-bit integer does it on x86: too much is the smallest. */
+/** Truncates a number like a cast to int64 on x86, where a value out of range becomes the minimum. */
 const integerOf = (value: number): number | bigint => {
   const whole = Math.trunc(value);
   if (Number.isSafeInteger(whole)) return whole + 0;
@@ -239,7 +239,7 @@ const pushRawField = (L: LuaState, name: string): void => {
   lua.lua_rawget(L, -2);
 };
 
-/** Null: the table on top has no such field of that type. */
+/** Reads a field of the table on top of the stack. Returns null if the field is missing or has another type. */
 const field = <Value>(L: LuaState, name: string, type: number, read: () => Value): Value | null => {
   pushRawField(L, name);
   const value = lua.lua_type(L, -1) === type ? read() : null;
@@ -247,7 +247,7 @@ const field = <Value>(L: LuaState, name: string, type: number, read: () => Value
   return value;
 };
 
-/** What x86 makes of 0/0 has its sign set, and C prints it. */
+/** Converts a double to a reply. NaN becomes `-nan`, because 0/0 on x86 has its sign bit set and C prints the sign. */
 const doubleReply = (value: number, { client }: ReplyShape): Reply => {
   if (!Number.isNaN(value)) return new DoubleReply(value);
   return client === 3 ? new RawReply(bytes(',-nan\r\n')) : bytes('-nan');

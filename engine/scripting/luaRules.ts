@@ -1,9 +1,9 @@
 /**
- * Bends fengari, a Lua 5.3, to what scripts of Redis find in Lua 5.1: all numbers are doubles and print as `%.14g`,
- * errors name variables as 5.1 does, tables can be read-only, and a traversal goes through a list in its order.
+ * Patches fengari (Lua 5.3) to behave like the Lua 5.1 of Redis: all numbers are doubles and print as `%.14g`, errors
+ * name variables as in 5.1, tables can be read-only, and `next` visits array elements in order.
  *
- * Always holds: what is put in place is a pure function of its arguments, so it makes no difference how often or when
- * it is done; but it is the package's own modules that are changed, for the whole program.
+ * Invariant: each replacement is a pure function of its arguments, so it does not matter when or how often the patches
+ * are applied. They do modify fengari's own modules, for the whole process.
  * Source: lvm.c, lobject.c and ldebug.c of Lua 5.1, and Redis's read-only tables (lua_enablereadonlytable), for
  * behaviour.
  */
@@ -18,20 +18,20 @@ import { luaNumberText, readNumber } from './numberText.ts';
 
 const READ_ONLY = toLua('Attempt to modify a readonly table');
 const TYPE_ERROR = 'attempt to %s a %s value%s';
-/** 5.3 says which. */
+/** Lua 5.1's message for an invalid capture index. Lua 5.3 appends the index. */
 const CAPTURE_ERROR = 'invalid capture index';
 const NEAR = '%s near %s';
 const TOKEN_KINDS: readonly string[] = ['<eof>', '<name>', '<string>', '<number>', '<integer>'];
 const NUMBER_TAG = 3;
 const STRING_TAG = 4;
-/** A number as text, at most. */
+/** The maximum length of a number converted to a string. */
 const NUMBER_LENGTH = 24;
 /** LUAI_MAXCALLS of Lua 5.1. */
 const CALLS_MAX = 20_000;
 const STACK_OVERFLOW = toLua('stack overflow');
 const JS_STACK_OVERFLOW = 'JS stack overflow';
 const TOO_MANY = 'too many %s (limit is %d) in %s';
-/** A metatable that leads to itself. */
+/** Maps Lua 5.3's error messages for a cyclic metatable chain to those of Lua 5.1. */
 const LOOPS: Readonly<Record<string, string>> = {
   "'__index' chain too long; possible loop": 'loop in gettable',
   "'__newindex' chain too long; possible loop": 'loop in settable',
@@ -39,9 +39,9 @@ const LOOPS: Readonly<Record<string, string>> = {
 const TOO_DEEP = 'chunk has too many syntax levels';
 const VARIABLE = /^ \((\w+) '(.*)'\)$/s;
 
-/** Harmless when done again. */
+/** Patches fengari to behave like Lua 5.1. Further calls do nothing. */
 export const applyLuaRules = (): void => {
-  // The one sign that it is done stands where it was done: no state of our own.
+  // The `APPLIED` flag is stored on the patched module, so that this module has no state.
   if (Object.hasOwn(lobject, APPLIED)) return;
   Object.defineProperty(lobject, APPLIED, { value: true });
   makeNumbersDoubles();
@@ -54,7 +54,7 @@ export const applyLuaRules = (): void => {
 
 const APPLIED = Symbol('rules of Lua 5.1');
 
-/** Without integers every operation takes its path for doubles. */
+/** Disables Lua 5.3's integer type, so that every operation uses doubles. */
 const makeNumbersDoubles = (): void => {
   const { prototype } = lobject.TValue;
   prototype.ttisinteger = (): boolean => false;
@@ -72,7 +72,10 @@ const makeNumbersDoubles = (): void => {
   };
 };
 
-/** Messages: numbers without a point, and variables named as in `attempt to index local 'x' (a nil value)`. */
+/**
+ * Formats messages like Lua 5.1: whole numbers have no decimal point, and variables are named as in `attempt to index
+ * local 'x' (a nil value)`.
+ */
 const formatLikeLua51 = (): void => {
   const push = (L: LuaState, format: LuaText, values: readonly unknown[]): LuaText => {
     const message = toLua(formatted(fromLua(format), values));
@@ -103,14 +106,17 @@ const formatted = (format: string, values: readonly unknown[]): string => {
   });
 };
 
-/** A C string: it ends at its first null byte. Names of kinds of tokens are quoted as all others are. */
+/**
+ * Converts a format argument to text, up to its first null byte as in C. Token kinds such as `<eof>` are quoted like
+ * other tokens.
+ */
 const textOf = (value: unknown): string => {
   if (!(value instanceof Uint8Array)) return value === null ? '(null)' : String(value);
   const [text = ''] = fromLua(value).split('\0', 1);
   return TOKEN_KINDS.includes(text) ? `'${text}'` : text;
 };
 
-/** Where 5.3 says `syntax error`, 5.1 wants an assignment, or does not understand one. */
+/** Builds a Lua 5.1 parser error. Lua 5.3's `syntax error` becomes `'=' expected` or `unexpected symbol`. */
 const nearText = (message: string, token: string): string => {
   if (message.endsWith(TOO_DEEP)) return message;
   const expected = message
@@ -119,7 +125,7 @@ const nearText = (message: string, token: string): string => {
   return `${expected} near ${token}`;
 };
 
-/** A token of one character. */
+/** Formats a single-character token for an error message. */
 const characterText = (code: number): string =>
   code >= 32 && code < 127 ? String.fromCharCode(code) : FOREIGN_OPERATORS.charAt(code - 1) || `<\\${code}>`;
 
@@ -130,7 +136,7 @@ const typeErrorText = ([operation = '', type = '', variable = '']: readonly stri
     : `attempt to ${operation} ${kind} '${name}' (a ${type} value)`;
 };
 
-/** So that a recursion without end is found before memory is gone. */
+/** Limits the call depth, so that infinite recursion is detected before memory runs out. */
 const limitCalls = (): void => {
   const { luaE_extendCI: extend } = lstate;
   lstate.luaE_extendCI = (L) => {
@@ -143,8 +149,8 @@ const limitCalls = (): void => {
 };
 
 /**
- * What instructions make is taken from the interpreter's account first. And 5.1 does not ask a metatable how long a
- * table is.
+ * Charges the interpreter's memory account before each instruction that allocates. Also disables the `__len` metamethod
+ * of tables, which Lua 5.1 ignores.
  */
 const countMemory = (): void => {
   const { OP_CLOSURE, OP_CONCAT, OP_NEWTABLE } = lopcodes.OpCodesI;
@@ -155,8 +161,8 @@ const countMemory = (): void => {
     if (opcode === OP_CONCAT) L.l_G.account?.take(L, joinedLength(L, base + first, base + last));
     else if (opcode === OP_NEWTABLE) L.l_G.account?.take(L, TABLE_SIZE);
     else if (opcode === OP_CLOSURE) L.l_G.account?.take(L, CLOSURE_SIZE);
-    // Fengari forgets to allow hooks again when an error has ended a protected call, and no script could be interrupted
-    // after one.
+    // Fengari does not re-enable hooks after an error ends a protected call, which would make the script impossible to
+    // interrupt.
     L.allowhook = 1;
     trace(L);
   };
@@ -175,9 +181,8 @@ const joinedLength = ({ stack }: LuaState, first: number, last: number): number 
 };
 
 /**
- * Strings are compared, and found in tables, by the digits of their bytes. Fengari leaves out leading zeros, so that
- * some strings are taken for others and sort before them; and it adds digit by digit, which takes forty times the
- * memory.
+ * Replaces the hex key by which fengari compares strings and looks them up in tables. Fengari omits leading zeros, so
+ * some strings collide or sort wrongly. It also appends digit by digit, which takes forty times the memory.
  */
 const keyStringsByDigits = (): void => {
   const digits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
@@ -193,7 +198,7 @@ const keyStringsByDigits = (): void => {
       this.digits ??= keyOf(this.realstring);
       return this.digits;
     },
-    // The constructor clears it.
+    // Ignore assignments: fengari's `TString` constructor resets `hash`.
     set: () => {},
   });
 };
@@ -210,9 +215,9 @@ const inDigits = (text: LuaText): LuaText => {
 
 const digitCode = (digit: number): number => (digit < 10 ? 48 + digit : 87 + digit);
 
-/** Up to here it is faster to add text to text. */
+/** The string length up to which concatenation is the faster way to build a hex key. */
 const SHORT_KEY = 40;
-/** Who takes a longer one for a key, or compares it, hears that there is not enough memory. */
+/** The length limit of a string that is compared or used as a table key. A longer one raises an out-of-memory error. */
 const KEY_MAX = 64 * 1024 * 1024;
 
 const guardTables = (): void => {
@@ -223,7 +228,7 @@ const guardTables = (): void => {
     setValue(L, table, key, value);
     if (table.strong.size <= size) return;
     table.arrayEnd = -1;
-    // The compiler names no thread.
+    // `L` is undefined when the Lua compiler is the caller.
     (L as LuaState | undefined)?.l_G.account?.take(L, ENTRY_SIZE);
   };
   ltable.luaH_setint = (table, key, value) => {
@@ -235,8 +240,8 @@ const guardTables = (): void => {
 };
 
 /**
- * The places 1, 2, 3, … first, then all else as it was inserted. Where the list ends is found when a traversal begins,
- * and holds until a key is added, which no traversal allows.
+ * Implements Lua's `next`: visits the indices 1, 2, 3, … first, then the other keys in insertion order. The array
+ * length is computed when a traversal begins and cached until a key is added, which Lua forbids during a traversal.
  */
 const nextInOrder = (
   L: LuaState,
@@ -273,16 +278,16 @@ const put = (L: LuaState, place: number, type: number, value: unknown): void => 
   slot.value = value;
 };
 
-/** Where a table keeps what it has under a name. */
+/** Returns the internal key under which a fengari table stores the field `name`. */
 export const keyOfName = (name: string): unknown =>
   (lstring.luaS_bless(null, toLua(name)) as { readonly hash: unknown }).hash;
 
-/** Nobody may change the table any more, in whatever way. */
+/** Makes a table read-only, so that scripts cannot modify it in any way. */
 export const makeReadOnly = (table: Table): void => {
   table.isReadOnly = true;
 };
 
-/** Changes a read-only table all the same. */
+/** Makes a read-only table writable while `change` runs. */
 export const withWriting = (table: Table, change: () => void): void => {
   table.isReadOnly = false;
   change();

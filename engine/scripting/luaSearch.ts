@@ -9,10 +9,10 @@ import { fromLua } from './luaText.ts';
 const ESCAPE = 37;
 const ZERO = 48;
 const CARET = 94;
-/** A pattern without these is a plain text. */
+/** The special characters of Lua patterns. A pattern without any is searched for as plain text. */
 const SPECIAL = /[\^$*+?.([%-]/;
 
-/** Pushes a capture; the whole match where there is none and the first is asked for. */
+/** Pushes the capture at `index`. If the pattern has no captures, index 0 is the whole match. */
 const pushCapture = (L: LuaState, { captures, subject }: Matcher, index: number, from: number, end: number): void => {
   const capture = captures[index] ?? (index === 0 ? { from, length: end - from } : raise(L, 'invalid capture index'));
   if (capture.length === POSITION) lua.lua_pushnumber(L, capture.from + 1);
@@ -20,7 +20,7 @@ const pushCapture = (L: LuaState, { captures, subject }: Matcher, index: number,
   else pushBytes(L, subject.slice(capture.from, capture.from + capture.length));
 };
 
-/** How many values were pushed. `isWhole`: the match itself stands for captures where there are none. */
+/** Pushes all captures and returns their count. If there are none and `isWhole` is set, pushes the whole match. */
 const pushCaptures = (L: LuaState, matcher: Matcher, from: number, end: number, isWhole = true): number => {
   const count = matcher.captures.length === 0 && isWhole ? 1 : matcher.captures.length;
   lua.lua_checkstack(L, count);
@@ -28,7 +28,7 @@ const pushCaptures = (L: LuaState, matcher: Matcher, from: number, end: number, 
   return count;
 };
 
-/** -1: it is not there. */
+/** Returns the first index of `wanted` in `subject` at or after `from`, or -1 if it is not found. */
 const plainPlace = (L: LuaState, subject: LuaText, wanted: LuaText, from: number): number => {
   if (wanted.length === 0) return from;
   const steps = new Steps(L, 'search takes too long');
@@ -82,13 +82,13 @@ const search = (L: LuaState, isFind: boolean): number => {
   return 1;
 };
 
-/** Each match in turn; the iterator keeps where the next begins. */
+/** Implements `string.gmatch`: pushes an iterator that remembers where the next search starts. */
 const eachMatch: LuaFunction = (L) => {
   const subject = lauxlib.luaL_checklstring(L, 1);
   const pattern = lauxlib.luaL_checklstring(L, 2);
   let next = 0;
   lua.lua_settop(L, 2);
-  // It holds the texts, so that they are counted as what they are.
+  // The closure keeps both strings as upvalues, so that memory accounting includes them.
   lua.lua_pushcclosure(
     L,
     (state) => {
@@ -141,7 +141,7 @@ const replaceAll: LuaFunction = (L) => {
   return 2;
 };
 
-/** What the table or function has for a match; the match where that is nil or false. */
+/** Returns the replacement from the table or function passed to `gsub`. For nil or false, returns the match itself. */
 const replacement = (L: LuaState, matcher: Matcher, kind: number, from: number, end: number): LuaText => {
   if (kind === lua.LUA_TTABLE) {
     pushCapture(L, matcher, 0, from, end);
@@ -159,7 +159,10 @@ const replacement = (L: LuaState, matcher: Matcher, kind: number, from: number, 
   return text;
 };
 
-/** `%0` to `%9` are captures; any other character behind `%` is itself, and the end a null byte. */
+/**
+ * Expands a `gsub` replacement string into `out`. `%0` to `%9` are captures, any other character after `%` is literal,
+ * and a trailing `%` gives a null byte.
+ */
 const addTemplate = (
   L: LuaState,
   out: Pieces,
@@ -183,10 +186,10 @@ const addTemplate = (
   out.add(template.subarray(at));
 };
 
-/** So many are joined into one. */
+/** The number of buffered pieces at which `Pieces` joins them into a single piece. */
 const PIECES_MAX = 100_000;
 
-/** A text that is put together. */
+/** Builds a Lua string from pieces. */
 export class Pieces {
   private readonly L: LuaState;
   private pieces: LuaText[] = [];

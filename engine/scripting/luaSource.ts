@@ -1,22 +1,22 @@
 /**
- * Source text of Lua 5.1 in the words of Lua 5.3: operators and escapes that only 5.3 knows become what 5.1 made of
- * them, and lines stay where they are.
+ * Translates Lua 5.1 source for the Lua 5.3 lexer. Operators and escapes that exist only in 5.3 are rewritten to what
+ * they mean in 5.1. Line numbers are preserved.
  *
- * Always holds: strings, comments and long brackets keep their meaning; text that is wrong in 5.1 stays wrong.
+ * Invariant: strings, comments and long brackets keep their meaning. Source that is invalid in 5.1 stays invalid.
  * Source: the lexers of both versions (llex.c), for behaviour.
  */
 import type { Bytes } from '../core/bytes.ts';
 
-/** Operators of 5.3 that are two tokens, or none, in 5.1. */
+/** Two-character tokens of Lua 5.3 that Lua 5.1 reads as two separate characters. */
 const TWO_TOKENS: readonly string[] = ['//', '<<', '>>', '::'];
-/** Escapes that mean the same in both. */
+/** The escape characters that mean the same in Lua 5.1 and 5.3. */
 const ESCAPES = 'abfnrtv\\"\'\n\r';
 const LONG_OPEN = /\[(=*)\[/y;
-/** Long comments first, then strings, and what has two characters. */
+/** Matches the start of a comment, string or long bracket, or an operator that exists only in Lua 5.3. */
 const INTERESTING = /--|["']|\[=*\[|\/\/|<<|>>|::|[&|]|~(?!=)/;
 /**
- * Operators of 5.3 that are no tokens of 5.1 stand for the characters 1, 2 and 3, which are none in either;
- * `luaRules.ts` turns them back in the message.
+ * Operators of Lua 5.3 that are invalid in 5.1. They are replaced by the character codes 1, 2 and 3, which are invalid
+ * in both. `luaRules.ts` restores them in the error message.
  */
 export const FOREIGN_OPERATORS = '&|~';
 
@@ -46,7 +46,7 @@ export const sourceOf51 = (source: Bytes): Bytes => {
   return (out + source.slice(at)) as Bytes;
 };
 
-/** Where the comment, string or long bracket ends that begins at `index`; the text's end where it is never closed. */
+/** Returns the end of the comment, string or long bracket at `index`, or the end of the source if it is unclosed. */
 const endOf = (source: Bytes, index: number, token: string): number => {
   if (token === '--') return endOfComment(source, index + token.length);
   if (token.startsWith('[')) return endOfLong(source, index + token.length, token.length - 2);
@@ -73,6 +73,6 @@ const endOfLong = (source: Bytes, from: number, level: number): number => {
   return end < 0 ? source.length : end + close.length;
 };
 
-/** `\x41`, `\z` and `\u{…}` are plain letters in 5.1, as is every other character behind a backslash. */
+/** Removes the backslash from escapes that Lua 5.1 reads as plain characters, such as `\x41`, `\z` and `\u{…}`. */
 const stringOf51 = (text: string): string =>
   text.replace(/\\([^0-9])/gs, (escape, character: string) => (ESCAPES.includes(character) ? escape : character));

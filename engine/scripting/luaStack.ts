@@ -1,4 +1,4 @@
-/** Short words for what functions written for Lua do all the time: take arguments, give results, fail. */
+/** Lua stack helpers for native functions: reading arguments, pushing results and raising errors. */
 import type { Table } from 'fengari/src/ltable.js';
 import type { LuaFunction, LuaState, LuaText } from 'fengari/src/luaTypes.js';
 import type { Bytes } from '../core/bytes.ts';
@@ -8,7 +8,7 @@ import { fromLua, toLua } from './luaText.ts';
 /** Slots that a C function has on the stack of Lua 5.1 (LUAI_MAXCSTACK). */
 export const C_SLOTS_MAX = 8000;
 const LONG_LIMIT = 9223372036854775808;
-/** A string's own size beside its text. */
+/** The memory overhead of a Lua string in bytes, excluding its contents. */
 const STRING_SIZE = 80;
 
 export const pushText = (L: LuaState, text: string): void => {
@@ -16,13 +16,16 @@ export const pushText = (L: LuaState, text: string): void => {
   pushOwn(L, toLua(text));
 };
 
-/** Nobody else may change these bytes. */
+/** Pushes bytes as a Lua string without copying them. The caller must not modify them afterwards. */
 export const pushBytes = (L: LuaState, text: LuaText): void => {
   L.l_G.account?.take(L, text.length + STRING_SIZE);
   pushOwn(L, text);
 };
 
-/** Without the copy that Lua would make, in functions written in Lua too, and not counted. */
+/**
+ * Pushes bytes as a Lua string without copying them or accounting for their memory. Also works in the stack frame of a
+ * function written in Lua.
+ */
 export const pushOwn = (L: LuaState, text: LuaText): void => {
   const value = new lobject.TValue(0, null);
   value.setsvalue(lstring.luaS_bless(L, text));
@@ -30,7 +33,7 @@ export const pushOwn = (L: LuaState, text: LuaText): void => {
   slots.stack[slots.top++] = value;
 };
 
-/** A string or number at `index`; null for anything else. A number in a table or upvalue stays one. */
+/** Returns the string or number at `index` as text, or null for other types. A number is not converted in place. */
 export const textAt = (L: LuaState, index: number): Bytes | null => {
   const type = lua.lua_type(L, index);
   if (type !== lua.LUA_TSTRING && type !== lua.LUA_TNUMBER) return null;
@@ -41,30 +44,30 @@ export const textAt = (L: LuaState, index: number): Bytes | null => {
   return text;
 };
 
-/** A parameter that must be a string, or a number, which reads as one. */
+/** Returns a string or number argument as text. Raises an error for other types. */
 export const checkText = (L: LuaState, argument: number): Bytes => fromLua(lauxlib.luaL_checklstring(L, argument));
 
 export const checkNumber = (L: LuaState, argument: number): number => lauxlib.luaL_checknumber(L, argument);
 
 export const isMissing = (L: LuaState, argument: number): boolean => lua.lua_type(L, argument) <= lua.LUA_TNIL;
 
-/** As x86 casts a double to a 64-bit integer: what does not fit is the smallest. */
+/** Returns an argument truncated like a cast to int64 on x86, where a value out of range becomes the minimum. */
 export const checkLong = (L: LuaState, argument: number): number => {
   const whole = Math.trunc(checkNumber(L, argument));
   return Math.abs(whole) < LONG_LIMIT ? whole : -LONG_LIMIT;
 };
 
-/** The low 32 bits of that. */
+/** Returns the low 32 bits of an integer argument, as a signed value. */
 export const checkInteger = (L: LuaState, argument: number): number => {
   const whole = checkLong(L, argument);
   return (whole | 0) === whole ? whole : Number(BigInt.asIntN(32, BigInt(whole)));
 };
 
-/** Whether a function may push so many more values: the stack of Lua 5.1 ends there. */
+/** Returns whether a function can push `count` more values within Lua 5.1's stack limit. */
 export const hasSlots = (L: LuaState, count: number): boolean =>
   lua.lua_gettop(L) + count <= C_SLOTS_MAX && lua.lua_checkstack(L, count);
 
-/** The same, or the error. */
+/** Raises a stack overflow error unless `count` more values fit on the Lua stack. */
 export const checkSlots = (L: LuaState, count: number, message: string): void => {
   if (!hasSlots(L, count)) raise(L, `stack overflow (${message})`);
 };
@@ -72,7 +75,7 @@ export const checkSlots = (L: LuaState, count: number, message: string): void =>
 export const argumentError = (L: LuaState, argument: number, message: string): never =>
   lauxlib.luaL_argerror(L, argument, toLua(message));
 
-/** An error with the place of the caller in front. */
+/** Raises a Lua error, prefixed with the caller's source location. */
 export const raise = (L: LuaState, message: string): never => {
   lauxlib.luaL_where(L, 1);
   const where = fromLua(lua.lua_tolstring(L, -1) as Uint8Array);
@@ -80,7 +83,7 @@ export const raise = (L: LuaState, message: string): never => {
   return lua.lua_error(L);
 };
 
-/** The same without a place. */
+/** Raises a Lua error without a source location. */
 export const raisePlain = (L: LuaState, message: string): never => {
   pushText(L, message);
   return lua.lua_error(L);
@@ -88,7 +91,7 @@ export const raisePlain = (L: LuaState, message: string): never => {
 
 export const tableAt = (L: LuaState, index: number): Table => lua.lua_topointer(L, index) as unknown as Table;
 
-/** Sets fields of the table on top. */
+/** Adds functions to the table on top of the stack. */
 export const setFunctions = (L: LuaState, functions: Readonly<Record<string, LuaFunction>>): void => {
   for (const [name, called] of Object.entries(functions)) {
     lua.lua_pushcfunction(L, called);
@@ -108,7 +111,7 @@ export const setText = (L: LuaState, name: string, text: string): void => {
   lua.lua_setfield(L, -2, toLua(name));
 };
 
-/** Takes a field away from the table on top. */
+/** Removes fields from the table on top of the stack. */
 export const dropFields = (L: LuaState, names: readonly string[]): void => {
   for (const name of names) {
     lua.lua_pushnil(L);

@@ -1,10 +1,8 @@
-/**
- * Byte strings as Lua's strings and back. A Lua string is never changed once it is made, so names are converted once.
- */
+/** Converts byte strings to Lua strings and back. Lua strings are immutable, so names need converting only once. */
 import type { LuaText } from 'fengari/src/luaTypes.js';
 import { type Bytes, EMPTY, join } from '../core/bytes.ts';
 
-/** As many arguments as every engine takes in one call. */
+/** The number of bytes converted per call, which is within the argument limit of every JavaScript engine. */
 const CHUNK = 4096;
 
 export const toLua = (text: string): LuaText => {
@@ -13,7 +11,7 @@ export const toLua = (text: string): LuaText => {
   return out;
 };
 
-/** Some thirty times as fast as with the values spread out one by one. */
+/** Converts a chunk of bytes to a string. `apply` is about thirty times as fast as spread syntax. */
 const charactersOf = (text: LuaText): Bytes => String.fromCharCode.apply(null, text as unknown as number[]) as Bytes;
 
 export const fromLua = (text: LuaText): Bytes => {

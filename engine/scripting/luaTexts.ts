@@ -1,6 +1,6 @@
 /**
- * What makes texts of texts: `string.sub` and its like, and `table.concat`. They work on the bytes themselves, so that
- * long texts take little time. Source: lstrlib.c and ltablib.c of Lua 5.1, for behaviour and messages.
+ * Lua's basic string functions, such as `string.sub` and `table.concat`. They work directly on bytes, so that they are
+ * fast on long strings. Source: lstrlib.c and ltablib.c of Lua 5.1, for behaviour and messages.
  */
 import type { LuaFunction, LuaState, LuaText } from 'fengari/src/luaTypes.js';
 import { lauxlib, lua } from './luaModules.ts';
@@ -13,7 +13,7 @@ const LETTERS = 26;
 
 const textArgument = (L: LuaState, argument: number): LuaText => lauxlib.luaL_checklstring(L, argument);
 
-/** From the end where it is negative. */
+/** Resolves a 1-based string position. A negative position counts from the end. */
 const placeIn = (place: number, length: number): number => (place >= 0 ? place : Math.max(0, place + length + 1));
 
 const part: LuaFunction = (L) => {
@@ -52,14 +52,14 @@ const repeat: LuaFunction = (L) => {
   L.l_G.account?.take(L, length);
   const out = new Uint8Array(length);
   out.set(text.subarray(0, length));
-  // What is there already is copied behind itself.
+  // Fill the output by repeatedly doubling the part already written.
   for (let done = text.length; done > 0 && done < length; done *= 2)
     out.copyWithin(done, 0, Math.min(done, length - done));
   pushBytes(L, out);
   return 1;
 };
 
-/** Letters from `first` on, 26 of them, get the other case. */
+/** Pushes the string argument after swapping the case of the 26 letters that start at character code `first`. */
 const withLetters = (L: LuaState, first: number): number => {
   const text = textArgument(L, 1).slice();
   for (let at = 0; at < text.length; at++) {
@@ -87,7 +87,7 @@ export const TEXT_FUNCTIONS: Readonly<Record<string, LuaFunction>> = {
   },
 };
 
-/** `table.concat`. */
+/** Implements Lua's `table.concat`. */
 export const joinList: LuaFunction = (L) => {
   const separator = isMissing(L, 2) ? toLua('') : textArgument(L, 2);
   lauxlib.luaL_checktype(L, 1, lua.LUA_TTABLE);

@@ -1,5 +1,5 @@
 /**
- * The library `cmsgpack`: values in MessagePack.
+ * The Lua library `cmsgpack`, which encodes and decodes MessagePack.
  * Source: the MessagePack specification; lua_cmsgpack.c of Redis 7.0 for the functions, limits and messages.
  */
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
@@ -20,13 +20,13 @@ import {
   textAt,
 } from './luaStack.ts';
 
-/** A table nested deeper is packed as nil. */
+/** The maximum nesting depth. A table nested deeper is packed as nil. */
 const NESTING_MAX = 16;
 const RESULTS_MAX = 2147483647;
 const SLOTS = 4;
-/** What packing a value takes, in steps of a search. */
+/** The cost of packing one value, measured in pattern-matching steps. */
 const VALUE_STEPS = 20;
-/** So many lengths fit so many bytes. */
+/** The number of distinct values of a length field, by its size in bytes. */
 const LENGTHS = { 1: 0x100, 2: 0x10000, 4: 0x100000000 } as const;
 /** 2 to the 63rd. */
 const INTEGER_LIMIT = 9223372036854775808;
@@ -38,7 +38,7 @@ const big = (value: number | bigint, size: number): string => {
   return out;
 };
 
-/** The type byte of the least form that holds so many, and the length. */
+/** Encodes the type byte and length of a value, in the shortest MessagePack format that can hold `length`. */
 const head = (
   length: number,
   fixed: { readonly type: number; readonly max: number },
@@ -91,7 +91,7 @@ const packedInteger = (value: bigint): string => {
         : `\xd3${big(value, 8)}`;
 };
 
-/** The value on top, which is taken from the stack. */
+/** Pops the top value of the Lua stack and returns its MessagePack encoding. */
 const takePacked = (L: LuaState, level: number, steps: Steps): string => {
   lua.lua_checkstack(L, SLOTS);
   steps.add(VALUE_STEPS);
@@ -138,7 +138,7 @@ const packedTable = (L: LuaState, level: number, steps: Steps): string => {
   return out;
 };
 
-/** A list has the places 1 to its length and nothing else. */
+/** Counts the entries of the table on top of the stack. The table is a list if its keys are exactly 1 to `count`. */
 const measure = (L: LuaState): { readonly count: number; readonly isList: boolean } => {
   let count = 0;
   let greatest = 0;
@@ -168,7 +168,7 @@ const pack: LuaFunction = (L) => {
   return 1;
 };
 
-/** Reads packed values and pushes them. */
+/** Decodes MessagePack values and pushes them onto the Lua stack. */
 class Unpacker {
   at: number;
   private readonly L: LuaState;
@@ -294,7 +294,7 @@ class Unpacker {
   }
 }
 
-/** Pushes up to `limit` values from `offset`; how many, and where the next begins. */
+/** Decodes and pushes up to `limit` values from `offset`. Returns their count and the next offset (-1 at the end). */
 const unpackFrom = (L: LuaState, limit: number, offset: number): { readonly count: number; readonly next: number } => {
   const data = checkText(L, 1);
   if (offset < 0 || limit < 0)

@@ -1,19 +1,20 @@
 /**
- * Numbers as C's printf writes them (`%g`, `%e`, `%f`), and texts as strtod reads them: what Lua 5.1 shows of a number
- * and takes for one.
- * Source: the C standard (fprintf, strtod), with glibc's choices where it leaves some.
+ * Formats numbers like C's printf (`%g`, `%e`, `%f`) and parses them like strtod, as Lua 5.1 does.
+ * Source: the C standard (fprintf, strtod), and glibc for implementation-defined behaviour.
  */
 const TIE_DIGITS = 100;
 const GENERAL_DIGITS = 14;
 const EXPONENT_DIGITS_MIN = 2;
 
-/** `tostring` of Lua 5.1: `%.14g`. The sign of a NaN is not known; x86 shows the one that 0/0 gives. */
+/**
+ * Formats a number like Lua 5.1's `tostring` (`%.14g`). The sign of a NaN is unknown, so that of 0/0 on x86 is used.
+ */
 export const luaNumberText = (value: number): string =>
   Number.isInteger(value) && Math.abs(value) < 1e14 && !Object.is(value, -0)
     ? String(value)
     : generalText(value, GENERAL_DIGITS);
 
-/** `%.<precision>g`; `keepsZeros` is the flag `#`. */
+/** Formats a number like printf's `%.<precision>g`. `keepsZeros` is the `#` flag. */
 export const generalText = (value: number, precision: number, keepsZeros = false): string => {
   if (!Number.isFinite(value)) return specialText(value);
   const digits = Math.max(1, precision);
@@ -28,7 +29,7 @@ export const generalText = (value: number, precision: number, keepsZeros = false
   return keepsZeros ? fixed : trimmed(fixed);
 };
 
-/** `%.<precision>e`. */
+/** Formats a number like printf's `%.<precision>e`. */
 export const exponentText = (value: number, precision: number): string => {
   if (!Number.isFinite(value)) return specialText(value);
   const places = Math.min(precision, TIE_DIGITS);
@@ -38,7 +39,7 @@ export const exponentText = (value: number, precision: number): string => {
   return `${signOf(value)}${rounded.slice(0, mark)}${zeros(precision - places)}e${rounded.charAt(mark + 1)}${exponent}`;
 };
 
-/** `%.<precision>f`. */
+/** Formats a number like printf's `%.<precision>f`. */
 export const fixedText = (value: number, precision: number): string => {
   if (!Number.isFinite(value)) return specialText(value);
   if (Math.abs(value) >= 1e21) {
@@ -49,8 +50,8 @@ export const fixedText = (value: number, precision: number): string => {
 };
 
 /**
- * Where the exact value lies in the middle between two texts, C takes the even one and JavaScript the greater one.
- * `exact` has more places than any such value needs. A minus at the front of -0 is lost in both.
+ * Corrects `rounded` for exact ties, which C rounds to even and JavaScript rounds up. `exact` has more decimal places
+ * than any tie needs. Both strings lack the sign of -0.
  */
 const evenTie = (exact: string, rounded: string, places: number): string => {
   const point = exact.indexOf('.');
@@ -62,7 +63,7 @@ const evenTie = (exact: string, rounded: string, places: number): string => {
   return isEven && /^50*$/.test(tail) ? kept + exact.slice(end) : rounded;
 };
 
-/** What JavaScript leaves out: it prints -0 as 0. */
+/** Returns the minus sign of -0, which JavaScript omits when printing, or '' for any other value. */
 const signOf = (value: number): string => (Object.is(value, -0) ? '-' : '');
 
 const specialText = (value: number): string => (Number.isNaN(value) ? '-nan' : value > 0 ? 'inf' : '-inf');
@@ -76,7 +77,7 @@ const HEXADECIMAL = /^([+-]?)0[xX]([0-9a-fA-F]*)(?:\.([0-9a-fA-F]*))?(?:[pP]([+-
 const SPECIAL = /^([+-]?)(?:(inf|infinity)|nan)$/i;
 const SPACE = /^[ \t\n\v\f\r]+|[ \t\n\v\f\r]+$/g;
 
-/** What strtod makes of the whole text, with space around it; null when it is no number. */
+/** Parses the whole text like strtod, ignoring surrounding whitespace. Returns null if it is not a number. */
 export const readNumber = (text: string): number | null => {
   const word = text.replace(SPACE, '');
   if (DECIMAL.test(word)) return Number(word);

@@ -1,6 +1,7 @@
 /**
- * The generator behind `math.random` in scripts: the linear congruence of 48 bits of drand48. It begins where POSIX
- * begins it, goes on from script to script, and is the same for each server until a script seeds it.
+ * The generator behind `math.random` in scripts: the 48-bit linear congruential generator of drand48. It starts in
+ * POSIX's initial state, keeps its state between scripts, and gives the same sequence on every server until a script
+ * seeds it.
  * Source: rand.c of Redis 7.0 (redisLrand48, redisSrand48), POSIX lrand48.
  */
 const MULTIPLIER = 0x5deece66dn;
@@ -16,7 +17,7 @@ export class Random48 {
     this.state = (BigInt.asUintN(32, BigInt(Number.isFinite(value) ? Math.trunc(value) : 0)) << 16n) | SEED_LOW;
   }
 
-  /** 0 to below 1. */
+  /** Returns the next random number in [0, 1). */
   fraction(): number {
     this.state = (this.state * MULTIPLIER + INCREMENT) & MASK;
     return (Number(this.state >> 17n) % FRACTION_MAX) / FRACTION_MAX;

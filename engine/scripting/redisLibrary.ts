@@ -1,5 +1,5 @@
 /**
- * The table `redis`: what scripts and functions may ask of the server.
+ * The Lua table `redis`: the server API for scripts and functions.
  * Source: luaRegisterRedisAPI and the functions it names in script_lua.c of Redis 7.0, for behaviour and messages.
  */
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
@@ -23,19 +23,19 @@ import {
 
 const LEVELS: readonly ScriptLogLevel[] = ['debug', 'verbose', 'notice', 'warning'];
 
-/** What the script that runs has set by `redis.setresp`. */
+/** The RESP version that the running script has selected with `redis.setresp`. */
 export interface ScriptSession {
   protocol: 2 | 3;
 }
 
-/** Raises a table with the field `err`, as all failures of this library do. */
+/** Raises a Lua table with an `err` field, which is the form of all errors of the `redis` library. */
 export const raiseError = (L: LuaState, message: string): never => {
   lua.lua_newtable(L);
   setText(L, 'err', `ERR ${message}`);
   return lua.lua_error(L);
 };
 
-/** Pushes the table; functions find a little less in it than scripts. */
+/** Pushes the `redis` table. Redis Functions get it without the members in `SCRIPTS_ONLY`. */
 export const pushRedisLibrary = (
   L: LuaState,
   services: ScriptServices,
@@ -65,7 +65,7 @@ export const pushRedisLibrary = (
   if (!isForFunctions) setFunctions(L, SCRIPTS_ONLY);
 };
 
-/** What is older than functions, or belongs to the debugger, which there is not. */
+/** Members of `redis` that only EVAL scripts have: a legacy call, and stubs for the unimplemented Lua debugger. */
 const SCRIPTS_ONLY: Readonly<Record<string, LuaFunction>> = {
   replicate_commands: (L) => {
     lua.lua_pushboolean(L, true);
@@ -78,7 +78,7 @@ const SCRIPTS_ONLY: Readonly<Record<string, LuaFunction>> = {
   debug: () => 0,
 };
 
-/** The server's version, into the table on top. */
+/** Adds the server's version constants to the table on top of the stack. */
 export const pushVersion = (L: LuaState, { product, number, compatible }: ScriptedVersion): void => {
   setNumbers(L, { REDIS_VERSION_NUM: packed(compatible) });
   setText(L, 'REDIS_VERSION', compatible);
@@ -88,10 +88,10 @@ export const pushVersion = (L: LuaState, { product, number, compatible }: Script
   setText(L, 'SERVER_NAME', product);
 };
 
-/** A byte for each part of the number. */
+/** Packs a dotted version into an integer, with one byte per component. */
 const packed = (number: string): number => number.split('.').reduce((all, part) => all * 256 + Number(part), 0);
 
-/** `log` and its levels, into the table on top: libraries have them while they are loaded. */
+/** Adds `log` and its levels to the table on top of the stack. Function libraries can use them during loading. */
 export const pushLogging = (L: LuaState, services: ScriptServices): void => {
   setNumbers(L, { LOG_DEBUG: 0, LOG_VERBOSE: 1, LOG_NOTICE: 2, LOG_WARNING: 3 });
   setFunctions(L, { log: (state) => logLine(state, services) });
@@ -112,7 +112,7 @@ const logLine = (L: LuaState, services: ScriptServices): number => {
   return 0;
 };
 
-/** The words of a command, or null where one is neither string nor number. */
+/** Returns the Lua arguments as a command's argv, or null if any is neither a string nor a number. */
 const commandWords = (L: LuaState): readonly Bytes[] | null => {
   const words: Bytes[] = [];
   const count = lua.lua_gettop(L);
@@ -162,7 +162,7 @@ const singleField = (L: LuaState, name: 'err' | 'ok'): number => {
   return 1;
 };
 
-/** An error begins with its code; text without one gets the general one. */
+/** Normalises the argument of `redis.error_reply`: strips a leading `-`, or adds `ERR` if it has no error code. */
 const errorText = (text: Bytes): string =>
   text.startsWith('-') ? text.slice(1) : text.includes(' ') ? text : `ERR ${text}`;
 
@@ -194,7 +194,7 @@ const checkPermission = (L: LuaState, services: ScriptServices): number => {
   return 1;
 };
 
-/** Sets the table on top as the global `redis`. */
+/** Pops the top value of the Lua stack and assigns it to the global `name`. */
 export const setGlobal = (L: LuaState, name: string): void => {
   lua.lua_pushglobaltable(L);
   lua.lua_insert(L, -2);

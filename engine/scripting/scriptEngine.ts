@@ -1,14 +1,14 @@
 /**
- * What the server and a script engine know of each other. The server has commands, caches and the clock; the engine
- * runs Lua and turns values into replies. An engine is handed to the server when it starts, so that a build without
- * scripts carries no Lua.
+ * The interface between the server and a script engine. The server owns the commands, caches and clock. The engine runs
+ * Lua and converts values to replies. It is passed to the server at start-up, so that a build without scripting
+ * contains no Lua.
  *
- * Always holds: at most one run is under way on an engine; a run does nothing between two calls of `step`.
+ * Invariant: an engine runs at most one script at a time, and the script advances only during calls of `step`.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { ErrorReply, type Reply } from '../protocol/reply.ts';
 
-/** `redis.set_repl`: where what a script writes goes. */
+/** Flags of `redis.set_repl`, which select whether a script's writes go to the AOF, the replicas or both. */
 export const REPLICATE_TO_FILE = 1;
 export const REPLICATE_TO_REPLICAS = 2;
 export const REPLICATE_TO_ALL: number = REPLICATE_TO_FILE | REPLICATE_TO_REPLICAS;
@@ -38,7 +38,7 @@ export interface ScriptServices {
   cost(instructions: number): void;
 }
 
-/** An error whose cause, a command inside the script, was counted as an error already. */
+/** An error reply that the error statistics already counted when a command inside the script failed. */
 export class CountedError extends ErrorReply {}
 
 export type RunStep = { readonly done: false } | { readonly done: true; readonly reply: Reply };

@@ -1,7 +1,6 @@
 /**
- * The library `struct`: values as C lays them out in memory.
- * Source: the documentation of Roberto Ierusalimschy's struct 0.2, as Redis 7.0 brings it, and that library's
- * behaviour.
+ * The Lua library `struct`, which packs and unpacks values in C's memory layout.
+ * Source: the documentation and behaviour of Roberto Ierusalimschy's struct 0.2, as bundled with Redis 7.0.
  */
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -24,7 +23,7 @@ const INT_MAX = 2147483647;
 const INTEGERS = 'bBhHlLTiI';
 const SIZES: Readonly<Record<string, number>> = { b: 1, B: 1, h: 2, H: 2, l: 8, L: 8, T: 8, f: 4, d: 8, x: 1 };
 
-/** Reads a format option by option; `>`, `<`, `!` and spaces change how the others are laid out. */
+/** Reads a `struct` format string one option at a time, tracking byte order (`>`, `<`) and alignment (`!`). */
 class Format {
   isBigEndian = false;
   option = '';
@@ -39,7 +38,7 @@ class Format {
     this.text = text;
   }
 
-  /** False at the end. */
+  /** Advances to the next option. Returns false at the end of the format string. */
   next(): boolean {
     if (this.at >= this.text.length) return false;
     this.option = this.text.charAt(this.at++);
@@ -47,14 +46,14 @@ class Format {
     return true;
   }
 
-  /** How many bytes come before an item at `length`. */
+  /** Returns the number of padding bytes that align the current item at offset `length`. */
   padding(length: number): number {
     const size = Math.min(this.size, this.alignment);
     if (size === 0 || this.option === 'c') return 0;
     return (size - (length & (size - 1))) & (size - 1);
   }
 
-  /** An option that is no item. */
+  /** Applies a format option that has no data: byte order, alignment or a space. */
   control(): void {
     switch (this.option) {
       case ' ':
@@ -98,7 +97,7 @@ class Format {
   }
 }
 
-/** As C casts: what is below zero by way of a signed integer. */
+/** Converts a number to uint64 like a C cast. A negative number is first cast to a signed integer. */
 const toUnsigned = (value: number): bigint => {
   if (!Number.isFinite(value)) return 1n << 63n;
   const whole = BigInt(Math.trunc(value));
@@ -125,7 +124,7 @@ const doubleBytes = (value: number, size: number, isBigEndian: boolean): string 
 
 const pack: LuaFunction = (L) => {
   const format = new Format(L, checkText(L, 1));
-  // Behind the last argument stands nil, and not nothing.
+  // Push nil after the last argument, so that a missing argument is reported as nil rather than as no value.
   lua.lua_pushnil(L);
   let out = '';
   let argument = 2;
@@ -208,7 +207,7 @@ const unpack: LuaFunction = (L) => {
   return lua.lua_gettop(L) - 2;
 };
 
-/** `c0`: the item before it is the length. */
+/** Pops the previously unpacked item, which the format option `c0` uses as its length. */
 const takeLength = (L: LuaState): number => {
   if (lua.lua_gettop(L) === 2 || lua.lua_type(L, -1) !== lua.LUA_TNUMBER) raise(L, "format 'c0' needs a previous size");
   const length = lua.lua_tonumber(L, -1);

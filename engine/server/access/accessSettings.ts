@@ -4,6 +4,6 @@ import type { Acl } from './acl.ts';
 
 export interface AccessSettings extends Settings {
   readonly acl: Acl;
-  /** There are `user` lines in the configuration, so a file of users is not allowed. */
+  /** Whether the configuration has `user` lines, which cannot be combined with `aclfile`. */
   readonly hasUserLines: boolean;
 }

@@ -1,9 +1,9 @@
 /**
- * Access control: the users of a process, and the rights of clients.
+ * Access control: the ACL users of a process, and the permissions of clients.
  *
- * Always holds: there is a user `default`, and every connection has its rights until it authenticates. It is the same
- * object all the time, because clients refer to it. A client without a user (our primary, a file that is being loaded)
- * may do everything.
+ * Invariant: the `default` user exists, and every connection has its permissions until it authenticates. It is always
+ * the same object, because clients refer to it. A client without a user (the primary link, or a file being loaded) may
+ * do everything.
  * Source: acl.c of Redis 7.0 (ACLInit, ACLSetUser, ACLLoadFromFile, ACLAuthenticateUser, ACLCheckAllPerm), for
  * behaviour.
  */
@@ -36,7 +36,7 @@ export class Acl {
   private readonly facts: readonly string[];
   private known: CommandUniverse | null = null;
   private users: Map<Bytes, User> = new Map();
-  /** Created only if a user has restricted permissions. */
+  /** Returns the commands known to the ACL system. Built lazily, because only restricted users need them. */
   private readonly universe = (): CommandUniverse => (this.known ??= new CommandUniverse(this.facts));
 
   /** `facts` describes the commands for which permissions can be granted. */
@@ -198,7 +198,7 @@ const asked = (command: Command, argv: readonly Bytes[]): AskedCommand => ({
   keys: () => keysAndFlags(command, argv),
 });
 
-/** Joins words in parentheses to one rule. If a parenthesis is not closed, returns its word. */
+/** Joins the arguments of each parenthesised selector into one rule, or returns the start of an unclosed selector. */
 export const joinSelectors = (rules: readonly Bytes[]): readonly Bytes[] | { readonly unclosed: Bytes } => {
   const joined: Bytes[] = [];
   let open: Bytes[] | null = null;
@@ -220,7 +220,7 @@ export const listensToForbidden = ({ subscriptions }: Client, patterns: readonly
   ([...subscriptions.channel, ...subscriptions.shard].some((channel) => !isChannelAllowed(patterns, channel, false)) ||
     [...subscriptions.pattern].some((pattern) => !isChannelAllowed(patterns, pattern, true)));
 
-/** The channel patterns that a user still has after a change of its rules; null: none was removed. */
+/** Returns the channel patterns that a user keeps after its rules change, or null if it lost none. */
 export const channelsLeft = (before: User, after: User): readonly Bytes[] | null => {
   if (after.selectors.some(({ allChannels }) => allChannels)) return null;
   const left = after.selectors.flatMap(({ channels }) => channels);
@@ -231,8 +231,7 @@ export const channelsLeft = (before: User, after: User): readonly Bytes[] | null
 };
 
 /**
- * Creates the user of a `user` line in a configuration file. `words` begin with the name. Returns a text if it is
- * invalid.
+ * Creates a user from a configuration file's `user` line, or returns an error message. `words` starts with the name.
  */
 export const userOfLine = (acl: Acl, words: readonly Bytes[]): User | string => {
   const [name = bytes(''), ...rules] = words;

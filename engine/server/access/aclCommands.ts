@@ -1,5 +1,5 @@
 /**
- * ACL and its subcommands. Connections that lose the rights they depend on are closed.
+ * The ACL command and its subcommands. Connections that lose the permissions they depend on are closed.
  * Source: acl.c of Redis 7.0 (aclCommand, ACLKillPubsubClientsIfNeeded, ACLFreeUserAndKillClients), for behaviour.
  */
 import { type Host, HostFileError } from '../../host.ts';
@@ -23,7 +23,7 @@ export interface AclParts {
   readonly host: Host;
   readonly config: AccessSettings;
   readonly state: ProcessState;
-  /** All commands under their present names. A function, because the table changes. */
+  /** Returns all commands by their current names. This is a function because the command table can change. */
   commands(): ReadonlyMap<string, Command>;
   drop(client: Client, reason: string): void;
 }
@@ -45,11 +45,11 @@ const BAD_BITS = error(
   'ERR ACL GENPASS argument must be the number of bits for the output password, a positive number up to 4096',
 );
 
-/** `word`: the subcommand as the client wrote it. */
+/** Returns the arity error for an ACL subcommand. `word` is the subcommand as the client spelled it. */
 const wrongNumber = (word: Bytes | undefined): Reply =>
   error(`ERR unknown subcommand or wrong number of arguments for '${word ?? EMPTY}'. Try ACL HELP.`);
 
-/** Disconnects a client that has lost its rights; if it is the calling client, only after the answer. */
+/** Disconnects a client that has lost its permissions. The calling client receives its reply first. */
 const end = ({ drop }: AclParts, client: Client, asker: Client, reason: string): void => {
   if (client === asker) client.closing = true;
   else drop(client, reason);

@@ -2,7 +2,7 @@
  * Describes a set of allowed commands as rules: the categories that fit best, then single commands for the differences.
  * As in Redis 7.0 the original rules are not kept, so LIST, GETUSER and configuration files show this description.
  *
- * Always holds: applying the rules in their order gives the same set again. Source: acl.c of Redis 7.0
+ * Invariant: applying the rules in their order gives the same set again. Source: acl.c of Redis 7.0
  * (ACLDescribeSelectorCommandRules), for behaviour. Redis lists single commands in the order of a hash table, we sort
  * them by name.
  */
@@ -12,7 +12,7 @@ import { type AclCommand, CATEGORIES, type CommandUniverse } from './aclUniverse
 export interface AllowedCommands {
   /** For each command: 1 if it is allowed. */
   readonly allowed: Uint8Array;
-  /** The rules begin with all commands. */
+  /** Whether the rules start from `+@all` rather than `-@all`. */
   readonly future: boolean;
   readonly firstArguments: ReadonlyMap<number, readonly Bytes[]>;
 }
@@ -22,9 +22,9 @@ export const describeCommands = (
   { allowed, future, firstArguments }: AllowedCommands,
 ): string => {
   const rules = [future ? '+@all' : '-@all'];
-  /** The set that the rules so far describe. */
+  /** The commands allowed by the rules generated so far. */
   const given = new Uint8Array(allowed.length).fill(future ? 1 : 0);
-  /** What remains to be described: the wanted set, with the commands of described categories inverted. */
+  /** The commands still to describe: a copy of `allowed` in which each category is masked once it has a rule. */
   const left = allowed.slice();
   const wanted = future ? 0 : 1;
   const unsaid = new Set(CATEGORIES);
@@ -49,8 +49,8 @@ export const describeCommands = (
 };
 
 /**
- * The category with the fewest wrong commands, then with the most right ones. More than half of its commands must be
- * right.
+ * Returns the category with the fewest commands that differ from `wanted`, then with the most that match it. Returns
+ * null if no category has a majority that matches.
  */
 const bestCategory = (
   universe: CommandUniverse,
