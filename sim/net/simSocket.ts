@@ -5,14 +5,15 @@
  *        |                         +---(FIN read, RST, gave up)--> closed       onClose was called; a peer that waits for it gets a FIN
  *        +--(refused, timeout, cancel)--> closed                               `opened` got the error
  *
- * As Linux has it, a connection that is lost (RST, gave up) still hands out what had arrived before, and takes nothing
- * that arrives later. Whoever writes to it instead of reading hears of the loss at once, and the rest is never read.
+ * As on Linux, a lost connection (RST or timeout) still delivers the data that arrived earlier, and accepts no more. If
+ * the program writes instead of reading, it learns of the loss immediately and the unread data is discarded.
  *
- * One that a child of the owner holds as well is *left* by `close`: it goes on for the peer, and is closed when the
- * child ends.
+ * If a child process also holds the socket, `close` only detaches the program. The peer sees the connection close when
+ * the child exits.
  *
- * What always holds: callbacks happen only in a turn of the owner, data before the close that followed it, and nothing
- * after `closed`. What arrives while the owner is busy, paused or not reading waits here, within the receive buffer.
+ * Invariant: callbacks run only in a turn of the owner, data is delivered before the close that follows it, and no
+ * callback runs after `closed`. Data that arrives while the owner is busy, paused or not reading waits in the receive
+ * buffer.
  */
 import { type Bytes, EMPTY, join } from '../../engine/core/bytes.ts';
 import { type CauseId, MICROS_PER_MS, type Micros, type Ms, NO_CAUSE, micros } from '../../engine/core/units.ts';
@@ -111,7 +112,7 @@ export class SimSocket implements Connection, Work {
     return this.state === OPEN && this.handlers !== null;
   }
 
-  // Called by the program.
+  // The following methods are called by the program.
 
   write(chunk: Bytes): boolean {
     const out = this.out;
@@ -137,7 +138,7 @@ export class SimSocket implements Connection, Work {
     const isAbrupt = this.receivedBytes > 0;
     this.retire();
     if (this.out === null) return;
-    // A kernel that discards unread input tells the peer by a RST.
+    // Closing with unread input sends a RST, as a real kernel does.
     if (isAbrupt) this.error = 'reset';
     else this.out.close();
     this.owner.touch(this);
@@ -177,7 +178,7 @@ export class SimSocket implements Connection, Work {
     this.wake();
   }
 
-  // Called by the network.
+  // The following methods are called by the network.
 
   /** Called on the connecting side when the handshake completes. */
   established(keepAliveMicros: number): void {
@@ -221,7 +222,7 @@ export class SimSocket implements Connection, Work {
   fail(error: NetError): void {
     this.out?.kill();
     if (this.state === CLOSED || this.error !== null) return;
-    // The handshake was never completed, so no program knows of it.
+    // The handshake never completed, so there is no program to notify.
     if (this.listener !== null) return this.retire();
     this.error = error;
     this.probes?.stop();
@@ -282,7 +283,7 @@ export class SimSocket implements Connection, Work {
     }
     if (this.state === OPEN && this.isReading && this.receivedBytes > 0) {
       handlers.onData(this.take());
-      // What this turn answers is still read there, so the FIN behind the data is for the next one.
+      // A half-closed peer still reads this turn's reply, so handle its FIN in the next turn.
       if (this.in?.sender.isShut === true || this.owner.defersClose) return this.wake();
     }
     if (this.state === CLOSED) return;

@@ -12,7 +12,7 @@ import type { AppReport, LedgerReport } from '../report.ts';
 
 const SUGGESTED_MAX = 3;
 
-/** `services`: one for each application, in their order. */
+/** Builds the reports of custom workloads and applications. `services` has one entry per application, in order. */
 export const appReports = (
   ended: Ended,
   state: FinalState,

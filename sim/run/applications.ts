@@ -20,7 +20,7 @@ import type { RunOptions } from './run.ts';
 import type { World } from './world.ts';
 import { synchronousHost, withSynchronousMethods } from '../client/synchronous.ts';
 
-/** In microseconds. The real connection of an outside client has its own latency already. */
+/** The link latency of outside clients, in microseconds. It is tiny because their real connections add latency. */
 const OUTSIDE_LATENCY = new QuantileTable([2, 2, 2]);
 
 type Options = Pick<RunOptions, 'workloads' | 'tapes' | 'onAppLine'>;
@@ -28,11 +28,11 @@ type Options = Pick<RunOptions, 'workloads' | 'tapes' | 'onAppLine'>;
 export class Applications {
   /** Keys of custom workloads. */
   readonly ownKeys: Map<Bytes, OwnKey> = new Map();
-  /** What custom workloads report of themselves. */
+  /** The functions that produce the custom workloads' report sections. */
   readonly told: (() => AppReport)[] = [];
   /** The clients outside the simulation. Only an interactive run has any. */
   readonly outside: OutsideClient[] = [];
-  /** From when their commands were no longer tracked, to save memory; null if all were. */
+  /** When tracking of outside clients' commands stopped to save memory, or null if it never stopped. */
   untrackedFromMs: number | null = null;
   private readonly world: World;
   private readonly options: Options;
@@ -44,7 +44,7 @@ export class Applications {
   });
   private clientSecrets: ClientSecrets | null = null;
 
-  /** Adds their processes to the world, which must have its servers and observers. */
+  /** Adds the clients' processes to the world, whose servers and observers must already exist. */
   constructor(world: World, options: Options) {
     this.world = world;
     this.options = options;
@@ -54,27 +54,29 @@ export class Applications {
     for (const [place, spec] of outside.entries()) this.addOutside(new OutsideClient(spec, place));
   }
 
-  /** The applications, and those outside clients that have used Redis, or that a fault may have kept from it. */
+  /**
+   * The applications, plus the outside clients that sent a command or that a fault may have prevented from doing so.
+   */
   get apps(): readonly AppRun[] {
     return this.runs.filter(
       (run) => !run.isOutside || run.hasAsked || (run.hasConnected && this.world.plan.length > 0),
     );
   }
 
-  /** Made only for runs with the user's code. */
+  /** The secrets that clients use. Created lazily, because only runs with user code need them. */
   get secrets(): ClientSecrets {
     this.clientSecrets ??= new ClientSecrets(this.world.scenario);
     return this.clientSecrets;
   }
 
-  /** From now on, the ledger ignores the commands of outside clients, and nothing is recorded of them. */
+  /** Stops recording the commands of outside clients. The ledger ignores them from now on. */
   untrack(): void {
     this.untrackedFromMs ??= this.world.kernel.now / MICROS_PER_MS;
     for (const client of this.outside) client.forget();
     for (const run of this.runs) if (run.isOutside) run.untrack();
   }
 
-  /** Notices the servers that outside clients can no longer connect to. */
+  /** Records which servers the outside clients can no longer connect to. */
   sample(): void {
     const { world } = this;
     if (this.outside.length === 0 || world.kernel.now > world.scenario.durationMs * MICROS_PER_MS) return;

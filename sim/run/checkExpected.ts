@@ -1,6 +1,6 @@
 /**
- * Whether a scenario expects something of clients and processes that it has. A limit for somebody who does not exist
- * would always hold.
+ * Validates that a scenario's expectations name existing clients and processes. An expectation about an unknown name
+ * would always pass.
  */
 import { said } from '../../engine/core/said.ts';
 import { checkPattern } from '../fault/eventPatterns.ts';
@@ -10,7 +10,7 @@ import { unknownName } from '../text/nearest.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { allProcesses } from '../topology/proxies.ts';
 
-/** Throws `ScenarioError` with all that is wrong. */
+/** Throws a `ScenarioError` that lists every invalid expectation. */
 export const checkExpected = ({
   expects: { clients = {}, primary = [], follows = {}, logs = [], order = [] },
   workload,

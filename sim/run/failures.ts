@@ -1,6 +1,6 @@
 /**
- * What the failures of a report are about: a check, a figure out of its bounds, an entry of the plan, or a user's
- * property. Their codes tell it. Reports of version 1 have only English lines; for these the lines are parsed.
+ * Classifies a report's failures by subject: an invariant, a metric out of bounds, a plan step or a user's property.
+ * The message code identifies the subject. Version 1 reports have only English text, which is parsed instead.
  */
 import { RELEASED_FIGURES } from '../text/releasedWords.ts';
 import { FIGURES, type FigureName } from '../outcome/figures.ts';
@@ -12,18 +12,16 @@ import { findingsIn, partOf, plainFinding } from '../verify/evidence/findings.ts
 import type { RunReport } from '../report.ts';
 
 export interface Failure {
-  /** The line in the report. */
+  /** The failure's text, as it appears in the report. */
   readonly text: string;
   readonly kind: 'check' | 'figure' | 'entry' | 'property' | 'other';
-  /**
-   * The name of the check, the figure in words, the kind of entry, or the property's message; otherwise the whole text.
-   */
+  /** The invariant's name, the metric's label, the plan step's kind or the property's message; else the whole text. */
   readonly about: string;
-  /** Only for figures: the value is below its bounds, not above. */
+  /** For a metric failure, whether the value is below its bounds rather than above. */
   readonly isBelow?: boolean;
-  /** Only for figures. */
+  /** For a metric failure, the name of the metric. */
   readonly figure?: FigureName;
-  /** Only for other failures: the text as a code with values. */
+  /** For a failure of kind `other`, the text as a message code with values. */
   readonly message?: Phrase;
 }
 
@@ -43,8 +41,8 @@ export const failuresOf = (report: Failed): readonly Failure[] =>
   });
 
 /**
- * A failure for people. A violated built-in invariant gives what happened, with one line for each finding. Any other
- * failure stays as it is: the name of a custom invariant is what its author looks for.
+ * Rewords a failure for display. A violated built-in invariant becomes one line per finding, describing what happened.
+ * Other failures are unchanged, because the author of a custom invariant looks for its name.
  */
 export const plainFailure = (failure: Wording): readonly Wording[] => {
   if (typeof failure === 'string') return [failure];
@@ -54,14 +52,14 @@ export const plainFailure = (failure: Wording): readonly Wording[] => {
   const isViolated =
     failure.code === 'failure.violated' || (typeof verdict !== 'string' && verdict.code === 'verdict.violated');
   if (!isViolated) return [failure];
-  // Programs still find the invariant and its verdict among the values.
+  // Keep the original values, so that programs can still read the invariant and its verdict.
   return findingsIn(detail).map((finding) => {
     const values = { ...failure.values, detail: finding, sentence: plainFinding(finding) };
     return phrase('failure.plain', values);
   });
 };
 
-/** The failures of a run for people, without those that only follow from another. */
+/** Returns a run's failures for display, omitting those that are only consequences of another failure. */
 export const plainFailures = (report: Failed & Pick<RunReport, 'ledger'>): readonly Wording[] =>
   failuresOf(report).flatMap(({ kind, about, text }, index) =>
     kind === 'check' && isConsequence(report, about) ? [] : plainFailure(report.failurePhrases?.[index] ?? text),
@@ -71,7 +69,7 @@ type Subject = Omit<Failure, 'text'>;
 
 const other = (text: string): Subject => ({ kind: 'other', about: text });
 
-/** A report names a figure in the words of the build that wrote it. */
+/** Identifies a metric by its label. Stored reports may use the label of an earlier release. */
 const ofFigure = (about: string, isBelow: boolean): Subject => {
   const figure =
     FIGURES.find(({ what }) => what === about) ?? FIGURES.find(({ name }) => RELEASED_FIGURES[name] === about);

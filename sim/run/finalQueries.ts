@@ -1,7 +1,7 @@
 /**
- * The requests at the end of a run, sent through the network like all others. One client reads everything that was
- * written, which also tells who serves. The nodes get a moment to agree. If slots were moved, each primary is asked for
- * its keys. Some runs also inspect the servers: `inspection.ts`.
+ * The requests at the end of a run, which go through the simulated network like any others. One client reads back
+ * everything that was written, which also identifies the serving primaries. The nodes then get a moment to converge. If
+ * slots were moved, each primary is asked for its keys. Some runs also inspect the servers: see `inspection.ts`.
  */
 import { type Bytes, ScenarioError, bytes, keySlot, micros } from '../../engine/index.ts';
 import { recordFinalReads } from '../verify/consistency/keyHistories.ts';
@@ -23,7 +23,7 @@ import type { World } from './world.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { probeKey } from '../client/probe.ts';
 
-/** Time limits for answers and for nodes to agree, and the interval of looks. */
+/** The time limits for the final read, the inspection and convergence, and the polling interval. */
 const FINAL_READ_MS = 10_000;
 const INSPECTION_MS = 60_000;
 const AGREEMENT_MS = 1000;
@@ -32,9 +32,9 @@ const FINAL_STEP_MS = 50;
 export interface LastAnswers {
   readonly read: FinalReadResult;
   readonly serving: Serving;
-  /** Null: no slot was moved. */
+  /** The keys of each primary, or null if no slot was moved. */
   readonly inventory: Inventory | null;
-  /** Null: the servers were not asked. */
+  /** The results of inspecting the servers, or null if they were not inspected. */
   readonly inspection: Inspection | null;
 }
 
@@ -44,7 +44,7 @@ export const isAllServed = (world: World, read: FinalReadResult): boolean => {
   return serving.primaries.length > 0 && world.history.operations.every(({ key }) => serving.of(key) !== null);
 };
 
-/** The requests that follow the final read. Runs the world while waiting for replies. */
+/** Sends the requests that follow the final read, and runs the simulation until their replies arrive. */
 export const finalQueries = (world: World, read: FinalReadResult): LastAnswers => {
   if (read.isPrimary) recordFinalReads(world.history, world.scenario.workload.clients, read, world.kernel.now);
   const serving = servingAfter(world, read);
@@ -52,18 +52,19 @@ export const finalQueries = (world: World, read: FinalReadResult): LastAnswers =
   if (serving.primaries.length > 0) awaitAgreement(world, serving);
   const inventory = takeInventory(world);
   if (inventory !== null && serving.primaries.length > 0) awaitAgreement(world, serving);
-  // A server may have been killed meanwhile.
+  // Recompute the serving primaries, because a server may have been killed in the meantime.
   return { read, serving: servingAfter(world, read), inventory, inspection };
 };
 
 /**
- * One more client reads everything that was written: from the primary that the living sentinels name, or else from the
- * server or cluster that the workload uses. A proxy is bypassed, so that the data can be verified even if it is down.
+ * Starts a client that reads back everything that was written. It reads from the primary that the running sentinels
+ * report, or else from the workload's server or cluster. It bypasses any proxy, so that the data can be verified even
+ * if the proxy is down.
  */
 export const readBack = (world: World): FinalReadResult => {
   const result = newFinalRead();
   const clients = world.scenario.workload.clients.filter(isWriter);
-  // A user's own workloads have no fixed way, so the one that fits the deployment is used.
+  // Custom workloads declare no connection method, so fall back to the method that fits the deployment.
   const way = clients[0] ?? world.scenario.workload.probes[0] ?? serviceWay(world.scenario.topology);
   if (way instanceof ScenarioError) return result;
   const believed =
@@ -95,8 +96,9 @@ export const readBack = (world: World): FinalReadResult => {
 };
 
 /**
- * Outside clients may have followed a manual promotion that no name reflects. Returns the `address:port` of a running
- * primary: one that has the last write, preferably its executor; or else the executor, or the only one.
+ * Returns the `address:port` of the running primary that outside clients use, since they may have followed a manual
+ * promotion that DNS does not reflect. Primaries that hold the last write are preferred. Among the candidates, it picks
+ * the node that executed that write, or the only candidate.
  */
 const primaryOfOutside = ({ applications, history, observers, views }: World, { server }: Locator): string | null => {
   if (applications.outside.length === 0 || server === undefined) return null;
@@ -110,16 +112,16 @@ const primaryOfOutside = ({ applications, history, observers, views }: World, { 
 };
 
 /**
- * In a cluster, a key of each slot with writes that are not read back (of applications, and those that expire): they
- * are looked for where it is served.
+ * In a cluster, returns one key for each slot with writes that are not read back (applications' writes and expiring
+ * keys). Reading these keys finds the nodes that should hold the writes.
  */
 const placesOfOthers = ({ history, scenario: { topology, workload } }: World): readonly WantedKey[] => {
   if (topology.cluster === undefined) return [];
   const read = new Set(keptKeys(workload.clients).map(({ key }) => key));
-  // Outside clients may have written nothing.
+  // Include the probes' keys, because outside clients may have written nothing.
   const probed = workload.outside === undefined ? [] : workload.probes.map(probeKey);
   const keys = [...probed, ...history.operations.flatMap(({ key }) => (read.has(key) ? [] : [key]))];
-  // Without any key, nothing would show that the cluster serves.
+  // At least one key is needed to show that the cluster is available.
   if (keys.length + read.size === 0) keys.push(bytes('unwritten'));
   return [...new Map(keys.map((key) => [keySlot(key), key] as const)).values()].map((key) => ({
     key,
@@ -128,7 +130,7 @@ const placesOfOthers = ({ history, scenario: { topology, workload } }: World): r
   }));
 };
 
-/** The primaries that the final read found. One that is loading answers ROLE, but its data cannot be verified. */
+/** Returns the primaries that the final read found. A loading node replies to ROLE, but is excluded as unverifiable. */
 const servingAfter = (world: World, { isPrimary, server, servers }: FinalReadResult): Serving => {
   if (!isPrimary) return NOBODY_SERVES;
   const loadedAt = (place: Bytes): NodeView | null => {
@@ -146,7 +148,7 @@ const servingAfter = (world: World, { isPrimary, server, servers }: FinalReadRes
 const directLocator = (server: string, { password }: Locator): Locator =>
   password === undefined ? { server } : { server, password };
 
-/** If slots were moved, asks each primary for its keys; null: none was. */
+/** Asks each primary for its keys. Returns null if no slot was moved. */
 const takeInventory = (world: World): Inventory | null => {
   const {
     scenario: { topology },
@@ -192,7 +194,7 @@ const runTask = (world: World, task: AdminTask, limitMs: number = FINAL_READ_MS)
   while (!isOver()) kernel.runUntil(micros(kernel.now + FINAL_STEP_MS * MICROS_PER_MS));
 };
 
-/** Lets packets that are under way arrive, such as a PING in a replication stream. */
+/** Waits for the replicas to catch up, so that packets in flight, such as a replicated PING, can arrive. */
 const awaitAgreement = (world: World, serving: Serving): void => {
   const { kernel, views } = world;
   const until = kernel.now + AGREEMENT_MS * MICROS_PER_MS;

@@ -1,9 +1,9 @@
 /**
- * Asks the servers for their data and their lists of members, after the final read. It happens with real binaries, whose
- * data has no digest, and if the scenario lists one of these checks or turns excuses off. AOFs and blocked clients are
- * examined only if the scenario also has `commands` clients, or lists their invariants.
+ * Queries the servers for their data and member lists after the final read. This runs with real binaries, whose data
+ * has no digest, and if the scenario lists one of these invariants or sets `excuses: false`. AOFs and blocked clients
+ * are examined only if the scenario also has `commands` clients, or lists the corresponding invariants.
  *
- * Always holds: nothing is sent before the end of the run.
+ * Invariant: nothing is sent before the end of the run.
  */
 import { type Bytes, bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -50,7 +50,7 @@ const INSPECTION_CHECKS: readonly string[] = [
   STUCK_CHECK,
 ];
 
-/** Filled in while its scripts run. */
+/** The results of inspecting the servers, filled in as the inspection scripts run. */
 export interface Inspection {
   readonly replicas: ComparedReplica[];
   readonly aofs: AofCopy[];
@@ -64,7 +64,7 @@ export const newInspection = (): Inspection => {
   return { replicas: [], aofs: [], clients: { blocked: 0, stuck: null }, members: none, sentinels: none };
 };
 
-/** A declared size has no real keys to read. */
+/** Whether to inspect the servers. A run with a declared size has no real keys, so it is inspected only on request. */
 export const isInspected = ({ scenario: { expects, excuses, topology }, servers }: World): boolean =>
   INSPECTION_CHECKS.some((name) => name in expects.verdicts) ||
   (topology.size === undefined && (excuses === false || servers.some(({ hasRunBinary }) => hasRunBinary)));
@@ -73,7 +73,7 @@ const evaluates = (world: World, check: string): boolean =>
   check in world.scenario.expects.verdicts ||
   (isInspected(world) && world.scenario.workload.clients.some(({ kind }) => kind === 'commands'));
 
-/** The clients that `no-stuck-clients` examines. One with an open loop disconnects when its time is over. */
+/** Returns the clients that `no-stuck-clients` examines. Open-loop clients disconnect at the end, so are excluded. */
 export const waitingClients = (world: World): readonly WaitingClient[] =>
   (evaluates(world, STUCK_CHECK) ? world.scenario.workload.clients : []).flatMap(({ name, loop }) => {
     const [process, open] = [world.process(name), world.history.openCommands.get(name)];
@@ -81,13 +81,13 @@ export const waitingClients = (world: World): readonly WaitingClient[] =>
     return waits && process?.state === 'running' ? [{ process, open }] : [];
   });
 
-/** Whether the run may have had such a command. An application can send any. */
+/** Whether the run may have sent a command that matches `command`. An application can send any command. */
 const maySend = ({ scenario: { workload, plan }, applications }: World, command: RegExp): boolean =>
   applications.apps.length > 0 ||
   workload.clients.some(({ commands = [] }) => commands.some((line) => command.test(line))) ||
   plan.some((entry) => command.test(commandText(entry.with?.['argv'])));
 
-/** Reading pending entries again raises their delivery counts only in the memory of that server. */
+/** Matches an XREADGROUP that rereads pending entries, which raises delivery counts only in that server's memory. */
 const REREADS_PENDING = /xreadgroup [^;]*streams (?![^ ;]+ >(?: ;|$))/i;
 
 /** The aspects of streams that servers do not preserve in this run. Redis 6.2 lacks the counters. */
@@ -111,7 +111,7 @@ export const passwordsOf = ({ views, sentinels, scenario }: World): ReadonlyMap<
     }),
   );
 
-/** Each script needs its own connections and time limit. */
+/** Returns the inspection scripts. They are separate because each needs its own connections and time limit. */
 export const inspectionScripts = (
   world: World,
   serving: Serving,
@@ -146,7 +146,7 @@ function* inspectClients(world: World, { clients }: Inspection): Script<string> 
 function* inspect(world: World, serving: Serving, inspection: Inspection): Script<string> {
   const { sentinels, observers } = world;
   const running = runningNodes(world);
-  // What clients write to a replica is replicated nowhere.
+  // Skip the comparison if replicas are writable, because writes to a replica are not replicated.
   for (const replica of observers.ledger.hasWritableReplicas ? [] : running) {
     const primary = serving.above(replica);
     if (primary === null || primary === replica || replica.sync !== 'connected' || replica.id !== primary.id) continue;
@@ -154,7 +154,7 @@ function* inspect(world: World, serving: Serving, inspection: Inspection): Scrip
     const compared = yield* compareReplica(primary, replica, placeOf, unpreserved(world));
     if (compared !== null) inspection.replicas.push(compared);
   }
-  // A node whose joining has not ended may know the others, and be unknown to them.
+  // Exclude removed nodes, and nodes that have not finished joining, which the others may not know yet.
   const outside = world.plan
     .reports()
     .flatMap(({ entry, targets = [], endedMs, refused }) =>

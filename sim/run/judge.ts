@@ -1,9 +1,9 @@
 /**
- * Decides whether a run is OK: all expectations are met, no safety check is violated, clients were served before the
- * first fault (`check/evidence/clientsServed.ts`), some node serves at the end, and every entry of the plan had its
- * effect. A scenario that shows the opposite must say so in `expects`.
+ * Decides whether a run passes: all expectations are met, no safety invariant is violated, clients were served before
+ * the first fault (`clientsServed.ts`), some node is serving at the end, and every plan step took effect. A scenario
+ * that demonstrates a failure must declare it in `expects`.
  *
- * Always holds: the same rules apply to simulated and real servers, and to the command line, campaigns, searches and
+ * Invariant: the same rules apply to simulated and real servers, and to the command line, campaigns, searches and
  * the library.
  */
 import type { CheckResult } from '../verify/check.ts';
@@ -22,7 +22,7 @@ import type { Bounds, Expectations, LogExpectation, Verdict } from '../scenario.
 export interface Judged extends Pick<CheckResult, 'verdict' | 'detail' | 'phrase'> {
   readonly name: string;
   readonly isSafety: boolean;
-  /** For a stall: the proof that it was unavoidable. */
+  /** The proof that an outage was unavoidable, if there is one. */
   readonly excuse?: Wording;
 }
 
@@ -35,10 +35,10 @@ export const SERVICE_CHECK = 'service-restored';
 /** If a scenario names this check, stalls are allowed if they are proven to be unavoidable. */
 export const EXCUSE_CHECK = 'stall-is-excusable';
 
-/** Expectations for a plan that nobody wrote for this deployment: only safety is judged. */
+/** The expectations for a plan that was not written for this deployment: only safety invariants are judged. */
 export const SAFETY_ONLY: Expectations = { verdicts: { [SERVED_CHECK]: 'any', [SERVICE_CHECK]: 'any' } };
 
-/** The failed checks, a phrase each. */
+/** Returns one message for each invariant whose verdict fails the run. */
 export const judge = (
   results: readonly Judged[],
   expected: Expectations['verdicts'],
@@ -68,7 +68,10 @@ export const judge = (
     return check === SERVICE_CHECK && expected[EXCUSE_CHECK] === undefined ? unserved(result, ledger) : [];
   });
 
-/** Without service the fates of writes are unknown. */
+/**
+ * Returns the failure for a run that ends without service. An unavoidable outage fails the run only if the outcome of
+ * every acknowledged write is unknown.
+ */
 const unserved = (
   { name, detail, phrase: own, excuse }: Judged,
   { acknowledged, unknown }: Fates,
@@ -85,7 +88,7 @@ const unserved = (
   ];
 };
 
-/** The figures that the scenario sets bounds for. */
+/** Returns the value and bounds of each metric that the scenario bounds. */
 export const boundsOf = (run: Measured, expects: Expectations): readonly BoundReport[] =>
   FIGURES.flatMap(({ name, what, of }) => {
     const bounds = expects[name];
@@ -97,7 +100,7 @@ export const boundsOf = (run: Measured, expects: Expectations): readonly BoundRe
 export const isWithin = ({ value, min, max }: BoundReport): boolean =>
   value >= (min ?? -Infinity) && value <= (max ?? Infinity);
 
-/** The figures out of their bounds, a phrase each. */
+/** Returns one message for each metric that is out of bounds. */
 export const boundFailures = (bounds: readonly BoundReport[]): readonly Phrase[] =>
   bounds
     .filter((bound) => !isWithin(bound))
@@ -105,13 +108,13 @@ export const boundFailures = (bounds: readonly BoundReport[]): readonly Phrase[]
       phrase('failure.bound', { what, value, min: min ?? 0, max: max ?? phrase('failure.any') }),
     );
 
-/** A run whose declared dataset was incomplete has not tested that size. */
+/** Returns failures for unbounded downtime, and for a declared dataset that was never filled and so not tested. */
 export const outcomeFailures = (outcome: RunOutcome, expects: Expectations): readonly Phrase[] => [
   ...(outcome.size?.unfilled === undefined ? [] : [outcome.size.unfilled.phrase]),
   ...downtimeFailures(outcome, expects),
 ];
 
-/** A downtime that was not measured, or that never ended, is below no bound. */
+/** Returns a failure if downtime has an upper bound, but was not measured or never ended. */
 const downtimeFailures = (
   { availability: { downtime } }: RunOutcome,
   { downtimeMs }: Expectations,
@@ -120,20 +123,20 @@ const downtimeFailures = (
     ? []
     : [phrase('failure.downtimeUnbounded', { downtime: described(downtime, downtimePhrase) })];
 
-/** What can be expected of the end of a run beside its figures. */
+/** The final state of a run, for checking the expectations that are not metrics. */
 export interface Ending {
-  /** The processes that take writes. */
+  /** The names of the processes that accept writes. */
   readonly primaries: readonly string[];
-  /** By process: whose replica it is, by that one's name if it has one. */
+  /** The primary that each process replicates from, given by name if it has one. */
   readonly follows: ReadonlyMap<string, string | null>;
   readonly clients: readonly ClientReport[];
-  /** What is wrong with the order of events; null: nothing. */
+  /** How the order of events differs from the expected order, or null if it matches. */
   readonly order: Phrase | null;
-  /** How many lines were logged that an expectation is about. */
+  /** Returns the number of log lines that match the expectation. */
   logged(expected: LogExpectation): number;
 }
 
-/** What is otherwise than expected of the primary, its replicas, single clients, and logs. */
+/** Returns the unmet expectations about the primary, replicas, individual clients, logs and event order. */
 export const endingFailures = (
   { primaries, follows, clients, order, logged }: Ending,
   { primary, follows: leaders = {}, clients: expected = {}, logs = [] }: Expectations,
@@ -185,11 +188,11 @@ export const endingFailures = (
   ];
 };
 
-/** Whether an action that failed may have been kept from its end by another step: it got no error reply of a server. */
+/** Whether another step may have interrupted a failed action. This excludes actions that got a server's error reply. */
 const isInterrupted = (action: StrikeReport, strikes: readonly StrikeReport[]): boolean =>
   action.phrase !== undefined && strikes.some((other) => other !== action && other.resolved !== null);
 
-/** Entries without a target, and actions without an effect, a phrase each. */
+/** Returns one message for each plan step that found no target, and for each action that had no effect. */
 export const planFailures = (strikes: readonly StrikeReport[], { refused }: Expectations): readonly Phrase[] => {
   const judged = strikes.filter(({ entry }) => entry.mayMiss !== true);
   const refusals = judged.filter((step) => step.refused === true);
@@ -205,7 +208,7 @@ export const planFailures = (strikes: readonly StrikeReport[], { refused }: Expe
               : (step.phrase ?? step.outcome),
         }),
       ),
-    // If the scenario sets bounds for refused actions, the figure is judged instead.
+    // If the scenario bounds the number of refused actions, that metric is checked instead.
     ...(refused !== undefined
       ? []
       : refusals.map((step) =>
@@ -219,14 +222,14 @@ export const planFailures = (strikes: readonly StrikeReport[], { refused }: Expe
 };
 
 /**
- * What a failed run did not test, a line each, for the head of the report. Empty if the failure is about something that
- * was tested.
+ * Returns one line for each thing that a failed run did not test, for the top of the report. The list is empty if the
+ * failure concerns something that was tested.
  */
 export const untestedOf = (
   report: Pick<RunReport, 'failures' | 'failurePhrases' | 'verdicts' | 'outcome'> & { readonly ledger?: Fates },
 ): readonly string[] => untestedPhrases(report).map((line) => inWords(line));
 
-/** The same text in localisable form. */
+/** Like `untestedOf`, but returns localisable messages. */
 export const untestedPhrases = (report: Parameters<typeof untestedOf>[0]): readonly Phrase[] =>
   failuresOf(report).flatMap(({ kind, about, text }, index) => {
     const { verdicts, outcome, failurePhrases = [] } = report;
@@ -248,7 +251,7 @@ const isHarmed = (outcome: RunOutcome | undefined): boolean =>
   ((outcome.data.measured && outcome.data.value.writes > 0) ||
     (downtimeLengths(outcome.availability).downtimeMs ?? 0) >= LATE_MS);
 
-/** The expected verdict of a check; null: the scenario does not name it, or does not judge it. */
+/** Returns the expected verdict of an invariant, or null if the scenario omits it or accepts any verdict. */
 export const expectedOf = (expected: Expectations['verdicts'], name: string): Verdict | null => {
   const wanted = expected[name];
   return wanted === undefined || wanted === 'any' ? null : wanted;
@@ -260,7 +263,7 @@ export const firedKinds = (strikes: readonly StrikeReport[]): Readonly<Record<st
   return fired;
 };
 
-/** When the first fault took effect, in virtual ms; Infinity: there was none. Actions do not count. */
+/** Returns when the first fault took effect, in simulated ms, or Infinity if none did. Actions do not count. */
 export const firstFaultMs = (strikes: readonly StrikeReport[]): number =>
   Math.min(
     Infinity,

@@ -1,6 +1,6 @@
 /**
- * Everything that observes a world while it runs: the views of nodes, the logs of failovers, the ledger, the causes of
- * decisions, and the checks. Each note goes to those that need it.
+ * The observers of a running simulation: node views, failover logs, the write ledger, the causes of decisions and the
+ * invariants. Each instrumentation event is dispatched to the observers that need it.
  */
 import { commandText } from '../schema/commandWords.ts';
 import { type Bytes, type CauseId, type Note, type Obstacle, micros, SENTINEL_EVENT } from '../../engine/index.ts';
@@ -47,36 +47,33 @@ import { nodeTimeouts } from '../topology/clusterSetup.ts';
 import { withSynchronousMethods } from '../client/synchronous.ts';
 import { EVENTS } from '../fault/eventPatterns.ts';
 
-/**
- * A check with its `note` function, since looking that up on objects of many classes takes longer than most calls of
- * it.
- */
+/** An invariant with its `note` method cached, because the polymorphic lookup costs more than most calls. */
 interface Hearer {
   readonly check: Check;
   readonly hear: NonNullable<Check['note']>;
 }
 
-/** The parts of the world that they observe. */
+/** The parts of the simulation that the observers read. */
 export interface Observed {
   readonly scenario: ExpandedScenario;
   readonly kernel: Kernel;
   readonly history: History;
-  /** The data nodes by name; the sentinels by name too. */
+  /** The data nodes, sorted by name, as are `sentinels`. */
   readonly views: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
   readonly names: Names;
   readonly hindrances: Hindrances;
   readonly probes: readonly ProbeRecord[];
-  /** For the user's own checks. */
+  /** The `always` and `sometimes` assertions for custom invariants. */
   readonly statements: Statements;
 }
 
-/** Kinds of a data node's notes that can be causes of decisions. */
+/** The kinds of instrumentation event from a data node that can cause a decision. */
 const DECISIONS: readonly Note['kind'][] = ['replica', 'sync', 'cluster', 'vote', 'leader', 'slots'];
 
 const RECONNECTIONS: readonly string[] = [SENTINEL_EVENT.commandLink, SENTINEL_EVENT.pubsubLink];
 
-/** Why a vote is denied if the candidate claims slots with an older epoch than their owner has. */
+/** Matches the reason for denying a vote to a candidate that claims slots with an older epoch than their owner's. */
 const OUTDATED = /^slot \d+ epoch/;
 const SYNC_FILE_REMOVED = 'Removing the RDB file ';
 const READ_ONLY = 'replica-read-only';
@@ -103,19 +100,21 @@ export class Observers {
   readonly defects: Defects;
   readonly exits: ServerExits = new ServerExits();
   readonly syncs: SyncCounts = new SyncCounts();
-  /** By client or sentinel: the primary that it uses or believes in, as `host:port`. */
+  /** The `host:port` of the primary that each client uses or each sentinel reports, by process name. */
   readonly beliefs: Map<string, string> = new Map();
-  /** When a server last changed its role or links, made a decision, or exited; and when one last exited. */
+  /**
+   * When a server last changed its role or links, made a decision or exited. `endedAt` is the time of the last exit.
+   */
   changedAt = 0;
   endedAt = 0;
   private readonly kernel: Kernel;
   private readonly views: readonly NodeView[];
   private readonly hindrances: Hindrances;
-  /** By kind of note: the checks that need it. Most need few. */
+  /** The invariants subscribed to each kind of instrumentation event. Most subscribe to only a few kinds. */
   private readonly hearers: Map<Note['kind'], Hearer[]> = new Map();
   private readonly streamHearers: readonly Hearer[];
   private readonly loggedHearers: readonly Hearer[];
-  /** How often each mark was reached, in the order in which they were first reached. */
+  /** The hit count of each coverage point, in the order first reached. */
   private readonly reached: Map<string, number> = new Map();
 
   constructor(
@@ -198,7 +197,7 @@ export class Observers {
     this.loggedHearers = this.hearers.get('logged') ?? [];
   }
 
-  /** How often each mark was reached, by name. */
+  /** Returns the hit count of each coverage point, sorted by name. */
   marks(): Readonly<Record<string, number>> {
     return Object.fromEntries([...this.reached].sort(([left], [right]) => (left < right ? -1 : 1)));
   }
@@ -221,7 +220,7 @@ export class Observers {
     if (hearers !== undefined) for (const { check, hear } of hearers) hear.call(check, view, note, cause);
   }
 
-  /** Any note except those that come with every write. */
+  /** Handles all instrumentation events except the frequent ones that accompany every write. */
   private rareNote(view: NodeView, note: Note, event: CauseId, cause: CauseId): void {
     const { kind } = note;
     if (kind === 'mark') {
@@ -256,7 +255,7 @@ export class Observers {
       return;
     }
     const cause = this.kernel.cause();
-    // Attempts to reconnect to a server that is down never cease.
+    // Reconnection attempts do not count as a change, because they continue as long as a server is down.
     if (note.kind !== 'sentinel' || !RECONNECTIONS.includes(note.event)) this.changedAt = this.kernel.now;
     this.chronicle.note(view.process, note, event, this.kernel.now, cause);
     this.watch.note(view, note, cause);
@@ -286,10 +285,10 @@ export class Observers {
     if (candidate !== null) candidate.outdatedAt = this.kernel.now;
   }
 
-  /** A process of the deployment has ended. */
+  /** Called when a process of the deployment exits or is killed. */
   ended(process: SimProcess, end: ProcessEnd, view: NodeView | SentinelView | undefined): void {
     const { kernel } = this;
-    // What the plan does is a hindrance already.
+    // Record only exits and platform kills as causes. Kills by the plan are already recorded.
     const what =
       endedByPlatform(process.name, end) ??
       (end.kind === 'exit' ? causePhrase('exit', { node: process.name, status: end.status }) : null);

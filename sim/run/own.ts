@@ -1,7 +1,7 @@
 /**
- * What a user of the library brings along: checks, workloads and a property of his own, made anew for each run.
+ * The types of a library user's custom code: invariants, workloads and a property, created afresh for each run.
  *
- * A module that every worker can load exports one or several of them by these names:
+ * A module that every worker can load exports one or more of them under these names:
  *
  *     export const check = ({ history, now }) => ({
  *       name: 'no-slow-writes', isSafety: true,
@@ -19,10 +19,10 @@
  *
  *     export const property = ({ ledger }) => (ledger.lost <= 100 ? null : `${ledger.lost} writes were lost`);
  *
- * All three get `always` and `sometimes` too: `check/statements.ts`.
+ * All three also receive `always` and `sometimes`: see `statements.ts`.
  *
- * What must always hold: they depend on what they are given and on nothing else (no clock, no chance, no state that
- * outlives the run), or the same seed no longer gives the same run. `Check` says when which of its functions is called.
+ * Custom code must depend only on its arguments (no clock, no randomness, no state that outlives the run), or the same
+ * seed no longer reproduces the run. `Check` documents when each of its methods is called.
  */
 import type { Bytes, Host } from '../../engine/index.ts';
 import type { AppHost } from '../app/appHost.ts';
@@ -108,17 +108,19 @@ export interface AppWorkload {
   readonly restart?: RestartPolicy;
   /** Secrets other than the deployment's passwords. They are redacted from what the application prints and sends. */
   readonly secrets?: readonly string[];
-  /** The work whose successes decide its downtime, as patterns such as `SET order:*`. */
+  /** Patterns such as `SET order:*` for the commands whose success determines the application's downtime. */
   readonly progress?: readonly string[];
   /** Starts the application on its own machine. Called again after each restart. */
   readonly start: (host: AppHost) => void;
-  /** Returns the guard of the run's events. It gets the guard that another application has returned, if any. */
+  /**
+   * Returns the watchdog that supervises the run's events. `other` is the watchdog of an earlier application, if any.
+   */
   readonly guard?: (other: EventGuard | null) => EventGuard;
 }
 
 export type WorkloadFactory = (context: WorkloadContext) => OwnWorkload | AppWorkload;
 
-/** Called once for each run. */
+/** Sets up the real server binaries for a run. Called once per run. */
 export type BinaryFactory = (scenario: ExpandedScenario) => BinaryRun;
 
 /** The custom code of a run. */

@@ -1,7 +1,7 @@
 /**
  * A user's property: a function that judges the report of a finished run.
  *
- * Always holds: a property that throws, rejects or returns `false` fails the run, and the report keeps everything else.
+ * Invariant: a property that throws, rejects or returns `false` fails the run, and the report keeps everything else.
  * Only `ScenarioError` and `ConfigError` pass through, because they mean that the test itself is invalid.
  */
 import { said } from '../../engine/core/said.ts';
@@ -36,12 +36,12 @@ export type AnyProperty = (report: RunReport, statements: Statements) => Propert
 /** The invariant name under which property failures are reported. */
 export const PROPERTY_CHECK = 'property';
 
-/** An assertion may print a whole report. */
+/** The maximum length of a failure message, since an assertion error may contain a whole report. */
 const MESSAGE_LENGTH_MAX = 2000;
 
 /**
  * Returns the report with the property's failures added. If the property returns a promise, so does this function.
- * `describe` words an error that the property throws.
+ * `describe` formats an error that the property throws.
  */
 export function withProperty(
   property: ((report: RunReport, statements: Statements) => PropertyResult) | null,
@@ -81,7 +81,7 @@ export const thrownText = (error: unknown): string => {
   return /^Error$|Assertion/.test(String(name)) ? text : `${String(name)}: ${text}`;
 };
 
-/** What is wrong according to a returned value, or null. */
+/** Converts a property's return value to a failure message, or to null if the property passed. */
 const returnedText = (value: unknown): string | null => {
   if (value === undefined || value === null || value === true) return null;
   if (value === false) return 'returned false';

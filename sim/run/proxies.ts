@@ -1,6 +1,6 @@
 /**
- * The proxies of a world. A server sees only the proxy's end of a connection, so this keeps track of the client at the
- * other end: the ledger and the availability probes identify writes by it.
+ * The proxies of a simulation. A server sees only the proxy's end of a connection, so this module tracks the original
+ * client, whose address the ledger and the availability probes use to identify writes.
  */
 import { type Bytes, type Connection, type Note, bytes } from '../../engine/index.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
@@ -15,7 +15,7 @@ import type { World } from './world.ts';
 import { LOOPBACK } from '../net/netStack.ts';
 import { isAddress } from '../topology/addresses.ts';
 
-/** To a waiting client, a proxy that runs is as good as its server. */
+/** Maps a proxy's process state to a node state. To a waiting client, a running proxy counts as a primary. */
 const STATES: Readonly<Record<SimProcess['state'], NodeState>> = { running: 'primary', paused: 'paused', dead: 'down' };
 
 const addressIn = (name: Bytes): readonly Bytes[] =>
@@ -24,7 +24,7 @@ const addressIn = (name: Bytes): readonly Bytes[] =>
 export class Proxies {
   readonly processes: SimProcess[] = [];
   private readonly world: World;
-  /** The client's end of each connection, by the proxy's end of the one to the server. A reused port replaces its entry. */
+  /** Each client's endpoint, keyed by the proxy's end of its upstream connection. A reused port replaces the entry. */
   private readonly clients: Map<string, { readonly address: Bytes; readonly port: number }> = new Map();
   private readonly states: Map<SimProcess, NodeHistory['states'][number][]> = new Map();
   /** The data node that last executed a write that came through a proxy. */
@@ -63,7 +63,7 @@ export class Proxies {
     };
   }
 
-  /** A data node's event; if it is a write that came through a proxy, with the client's own address. */
+  /** Returns a data node's event, with the original client's address restored if it is a write through a proxy. */
   fromClient(view: NodeView, note: Note): Note {
     if (note.kind !== 'write' || this.clients.size === 0) return note;
     const client = this.clients.get(`${note.address}:${note.port}`);
@@ -72,7 +72,7 @@ export class Proxies {
     return { ...note, ...client };
   }
 
-  /** The data nodes behind the proxy at this `host:port`; none if there is no proxy. */
+  /** Returns the data nodes behind the proxy at this `host:port`, or an empty list if there is no proxy. */
   nodesBehind(place: string | undefined): readonly NodeView[] {
     const { scenario, views } = this.world;
     const proxy = proxyAt(scenario.topology, place);
@@ -81,7 +81,7 @@ export class Proxies {
     return this.lastWriter === null || proxy === undefined ? nodes : [this.lastWriter, ...nodes];
   }
 
-  /** Of these, the `address:port` of the primary that clients last wrote to, or else of the first; null if none is one. */
+  /** Returns the `address:port` of a running primary behind the proxy, preferring the last written to, or null. */
   primaryBehind(place: string | undefined): string | null {
     const primary = this.nodesBehind(place).find(({ isAlive, role }) => isAlive && role === 'primary');
     return primary === undefined ? null : `${primary.process.machine.address}:${primary.port}`;

@@ -1,7 +1,4 @@
-/**
- * What changes in the verdicts when real binaries run. Their data has no digest, and some of their deletions cannot be
- * seen.
- */
+/** Adjusts verdicts for runs with real binaries, whose data has no digest and whose deletions are not all visible. */
 import { said } from '../../engine/index.ts';
 import type { History } from '../client/history.ts';
 import type { LedgerReport } from '../report.ts';
@@ -11,14 +8,14 @@ import { type CheckResult, resultOf } from '../verify/check.ts';
 import type { FinalReadResult } from '../verify/ledger/finalRead.ts';
 import { observedLedger } from '../verify/ledger/observedLedger.ts';
 
-/** They compare bytes, digests or a sentinel's own view, none of which a real server shows. */
+/** The invariants that need bytes, digests or a sentinel's internal view, which a real server does not expose. */
 export const UNOBSERVABLE: readonly string[] = [
   'history-prefix',
   'equal-offset-equal-data',
   'loads-own-prefix',
   'priority-zero-never-promoted',
 ];
-/** An eviction looks like a violation to these. */
+/** The invariants that would mistake an unobserved eviction for a violation. */
 const MISLED_BY_EVICTIONS: readonly string[] = ['model-agrees', 'fresh-reads', 'no-key-lost-or-doubled'];
 const POLICY = 'maxmemory-policy';
 
@@ -40,8 +37,8 @@ export const ofRealServers = <Result extends CheckResult & { readonly name: stri
 };
 
 /**
- * For a run whose final read contradicts the positions of the writes: the read decides what is lost. A loss keeps its
- * cause if the positions show it too.
+ * Rebuilds the ledger report from the final read, for a run where that read contradicts the writes' replication
+ * offsets. A lost write keeps its cause if the offsets also show it as lost.
  */
 export const ledgerAsRead = (positions: LedgerReport, history: History, read: FinalReadResult): LedgerReport => {
   const observed = observedLedger(history, read);

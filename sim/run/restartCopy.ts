@@ -1,6 +1,6 @@
 /**
- * Starts a server on a copy of its files, and reads its data. It is alone in a simulation of its own, with the clock
- * of the original, so it cannot resynchronise and nothing of it enters the run.
+ * Starts a server on a copy of its files and reads its data. The copy runs alone in a separate simulation with the
+ * original's clock, so it can neither resync nor affect the run.
  */
 import { type Bytes, bytes, micros } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -18,7 +18,7 @@ import type { World } from './world.ts';
 const STEP_MS = 20;
 const RESTART_MS_MAX = 30_000;
 
-/** With these it loads its AOF without delay, evicts nothing, and serves reads although it reaches no other node. */
+/** Directives that make the copy load its AOF without delay, evict nothing and serve reads while isolated. */
 const OVERRIDES: ProcessSpec['directives'] = [
   ['appendonly', 'yes'],
   ['key-load-delay', '0'],
@@ -37,7 +37,10 @@ function* readWhenLoaded(place: Bytes): Script<Dataset | null> {
   return null;
 }
 
-/** Null: a start script decides its configuration, or it could not be read for a reason other than its AOF. */
+/**
+ * Restarts a server on a copy of its AOF, and returns its data or the log line of its failure. Returns null if a start
+ * script determines its configuration, or if reading fails for a reason other than the AOF.
+ */
 export const restartCopy = (world: World, { view, data, files }: AofCopy): Restarted | null => {
   const original = view.process;
   if (original.spec === null) return null;

@@ -1,7 +1,7 @@
 /**
- * Runs a scenario with a seed, and returns its report: faults, settling, the final read, the verdicts.
+ * Runs a scenario with a seed and returns its report. The phases are faults, recovery, the final read and verdicts.
  *
- * Always holds: the report depends only on scenario, seed and planted bugs; a sink changes nothing.
+ * Invariant: the report depends only on the scenario, the seed and the injected bugs. A trace sink changes nothing.
  */
 import { drawnByVersionOf } from '../fault/random/generatorVersion.ts';
 import { ScenarioError, micros } from '../../engine/index.ts';
@@ -68,7 +68,7 @@ export const runScenario = (resolved: ResolvedScenario, seed: number, options: R
   return step.value;
 };
 
-/** The same, ended once it has converged, unless a verdict needs more time. */
+/** Like `runScenario`, but ends once the run has converged. Reruns in full if a verdict needs more time. */
 export const runUntilConverged = (resolved: ResolvedScenario, seed: number, options: RunOptions): RunReport => {
   const report = runScenario(resolved, seed, { ...options, endsEarly: true });
   return report.verdicts.some(({ phrase }) => phrase?.code === 'list.tooEarly')
@@ -77,8 +77,8 @@ export const runUntilConverged = (resolved: ResolvedScenario, seed: number, opti
 };
 
 /**
- * The same in steps of about one virtual second, for callers that have other work or may stop it. Each step returns the
- * virtual ms so far. The first one throws `ScenarioError` if the scenario cannot be set up.
+ * Like `runScenario`, but in steps of about one simulated second, so that the caller can do other work or stop. Each
+ * step yields the simulated ms so far. The first step throws `ScenarioError` if the scenario cannot be set up.
  */
 export function* runInSteps(
   resolved: ResolvedScenario,
@@ -216,7 +216,7 @@ const sinkOf = (
   };
 };
 
-/** Throws `ScenarioError` for an unknown name. */
+/** Returns the bug flags with the named bugs enabled. Throws `ScenarioError` for an unknown name. */
 export const plantedBugs = (names: readonly string[]): Bugs => {
   const bugs: Record<keyof Bugs, boolean> = { ...NO_ENGINE_BUGS };
   for (const name of names) {
@@ -226,7 +226,7 @@ export const plantedBugs = (names: readonly string[]): Bugs => {
   return bugs;
 };
 
-/** Returns true if it stopped early, because `isSteady` held. */
+/** Advances the simulation to `untilMs()`. Returns true if it stopped early because `isSteady` returned true. */
 function* advance(world: World, untilMs: () => number, isSteady: () => boolean): Generator<number, boolean> {
   const { kernel } = world;
   const until = (): number => untilMs() * MICROS_PER_MS;
