@@ -30,7 +30,7 @@ export const adminCommands = (parts: InfoParts): readonly CommandRow[] => {
         return [bytes(String(Math.floor(micros / 1000000))), bytes(String(micros % 1000000))];
       },
     },
-    // Redis 5 and 6 draw a picture; for other versions it prints only the version, and so do we.
+    // LOLWUT prints only the version, as Redis does except in versions 5 and 6, which draw a picture.
     {
       name: 'lolwut',
       arity: -1,

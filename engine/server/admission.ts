@@ -1,6 +1,6 @@
 /**
- * Whether a request may run now: is it valid, does the node's state allow it, must it wait. The checks are in Redis's
- * order, because the first one that fails determines the answer.
+ * Decides whether a request may run now: whether it is valid, whether the node's state allows it, and whether it must
+ * wait. The checks are in Redis's order, because the first failure determines the reply.
  * Source: server.c of Redis 7.0 (processCommand).
  */
 import type { Host } from '../host.ts';
@@ -37,19 +37,22 @@ export interface AdmissionParts {
   readonly bugs: PlantedBugs;
 }
 
-/** Commands that are allowed in MULTI without memory: EXEC if its commands are. */
+/**
+ * Commands that end a transaction, and so are allowed inside MULTI above `maxmemory`. EXEC is allowed only if its
+ * queued commands are.
+ */
 const ENDS_MULTI: readonly string[] = ['exec', 'discard', 'quit', 'reset'];
 /** Commands that run between MULTI and EXEC, instead of being queued. */
 const RUNS_IN_MULTI: readonly string[] = ['exec', 'discard', 'multi', 'watch', 'quit', 'reset'];
 
-/** Between MULTI and EXEC most commands are queued. */
+/** Returns whether the command is queued for EXEC instead of running now. */
 export const isQueued = (client: Client, command: Command): boolean =>
   client.transaction !== null && !RUNS_IN_MULTI.includes(command.name);
 
 export class Admission {
   private readonly parts: AdmissionParts;
   private readonly suspension: Suspension;
-  /** A single function object, because it is passed on with every request. */
+  /** Reads the wall clock. The closure is created once, because it is passed as an argument on every request. */
   private readonly wallMs = (): number => this.parts.host.wallMs();
 
   constructor(parts: AdmissionParts, suspension: Suspension) {
@@ -57,7 +60,7 @@ export class Admission {
     this.suspension = suspension;
   }
 
-  /** Whether CLIENT PAUSE delays the request. Our primary's stream waits too; only replicas never do. */
+  /** Returns whether CLIENT PAUSE delays the request. The primary's stream is delayed too. Only replicas are exempt. */
   mustWait(client: Client, command: Command, effects: RequestEffects): boolean {
     if (client.kind === 'replica' || !this.parts.pause.isActive) return false;
     const scope = this.parts.pause.scope(this.parts.host.wallMs());
@@ -69,7 +72,7 @@ export class Admission {
     );
   }
 
-  /** Why the request is invalid whatever the node's state, or null. */
+  /** Returns the error for a request that is rejected in any node state (arity, authentication, ACL), or null. */
   refusal(client: Client, command: Command, argv: readonly Bytes[]): ErrorReply | null {
     const wrong = arityError(command, argv.length);
     if (wrong !== null) return wrong;
@@ -79,7 +82,9 @@ export class Admission {
     return refusalByAcl(this.parts.config.acl, client, command, argv, this.wallMs);
   }
 
-  /** Why the node's present state does not allow the command, or null. EXEC is allowed if all queued commands are. */
+  /**
+   * Returns an error if the node's current state forbids the command, or null. EXEC is judged by its queued commands.
+   */
   refusalByState(client: Client, command: Command, effects: RequestEffects): ErrorReply | null {
     const { config, replicaSide, primarySide, persistence, state, bugs } = this.parts;
     const queued = command.name === 'exec' ? client.transaction : null;
@@ -113,8 +118,8 @@ export class Admission {
   }
 
   /**
-   * Makes room if there is too little, and refuses what needs more. With `replica-ignore-maxmemory no` that is so for
-   * our primary's commands too: the replica has less data from then on.
+   * Evicts keys if necessary, and returns an OOM error if the command needs memory that cannot be freed. With
+   * `replica-ignore-maxmemory no`, this also rejects the primary's commands, so the replica misses data.
    */
   refusalForMemory(client: Client, command: Command, effects: RequestEffects): ErrorReply | null {
     const { config, eviction } = this.parts;
@@ -132,10 +137,7 @@ export class Admission {
     return refusal;
   }
 
-  /**
-   * Whether a command of our primary may run during disk errors. It is never refused: either it runs, or the process
-   * exits.
-   */
+  /** Returns whether a command from the primary may run despite disk errors. If it may not, the process exits. */
   mayWriteStream(command: Command): boolean {
     const { persistence } = this.parts;
     const isPing = command.name === 'ping';

@@ -1,5 +1,6 @@
 /**
- * The file of users (`aclfile`). Reading it changes users only if the whole file is valid. ACL SAVE rewrites it.
+ * Reads and writes the ACL file (`aclfile`). Loading changes users only if the whole file is valid. ACL SAVE rewrites
+ * it.
  * Source: acl.c of Redis 7.0 (ACLLoadFromFile, ACLSaveToFile), for behaviour and messages.
  */
 import type { Host } from '../../host.ts';
@@ -17,7 +18,7 @@ const BOTH_SOURCES =
   'redis.conf, but not both.';
 const UNCHANGED = 'WARNING: ACL errors detected, no change to the previously active ACL rules was performed';
 
-/** Reads the users from the file, or returns what is wrong with it. */
+/** Returns the users in an ACL file, or an error message if the file is unreadable or invalid. */
 export const readAclFile = (host: Host, acl: Acl, path: Bytes): ReadonlyMap<Bytes, User> | string => {
   let text: Bytes | null;
   try {
@@ -50,7 +51,10 @@ const userOf = (acl: Acl, line: string, place: string): User | string => {
   return user instanceof User ? user : complaintsOf(acl, name, joined, place);
 };
 
-/** Reports all unknown commands, but only the first of other errors. A password must not appear in the message. */
+/**
+ * Describes the invalid rules of a user: every unknown command, but only the first other error. Other rules are not
+ * quoted, because they may contain a password.
+ */
 const complaintsOf = (acl: Acl, name: Bytes, rules: readonly Bytes[], place: string): string => {
   let complaints = '';
   let hasOther = false;
@@ -68,7 +72,7 @@ const complaintsOf = (acl: Acl, name: Bytes, rules: readonly Bytes[], place: str
   return complaints;
 };
 
-/** Loads the file at the start. Returns false if it is invalid: the reason is logged, and the process exits. */
+/** Loads the ACL file at start-up. If it is invalid, logs the reason, exits the process and returns false. */
 export const loadAclAtStart = (host: Host, config: AccessSettings): boolean => {
   const path = config.text('aclfile');
   if (path === EMPTY) return true;
@@ -82,6 +86,6 @@ export const loadAclAtStart = (host: Host, config: AccessSettings): boolean => {
   return false;
 };
 
-/** Throws `HostFileError`; the old file is then unchanged. */
+/** Writes all users to the ACL file. On failure, throws `HostFileError` and leaves the old file unchanged. */
 export const writeAclFile = (host: Host, acl: Acl, path: Bytes): void =>
   replaceFile(host, path, concat(...acl.list().map((user) => bytes(`user ${user.name} ${user.describe()}\n`))));

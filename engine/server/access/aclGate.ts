@@ -1,5 +1,5 @@
 /**
- * Checks rights before each command, and makes the error for the client.
+ * Checks ACL permissions before each command, and builds the NOPERM error replies.
  * Source: server.c and multi.c of Redis 7.0 (processCommand, execCommand), for messages.
  */
 import type { Bytes } from '../../core/bytes.ts';
@@ -21,7 +21,7 @@ const REASONS_IN_EXEC: Readonly<Record<Denial['reason'], string>> = {
 
 export const NO_AUTH: ErrorReply = error('NOAUTH Authentication required.');
 
-/** The error if the client's user may not run the command, else null. A refusal is recorded in ACL LOG. */
+/** Returns a NOPERM error if the client's user may not run the command, or else null. Denials go to ACL LOG. */
 export const refusalByAcl = (
   acl: Acl,
   client: Client,
@@ -38,7 +38,7 @@ export const refusalByAcl = (
   return denial.reason === 'key' ? NO_KEY_PERMISSION : NO_CHANNEL_PERMISSION;
 };
 
-/** The same for EXEC, since rights may have changed after the command was queued. */
+/** Rechecks a queued command's permissions during EXEC, because ACL rules may have changed since it was queued. */
 export const refusalInExec = (
   acl: Acl,
   client: Client,

@@ -1,6 +1,6 @@
 /**
- * ACL LOG: refused commands and failed authentications, latest first. If one is repeated within a minute, its count is
- * increased.
+ * ACL LOG: denied commands and failed authentications, newest first. A repeat within a minute increments the count of
+ * the existing entry.
  * Source: acl.c of Redis 7.0 (addACLLogEntry, ACLLogMatchEntry), for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';

@@ -1,8 +1,8 @@
 /**
- * A selector: a set of rights for commands, keys and channels. A user has one as its root, and possibly more in
- * parentheses. A command is allowed if at least one selector allows all of it.
+ * An ACL selector: a set of permissions for commands, keys and channels. Each user has a root selector, and may have
+ * more in parentheses. A request is allowed if a single selector allows its command, keys and channels.
  *
- * Always holds: if `isUnrestricted` is true, every check succeeds.
+ * Invariant: if `isUnrestricted` is true, every check succeeds.
  * Source: acl.c of Redis 7.0 (ACLSetSelector, ACLSelectorCheckCmd, ACLSelectorCheckKey), for behaviour.
  */
 import { type Bytes, bytes, lower, slice } from '../../core/bytes.ts';
@@ -48,7 +48,7 @@ interface KeyPattern {
   writes: boolean;
 }
 
-/** For commands with channels: where they are, and whether they are patterns. */
+/** For each Pub/Sub command: whether it takes patterns, and whether only its first argument is a channel. */
 const CHANNELS: Readonly<Partial<Record<string, { readonly isPattern: boolean; readonly isOne: boolean }>>> = {
   subscribe: { isPattern: false, isOne: false },
   ssubscribe: { isPattern: false, isOne: false },
@@ -148,7 +148,7 @@ export class Selector {
     this.channelPatterns = [];
   }
 
-  /** Returns null if the command may run. */
+  /** Returns why this selector denies the request, or null if it allows it. */
   check(asked: AskedCommand, universe: () => CommandUniverse): Denial | null {
     if (!asked.isFree && !this.mayRun(asked, universe))
       return { reason: 'command', ordinal: 0, object: bytes(asked.name) };
@@ -195,7 +195,7 @@ export class Selector {
     if (this.allowed === null && this.future) return true;
     if (this.allowed === null && this.firstArguments.size === 0) return false;
     const command = universe().find(name);
-    // For unknown commands only a general right counts.
+    // An unknown command is allowed only if the rules start with `+@all`.
     if (command === undefined) return this.future;
     if (this.bits(universe())[command.id] === 1) return true;
     const word = argv[1];
@@ -219,7 +219,7 @@ export class Selector {
 
   private addKeyPattern(rule: Bytes): string | null {
     if (this.allKeys) return PATTERN_BEHIND_ALL_KEYS;
-    // Permissions after a percent sign, at most once each, then a tilde and the pattern. Without a tilde the pattern is
+    // The syntax is `%`, then `R` and `W` at most once each, then `~` and the pattern. Without `~` the pattern is
     // empty.
     const parts = rule.startsWith('~') ? ['', 'RW', rule.slice(1)] : /^%([RrWw]{1,2})(?:~([^]*))?$/.exec(rule);
     const permissions = (parts?.[1] ?? '').toUpperCase();
@@ -296,6 +296,6 @@ export class Selector {
   }
 }
 
-/** A subscription to a pattern is allowed only if exactly this pattern is allowed. */
+/** Returns whether the ACL patterns allow a channel. A pattern subscription must equal one of them exactly. */
 export const isChannelAllowed = (patterns: readonly Bytes[], channel: Bytes, isPattern: boolean): boolean =>
   isPattern ? patterns.includes(channel) : patterns.some((pattern) => globMatch(pattern, channel, false));

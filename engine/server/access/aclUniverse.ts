@@ -1,14 +1,14 @@
 /**
- * All commands that rights can be given for, numbered, with their categories and subcommands. Servers use the complete
- * list of redis-server 7.0, including commands that we lack, so that rules have the same meaning here.
+ * A numbered index of all commands that ACL rules can name, with their categories and subcommands. Servers use the
+ * complete list of redis-server 7.0, including unimplemented commands, so that rules mean the same as in Redis.
  *
- * Always holds: a command's number is its index in `commands`; subcommands come after their container.
+ * Invariant: a command's number is its index in `commands`; subcommands come after their container.
  * Source: acl.c and commands.def of Redis 7.0, for behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { bytes, lower } from '../../core/bytes.ts';
 
-/** In the order of ACL CAT. If several categories describe a user equally well, the first one is used. */
+/** The ACL categories in the order of ACL CAT. If several describe a user equally well, the first is used. */
 export const CATEGORIES: readonly string[] = [
   'keyspace',
   'read',

@@ -1,5 +1,5 @@
 /**
- * A user: whether it is enabled, its passwords, and its selectors.
+ * An ACL user: whether it is enabled, its passwords, and its selectors.
  * Source: acl.c of Redis 7.0 (ACLSetUser, ACLDescribeUser, ACLCheckAllUserCommandPerm), for behaviour.
  */
 import { type Bytes, bytes, lower, slice, toHex } from '../../core/bytes.ts';
@@ -13,8 +13,8 @@ const NO_SUCH_PASSWORD = 'The password you are trying to remove from the user do
 const BAD_HASH = 'The password hash must be exactly 64 characters and contain only lowercase hexadecimal characters';
 
 /**
- * If all selectors refuse a command, the refusal with the highest number here is reported; among equal ones, the last
- * argument.
+ * The priority of each denial reason. If all selectors deny a command, the highest priority is reported, and the later
+ * argument wins a tie.
  */
 const GRAVITY: Readonly<Record<DenialReason, number>> = { command: 1, key: 2, channel: 3 };
 
@@ -71,7 +71,7 @@ export class User implements ActingUser {
     this.hashes = this.needsNoPassword ? [] : [hashOf(password)];
   }
 
-  /** Returns null if the command may run. */
+  /** Returns why the user may not run the request, or null if any selector allows it. */
   denial(asked: AskedCommand): Denial | null {
     if (this.isUnrestricted) return null;
     let gravest: Denial | null = null;
@@ -187,7 +187,9 @@ export class User implements ActingUser {
   }
 }
 
-/** The hash in a rule, or the hash of the password in it; null: the rule has neither. */
+/**
+ * Returns the hash in a `#` or `!` rule, or hashes the password in a `>` or `<` rule. Returns null for an invalid hash.
+ */
 const hashIn = (rule: Bytes): Bytes | null => {
   const word = slice(rule, 1);
   if (/^[><]/.test(rule)) return hashOf(word);

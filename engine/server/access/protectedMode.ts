@@ -7,7 +7,7 @@ import { type Bytes, bytes } from '../../core/bytes.ts';
 import { isLocal } from '../catalogue/commandLookup.ts';
 import type { AccessSettings } from './accessSettings.ts';
 
-/** The message for a refused connection; null: it is accepted. */
+/** Returns the DENIED message if protected mode refuses the connection, or null if it is accepted. */
 export const refusalByProtectedMode = (config: AccessSettings, connection: Connection): Bytes | null =>
   config.flag('protected-mode') &&
   (config.version.behaviour.protectsWhenBound || config.text('bind') === '') &&

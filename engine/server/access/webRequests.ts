@@ -1,6 +1,6 @@
 /**
- * A web page can make a browser send HTTP to any port, with lines in its body that would run as commands. So whoever
- * sends a word that HTTP has and Redis has not is disconnected before them.
+ * Guards against cross-protocol attacks. A web page can make a browser send HTTP to any port, and the lines of the body
+ * would run as commands. A client that sends `POST` or `Host:` is therefore disconnected first.
  * Source: processCommand in server.c and securityWarningCommand in networking.c of Redis 7.0; the text of its log.
  */
 import { type Bytes, lower } from '../../core/bytes.ts';
@@ -11,13 +11,16 @@ const LETTER_O = 0x6f;
 const LOWER_CASE = 0x20;
 const LOG_PAUSE_MS = 60_000;
 
-/** Every request comes by here, and hardly any command has the second letter of both words. */
+/**
+ * Returns whether a command name is `POST` or `Host:`. This runs for every request, so it first checks for the second
+ * letter `o`, which few commands have.
+ */
 export const isWebRequest = (word: Bytes): boolean =>
   (word.charCodeAt(1) | LOWER_CASE) === LETTER_O &&
   (word.length === 4 || word.length === 5) &&
   HTTP_WORDS.includes(lower(word));
 
-/** Logs them, once a minute at most. */
+/** Logs a security warning about HTTP requests, at most once a minute. */
 export class WebRequestLog {
   private loggedMs = -Infinity;
 

@@ -56,7 +56,7 @@ const commandRow = (command: Command): Reply => {
   ];
 };
 
-/** Finds a command, or a subcommand by `config|get`. */
+/** Finds a command by name. Subcommands have the form `config|get`. */
 const named = (table: Table, name: Bytes): Command | undefined => {
   const [container = '', subcommand, ...others] = lower(name).split('|');
   if (others.length > 0) return undefined;
@@ -72,7 +72,7 @@ const info = (table: Table, names: readonly Bytes[]): Reply => {
   });
 };
 
-/** Unknown names are skipped. */
+/** Builds the reply to COMMAND DOCS, skipping unknown names. */
 const docs = (table: Table, lines: readonly string[], names: readonly Bytes[]): Reply => {
   const wanted = names.length === 0 ? [...table.values()] : names.flatMap((name) => named(table, name) ?? []);
   const documented = documentation(lines);
@@ -87,7 +87,7 @@ const docs = (table: Table, lines: readonly string[], names: readonly Bytes[]): 
 const withSubcommands = (table: Table): readonly Command[] =>
   [...table.values()].flatMap((command) => [command, ...(command.subcommands?.values() ?? [])]);
 
-/** There are no modules here, so filtering by module finds nothing. */
+/** Builds the reply to COMMAND LIST. The engine has no modules, so FILTERBY MODULE finds nothing. */
 const list = (table: Table, [keyword, kind, pattern, ...others]: readonly Bytes[]): Reply => {
   if (keyword === undefined) return withSubcommands(table).map(({ name }) => bytes(name));
   if (!isWord(keyword, 'filterby') || kind === undefined || pattern === undefined || others.length > 0)
@@ -114,7 +114,7 @@ const getKeys = (
   const subcommands = found?.subcommands ?? null;
   const command = subcommands === null ? found : subcommands.get(lower(argv[1] ?? EMPTY));
   if (command === undefined) return error('ERR Invalid command specified');
-  // Shard channels have positions like keys, but are no keys.
+  // Shard channels have positions like keys, but are not keys.
   if ((command.keys.first === 0 && command.movableKeys === undefined) || command.flags.includes('pubsub')) {
     return error('ERR The command has no key arguments');
   }
@@ -128,7 +128,7 @@ const getKeys = (
 const showFlags = (command: Command, argv: readonly Bytes[]): readonly Reply[] =>
   keysAndFlags(command, argv).map(({ key, flags }) => [key, statuses(flags)]);
 
-/** `table` is a function, because the table is complete only after all families have been added. */
+/** Defines COMMAND and its subcommands. `table` is a function, because the table is still incomplete at this point. */
 export const commandCommands = (table: () => Table, docLines: readonly string[]): readonly CommandRow[] => {
   const row = (name: string, arity: number, since: string, run: (words: readonly Bytes[]) => Reply): CommandRow => ({
     name: `command|${name}`,

@@ -1,7 +1,7 @@
 /**
- * What COMMAND DOCS says: our summaries, and the versions, groups and arguments of Redis 7.0, from which clients build
- * their hints. A test compares those facts with the server. The summaries of subcommands are those of HELP. One line of
- * JSON per command, parsed when it is needed.
+ * Data for COMMAND DOCS: Faultline's summaries, and the versions, groups and arguments of Redis 7.0, from which clients
+ * build their hints. A test compares the Redis data with a real server. Subcommand summaries come from HELP. One line
+ * of JSON per command, parsed on demand.
  */
 export const COMMAND_DOCS: readonly string[] = [
   '["acl", {"summary": "Manages users and their permissions.", "since": "6.0.0", "group": "server", "subcommands": ' +

@@ -9,7 +9,7 @@ import { subcommandSummary } from '../../commands/help.ts';
 
 type Json = string | number | boolean | null | readonly Json[] | { readonly [name: string]: Json };
 
-/** These lists become sets of strings. Of the other lists, the history becomes a set of pairs. */
+/** The fields of COMMAND DOCS whose arrays are sent as sets of simple strings. */
 const FLAG_LISTS: readonly string[] = ['flags', 'doc_flags'];
 
 const field = (name: string, value: Json, command: Command | null): Reply => {
@@ -31,7 +31,7 @@ const fields = (value: Json, command: Command | null): Reply =>
 const subcommand = (name: string, value: Json): Reply =>
   fields({ summary: subcommandSummary(name) ?? '', ...(value as object) }, null);
 
-/** Only subcommands that we have. */
+/** Builds the `subcommands` field of COMMAND DOCS, omitting subcommands that the engine does not implement. */
 const subcommands = (value: Json, command: Command | null): Reply =>
   new MapReply(
     Object.entries(value ?? {}).flatMap(([name, one]) =>
@@ -41,7 +41,7 @@ const subcommands = (value: Json, command: Command | null): Reply =>
     ),
   );
 
-/** The documentation of a command or subcommand; null: there is none. */
+/** Returns a function that looks up the COMMAND DOCS entry of a command or subcommand, or null if it has none. */
 export const documentation = (lines: readonly string[]): ((command: Command) => Reply | null) => {
   const known = new Map(lines.map((line) => JSON.parse(line) as [string, Json]));
   return (command) => {

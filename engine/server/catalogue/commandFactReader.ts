@@ -68,7 +68,7 @@ const readLine = (line: string): CommandFact => {
   };
 };
 
-/** Binary search in the sorted lines. Commands that no redis-server has get an empty result. */
+/** Looks up a command's metadata by binary search. The result is empty for a command that no Redis version has. */
 export const factOf = (name: string): CommandFact => {
   let low = 0;
   let high = COMMAND_FACTS.length;
@@ -91,8 +91,7 @@ const nameOf = (place: number): string => {
 };
 
 /**
- * The keys of a request, and what the command does to each. If the specifications are incomplete, the command's row
- * gives the keys.
+ * Returns a request's keys with their access flags. Falls back to `keysOf` if the key specifications are incomplete.
  */
 export const keysAndFlags = (command: Command, argv: readonly Bytes[]): readonly FlaggedKey[] => {
   const { keySpecs } = (command.fact ??= factOf(command.name));
@@ -111,7 +110,7 @@ export const keysAndFlags = (command: Command, argv: readonly Bytes[]): readonly
   return found;
 };
 
-/** Leaves out flags about the specification itself. For some commands the flags depend on the arguments. */
+/** Returns a key's access flags, without `variable_flags` and `incomplete`. Some commands' flags depend on `argv`. */
 const shownFlags = ({ name }: Command, { flags }: KeySpec, argv: readonly Bytes[]): readonly string[] => {
   if (flags.includes('variable_flags')) {
     if (name === 'set') {
@@ -124,7 +123,7 @@ const shownFlags = ({ name }: Command, { flags }: KeySpec, argv: readonly Bytes[
   return flags.filter((flag) => flag !== 'variable_flags' && flag !== 'incomplete');
 };
 
-/** BITFIELD: an invalid request counts as a write. */
+/** Returns whether a BITFIELD request only reads. An invalid request counts as a write. */
 const isOnlyReading = (argv: readonly Bytes[]): boolean => {
   for (let at = 2; at < argv.length;) {
     const behind = argv.length - at - 1;
@@ -137,7 +136,7 @@ const isOnlyReading = (argv: readonly Bytes[]): boolean => {
 
 const figure = (step: SpecStep, name: string): number => Number(step.values.find(([one]) => one === name)?.[1] ?? 0);
 
-/** The positions of the keys by one specification; null: the request is invalid. */
+/** Returns the indices in `argv` of the keys that a key specification selects, or null if the request is invalid. */
 export const placesOf = ({ begin, find }: KeySpec, argv: readonly Bytes[]): readonly number[] | null => {
   const first = beginning(begin, argv);
   if (first === null) return [];
@@ -159,7 +158,10 @@ const beginning = (begin: SpecStep, argv: readonly Bytes[]): number | null => {
   return null;
 };
 
-/** If the last key is counted from the end, only a part of the arguments may be keys: a half, a third. */
+/**
+ * Returns the index of a range's last key. If `lastkey` is negative, only 1/`limit` of the remaining arguments are
+ * keys.
+ */
 const lastOf = (find: SpecStep, first: number, count: number): number => {
   const last = figure(find, 'lastkey');
   if (last >= 0) return first + last;

@@ -1,7 +1,7 @@
 /**
- * What redis-server 7.0.15 says about each command in addition to its row: ACL categories, tips, and where its keys
- * are. Data, copied once from its answer to COMMAND; a test compares it with the server. Commands that we lack are
- * included, but have no effect.
+ * Command metadata of redis-server 7.0.15 that `CommandRow` lacks: ACL categories, tips and key specifications. It is
+ * copied from the reply to COMMAND, and a test compares it with a real server. Unimplemented commands are included, but
+ * have no effect.
  *
  * The format of a line is `name; categories; tips; key specifications`. Key specifications are separated by `|`. Each
  * is `flags > where to begin > how to find the keys`.

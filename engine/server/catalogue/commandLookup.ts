@@ -14,14 +14,14 @@ const QUOTED_ARGUMENTS_MAX = 128;
 
 const LOOPBACK: readonly string[] = ['127.0.0.1', '::1'];
 
-/** Whether the client may do what `directive` enables: it is yes, no, or local, which allows only local clients. */
+/** Returns whether a directive such as `enable-debug-command` (`yes`, `no` or `local`) admits the client. */
 export const isAllowed = (settings: Settings, directive: string, client: Client): boolean => {
   if (!settings.version.behaviour.guardsDebug) return true;
   const setting = settings.text(directive);
   return setting === 'yes' || (setting === 'local' && isLocal(client.connection));
 };
 
-/** Connections through a unix socket are always local; they have no port. */
+/** Returns whether a connection comes from loopback or from a Unix socket, which has no port. */
 export const isLocal = ({ remoteAddress, remotePort }: Connection): boolean =>
   LOOPBACK.includes(remoteAddress) || (remotePort === 0 && remoteAddress !== EMPTY);
 
@@ -32,7 +32,7 @@ export const lookUp = (table: CommandTable, argv: readonly Bytes[]): Command | E
   return found.subcommands === null || (found.runsAlone && argv.length === 1) ? found : subcommand(found, argv);
 };
 
-/** Returns null if the number of words is valid. */
+/** Returns the "wrong number of arguments" error, or null if the argument count is valid. */
 export const arityError = (command: Command, words: number): ErrorReply | null =>
   hasArity(command, words) ? null : error(`ERR wrong number of arguments for '${command.name}' command`);
 

@@ -1,4 +1,4 @@
-/** All commands by name. They are defined in the files of their families. */
+/** The table of all commands by name. Each command is defined in the file of its family. */
 import {
   type CommandFlag,
   type CommandRow,
@@ -12,7 +12,7 @@ import { InvariantError } from '../../core/errors.ts';
 import type { CommandFact } from './commandFactReader.ts';
 import type { LatencyHistogram } from './latencyHistogram.ts';
 
-/** They read no keys themselves, only their scripts do. */
+/** Read-only script commands. Client tracking skips them, because only the commands inside the script read keys. */
 const READ_ONLY_SCRIPTS: readonly string[] = ['eval_ro', 'evalsha_ro', 'fcall_ro'];
 
 /** A command table entry, with statistics and the properties needed for dispatch as plain fields. */
@@ -52,7 +52,7 @@ export class Command implements CommandRow, RequestEffects {
   failed = 0;
   /** Total duration of all calls. */
   micros = 0;
-  /** Histogram of the durations; null until one is recorded. */
+  /** The histogram of call durations, or null until the first call is recorded. */
   latency: LatencyHistogram | null = null;
 
   constructor(row: CommandRow, subcommands: ReadonlyMap<string, Command> | null, runsAlone = false) {
@@ -101,11 +101,11 @@ export class Command implements CommandRow, RequestEffects {
 
 /** All commands of a server. It contains their statistics, so each server has its own. */
 export class CommandTable {
-  /** By name, in lower case. */
+  /** The commands, keyed by lower-case name. */
   readonly commands: Map<string, Command>;
-  /** By name in lower and upper case, so that the usual spellings need no conversion. */
+  /** A cache keyed by lower-case and upper-case name, so that the usual spellings need no conversion. */
   private readonly spelled: Map<string, Command> = new Map();
-  /** Many requests name the same command as the one before. */
+  /** The name in the last cached lookup. Consecutive requests often use the same command. */
   private lastName = EMPTY;
   private last: Command | undefined;
 
@@ -133,7 +133,7 @@ export class CommandTable {
     this.commands = commands;
   }
 
-  /** `rename-command`. Returns null, or why it is invalid. */
+  /** Applies a `rename-command` directive. Returns null on success, or an error message. */
   rename(from: Bytes, to: Bytes): string | null {
     const command = this.commands.get(lower(from));
     if (command === undefined) return 'No such command in rename-command';
@@ -160,7 +160,7 @@ export class CommandTable {
   }
 }
 
-/** A container usually does nothing itself: dispatch calls its subcommands. */
+/** Returns a placeholder definition for a container command such as CONFIG. Only its subcommands are ever called. */
 const containerRow = (name: string): CommandRow => ({
   name,
   arity: -2,

@@ -1,20 +1,20 @@
 /**
- * Counts the durations of a command in classes with two significant digits, so that percentiles are accurate to one
+ * Counts the durations of a command in buckets with two significant digits, so that percentiles are accurate to one
  * part in 128.
  *
- * Always holds: the key of a class is the smallest duration in it, and only classes that occurred are stored, because a
- * command's durations are usually similar. Source: HdrHistogram as latency.c of Redis 7.0 uses it, for behaviour.
+ * Invariant: a bucket's key is its lower bound. Only non-empty buckets are stored, because a command's durations are
+ * usually similar. Source: HdrHistogram as latency.c of Redis 7.0 uses it, for behaviour.
  */
 import { NANOS_PER_MICRO } from '../../core/units.ts';
 
-/** Longer durations are counted as this one. */
+/** The longest duration recorded. Longer durations are clamped to it. */
 const NANOS_MAX = 1_000_000_000;
-/** Shorter durations have a class for each nanosecond. Above that, each power of two has half as many classes. */
+/** The number of buckets that are one nanosecond wide. Above them, each power of two has half as many buckets. */
 const CLASSES = 256;
-/** First step in the output of LATENCY HISTOGRAM. Each further one is twice as long. */
+/** The first bucket boundary in the output of LATENCY HISTOGRAM. Each further boundary doubles. */
 const FIRST_STEP_NANOS = 1024;
 
-/** Width of the class that contains `nanos`. */
+/** Returns the width of the bucket that contains `nanos`. */
 const widthOf = (nanos: number): number => {
   let width = 1;
   while (nanos >= CLASSES * width) width *= 2;

@@ -1,13 +1,13 @@
 /**
- * Commands that came after Redis 7.0, and what became of older ones, by the change that brought it
- * (`engine/versions.ts`). A server without the change has none of that. Source: COMMAND's reply of Redis 8.2.3 and
- * 8.8.0 and Valkey 9.1.2, and commands/*.json of Redis 7.2 and 7.4.
+ * Commands that were added or altered after Redis 7.0, keyed by the version change responsible (`engine/versions.ts`).
+ * They apply only to servers with that change. Source: COMMAND's reply of Redis 8.2.3 and 8.8.0 and Valkey 9.1.2, and
+ * commands/*.json of Redis 7.2 and 7.4.
  */
 import type { CommandFlag, CommandRow } from '../../commands/command.ts';
 import type { Behaviour, ChangeName } from '../../versions.ts';
 import { asInRedis6 } from './redis6Commands.ts';
 
-/** In lines like those of `commandFacts.ts`. */
+/** Metadata of the commands that each version change adds, in the line format of `commandFacts.ts`. */
 const LATER_COMMANDS: Readonly<Partial<Record<ChangeName, readonly string[]>>> = {
   comparesValues: [
     'delex; write string fast; ; RW delete variable_flags > index 1 > range 0 1 0',
@@ -62,7 +62,7 @@ type Alteration = Partial<Pick<CommandRow, 'arity'>> & { readonly gains?: Comman
 const altered = (names: readonly string[], alteration: Alteration): Readonly<Record<string, Alteration>> =>
   Object.fromEntries(names.map((name) => [name, alteration]));
 
-/** If two changes concern a command, the later one says all. */
+/** The arities and flags that each version change alters. If two changes alter a command, only the later applies. */
 const ALTERED_COMMANDS: Readonly<Partial<Record<ChangeName, Readonly<Record<string, Alteration>>>>> = {
   abortsNested: altered(['multi', 'watch'], { gains: 'no_multi' }),
   answersWhileLoading: altered(['cluster|info', 'cluster|myid', 'cluster|myshardid', 'cluster|nodes'], {
@@ -88,11 +88,14 @@ const FACTS_BY_NAME: ReadonlyMap<string, string> = new Map(
 
 export const laterFactOf = (name: string): string | undefined => FACTS_BY_NAME.get(name);
 
-/** What servers and sentinels of that behaviour have beyond Redis 7.0. */
+/** Returns the metadata lines of the server and sentinel commands that a version has in addition to Redis 7.0's. */
 export const laterFacts = (behaviour: Behaviour): readonly string[] =>
   CHANGES_WITH_COMMANDS.flatMap(([change, facts]) => (behaviour[change] ? facts : []));
 
-/** Leaves out the commands that a server of that behaviour does not know, and gives it the others as it has them. */
+/**
+ * Returns a function that adapts command definitions to a version: it drops unknown commands, and adjusts arities and
+ * flags.
+ */
 export const knownCommands = (behaviour: Behaviour): ((rows: readonly CommandRow[]) => readonly CommandRow[]) => {
   const unknown = new Set(
     CHANGES_WITH_COMMANDS.flatMap(([change, facts]) => (behaviour[change] ? [] : facts.map(nameOf))),

@@ -4,7 +4,7 @@
  */
 import type { CommandRow } from '../../commands/command.ts';
 
-/** The arities that 7.0 widened. */
+/** The Redis 6.2 arities of the commands that accept more arguments in 7.0. */
 const ARITIES: ReadonlyMap<string, number> = new Map([
   ['config|get', 3],
   ['config|set', 4],

@@ -1,15 +1,15 @@
-/** The commands of a sentinel: those that it shares with servers, and its own. The facts are for access control. */
+/** The commands of a sentinel, both its own and those shared with servers, and their metadata for access control. */
 import type { CommandRow } from '../../commands/command.ts';
 import { SENTINEL_COMMANDS } from '../../protocol/sentinelNames.ts';
 import type { Behaviour } from '../../versions.ts';
 import { COMMAND_FACTS } from './commandFacts.ts';
 import { knownCommands, laterFactOf, laterFacts } from './laterCommands.ts';
 
-/** Of the commands that came after Redis 7.0, a sentinel has those of its own and this one. */
+/** Returns whether a command added after Redis 7.0 is available on sentinels. */
 const isForSentinels = (name: string): boolean => name.startsWith('sentinel|') || name.startsWith('client|setinfo');
 const isLater = (name: string): boolean => laterFactOf(name) !== undefined;
 
-/** Lines in the format of `commandFacts.ts`. */
+/** Returns the metadata of a sentinel's commands, in the line format of `commandFacts.ts`. */
 export const sentinelFacts = (behaviour: Behaviour): readonly string[] => [
   ...laterFacts(behaviour).filter(isForSentinels),
   ...COMMAND_FACTS.filter((fact) => SENTINEL_COMMANDS.includes(fact.slice(0, fact.indexOf(';')))),
@@ -18,7 +18,7 @@ export const sentinelFacts = (behaviour: Behaviour): readonly string[] => [
   ),
 ];
 
-/** Leaves out what a sentinel of that behaviour does not know. */
+/** Returns a function that drops the commands that a sentinel of the given version does not have. */
 export const knownToSentinels = (behaviour: Behaviour): ((rows: readonly CommandRow[]) => readonly CommandRow[]) => {
   const known = knownCommands(behaviour);
   return (rows) => known(rows).filter(({ name }) => !isLater(name) || isForSentinels(name));

@@ -1,6 +1,6 @@
 /**
- * Blocked clients. They wait for keys, for replicas, for the end of a pause, or for the host. Their input is not
- * processed meanwhile. Deadlines are wall-clock times and are checked at the end of a turn.
+ * Tracks clients that are blocked on keys, replicas, CLIENT PAUSE or a `Host` operation. Their input is not processed
+ * meanwhile. Deadlines are wall-clock times, checked at the end of each event-loop turn.
  * Source: blocked.c of Redis 7.0 (signalKeyAsReady, handleClientsBlockedOnKeys, disconnectAllBlockedClients), timeout.c
  * (handleBlockedClientsTimeout), db.c (signalFlushedDb), replication.c (waitCommand, processClientsWaitingReplicas).
  */
@@ -14,23 +14,26 @@ import { StreamValue } from '../../keyspace/streamValue.ts';
 import { type ErrorReply, type Reply, error } from '../../protocol/reply.ts';
 import type { DisksAt } from '../../replication/primarySide.ts';
 
-/** What blocked clients need from the server. */
+/** The server callbacks that `BlockedClients` needs. */
 export interface BlockedEvents {
-  /** Runs the blocked command again; returns whether the client got its answer. */
+  /** Runs the blocked command again, and returns whether the client got its reply. */
   retry(client: Client, blocking: Blocking, argv: readonly Bytes[], key: Bytes): boolean;
-  /** The client is no longer blocked. Its input is processed at the end of the turn. */
+  /** Called when a client is unblocked. Its input is processed at the end of the event-loop turn. */
   released(client: Client): void;
   /** Counts the replicas that have acknowledged an offset. */
   replicasAt(offset: number): number;
-  /** Who has everything up to an offset on the disk. */
+  /** Returns whether the local AOF is fsynced up to the given offsets, and on how many replicas it is. */
   disksAt(offset: number, logOffset: number): DisksAt;
-  /** A WAIT has timed out. */
+  /** Called when a WAIT times out. */
   waitTimedOut(): void;
-  /** Whether clients must wait although there is something for them: while data are loaded. */
+  /** Returns whether clients must stay blocked even if their keys are ready, because data is being loaded. */
   isHeldBack(): boolean;
 }
 
-/** Serving a client may make more keys ready. This limit only prevents an endless loop. */
+/**
+ * The maximum number of passes over ready keys. Serving a client can make more keys ready, so this prevents an endless
+ * loop.
+ */
 const ROUNDS_MAX = 1_000_000;
 
 type BlockedOnDisks = Extract<BlockedOn, { readonly kind: 'disks' }>;
@@ -41,7 +44,7 @@ export const disksReply = ({ own, replicas }: DisksAt): Reply => [own === true ?
 
 export class BlockedClients {
   private readonly events: BlockedEvents;
-  /** By database and key: the clients that wait for it, longest first. */
+  /** The clients blocked on each database and key, longest waiting first. */
   private readonly byKey: Map<Bytes, Set<Client>> = new Map();
   private readonly clients: Set<Client> = new Set();
   private ready: Set<Bytes> = new Set();
@@ -49,7 +52,7 @@ export class BlockedClients {
   private wantsAcks = false;
   /** Number of clients in WAITAOF. */
   diskWaits = 0;
-  /** Who may be served because time has passed. */
+  /** The blocked clients that can become ready through the passage of time alone (`wakeAtMs`). */
   private readonly timed: Set<Client> = new Set();
   /** Number of clients that wait for an existing stream and get an error if it is deleted. */
   private needingStream = 0;
@@ -62,10 +65,7 @@ export class BlockedClients {
     return this.clients.size;
   }
 
-  /**
-   * Whether clients are blocked, or replicas still have to be asked for their offsets. The client may have timed out
-   * before that.
-   */
+  /** Whether any client is blocked or a REPLCONF GETACK is still due, possibly for a client that has timed out. */
   get hasWork(): boolean {
     return this.clients.size > 0 || this.wantsAcks;
   }
@@ -99,7 +99,7 @@ export class BlockedClients {
     this.wantsAcks = true;
   }
 
-  /** Blocks a command until `count` replicas have the next thing that goes into the stream after `offset`. */
+  /** Blocks a client until `count` replicas have acknowledged the first write after `offset`. */
   blockOnNextWrite(client: Client, wait: Omit<Extract<BlockedOn, { kind: 'replicas' }>, 'kind'>): void {
     this.add(client, { kind: 'replicas', ...wait, offset: wait.offset + 1 });
     this.wantsAcks = true;
@@ -128,8 +128,8 @@ export class BlockedClients {
   }
 
   /**
-   * A key was changed, replaced or removed. `isNew`: it did not exist before, or has new elements for waiting clients;
-   * or it was a stream, and its database was emptied: our primary's snapshot may bring it back.
+   * Called when a key is changed, replaced or removed. `isNew` is set if the key was created, has new elements for
+   * waiting clients, or was a stream in a flushed database, which the primary's snapshot may restore.
    */
   touched(database: Database, key: Bytes, isNew: boolean): void {
     if (this.byKey.size === 0) return;
@@ -162,7 +162,7 @@ export class BlockedClients {
     }
   }
 
-  /** Replicas have acknowledged an offset, or a file was synced, so some clients in WAIT or WAITAOF may be done. */
+  /** Replies to satisfied WAIT and WAITAOF clients. Called after a replica's acknowledgement or an AOF fsync. */
   serveReplicaWaits(): void {
     for (const client of this.clients) {
       const { blocked } = client;
@@ -183,7 +183,7 @@ export class BlockedClients {
     this.release(client);
   }
 
-  /** The answer to a client that does not wait any longer, except for a pause or the host. */
+  /** Returns the timeout reply for a client that is blocked on keys, in WAIT or in WAITAOF. */
   answerInTime(blocked: TimedBlock): Reply {
     if (blocked.kind === 'keys') return blocked.blocking.timeoutReply;
     return blocked.kind === 'disks'
@@ -191,7 +191,7 @@ export class BlockedClients {
       : (blocked.finish?.(false) ?? this.events.replicasAt(blocked.offset));
   }
 
-  /** Whose time has come is served with those whose keys have changed. */
+  /** Marks as ready the keys of each blocked client whose `wakeAtMs` has been reached. */
   private wake(nowMs: number): void {
     for (const { blocked, databaseId } of this.timed) {
       if (blocked?.kind !== 'keys' || (blocked.blocking.wakeAtMs?.() ?? Infinity) > nowMs) continue;
@@ -199,7 +199,7 @@ export class BlockedClients {
     }
   }
 
-  /** Ends the waits whose last millisecond is over. */
+  /** Times out the blocked clients whose deadline has passed. */
   expire(nowMs: number): void {
     if (this.timed.size > 0) this.wake(nowMs);
     if (nowMs <= this.nextDeadlineMs) return;
@@ -217,7 +217,7 @@ export class BlockedClients {
     }
   }
 
-  /** Takes the requests that a pause has delayed, in the order in which they came. */
+  /** Unblocks the clients delayed by CLIENT PAUSE, and returns their requests in order of arrival. */
   takePaused(): { readonly client: Client; readonly argv: readonly Bytes[] }[] {
     const paused: { readonly client: Client; readonly argv: readonly Bytes[] }[] = [];
     for (const client of [...this.clients]) {
@@ -228,12 +228,12 @@ export class BlockedClients {
     return paused;
   }
 
-  /** Clients that wait for keys or replicas. After a change of role they get an answer. */
+  /** Returns the clients blocked on keys, in WAIT or in WAITAOF. They must get a reply when the node's role changes. */
   waiting(): Client[] {
     return [...this.clients].filter((client) => client.blocked !== null && 'deadlineMs' in client.blocked);
   }
 
-  /** Unblocks the client if it is blocked. The caller has sent its answer already, if there is one. */
+  /** Unblocks the client if it is blocked. The caller must already have sent any reply. */
   release(client: Client): void {
     if (!this.clients.delete(client)) return;
     const { blocked } = client;
