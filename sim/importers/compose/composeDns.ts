@@ -7,7 +7,9 @@ import { type DockerDns, HOSTS_MAX } from '../../topology/dns.ts';
 import type { YamlMap, YamlValue } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 
-/** Null for a container in the host's network, which has no names of its own. */
+/**
+ * Reads a service's DNS settings. Returns null for a container on the host's network, which does not use Docker's DNS.
+ */
 export const readDockerDns = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): DockerDns | null => {
   if (reader.optionalText(map, 'network_mode', path)?.text === 'host') return null;
   const texts = (key: string): readonly string[] => {
@@ -26,7 +28,7 @@ export const readDockerDns = (reader: ComposeReader, tree: YamlMap, map: YamlMap
       const value = valueAt(tree, 'networks', name, 'internal');
       return value?.kind === 'scalar' && String(value.value) === 'true';
     });
-  // With a search domain, the host's by default, the resolver would go on to ask for a name with dots.
+  // With a search domain (the host's, by default), the resolver would retry a short name as a dotted name.
   const keepsShortNames =
     texts('dns_opt').some((option) => /^ndots:0*[1-9]/.test(option)) && texts('dns_search').join() === '.';
   return {

@@ -14,15 +14,15 @@ import { isSecretName } from '../../secrets/secretNames.ts';
 import { neededPasswords } from '../images/bitnamiVariables.ts';
 import { omitted } from '../omitted.ts';
 
-/** What tells which passwords a container reads. */
+/** The image and mounts of a container, which determine the password variables that it reads. */
 interface Container {
   readonly image: Placed;
   readonly mounts: readonly Mount[];
 }
 
 /**
- * `env_file`, then `environment`, which has precedence and whose values may be used in an `env_file`. A missing file is
- * an omission for a simulated `container`, and an error for the user's application.
+ * Reads `env_file`, then `environment`, which takes precedence and whose values an `env_file` may use. A missing file
+ * is a warning for a simulated `container`, and an error for the user's application.
  */
 export const readEnvironment = (
   reader: ComposeReader,
@@ -68,7 +68,7 @@ export const readEnvironment = (
   return all;
 };
 
-/** The variables with the name of a password that the command, a mounted script or the image needs. */
+/** Returns the names of the password variables that the command, a mounted script or the image needs. */
 const passwordsRead = (
   reader: ComposeReader,
   map: YamlMap,

@@ -1,8 +1,8 @@
 /**
  * `extends` of Compose services: merges the extended service into the one that extends it.
  *
- * Always holds: no `extends` is left; everything from another file gets the line of the `extends`, since messages are
- * about the imported file.
+ * Invariant: the result contains no `extends`. Values from another file get the line number of the `extends` key,
+ * because messages refer to the imported file.
  * Source: compose-spec, "extends": paths are relative to the file that they are in. If several mounts have the same
  * target, the last one counts, wherever it comes from (`composeMounts.ts`).
  */
@@ -16,7 +16,10 @@ import { movedTo, relocated, treeOf } from './otherFile.ts';
 
 const EXTENDS_MAX = 16;
 
-/** `tree` is the file with the service, `file` its name. */
+/**
+ * Returns a service definition with `extends` resolved. `tree` is the parsed file that declares it, and `file` is that
+ * file's name.
+ */
 export const withExtended = (
   reader: ComposeReader,
   tree: YamlMap,

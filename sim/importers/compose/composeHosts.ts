@@ -1,9 +1,9 @@
 /**
- * Compose files that start one deployment together, each on a machine of its own. What their servers say of each other
- * is put together as for plain configuration files: by the addresses that they name.
+ * Imports several Compose files that form one deployment, each on its own machine. As with plain configuration files,
+ * the servers are linked by the addresses in their settings.
  *
- * Always holds: containers of one file are on one machine, which has the file's name. A service's name means the
- * container beside it.
+ * Invariant: all containers of a file are on one machine, named after the file. A service name refers to the container
+ * on the same machine.
  */
 import { said } from '../../../engine/core/said.ts';
 import { type HostedContainer, type ConfServer, serverOf } from '../conf/confServer.ts';
@@ -22,7 +22,7 @@ import { FROZEN } from '../images/installation.ts';
 
 const PORT = 6379;
 
-/** `projects`: what each machine starts. Throws `ScenarioError`. */
+/** Builds one topology from `projects`, with one machine per project. Throws `ScenarioError`. */
 export const importComposeHosts = (
   projects: readonly ComposeProject[],
   read: ReadText,
@@ -62,7 +62,10 @@ export const importComposeHosts = (
   return joinServers(servers, warnings, versions);
 };
 
-/** The file's name; or its directory's, if that tells the machines apart. */
+/**
+ * Derives a unique machine name from the file name, or from the directory if the file has a default name such as
+ * compose.yaml.
+ */
 const machineName = (file: string, others: readonly string[]): string => {
   const [name = '', directory = ''] = file.split('/').reverse();
   const isCommon = /^(?:docker-)?compose\.ya?ml$/i.test(name) && directory !== '';
@@ -93,9 +96,9 @@ const serverOnHost = (
     hostPorts: [published],
   } = node.service;
   const at = reader.placed<Placed>({ line, key: path, text: '' });
-  // Others come by the port that is published on the host.
+  // Other machines connect to the port that is published on the host.
   const port = Number(place.isOnHost ? portOf(node) : (/:(\d+)\//.exec(published?.text ?? '')?.[1] ?? portOf(node)));
-  // Between machines, the names are those of hosts.
+  // Docker's DNS does not apply between machines, where names refer to hosts.
   const { dockerDns: _dockerDns, ...care } = node.service.care;
   const container: HostedContainer = { machine, restart, ...keepingOf(node), ...care, ...versions.of(node.image) };
   const isBeside = (host: string): boolean =>
@@ -125,7 +128,7 @@ const keepingOf = (node: ComposeNode): Pick<HostedContainer, 'configFile' | 'per
   return { configFile, persistentData };
 };
 
-/** With its primary as it is written. */
+/** Returns a node's directives, with its primary's address exactly as the file specifies it. */
 const linesOf = (node: ComposeNode): Directives => {
   switch (node.kind) {
     case 'cluster':

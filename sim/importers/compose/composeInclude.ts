@@ -1,8 +1,8 @@
 /**
- * `include` of Compose: what other files declare is part of this one. Included files may include others.
+ * Resolves Compose's `include`, which adds the declarations of other files. Included files may include further files.
  *
- * Source: compose-spec, "include": an item is a path, or has one or several under `path`, of which later ones are
- * merged over earlier ones; it is an error when two files declare the same thing.
+ * Source: compose-spec, "include". An item is a path, or lists one or more paths under `path`, with later files merged
+ * over earlier ones. It is an error for two files to declare the same name.
  */
 import { said } from '../../../engine/core/said.ts';
 import { type Placed, besideFile } from '../placed.ts';
@@ -13,10 +13,13 @@ import type { ComposeReader } from './composeReader.ts';
 import { movedTo, relocated, treeOf } from './otherFile.ts';
 
 const INCLUDES_MAX = 16;
-/** Sections whose entries come along. */
+/** The top-level sections that are copied from an included file. */
 const SECTIONS: readonly string[] = ['services', 'networks', 'volumes', 'configs', 'secrets'];
 
-/** `tree` is the file `file`; `open`: the files that are being included. */
+/**
+ * Returns `tree`, the parsed `file`, with its includes merged in. `open` is the chain of including files, to detect
+ * cycles.
+ */
 export const withIncluded = (
   reader: ComposeReader,
   tree: YamlMap,
@@ -49,7 +52,7 @@ const pathsOf = (reader: ComposeReader, item: YamlValue): readonly Placed[] => {
   return found.map((one) => ({ line: one.line, key: 'include', text: reader.text(one, one.line, 'include') }));
 };
 
-/** The sections of a file, as the file `to` would say them. */
+/** Returns the sections of the included file `from`, with paths made relative to the including file `to`. */
 const taken = (tree: YamlMap, from: string, to: string, line: number): YamlMap => {
   const entries = new Map<string, YamlEntry>();
   for (const [section, entry] of tree.entries) {

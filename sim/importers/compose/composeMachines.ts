@@ -1,8 +1,9 @@
 /**
- * The machine of each container in a Compose file: one of its own, as the network looks from inside, or that of the
- * container whose network it uses. Labels and constraints tell which containers share a host.
+ * Assigns the containers of a Compose file to machines. Each gets its own machine, as it appears from inside the
+ * network, unless it shares another container's network. Labels and constraints determine which containers share a
+ * host.
  *
- * Always holds: containers on one machine have one address, one zone, and different ports; a file that contradicts this
+ * Invariant: containers on one machine have one address, one zone, and different ports; a file that contradicts this
  * is an error. Addresses in the file are kept, the others are numbered in the file's order.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
@@ -19,7 +20,7 @@ const HOST = 'host';
 
 export interface Machines {
   readonly machines: readonly MachineSpec[];
-  /** By the names of containers. */
+  /** The machine name of each container, by container name. */
   readonly machineOf: ReadonlyMap<string, string>;
 }
 
@@ -56,7 +57,7 @@ export const placeContainers = (reader: ComposeReader, nodes: readonly ComposeNo
   return { machines: withAddresses([...drafts.values()]), machineOf };
 };
 
-/** A host is in one zone; containers on it that name none are in that one. */
+/** Gives containers without a zone the zone of their host. Throws if a host would be in two zones. */
 const settleHosts = (reader: ComposeReader, nodes: readonly ComposeNode[], drafts: readonly Draft[]): void => {
   for (const draft of drafts) {
     const { host } = draft;
@@ -142,7 +143,10 @@ const addressOf = (reader: ComposeReader, { service }: ComposeNode): Placed | nu
   return first;
 };
 
-/** Docker forwards a port of the host to the container only if it is published. */
+/**
+ * Returns the address that a node announces, or null. Throws if it announces a different port that is not published,
+ * because Docker forwards only published ports.
+ */
 const announcedAddress = (reader: ComposeReader, node: ComposeNode): Placed | null => {
   const { service } = node;
   const announced = announcedPlace(node);
@@ -159,7 +163,7 @@ const announcedAddress = (reader: ComposeReader, node: ComposeNode): Placed | nu
   );
 };
 
-/** Machines without an address get the first free ones. */
+/** Builds the machine specifications, giving each machine without an address the next free address. */
 const withAddresses = (drafts: readonly Draft[]): readonly MachineSpec[] => {
   const taken = new Set(drafts.map(({ address }) => address));
   let index = 0;
@@ -175,7 +179,7 @@ const withAddresses = (drafts: readonly Draft[]): readonly MachineSpec[] => {
   }));
 };
 
-/** The machines of containers whose host no label or constraint names. */
+/** Returns the machines of containers that no label or constraint assigns to a host. */
 export const unplacedMachines = (
   nodes: readonly ComposeNode[],
   processes: readonly ProcessSpec[],
@@ -187,7 +191,7 @@ export const unplacedMachines = (
   return [...new Set(processes.map(({ machine }) => machine))].filter((machine) => !named.has(machine));
 };
 
-/** The assumption about machines, if the file says nothing about them; none if there is a single container. */
+/** Returns a message about the assumed placement, if the file has several containers and specifies no placement. */
 export const placementNotes = (nodes: readonly ComposeNode[]): readonly Sentence[] => {
   const isPlaced = nodes.some(
     ({ service: { place } }) => place.machine !== null || place.zone !== null || place.isOnHost,

@@ -7,9 +7,9 @@
 import type { YamlEntry, YamlMap, YamlValue } from '../yamlTree.ts';
 
 const REPLACED: readonly string[] = ['command', 'entrypoint'];
-/** Lists of names, or of names with values, that may also be maps. */
+/** Keys whose value may be either a map or a list of `NAME` or `NAME=value` items. */
 const NAMED: readonly string[] = ['environment', 'labels', 'networks', 'depends_on'];
-/** Lists that may also be a single item. */
+/** Keys whose value may be either a list or a single item. */
 const SEQUENCES: readonly string[] = ['env_file', 'tmpfs'];
 
 export const mergeMaps = (base: YamlMap, own: YamlMap): YamlMap => {
@@ -45,7 +45,7 @@ const mergeEntries = (name: string, base: YamlEntry, own: YamlEntry): YamlEntry 
 const asList = (value: YamlValue): YamlValue =>
   value.kind === 'list' ? value : { kind: 'list', line: value.line, items: [value] };
 
-/** `- NAME=value` and `NAME: value` say the same. */
+/** Converts a list of `NAME=value` items to the equivalent map. */
 const asMap = (value: YamlValue): YamlValue => {
   if (value.kind !== 'list') return value;
   const entries = new Map<string, YamlEntry>();

@@ -12,7 +12,8 @@ import type { ComposeReader } from './composeReader.ts';
 const MOUNTED_SECRETS = '/run/secrets';
 
 /**
- * If several mounts have the same target, the last one counts: the service's own ones come after those from `extends`.
+ * Reads a service's mounts. The last mount for a target wins, and the service's own mounts come after those from
+ * `extends`.
  */
 export const readMounts = (reader: ComposeReader, tree: YamlMap, map: YamlMap, path: string): readonly Mount[] => {
   const mounts = [
@@ -103,7 +104,7 @@ const readTemporary = (reader: ComposeReader, map: YamlMap, path: string): reado
   }));
 };
 
-/** `configs` and `secrets` refer to top-level elements of the file. */
+/** Reads a service's `configs` or `secrets` as mounts, resolving their references to the top-level section. */
 const readReferences = (
   reader: ComposeReader,
   tree: YamlMap,
@@ -135,7 +136,10 @@ const readReferences = (
   });
 };
 
-/** Sets the line, so that messages name it. */
+/**
+ * Returns the content of a config or secret, from a variable or inline. Inline text keeps its line numbers, for
+ * messages.
+ */
 const contentOf = (reader: ComposeReader, declared: YamlMap, path: string): string | null => {
   const variable = reader.optionalText(declared, 'environment', path);
   if (variable !== null) return reader.valueOf(variable.text) ?? null;

@@ -42,9 +42,11 @@ export interface ClusterMember {
   readonly cluster: ClusterContainer;
 }
 
-/** One service. Each of its containers has a machine of its own, unless the file places it. */
+/**
+ * A Compose service that runs Redis. Each of its containers has its own machine, unless the file specifies a placement.
+ */
 export type ComposeNode = (DataNode | SentinelNode | ClusterMember) & {
-  /** Its start script, if that runs again at later starts. */
+  /** The node's start script, if the script runs again on restarts. */
   readonly script?: StartScript;
 };
 
@@ -56,8 +58,8 @@ export interface ClusterTool {
 }
 
 /**
- * Null: the service only does something once and ends; there is a note about it. Throws `ScenarioError` if it should be
- * a node but cannot be.
+ * Reads a service as a node or a cluster creation job. Returns null, with a warning, for other one-off redis-cli jobs.
+ * Throws `ScenarioError` if the service cannot be modelled.
  */
 export const readNode = (
   reader: ComposeReader,
@@ -88,14 +90,16 @@ const warnOfCopy = (
 ): void => {
   if (kind !== 'official') return reader.warnAt(at, said`assumed to be a copy of Bitnami's image`);
   const warning = said`assumed to be a copy of the official ${product} image`;
-  // The official image reads none of these, so they point to another entrypoint.
+  // The official image reads none of these variables, so their presence suggests a different entrypoint.
   const isDoubtful = [...environment.keys()].some((name) =>
     /^ALLOW_EMPTY_|_(?:REPLICATION_MODE|AOF_ENABLED|APPENDONLY)$/.test(name),
   );
   return reader.warnAt(at, isDoubtful ? omitted('script', warning) : warning);
 };
 
-/** Whether the real container may have something that prevents this exit, or is not started at all. */
+/**
+ * Whether a start failure is uncertain: unknown files or variables may prevent it, or the container is never started.
+ */
 const mayStart = (
   reader: ComposeReader,
   service: ComposeService,
@@ -105,7 +109,8 @@ const mayStart = (
   const { path, isPod, builtVolumes, workingDirectory, replicas } = service;
   const isPlain = image.kind === 'official' && image.isStack !== true && image.isAssumed !== true;
   const areFilesKnown = isPlain && builtVolumes === undefined && workingDirectory === undefined;
-  // The server expands no variables in its own file.
+  // The server expands no variables in its configuration file, so an unreadable `env_file` cannot explain an error
+  // there.
   const irrelevant = isPlain && failure.file.endsWith('.conf') && startsDirectly(service) ? `${path}.env_file` : '';
   return (
     replicas === 0 ||
@@ -161,13 +166,16 @@ export const portOf = (node: ComposeNode): number => {
   }
 };
 
-/** A single container has its service's name; several are `service-1`, `service-2`, … */
+/**
+ * Returns a service's container names: `container_name` or the service name for one, otherwise `service-1`,
+ * `service-2`, …
+ */
 export const containerNames = (service: ComposeService): readonly string[] => {
   if (service.replicas === 1) return [service.containerName?.text ?? service.name];
   return Array.from({ length: service.replicas }, (_, index) => `${service.name}-${index + 1}`);
 };
 
-/** All names by which others reach the container `name`. */
+/** Returns all host names by which other containers can reach the container `name`. */
 export const namesOf = (service: ComposeService, name: string): readonly string[] => {
   const all = [service.name, name, service.containerName?.text, service.hostname?.text, ...service.networkAliases];
   return [...new Set(all.filter((alias) => alias !== undefined))];

@@ -8,7 +8,7 @@ import type { Place, Placed } from '../placed.ts';
 import type { YamlMap, YamlValue } from '../yamlTree.ts';
 import type { ComposeReader } from './composeReader.ts';
 
-/** A port of the host, and the port of the container that it leads to. */
+/** A published host port, and the container port to which it is forwarded. */
 export interface HostPort extends Placed {
   readonly port: number;
   readonly target: number;
@@ -25,7 +25,7 @@ export const readHostPorts = (reader: ComposeReader, map: YamlMap, path: string)
     })),
   );
 
-/** The container's ports that are published beyond the loopback, also at a port that Docker chooses. */
+/** Returns the container ports published on a non-loopback address, including those whose host port Docker chooses. */
 export const readOpenPorts = (reader: ComposeReader, map: YamlMap, path: string): readonly number[] =>
   mappingsOf(reader, map, path)
     .filter(({ address = '' }) => !/^(?:127\.|\[?::1\b|localhost)/.test(address))
@@ -67,7 +67,10 @@ const longPort = (reader: ComposeReader, item: YamlMap, key: string): PortMappin
   };
 };
 
-/** If the host's range is larger than the container's, Docker chooses any port of it. */
+/**
+ * Expands a host port range. Returns no ports if its size differs from the container's range, since Docker then picks a
+ * port.
+ */
 const portsOf = (host: string | undefined, container: string): readonly number[] => {
   const [first = 0, last = first] = (host ?? '').split('-').map(Number);
   const [from = 0, to = from] = container.split('-').map(Number);

@@ -2,8 +2,8 @@
  * Finds the primary of every replica and sentinel in a Compose file: the one that is named, or the only one that there
  * is.
  *
- * Always holds: contradictions (a circle, a wrong port, a password that the primary would refuse) are errors here;
- * otherwise the deployment would run and never work.
+ * Invariant: contradictions (a replication loop, a wrong port, a password that the primary would reject) are import
+ * errors. Otherwise the deployment would run but never work.
  */
 import { said } from '../../../engine/core/said.ts';
 import { PORT_MAX } from '../images/bitnamiVariables.ts';
@@ -15,11 +15,11 @@ import { containerNames, isDataNode, isSentinelNode, portOf } from './composeNod
 import { checkReachable, containersAt, hostAt, nodeAt, portAt, servedPort } from './composeReach.ts';
 import type { ComposeReader } from './composeReader.ts';
 
-/** A data node that another node names, and the name that was used. */
+/** The primary that a replica or sentinel refers to, and the host name that it uses. */
 export interface Followed {
   readonly primary: DataNode;
   readonly hostName: string;
-  /** The port that others must use with this name. */
+  /** The port on which the primary is reachable under `hostName`. */
   readonly port: number;
 }
 
@@ -45,7 +45,7 @@ export const followDirective = (
   return [['replicaof', hostName, String(servedPort(primary))]];
 };
 
-/** What the image does before it starts a replica; null for a primary. */
+/** Returns the steps that the image's entrypoint runs before it starts a replica, or null if there are none. */
 export const entrypointOf = (
   reader: ComposeReader,
   node: DataNode,
@@ -69,7 +69,7 @@ export const entrypointOf = (
   };
 };
 
-/** The sentinels that a replica asks. */
+/** Finds and validates the sentinel service that a replica queries at start-up. */
 const askedSentinels = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): SentinelNode => {
   const { sentinel, primaryHost } = node.redis;
   if (sentinel === null) throw reader.error(node.service.line, node.service.path, said`has no sentinel to query`);
@@ -94,7 +94,10 @@ const askedSentinels = (reader: ComposeReader, node: DataNode, nodes: readonly C
   return asked;
 };
 
-/** The primary of a replica: the one that it names, the one of the sentinels that it asks, or the only one left. */
+/**
+ * Returns a replica's primary: the configured host, else the primary that its sentinels monitor, else the file's only
+ * primary.
+ */
 const followedBy = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): Followed => {
   const { primaryHost, primaryPort, sentinel, keys } = node.redis;
   if (primaryHost !== null) return namedPrimary(reader, node, nodes, primaryHost, primaryPort);
@@ -115,7 +118,7 @@ export const watchedFirst = (
     ? inferPrimary(reader, node.sentinel.keys, nodes)
     : namedPrimary(reader, node, nodes, watch.host, watch.port);
 
-/** Replicas may follow replicas, but a primary must be at the end. */
+/** Throws if a chain of replicas forms a loop instead of ending at a primary. */
 const checkEndsAtPrimary = (reader: ComposeReader, node: DataNode, nodes: readonly ComposeNode[]): void => {
   let current = node;
   for (let steps = 0; current.redis.role === 'replica'; steps++) {
@@ -180,13 +183,13 @@ export const checkPort = (
   if (port !== null && reader.integer(port, 1, PORT_MAX) !== wanted) {
     throw reader.errorAt(port, said`is ${port.text}, but ${hostName} listens on ${wanted}`);
   }
-  // The image takes 6379 if no port is given, and would never find a primary at another one.
+  // The image defaults to port 6379, so it would never find a primary on another port.
   if (port === null && wanted !== 6379) {
     throw reader.errorAt(keys.port, said`is missing, but ${hostName} listens on ${wanted}`);
   }
 };
 
-/** The password for the primary. Whether that accepts other users than the default one is left to the run. */
+/** Validates the password used to connect to a primary. Credentials of non-default users are tested only by the run. */
 export const checkPassword = (
   reader: ComposeReader,
   keys: KeysOfPrimary,
@@ -203,7 +206,7 @@ export const checkPassword = (
   if (wanted !== null && password?.text !== wanted.text)
     throw reader.errorAt(place, said`does not match the password of ${name}`);
   if (wanted !== null || password === null) return;
-  // A sentinel goes on after such an answer, a replica breaks off.
+  // If AUTH fails because the primary has no password, a sentinel continues, but a replica aborts the handshake.
   if (by === 'masterauth') throw reader.errorAt(place, said`is set, but ${name} has no password`);
   reader.warnAt(place, said`is set, but ${name} has no password`);
 };

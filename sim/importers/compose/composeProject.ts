@@ -1,10 +1,10 @@
 /**
  * The files, variables and profiles that `docker compose` is given, as one tree.
  *
- * Always holds: lines of later files are counted on (`FILE_LINES`), so that `ComposeReader` can name the file that says
- * something.
- * Source: compose-spec, "Merge"; Docker's documentation of several Compose files: paths in all of them begin at the
- * first one.
+ * Invariant: each later file's line numbers are offset by a multiple of `FILE_LINES`, so that `ComposeReader` can find
+ * the file from a line number.
+ * Source: compose-spec, "Merge", and Docker's documentation of multiple Compose files. Paths in all files are relative
+ * to the first file.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
@@ -16,24 +16,24 @@ import { ComposeReader, FILE_LINES } from './composeReader.ts';
 import { joinProjects, shareHost } from './sharedNetworks.ts';
 
 export interface ComposeProject {
-  /** One at least; later ones change what earlier ones say. */
+  /** The project's Compose files, at least one. Later files override earlier ones. */
   readonly files: readonly DeploymentFile[];
-  /** Values of variables, which count before those in `.env`. */
+  /** Variable values that take precedence over `.env`. */
   readonly variables: Readonly<Record<string, string>>;
-  /** Services of these profiles are started too. */
+  /** The active profiles, whose services are also started. */
   readonly profiles: readonly string[];
-  /** The files of further projects that share a network with this one, and so its Docker host. */
+  /** The files of other projects that share a network, and therefore a Docker host, with this project. */
   readonly neighbours?: readonly (readonly DeploymentFile[])[];
 }
 
 export interface ReadProject {
   readonly reader: ComposeReader;
   readonly tree: YamlMap;
-  /** Those that were given, or else those of `COMPOSE_PROFILES`. */
+  /** The active profiles: those passed by the user, or else those in `COMPOSE_PROFILES`. */
   readonly profiles: readonly string[];
 }
 
-/** Throws `ScenarioError` if the input is invalid. */
+/** Parses and merges the files of a Compose project. Throws `ScenarioError` if the input is invalid. */
 export const readProject = (project: ComposeProject, read: ReadText): ReadProject => {
   const { files, variables, neighbours = [] } = project;
   const projects = [files, ...neighbours];
@@ -59,7 +59,9 @@ export const readProject = (project: ComposeProject, read: ReadText): ReadProjec
   return { reader, tree: joinProjects(reader, trees, read), profiles };
 };
 
-/** The projects as one if they share a Docker host through their networks; otherwise unchanged. */
+/**
+ * Merges the projects into one if their networks show that they share a Docker host. Otherwise returns them unchanged.
+ */
 export const joinedByNetwork = (projects: readonly ComposeProject[], read: ReadText): readonly ComposeProject[] => {
   const [first, ...others] = projects;
   if (first === undefined || others.length === 0) return projects;
@@ -69,7 +71,7 @@ export const joinedByNetwork = (projects: readonly ComposeProject[], read: ReadT
     : projects;
 };
 
-/** With its lines so much further down. */
+/** Returns a YAML value with `lines` added to all its line numbers. */
 export const movedBy = <Value extends YamlValue>(value: Value, lines: number): Value => moved(value, lines) as Value;
 
 const moved = (value: YamlValue, lines: number): YamlValue => {

@@ -1,7 +1,7 @@
 /**
  * The services of a Compose file that run HAProxy, from its image or from a Dockerfile.
  *
- * Always holds: a service whose configuration cannot be read is an omission, and no error.
+ * Invariant: if a proxy's configuration cannot be read, the proxy is skipped with a warning, and the import continues.
  * Source: the documentation of the images `haproxy`, `haproxytech/haproxy-*` and `bitnami/haproxy`.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -45,7 +45,7 @@ const HOST = 'host';
 type Configured = Pick<ProxyGroup, 'at' | 'lines' | 'tag'>;
 
 export interface ProxyServices {
-  /** The names of all such services, whether or not they can be simulated. */
+  /** The names of all HAProxy services, whether or not they can be simulated. */
   readonly names: readonly string[];
   readonly found: readonly (Configured & { readonly service: ComposeService })[];
 }
@@ -71,7 +71,10 @@ export const configOf = (reader: ComposeReader, service: ComposeService, read: R
   return { at, lines, tag: isHaproxy(service.image.text) ? tagOf(service.image.text) : null };
 };
 
-/** `applications`: services that the user's own code replaces. */
+/**
+ * Finds the HAProxy services and reads their configuration. Skips `applications`, the services that the user's code
+ * replaces.
+ */
 export const proxyServices = (
   reader: ComposeReader,
   tree: YamlMap,
@@ -110,7 +113,9 @@ const CONFIGURING = /^(?:image|build|entrypoint|command|environment|env_file|vol
 /** The ports of HTTP and TLS, MySQL, PostgreSQL, AMQP, MQTT and MongoDB. */
 const OTHER_PORTS: readonly number[] = [80, 443, 3306, 5432, 5672, 1883, 27_017];
 
-/** Whether its configuration alone shows that it serves something else. The rest of the service is irrelevant then. */
+/**
+ * Whether a proxy's configuration shows that it does not serve Redis. The rest of the service need not be read then.
+ */
 const isUnrelated = (
   reader: ComposeReader,
   tree: YamlMap,
@@ -159,7 +164,10 @@ const serviceOf = (
 
 type Placed = Deployed & Required<Pick<Topology, 'unplaced' | 'published'>>;
 
-/** The servers with the proxies, which are on the Docker host too, and publish ports. */
+/**
+ * Adds the HAProxy containers, with their placement on the Docker host and their published ports, to the deployed
+ * servers.
+ */
 export const withComposeProxies = (reader: ComposeReader, servers: Placed, { found }: ProxyServices): Placed => {
   for (const { service } of found) warnOfUnreadKeys(reader, service, true);
   const groups = found.map(({ service, ...configured }): ProxyGroup => ({

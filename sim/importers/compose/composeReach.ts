@@ -1,9 +1,9 @@
 /**
- * By which names, addresses and ports the containers of a Compose file reach each other.
+ * Resolves the names, addresses and ports by which the containers of a Compose file reach each other.
  *
- * A container may announce its host's address. Others then connect to the host, and Docker forwards the port to the
- * container. In the simulation the container listens on that port itself; its machine has the host's address and is
- * shared by all that announce the same one.
+ * A container may announce its host's address. Peers then connect to the host, and Docker forwards the port to the
+ * container. In the simulation the container listens on that port itself, on a machine that has the host's address. All
+ * containers that announce this address share the machine.
  */
 import { protectsWhenBound } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
@@ -22,7 +22,10 @@ export interface AnnouncedPlace {
   readonly port: number;
 }
 
-/** Null: it announces no address, or the loopback, which is another machine for everybody. */
+/**
+ * Returns the address and port that a node announces. Returns null if it announces no IP address, or a loopback address
+ * outside the host's network, since each container has its own loopback.
+ */
 export const announcedPlace = (node: ComposeNode): AnnouncedPlace | null => {
   const [address, port] = announcement(node);
   if (address === undefined || !isAddress(address) || (isLoopback(address) && !node.service.place.isOnHost))
@@ -30,32 +33,32 @@ export const announcedPlace = (node: ComposeNode): AnnouncedPlace | null => {
   return { address, port: port === undefined || port === '0' ? portOf(node) : Number(port) };
 };
 
-/** The port that it listens on in the simulation. */
+/** Returns the port on which a node listens in the simulation: its announced port, or else its configured port. */
 export const servedPort = (node: ComposeNode): number => announcedPlace(node)?.port ?? portOf(node);
 
 /**
- * The address to use instead of `host`. If the container announces another address than that in its network, its
- * machine has the announced one.
+ * Returns the simulated address for `host`. A container's network address is replaced by its announced address, if it
+ * has one.
  */
 export const hostAt = (node: ComposeNode, host: string): string =>
   node.service.addresses.some(({ text }) => text === host) ? (announcedPlace(node)?.address ?? host) : host;
 
-/** Its directives with that port. */
+/** Returns a node's directives with `port` set to the port on which it listens in the simulation. */
 export const servedLines = (node: ComposeNode, lines: Directives): Directives =>
   servedPort(node) === portOf(node)
     ? lines
-    : // The port of the cluster bus then follows, 10000 above.
+    : // Drop the announced bus port too, so that the cluster bus uses the new port plus 10000.
       [
         ...lines.filter(([name]) => name !== 'port' && name !== 'cluster-announce-bus-port'),
         ['port', String(servedPort(node))],
       ];
 
-/** The address and the port that its directives announce. */
+/** Returns the address and port from a node's announce-ip and announce-port directives. */
 const announcement = (node: ComposeNode): readonly (string | undefined)[] => {
   const valuesOf = (lines: Directives, names: readonly string[]): readonly (string | undefined)[] =>
     names.map((name) => lines.findLast((words) => words[0] === name)?.[1]);
   switch (node.kind) {
-    // The primary is irrelevant for that, so any will do.
+    // The announce settings do not depend on the primary, so a dummy address is enough.
     case 'sentinel':
       return valuesOf(
         node.sentinel
@@ -78,8 +81,8 @@ export const containersAt = ({ service }: ComposeNode, host: string): readonly s
   );
 
 /**
- * Containers with the same network find each other at the loopback, by port. All others are at the address that they
- * announce.
+ * Whether `asking` reaches `other` at `host` and `port`, through a shared loopback or at the address that `other`
+ * announces.
  */
 export const isAtHost = (asking: ComposeService, other: ComposeNode, host: string, port: number | null): boolean => {
   if (isLoopback(host)) return loopbackOf(asking) === loopbackOf(other.service) && port === portOf(other);
@@ -87,17 +90,17 @@ export const isAtHost = (asking: ComposeService, other: ComposeNode, host: strin
   return announced !== null && announced.address === host && announced.port === (port ?? PORT_DEFAULT);
 };
 
-/** Containers with the same answer share a loopback. */
+/** Returns an identifier of the service's network namespace. Containers with the same identifier share a loopback. */
 const loopbackOf = ({ name, place: { isOnHost, beside } }: ComposeService): string =>
   isOnHost ? 'the host' : `service ${beside?.text ?? name}`;
 
-/** The port to use together with that name or address. */
+/** Returns the port on which `node` is reachable under the name or address `host`. */
 export const portAt = (node: ComposeNode, host: string): number =>
   announcedPlace(node)?.address === host ? servedPort(node) : portOf(node);
 
 /**
- * The node that a variable names. `port` is needed if several share an address. Throws `ScenarioError` if there is
- * none, or if it is the asking node itself.
+ * Returns the node that `host` refers to, using `port` if several nodes share an address. Throws `ScenarioError` if
+ * there is no such node, or if it is the asking node itself.
  */
 export const nodeAt = (
   reader: ComposeReader,
@@ -127,7 +130,7 @@ export const nodeAt = (
   );
 };
 
-/** The node without a refusal that its version does not make. */
+/** Clears a node's `unreachable` reason if protected mode would not refuse the connections in the node's version. */
 export const reachableByVersion = (node: ComposeNode, versions: ImageVersions): ComposeNode =>
   node.kind === 'redis' &&
   node.redis.unreachable?.isSinceRedis7 === true &&
@@ -135,7 +138,10 @@ export const reachableByVersion = (node: ComposeNode, versions: ImageVersions): 
     ? { ...node, redis: { ...node.redis, unreachable: null } }
     : node;
 
-/** Checks that both are in one network. `role` is the word for `other` in messages. */
+/**
+ * Throws unless `other` accepts remote connections and shares a network with `node`. `role` describes `other` in
+ * messages.
+ */
 export const checkReachable = (reader: ComposeReader, node: ComposeNode, other: ComposeNode, role: Sentence): void => {
   const networksOf = ({ service }: ComposeNode): readonly string[] =>
     service.place.isOnHost

@@ -22,13 +22,16 @@ import { secretsInVariable } from '../secrets/findSecrets.ts';
 /** Variables and labels that importers use. */
 const READ = /^(?:(?:REDIS|VALKEY|ALLOW_EMPTY)_|faultline\.)/;
 
-/** More lines than a file can have: the first line of the second file is this one and 1. */
+/**
+ * The offset between the line numbers of consecutive files, larger than any file. The second file starts at `FILE_LINES
+ * + 1`.
+ */
 export const FILE_LINES = 2_000_000;
 
-/** The most passwords that are assumed in one text. */
+/** The maximum number of unset variables in one string that are assumed to be passwords. */
 const ASSUMED_MAX = 32;
 
-/** Whether a text has this variable in the place of a password. */
+/** Whether `template` uses the variable `name` where a password is expected. */
 const isUsedAsPassword = (name: string, template: string, key: string): boolean => {
   const marker = 'the-marked-variable';
   const { text } = interpolate(template, (one) => (one === name ? marker : undefined));
@@ -36,29 +39,35 @@ const isUsedAsPassword = (name: string, template: string, key: string): boolean 
 };
 
 export class ComposeReader {
-  /** The first one, which names the whole. */
+  /** The first Compose file, whose name identifies the whole project. */
   readonly file: string;
   private readonly files: readonly string[];
   private readonly read: ReadText;
-  /** Those that the user gives. */
+  /** The variables that the user passes from the shell or with `--env`. */
   private readonly given: Variables;
   /** For each file, the first file of its project. */
   private readonly roots: readonly string[];
-  /** The variables of the `.env` files that were read, by the file beside them. */
+  /** The variables of each `.env` file read so far, keyed by the first Compose file of its project. */
   private readonly variables: Map<string, Variables> = new Map();
   /** The services whose build could not be understood, with the reason. */
   readonly unbuilt: Map<string, Sentence> = new Map();
-  /** The directives that the user has written, by the list of their words. */
+  /** The source line of each user-written directive, keyed by the directive's argument array. */
   readonly written: Map<readonly string[], ConfLine> = new Map();
-  /** The keys whose real variables, files or scripts may give a server more than the importer knows. */
+  /**
+   * Keys with unresolved variables, files or scripts, which may configure the real server in ways that the importer
+   * cannot see.
+   */
   readonly unknown: Set<string> = new Set();
   private readonly gathered: Warnings = new Warnings();
-  /** Variables whose default was used, and those that the user gives; there is one warning for each. */
+  /**
+   * Variables already reported as using their default or (next field) a user-supplied value, so that each gets one
+   * warning.
+   */
   private readonly defaulted: Set<string> = new Set();
   private readonly usedFromOutside: Set<string> = new Set();
   /** Variables that are not set, and are assumed to hold a password. */
   private readonly passwords: Set<string> = new Set();
-  /** What is wrong with the variables of `.env`, which matters only once one is used. */
+  /** Warnings about `.env` variables, by name. Each is reported only when its variable is used. */
   private readonly pending: Map<string, readonly Sentence[]> = new Map();
   private isLenient = false;
 
@@ -75,7 +84,10 @@ export class ComposeReader {
     this.given = new Map(Object.entries(given));
   }
 
-  /** A reader for a service that may have nothing to do with Redis. It has its own warnings, and needs no variable. */
+  /**
+   * Returns a throwaway reader for a service that may be unrelated to Redis. It has separate warnings and allows unset
+   * variables.
+   */
   aside(): ComposeReader {
     const reader = new ComposeReader(this.files, this.read, Object.fromEntries(this.given), this.roots);
     reader.isLenient = true;
@@ -99,7 +111,7 @@ export class ComposeReader {
     return variables.get(name);
   }
 
-  /** With the file that says it, and the line there. */
+  /** Converts a location with a project-wide line number to the actual file and the line within that file. */
   placed<Where extends Place>(place: Where): Where {
     const file = this.files[Math.floor(place.line / FILE_LINES)];
     return place.line < FILE_LINES || file === undefined ? place : { ...place, file, line: place.line % FILE_LINES };
@@ -118,7 +130,7 @@ export class ComposeReader {
     this.note(said`${placeOf(this.placed(placed), this.file)}: ${message}`);
   }
 
-  /** A warning whose text has the place already. */
+  /** Adds a warning whose text already includes its location. */
   note(warning: Sentence): void {
     this.gathered.add(warning);
   }
@@ -136,7 +148,10 @@ export class ComposeReader {
     return cannotStart(this.placed(placed), this.file, exit);
   }
 
-  /** The lines that some version accepts: see `checkLines`. */
+  /**
+   * Validates configuration lines with `checkLines`, and records and returns the lines that some server version
+   * accepts.
+   */
   checked(lines: readonly ConfLine[], kind: 'redis' | 'sentinel', image: TaggedImage | null): readonly ConfLine[] {
     const kept = checkLines(lines, kind, this.file, (warning) => this.note(warning), image);
     for (const line of kept) this.written.set(line.words, line);
@@ -149,9 +164,8 @@ export class ComposeReader {
   }
 
   /**
-   * The text of a scalar, with variables replaced; numbers and booleans as they are written in YAML. `isRead`: the
-   * value decides what runs, so a variable without a value is an error, unless it is a password. `before`: the
-   * option whose value it may be.
+   * Returns a scalar as text, with variables substituted. If `isRead` is true, the value affects what runs, so an unset
+   * variable is an error unless it is a password. `before` is the preceding argument, which may be a password option.
    */
   text(value: YamlValue, line: number, key: string, isRead: boolean = true, before: string = ''): string {
     if (value.kind !== 'scalar' || value.value === null) throw this.error(line, key, said`must be a string`);
@@ -194,7 +208,7 @@ export class ComposeReader {
     return this.placed<Placed>({ line: entry.line, key, text: this.text(entry.value, entry.line, key) });
   }
 
-  /** A decimal integer within limits. */
+  /** Parses a decimal integer from `min` to `max`. Throws `ScenarioError` otherwise. */
   integer(placed: Placed, min: number, max: number): number {
     const value = /^\d{1,9}$/.test(placed.text) ? Number(placed.text) : -1;
     if (value < min || value > max) {
@@ -203,7 +217,7 @@ export class ComposeReader {
     return value;
   }
 
-  /** A list of texts, or the keys of a map, as in `depends_on` and `networks`. */
+  /** Reads a list of strings or the keys of a map, as in `depends_on` and `networks`. */
   names(map: YamlMap, name: string, path: string): readonly Placed[] {
     const entry = map.entries.get(name);
     if (entry === undefined) return [];
@@ -223,8 +237,8 @@ export class ComposeReader {
   }
 
   /**
-   * `environment` and `labels`: `- NAME=value` or `NAME: value`. A name without a value gets the one from `.env`, if
-   * there is any.
+   * Reads `environment` or `labels`, as `- NAME=value` or `NAME: value`. A name without a value takes it from the shell
+   * or `.env`.
    */
   pairs(map: YamlMap, name: string, path: string): ReadonlyMap<string, Placed> {
     const pairs = new Map<string, Placed>();
@@ -260,7 +274,9 @@ export class ComposeReader {
     return pairs;
   }
 
-  /** One password behaves like another. */
+  /**
+   * Returns a placeholder for an unset password variable, and warns once. The actual password does not affect the run.
+   */
   private assumePassword(name: string, line: number, key: string): string {
     if (!this.passwords.has(name))
       this.warn(line, key, said`variable ${name} is not set; assuming that it holds a password`);
@@ -268,7 +284,9 @@ export class ComposeReader {
     return ASSUMED_PASSWORDS.ofSecret;
   }
 
-  /** The value of a name that has none among `pairs`, and so comes from the shell. */
+  /**
+   * Returns the value of a variable that is listed without one, and is therefore inherited from the shell or `.env`.
+   */
   private inherited(name: string, line: number, key: string, pairs: YamlEntry): string {
     const value = this.valueAt(name, line);
     if (value !== undefined) return value;
@@ -278,7 +296,7 @@ export class ComposeReader {
     return '';
   }
 
-  /** There need not be such a file. */
+  /** Reads the `.env` file next to `root`. Returns no variables if the file does not exist. */
   private readVariables(root: string): Variables {
     const file = besideFile(root, '.env');
     try {

@@ -1,7 +1,7 @@
 /**
  * The sentinels of a Compose file: their primaries, and whether the services' settings fit together.
  *
- * Always holds: settings with which sentinels could never work are an error. If they work but can never agree, that is
+ * Invariant: settings with which sentinels could never work are an error. If they work but can never agree, that is
  * a warning only, since people may want to see such a deployment fail.
  */
 import { said } from '../../../engine/core/said.ts';
@@ -31,7 +31,7 @@ export const watchDirectives = (
     checkPassword(reader, sentinel.keys, watch, primary, 'sentinel auth-pass');
     checkReachable(reader, node, primary, said`which it monitors`);
     if (!sentinel.resolvesNames && !isAddress(hostName)) {
-      // A configuration file has been tried already, so this is the variable of Bitnami's image.
+      // Configuration files were validated earlier, so the cause here must be the Bitnami image's variable.
       throw reader.cannotStart(sentinel.resolvesNamesAt, {
         why: said`the primary is specified by hostname (${hostName}), but the sentinel does not resolve hostnames`,
         output: UNRESOLVED,
@@ -49,7 +49,7 @@ export const watchDirectives = (
   });
 };
 
-/** The primary that the sentinels of this service monitor under that name. */
+/** Returns the primary that a sentinel service monitors for `watch`. Throws if the target is a replica. */
 const watchedBy = (
   reader: ComposeReader,
   node: SentinelNode,
@@ -78,7 +78,7 @@ interface Watching extends Watch {
   readonly node: SentinelNode;
 }
 
-/** Sentinels that monitor the same name must have settings that fit together. */
+/** Checks that sentinels monitoring the same name agree on the primary and quorum, and can reach the quorum. */
 export const checkSentinels = (reader: ComposeReader, nodes: readonly ComposeNode[]): void => {
   const all = nodes
     .filter(isSentinelNode)
