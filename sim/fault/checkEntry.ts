@@ -1,6 +1,6 @@
 /**
- * Checks an entry of a plan before the run: every name in it must exist, and every parameter must have an effect.
- * Problems name the place in the plan, and what could stand there.
+ * Validates a plan step before the run: every name in it must exist, and every parameter must have an effect. Each
+ * error gives the path in the plan and the allowed values.
  */
 import { Said, said } from '../../engine/core/said.ts';
 import type { Problems } from '../schema/problems.ts';
@@ -18,7 +18,8 @@ import { checkClusterNode, checkProcess, checkTarget } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 
 /**
- * Its kind, and what is wrong with it in any world; null: there is no such kind. `place`: where it is, as `plan[3]`.
+ * Validates a step without reference to a deployment, and returns its kind, or null if the kind is unknown. `place` is
+ * the step's path, such as `plan[3]`.
  */
 export const checkForm = (entry: PlanEntry, place: string, problems: Problems): KindRow | null => {
   const row = findKind(entry.do);
@@ -37,7 +38,7 @@ export const checkForm = (entry: PlanEntry, place: string, problems: Problems): 
   if (row.needsTarget && entry.target === undefined)
     problems.add(`${place}.target`, said`'${entry.do}' requires a target`);
   checkParameters(row, entry, place, problems);
-  // A drawn entry may have a `forMs` without effect: nobody wrote it, so nobody is misled.
+  // Generated steps may have a `forMs` without effect, since there is no author to mislead.
   if (entry.forMs !== undefined && row.isOver !== null && entry.mayMiss !== true) {
     problems.add(`${place}.forMs`, said`is not supported by '${entry.do}': ${new Said(row.isOver, {})}`);
   }
@@ -46,7 +47,7 @@ export const checkForm = (entry: PlanEntry, place: string, problems: Problems): 
   return row;
 };
 
-/** The same in this world, where every name must exist. */
+/** Like `checkForm`, and also checks that every name in the step exists in the simulation. */
 export const checkEntry = (parts: WorldParts, entry: PlanEntry, place: string, problems: Problems): KindRow | null => {
   const row = checkForm(entry, place, problems);
   if (row === null) return null;
@@ -62,8 +63,8 @@ export const checkEntry = (parts: WorldParts, entry: PlanEntry, place: string, p
 };
 
 /**
- * The entry with only the parameters that its kind takes, within their bounds. Old saved runs have others, which never
- * had any effect.
+ * Returns the step with only the parameters that its kind takes, clamped to their bounds. Old saved runs contain other
+ * parameters, which never had any effect.
  */
 export const withoutSurplus = (entry: PlanEntry): PlanEntry => {
   const row = findKind(entry.do);
@@ -80,7 +81,10 @@ export const withoutSurplus = (entry: PlanEntry): PlanEntry => {
   };
 };
 
-/** A program may hand over a whole script as a word; files are read more strictly before they come here. */
+/**
+ * Whether `value` is a command's argv. API callers may pass a whole script as one argument; scenario files are
+ * validated more strictly beforehand.
+ */
 const isWords = ({ type }: Parameter, value: unknown): boolean =>
   type === 'command' &&
   Array.isArray(value) &&
@@ -100,7 +104,7 @@ const checkParameters = ({ takes, parameters }: KindRow, entry: PlanEntry, place
     const wanted = isWords(parameter, value) ? null : misfit(parameter, value);
     if (wanted !== null) problems.add(`${place}.with.${name}`, said`must be ${wanted}, not ${shownValue(value)}`);
   }
-  // What seems to be missing may only be misspelled.
+  // Do not report missing parameters after an unknown parameter, which may be a misspelling.
   if (isUnknown) return;
   for (const name of parameters) {
     const parameter = takes[name];
@@ -109,11 +113,11 @@ const checkParameters = ({ takes, parameters }: KindRow, entry: PlanEntry, place
   }
 };
 
-/** Of a command. */
+/** Returns the argv of a step's command, or an empty list if it has none. */
 const wordsOf = ({ with: given = {} }: PlanEntry): readonly unknown[] =>
   Array.isArray(given['argv']) ? given['argv'] : [];
 
-/** Every name or role in an entry, with its place. */
+/** Returns every name or role in a step, with its path in the step. */
 const targetsOf = (
   { takes }: KindRow,
   { target, with: given = {} }: PlanEntry,
@@ -125,7 +129,7 @@ const targetsOf = (
   }),
 ];
 
-/** Errors of checks that do not know the place in the plan get it here. */
+/** Runs `check`, and records any `PlanError` that it throws as a problem at the given path in the plan. */
 const placed = (place: string, problems: Problems, check: () => void): void => {
   try {
     check();

@@ -1,7 +1,7 @@
 /**
- * Changes to a cluster: slots are moved, open slots fixed, nodes added and removed. Each starts a redis-cli, a process
- * on a machine of its own (`redis-cli`, then `redis-cli-2`, …), which works over the network step by step. A plan can
- * wait for its steps (`note.step`), and strike it like any other process.
+ * Cluster actions: moving slots, fixing open slots, and adding and removing nodes. Each starts a redis-cli process on
+ * its own machine (`redis-cli`, then `redis-cli-2`, …), which works over the network step by step. A plan can wait for
+ * its steps (`note.step`), and inject faults into it like any other process.
  */
 import { type Bytes, SLOTS, bytes } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
@@ -47,7 +47,7 @@ const flag = (entry: PlanEntry, name: string): boolean => {
   return value;
 };
 
-/** A name or a role; null: the parameter is missing. */
+/** Returns the node name or role in a step's parameter, or null if the parameter is absent. */
 const nameIn = (entry: PlanEntry, name: string): string | null => {
   const value = entry.with?.[name] ?? null;
   if (value !== null && typeof value !== 'string') throw wrong(entry, name, said`a name`);
@@ -77,9 +77,9 @@ const placeOf = (parts: WorldParts, process: SimProcess | null): Bytes | null =>
   return view === undefined ? null : bytes(`${view.process.machine.address}:${view.port}`);
 };
 
-/** What the scripts need from a world. */
+/** What the cluster admin scripts need to know about the deployment. */
 export interface AdminParts {
-  /** `address:port` of the node that a name or role means; null: there is none. */
+  /** Returns the `address:port` of the node with this name or role, or null if there is none. */
   placeCalled(name: string): Bytes | null;
   readonly clusterPassword: string | undefined;
 }
@@ -89,7 +89,7 @@ const adminParts = (parts: WorldParts): AdminParts => ({
   clusterPassword: parts.clusterPassword,
 });
 
-/** Makes the script for an entry; null: a node that the entry names does not exist. */
+/** Builds the admin script for a plan step. Returns null if the step names a node that does not exist. */
 type ScriptOf = (parts: AdminParts, entry: PlanEntry, target: Bytes) => (() => Script<Wording | AdminFailure>) | null;
 
 const clusterAction = (name: ActionName, scriptOf: ScriptOf, traits: KindTraits): KindRow =>
@@ -155,10 +155,10 @@ const SCRIPTS: Readonly<Record<string, ScriptOf>> = {
   removeNode: remove,
 };
 
-/** Whether an entry starts a redis-cli. */
+/** Whether a plan step of this kind starts a redis-cli process. */
 export const isAdminKind = (kind: string): boolean => Object.hasOwn(SCRIPTS, kind);
 
-/** The script of such an entry, for a world that runs it itself; null: a node that the entry names does not exist. */
+/** Returns a step's admin script for the caller to run, or null if the step names a node that does not exist. */
 export const adminScript = (parts: AdminParts, entry: PlanEntry, target: Bytes): ReturnType<ScriptOf> =>
   SCRIPTS[entry.do]?.(parts, entry, target) ?? null;
 

@@ -1,6 +1,6 @@
 /**
- * What container runtimes and operators do to processes: ask one to end, replace a container, bring a machine back at
- * another address, or stop a process so that no restart policy starts it.
+ * Faults and actions of container runtimes and operators: terminate a process, replace a container, reboot a machine
+ * with a new address, or stop a process so that no restart policy restarts it.
  */
 import { type Bytes, VERSION_NAMES, type VersionName, bytes, micros } from '../../engine/index.ts';
 import type { Machine } from '../machine/machine.ts';
@@ -15,7 +15,7 @@ import { resolveMachine, resolveProcesses } from './target.ts';
 import type { WorldParts } from './worldParts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-/** As `docker kill` does: it stays dead until somebody starts it. */
+/** Kills the process like `docker kill`. It stays down until it is started manually. */
 const stop = onProcess((process) => {
   const { starts } = process;
   process.isStoppedByHand = true;
@@ -26,10 +26,10 @@ const stop = onProcess((process) => {
   };
 });
 
-/** As long as `docker stop` waits. */
+/** The default grace period between SIGTERM and SIGKILL, as in `docker stop`. */
 export const GRACE_MS = 10_000;
 
-/** As `docker stop` and rolling updates do. The next one starts when the fault is over and the old one has ended. */
+/** Terminates the process like `docker stop` or a rolling update. It restarts once it has exited and the fault ends. */
 const terminate: KindRow['strike'] = (parts, entry, report) => {
   const ends: Wording[] = [];
   return together(
@@ -71,14 +71,14 @@ const terminateOne = (
 };
 
 /**
- * The container ends, and a new one starts when the fault is over and the old one has ended. It has the old data only
- * if these are on a volume.
+ * Replaces the container. The new container starts once the old one has exited and the fault has ended, and keeps the
+ * data only if it is on a volume.
  */
 const recreate = onProcess((process, entry, { kernel, proxies = [] }) => {
   const { starts } = process;
   const wasStopped = process.isStoppedByHand;
   const graceMs = numberOf(entry, 'graceMs', process.graceMs ?? 0);
-  // Then its successor's start is all of the interruption.
+  // If the old container serves until it is killed, the only downtime is the new container's start-up.
   const servesUntilKilled = proxies.includes(process) || process.wrapper?.onStop === 'ignores';
   let awaited = 2;
   const step = (): void => {
@@ -109,20 +109,20 @@ const recreate = onProcess((process, entry, { kernel, proxies = [] }) => {
   };
 });
 
-/** Unless an operator had stopped it before, or its machine is off. */
+/** Restarts a dead process, unless it had been stopped manually before the fault or its machine is off. */
 export const startAgain = (process: SimProcess, wasStopped: boolean): void => {
   process.isStoppedByHand = wasStopped;
   if (!wasStopped && process.state === 'dead' && process.machine.isUp) process.start();
 };
 
-/** The container ends as at a rolling update, and one of another version takes its place. */
+/** Terminates the container as in a rolling update, and replaces it with another version. */
 const upgrade: KindRow['strike'] = (parts, entry, report) => {
   const to = textOf(entry, 'to') as VersionName;
   return together(
     resolveProcesses(parts, entry.target as string).map((process) => {
       const { starts, isStoppedByHand: wasStopped } = process;
       const isRunning = process.state !== 'dead';
-      // The running one stays what it is.
+      // The new version applies from the next start. The running process is unaffected.
       process.version = to;
       const upgraded = (): void => report(phrase('strike.upgraded', { version: to }));
       if (parts.pods.isPod(process.machine)) {
@@ -150,10 +150,7 @@ const upgrade: KindRow['strike'] = (parts, entry, report) => {
   );
 };
 
-/**
- * The machine loses power and comes back at another address. Names lead to the new address; addresses in configurations
- * are wrong then.
- */
+/** Powers the machine off and reboots it with a new address. DNS is updated, but configured addresses become stale. */
 const newAddress: KindRow['strike'] = (parts, entry, report) => {
   const machine = resolveMachine(parts, entry.target as string);
   if (machine === null) return null;
@@ -169,7 +166,7 @@ const newAddress: KindRow['strike'] = (parts, entry, report) => {
   };
 };
 
-/** False: another machine has the new address by now, so this one keeps its own. */
+/** Boots the machine with a new address. Returns false, keeping the old address, if the new one is taken. */
 const comeBack = (parts: WorldParts, machine: Machine, address: Bytes): boolean => {
   if (machine.isUp) return true;
   const { network } = parts;

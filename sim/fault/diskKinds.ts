@@ -1,6 +1,6 @@
 /**
- * Faults of disks. Each lasts until its time is over or settling begins, except bit rot, which stays. The disk itself
- * writes them into the trace.
+ * Disk faults. Each lasts for its duration or until the recovery phase, except corruption (`bitRot`), which is
+ * permanent. The disk records them in the trace.
  */
 import { bytes } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
@@ -40,7 +40,7 @@ const diskFault = (
     traits,
   );
 
-/** Reads, writes or syncs fail. For syncs `with.times` says how many, 1 by default. */
+/** Makes reads, writes or fsyncs fail. `with.times` sets the number of failing fsyncs (default: 1). */
 const ioError = (disk: Disk, entry: PlanEntry): (() => void) => {
   const on = textOf(entry, 'on');
   if (on === 'read') disk.failsReads = true;

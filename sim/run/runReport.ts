@@ -1,7 +1,4 @@
-/**
- * Makes the report of a run: the figures, the entries of the plan, the verdicts, and whether all is as the scenario
- * expects.
- */
+/** Builds the report of a run: its metrics, executed plan steps, verdicts, and whether it met the expectations. */
 import { drawnByVersionOf } from '../fault/random/generatorVersion.ts';
 import { type Bytes, lanesHex } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -57,7 +54,7 @@ import { resultText } from '../verify/evidence/observations.ts';
 
 interface RunFacts {
   readonly seed: number;
-  /** Until when outages count, in virtual microseconds. */
+  /** The end of the period in which outages count, in simulated microseconds. */
   readonly outageEnd: number;
   /** Servers that were started for the final read. */
   readonly restarted: readonly string[];
@@ -155,7 +152,7 @@ export const reportOf = (
 const primariesFollowed = ({ views, observers: { places } }: World): ReadonlyMap<string, string | null> =>
   new Map(views.map(({ name, primary }) => [name, primary === null ? null : (places.node(primary)?.name ?? primary)]));
 
-/** The parts that only some reports have. */
+/** Returns the optional sections of a report that apply to this run. */
 const optionalParts = (
   { scenario, reconciler, managed, history, observers: { defects } }: World,
   apps: readonly AppReport[],
@@ -168,7 +165,7 @@ const optionalParts = (
   ...(apps.length === 0 ? {} : { apps }),
 });
 
-/** One that never began had no answer in all its time. */
+/** Returns each client's outage and errors. A client that never started has an outage for its whole period. */
 export const clientReports = (
   { clients }: History,
   { workload, durationMs }: ExpandedScenario,
@@ -183,14 +180,14 @@ export const clientReports = (
     };
   });
 
-/** A scenario bounds what its own clients do: how much an application writes, it cannot know. */
+/** Subtracts applications' writes from the ledger's counts: a scenario's bounds cover only its own clients. */
 const withoutApps = (ledger: LedgerReport, apps: readonly AppReport[]): LedgerReport => ({
   ...ledger,
   acknowledged: apps.reduce((left, { writes }) => left - (writes?.acknowledged ?? 0), ledger.acknowledged),
   lost: apps.reduce((left, { writes }) => left - (writes?.lost ?? 0), ledger.lost),
 });
 
-/** Why the run is not OK, a phrase each. */
+/** Returns one message for each reason that the run fails. */
 const failuresOf = (world: World, measured: Measured, results: readonly NamedResult[]): readonly Wording[] => {
   const {
     scenario: { expects },
@@ -235,7 +232,7 @@ const verdictReport = (
   ...(isSometimes === undefined ? {} : { isSometimes }),
 });
 
-/** Dead primaries are replaced without a human. */
+/** Whether the deployment has automatic failover, through Sentinel or Cluster. */
 const replacesPrimaries = ({ sentinels, observers: { clusterWatch } }: World): boolean =>
   sentinels.length > 0 || clusterWatch.views.length > 0;
 
@@ -280,7 +277,7 @@ const sentinelReport = (view: SentinelView): SentinelReport => ({
   })),
 });
 
-/** A console sends a command now and then, so its silence says nothing about downtime. */
+/** Filters out interactive consoles. They send commands only occasionally, so their gaps are not downtime. */
 const withoutConsoles = <App extends { readonly name: string }>(
   { scenario }: World,
   apps: readonly App[],

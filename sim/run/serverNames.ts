@@ -12,7 +12,7 @@ export const nameServer = (names: Names, topology: Topology, spec: ProcessSpec, 
   for (const alias of [spec.name, ...spec.aliases]) {
     const name = bytes(alias);
     const known = names.find(name);
-    // The machine is a spare pod.
+    // A machine that is down at set-up is a spare pod, so it does not join an existing record.
     if (!machine.isUp && known !== null) continue;
     const ttlMicros = own.includes(alias) ? (names.ttlMicros ?? 0) : 0;
     names.set(name, [...(known?.addresses ?? []), machine.address], ttlMicros);

@@ -1,6 +1,6 @@
 /**
- * A run of which only the outcome is needed. It ends early (`steadyState.ts`), and its clients leave out requests
- * (`thinning.ts`). If that may have hidden something, it is repeated with all requests.
+ * A faster run, for callers that need only the outcome. It ends early (`steadyState.ts`) and its clients skip requests
+ * (`thinning.ts`). If skipping may have hidden a problem, the run is repeated with all requests.
  */
 import { NO_ENGINE_BUGS } from '../machine/serverProgram.ts';
 import type { RunReport } from '../report.ts';
@@ -11,7 +11,7 @@ import { World } from './world.ts';
 
 export interface ShortRun {
   readonly report: RunReport;
-  /** The number of writes that clients left out before a time, all of which would have been acknowledged and kept. */
+  /** Returns how many writes the clients skipped before a time. All would have been acknowledged and kept. */
   readonly leftOut?: ((beforeMs: number) => number) | undefined;
   readonly unused?: UnusedSettings | undefined;
 }

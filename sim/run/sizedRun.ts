@@ -1,9 +1,9 @@
 /**
- * The parts of a run that has a declared size.
+ * The extra behaviour of a run whose scenario declares a dataset size.
  *
  *     warm-up: the dataset is stored and synced at no cost --> the plan, under load --> recovery, under load
  *
- * Always holds: time in which a server loads or syncs does not count towards the plan's duration or the recovery phase,
+ * Invariant: time in which a server loads or syncs does not count towards the plan's duration or the recovery phase,
  * up to a limit. The run therefore ends with a result, and not in the middle of a sync.
  */
 import { type Note, ScenarioError, micros } from '../../engine/index.ts';
@@ -24,20 +24,20 @@ import { sizeModelIn } from '../topology/size.ts';
 import { sizeProblem } from '../topology/sizeProblem.ts';
 import type { World } from './world.ts';
 
-/** By now replicas have synced and a cluster has formed. An earlier step of the plan ends the warm-up. */
+/** The length of the warm-up, enough for replicas to sync and a cluster to form. An earlier plan step shortens it. */
 const WARM_UP_MS = 15_000;
-/** The share of the warm-up after which servers save the snapshot that they would have in production. */
+/** The fraction of the warm-up after which servers save the snapshot that they would have in production. */
 const SAVED_AT = 0.9;
 const SAMPLE_MS = 500;
 const EXTENSION_MS_MAX = 120 * MS_PER_MINUTE;
 
-/** The lengths of the two phases, which only a sized run changes. */
+/** The lengths of the fault phase and the recovery phase. Only a run with a declared size extends them. */
 export interface Phases {
   durationMs: number;
   settlingMs: number;
 }
 
-/** Undefined if the scenario declares no size. Throws `ScenarioError` for an impossible one. */
+/** Returns the scenario's declared size, or undefined if it has none. Throws `ScenarioError` for an impossible size. */
 export const runSizeOf = ({ topology, plan }: ExpandedScenario): RunSize | undefined => {
   const model = sizeModelIn(topology);
   if (model === null) return undefined;
@@ -59,7 +59,7 @@ export class SizedRun {
   private readonly filling: Filling = { missing: 0, refusal: null };
   private extendedMs = 0;
 
-  /** `phases`: the world's scenario. */
+  /** `phases` must be the world's scenario object, whose phase lengths this class extends in place. */
   constructor(world: World, size: RunSize, phases: Phases) {
     this.world = world;
     this.size = size;

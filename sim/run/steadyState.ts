@@ -1,8 +1,9 @@
 /**
- * Decides whether the rest of a run can be skipped: the plan is over, the deployment serves, and no pending timeout can
- * change who is the primary or who is in sync.
+ * Decides whether the rest of a run can be skipped: the plan is over, the deployment is available, and no pending
+ * timeout can change which node is the primary or which replicas are in sync.
  *
- * Always holds: it only reads, so a run that ends early is an exact prefix of the full run. In doubt, a run continues.
+ * Invariant: this module only reads state, so a run that ends early is an exact prefix of the full run. If in doubt,
+ * the run continues.
  */
 import { BYTES_PER_MIB, MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
@@ -14,10 +15,13 @@ import type { World } from './world.ts';
 import { proxiesNoticeWithinMs } from '../topology/proxies.ts';
 import type { Operation } from '../client/history.ts';
 
-/** Longer than the periodic tasks that react to a change, and than a cluster waits before it migrates a replica. */
+/**
+ * How long nothing may change before a run can end. This exceeds the periods of the tasks that react to a change, and a
+ * cluster's replica migration delay.
+ */
 const QUIET_MS = 7000;
 const MIN_REPLICAS_MAX_LAG_DEFAULT = 10;
-/** The built-in clients could fill a smaller memory before the planned end. */
+/** The smallest memory limit that allows an early end. The built-in clients could reach a lower limit. */
 const MEMORY_BYTES_MIN = 32 * BYTES_PER_MIB;
 
 /** Returns a test of whether the world can end now with the outcome that it would have at its planned end. */
@@ -25,7 +29,7 @@ export const steadyState = (world: World): (() => boolean) => {
   const { scenario } = world;
   const { topology } = scenario;
   const { apps, told, outside } = world.applications;
-  // Applications have timers of their own.
+  // A run with applications never ends early, because they have their own timers.
   if (scenario.plan.length === 0 || apps.length + told.length + outside.length > 0 || !isPredictable(topology))
     return () => false;
   const detectionMs = detectionMsOf(topology);
@@ -52,7 +56,10 @@ export const steadyState = (world: World): (() => boolean) => {
   };
 };
 
-/** Memory fills up, large snapshots fork and certificates expire without a fault. */
+/**
+ * Whether the deployment stays unchanged without faults. This rules out memory that fills up, forks for large snapshots
+ * and certificates that expire.
+ */
 export const isPredictable = (topology: Topology): boolean =>
   topology.size === undefined &&
   topology.managed === undefined &&
@@ -61,7 +68,7 @@ export const isPredictable = (topology: Topology): boolean =>
     [maxmemoryOf(process), process.memoryBytesMax ?? 0].every((limit) => limit === 0 || limit >= MEMORY_BYTES_MIN),
   );
 
-/** The longest time that the others take to act on a server that is down. */
+/** Returns the longest time that other nodes take to react to a server that is down. */
 export const detectionMsOf = (topology: Topology): number =>
   Math.max(
     downAfterMsOf(topology),
@@ -79,11 +86,17 @@ export const replicaLagMsMax = (topology: Topology): number =>
       .map((seconds) => seconds * MS_PER_SECOND),
   );
 
-/** A replica of a replica is not: sentinels reconfigure it after `failover-timeout`. */
+/**
+ * Whether a replica is in sync with a primary. Chained replicas do not count, because sentinels reconfigure them after
+ * `failover-timeout`.
+ */
 const isInSync = ({ nodeLog, observers }: World, view: NodeView): boolean =>
   nodeLog.isInSync(view) && view.primary !== null && observers.places.node(view.primary)?.role === 'primary';
 
-/** Sentinels must also agree on how the primary is named, since they are judged as at the planned end. */
+/**
+ * Whether a sentinel sees healthy primaries and has no failover in progress. It must also agree with the other
+ * sentinels on each primary's address, because they are judged as if the run had reached its planned end.
+ */
 const isContent = ({ observers, sentinels }: World, { isTilted, watched }: SentinelView): boolean =>
   !isTilted &&
   watched.size > 0 &&
@@ -100,7 +113,10 @@ const isContent = ({ observers, sentinels }: World, { isTilted, watched }: Senti
       observers.places.node(primary)?.role === 'primary',
   );
 
-/** After a loss, clients write for the planned time, so that the lost percentage is that of the full run. */
+/**
+ * Whether all acknowledged writes survive and none is pending. After a loss, clients must keep writing for the planned
+ * time, so that the percentage lost matches the full run.
+ */
 const isNothingLost = (world: World, primaries: readonly NodeView[]): boolean =>
   world.history.operations.every((operation) =>
     operation.outcome === 'ok' ? isKept(world, operation, primaries) : operation.outcome !== 'pending',

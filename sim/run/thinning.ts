@@ -1,9 +1,9 @@
 /**
- * Thins out the requests of the built-in clients while nothing happens. They are most of the work of a run, and the
- * servers' timers do not depend on them. Clients send everything around each step of the plan, after each change of a
- * server, and after each of their own failures.
+ * Skips most requests of the built-in clients during quiet periods. Requests are most of a run's work, and the servers'
+ * timers do not depend on them. Clients send every request around each plan step, after each change in a server, and
+ * after each of their own failures.
  *
- * Always holds: a thinned run counts only if every failure and every loss lies where nothing was left out.
+ * Invariant: a thinned run is valid only if every failure and every loss falls in a period with no skipped requests.
  */
 import { BYTES_PER_MIB, MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 import { Pace } from '../client/pace.ts';
@@ -20,26 +20,26 @@ import type { World } from './world.ts';
 import { type NodeView } from '../verify/views/nodeView.ts';
 import { LAG_EXCESS_SECONDS } from '../outcome/dataLoss.ts';
 
-/** It is prime, so that all keys of a client take their turn. */
+/** In quiet periods a client sends one request in this many. The number is prime, so that all its keys are used. */
 const CLIENT_SENDS_EVERY = 17;
-/** Each shard still gets a write in every second, and so syncs its AOF as often. */
+/** In quiet periods a probe sends one request in this many. Each shard still writes, and so fsyncs, every second. */
 const PROBE_SENDS_EVERY = 7;
-/** Before a step of the plan. It covers the writes that `appendfsync everysec` may lose. */
+/** How long before a plan step all requests are sent. Covers the writes that `appendfsync everysec` may lose. */
 const BEFORE_MS = 1500;
-/** After a change. It is longer than the timeout of a client. */
+/** How long after a change all requests are sent. This is longer than a client's timeout. */
 const AFTER_MS = 1200;
 /** A failover usually follows its detection within this time. */
 const ELECTION_MS = 10_000;
-/** What a write adds to the replication stream or the AOF at most, with its share of the sentinels' messages. */
+/** The most bytes that one write adds to the replication stream or the AOF, including its share of Sentinel traffic. */
 const WRITE_BYTES = 60;
 const BACKLOG_BYTES_DEFAULT = BYTES_PER_MIB;
 
 export class Thinning {
-  /** By client or probe. */
+  /** The request pacing of each client and probe, by name. */
   readonly paces: ReadonlyMap<string, Pace>;
   private readonly world: World;
   private readonly stepsMs: readonly number[];
-  /** A primary whose replicas are cut off begins to refuse writes without a note. */
+  /** How long a primary takes to start refusing writes after losing its replicas. No event reports that change. */
   private readonly refusesWithinMs: number;
   private readonly failsOverWithinMs: number;
   private stoppingAt = 0;
@@ -51,7 +51,7 @@ export class Thinning {
     this.failsOverWithinMs = detectionMsOf(topology) + ELECTION_MS;
     this.world = world;
     this.stepsMs = [durationMs, ...plan.flatMap(({ when }) => ('atMs' in when ? when.atMs : []))];
-    // A client that the plan names may be cut off with a primary, which then loses all that it writes.
+    // Do not thin clients that the plan names: they may be partitioned with a primary that later loses their writes.
     const named = JSON.stringify(plan);
     const paced = (users: readonly { readonly name: string }[], sendsEvery: number): readonly [string, Pace][] =>
       users
@@ -64,7 +64,7 @@ export class Thinning {
     );
   }
 
-  /** The number of writes that the clients have left out before this time. */
+  /** Returns the number of writes that the clients skipped before this time. */
   leftOut(beforeMs: number): number {
     return this.world.scenario.workload.clients
       .flatMap(({ name }) => this.paces.get(name)?.leftOut ?? [])
@@ -88,7 +88,7 @@ export class Thinning {
     );
   }
 
-  /** Whether the report is that of the run with all requests, but for their number and their latencies. */
+  /** Whether the report matches that of an unthinned run, apart from request counts and latencies. */
   counts({ ledger, outcome, failures }: RunReport): boolean {
     const { paces } = this;
     if (paces.size === 0) return true;
@@ -116,7 +116,7 @@ export class Thinning {
   private isCalm(): boolean {
     const { kernel, observers, plan, views, proxies } = this.world;
     const nowMs = kernel.now / MICROS_PER_MS;
-    // The hook of a stopping server may pause its clients, and a proxy makes no notes.
+    // A stopping server's hook may pause its clients, and a stopping proxy emits no instrumentation events.
     if (
       views.some(({ process, role }) => process.isStopping && role === 'primary') ||
       proxies.processes.some(({ isStopping }) => isStopping)
@@ -133,8 +133,8 @@ export class Thinning {
 const hasLostPower = ({ process }: NodeView): boolean => process.lastEnd?.kind === 'power';
 
 /**
- * A primary that shuts down may wait a second for its replicas, depending on the latency of its last write. A rollout of
- * new settings is not judged by that second.
+ * Whether the outcome depends on the timing of a graceful shutdown. A primary may wait a second for its replicas,
+ * depending on the latency of its last write. That second does not matter for a rollout of new settings.
  */
 const timesShutdown = ({ plan, topology }: ExpandedScenario): boolean =>
   plan.some((entry) => ['recreate', 'deletePod', 'rollingUpdate', 'drain'].includes(entry.do)) &&
@@ -149,7 +149,7 @@ const canThin = ({ topology, workload: { clients, probes }, durationMs, settling
     probes.length > 0 &&
     isPredictable(topology) &&
     clients.every(isUsual) &&
-    // The time that a sync takes is drawn by its ordinal.
+    // Each fsync's random duration depends on how many fsyncs came before it.
     nodes.every((node) => directiveOf(node, 'appendfsync')?.[0]?.toLowerCase() !== 'always') &&
     nodes.every((node) => writes < writesUnnoticed(node, durationMs + settlingMs))
   );
@@ -165,7 +165,7 @@ const writesUnnoticed = (node: Pick<ProcessSpec, 'directives'>, lengthMs: number
   const sizes = node.directives.flatMap(([name, ...values]) => {
     if (name === 'repl-backlog-size' || name === 'auto-aof-rewrite-min-size') return values;
     const words = name === 'client-output-buffer-limit' ? values.join(' ').split(/\s+/) : [];
-    // A class, two sizes and a time.
+    // Each limit has four fields: class, hard size, soft size and seconds. Keep the non-zero sizes.
     return words.filter((word, index) => [1, 2].includes(index % 4) && word !== '0');
   });
   return Math.min(

@@ -11,13 +11,13 @@ export type UnusedSettings = 'volumes' | 'exits';
 
 export const UNUSED_SETTINGS: readonly UnusedSettings[] = ['volumes', 'exits'];
 
-/** Undefined if all may have been used. */
+/** Returns the group of settings that the run did not use, or undefined if it may have used them all. */
 export const unusedIn = ({ servers }: World): UnusedSettings | undefined => {
   if (servers.some(({ replacements, isStopping }) => replacements > 0 || isStopping)) return undefined;
   return servers.every(({ lastEnd, state }) => lastEnd === null && state === 'running') ? 'exits' : 'volumes';
 };
 
-/** What is left of the topology without these settings, and without its texts for people. It only serves as a key. */
+/** Returns the topology without the unused settings and human-readable texts, for use only as a cache key. */
 export const usedPartOf = (
   { warnings: _warnings, notes: _notes, phrases: _phrases, ...topology }: Topology,
   unused: UnusedSettings,

@@ -1,4 +1,4 @@
-/** The verdicts of all checks at the end of a run, with the ledger and the excuses for stalls. */
+/** Computes the verdicts of all invariants at the end of a run, the ledger report, and which outages were expected. */
 import { type Bytes, bytes } from '../../engine/index.ts';
 import type { Operation } from '../client/history.ts';
 import { type CheckResult, type FinalState, resultOf } from '../verify/check.ts';
@@ -61,7 +61,7 @@ export const verdictsOf = (
   const isLocal = (operation: Operation): boolean =>
     ledger.hasWritableReplicas && ledger.write(operation) === undefined;
   const found = modelAgrees(surviving, history, read, others, isChanged, isLocal);
-  // From outside, a write that a replica has taken looks like one of its primary's.
+  // With real servers, a write accepted by a replica cannot be distinguished from a write of its primary.
   const isUnsure = isReal && ledger.hasWritableReplicas && found.verdict === 'violated';
   const compared = isUnsure ? resultOf('unknown', phrase('copy.writable'), 0) : found;
   const agreement = seen({ name: 'model-agrees', isSafety: true, ...unlessDamaged(compared, loads.damagedLoad) });
@@ -70,7 +70,7 @@ export const verdictsOf = (
       ? NOTHING_MOVED
       : keysInPlace(
           inventory,
-          // Other keys may have expired, or been emptied or deleted.
+          // Check only unchanged keys that were read back. Others may have expired, or been emptied or deleted.
           surviving.filter(
             ({ operation: { key, kind } }) =>
               kind !== 'command' && read.values.has(key) && !others.has(key) && !isChanged(key),
@@ -80,7 +80,7 @@ export const verdictsOf = (
         );
   const placed = ledger.report(state, doubtsOf([...checked, agreement]));
   const account = isReal && compared.verdict === 'violated' ? ledgerAsRead(placed, history, read) : placed;
-  // An outside client may stop whenever it likes.
+  // Exclude outside clients, because they may stop at any time.
   const apps = world.applications.apps.filter(({ isOutside }) => !isOutside);
   const asserted = failedAssertions(apps);
   const isProbed = probes.some(({ write }) => write.successes > 0);
@@ -112,8 +112,8 @@ export const verdictsOf = (
 };
 
 /**
- * An invariant that compared nothing was not exercised. A scenario that expects `holds` asks only that it is not
- * violated, and gets that verdict.
+ * Changes `holds` to `not exercised` if the invariant compared nothing. A scenario that expects `holds` requires only
+ * the absence of a violation, so it keeps that verdict.
  */
 const unlessVacuous = (result: NamedResult, isExpected: boolean): NamedResult =>
   result.verdict === 'holds' && result.comparisons === 0 && !isExpected
@@ -131,8 +131,8 @@ const noBugs = ({ acknowledged, bugs, lost, unknown, lostWrites }: LedgerReport)
 };
 
 /**
- * The known reason why clients were not served: the cluster was never created, their way leads nowhere, or the last
- * error that a client got.
+ * Returns why clients were not served, if known: the cluster was never created, their connection settings are wrong, or
+ * else the last error that a client received.
  */
 const whyUnserved = ({ scenario, clusterWaitsFor }: World, read: FinalReadResult): Wording | null => {
   const { topology, workload } = scenario;
@@ -144,21 +144,19 @@ const whyUnserved = ({ scenario, clusterWaitsFor }: World, read: FinalReadResult
   return read.refusal === null ? null : phrase('service.lastTold', { answer: read.refusal });
 };
 
-/** Keys that the ledger does not follow. */
+/** Returns the keys that the ledger does not track, because other invariants check them. */
 const judgedByOthers = ({ workload }: ExpandedScenario): ReadonlySet<Bytes> =>
   new Set(
     keptKeys(workload.clients.filter(({ kind }) => kind !== 'setAdd' && kind !== 'register')).map(({ key }) => key),
   );
 
-/**
- * If a node has loaded damaged data, nobody knows what it should have, so a difference to the ledger proves nothing.
- */
+/** Changes a violation to `unknown` if a node loaded corrupt data, since its expected contents are then undefined. */
 const unlessDamaged = (result: CheckResult, damagedLoad: Phrase | null): CheckResult & Pick<NamedResult, 'excuse'> =>
   result.verdict !== 'violated' || damagedLoad === null
     ? result
     : { ...resultOf('unknown', allOf([damagedLoad, result.phrase ?? result.detail])), excuse: damagedLoad };
 
-/** Two checks compare digests, which can differ for a documented reason. */
+/** Changes a violation of the two digest invariants to `unknown` if digests can differ for a documented reason. */
 const unlessMayDiffer = ({ scenario, observers }: World, result: NamedResult): NamedResult => {
   const { name, isSafety, verdict } = result;
   if (verdict !== 'violated' || (name !== 'equal-offset-equal-data' && name !== 'loads-own-prefix')) return result;
@@ -172,7 +170,10 @@ const unlessMayDiffer = ({ scenario, observers }: World, result: NamedResult): N
   return reason === null ? result : { name, isSafety, ...resultOf('unknown', reason, 0) };
 };
 
-/** A removal that has failed leaves a node that some members have forgotten, and whose claims they ignore. */
+/**
+ * Changes a violation of `newest-claim-stays` to `unknown` after a failed `removeNode`. Some members have then
+ * forgotten the node, and ignore its slot claims.
+ */
 const unlessHalfForgotten = (strikes: readonly StrikeReport[], result: NamedResult): NamedResult => {
   const { name, isSafety, verdict } = result;
   if (verdict !== 'violated' || name !== 'newest-claim-stays') return result;
@@ -182,13 +183,13 @@ const unlessHalfForgotten = (strikes: readonly StrikeReport[], result: NamedResu
     : { name, isSafety, ...resultOf('unknown', phrase('slots.halfForgotten', { node }), 0) };
 };
 
-/** Adds why the platform ended the process, if it did. */
+/** Appends the platform's reason for terminating the process, if any, to the message `dead`. */
 const withReason = ({ name, lastEnd }: SimProcess, dead: Phrase | null): Phrase | null => {
   const ended = lastEnd === null ? null : endedByPlatform(name, lastEnd);
   return dead === null || ended === null ? dead : phrase('both', { first: dead, second: ended });
 };
 
-/** The input for excuses. */
+/** Collects the state needed to decide whether an outage was unavoidable. */
 const stalledWorld = (world: World, strikes: readonly StrikeReport[]): StalledWorld => ({
   topology: world.scenario.topology,
   strikes,

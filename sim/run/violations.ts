@@ -11,11 +11,14 @@ import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
 import type { World } from './world.ts';
 
-/** The values of a phrase that identify a server. */
+/** The names of the message values that identify a server. */
 const SERVER_VALUES: readonly string[] = ['candidate', 'voter', 'owner', 'replica', 'primary'];
 const FINAL_SERVERS_MAX = 12;
 
-/** Null if the invariant holds, or is a custom one without observations. `endAt`: the end of the run, in microseconds. */
+/**
+ * Returns the evidence of a violation, or null if there is no violation or a custom invariant recorded no observations.
+ * `endAt` is the end of the run, in microseconds.
+ */
 export const violationOf = (
   world: World,
   result: NamedResult,
@@ -66,7 +69,7 @@ const serversIn = ({ views, sentinels }: World, what: Wording): readonly (NodeVi
   return [...views, ...sentinels].filter(({ name }) => values.includes(name));
 };
 
-/** The final state of the servers. In a large deployment, those that the finding names and those that are down come first. */
+/** Returns the servers' final states. The list is capped, so servers named in the finding or down come first. */
 const observeEnd = (world: World, result: NamedResult, at: number): readonly Observation[] => {
   const all = [...world.views, ...world.sentinels].filter(({ process }) => process.starts > 0);
   return [...new Set([...serversIn(world, result.phrase ?? ''), ...all.filter(({ isAlive }) => !isAlive), ...all])]

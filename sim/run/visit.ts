@@ -1,9 +1,9 @@
 /**
- * Visits a moment of a run: a new world is run up to there, and can be looked at. Asking a node something adds a client
- * and so changes the world, which is then thrown away.
+ * Replays a run up to a given moment in a new simulation, so that its state can be inspected. Querying a node adds a
+ * client and changes the simulation, which must then be discarded.
  *
- * Always holds: until something is asked, it is the same run as `runScenario` makes of the scenario and seed, event by
- * event, whatever the steps.
+ * Invariant: until the first query, the events are the same as those of `runScenario` with this scenario and seed,
+ * whatever the step sizes.
  */
 import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -18,7 +18,7 @@ import { plantedBugs } from './run.ts';
 
 const STEP_MS = 1;
 
-/** A world that runs step by step. It cannot go back; start another one for that. */
+/** A simulation that advances step by step. It cannot rewind: create a new instance to go back. */
 export class Visit {
   readonly world: World;
   private hasSettled = false;
@@ -29,7 +29,7 @@ export class Visit {
     this.world.start();
   }
 
-  /** The end of settling in virtual microseconds, where it stops. With a declared size it may move. */
+  /** The end of the recovery phase, in simulated microseconds. A declared dataset size may postpone it. */
   get end(): number {
     return this.settledFrom + this.world.scenario.settlingMs * MICROS_PER_MS;
   }
@@ -38,12 +38,12 @@ export class Visit {
     return this.world.scenario.durationMs * MICROS_PER_MS;
   }
 
-  /** Virtual microseconds: everything up to and including this time has happened. */
+  /** The current time in simulated microseconds. All events up to and including this time have fired. */
   get at(): number {
     return this.world.kernel.now;
   }
 
-  /** Runs until everything at `atMicros` has happened, or to the end of settling; never back. */
+  /** Fires all events up to `atMicros` or the end of the recovery phase. A time in the past has no effect. */
   advance(atMicros: number): void {
     const { kernel } = this.world;
     const runTo = (limit: () => number): void => {
@@ -67,8 +67,8 @@ export class Visit {
 }
 
 /**
- * Asks a process of a visited world, as a client beside it would. There is no answer if that takes longer than
- * `CONSOLE_TIMEOUT_MS` of virtual time, because it is dead, paused or busy. Throws `ScenarioError` for an unknown name.
+ * Sends commands to a server from a new client in its zone. There is no reply if the server is dead, paused or busy for
+ * longer than `CONSOLE_TIMEOUT_MS` of simulated time. Throws `ScenarioError` for an unknown name.
  */
 export const ask = (world: World, name: string, commands: readonly (readonly string[])[]): ConsoleAnswers => {
   const { topology } = world.scenario;

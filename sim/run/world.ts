@@ -55,11 +55,11 @@ import { allProcesses } from '../topology/proxies.ts';
 import { Proxies } from './proxies.ts';
 import { Thinning } from './thinning.ts';
 
-/** The network of clients, probes and the operator. */
+/** The address prefix of the machines of clients, probes and the operator. */
 const CLIENT_NETWORK = '10.1.0.';
-/** The name of programs that actions start. */
+/** The process name of the admin tools that plan actions start. */
 const TOOL = 'redis-cli';
-/** Seeds for clients' choices are below this. */
+/** The exclusive upper bound of the seed for the clients' random choices. */
 const WORKLOAD_SEEDS = 0x7fff_ffff;
 
 export class World {
@@ -68,31 +68,31 @@ export class World {
   readonly network: Network;
   readonly bugs: Bugs;
   readonly history: History = new History();
-  /** The data nodes by name; the sentinels by name too. */
+  /** The data nodes, sorted by name, as are `sentinels`. */
   readonly views: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
   readonly observers: Observers;
   readonly probes: readonly ProbeRecord[];
   readonly probeWrites: ProbeWrites = new ProbeWrites();
   readonly nodeLog: NodeLog;
-  /** Null if no size is declared. */
+  /** The state for simulating a declared dataset size, or null if no size is declared. */
   readonly sized: SizedRun | null;
-  /** The server at each `address:port` at which one has started; null if several have. */
+  /** Maps each `address:port` to the name of the server that started there, or to null if several did. */
   readonly places: Map<string, string | null> = new Map();
-  /** Of the user's own checks and workloads. */
+  /** The `always` and `sometimes` assertions of custom invariants and workloads. */
   readonly statements: StatementBook;
   readonly plan: PlanRunner;
   readonly restarts: RestartPolicies;
   private readonly pods: Pods;
   readonly proxies: Proxies = new Proxies(this);
-  /** The Kubernetes operator; null: the deployment has none. */
+  /** The Kubernetes operator, or null if the deployment has none. */
   readonly reconciler: Reconciler | null;
-  /** Null: the deployment is no managed service. */
+  /** The controller of the managed service, or null if the deployment is not managed. */
   readonly managed: ManagedService | null;
   readonly applications: Applications;
-  /** Lines that the scenario expects something of. */
+  /** The number of log lines that have matched each of the scenario's log expectations. */
   readonly logged: Map<LogExpectation, number> = new Map();
-  /** Null: the scenario expects none. */
+  /** Checks the order of events, or null if the scenario expects no order. */
   readonly order: EventOrder | null;
   private readonly machines: Map<string, Machine> = new Map();
   private readonly processes: Map<string, SimProcess> = new Map();
@@ -102,19 +102,16 @@ export class World {
   toolsStarted = 0;
   /** Clients that start when the cluster is up. */
   private waiting: SimProcess[] = [];
-  /** Why the cluster has not been created yet; null: it has, or there is none to create. */
+  /** What cluster creation is waiting for, or null if the cluster exists or none is needed. */
   clusterWaitsFor: Phrase | null = null;
-  /** False if outside clients had ended every fault themselves when they ended the run. */
+  /** Whether the recovery phase ends faults. False if outside clients ended all faults before finishing the run. */
   repairs = true;
-  /** Null if the engine runs all servers. */
+  /** The real server binaries of this run, or null if the engine runs all servers. */
   readonly binaries: BinaryRun | null;
-  /** Null if the clients send all their requests. */
+  /** Skips client requests during quiet periods, or null if the clients send all their requests. */
   readonly thinning: Thinning | null;
 
-  /**
-   * `sink` gets the trace from the first record on; `own`: the user's checks and workloads, and where tapes of them are
-   * kept.
-   */
+  /** `sink` receives the whole trace. `own` holds the custom invariants and workloads, and the store of recordings. */
   constructor(
     resolved: ResolvedScenario,
     seed: number,
@@ -124,7 +121,7 @@ export class World {
       readonly isThinned?: boolean;
     } = {},
   ) {
-    // A copy, because a sized run extends its phases.
+    // Copy the scenario, because a run with a declared size extends its phases.
     const scenario = { ...expandScenario(resolved, seed) };
     const size = runSizeOf(scenario);
     checkExpected(scenario);
@@ -185,7 +182,7 @@ export class World {
     this.plan = new PlanRunner(this.partsFor(hindrances), scenario.plan);
   }
 
-  /** What entries of the plan can affect. */
+  /** Returns the parts of the simulation that plan steps can act on. */
   private partsFor(hindrances: Hindrances): WorldParts {
     const {
       scenario: { topology, workload },
@@ -292,7 +289,7 @@ export class World {
     return this.pods.isSpare(machine);
   }
 
-  /** Stops the built-in clients and availability probes before their planned end. `waiting` stay connected. */
+  /** Stops the built-in clients and availability probes early. The clients in `waiting` stay connected. */
   stopClients(waiting: readonly WaitingClient[]): void {
     const { clients, probes } = this.scenario.workload;
     for (const { open } of waiting) open.isLast = true;
@@ -300,7 +297,7 @@ export class World {
       if (!waiting.some(({ process }) => process.name === name)) this.processes.get(name)?.kill();
   }
 
-  /** For a client of the run's own: the scenario may call somebody so. */
+  /** Returns an unused name for an internal client, adding a suffix if the scenario already uses `name`. */
   freeName(name: string): string {
     let free = name;
     for (let ordinal = 2; this.machines.has(free); ordinal++) free = `${name}-${ordinal}`;
@@ -309,7 +306,7 @@ export class World {
 
   /** Adds a client process on a machine of its own. Names are unique in the world. */
   addClientProcess(name: string, zone: string, program: SimProcess['program']): SimProcess {
-    // The deployment may use addresses of that network already.
+    // Skip addresses in the client network that the deployment already uses.
     const taken = new Set<string>(this.scenario.topology.machines.map((machine) => machine.address));
     do this.clientMachines++;
     while (taken.has(`${CLIENT_NETWORK}${this.clientMachines}`));
@@ -392,7 +389,7 @@ export class World {
     };
   }
 
-  /** What the runtime's name server tells the entrypoint of a container. */
+  /** Resolves a name as the container runtime's DNS server would for an entrypoint script. */
   private addressOf(name: string, whileRunning: boolean): Bytes | null {
     const { names } = this.network;
     if (names.silences > 0) return null;
@@ -405,7 +402,7 @@ export class World {
     return addresses.find((address) => !whileRunning || isRunning(address)) ?? null;
   }
 
-  /** For all that may wait for it. */
+  /** Passes an instrumentation event to the plan's triggers and to the check of event order. */
   private happened(process: SimProcess, note: Note): void {
     this.plan.note(process, note);
     this.order?.happened(this.kernel.now / MICROS_PER_MS, (pattern) => isMeant(pattern, process.name, note));
