@@ -15,7 +15,7 @@ import { helpRow } from '../../commands/help.ts';
 
 type Drop = (client: Client, reason: string) => void;
 
-/** The client type of that name, or null. */
+/** Parses the name of a client type. Returns null if it is unknown. */
 const typeOf = ({ keyspace }: Call, word: Bytes): Client['type'] | null => {
   const name: string = lower(word);
   if (name === 'normal' || name === 'pubsub') return name;
@@ -35,21 +35,21 @@ const list = (state: ProcessState, call: Call, argv: readonly Bytes[]): Reply =>
     } else if (option === 'id' && argv.length > 3) {
       const ids = argv.slice(3).map((text) => parseSafeInteger(text));
       if (ids.includes(null)) return error('ERR Invalid client ID');
-      // In the order of the IDs in the request, including repetitions.
+      // List the clients in the order of the IDs in the request, including repeated IDs.
       chosen = ids.flatMap((id) => state.clients.get(id as number) ?? []);
     } else return SYNTAX_ERROR;
   }
   return new VerbatimReply('txt', join(chosen.map((client) => bytes(`${describeClient(client, call.nowMs)}\n`))));
 };
 
-/** The filters of CLIENT KILL. If an option is repeated, the last one counts. */
+/** The filters of CLIENT KILL. If an option is repeated, its last value applies. */
 interface KillFilter {
   id?: number;
   type?: Client['type'];
   address?: Bytes;
   localAddress?: Bytes;
   user?: Bytes;
-  /** Only clients that connected up to this time. */
+  /** The MAXAGE filter: matches only clients that connected at or before this time. */
   createdMsMax?: number;
   skipsMe: boolean;
 }
@@ -124,7 +124,7 @@ const isMeant = (client: Client, filter: KillFilter, me: Client): boolean => {
   return filter.user === undefined || client.user?.name === filter.user;
 };
 
-/** CLIENT KILL addr:port, or with filters. The calling client is disconnected only after its answer. */
+/** Handles CLIENT KILL with `addr:port` or with filters. The calling client is disconnected only after its reply. */
 const kill = (acl: Acl, state: ProcessState, drop: Drop, call: Call, argv: readonly Bytes[]): Reply => {
   const filter = readKillFilter(acl, call, argv);
   if (filter instanceof ErrorReply) return filter;

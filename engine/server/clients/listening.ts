@@ -2,7 +2,7 @@
  * The server's listening sockets: one for each address in `bind`, reopened when CONFIG SET changes `port` or `bind`,
  * and the unix socket, which never changes.
  *
- * Always holds: only one change at a time; after a failed change no socket is open, so the caller must restore the old
+ * Invariant: only one change at a time; after a failed change no socket is open, so the caller must restore the old
  * values and open the sockets again. Source: server.c and config.c of Redis 7.0 (listenToPort, changeListenPort,
  * changeBindAddr).
  */
@@ -12,13 +12,13 @@ import { assert } from '../../core/errors.ts';
 import type { Settings } from '../../commands/settings.ts';
 import { netErrorText } from '../../replication/netErrorText.ts';
 
-/** The first directive in the request that changes the sockets. */
+/** A CONFIG SET directive that requires reopening the listening sockets. */
 export type ListeningDirective = 'port' | 'tls-port' | 'bind';
 
-/** What an empty `bind` means in Redis 6.2. Later versions then listen on no address. */
+/** The addresses that an empty `bind` means in Redis 6.2. In later versions, it means no address. */
 const ALL_ADDRESSES = bytes('* -::*');
 
-/** An address of `bind`. If it begins with a minus, it may be missing on this machine. */
+/** An address in the `bind` directive. A leading `-` makes it optional: it need not exist on this machine. */
 interface BindAddress {
   readonly name: Bytes;
   readonly isOptional: boolean;
@@ -48,7 +48,7 @@ export class Listening {
   /** Called when the sockets are open again after a change. */
   reopened: () => void = () => {};
 
-  /** `ports`: used instead of `port` and `tls-port`; port 0 is skipped. */
+  /** If `ports` is given, it replaces the `port` and `tls-port` settings. Port 0 is skipped. */
   constructor(
     host: Host,
     settings: Settings,
@@ -102,15 +102,15 @@ export class Listening {
     });
   }
 
-  /** Runs `work` when the sockets are not being changed: now, or after the requests that came earlier. */
+  /** Runs `work` now, or queues it behind earlier requests if the sockets are being reopened. */
   whenIdle(work: () => void): void {
     if (this.isChanging) this.waiting.push(work);
     else work();
   }
 
   /**
-   * Reopens the sockets with the present values of `port` and `bind`. If that fails, `undo` restores the old values and
-   * the sockets are opened with those. `done` is told whether the change worked. Call it only from `whenIdle`.
+   * Reopens the sockets with the current `port` and `bind`. On failure, calls `undo` to restore the old values and
+   * reopens the sockets again. `done` receives whether the change succeeded. Call this only from `whenIdle`.
    */
   change(directive: ListeningDirective, undo: () => void, done: (hasWorked: boolean) => void): void {
     const finish = (hasWorked: boolean): void => {
@@ -185,7 +185,7 @@ export class Listening {
       }
       waiting--;
       if (waiting > 0) return;
-      // The server may have been closed meanwhile.
+      // The server may have been closed while the sockets were opening.
       if (failed !== null || this.isClosed) this.closeAll();
       done(failed);
     };
@@ -217,5 +217,5 @@ const bindAddresses = (text: Bytes): readonly BindAddress[] =>
         return { name: bytes(isOptional ? word.slice(1) : word), isOptional };
       });
 
-/** `unixsocketperm` is octal; 0 keeps the system's default. */
+/** Parses the octal file mode in `unixsocketperm`. 0 keeps the system's default. */
 const fileMode = (octal: Bytes): number => [...octal].reduce((mode, digit) => mode * 8 + Number(digit), 0);

@@ -1,8 +1,8 @@
 /**
- * The clients of a process: connections, input, output and limits. The owner decides what requests mean.
+ * Manages the clients of a process: connections, input, output and limits. A `ClientUser` executes their requests.
  *
- * Always holds: after a client is closed, its input is ignored and nothing refers to it any more; output is sent at the
- * end of a turn.
+ * Invariant: after a client is closed, its input is ignored and nothing refers to it. Output is sent at the end of each
+ * event-loop turn.
  * Source: networking.c of Redis 7.0 (acceptCommonHandler, readQueryFromClient, handleClientsWithPendingWrites),
  * server.c (clientsCron), timeout.c (clientsCronHandleTimeout).
  */
@@ -25,25 +25,25 @@ import { refusalByProtectedMode } from '../access/protectedMode.ts';
 import { WebRequestLog, isWebRequest } from '../access/webRequests.ts';
 import { MS_PER_SECOND } from '../../core/units.ts';
 
-/** At least so many clients are looked at each time. */
+/** The minimum number of clients checked on each cron tick. */
 const CLIENTS_EACH_TIME = 5;
-/** What the buffer for input takes without growing. */
+/** The initial capacity of a client's query buffer. */
 const USUAL_INPUT_BYTES = 16 * 1024;
 /** Smallest possible `client-query-buffer-limit`. */
 const UNPARSED_BYTES_ALWAYS_ALLOWED = 1024 * 1024;
 const FULL = bytes('-ERR max number of clients reached\r\n');
 
-/** The owner of the clients. */
+/** The callbacks through which `Networking` passes client events to the server or sentinel. */
 export interface ClientUser {
-  /** A replica has sent something, possibly only a newline to show that it is alive. */
+  /** Called when a replica sends any data, even a keep-alive newline. */
   heard(replica: Client): void;
-  /** One request. */
+  /** Executes one request of the client. */
   handle(client: Client, argv: readonly Bytes[]): void;
   /** Called after each request. Returns false if no more input may be processed. */
   handled(client: Client): boolean;
-  /** A connection can take more output. */
+  /** Called when the client's connection can accept more output. */
   writable(client: Client): void;
-  /** The client has disconnected: remove every reference to it. */
+  /** Called when the client has disconnected. Must remove every reference to the client. */
   removed(client: Client): void;
 }
 
@@ -53,7 +53,7 @@ export class Networking {
   private readonly state: ProcessState;
   private readonly user: ClientUser;
   private outputLimits: OutputLimits;
-  /** Linked list of the clients that have output to send, by `nextPending`. */
+  /** The head of the list of clients with output to send, linked through `nextPending`. */
   private firstPending: Client | null = null;
   private lastPending: Client | null = null;
   private nextClientId = 1;
@@ -139,7 +139,7 @@ export class Networking {
     if (state.clientsBytes !== null && !client.closed) state.clientsBytes += countClient(client, host.wallMs());
   }
 
-  /** Disconnects clients that send too much at once. Our primary is exempt. */
+  /** Disconnects a client whose unparsed input exceeds `client-query-buffer-limit`. The primary link is exempt. */
   private checkQueryBuffer(client: Client): void {
     const bytesMax = Math.min(this.config.number('client-query-buffer-limit'), FRAME_LENGTH_MAX);
     if (client.decoder.unparsed <= bytesMax || client.kind === 'primary' || client.closed) return;
@@ -151,7 +151,7 @@ export class Networking {
     this.forget(client);
   }
 
-  /** Processes the client's input as far as possible now. */
+  /** Executes the client's buffered requests until none is left, or the client blocks or closes. */
   processInput(client: Client): void {
     const { decoder } = client;
     try {
@@ -171,7 +171,7 @@ export class Networking {
     }
   }
 
-  /** Handles one request. False: no more input is taken. */
+  /** Handles one request. Returns false if the client's remaining input must not be processed. */
   handle(client: Client, argv: readonly Bytes[]): boolean {
     if (isWebRequest(argv[0] as Bytes)) {
       this.webRequests.add(this.host);
@@ -194,7 +194,7 @@ export class Networking {
     if (client.closing && client.output.length === 0) this.drop(client, 'closed after its last reply');
   }
 
-  /** Disconnects a client. It may be called more than once. */
+  /** Disconnects a client. Does nothing if it is already closed. */
   drop(client: Client, reason: string): void {
     if (client.closed) return;
     this.host.log('verbose', `Client closed connection ${client.address}: ${reason}`);
@@ -202,7 +202,7 @@ export class Networking {
     this.forget(client);
   }
 
-  /** The connection is closed; removes the client. */
+  /** Removes a client whose connection has closed. */
   forget(client: Client): void {
     if (client.closed) return;
     client.closed = true;
@@ -211,7 +211,7 @@ export class Networking {
     this.user.removed(client);
   }
 
-  /** Sends all output, at the end of a turn. */
+  /** Sends the pending output of all clients. Called at the end of each event-loop turn. */
   flushOutput(): void {
     const { stats } = this.state;
     let next = this.firstPending;
@@ -231,8 +231,8 @@ export class Networking {
   }
 
   /**
-   * Called `hz` times a second: disconnects clients that have been idle for too long, or have too much output waiting.
-   * It looks at so many that each has its turn once a second.
+   * Disconnects clients that are idle for too long or exceed their output buffer limit. Called `hz` times a second, and
+   * checks enough clients per call to visit each one every second.
    */
   cron(hz: number): void {
     const { clients } = this.state;
@@ -256,7 +256,7 @@ export class Networking {
     }
   }
 
-  /** All clients in turn. Null: there is none. */
+  /** Returns the next client in round-robin order, or null if there are no clients. */
   private nextClient(): Client | null {
     const next = this.round.next();
     if (next.done !== true) return next.value;
@@ -270,7 +270,10 @@ export class Networking {
     return overOutputLimit(client, this.outputLimits, backlogBytes, this.host.wallMs());
   }
 
-  /** The command that filled the output goes on, but nothing of it is sent, and no other command follows. */
+  /**
+   * Marks a client for closing if its output has grown past the limit. Its current command finishes, but the reply is
+   * not sent and no further command runs.
+   */
   private readonly checkGrown = (client: Client): void => {
     this.state.clientsBytes = null;
     if (client.isOverLimit || !this.isOverLimit(client)) return;
@@ -302,7 +305,10 @@ export class Networking {
   }
 }
 
-/** In whole seconds, as `timeout` is. Replicas, subscribers, monitors and clients that wait may be silent. */
+/**
+ * Returns whether a client has exceeded `timeout`, counted in whole seconds. Replicas, subscribers, monitors and
+ * blocked clients are exempt.
+ */
 const isIdle = (client: Client, nowMs: number, seconds: number): boolean =>
   client.type === 'normal' &&
   !client.isMonitor &&

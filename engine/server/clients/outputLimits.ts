@@ -1,6 +1,6 @@
 /**
- * `client-output-buffer-limit`: how much output may wait for a client of each kind. Above the hard limit the client is
- * disconnected at once, above the soft limit after some time.
+ * Enforces `client-output-buffer-limit` for each client class. A client is disconnected immediately at the hard limit,
+ * or after it has stayed above the soft limit for the configured time.
  * Source: networking.c of Redis 7.0 (checkClientOutputBufferLimits, closeClientOnOutputBufferLimitReached).
  */
 import type { Client } from '../../commands/client.ts';

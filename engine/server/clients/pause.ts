@@ -9,7 +9,9 @@ export type PauseReason = 'client' | 'failover' | 'shutdown' | 'migration';
 export class Pause {
   private readonly reasons: Map<PauseReason, { readonly scope: PauseScope; readonly untilMs: number }> = new Map();
 
-  /** Starts or extends the pause for a reason. An existing one never becomes shorter or narrower. */
+  /**
+   * Starts or extends the pause for `reason`. An existing pause is never shortened or reduced from `all` to `write`.
+   */
   start(reason: PauseReason, scope: PauseScope, untilMs: number): void {
     const known = this.reasons.get(reason);
     this.reasons.set(reason, {
@@ -27,7 +29,7 @@ export class Pause {
     return this.reasons.size > 0;
   }
 
-  /** What is paused now; null: nothing. */
+  /** Returns which commands are paused now, or null if none are. Removes expired pauses. */
   scope(nowMs: number): PauseScope | null {
     if (this.reasons.size === 0) return null;
     let scope: PauseScope | null = null;

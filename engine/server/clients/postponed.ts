@@ -1,11 +1,11 @@
-/** Requests to a sentinel that CLIENT PAUSE delays, in their order. Servers have `BlockedClients` for it. */
+/** Queues the requests to a sentinel that CLIENT PAUSE delays. Data servers use `BlockedClients` instead. */
 import type { Host } from '../../host.ts';
 import type { Bytes } from '../../core/bytes.ts';
 import { ms } from '../../core/units.ts';
 import type { Client } from '../../commands/client.ts';
 import type { Pause } from './pause.ts';
 
-/** How often Redis looks whether a pause is over. */
+/** The interval at which Redis checks whether a pause has ended. */
 const LOOK_MS = 100;
 
 export class PostponedRequests {
@@ -21,8 +21,7 @@ export class PostponedRequests {
   }
 
   /**
-   * Returns whether the request must wait; it is handled later then. A sentinel has no writes, so only a pause of
-   * everything counts.
+   * Queues the request and returns true if it must wait. Only CLIENT PAUSE ALL applies, as a sentinel has no writes.
    */
   postpones(client: Client, argv: readonly Bytes[]): boolean {
     if (this.waiting.length === 0 && !this.isPaused()) return false;

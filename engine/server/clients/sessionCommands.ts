@@ -22,7 +22,7 @@ const HELLO_NO_AUTH = error(
     'AUTH <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time',
 );
 
-/** Names must not contain spaces, newlines or other characters that would break CLIENT LIST. */
+/** Returns whether a client name is valid: no spaces, newlines or other characters that would break CLIENT LIST. */
 export const isClientName = (name: Bytes): boolean => /^[!-~]*$/.test(name);
 
 const select = (call: Call, argv: readonly Bytes[]): Reply => {
@@ -35,7 +35,7 @@ const select = (call: Call, argv: readonly Bytes[]): Reply => {
 
 const WRONG_PASSWORD = error('WRONGPASS invalid username-password pair or user is disabled.');
 
-/** `word` is the command's name as the client wrote it. */
+/** Authenticates a client for AUTH or HELLO. `word` is the command name as the client spelled it. */
 const auth = ({ acl }: Config, call: Call, word: Bytes, words: readonly Bytes[]): Reply => {
   if (words.length > 2) return SYNTAX_ERROR;
   if (words.length === 1 && acl.defaultUser.needsNoPassword) return NO_PASSWORD;
@@ -47,12 +47,12 @@ const auth = ({ acl }: Config, call: Call, word: Bytes, words: readonly Bytes[])
 export interface SessionParts {
   readonly config: Config;
   readonly pubsub: PubSub;
-  /** Null: there are no transactions. */
+  /** The keys watched with WATCH, or null if the process does not support transactions. */
   readonly watches: Watches | null;
   readonly mode: 'standalone' | 'sentinel' | 'cluster';
-  /** Null for a sentinel. */
+  /** Returns the replication role, or null for a sentinel. */
   role(): Role | null;
-  /** For RESET: ends special modes of the client in other parts of the process. */
+  /** Called on RESET to end the client's special modes in other parts of the process. */
   forget?(client: Client): void;
 }
 
@@ -108,7 +108,7 @@ export const sessionCommands = (parts: SessionParts): readonly CommandRow[] => [
     since: '1.0.0',
     handler: ({ client }, argv) => {
       if (argv.length > 2) return error("ERR wrong number of arguments for 'ping' command");
-      // A RESP2 subscriber could confuse a plain answer with a message.
+      // Reply to a RESP2 subscriber with an array, because it expects the format of Pub/Sub messages.
       if (client.isSubscriber && client.protocol === 2) return [bytes('pong'), argv[1] ?? EMPTY];
       return argv.length === 1 ? PONG : (argv[1] as Bytes);
     },

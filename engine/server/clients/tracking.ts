@@ -1,10 +1,10 @@
 /**
- * Client-side caching: remembers which clients have read which keys, and tells them when these change. In broadcast
- * mode nothing is remembered: clients name prefixes, and at the end of each turn they are told which keys with these
- * prefixes have changed.
+ * Client-side caching: records which clients have read which keys, and sends invalidations when the keys change. In
+ * broadcast mode reads are not recorded: clients register prefixes, and get invalidations for matching keys at the end
+ * of each event-loop turn.
  *
- * Always holds: a key is in the table only until its clients have been told of a change. If a client changes a key
- * itself, the message is sent after its reply. Source: tracking.c of Redis 7.0, for behaviour.
+ * Invariant: a key leaves the tracking table when it is invalidated. If a client changes a key itself, the invalidation
+ * is sent after its reply. Source: tracking.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, EMPTY, bytes, compare, detach } from '../../core/bytes.ts';
 import { assert } from '../../core/errors.ts';
@@ -18,10 +18,13 @@ const REDIRECTION_BROKEN = bytes('tracking-redir-broken');
 const MESSAGE = bytes('message');
 const CHANNEL = bytes('__redis__:invalidate');
 
-/** At most this many keys are removed from a full table before one command, or in one round of the cron. */
+/** The maximum number of keys evicted from a full tracking table before one command, or in one cron tick. */
 const FORGOTTEN_PER_ROUND = 1000;
 
-/** The changes to keys with one prefix in this turn, each with the client that made the last one (null: none). */
+/**
+ * The state of one BCAST prefix: its clients, and the keys changed in this event-loop turn, each with the client that
+ * last changed it, if any.
+ */
 interface Broadcast {
   readonly clients: Set<Client>;
   readonly changed: Map<Bytes, Client | null>;
@@ -37,7 +40,7 @@ export class Tracking {
   private items = 0;
   /** The client whose command is running. Messages about its own changes are sent after its reply. */
   private current: Client | null = null;
-  /** Changed keys for the messages after that reply; null: all keys. */
+  /** The invalidations to send to the current client after its reply. A null element means all keys. */
   private pending: (Bytes | null)[] = [];
 
   constructor(clients: ReadonlyMap<number, Client>, keyspace: Keyspace) {
@@ -73,7 +76,7 @@ export class Tracking {
     this.keyspace.keyChanged = (key) => this.changed(key, true);
   }
 
-  /** The client stops tracking or is gone. Its entries in the table are ignored later. */
+  /** Turns tracking off for a client. Its entries stay in the tracking table, but are ignored. */
   disable(client: Client): void {
     if (client.tracking === null) return;
     for (const prefix of client.tracking.prefixes) {
@@ -90,12 +93,12 @@ export class Tracking {
     this.items = 0;
   }
 
-  /** A command of this client begins. */
+  /** Called before a command of the client runs. */
   begin(client: Client): void {
     this.current = client;
   }
 
-  /** The client's reply is complete: now send the messages about its own changes. */
+  /** Called after the client's reply. Sends the invalidations for the keys that its command changed. */
   end(client: Client): void {
     this.current = null;
     if (this.pending.length === 0) return;
@@ -106,7 +109,7 @@ export class Tracking {
     }
   }
 
-  /** The client has read these keys. */
+  /** Records that the client has read these keys, so that it gets their invalidations. */
   remember(client: Client, keys: readonly Bytes[]): void {
     const { tracking } = client;
     if (tracking === null || tracking.isBroadcast) return;
@@ -124,7 +127,7 @@ export class Tracking {
     }
   }
 
-  /** Databases were emptied: tells all clients that every key has changed. */
+  /** Called after a database flush. Invalidates all keys for every tracking client. */
   flushed(): void {
     for (const client of this.trackers) {
       if (client === this.current) this.pending.push(null);
@@ -134,7 +137,7 @@ export class Tracking {
     this.items = 0;
   }
 
-  /** At the end of a turn: sends the changes for each prefix, sorted by key. */
+  /** Sends the BCAST invalidations of each prefix, sorted by key. Called at the end of each event-loop turn. */
   broadcast(): void {
     if (this.prefixes.size === 0) return;
     const sorted = [...this.prefixes].sort(([left], [right]) => compare(left, right));
@@ -149,10 +152,7 @@ export class Tracking {
     }
   }
 
-  /**
-   * If there are more than `tracking-table-max-keys`, removes the oldest keys, and tells their clients as if they had
-   * changed.
-   */
+  /** Enforces `tracking-table-max-keys` by invalidating the oldest keys as if they had changed. */
   limit(keysMax: number): void {
     if (keysMax === 0) return;
     for (let count = this.table.size - keysMax, round = 0; count > 0 && round < FORGOTTEN_PER_ROUND; count--, round++) {
@@ -177,7 +177,7 @@ export class Tracking {
     }
   }
 
-  /** Tells the client which keys have changed; null: all. */
+  /** Sends an invalidation to the client or its REDIRECT target. If `keys` is null, all keys are invalidated. */
   private tell(client: Client, keys: readonly Bytes[] | null): void {
     const { tracking } = client;
     if (tracking === null) return;

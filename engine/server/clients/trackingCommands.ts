@@ -1,6 +1,6 @@
 /**
- * CLIENT TRACKING, CACHING, TRACKINGINFO and GETREDIR. Conflicting options are refused, also if they conflict with the
- * present mode.
+ * CLIENT TRACKING, CACHING, TRACKINGINFO and GETREDIR. Options that conflict with each other or with the current mode
+ * are rejected.
  * Source: clientCommand in networking.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
@@ -62,7 +62,7 @@ const readOptions = (tracking: Tracking, argv: readonly Bytes[]): Options | Erro
   return options;
 };
 
-/** The error if options conflict with each other or with the client's present mode, else null. */
+/** Returns an error if the options conflict with each other or with the client's current mode, or else null. */
 const contradiction = (present: TrackingState | null, options: Options): ErrorReply | null => {
   if (!options.isBroadcast && options.prefixes.length > 0) return PREFIX_NEEDS_BROADCAST;
   if (present !== null && present.isBroadcast !== options.isBroadcast) return MODE_STAYS;
@@ -120,7 +120,7 @@ const track = (tracking: Tracking, client: Client, argv: readonly Bytes[]): Repl
   return OK;
 };
 
-/** CLIENT CACHING: whether the keys of the next command are remembered. */
+/** Handles CLIENT CACHING, which decides whether the keys of the next command are tracked. */
 const caching = (client: Client, word: Bytes): Reply => {
   const { tracking } = client;
   if (tracking === null) return NO_CACHING;

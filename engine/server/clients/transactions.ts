@@ -9,7 +9,7 @@ import type { Dispatch } from '../dispatch.ts';
 
 const EXEC_ABORTED = error('EXECABORT Transaction discarded because of previous errors.');
 
-/** Remembers who watches which keys, so that a change can mark the clients. One for each server. */
+/** Tracks which clients of a server WATCH which keys, so that a change can mark those clients dirty. */
 export class Watches {
   private readonly watchers: Map<Bytes, Set<Client>> = new Map();
 
@@ -35,9 +35,9 @@ export class Watches {
   }
 
   /**
-   * A key was changed, added or removed. For a client that watched it when it had expired, its deletion is no change.
-   * If it is there still, which only RESTORE brings about, neither that client hears of the change nor those that came
-   * to watch later.
+   * Marks the watchers of a changed, added or removed key as dirty. Deleting a key that had already expired at WATCH is
+   * not a change. If such a key still exists, which only RESTORE can cause, that watcher and all later watchers are
+   * skipped.
    */
   touched(database: Database, key: Bytes): void {
     if (this.watchers.size === 0) return;
@@ -54,8 +54,8 @@ export class Watches {
   }
 
   /**
-   * The database with this number was another one before (SWAPDB). A key that is in neither has not changed, and an
-   * expired one is absent.
+   * Marks watchers dirty after SWAPDB has replaced database `id`. A key that is missing or expired in both databases
+   * has not changed.
    */
   replaced(id: number, before: Database, after: Database): void {
     const clients = new Set(
@@ -67,7 +67,7 @@ export class Watches {
     }
   }
 
-  /** EXEC also fails if a watched key has expired since WATCH. */
+  /** Returns whether a watched key has expired since WATCH, which makes EXEC fail. */
   expiredMeanwhile(client: Client, database: (id: number) => Database): boolean {
     return client.watched.some((watched) => {
       if (watched.expired) return false;
@@ -77,7 +77,7 @@ export class Watches {
   }
 }
 
-/** Whether a watched key counts as changed when another database takes the place of its own. */
+/** Returns whether a watched key counts as changed when its database is swapped for another. */
 const hasChanged = (watched: WatchedKey, before: Database, after: Database): boolean => {
   const wasThere = before.peek(watched.key) !== undefined;
   const entry = after.peek(watched.key);
@@ -94,9 +94,9 @@ const hasChanged = (watched: WatchedKey, before: Database, after: Database): boo
 const watchName = (database: number, key: Bytes): Bytes => `${database}:${key}` as Bytes;
 
 /**
- * Runs the queued commands. Each reply is sent at once, because messages that a command sends to its own client belong
- * between them. After a CLIENT KILL of the client itself no more replies are sent. If nobody gets the replies, they are
- * returned as an array.
+ * Runs the queued commands. Each reply is sent immediately, to keep it in order with messages that a command pushes to
+ * the same client. Replies stop if the client kills itself with CLIENT KILL. For a client that receives no replies,
+ * they are returned as an array.
  */
 const runQueued = (dispatch: Dispatch, client: Client, { queue }: Transaction, finish: () => void): Reply => {
   const replies: Reply[] = [];
@@ -116,7 +116,7 @@ const runQueued = (dispatch: Dispatch, client: Client, { queue }: Transaction, f
       wasClosing = client.closing;
       const reply = dispatch.callFromExec(client, command, argv);
       if (dispatch.suspension.isActive) {
-        // A script takes long: the rest of the transaction runs when it has finished.
+        // A slow script is still running. The rest of the transaction runs when it has finished.
         dispatch.suspension.ask((late) => {
           take(late);
           return runFrom(index + 1);

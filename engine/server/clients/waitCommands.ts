@@ -49,7 +49,7 @@ const wait = ({ primarySide, replicaSide, blocked }: WaitParts, call: Call, argv
   return NO_REPLY;
 };
 
-/** WAITAOF own replicas timeout. */
+/** Handles `WAITAOF numlocal numreplicas timeout`. */
 const waitForDisks = ({ primarySide, replicaSide, blocked }: WaitParts, call: Call, argv: readonly Bytes[]): Reply => {
   const own = parseSafeInteger(argv[1] as Bytes);
   const count = parseSafeInteger(argv[2] as Bytes);
@@ -76,7 +76,7 @@ const clientPause = (pause: Pause, call: Call, argv: readonly Bytes[]): Reply =>
   return OK;
 };
 
-/** The client's ID and how it is to be released. */
+/** Parses the arguments of CLIENT UNBLOCK: the client ID, and TIMEOUT or ERROR. */
 const readUnblock = (
   argv: readonly Bytes[],
 ): { readonly id: number; readonly how: 'timeout' | 'error' } | ErrorReply => {
@@ -160,7 +160,7 @@ export const waitCommands = (parts: WaitParts): readonly CommandRow[] => [
   unblockCommand((argv) => unblock(parts, argv)),
 ];
 
-/** What a sentinel has of them. No client of it is ever blocked. */
+/** Defines CLIENT PAUSE, UNPAUSE and UNBLOCK for a sentinel, whose clients are never blocked. */
 export const sentinelWaitCommands = (pause: Pause): readonly CommandRow[] => [
   ...pauseCommands(pause),
   unblockCommand((argv) => {

@@ -1,6 +1,6 @@
 /**
- * Before a request runs on a node of a cluster: does it belong here? And do the clients that wait for keys still wait
- * in the right place? Source: processCommand in server.c and clientsCronHandleTimeout in timeout.c of Redis 7.0.
+ * Decides whether a cluster node serves a request or redirects it, and whether clients blocked on keys must be
+ * redirected. Source: processCommand in server.c and clientsCronHandleTimeout in timeout.c of Redis 7.0.
  */
 import type { Host } from '../../host.ts';
 import type { Bytes } from '../../core/bytes.ts';
@@ -34,7 +34,9 @@ export class ClusterGate {
     this.find = find;
   }
 
-  /** Null: it may run here. EXEC belongs where all that it would run belongs. */
+  /**
+   * Returns an error such as MOVED or ASK, or null if this node serves the request. EXEC is routed by its queued keys.
+   */
   redirection(client: Client, command: Command, argv: readonly Bytes[]): ErrorReply | null {
     if (client.kind === 'primary' || client.imported !== null) return null;
     const queued = command.name === 'exec' ? client.transaction : null;
@@ -56,7 +58,7 @@ export class ClusterGate {
     );
   }
 
-  /** Why a client that waits for keys waits in vain; null: it does not, or does not wait for keys. */
+  /** Returns a redirection error if the client is blocked on keys that this node no longer serves, or else null. */
   redirectionOfWaiting(client: Client): ErrorReply | null {
     const { blocked } = client;
     if (blocked?.kind !== 'keys') return null;
@@ -70,7 +72,7 @@ export class ClusterGate {
     return command;
   }
 
-  /** A key whose time has come counts as gone, deleted or not. */
+  /** Returns whether a key exists. An expired key counts as missing even if it has not been deleted yet. */
   private exists(key: Bytes): boolean {
     const entry = this.keyspace.database(0).peek(key);
     return entry !== undefined && (entry.expireAtMs === NO_EXPIRY || entry.expireAtMs >= this.host.wallMs());

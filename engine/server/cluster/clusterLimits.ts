@@ -1,7 +1,7 @@
 /**
- * What a node of a cluster refuses, since it has one database and follows whom the cluster says. The rows of the
- * families are wrapped, so that these know nothing of clusters. Source: selectCommand, moveCommand, copyCommand,
- * swapdbCommand, sortCommandGeneric, replicaofCommand and failoverCommand of Redis 7.0.
+ * Rejects the commands that cluster mode forbids, because a node has one database and the cluster chooses its primary.
+ * The command definitions are wrapped, so that their handlers need no cluster logic. Source: selectCommand,
+ * moveCommand, copyCommand, swapdbCommand, sortCommandGeneric, replicaofCommand and failoverCommand of Redis 7.0.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { isWord, readLong } from '../../commands/arguments.ts';
@@ -18,7 +18,7 @@ const GET_REFUSED = error('ERR GET option of SORT denied in Cluster mode.');
 const REPLICAOF_REFUSED = error('ERR REPLICAOF not allowed in cluster mode.');
 const FAILOVER_REFUSED = error('ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.');
 
-/** Null: the command itself decides, which also says what is wrong with its arguments. */
+/** Returns a request's cluster-mode error, or null to run the normal handler, which also reports invalid arguments. */
 type Refusal = (argv: readonly Bytes[], databases: number) => ErrorReply | null;
 
 const selectRefusal: Refusal = (argv) => {
@@ -37,7 +37,7 @@ const copyRefusal: Refusal = (argv, databases) => {
   return target === 0 ? null : COPY_REFUSED;
 };
 
-/** Patterns name keys of any slot. */
+/** Rejects SORT with a BY or GET pattern, because a pattern can refer to keys in any slot. */
 const sortRefusal: Refusal = (argv) => {
   for (let index = 2; index < argv.length; index++) {
     const option = argv[index];
@@ -66,7 +66,7 @@ const REFUSALS: Readonly<Record<string, Refusal>> = {
   failover: () => FAILOVER_REFUSED,
 };
 
-/** The same commands, for a node of a cluster. */
+/** Returns the commands with the restrictions of cluster mode added to their handlers. */
 export const withinCluster = (family: readonly CommandRow[]): readonly CommandRow[] =>
   family.map((row) => {
     const refusal = Object.hasOwn(REFUSALS, row.name) ? REFUSALS[row.name] : undefined;

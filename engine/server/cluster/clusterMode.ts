@@ -1,5 +1,5 @@
 /**
- * A server as a node of a cluster: what the cluster part needs of the server, and its own listening socket, the bus.
+ * Runs a server as a cluster node: provides the services that `Cluster` needs, and listens on the cluster bus port.
  * Source: cluster.c and server.c of Redis 7.0 (clusterInit, clusterInitListeners).
  */
 import type { Host } from '../../host.ts';
@@ -34,9 +34,9 @@ export interface ClusterModeParts {
   readonly pause: Pause;
   readonly pubsub: PubSub;
   readonly bugs: ClusterBugs | null;
-  /** A slot went elsewhere: who listens to its shard channels, or waits for its keys, is told. */
+  /** Called when this node loses a slot. Notifies its shard channel subscribers and the clients blocked on its keys. */
   slotLost(slot: number): void;
-  /** A key went with its slot; replicas and the append-only file shall hear of it. */
+  /** Called when a key is deleted because its slot was lost. Propagates the deletion to replicas and the AOF. */
   droppedWithSlot(key: Bytes): void;
   /** Whether the slot's new owner has received its keys by an atomic slot migration. */
   isHandedOver(slot: number): boolean;
@@ -44,7 +44,7 @@ export interface ClusterModeParts {
 
 export class ClusterMode {
   readonly cluster: Cluster;
-  /** What is published here is told to the other nodes. */
+  /** Forwards a message published on this node to other nodes over the cluster bus. */
   readonly publish: PublishToPeers = (channel, message, isShard) =>
     (isShard ? publishToShardPeers : broadcastPublish)(this.cluster.state, channel, message);
   private readonly bus: Listening;
@@ -70,7 +70,7 @@ export class ClusterMode {
     );
   }
 
-  /** Opens the bus. Where that fails the process ends, as for the other sockets. */
+  /** Listens on the cluster bus port. On failure the process exits, as it does for the client ports. */
   listen(ready: () => void): void {
     this.bus.open(ready);
   }
@@ -80,12 +80,12 @@ export class ClusterMode {
     return this.cluster.state.myself.isVoter;
   }
 
-  /** Called just before the process exits: a primary tells a replica to take over. */
+  /** Asks a replica to take over if this node is a primary. Called just before the process exits. */
   handOver(): void {
     if (this.cluster.state.myself.isPrimary) handOver(this.parts);
   }
 
-  /** Called just before the process exits. A failure does not stop the exit. */
+  /** Saves nodes.conf just before the process exits, in versions that do so. A failure does not prevent the exit. */
   saveAtExit(): void {
     if (!this.cluster.state.behaviour.savesNodesAtExit) return;
     this.parts.host.log('notice', 'Saving the cluster configuration file before exiting.');
@@ -98,7 +98,7 @@ export class ClusterMode {
     return state.behaviour.replicatesSetSlot ? encodeOpenSlots(state) : EMPTY;
   }
 
-  /** Takes the `openSlots` of our primary. */
+  /** Adopts the importing and migrating slots from the primary's snapshot (see `openSlots`). */
   adoptOpenSlots(encoded: Bytes): void {
     const { state } = this.cluster;
     if (state.behaviour.replicatesSetSlot) adoptOpenSlots(state, encoded);
@@ -109,7 +109,7 @@ export class ClusterMode {
   }
 }
 
-/** Directives that say what others are told of us: in force at once. */
+/** The directives that affect what this node announces to other nodes. Changes apply immediately. */
 const ANNOUNCED = [
   'cluster-announce-ip',
   'cluster-announce-hostname',
@@ -118,7 +118,7 @@ const ANNOUNCED = [
   'cluster-replica-no-failover',
 ] as const;
 
-/** The bus listens where clients are listened to, at its own port and on no unix socket. */
+/** Returns the settings for the cluster bus listener: the same `bind` addresses as for clients, but no Unix socket. */
 const busSettings = (config: Config): Settings => ({
   version: config.version,
   number: (name) => config.number(name),
@@ -144,7 +144,7 @@ const servicesOf = (parts: ClusterModeParts): ClusterServices => {
     settings: config,
     bugs: parts.bugs ?? NO_CLUSTER_BUGS,
     isLoading: () => state.loading,
-    // A replica without its primary's data has no offset: others see from that that it loads.
+    // A replica that lacks its primary's data reports offset 0, which other nodes interpret as loading.
     offset: () => (replicaSide.primary !== null && !replicaSide.hasHistory ? 0 : state.history.offset),
     followed: () => replicaSide.primary,
     follow: (name, port, keepsHistory = true) => replicaSide.follow({ host: name, port }, keepsHistory),

@@ -1,12 +1,12 @@
 /**
- * A Host whose program can be held: until it is released, nothing reaches the program, as when a process waits inside
- * one call. MIGRATE uses it, which in Redis blocks the whole process while it talks to the other node: no client, no
- * replication, no bus and no timer goes on, and so nobody sees keys that are half moved. Looking up a name blocks in
- * the same way, so a silent name server stops servers and sentinels, and puts these into TILT.
+ * A `Host` wrapper that can hold the process: no event is delivered until the release, as during a blocking system
+ * call. MIGRATE uses it, because in Redis it blocks clients, replication, the bus and timers, so that half-moved keys
+ * are never visible. DNS lookups block in the same way, so an unresponsive DNS server stalls servers and sentinels, and
+ * puts sentinels into TILT.
  *
- * Always holds: what happens while the program is held reaches it at the release, in the order in which it happened,
- * unless it was called off before; whoever holds talks through `inner`, and is not held himself. Snapshot children and
- * file syncs, which in Redis run beside the process, go on.
+ * Invariant: events that occur during a hold are delivered in order at the release, unless they were cancelled. The
+ * code that holds the process uses `inner`, and is not held. Snapshot children and fsyncs, which Redis runs in the
+ * background, continue.
  * Source: migrateCommand in cluster.c, syncio.c and anetResolve in anet.c of Redis 7.0, for behaviour.
  */
 import type { Obstacle } from '../../core/obstacles.ts';
@@ -41,7 +41,7 @@ interface Lookup {
 }
 
 interface Deferred {
-  /** Null: no timer. */
+  /** The timer that caused this deferred callback, or null for other events. */
   readonly timer: Timer | null;
   run(): void;
 }
@@ -51,15 +51,15 @@ export class HeldHost implements Host {
   readonly pid: number;
   readonly tls: HostTls | null;
   readonly ballast: Ballast | undefined;
-  /** For how many reasons it is held. */
+  /** The number of `hold` calls that have not been released yet. */
   private holds = 0;
-  /** The connection whose data reach the program although it is held; null: none. */
+  /** The connection whose data is still delivered while the process is held, if any. */
   private spared: Connection | null = null;
   private deferred: Deferred[] = [];
   private turnEnd: () => void = () => {};
-  /** Names to look up, one after the other; the first one is being looked up. */
+  /** The queue of DNS lookups, which run one at a time. The first is in progress. */
   private readonly lookups: Lookup[] = [];
-  /** Connections that are not read because the program is held. */
+  /** The connections whose reading is paused while the process is held. */
   private readonly unread: Set<Connection> = new Set();
 
   constructor(inner: Host) {
@@ -89,14 +89,14 @@ export class HeldHost implements Host {
     return this.holds > 0;
   }
 
-  /** `spared`: a connection that the program waits for, and goes on hearing. */
+  /** Defers all events until `release`, except data from `spared`, a connection that the process is waiting for. */
   hold(spared: Connection | null = null): void {
     assert(spared === null || !this.isHeld, 'a held program waits for nothing else');
     this.holds++;
     this.spared = spared;
   }
 
-  /** Holds the program for `totalMs`, during which only `progress` runs, every second. `done` runs before the release. */
+  /** Defers all events for `totalMs`, calling only `progress` every second. `done` runs just before the release. */
   holdFor(totalMs: number, progress: () => void, done: () => void): void {
     if (totalMs <= 0) return done();
     this.hold();
@@ -106,14 +106,14 @@ export class HeldHost implements Host {
     });
   }
 
-  /** Whether nothing reaches the program but what comes over `connection`. */
+  /** Returns whether the process is held, and receives only the data of `connection`. */
   isHeldFor(connection: Connection): boolean {
     return this.isHeld && this.spared === connection;
   }
 
   /**
-   * What happened meanwhile happens now; it may hold the program again. Before that, what was sent so far leaves: a
-   * program that is held again and again must not keep its answers.
+   * Ends one hold. After the last, delivers the deferred events, which may hold the process again. Pending output is
+   * flushed first, so that repeated holds cannot delay replies indefinitely.
    */
   release(): void {
     assert(this.isHeld, 'only a held program is released');
@@ -129,13 +129,13 @@ export class HeldHost implements Host {
     }
   }
 
-  /** Runs it now, or at the release. */
+  /** Calls `run` now, or defers it until `release` if the process is held. */
   later(run: () => void, timer: Timer | null = null): void {
     if (this.isHeld) this.deferred.push({ timer, run });
     else run();
   }
 
-  /** Not read until the release: what comes waits in the kernel, within its bounds. */
+  /** Stops reading a connection until `release`. Incoming data waits in the kernel's bounded buffer. */
   leaveUnread(connection: Connection): void {
     if (this.unread.has(connection)) return;
     this.unread.add(connection);
@@ -300,7 +300,7 @@ export class HeldHost implements Host {
   }
 }
 
-/** A connection that remembers that the program is done with it: what was deferred for it is dropped. */
+/** A connection wrapper that records when the process closes it, so that its deferred events can be dropped. */
 class HeldConnection implements Connection {
   readonly localAddress: Bytes;
   readonly localPort: number;
@@ -341,10 +341,10 @@ class HeldConnection implements Connection {
 }
 
 class HeldHandlers implements ConnectionHandlers {
-  /** Null until it is open. */
+  /** The connection, or null until it is open. */
   connection: HeldConnection | null;
   private readonly host: HeldHost;
-  /** Null while the program has not been told of the connection. */
+  /** The process's handlers, or null until it has been notified of the connection. */
   private handlers: ConnectionHandlers | null = null;
 
   constructor(host: HeldHost, connection: HeldConnection | null) {

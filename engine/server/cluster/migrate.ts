@@ -1,12 +1,11 @@
 /**
- * MIGRATE: keys go to another node and are deleted here once it has acknowledged them.
+ * MIGRATE: sends keys to another node, and deletes them locally once that node has acknowledged them.
  *
- * In Redis the process waits within the command, so that nobody sees the keys in between. Here the process is held
- * (`HeldHost`) until the other node has answered or the time is over: no client, no timer and no message of the bus is
- * taken up meanwhile. From MULTI it is refused, since the commands behind it could not wait; redis-server runs it
- * there.
+ * Redis blocks inside the command, so that no client sees keys in transit. Here `HeldHost` defers all clients, timers
+ * and bus messages until the target replies or the timeout expires. Unlike redis-server, this engine rejects MIGRATE
+ * inside MULTI, because the following commands could not wait.
  *
- * Always holds: a key is deleted, and its DEL propagated, only after the target said that it has it.
+ * Invariant: a key is deleted, and its DEL propagated, only after the target has acknowledged it.
  * Source: migrateCommand and migrateGetKeys in cluster.c and db.c of Redis 7.0.
  */
 import type { NetError } from '../../host.ts';
@@ -29,9 +28,9 @@ import type { ServerState } from '../state/serverState.ts';
 
 const TIMEOUT_MS_DEFAULT = 1000;
 const OPTIONS_AT = 6;
-/** Of a RESTORE. */
+/** The index of the serialised value in a RESTORE command's argv. */
 const PAYLOAD_AT = 3;
-/** The work of dumping so many bytes counts as one element. */
+/** The number of serialised bytes that cost as much CPU time as processing one collection element. */
 const BYTES_PER_ELEMENT = 64;
 
 const NO_KEY = new Status('NOKEY');
@@ -53,7 +52,7 @@ export interface MigrateParts {
   readonly dispatch: Dispatch;
   readonly blocked: BlockedClients;
   readonly state: Pick<ServerState, 'history'>;
-  /** Keys go to a slot that the other node is importing. */
+  /** Whether cluster mode is on. Keys are then sent with RESTORE-ASKING, as the target is still importing the slot. */
   readonly isClustered: boolean;
   readonly config: Settings;
 }
@@ -65,7 +64,7 @@ interface Request {
   readonly timeoutMs: number;
   readonly copies: boolean;
   readonly replaces: boolean;
-  /** The words of AUTH after its name; empty: none. */
+  /** The arguments of the AUTH command to send to the target, or empty for no authentication. */
   readonly credentials: readonly Bytes[];
   readonly keys: readonly Bytes[];
 }
@@ -74,15 +73,15 @@ interface Task {
   readonly client: Client;
   readonly argv: readonly Bytes[];
   readonly request: Request;
-  /** Keys that were there. */
+  /** The requested keys that existed when MIGRATE started. */
   readonly keys: readonly Bytes[];
   mayRetry: boolean;
 }
 
-/** Where options take words that could be taken for others. */
+/** Returns the argument count of MIGRATE's AUTH or AUTH2 option, so that credentials are not mistaken for options. */
 const skippedWords = (option: Bytes): number => (isWord(option, 'auth') ? 1 : isWord(option, 'auth2') ? 2 : 0);
 
-/** The keys of a whole request; none where KEYS stands behind a key, which the command itself refuses. */
+/** Returns the keys of a MIGRATE request. Returns none if it has both a key argument and KEYS, which is invalid. */
 const migrateKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
   const key = argv[3] as Bytes;
   for (let index = OPTIONS_AT; index < argv.length; index++) {
@@ -135,12 +134,12 @@ export class Migrations {
     this.sockets = new MigrateSockets(parts.host.inner, () => parts.config.flag('tls-cluster'));
   }
 
-  /** Connections to other nodes that are kept for the next time. */
+  /** The number of cached connections to MIGRATE targets. */
   get cachedSockets(): number {
     return this.sockets.size;
   }
 
-  /** Once a second. */
+  /** Closes idle cached connections. Called once a second. */
   closeIdle(): void {
     this.sockets.closeIdle();
   }
@@ -179,7 +178,9 @@ export class Migrations {
     });
   }
 
-  /** A refusal is known to redis-server only when it writes. */
+  /**
+   * Handles a failed connection. A refusal counts as a write error, because redis-server notices it only on writing.
+   */
   private notConnected(task: Task, reason: NetError): void {
     if (reason !== 'refused' && reason !== 'reset') this.finish(task, [], CONNECT_FAILED);
     else if (task.mayRetry) this.retry(task);
@@ -211,7 +212,7 @@ export class Migrations {
     socket.talk(text, requests.length, timeoutMs, (result) => this.answered(task, socket, before, sent, result));
   }
 
-  /** Null: the key has expired since. */
+  /** Builds the RESTORE command for a key. Returns null if the key has expired since MIGRATE started. */
   private restoreCommand({ client, request }: Task, key: Bytes): readonly Bytes[] | null {
     const { keyspace, host, isClustered } = this.parts;
     const entry = keyspace.database(client.databaseId).peek(key);
@@ -229,7 +230,7 @@ export class Migrations {
     ];
   }
 
-  /** `before` replies stand before those about the keys `sent`. */
+  /** Handles the target's replies. The first `before` are for AUTH and SELECT, and the rest for the keys in `sent`. */
   private answered(
     task: Task,
     socket: MigrateSocket,
