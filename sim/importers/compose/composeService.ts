@@ -1,6 +1,6 @@
 /**
- * One service of a Compose file as data: everything that Compose says about the container, whatever its image does with
- * it (for that see `bitnamiRedis.ts`, `officialImage.ts` and others).
+ * Reads one Compose service as data: all of the container's settings, regardless of how its image uses them. The images
+ * are modelled in `bitnamiRedis.ts`, `officialImage.ts` and others.
  *
  * A key that would change what runs, and is not modelled, is an error. Other keys that are not read are in `unread`.
  *
@@ -31,59 +31,61 @@ import type { ComposeReader } from './composeReader.ts';
 
 export interface ComposeService {
   readonly name: string;
-  /** `services.<name>`. */
+  /** The service's key path in the file, `services.<name>`. */
   readonly path: string;
   readonly line: number;
   readonly image: Placed;
-  /** Not null: it is built from sources, and `image` is the result. */
+  /** The location of the `build` key, or null if there is none. If set, `image` names the result of the build. */
   readonly build: Placed | null;
-  /** Null: the image's own. */
+  /** The container's entrypoint, or null to use the image's default. */
   readonly entrypoint: PlacedWords | null;
   readonly command: PlacedWords | null;
   readonly containerName: Placed | null;
   readonly hostname: Placed | null;
-  /** Its name with its domain, as it knows itself; missing: it has none. */
+  /** The container's fully qualified host name, as seen from inside. Absent if it has no domain. */
   readonly fullName?: string;
-  /** It is a container of a Kubernetes pod. */
+  /** Set if the container belongs to a Kubernetes pod. */
   readonly isPod?: true;
-  /** What the start script of a pod's container needs besides. */
+  /** The extra context that a start script needs when the container is in a pod. */
   readonly inPod?: InPod;
-  /** The attempt that its start script is part of. Missing: other servers are assumed to be there. */
+  /** The first-start attempt in which the start script runs. If absent, the other servers are assumed to be running. */
   readonly firstStart?: FirstStart;
   readonly environment: ReadonlyMap<string, Placed>;
   readonly replicas: number;
   readonly restart: RestartPolicy;
-  /** Null: there is no limit. */
+  /** The maximum number of restarts, or null for no limit. */
   readonly restartsMax: number | null;
-  /** What the platform allows it, and when it ends it and starts it again. */
+  /** How the platform supervises the container: memory limit, probes, grace period and restart delays. */
   readonly care: Care;
-  /** It is started only if one of these profiles is chosen. */
+  /** The service's profiles. If there are any, the service starts only when one of them is active. */
   readonly profiles: readonly Placed[];
   readonly place: ComposePlace;
   readonly dependsOn: readonly Placed[];
   readonly networks: readonly Placed[];
   readonly networkAliases: readonly string[];
-  /** Its fixed addresses in networks. */
+  /** The service's static `ipv4_address` in each network. */
   readonly addresses: readonly Placed[];
-  /** Addresses by the names that `extra_hosts` gives them. */
+  /** The `extra_hosts` entries, as addresses by host name. */
   readonly extraHosts?: ReadonlyMap<string, string>;
   readonly mounts: readonly Mount[];
-  /** The volumes that its Dockerfile declares. */
+  /** The volumes that the service's Dockerfile declares. */
   readonly builtVolumes?: readonly string[];
-  /** Missing: that of the image. */
+  /** The working directory. Defaults to the image's working directory. */
   readonly workingDirectory?: string;
-  /** Its command is not process 1, since it has an init or shares a PID namespace. */
+  /** Whether the container has an init or shares a PID namespace, so that its command is not PID 1. */
   readonly hasInit?: boolean;
-  /** It is stopped with another signal than SIGTERM. */
+  /** Whether the container's stop signal is not SIGTERM. */
   readonly hasOtherStopSignal?: boolean;
-  /** Its containers are tasks of a swarm. */
+  /** Set if the service's containers are swarm tasks. */
   readonly isTask?: true;
-  /** Outside its mounts, it cannot write. */
+  /** Whether the container's file system is read-only outside its mounts. */
   readonly isReadOnly: boolean;
   readonly hostPorts: readonly HostPort[];
-  /** Its own ports that are published beyond the host's loopback. */
+  /** The container ports that are published on a non-loopback address of the host. */
   readonly openPorts?: readonly number[];
-  /** Missing for a pod, whose manifest is accounted for as a whole. */
+  /**
+   * The keys that the importer did not read. Absent for a pod, whose unread keys are reported for the whole manifest.
+   */
   readonly unread?: readonly UnreadKey[];
 }
 
@@ -93,20 +95,20 @@ interface InPod {
   variables(): ReadonlyMap<string, string>;
   /** The values of all Secrets. */
   secrets(): readonly string[];
-  /** The same container with tokens for the pod's ordinal and address. */
+  /** Returns the container's definition with placeholders for the pod's ordinal and address. */
   template(): ComposeService;
 }
 
-/** The words of a command, with their place. */
+/** The arguments of a command, with their location in the source file. */
 export interface PlacedWords {
   readonly at: Placed;
   readonly words: readonly string[];
 }
 
-/** Keys that would change what runs, or who can reach whom. */
+/** Unsupported service keys. They are errors, because they would change what runs or which containers can connect. */
 const NOT_BUILT: readonly string[] = ['external_links', 'volumes_from'];
 
-/** `tree` is the whole file, `map` the service with everything that it extends. */
+/** Reads one Compose service. `tree` is the whole file, and `map` is the service definition with `extends` resolved. */
 export const readService = (
   reader: ComposeReader,
   tree: YamlMap,
@@ -171,12 +173,12 @@ export const readService = (
     isReadOnly: reader.optionalText(map, 'read_only', path)?.text === 'true',
     hasInit: reader.optionalText(map, 'init', path)?.text === 'true' || map.entries.has('pid'),
     hasOtherStopSignal: signal?.kind === 'scalar' && !/^(?:(?:SIG)?TERM|15)$/.test(String(peek(signal))),
-    // Last, when everything else has been read.
+    // This must come last, after all other keys have been read.
     unread: unreadIn(map, 'compose'),
   };
 };
 
-/** `hasPeers`: there are several servers. */
+/** Warns about the service's keys that the importer did not read. `hasPeers` is true if there are several servers. */
 export const warnOfUnreadKeys = (
   reader: ComposeReader,
   { path, unread = [] }: ComposeService,
@@ -195,7 +197,9 @@ const checkKeys = (reader: ComposeReader, map: YamlMap, path: string): void => {
   }
 };
 
-/** A command as text is split as by a shell; a list is used as it is. */
+/**
+ * Reads `command` or `entrypoint` as arguments. A string is split as a shell would split it; a list is used as it is.
+ */
 const readWords = (reader: ComposeReader, map: YamlMap, name: string, path: string): PlacedWords | null => {
   const entry = map.entries.get(name);
   if (entry === undefined || (entry.value.kind === 'scalar' && entry.value.value === null)) return null;

@@ -1,26 +1,24 @@
 /**
- * What a Dockerfile builds, as far as its last stage tells: the base image, the command, the variables, the
- * volumes, and the files that are copied into it.
+ * Reads the last stage of a Dockerfile: the base image, command, variables, volumes and copied files.
  *
- * Always holds: if a RUN might change such a file, the Dockerfile counts as not understood, since nothing is built
- * here.
+ * Invariant: a Dockerfile is rejected if a RUN might change a copied file, because the importer builds nothing.
  * Source: Docker's reference of the Dockerfile.
  */
 import { splitShellWords } from '../../shell/shellWords.ts';
 import { type ValueOf, interpolate } from '../shell/interpolation.ts';
 
 export interface BuiltImage {
-  /** The base image of the first stage that it is built on. */
+  /** The external base image, found by following `FROM` through earlier stages. */
   readonly from: string;
-  /** Null: that of the base image. */
+  /** The `ENTRYPOINT`, or null to use the base image's. */
   readonly entrypoint: readonly string[] | null;
   readonly command: readonly string[] | null;
   readonly environment: ReadonlyMap<string, string>;
-  /** Null: that of the base image. */
+  /** The `WORKDIR`, or null to use the base image's. */
   readonly workingDirectory: string | null;
   /** The paths of `VOLUME`. */
   readonly volumes: readonly string[];
-  /** `source` is relative to the build context. */
+  /** The files added by `COPY` and `ADD`. `source` is relative to the build context. */
   readonly copies: readonly { readonly source: string; readonly target: string }[];
 }
 
@@ -30,7 +28,10 @@ interface Stage {
   readonly instructions: readonly (readonly [string, string])[];
 }
 
-/** `args`: values of `ARG`; `target`: the stage to build, or the last one. Null if the result cannot be predicted. */
+/**
+ * Returns the image that a Dockerfile builds, or null if it cannot be predicted. `args` supplies `ARG` values, and
+ * `target` is the stage to build (empty for the last stage).
+ */
 export const readDockerfile = (text: string, args: ValueOf, target: string): BuiltImage | null => {
   const stages: Stage[] = [];
   const variables = new Map<string, string>();
@@ -55,7 +56,7 @@ export const readDockerfile = (text: string, args: ValueOf, target: string): Bui
 
 const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/, '$2');
 
-/** Lines without comments, joined where they end with a backslash. */
+/** Splits a Dockerfile into instructions and their arguments, removing comments and joining continuation lines. */
 const instructionsOf = (text: string): readonly (readonly [string, string])[] =>
   text
     .replace(/^\s*#.*\n?/gm, '')
@@ -101,7 +102,7 @@ const builtFrom = (stage: Stage, stages: readonly Stage[], args: ValueOf): Built
   return { from: below.from, entrypoint, command, environment, workingDirectory, volumes, copies };
 };
 
-/** `["a", "b"]`, or a line for a shell. */
+/** Parses a `CMD` or `ENTRYPOINT` in exec form (`["a", "b"]`) or shell form. */
 const wordsOf = (text: string): readonly string[] => {
   if (!text.startsWith('[')) return ['/bin/sh', '-c', text];
   try {
@@ -112,7 +113,7 @@ const wordsOf = (text: string): readonly string[] => {
   }
 };
 
-/** `A=1 B="2 3"`, or `A 1`. */
+/** Parses the variables of an `ENV` instruction: `A=1 B="2 3"` or `A 1`. */
 const pairsOf = (text: string): readonly (readonly [string, string])[] => {
   const [, name, value = ''] = /^(\w+)\s+([^]*)$/.exec(text) ?? [];
   if (name !== undefined) return [[name, unquoted(value)]];
@@ -124,7 +125,7 @@ const pairsOf = (text: string): readonly (readonly [string, string])[] => {
 const joined = (directory: string, path: string): string =>
   path.startsWith('/') ? path : `${directory.replace(/\/$/, '')}/${path.replace(/^\.\/?/, '')}`;
 
-/** `["a", "b"]`, or `a b`. */
+/** Parses a list of paths written as `["a", "b"]` or `a b`. */
 const pathsOf = (text: string): readonly string[] =>
   text.startsWith('[') ? wordsOf(text) : (splitShellWords(text) ?? []);
 
@@ -134,10 +135,11 @@ const copiesOf = (text: string, directory: string): BuiltImage['copies'] => {
   const target = joined(directory, last);
   return words.slice(0, -1).map((source) => {
     const [name = ''] = source.split('/').slice(-1);
-    // A pattern stands for the files of its folder.
+    // Treat a glob such as `*.conf` as a copy of its whole directory.
     if (/^\*(?:\.\w+)?$/.test(name))
       return { source: source.slice(0, -name.length) || '.', target: target.replace(/(.)\/$/, '$1') };
-    // A file is copied into a directory; a target without a dot in its name counts as one.
+    // Decide whether the target is a directory to copy into. A target without a dot in its name is assumed to be a
+    // directory.
     const isInto =
       last.endsWith('/') ||
       last === '.' ||
@@ -150,7 +152,9 @@ const copiesOf = (text: string, directory: string): BuiltImage['copies'] => {
   });
 };
 
-/** The owner and mode of a file do not matter here. */
+/**
+ * Whether a RUN command may change the content of a copied file or a .conf file. Changes of owner or mode are ignored.
+ */
 const changesFiles = (command: string, copies: BuiltImage['copies']): boolean =>
   command
     .split(/&&|;|\n/)

@@ -1,6 +1,6 @@
 /**
- * Files of variables: `.env` beside a Compose file, and those in `env_file`. A value may be quoted and have several
- * lines. Variables in it are replaced as in the Compose file, except within single quotes.
+ * Parses `.env` and `env_file` files. A value may be quoted and span several lines. Variables in a value are
+ * substituted as in a Compose file, except within single quotes.
  *
  * Source: compose-spec, "env_file"; Docker's documentation of the syntax of `.env` files; compose-go, `dotenv`, read
  * for its behaviour.
@@ -28,7 +28,7 @@ const ESCAPE = /\\([nrt"\\$])/g;
 const ESCAPED: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $: '$$' };
 const escapedBy = (_whole: string, character: string): string => ESCAPED[character] ?? character;
 
-/** Values may refer to other variables: `valueOf` is asked first, then those above in the file count. */
+/** Parses an env file. References to other variables are resolved by `valueOf` first, then from earlier lines. */
 export const readEnvFile = (text: string, valueOf: ValueOf, warn: WarnOfLine): readonly EnvVariable[] => {
   const found = new Map<string, EnvVariable>();
   const lineAt = lineCounter(text);
@@ -76,7 +76,7 @@ export const readEnvFile = (text: string, valueOf: ValueOf, warn: WarnOfLine): r
 
 const unquoted = (rest: string): string => rest.replace(/(?:^|\s)#.*$/, '').trimEnd();
 
-/** Call it with growing offsets. */
+/** Returns a function that maps an offset in `text` to its line number. The offsets passed must not decrease. */
 const lineCounter = (text: string): ((at: number) => number) => {
   let line = 1;
   let counted = 0;

@@ -12,7 +12,7 @@ import type { YamlMap } from '../yamlTree.ts';
 import type { ClusterTool, ComposeNode } from './composeNode.ts';
 import type { ComposeReader } from './composeReader.ts';
 
-/** Addresses by name. Entries without an IPv4 address, such as `host-gateway`, are left out. */
+/** Reads `extra_hosts` as addresses by name. Entries without an IPv4 address, such as `host-gateway`, are ignored. */
 export const readExtraHosts = (reader: ComposeReader, map: YamlMap, path: string): ReadonlyMap<string, string> => {
   const entry = map.entries.get('extra_hosts');
   if (entry === undefined) return new Map();
@@ -37,7 +37,7 @@ export const readExtraHosts = (reader: ComposeReader, map: YamlMap, path: string
   );
 };
 
-/** The index of the word of a directive that names a host, or -1. */
+/** Returns the index of a directive's host argument, or -1 if it has none. */
 const hostIndex = ([name = '', option = '']: readonly string[]): number => {
   if (name !== 'sentinel') return /^(?:replicaof|replica-announce-ip)$/.test(name) ? 1 : -1;
   return /^(?:monitor|known-\w+)$/i.test(option) ? 3 : /^announce-ip$/i.test(option) ? 2 : -1;

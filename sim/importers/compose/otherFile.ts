@@ -1,6 +1,6 @@
 /**
- * What a Compose file takes from another one: its paths are made relative to the file that takes it, and it gets the
- * line that asked for it, since messages are about the imported file.
+ * Reads definitions that a Compose file takes from another file. Their paths become relative to the referring file, and
+ * they get the line number of the reference, because messages refer to the imported file.
  */
 import { said } from '../../../engine/core/said.ts';
 import { readOrRefuse } from '../images/mounts.ts';
@@ -44,18 +44,18 @@ export const relocated = (map: YamlMap, from: string, to: string): YamlMap => {
   return { ...map, entries };
 };
 
-/** Keys with paths relative to the file; if items are maps: the key in them that has the path. */
+/** Keys that hold relative paths, each with a pattern for the path and the sub-key that holds it in the long syntax. */
 const REFERENCES: readonly (readonly [string, RegExp, string])[] = [
   // In a short volume, text that does not begin with a dot is a volume's name or an absolute path.
   ['volumes', /^\.[^:]*/, 'source'],
   ['env_file', /^[^/$].*$/, 'path'],
-  // A build may come from a repository.
+  // A build context may be a repository URL, which must not be rewritten.
   ['build', /^(?!\w+:\/\/|git@)[^/$].*$/, 'context'],
-  // Of a config or secret.
+  // `file` is the source of a config or secret.
   ['file', /^[^/$].*$/, ''],
 ];
 
-/** Sets the line of everything below. */
+/** Sets the line number of an entry and all its nested values. Does nothing if `line` is null. */
 export const movedTo = (entry: YamlEntry, line: number | null): YamlEntry =>
   line === null ? entry : { line, value: movedValue(entry.value, line) };
 

@@ -2,7 +2,7 @@
  * Compose projects that share a named network. Their containers reach each other by name and address, as those of one
  * project do, so the projects are joined into one tree.
  *
- * Always holds: containers share a network in the joined tree only if they do in Docker.
+ * Invariant: containers share a network in the joined tree only if they do in Docker.
  * Source: compose-spec, "Networks": a network is called `PROJECT_KEY` unless it has a `name` or is `external`.
  */
 import { said } from '../../../engine/core/said.ts';
@@ -28,7 +28,7 @@ const entriesAt = (tree: YamlValue, key: string): ReadonlyMap<string, YamlEntry>
   return value?.kind === 'map' ? value.entries : new Map();
 };
 
-/** The name that the file gives a network outside its project; null: it has only the project's prefix. */
+/** Returns the global name of a named or external network, or null if Docker prefixes the key with the project name. */
 const statedName = ({ reader, tree }: ReadTree, key: string): string | null => {
   const network = entryAt(tree, 'networks', key)?.value;
   const name = entryAt(network, 'name') ?? entryAt(network, 'external', 'name');
@@ -52,7 +52,10 @@ const networksOf = (own: ReadTree, all: readonly ReadTree[]): ReadonlyMap<string
   return new Map(keysOf(own).map((key) => [key, statedName(own, key) ?? prefixed(key)]));
 };
 
-/** What cannot exist twice on one host and network: the names of services and containers, and published ports. */
+/**
+ * Returns the project's service names, container names and published ports, which must be unique on one host and
+ * network.
+ */
 const claimsOf = ({ reader, tree }: ReadTree): readonly string[] => [
   ...new Set(
     [...entriesAt(tree, 'services')].flatMap(([name, { value }]) => [
@@ -65,7 +68,10 @@ const claimsOf = ({ reader, tree }: ReadTree): readonly string[] => [
   ),
 ];
 
-/** Whether networks connect all projects. Copies of one file for several hosts name the same network too, but clash. */
+/**
+ * Whether the projects run on one Docker host: shared networks connect them all, and no names or ports clash. Copies of
+ * one file for several hosts also name the same network, but they clash.
+ */
 export const shareHost = (projects: readonly ReadTree[]): boolean => {
   const networks = projects.map((project) => [...networksOf(project, projects).values()]);
   const reached = new Set(networks.slice(0, 1));
@@ -76,7 +82,10 @@ export const shareHost = (projects: readonly ReadTree[]): boolean => {
   return new Set(claims).size === claims.length;
 };
 
-/** One tree with paths relative to the first project, and Docker's names for networks. Throws `ScenarioError`. */
+/**
+ * Merges the projects into one tree, with Docker's network names and paths relative to the first project. Throws
+ * `ScenarioError`.
+ */
 export const joinProjects = (reader: ComposeReader, given: readonly ProjectTree[], read: ReadText): YamlMap => {
   const projects = given.map((project) => ({ ...project, reader }));
   const line = projects[0]?.tree.line ?? 1;

@@ -2,8 +2,8 @@
  * Checks lines of a configuration against the directives that the engine knows. Messages are those of redis-server,
  * with file and line.
  *
- * Always holds: some version accepts every line that is left. Directives of Redis that this engine does not model are
- * left out with a warning.
+ * Invariant: every remaining line is accepted by some server version. Directives that the engine does not model are
+ * dropped with a warning.
  * Source: config.c, loadServerConfigFromString.
  */
 import {
@@ -31,18 +31,18 @@ import { cannotStart, unproven } from '../cannotStart.ts';
 import { type TaggedImage, isFloating, isNewer, nearestVersion } from '../imageVersions.ts';
 import { BAD_DIRECTIVE, NOT_A_SENTINEL, PLACEHOLDER, isLeftToModules, rejectedLine } from './serverExits.ts';
 
-/** Longest word, and most words in a line: the limits of saved runs. */
+/** The maximum length of an argument and the maximum number of arguments per line, as limited by saved runs. */
 const WORD_MAX = 400;
 const WORDS_MAX = 64;
 
-/** Settings of the modules that come with Redis 8, and `module.setting` of any other. */
+/** Matches the settings of the modules bundled with Redis 8, and `module.setting` for other modules. */
 const OF_MODULES = /^(?:(?:bf|cf|search|ts)-|[a-z]\w*\.[a-z][\w.-]*$)/i;
 /** Directives that name the user's scripts, which are not available here. */
 const SCRIPTS: readonly string[] = ['notification-script', 'client-reconfig-script'];
 
 /**
- * The lines that the engine accepts. For the others it calls `warn`, or throws. `mainFile` is the file of places that
- * name none. `image`: that of the container which gets exactly these lines, if it is known.
+ * Returns the lines that the engine accepts, and warns or throws for the others. `mainFile` is used for locations
+ * without a file name. `image` is the image of the container that gets exactly these lines, if known.
  */
 export const checkLines = (
   lines: readonly ConfLine[],
@@ -123,7 +123,7 @@ const isKept = (
     const known = [problem, ...problems].find((one) => one !== BAD_DIRECTIVE);
     const mayBeAccepted =
       (known === undefined && image !== null && isNewer(image)) ||
-      // Redis 6.2 reads any word as a number of changes.
+      // Redis 6.2 accepts any text as the change count of `save`.
       (version === 'redis-6.2' && /^save [1-9]\S* [^\s-]+$/.test(words.join(' ')));
     if (!mayBeAccepted) throw refusalOf({ words, at }, ownProblem ?? known ?? problem, mainFile, image);
     warn(ignoredDirective(place, name));
@@ -134,7 +134,7 @@ const isKept = (
   return true;
 };
 
-/** A directive for the engine; `number` comes back in errors about it. */
+/** Builds an engine directive. `number` is reported as the line number in errors about the directive. */
 const directiveOf = (name: string, values: readonly string[], number: number): Directive => ({
   name: bytes(name),
   values: values.map((value) => bytes(value)),
@@ -144,13 +144,13 @@ const directiveOf = (name: string, values: readonly string[], number: number): D
 
 const reasonOf = (error: ConfigError): string => error.line?.reason ?? error.message;
 
-/** The `sentinel` lines depend on each other, so all are tried together. */
+/** Validates a sentinel's configuration as a whole, because its `sentinel` lines depend on each other. */
 const checkSentinel = (lines: readonly ConfLine[], mainFile: string, image: TaggedImage | null): void => {
   try {
     const config = new Config();
     trySentinel(
       lines.flatMap(({ words: [name = '', ...values] }, index) =>
-        // The trial runs as Redis 7.0; lines of other versions have been checked.
+        // The trial runs as Redis 7.0, so skip directives of other versions, which were checked earlier.
         name === 'sentinel' || directiveProblem(config, [name, ...values]) === null
           ? [directiveOf(name, values, index)]
           : [],
@@ -181,13 +181,16 @@ const refusalOf = (
   return image === null && words.some((word) => PLACEHOLDER.test(word)) ? unproven(error) : error;
 };
 
-/** A line has the current name of its setting, and only that of a file knows how it was spelled. */
+/**
+ * Returns a line with its directive spelled as in the source file, or else as this version writes it. Parsed lines use
+ * the setting's current name.
+ */
 const spelledFor = (config: Config, { words: [name = '', ...values], at }: ConfLine): readonly string[] => [
   configName(at.key) === name ? at.key : (config.writtenName(name) ?? name),
   ...values,
 ];
 
-/** Lines that are no settings. */
+/** Directives that are not configuration parameters, and are not checked against the version. */
 const UNVERSIONED: readonly string[] = ['sentinel', 'user', 'rename-command'];
 
 /** Throws `CannotStartError` if this version rejects one of the lines that `checkLines` has kept. */

@@ -28,8 +28,8 @@ export const checkPlaces = (servers: readonly ConfServer[], { machineOf }: ConfM
 };
 
 /**
- * Two servers on one machine that write the same files would destroy each other's data. In the simulation each has its
- * own directory, so this is a warning.
+ * Warns if two servers on one machine use the same RDB path. Real servers would overwrite each other's data, but in the
+ * simulation each has its own directory.
  */
 export const warnOfSharedFiles = (
   servers: readonly ConfServer[],
@@ -52,7 +52,7 @@ export const warnOfSharedFiles = (
   }
 };
 
-/** Checks whether a server would be let in by the one that its file names. */
+/** Checks that the server at a referenced address would accept a connection from `server`. */
 export const checkReference = (
   server: ConfServer,
   reference: Reference,
@@ -96,7 +96,9 @@ export const checkReference = (
   }
 };
 
-/** Only the default user's password is checked; for others the run will show it. */
+/**
+ * Checks the password that a replica or sentinel uses for its primary. Non-default users are tested only by the run.
+ */
 const checkPassword = (
   { file, lines }: ConfServer,
   { at, kind }: Reference,
@@ -113,12 +115,12 @@ const checkPassword = (
   if (wanted !== null && given?.text !== wanted.text)
     throw placedError(given ?? at, file, said`does not match the password of ${meant.file}`);
   if (wanted !== null || given === null) return;
-  // A sentinel goes on after such an answer, a replica breaks off.
+  // If AUTH fails because the primary has no password, a sentinel continues, but a replica aborts the handshake.
   if (kind === 'follows') throw placedError(given, file, said`is set, but ${meant.file} has no password`);
   warn(said`${placeOf(given, file)}: is set, but ${meant.file} has no password`);
 };
 
-/** `sentinel auth-pass`, or another option, for the primary of the line at `monitor`. */
+/** Returns a per-primary option, such as `auth-pass`, for the `sentinel monitor` line at `monitor`. */
 const monitorOption = (lines: readonly ConfLine[], monitor: Placed, option: string): Placed | null => {
   const name = lines.find(({ at }) => at === monitor)?.words[2];
   const line = lines.findLast(
@@ -149,7 +151,7 @@ interface Watching {
   readonly at: Placed;
 }
 
-/** Sentinels with the same ID count as one; a quorum that can never be reached gets a warning. */
+/** Throws if two sentinels have the same ID. Warns if their quorums differ or can never be reached. */
 export const checkSentinels = (servers: readonly ConfServer[], warn: (warning: Sentence) => void): void => {
   const ids = new Map<string, ConfServer>();
   const watching = servers.flatMap((server) =>

@@ -1,9 +1,9 @@
 /**
- * Finds out which servers of some configuration files share a machine, and which server an address in them means: first
- * from the addresses that they listen on or announce, then from the addresses by which others name them.
+ * Determines which servers in a set of configuration files share a machine, and which server each address refers to. It
+ * uses bound and announced addresses first, then the addresses by which other servers refer to them.
  *
- * Always holds: two servers are on one machine if one names the other by the loopback, or if both have the same
- * address. An address that no file claims means the only server that can be meant, with a warning; otherwise it is an
+ * Invariant: two servers share a machine if one refers to the other by a loopback address, or if they have the same
+ * address. An address that no file declares resolves, with a warning, to the only possible server; otherwise it is an
  * error.
  */
 import { type Sentence, oneOf, said } from '../../../engine/core/said.ts';
@@ -19,13 +19,13 @@ const ZONE = 'zone-a';
 export interface ConfMachines {
   readonly machines: readonly MachineSpec[];
   readonly machineOf: ReadonlyMap<ConfServer, MachineSpec>;
-  /** Names by which others may refer to it. */
+  /** The host names by which other servers may refer to each server. */
   readonly aliasesOf: ReadonlyMap<ConfServer, readonly string[]>;
-  /** Null: it is a server whose file was not given. */
+  /** The server that each reference resolves to, or null if that server's file was not given. */
   readonly meantBy: ReadonlyMap<Reference, ConfServer | null>;
 }
 
-/** Servers on one machine, and all known addresses of it. */
+/** The servers on one machine, and all known addresses of that machine. */
 interface Group {
   readonly servers: ConfServer[];
   readonly addresses: Set<string>;
@@ -94,14 +94,17 @@ const groupOf = (groups: readonly Group[], server: ConfServer): Group => {
   return group;
 };
 
-/** 127.0.0.1 means the server's own machine, if a server there has that port. */
+/**
+ * Puts a server on the same machine as the server that it refers to by a loopback address, if the port identifies only
+ * one.
+ */
 const joinByLoopback = (servers: readonly ConfServer[], groups: Group[]): void => {
   for (const server of servers) {
     for (const { host, port } of server.references) {
       if (!isLoopback(host)) continue;
       const own = groupOf(groups, server);
       if (own.servers.some((other) => other !== server && other.port === port)) continue;
-      // A file that claims another address cannot be meant.
+      // Exclude servers that are known to be at a different address.
       const [other, second] = servers.filter(
         (one) =>
           one !== server &&
@@ -140,7 +143,7 @@ const meantIn = (
   if (stated !== null) return stated;
   const known = inferred.get(host);
   if (known !== undefined) return groupOf(groups, known).servers.find((other) => other.port === port) ?? null;
-  // No file claims this address, so it must be that of a server without one.
+  // No file declares this address, so it must belong to a server whose address is still unknown.
   const open = servers.filter(
     (other) =>
       other !== server &&
@@ -172,7 +175,7 @@ const meantIn = (
 const wantedKind = ({ kind, at }: Reference): ConfServer['kind'] =>
   kind === 'peer' && /known-sentinel/i.test(at.text) ? 'sentinel' : 'redis';
 
-/** A machine gets the first address that is known of it; those without one get the first free ones. */
+/** Creates a machine for each group of servers, with the group's first known address or else the next free address. */
 const machinesOf = (groups: readonly Group[]): Pick<ConfMachines, 'machines' | 'machineOf'> => {
   const taken = new Set(groups.flatMap(({ addresses }) => [...addresses]));
   let index = 0;

@@ -1,6 +1,5 @@
 /**
- * The password that a server wants from clients: `requirepass`, or the rules of the default user, which have
- * precedence.
+ * Determines the password that a server requires: from the default user's ACL rules, or else from `requirepass`.
  *
  * Source: acl.c of Redis 7.0 (ACLSetUser, ACLLoadConfiguredUsers), read for its behaviour: a line for the default user
  * resets it first, so without `on` the user is off.
@@ -12,7 +11,7 @@ import { type Placed, placeOf, placedError } from '../placed.ts';
 import { ASSUMED_PASSWORDS, passwordOf } from '../../topology/topology.ts';
 import type { ConfLine } from './redisConf.ts';
 
-/** The password, at the line that sets it; null: none is needed. */
+/** Returns the password that the server requires, with the location of its line, or null if none is required. */
 export const wantedPassword = (lines: readonly ConfLine[]): Placed | null => {
   const text = passwordOf({ directives: lines.map(({ words }) => words) });
   const line =
@@ -21,12 +20,12 @@ export const wantedPassword = (lines: readonly ConfLine[]): Placed | null => {
   return text === null || line === undefined ? null : { ...line.at, text };
 };
 
-/** Replaces a password of which only the hash is known. All clients here use it. */
+/** The placeholder for a password of which only the hash is known. All simulated clients use it. */
 const STAND_IN_PASSWORD = ASSUMED_PASSWORDS.ofHash;
 
 /**
- * Files written by Redis have hashes instead of passwords, but clients need the password. It may be in another line,
- * mostly masterauth, and is recognised by its hash.
+ * Replaces the default user's password hash, as written by Redis, with a password that clients can send. Uses a
+ * `masterauth` or `requirepass` value that matches the hash, or else a placeholder.
  */
 export const withKnownPassword = (
   lines: readonly ConfLine[],

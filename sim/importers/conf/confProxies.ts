@@ -2,8 +2,8 @@
  * haproxy.cfg files that are given with redis.conf files. Each is a proxy on a machine of its own, unless it reaches its
  * servers over the loopback.
  *
- * Always holds: an address that no file claims means the next server with that port that the file does not list otherwise, with a
- * warning.
+ * Invariant: an address that no redis.conf declares resolves, with a warning, to the next server with that port that
+ * haproxy.cfg does not already list.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { readProxyConfig } from '../../proxy/readConfig.ts';
@@ -17,7 +17,7 @@ import { type ProxyLine, proxyLines } from '../proxy/proxyFile.ts';
 import { Warnings, withWarnings } from '../warnings.ts';
 import type { ServerConfig } from '../../proxy/proxyConfig.ts';
 
-/** Throws `ScenarioError`. */
+/** Adds a proxy to the topology for each haproxy.cfg in `files`. Throws `ScenarioError`. */
 export const withConfProxies = (
   topology: Topology,
   files: readonly DeploymentFile[],
@@ -56,7 +56,7 @@ export const withConfProxies = (
 const serversIn = (lines: readonly ProxyLine[]): readonly ServerConfig[] =>
   readProxyConfig(lines.map(({ words }) => words)).backends.flatMap(({ isHttp, servers }) => (isHttp ? [] : servers));
 
-/** The server that each unclaimed `host:port` means. */
+/** Infers the server for each `host:port` in haproxy.cfg that no redis.conf declares. */
 const inferredHosts = (
   topology: Topology,
   lines: readonly ProxyLine[],

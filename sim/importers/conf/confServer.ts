@@ -20,15 +20,15 @@ export interface ConfServer {
   readonly kind: ProcessKind;
   readonly port: number;
   readonly lines: readonly ConfLine[];
-  /** IPv4 addresses that it listens on or announces; empty if the file has none. */
+  /** The IPv4 addresses that the server binds or announces. Empty if its file has none. */
   readonly addresses: readonly string[];
-  /** Names that it announces. */
+  /** The host names that the server announces. */
   readonly names: readonly string[];
-  /** It listens on the loopback only: the place that says so. Null: it does not. */
+  /** The location of the `bind` line if the server listens only on the loopback interface, otherwise null. */
   readonly loopbackOnly: Placed | null;
-  /** Its primary, or the primaries that it monitors. */
+  /** The other servers that the file refers to: its primary, or a sentinel's monitored primaries and known peers. */
   readonly references: readonly Reference[];
-  /** Null: nothing is known of it but its configuration. */
+  /** The server's container, or null if only its configuration file is known. */
   readonly container: HostedContainer | null;
 }
 
@@ -38,14 +38,14 @@ export interface HostedContainer
   readonly machine: string;
 }
 
-/** What a configuration and its place say. */
+/** The input from which `serverOf` derives a `ConfServer`: the configuration lines and their origin. */
 export type ConfSource = Pick<ConfServer, 'name' | 'file' | 'kind' | 'lines' | 'container'>;
 
 export interface Reference {
   readonly host: string;
   readonly port: number;
   readonly at: Placed;
-  /** `peer`: a replica or another sentinel that a sentinel has written into its file. */
+  /** The source of the reference: `replicaof` (follows), `sentinel monitor` (watches) or `sentinel known-*` (peer). */
   readonly kind: 'follows' | 'watches' | 'peer';
 }
 
@@ -53,10 +53,10 @@ const PORT = 6379;
 const SENTINEL_PORT = 26_379;
 /** Directives with a server's own address. */
 const ANNOUNCED: readonly string[] = ['replica-announce-ip', 'cluster-announce-ip', 'cluster-announce-hostname'];
-/** File names that do not tell servers apart. */
+/** File names that are too generic to identify a server. */
 const COMMON_NAMES: readonly string[] = ['redis', 'sentinel', 'valkey', 'redis-sentinel', 'valkey-sentinel'];
 
-/** `taken` are names of other servers. Throws `ScenarioError`. */
+/** Reads one configuration file as a server. `taken` holds the server names already in use. Throws `ScenarioError`. */
 export const readConfServer = (
   file: string,
   text: string,
@@ -83,7 +83,7 @@ export const readConfServer = (
   });
 };
 
-/** Throws `ScenarioError` if the input is invalid. */
+/** Derives a server's port, addresses and references from its lines. Throws `ScenarioError` if they are invalid. */
 export const serverOf = (source: ConfSource): ConfServer => {
   const { file, kind, lines } = source;
   const bind = lastLine(lines, 'bind');
@@ -122,7 +122,7 @@ const referencesOf = ({ words, at }: ConfLine): readonly Reference[] => {
   return word.startsWith('known-') ? [{ host: fourth, port: Number(fifth), at, kind: 'peer' }] : [];
 };
 
-/** The file's name, or its directory's if the file has a common name. */
+/** Derives a unique server name from the file name, or from the directory if the file name is generic. */
 const nameOf = (file: string, kind: ProcessKind, taken: ReadonlySet<string>): string => {
   const parts = file.split('/').map((part) => part.replace(/[^A-Za-z0-9._-]/g, '-'));
   const own = (parts.at(-1) ?? '').replace(/\.(?:conf|cfg|txt)$/i, '') || 'redis';

@@ -1,8 +1,8 @@
 /**
- * Imports redis.conf and sentinel.conf files that belong together. Each is a server; the addresses in them tell which
- * replica follows and which sentinel monitors which server.
+ * Imports the redis.conf and sentinel.conf files of one deployment. Each file is a server, and the addresses in the
+ * files determine the primary of each replica and sentinel.
  *
- * Always holds: every `replicaof` and `sentinel monitor` leads to a server whose file was given. If real servers would
+ * Invariant: every `replicaof` and `sentinel monitor` leads to a server whose file was given. If real servers would
  * refuse each other (a wrong password, protected mode), that is an error. Other servers that a sentinel had found, but
  * whose files were not given, are left out with a warning. If all are on one machine, 127.0.0.1 becomes that machine's
  * address, so that clients on other machines find it.
@@ -23,7 +23,7 @@ import { ON_ONE_MACHINE, atAddress, isLocal, openedAt } from './oneMachine.ts';
 import { lastValue } from './redisConf.ts';
 import { Warnings, told, recording } from '../warnings.ts';
 
-/** Throws `ScenarioError`. The topology is named after the first file. */
+/** Converts configuration files to a topology, which is named after the first file. Throws `ScenarioError`. */
 export const importConf = (files: readonly DeploymentFile[], read: ReadText, versions: ImageVersions): Topology => {
   const warnings = new Warnings();
   return recording(
@@ -45,7 +45,7 @@ const readServers = (files: readonly DeploymentFile[], read: ReadText, warnings:
   return servers;
 };
 
-/** One deployment of them all. Throws `ScenarioError`. */
+/** Assigns the servers to machines, validates their references and builds the topology. Throws `ScenarioError`. */
 export const joinServers = (servers: readonly ConfServer[], warnings: Warnings, versions: ImageVersions): Topology => {
   const warn = (warning: Sentence): void => warnings.add(warning);
   const placed = placeServers(servers, warn);
@@ -105,7 +105,10 @@ const containerOf = ({
   return { ...rest, isContainer: true };
 };
 
-/** If there is no nodes.conf, we assume that somebody creates the cluster with redis-cli. */
+/**
+ * Returns the cluster setup, or null without cluster nodes. As there is no nodes.conf, creation with redis-cli is
+ * assumed.
+ */
 const clusterOf = (servers: readonly ConfServer[], warn: (warning: Sentence) => void): ClusterSetup | null => {
   const nodes = servers.filter(({ lines }) => lastValue(lines, 'cluster-enabled')?.text === 'yes');
   const [first] = nodes;

@@ -13,7 +13,7 @@ import { type ConfLine, clientPort, lastLine, lastValue } from './redisConf.ts';
 const PORT = 6379;
 
 export interface LinesContext extends Pick<DataContainer, 'keys' | 'configFile' | 'persistentData'> {
-  /** Settings that the lines do not have. */
+  /** Default directives that precede the user's configuration lines. */
   readonly first: Directives;
 }
 
@@ -46,7 +46,7 @@ export const containerOfLines = (
 export const portOf = (reader: ComposeReader, lines: readonly ConfLine[], otherwise: number): number =>
   clientPort(lines, (at, message) => reader.errorAt(at, message)) ?? otherwise;
 
-/** Why nobody else can connect to it; null: they can. */
+/** Returns why other containers cannot connect to the server (`bind` or protected mode), or null if they can. */
 const unreachableOf = (
   reader: ComposeReader,
   service: ComposeService,
@@ -80,7 +80,7 @@ const unreachableOf = (
   return null;
 };
 
-/** The addresses in a `bind` line, without the minus of optional ones. */
+/** Returns the addresses in a `bind` line, without the `-` prefix that marks an address as optional. */
 export const boundAddresses = ({ words }: ConfLine): readonly string[] =>
   words
     .slice(1)

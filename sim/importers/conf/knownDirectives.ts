@@ -2,7 +2,7 @@
  * Fits the directives of each process to its version. Importers check lines before they know the version, so
  * `checkLines` keeps every line that some version accepts, with a provisional warning if Redis 7.0 does not.
  *
- * Always holds: a directive is either kept without that warning, or removed with a warning.
+ * Invariant: a directive is either kept, and its provisional warning withdrawn, or removed with a warning.
  */
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import {
@@ -24,14 +24,17 @@ type Words = readonly string[];
 const marked = (name: string, warning: Said): Said =>
   Object.values(HARMLESS_SETTINGS).some((names) => names.includes(name)) ? warning : omitted('setting', warning);
 
-/** The provisional warning. */
+/**
+ * Returns the provisional warning that a directive is ignored. It is withdrawn if the process's version accepts the
+ * directive.
+ */
 export const ignoredDirective = (place: Sentence, name: string): Said =>
   marked(name, said`${place}: ${name} is ignored: the version being simulated lacks this setting or this value`);
 
 const nameIn = (warning: string): string | undefined =>
   /: (\S+) is ignored: the version being simulated lacks/.exec(warning)?.[1];
 
-/** Lines that are no settings, or that depend on others. */
+/** Directives that are not checked against the version, because they are not parameters or depend on other lines. */
 const UNCHECKED: readonly string[] = ['sentinel', 'user', 'rename-command', 'replicaof'];
 
 const withoutWarnings = (topology: Topology, texts: Words): Topology => {
@@ -46,7 +49,7 @@ const withoutWarnings = (topology: Topology, texts: Words): Topology => {
   };
 };
 
-/** `as`: the version whose settings apply to all processes, instead of their own. */
+/** Removes the directives that each process's version rejects. `as` overrides the version for all processes. */
 export const withKnownDirectives = (topology: Topology, as?: VersionName): Topology => {
   const configs = new Map<VersionName | undefined, Config>();
   const configOf = (version: VersionName | undefined): Config => {
@@ -69,7 +72,7 @@ export const withKnownDirectives = (topology: Topology, as?: VersionName): Topol
     const spellings = [words, [configOf(version).writtenName(name) ?? name, ...values]];
     const accepted = spellings.find((one) => isAccepted(version, one));
     if (accepted !== undefined) kept.add(name);
-    // What no version accepts is an error when the process starts.
+    // Keep a directive that no version accepts, so that it causes an error when the process starts.
     else if (!VERSION_NAMES.some((one) => isAccepted(one, words))) return [words];
     else removed.add(name);
     return accepted === undefined ? [] : [accepted];

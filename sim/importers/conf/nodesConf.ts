@@ -2,8 +2,8 @@
  * Imports a cluster's nodes.conf: its nodes, the slots of each, and the primaries of replicas. Each node may have its
  * redis.conf, or one may be given for all.
  *
- * Always holds: the new cluster has the same slots on the same nodes, but new node IDs and epochs. Slots that were
- * being moved are with the node that they came from.
+ * Invariant: the simulated cluster has the same slots on the same nodes, but new node IDs and epochs. A slot that was
+ * being migrated stays with its source node.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { addressAt, isAddress, isLoopback } from '../../topology/addresses.ts';
@@ -18,11 +18,11 @@ import { lastValue } from './redisConf.ts';
 import { Warnings, told } from '../warnings.ts';
 
 const ZONE = 'zone-a';
-/** A file for all nodes can have these for one of them at most. */
+/** Per-node directives, which are ignored when one redis.conf is shared by all nodes. */
 const OWN: readonly string[] = ['port', 'bind', 'cluster-port'];
 
 /**
- * `files` are nodes.conf files of one cluster, of which the first is used; `confs` are redis.conf files. Throws
+ * Builds a cluster topology from the first nodes.conf in `files` and the redis.conf files in `confs`. Throws
  * `ScenarioError`.
  */
 export const importNodesConf = (
@@ -81,7 +81,7 @@ export const importNodesConf = (
   };
 };
 
-/** By host. An empty host or the loopback means the machine of the node that wrote the file. */
+/** Returns the machines, keyed by host. An empty or loopback host means the machine of the node that wrote the file. */
 const machinesOf = (nodes: readonly Node[]): ReadonlyMap<string, MachineSpec> => {
   const machines = new Map<string, MachineSpec>();
   const taken = new Set(nodes.map(({ host }) => host));

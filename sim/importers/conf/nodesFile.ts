@@ -1,7 +1,7 @@
 /**
  * Reads the lines of a nodes.conf: a cluster's nodes, the slots of each, and the primaries of replicas.
  *
- * Always holds for the result of `readCluster`: every slot has one owner, and primaries come before replicas.
+ * Invariant: in the result of `readCluster`, every slot has one owner, and primaries come before replicas.
  * Source: clusterLoadConfig and clusterGenNodesDescription in cluster.c of Redis 7.0, read for the format.
  */
 import { SLOTS, roleOfWord } from '../../../engine/index.ts';
@@ -18,7 +18,7 @@ export interface Node {
   readonly hostname: string;
   readonly port: number;
   readonly flags: readonly string[];
-  /** The node ID of its primary; null: it is a primary itself. */
+  /** The node ID of this node's primary, or null if this node is a primary. */
   readonly follows: string | null;
   readonly slots: readonly SlotRange[];
   readonly at: Placed;
@@ -26,10 +26,13 @@ export interface Node {
 
 const BUS_PORT_ABOVE = 10_000;
 const PORT_MAX = 65_535;
-/** Flags of nodes that the writer did not really know. */
+/** Flags of nodes whose identity or address was unknown when nodes.conf was written. These nodes are ignored. */
 const UNKNOWN: readonly string[] = ['handshake', 'noaddr'];
 
-/** `files` are of one cluster. The first is used, and compared with the others. Throws `ScenarioError`. */
+/**
+ * Reads the nodes from the first nodes.conf, and checks that the other files are from the same cluster. Throws
+ * `ScenarioError`.
+ */
 export const readCluster = (files: readonly DeploymentFile[], warn: (warning: Sentence) => void): readonly Node[] => {
   const [first, ...others] = files;
   if (first === undefined) throw placedError({ line: 1, key: 'file' }, '', said`no nodes.conf was given`);
@@ -55,7 +58,9 @@ const readNodes = ({ file, text }: DeploymentFile, warn: (warning: Sentence) => 
   return nodes;
 };
 
-/** Null: a node without an address, which nobody can connect to. */
+/**
+ * Parses one line of nodes.conf. Returns null, with a warning, for a node in handshake or without an address or role.
+ */
 const readNode = (words: readonly string[], at: Placed, warn: (warning: Sentence) => void): Node | null => {
   const [id = '', address = '', flagText = '', primary = ''] = words;
   const file = at.file ?? '';
@@ -105,7 +110,7 @@ const slotRange = (word: string, at: Placed, warn: (warning: Sentence) => void):
   return [{ first, last }];
 };
 
-/** Primaries in the order of their slots, then replicas. A cluster works only if every slot has one owner. */
+/** Sorts the nodes: primaries in slot order, then replicas. Throws unless every slot has exactly one owner. */
 const ordered = (nodes: readonly Node[], file: string): readonly Node[] => {
   const owner = new Map<number, Node>();
   for (const node of nodes) {

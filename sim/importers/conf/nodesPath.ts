@@ -5,10 +5,13 @@ import { type ProcessSpec, type Topology, directiveOf } from '../../topology/top
 import { omitted } from '../omitted.ts';
 import { withWarnings } from '../warnings.ts';
 
-/** Those of the images. */
+/** Matches the default data directories of the official and Bitnami images. */
 const DATA_DIRECTORY = /^\/(?:data|bitnami\/(?:redis|valkey)\/data)\//;
 
-/** Outside a container every directory lasts. In one, the importer may not know how long a file elsewhere does. */
+/**
+ * Whether a container's nodes.conf is outside the data directory, with an unknown lifetime. Without a container, every
+ * directory persists.
+ */
 const isElsewhere = (process: ProcessSpec): boolean => {
   const [path = ''] = directiveOf(process, NODES_SETTING) ?? [];
   const [directory = ''] = directiveOf(process, 'dir') ?? [];

@@ -1,6 +1,6 @@
 /**
- * Servers that all run on one machine and are reached through its loopback. Their real clients run on that machine too.
- * Simulated clients have their own, so the machine's address takes the place of the loopback.
+ * Handles servers that all run on one machine and are reached over its loopback. Real clients run on that machine too,
+ * but simulated clients have their own machines, so the machine's address replaces the loopback address.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { isLoopback } from '../../topology/addresses.ts';
@@ -14,12 +14,12 @@ export const ON_ONE_MACHINE: Said = said`their addresses put all servers on one 
 export const isLocal = ({ loopbackOnly, lines }: ConfServer): boolean =>
   loopbackOnly !== null || isLoopback(lastValue(lines, 'cluster-announce-ip')?.text ?? '');
 
-/** The directives with `address` for the loopback, and without `bind`. */
+/** Returns the directives with loopback addresses replaced by `address`, and without `bind`. */
 export const atAddress = (address: string, directives: Directives): Directives =>
   directives
     .filter(([name]) => name !== 'bind')
     .map((words) => words.map((word, index) => (index > 0 && isLoopback(word) ? address : word)));
 
-/** The same without protected mode, which never refuses a client on the loopback. */
+/** Like `atAddress`, but also removes `protected-mode`, which would never refuse the real clients on the loopback. */
 export const openedAt = (address: string, directives: Directives): Directives =>
   atAddress(address, directives).filter(([name]) => name !== 'protected-mode');
