@@ -1,6 +1,5 @@
 /**
- * What a node knows of one node of its cluster, itself included. Plain data; times are wall-clock milliseconds, 0 means
- * never.
+ * This node's record of one cluster node, which may be itself. Times are wall-clock milliseconds, and 0 means never.
  * Source: clusterNode in cluster.h of Redis 7.0.
  */
 import { type Bytes, EMPTY } from '../core/bytes.ts';
@@ -12,42 +11,42 @@ import { CHECK_AT, DATA_RECEIVED, NODE_TIMES, PING_SENT, PONG_RECEIVED, timesOf 
 import { SlotSet } from './slots.ts';
 
 export interface FailReport {
-  /** When it was last made. */
+  /** When the failure report was last received. */
   readonly atMs: number;
-  /** The event that brought it. */
+  /** The event that delivered the report. */
   readonly cause: CauseId;
 }
 
 export class ClusterNode {
-  /** 40 hexadecimal digits; random until a handshake has told the right one. */
+  /** The node ID: 40 hexadecimal digits. It is a random placeholder until the handshake completes. */
   name: Bytes;
   role: 'primary' | 'replica' = 'primary';
   isMyself = false;
   isHandshake = false;
-  /** It is to be greeted by MEET. */
+  /** Whether the first message to the node must be MEET instead of PING. */
   needsMeet = false;
   isPfail = false;
   isFail = false;
   hasNoAddress = false;
-  /** A primary that replicas may come to: it has some, or took over from one that had. */
+  /** Whether replicas may migrate to this primary: it has replicas, or replaced a primary that had. */
   mayGetReplicas = false;
-  /** Its `cluster-replica-no-failover`. */
+  /** Whether the node has `cluster-replica-no-failover` enabled. */
   neverFailsOver = false;
-  /** A replica whose last message said that its primary has failed. */
+  /** Whether this replica's last message reported its primary as failed. */
   seesPrimaryFailed = false;
   ip: Bytes = EMPTY;
   port = 0;
   busPort = 0;
   hostname: Bytes = EMPTY;
-  /** An ID that it has in common with its primary and their replicas; empty: not known, or this version has none. */
+  /** The shard ID, shared by a primary and its replicas. Empty if unknown, or if the version has no shard IDs. */
   shard: Bytes = EMPTY;
   readonly slots: SlotSet = new SlotSet();
   configEpoch = 0;
-  /** For a replica: whom it follows; null where that is not known yet. */
+  /** The primary of this replica. Null for a primary, or if the primary is not known yet. */
   primary: ClusterNode | null = null;
   readonly replicas: ClusterNode[] = [];
   readonly createdMs: number;
-  /** When we last tried to connect to it. */
+  /** The time of the last attempt to connect to the node. */
   connectMs = 0;
   failMs = 0;
   votedMs = 0;
@@ -56,16 +55,16 @@ export class ClusterNode {
   orphanedMs = 0;
   private ownLink: BusLink | null = null;
   inboundLink: BusLink | null = null;
-  /** Who reported it as failing; null: nobody ever did. */
+  /** The failure reports about this node, by reporter. Null until first needed. */
   private reports: Map<ClusterNode, FailReport> | null = null;
-  /** The event that last heard of it; in which it was found to be silent; that set its present failure flag. */
+  /** The events in which the node's last message arrived, it was marked PFAIL, and it was marked FAIL. */
   heardCause: CauseId = NO_CAUSE;
   suspectCause: CauseId = NO_CAUSE;
   failCause: CauseId = NO_CAUSE;
-  /** Its times, in a table of its own until `moveTimes`. */
+  /** The table that holds the node's timestamps. It is private to the node until `moveTimes` is called. */
   private times: Float64Array = timesOf(1);
   private timesAt = 0;
-  /** What was last told of it, and the part that seldom changes. */
+  /** The cached gossip entry, followed by the values from which it was encoded. */
   private told = '';
   private toldPingSeconds = 0;
   private toldPongSeconds = 0;
@@ -85,7 +84,7 @@ export class ClusterNode {
     return this.shard !== EMPTY && this.shard === other.shard;
   }
 
-  /** As headers and gossip carry them. */
+  /** The node's flags, as encoded in message headers and gossip. */
   get flags(): number {
     return (
       (this.isHandshake ? 0 : this.role === 'primary' ? NODE_FLAG.primary : NODE_FLAG.replica) |
@@ -100,7 +99,7 @@ export class ClusterNode {
     );
   }
 
-  /** What gossip tells of it, in wire form. */
+  /** The node's gossip entry in wire format. */
   get gossip(): string {
     const { flags } = this;
     const pingSentSeconds = Math.floor(this.pingSentMs / 1000);
@@ -127,14 +126,14 @@ export class ClusterNode {
     return this.told;
   }
 
-  /** Keeps its times in a table with those of others from now on. */
+  /** Moves the node's timestamps into a table shared with other nodes, at index `at`. */
   moveTimes(table: Float64Array, at: number): void {
     for (let index = 0; index < NODE_TIMES; index++) table[at + index] = this.times[this.timesAt + index] as number;
     this.times = table;
     this.timesAt = at;
   }
 
-  /** When the ping was sent that has no answer yet. */
+  /** When the pending ping was sent, or 0 if no ping is pending. */
   get pingSentMs(): number {
     return this.times[this.timesAt + PING_SENT] as number;
   }
@@ -149,7 +148,7 @@ export class ClusterNode {
   }
 
   set pongReceivedMs(at: number) {
-    // A later one only puts off what the timer has to do.
+    // A later pong only postpones the next check, so only an earlier time must reset the check time.
     if (at < this.pongReceivedMs) this.times[this.timesAt + CHECK_AT] = 0;
     this.times[this.timesAt + PONG_RECEIVED] = at;
   }
@@ -181,9 +180,8 @@ export class ClusterNode {
   }
 
   /**
-   * The timer has looked at it: when it must do so again. While anything about it is out of the ordinary that is at
-   * each tick, else half a node timeout after the pong or the ping that counts, when it is to be pinged, or its link to
-   * be renewed.
+   * Schedules the timer's next check of this node. A healthy, connected node is due half a node timeout after its
+   * pending ping or last pong, when it may need a new link or a ping. Any other node is checked at every tick.
    */
   checked(timeoutMs: number): void {
     const isOrdinary = this.ownLink !== null && !this.isHandshake && !this.isPfail && !this.hasNoAddress;
@@ -195,7 +193,7 @@ export class ClusterNode {
     return this.role === 'primary';
   }
 
-  /** A primary that serves slots: it counts, and it votes. */
+  /** Whether the node is a primary with slots. Only these nodes vote and count towards the majority. */
   get isVoter(): boolean {
     return this.role === 'primary' && this.slots.count > 0;
   }

@@ -1,5 +1,5 @@
 /**
- * What a node tells clients of its cluster: CLUSTER INFO, SLOTS, SHARDS, LINKS.
+ * The replies to CLUSTER INFO, SLOTS, SHARDS and LINKS.
  * Source: clusterGenInfoString, clusterReplyMultiBulkSlots, clusterReplyShards, addReplyClusterLinksDescription in
  * cluster.c of Redis 7.0, and the replies of 7.0.15.
  */
@@ -12,10 +12,10 @@ import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 import { preferredEndpoint } from './redirect.ts';
 
-/** Text for people: verbatim where the protocol has it. */
+/** Returns human-readable text as a reply, which is a verbatim string in RESP3. */
 export const asText = (text: string): Reply => new VerbatimReply('txt', bytes(text));
 
-/** `name:value` lines of the messages that were ever counted, then their sum. */
+/** Returns a CLUSTER INFO line for each message type with a non-zero count, then a line with the total. */
 const messageLines = (counts: readonly number[], direction: 'sent' | 'received'): readonly string[] => [
   ...MESSAGE_TYPES.flatMap((type, index) =>
     (counts[index] ?? 0) === 0 ? [] : [`cluster_stats_messages_${type}_${direction}:${counts[index] ?? 0}`],
@@ -54,13 +54,13 @@ export const clusterInfo = (state: ClusterState): Reply => {
   return asText(lines.map((line) => `${line}\r\n`).join(''));
 };
 
-/** A node in CLUSTER SLOTS: where to go, and what else is known of where it is. */
+/** Returns a node's entry in CLUSTER SLOTS: its preferred endpoint, port, ID and other addresses. */
 const slotsNode = (state: ClusterState, node: ClusterNode): Reply => {
   const preferred = state.services.settings.text('cluster-preferred-endpoint-type') as string;
   const others: (readonly [Reply, Reply])[] = [];
   if (preferred !== 'ip') others.push([bytes('ip'), node.ip]);
   if (preferred !== 'hostname' && node.hostname !== EMPTY) others.push([bytes('hostname'), node.hostname]);
-  // Null: the client is to go on with the address that it used.
+  // A null endpoint makes the client reuse the address that it connected to.
   const endpoint = preferred === 'unknown-endpoint' ? null : bytes(preferredEndpoint(state, node));
   return [endpoint, node.port, node.name, new MapReply(others)];
 };
@@ -68,10 +68,10 @@ const slotsNode = (state: ClusterState, node: ClusterNode): Reply => {
 const offsetOf = (state: ClusterState, node: ClusterNode): number =>
   node.isMyself ? state.services.offset() : node.offset;
 
-/** Clients may be sent to it: it lives, and has begun to copy its primary. */
+/** Whether CLUSTER SLOTS lists the replica: it is not marked FAIL, and has started to replicate. */
 const isAvailable = (state: ClusterState, node: ClusterNode): boolean => !node.isFail && offsetOf(state, node) !== 0;
 
-/** A row for each range of neighbours with one owner. */
+/** Returns the CLUSTER SLOTS reply: one row for each range of consecutive slots with the same owner. */
 export const clusterSlots = (state: ClusterState): Reply =>
   state.ownedRanges.map(({ first, last, owner }) => {
     const replicas = owner.replicas.filter((replica) => isAvailable(state, replica));
@@ -96,7 +96,7 @@ const shardNode = (state: ClusterState, node: ClusterNode): Reply => {
   return new MapReply(entries.map(([name, value]) => [bytes(name), value]));
 };
 
-/** A map for each primary, with or without slots: its ranges, and the nodes that have them. */
+/** Returns the CLUSTER SHARDS reply: the slot ranges and nodes of each primary, even if it has no slots. */
 export const clusterShards = (state: ClusterState): Reply =>
   [...state.nodes.values()]
     .filter((node) => node.isPrimary)
@@ -109,7 +109,7 @@ export const clusterShards = (state: ClusterState): Reply =>
     );
 
 const linkReply = (direction: 'to' | 'from', node: ClusterNode, link: BusLink): Reply => {
-  // What the connection took is the Host's; until it is open it is written to as soon as that is so.
+  // Bytes already passed to the Host are not counted. A link that is still connecting waits to be writable.
   const events = link.isOpen ? (link.queuedBytes > 0 ? 'rw' : 'r') : 'w';
   return new MapReply([
     [bytes('direction'), bytes(direction)],
@@ -121,7 +121,7 @@ const linkReply = (direction: 'to' | 'from', node: ClusterNode, link: BusLink): 
   ]);
 };
 
-/** Of each other node the connection that we opened, and the one that it opened. */
+/** Returns the CLUSTER LINKS reply: the outbound and inbound link of each peer. */
 export const clusterLinks = (state: ClusterState): Reply => {
   const links: Reply[] = [];
   for (const node of state.nodes.values()) {

@@ -1,9 +1,9 @@
 /**
- * What one node holds of its cluster: the nodes, who owns which slot, epochs, votes, an election or a manual failover
- * under way.
+ * One node's view of its cluster: the nodes, slot owners, epochs, votes, and any election or manual failover in
+ * progress.
  *
- * Always holds: a slot's owner has it in its set, and no other node has; what must survive a crash before a message
- * that rests on it leaves is marked by `mustSave`, and saved at the end of the turn, before sockets are written.
+ * Invariant: a slot is in the slot set of its owner and of no other node. A change that must be on disk before
+ * dependent messages are sent sets `mustSave`, and is saved at the end of the turn, before sockets are written.
  * Source: clusterState in cluster.h of Redis 7.0, and the functions on it in cluster.c.
  */
 import type { Host } from '../host.ts';
@@ -44,49 +44,49 @@ export const NO_CLUSTER_BUGS: ClusterBugs = {
   electsWithOneVote: false,
 };
 
-/** What the cluster needs of the server around it. */
+/** The services that the server provides to its cluster subsystem. */
 export interface ClusterServices {
   readonly host: Host;
   readonly random: Random;
   readonly settings: Settings;
   readonly bugs: ClusterBugs;
-  /** The data set is being loaded: from our files, or out of our primary's snapshot. */
+  /** Whether the dataset is being loaded, from disk or from the primary's snapshot. */
   isLoading(): boolean;
-  /** Our place in the stream: produced, or applied. */
+  /** Returns this node's replication offset. */
   offset(): number;
-  /** Whom the replication follows; null: nobody. */
+  /** Returns the address that this node replicates from, or null if it is not replicating. */
   followed(): { readonly host: Bytes; readonly port: number } | null;
-  /** `keepsHistory`: our data may be a prefix of that node's, so a partial resync is worth a try. */
+  /** Starts replicating from a node. With `keepsHistory`, a partial resync is attempted first. */
   follow(host: Bytes, port: number, keepsHistory?: boolean): void;
   promote(): void;
-  /** Milliseconds, in whole seconds, since our primary was last heard, or since the link to it went down. */
+  /** Returns the time since the primary last sent data or the link went down, at a resolution of one second. */
   dataAgeMs(): number;
   keysInSlot(slot: number): number;
-  /** Here alone: replicas and files keep them. */
+  /** Deletes a slot's keys. Only versions with `tellsOfLostSlots` propagate this to replicas and the AOF. */
   deleteKeysInSlot(slot: number): void;
-  /** Writes of clients wait for a manual failover; null ends that. */
+  /** Pauses client writes for a manual failover until `untilMs`. Null ends the pause. */
   pauseWrites(untilMs: number | null): void;
-  /** Sends the running command to the replicas, and answers it with `apply` once they have acknowledged it. */
+  /** Sends the current command to the replicas. Once they acknowledge it, calls `apply` and replies with its result. */
   applyAfterReplicas(call: Call, timeoutMs: number, apply: () => Reply): Reply;
   publish(channel: Bytes, message: Bytes, isShard: boolean): void;
-  /** Subscriptions and blocked clients of a slot that went elsewhere. */
+  /** Called when this shard loses a slot, so that the server can release the slot's subscribers. */
   slotLost(slot: number): void;
 }
 
-/** `CLUSTER FAILOVER` under way. */
+/** The state of a `CLUSTER FAILOVER` in progress. */
 export interface ManualFailover {
   endMs: number;
-  /** On the primary: the replica that asked. */
+  /** On the primary, the replica that requested the failover. */
   readonly replica: ClusterNode | null;
-  /** On the replica: the primary's offset while it is paused; -1: not told yet. */
+  /** On the replica, the offset at which the primary paused, or -1 until that offset arrives. */
   primaryOffset: number;
-  /** Nothing has to be waited for any more. */
+  /** Whether the election may start, because the replica has caught up or the failover is forced. */
   canStart: boolean;
-  /** The event that asked for it. */
+  /** The event that requested the failover. */
   readonly cause: CauseId;
 }
 
-/** Who speaks in a header, and of which slots, with that part of it encoded. */
+/** The header fields that identify a message's sender and its slots, with their cached encoding. */
 export type Speaker = Pick<Header, 'sender' | 'slots' | 'primary' | 'ip'> & { readonly identity: string };
 
 export interface OwnedRange {
@@ -96,7 +96,7 @@ export interface OwnedRange {
 }
 
 export interface Election {
-  /** When it may start, or did. */
+  /** The scheduled start time of the election. */
   timeMs: number;
   votes: number;
   wasSent: boolean;
@@ -109,58 +109,57 @@ export interface Election {
 export class ClusterState {
   readonly services: ClusterServices;
   readonly behaviour: Behaviour;
-  /** Nodes tell their shards, and spread CLUSTER FORGET (`shards.ts`). */
+  /** Whether this version announces shard IDs, and whether it propagates CLUSTER FORGET (see `shards.ts`). */
   readonly knowsShards: boolean;
   readonly spreadsForget: boolean;
   readonly myself: ClusterNode;
   readonly nodes: Map<Bytes, ClusterNode> = new Map();
-  /** The values of `nodes`, made once for each change: ticks and gossip go through all of them. */
+  /** The values of `nodes`, cached because ticks and gossip iterate over them. Null after a change. */
   private nodeList: readonly ClusterNode[] | null = null;
-  /** The times of all nodes, in the order of that list. */
+  /** The timestamps of all nodes, in the order of `nodeList`. */
   private times: Float64Array = timesOf(0);
-  /** Nodes by the head of their names. Of several with one head it has the last. */
+  /** The nodes, keyed by a hash of the start of their ID. On a collision, the node added last wins. */
   private readonly byHead: Map<number, ClusterNode> = new Map();
-  /** Removed by FORGET: not added again by gossip until then. */
+  /** The nodes removed by CLUSTER FORGET, each with the time until which gossip cannot add it again. */
   readonly forgotten: Map<Bytes, number> = new Map();
   readonly owners: (ClusterNode | null)[] = new Array<ClusterNode | null>(SLOTS).fill(null);
   /**
-   * Slots that their owner no longer claims, while nobody else does: somebody must have them by now whom we have not
-   * heard yet. Clients are still sent to the old owner, but nobody is told that it owns them, and whoever claims them
-   * gets them.
+   * Slots that their recorded owner no longer claims, and whose new owner is not known yet. Clients are still
+   * redirected to the old owner, but UPDATE messages omit these slots, and any node's claim is accepted.
    */
   readonly unclaimed: SlotSet = new SlotSet();
-  /** Slots whose owner changed since that was last told, each once. */
+  /** The slots whose owner changed since the last call to `takeMovedSlots`, without duplicates. */
   private movedSlots: number[] = [];
-  /** Made once for each change: clients ask for the whole map when a primary is gone, all at once. */
+  /** The cache of `ownedRanges`. When a primary fails, all clients request the slot map at the same time. */
   private ranges: readonly OwnedRange[] | null = null;
   private readonly isMoved: Uint8Array = new Uint8Array(SLOTS);
-  /** Those of them that a command moved. */
+  /** The slots in `movedSlots` that were moved by a command. */
   readonly commandedSlots: SlotSet = new SlotSet();
   readonly migratingTo: Map<number, ClusterNode> = new Map();
   readonly importingFrom: Map<number, ClusterNode> = new Map();
   currentEpoch = 0;
   lastVoteEpoch = 0;
   isOk = false;
-  /** The time after a start in which a primary waits to hear whether it was replaced is over. */
+  /** Whether the start-up delay has ended, during which a primary waits to learn whether it was replaced. */
   isSettled = false;
-  /** Primaries that serve slots; one until they are first counted. */
+  /** The number of primaries with slots. It is 1 until they are first counted. */
   size = 1;
   readonly election: Election = { timeMs: 0, votes: 0, wasSent: false, rank: 0, shardRank: 0, epoch: 0 };
   manualFailover: ManualFailover | null = null;
-  /** Why we, a replica, did not take over when we last looked, and when that was logged. */
+  /** The most recent reason why this replica could not fail over, and when a reason was last logged. */
   readonly standstill: { reason: Standstill | null; loggedSeconds: number } = { reason: null, loggedSeconds: 0 };
-  /** As the last header had it. */
+  /** The sender fields of the last header sent, cached with their encoding. */
   speaker: Speaker | null = null;
   readonly sent: number[] = MESSAGE_TYPES.map(() => 0);
   readonly received: number[] = MESSAGE_TYPES.map(() => 0);
-  /** Packets that could not be used. */
+  /** The number of invalid packets that were dropped. */
   dropped = 0;
   /** Links that were closed by `cluster-link-sendbuf-limit`. */
   linksOverLimit = 0;
   pfailNodes = 0;
-  /** To be done at the end of the turn. */
+  /** Whether nodes.conf must be saved. All `must…` flags request work at the end of the event loop turn. */
   mustSave = false;
-  /** What is saved must survive a power loss too. */
+  /** Whether the save of nodes.conf must be fsynced, to survive a power loss. */
   mustSync = false;
   mustUpdate = false;
   mustAnnounce = false;
@@ -191,7 +190,7 @@ export class ClusterState {
     return Math.floor(this.size / 2) + 1;
   }
 
-  /** To be saved and synced before anything leaves: epochs, votes, slots that were taken over. */
+  /** Requests that nodes.conf is saved and fsynced before any message is sent. Used for epochs, votes and slots. */
   saveDurably(): void {
     this.mustSave = true;
     this.mustSync = true;
@@ -201,12 +200,12 @@ export class ClusterState {
     return this.services.random.hex(NODE_NAME_LENGTH);
   }
 
-  /** All nodes, in the order of `nodes`; a list that never changes. */
+  /** All nodes, in the order of `nodes`. The returned array is never mutated. */
   get allNodes(): readonly ClusterNode[] {
     return this.nodeList ?? this.listNodes();
   }
 
-  /** The times of `allNodes`, in their order. */
+  /** The timestamp table of `allNodes`, in the same order. */
   get nodeTimes(): Float64Array {
     if (this.nodeList === null) this.listNodes();
     return this.times;
@@ -221,7 +220,7 @@ export class ClusterState {
   }
 
   /**
-   * The node whose name stands at `at`; null: none has it. Gossip is full of names: none is cut out to be looked up.
+   * Returns the node whose ID is at offset `at` of `text`, or null. Avoids slicing out each of the many IDs in gossip.
    */
   nodeNamed(text: Bytes, at: number): ClusterNode | null {
     const node = this.byHead.get(headOf(text, at));
@@ -263,18 +262,18 @@ export class ClusterState {
     this.nodeList = null;
   }
 
-  /** False: somebody owns it. */
+  /** Assigns a slot to a node. Returns false if the slot already has an owner. */
   assignSlot(slot: number, node: ClusterNode): boolean {
     if (this.owners[slot] !== null) return false;
     this.owners[slot] = node;
     node.slots.add(slot);
-    // With its first slot a primary may get replicas from others, if there are any.
+    // With its first slot, a primary becomes a target for replica migration, if any primary has replicas.
     if (node.slots.count === 1 && this.hasReplicas) node.mayGetReplicas = true;
     this.noteMoved(slot);
     return true;
   }
 
-  /** False: nobody owned it. */
+  /** Removes a slot from its owner. Returns false if the slot had no owner. */
   dropSlot(slot: number): boolean {
     const owner = this.owners[slot];
     if (owner === null || owner === undefined) return false;
@@ -285,12 +284,12 @@ export class ClusterState {
     return true;
   }
 
-  /** Some primary has a replica. */
+  /** Whether any primary has a replica. */
   private get hasReplicas(): boolean {
     return this.allNodes.some((node) => node.isPrimary && node.replicas.length > 0);
   }
 
-  /** Null where nobody owns the slot, or its owner no longer says so. */
+  /** Returns a slot's owner, or null if it has no owner or the owner no longer claims it. */
   claimantOf(slot: number): ClusterNode | null {
     return this.unclaimed.has(slot) ? null : (this.owners[slot] ?? null);
   }
@@ -302,13 +301,13 @@ export class ClusterState {
     this.movedSlots.push(slot);
   }
 
-  /** Neighbours with one owner, in order; slots that nobody owns are in none. */
+  /** The ranges of consecutive slots with the same owner, in slot order. Unassigned slots are omitted. */
   get ownedRanges(): readonly OwnedRange[] {
     this.ranges ??= rangesOf(this.owners);
     return this.ranges;
   }
 
-  /** Slots whose owner changed since this was last asked, in the order in which they first did. */
+  /** Returns the slots whose owner changed since the last call, in the order of their first change. */
   takeMovedSlots(): readonly number[] {
     const { movedSlots } = this;
     if (movedSlots.length === 0) return movedSlots;
@@ -342,7 +341,7 @@ export class ClusterState {
     primary.mayGetReplicas = true;
   }
 
-  /** We follow `primary` from now on. */
+  /** Makes this node a replica of `primary`. */
   becomeReplicaOf(primary: ClusterNode): void {
     const { myself, behaviour } = this;
     if (primary === myself) throw new InvariantError('a node cannot follow itself');
@@ -368,7 +367,7 @@ export class ClusterState {
     this.mustUpdate = true;
   }
 
-  /** The addresses that a message says are the sender's; an empty one is the connection's. */
+  /** The client port that this node announces in its bus messages. */
   get announcedPort(): number {
     const { settings } = this.services;
     const announced = settings.number(
@@ -388,7 +387,7 @@ export class ClusterState {
     return own === 0 ? this.clientPort + BUS_PORT_OFFSET : own;
   }
 
-  /** Where clients of the cluster come to. */
+  /** The port on which this node accepts cluster clients. */
   private get clientPort(): number {
     const { settings } = this.services;
     return settings.number(settings.flag('tls-cluster') ? 'tls-port' : 'port');
@@ -403,7 +402,7 @@ export class ClusterState {
     return this.forgotten.has(name);
   }
 
-  /** A node by its address, among those that may be talked to. */
+  /** Whether a handshake with this address is in progress. */
   hasHandshakeWith(ip: Bytes, busPort: number): boolean {
     return [...this.nodes.values()].some((node) => node.isHandshake && node.ip === ip && node.busPort === busPort);
   }
@@ -429,7 +428,7 @@ const rangesOf = (owners: readonly (ClusterNode | null)[]): readonly OwnedRange[
 
 const BUS_PORT_OFFSET = 10_000;
 
-/** Of a name's first eight digits. */
+/** Returns a hash of the first eight digits of the node ID at offset `at`. */
 const headOf = (text: Bytes, at: number): number =>
   (readU32(text, at) ^ Math.imul(readU32(text, at + 4), 0x9e3779b1)) | 0;
 

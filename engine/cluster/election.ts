@@ -1,6 +1,6 @@
 /**
- * How a replica becomes the primary of a failed one: it waits (`electionDelay.ts`), asks all primaries for their votes, and needs a
- * majority. And the other side: who gets our vote, once an epoch.
+ * Cluster elections. The replica of a failed primary waits (see `electionDelay.ts`), requests votes, and takes over
+ * once a majority of the primaries has voted for it. Each primary votes at most once per epoch.
  * Source: clusterHandleSlaveFailover, clusterSendFailoverAuthIfNeeded,
  * clusterFailoverReplaceYourMaster in cluster.c of Redis 7.0.
  */
@@ -20,11 +20,11 @@ import { logStandstill } from './standstill.ts';
 
 const AUTH_TIMEOUTS = 2;
 const AUTH_MS_MIN = 2000;
-/** A failed attempt is repeated after so many vote windows. */
+/** The delay before a failed election is retried, as a multiple of the election timeout. */
 const RETRY_WINDOWS = 2;
 const VOTE_TIMEOUTS = 2;
 
-/** At every tick of a replica, and whenever something changed that may matter. */
+/** Advances this replica's failover. Called at every tick, and after changes that may affect the election. */
 export const handleReplicaFailover = (state: ClusterState): void => {
   const {
     election,
@@ -54,7 +54,7 @@ export const handleReplicaFailover = (state: ClusterState): void => {
   if (ageMs > windowMs * RETRY_WINDOWS) {
     if (election.wasSent && election.votes < state.neededQuorum) mark(host, 'clusterElectionLost');
     scheduleElection(state);
-    // Valkey asks in the same turn; the caller would otherwise come back only after the next event.
+    // Valkey requests votes in the same turn. Otherwise the request would wait for the next event.
     if (state.behaviour.restartsManualElection && election.timeMs === now) ask(state, primary);
     return;
   }
@@ -90,7 +90,7 @@ export const handleReplicaFailover = (state: ClusterState): void => {
   replacePrimary(state);
 };
 
-/** A replica that has heard nothing for too long is too far behind to take over. */
+/** Whether this replica has been out of contact with its primary for too long to take over. */
 const isDataTooOld = (state: ClusterState): boolean => {
   const { settings } = state.services;
   const factor = settings.number('cluster-replica-validity-factor');
@@ -126,7 +126,7 @@ const ask = (state: ClusterState, primary: ClusterNode): void => {
   state.mustUpdate = true;
 };
 
-/** We are the primary from now on, of all the slots that ours had. */
+/** Promotes this replica, and takes over all slots of its former primary. */
 export const replacePrimary = (state: ClusterState): void => {
   const { myself, services } = state;
   const old = myself.primary;
@@ -147,7 +147,7 @@ export const replacePrimary = (state: ClusterState): void => {
   if (state.behaviour.restartsManualElection) state.election.timeMs = 0;
 };
 
-/** A primary has announced `configEpoch`. Our election for that epoch or an earlier one can no longer be won. */
+/** Resets the current election if a primary has announced a config epoch at least as high, since it cannot be won. */
 export const abandonLostElection = (state: ClusterState, configEpoch: number): void => {
   const { election } = state;
   if (!state.behaviour.retriesLostElection || election.timeMs === 0 || !election.wasSent) return;
@@ -161,7 +161,7 @@ export const abandonLostElection = (state: ClusterState, configEpoch: number): v
   state.mustHandleFailover = true;
 };
 
-/** A replica asks for our vote. */
+/** Handles a replica's vote request, and grants the vote if every condition is met. */
 export const voteIfDeserved = (state: ClusterState, candidate: ClusterNode, { header }: BusMessage): void => {
   const {
     myself,

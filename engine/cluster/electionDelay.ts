@@ -1,5 +1,5 @@
 /**
- * When a replica starts its election: after the replicas that have more data, and after other shards that go first.
+ * Computes when a replica starts its election: after replicas with more data, and after higher-ranked failed shards.
  * Source: clusterHandleSlaveFailover and clusterGetSlaveRank of Redis 7.0; clusterGetFailedPrimaryRank of Valkey 9.1.
  */
 import { mark } from '../core/marks.ts';
@@ -53,7 +53,7 @@ export const scheduleElection = (state: ClusterState): void => {
   broadcastPong(state, 'siblings');
 };
 
-/** Moves an automatic election that has not started, by what was learned since it was scheduled. */
+/** Adjusts the start time of a pending automatic election, if the ranks have changed since it was scheduled. */
 export const rescheduleElection = (state: ClusterState): void => {
   const {
     election,
@@ -80,7 +80,7 @@ export const rescheduleElection = (state: ClusterState): void => {
   }
 };
 
-/** No replica goes before us. That is certain once every sibling has sent its offset after the failure. */
+/** Whether this replica is certain to rank first: every sibling must have sent its offset after the failure. */
 export const isBestReplica = ({ behaviour, election, myself, services }: ClusterState): boolean =>
   behaviour.electsBestAtOnce &&
   election.rank === 0 &&
@@ -88,7 +88,7 @@ export const isBestReplica = ({ behaviour, election, myself, services }: Cluster
   services.offset() !== 0 &&
   myself.primary?.replicas.every((replica) => replica === myself || replica.seesPrimaryFailed) === true;
 
-/** How many siblings go before us. */
+/** Returns the number of sibling replicas that start their election before this replica. */
 const rankOf = ({ myself, behaviour, services }: ClusterState): number => {
   const own = services.offset();
   const goesFirst = ({ offset, name }: ClusterNode): boolean =>

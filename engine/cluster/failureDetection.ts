@@ -1,5 +1,5 @@
 /**
- * From "I hear nothing" to "it has failed": a majority of the primaries must have reported a node within a window.
+ * Failure detection, from PFAIL to FAIL: a majority of the primaries must report a node within a time window.
  * Source: clusterNodeAddFailureReport, markNodeAsFailingIfNeeded, clearNodeFailureIfNeeded in cluster.c of Redis 7.0.
  */
 import { mark } from '../core/marks.ts';
@@ -7,16 +7,16 @@ import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 import { broadcastFail } from './messenger.ts';
 
-/** A report counts for so many node timeouts. */
+/** How long a failure report stays valid, in node timeouts. */
 const REPORT_TIMEOUTS = 2;
-/** A primary that still owns its slots so many node timeouts after it failed was not replaced. */
+/** The number of node timeouts after which FAIL may be cleared for a primary that still owns its slots. */
 const UNDO_TIMEOUTS = 2;
 
-/** Whether reports of `node` count towards FAIL. */
+/** Whether failure reports sent by `node` count towards FAIL. */
 export const mayReport = (state: ClusterState, node: ClusterNode): boolean =>
   state.behaviour.countsOnlyVoters ? node.isVoter : node.isPrimary;
 
-/** True when the reporter said nothing of it before. */
+/** Records or refreshes a failure report. Returns true if the report is new. */
 export const addReport = (state: ClusterState, node: ClusterNode, reporter: ClusterNode): boolean => {
   const isNew = !node.failReports.has(reporter);
   node.failReports.set(reporter, { atMs: state.nowMs, cause: state.services.host.cause() });
@@ -30,7 +30,7 @@ export const reportCount = (state: ClusterState, node: ClusterNode): number => {
   return node.failReports.size;
 };
 
-/** FAIL, where enough agree; everybody is told. */
+/** Marks a PFAIL node as FAIL and broadcasts this, if a majority has reported it. */
 export const markFailing = (state: ClusterState, node: ClusterNode): void => {
   if (!node.isPfail || node.isFail) return;
   const reports = reportCount(state, node) + (mayReport(state, state.myself) ? 1 : 0);
@@ -50,14 +50,14 @@ export const markFailing = (state: ClusterState, node: ClusterNode): void => {
   broadcastFail(state, node);
 };
 
-/** Our own timeout for `node` has just expired, which may complete a majority. */
+/** Called when this node marks `node` PFAIL. In some versions, checks whether that completes a majority. */
 export const countOwnReport = (state: ClusterState, node: ClusterNode): void => {
   const { failsAlone, failsOnOwnReport } = state.behaviour;
   if (mayReport(state, state.myself) && (failsOnOwnReport || (failsAlone && state.size === 1)))
     markFailing(state, node);
 };
 
-/** Another node answers at the address of `node`, which therefore will not return. */
+/** Marks `node` FAIL, in versions that do so when a node with another ID replies at its address. */
 export const failReplaced = (state: ClusterState, node: ClusterNode): void => {
   if (!state.behaviour.failsReplacedNode || node.isFail) return;
   setFail(state, node);
@@ -83,7 +83,7 @@ export const setFail = (state: ClusterState, node: ClusterNode): void => {
   state.mustSave = true;
 };
 
-/** It answers again over our own link. */
+/** Clears the FAIL flag, if allowed. Called when the node replies to a ping again. */
 export const clearFail = (state: ClusterState, node: ClusterNode): void => {
   const isReplica = !node.isPrimary;
   const mayClear =

@@ -1,9 +1,9 @@
 /**
- * Gossip in wire form: entries of 104 bytes, one behind the other, each about one node. It is read where it lies: most
- * entries of a large cluster say nothing new, and of those only a few numbers are ever looked at.
+ * The wire format of gossip: consecutive entries of 104 bytes, one per node. Entries are read in place, because in a
+ * large cluster most contain nothing new and only a few of their fields are needed.
  *
- * Always holds: entries that `isPossibleGossip` has passed hold names and addresses that nodes.conf can keep. What is
- * cut from entries keeps the message alive: whoever stores it detaches it first.
+ * Invariant: entries that pass `isPossibleGossip` contain only names and addresses that nodes.conf can store. A slice
+ * of an entry keeps the whole message in memory: call `detach` before storing it.
  * Source: clusterMsgDataGossip in cluster.h of Redis 7.0.
  */
 import type { Bytes } from '../core/bytes.ts';
@@ -30,7 +30,7 @@ const FLAGS_AT = 98;
 
 export interface GossipEntry {
   readonly name: Bytes;
-  /** Wall-clock seconds; 0: no ping is under way. */
+  /** When the pending ping was sent, in wall-clock seconds, or 0 if no ping is pending. */
   readonly pingSentSeconds: number;
   readonly pongReceivedSeconds: number;
   readonly ip: Bytes;
@@ -39,11 +39,11 @@ export interface GossipEntry {
   readonly flags: number;
 }
 
-/** The part of an entry between the name and the place: when a ping was sent, and a pong received. */
+/** Encodes the ping and pong times of a gossip entry, which come between the name and the address. */
 export const gossipTimes = (pingSentSeconds: number, pongReceivedSeconds: number): string =>
   u32Pair(pingSentSeconds, pongReceivedSeconds);
 
-/** The rest of an entry, which seldom changes. */
+/** Encodes the address and flags of a gossip entry, which rarely change. */
 export const gossipPlace = ({
   ip,
   port,
@@ -52,7 +52,7 @@ export const gossipPlace = ({
 }: Pick<GossipEntry, 'ip' | 'port' | 'busPort' | 'flags'>): string =>
   [padded(ip, IP_BYTES), u16(port), u16(busPort), u16(flags), u32(0)].join('');
 
-/** The entry that begins at `at`. */
+/** Decodes the gossip entry at offset `at`. */
 export const readEntry = (entries: Bytes, at: number): GossipEntry => ({
   name: readName(entries, at),
   pingSentSeconds: readU32(entries, at + PING_SENT_AT),
@@ -63,11 +63,11 @@ export const readEntry = (entries: Bytes, at: number): GossipEntry => ({
   flags: readFlags(entries, at),
 });
 
-/** Of the entry that begins at `at`. */
+/** Reads the pong time of the gossip entry at offset `at`. */
 export const readPongSeconds = (entries: Bytes, at: number): number => readU32(entries, at + PONG_RECEIVED_AT);
 export const readFlags = (entries: Bytes, at: number): number => readU16(entries, at + FLAGS_AT);
 
-/** Names and addresses go into nodes.conf, which must be readable afterwards. */
+/** Whether all entries have valid names and addresses. Invalid values would make nodes.conf unreadable. */
 export const isPossibleGossip = (entries: Bytes): boolean => {
   for (let at = 0; at < entries.length; at += GOSSIP_BYTES) {
     if (!isName(entries, at) || !isAddress(entries, at + IP_AT)) return false;
@@ -75,7 +75,7 @@ export const isPossibleGossip = (entries: Bytes): boolean => {
   return true;
 };
 
-/** Forty digits of lower-case hexadecimal. */
+/** Whether a valid node ID, 40 lower-case hexadecimal digits, starts at offset `from`. */
 export const isName = (text: Bytes, from: number): boolean => {
   for (let at = from; at < from + NODE_NAME_LENGTH; at++) {
     const code = text.charCodeAt(at);
@@ -87,7 +87,7 @@ export const isName = (text: Bytes, from: number): boolean => {
 const COMMA = 0x2c;
 const AT_SIGN = 0x40;
 
-/** Ends with a zero, or with its field. */
+/** Whether the address field at `from` has only valid characters, up to its first zero byte or its end. */
 export const isAddress = (text: Bytes, from: number): boolean => {
   for (let at = from; at < from + IP_BYTES; at++) {
     const code = text.charCodeAt(at);

@@ -1,12 +1,12 @@
 /**
- * Whether the cluster serves, as this node sees it: all slots covered (where that is asked for), and a majority of the
- * primaries reachable. Source: clusterUpdateState in cluster.c of Redis 7.0.
+ * Computes `cluster_state` as this node sees it. The state is ok if a majority of the primaries is reachable and, with
+ * `cluster-require-full-coverage`, all slots are served. Source: clusterUpdateState in cluster.c of Redis 7.0.
  */
 import { mark } from '../core/marks.ts';
 import type { ClusterState } from './clusterState.ts';
 import { SLOTS } from './slots.ts';
 
-/** A primary that has just started gives the others time to say that it was replaced. */
+/** How long a primary waits after start-up before it serves, so that it can learn whether it was replaced. */
 const WRITABLE_DELAY_MS = 2000;
 const REJOIN_MS_MIN = 500;
 const REJOIN_MS_MAX = 5000;
@@ -33,7 +33,7 @@ export class Health {
     let served = 0;
     const causes = [host.cause()];
     for (const node of state.allNodes) {
-      // Whoever owns slots counts for them, a primary or not; a node that fails serves none.
+      // A slot counts as served unless its owner is marked FAIL, whatever the owner's role.
       if (!node.isFail) served += node.slots.count;
       if (!node.isVoter) continue;
       size++;

@@ -1,13 +1,13 @@
 /**
- * `cluster-link-sendbuf-limit`: a link whose peer does not take what is sent to it would grow without end, above all by
- * PUBLISH; at the next tick it is closed, and opened anew. What waited in it is lost.
+ * Enforces `cluster-link-sendbuf-limit`. If a peer does not read, its link's send buffer grows without bound, mainly
+ * through PUBLISH. The next tick closes the link, which is then reopened. Its queued messages are lost.
  * Source: clusterNodeCleanupReconnect's freeClusterLinkOnBufferLimitReached in cluster.c of Redis 7.0.
  */
 import type { BusLink } from './busLink.ts';
 import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 
-/** Both links of every node. */
+/** Closes every inbound and outbound link whose send buffer exceeds the limit. */
 export const closeFullLinks = (state: ClusterState): void => {
   const limit = state.services.settings.number('cluster-link-sendbuf-limit');
   if (limit === 0) return;
@@ -17,7 +17,7 @@ export const closeFullLinks = (state: ClusterState): void => {
   }
 };
 
-/** True: it was closed. */
+/** Closes the link if its send buffer exceeds the limit. Returns true if it was closed. */
 const isOver = (state: ClusterState, node: ClusterNode, link: BusLink | null, limit: number): boolean => {
   if (link === null || link.queuedBytes <= limit) return false;
   state.services.host.log(

@@ -1,13 +1,16 @@
 /**
- * After a start: data and nodes.conf may tell different stories, as where one of them is older. Keys are not thrown
- * away for that: unassigned slots that have keys are taken, those of others are open for import until an operator has
- * looked at them. Later versions delete those.
+ * Reconciles the loaded data with nodes.conf, since either may be older. The node takes unassigned slots in which it
+ * has keys. If such a slot belongs to another node, it is set to importing for an operator to resolve; later versions
+ * delete its keys instead.
  * Source: verifyClusterConfigWithData in cluster.c of Redis 7.0.
  */
 import type { ClusterState } from './clusterState.ts';
 import { SLOTS } from './slots.ts';
 
-/** To be called when the data are loaded, and in Valkey 9 after a promotion. A replica's keys are its primary's. */
+/**
+ * Reconciles a primary's slots with its keys. Called after loading, and in Valkey 9 after a promotion. Replicas are
+ * skipped, because their keys belong to their primary.
+ */
 export const adoptLoadedSlots = (state: ClusterState): void => {
   const { myself, services } = state;
   if (!myself.isPrimary) return;

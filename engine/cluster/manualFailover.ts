@@ -1,6 +1,6 @@
 /**
- * CLUSTER FAILOVER: the primary pauses its clients, the replica catches up, and asks for votes that are given although
- * the primary lives.
+ * CLUSTER FAILOVER: the primary pauses writes, and the replica catches up and requests votes. The votes are granted
+ * even though the primary has not failed.
  * Source: resetManualFailover, manualFailoverCheckTimeout, clusterHandleManualFailover in cluster.c of Redis 7.0.
  */
 import { mark } from '../core/marks.ts';
@@ -10,13 +10,13 @@ import type { ClusterState } from './clusterState.ts';
 import { sendManualFailoverStart, sendPing } from './messenger.ts';
 
 const MANUAL_FAILOVER_MS = 5000;
-/** Clients are paused for longer than the failover may take. */
+/** The length of the write pause, as a multiple of the manual failover timeout. */
 const PAUSE_TIMES = 2;
 
 const timeoutMs = ({ behaviour, services }: ClusterState): number =>
   behaviour.setsManualTimeout ? services.settings.number('cluster-manual-failover-timeout') : MANUAL_FAILOVER_MS;
 
-/** Redis 7.0 goes on with the timer and the votes of the previous election. */
+/** Discards the previous election, in versions that do so. Redis 7.0 keeps its timer and votes. */
 const discardElection = (state: ClusterState): void => {
   if (state.behaviour.restartsManualElection) state.election.timeMs = 0;
 };
@@ -26,7 +26,7 @@ export const resetManualFailover = (state: ClusterState): void => {
   state.manualFailover = null;
 };
 
-/** On a replica, by command. `isForced`: without the primary, which may be gone. */
+/** Starts a manual failover on this replica. With `isForced` it does not contact the primary, which may be down. */
 export const startManualFailover = (state: ClusterState, isForced: boolean): void => {
   resetManualFailover(state);
   const { host } = state.services;
@@ -47,7 +47,7 @@ export const startManualFailover = (state: ClusterState, isForced: boolean): voi
   if (state.myself.primary !== null) sendManualFailoverStart(state, state.myself.primary);
 };
 
-/** On the primary, by a message of its replica. */
+/** Handles a replica's MFSTART message on the primary: pauses writes and sends the current offset. */
 export const acceptManualFailover = (state: ClusterState, replica: ClusterNode, link: BusLink): void => {
   resetManualFailover(state);
   const now = state.nowMs;
@@ -60,7 +60,7 @@ export const acceptManualFailover = (state: ClusterState, replica: ClusterNode, 
   };
   state.services.pauseWrites(now + timeoutMs(state) * PAUSE_TIMES);
   state.services.host.log('warning', `Manual failover requested by replica ${replica.name}.`);
-  // Over the replica's own link: ours may be down, and the offset must get there.
+  // Send the offset over the link that the replica opened, because the outbound link may be down.
   sendPing(state, link, 'ping');
 };
 
@@ -71,7 +71,7 @@ export const checkManualFailoverTimeout = (state: ClusterState): void => {
   resetManualFailover(state);
 };
 
-/** On the replica: once it has all that the paused primary had, the election may start. */
+/** Allows the election to start once this replica has reached the offset of its paused primary. */
 export const handleManualFailover = (state: ClusterState): void => {
   const failover = state.manualFailover;
   state.mustHandleManualFailover = false;

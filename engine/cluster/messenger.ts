@@ -1,5 +1,6 @@
 /**
- * What a node sends over the bus: headers about itself, gossip about others, and the messages made of them.
+ * Builds and sends cluster bus messages: a header that describes this node, and a body such as gossip about other
+ * nodes.
  * Source: clusterBuildMessageHdr, clusterSendPing, clusterSendFail, clusterSendUpdate, clusterBroadcastPong and the
  * like in cluster.c of Redis 7.0.
  */
@@ -19,13 +20,13 @@ import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState, Speaker } from './clusterState.ts';
 import { toldExtensions } from './shards.ts';
 
-/** Gossip is about one node in so many, and no fewer than so many. */
+/** Each message gossips about one node in `GOSSIP_SHARE`, but at least `GOSSIP_MIN` nodes. */
 const GOSSIP_SHARE = 10;
 const GOSSIP_MIN = 3;
-/** Draws for each entry that is wanted, before it is given up. */
+/** The maximum number of random picks per required gossip entry. */
 const GOSSIP_DRAWS = 3;
 
-/** About ourselves; a replica speaks of its primary's slots and epoch. */
+/** Builds a header that describes this node. A replica sends its primary's slots and config epoch. */
 const header = (state: ClusterState, type: MessageType, messageFlags: number): Header => {
   const { myself } = state;
   const owner = !myself.isPrimary && myself.primary !== null ? myself.primary : myself;
@@ -49,7 +50,7 @@ const header = (state: ClusterState, type: MessageType, messageFlags: number): H
   };
 };
 
-/** Who speaks, of which slots: encoded once for each change. */
+/** Returns the sender fields of a header, and re-encodes them only if they have changed. */
 const speakerOf = (state: ClusterState, owner: ClusterNode): Speaker => {
   const {
     myself: { name: sender, primary: followed },
@@ -78,7 +79,7 @@ const send = (state: ClusterState, link: BusLink, type: MessageType, body: Messa
   link.send(encodeMessage(header(state, type, messageFlags), body));
 };
 
-/** The same to every node that we have a link to. */
+/** Sends the same message to every peer with an outbound link. */
 const broadcast = (state: ClusterState, type: MessageType, body: MessageBody, messageFlags = 0): void => {
   let message: Bytes | null = null;
   for (const node of state.allNodes) {
@@ -91,7 +92,7 @@ const broadcast = (state: ClusterState, type: MessageType, body: MessageBody, me
 
 const NO_EXTENSIONS: Extensions = { hostname: null };
 
-/** PING, PONG or MEET, with gossip. A ping's time is kept until it is answered. */
+/** Sends a PING, PONG or MEET with gossip. Records the time of a PING until the reply arrives. */
 export const sendPing = (state: ClusterState, link: BusLink, type: 'ping' | 'pong' | 'meet'): void => {
   if (link.node !== null && !link.isInbound && type === 'ping') link.node.pingSentMs = state.nowMs;
   send(state, link, type, { kind: 'gossip', entries: gossip(state), ...(toldExtensions(state) ?? NO_EXTENSIONS) });
@@ -116,7 +117,7 @@ const gossip = (state: ClusterState): Bytes => {
     chosen.push(node);
     fresh--;
   }
-  // Failures travel fastest when everybody always hears of them.
+  // Always include the PFAIL nodes, so that failure reports spread quickly.
   if (state.pfailNodes > 0)
     for (const node of all) if (node.isPfail && !node.isHandshake && !node.hasNoAddress) chosen.push(node);
   let entries = '';
@@ -124,7 +125,7 @@ const gossip = (state: ClusterState): Bytes => {
   return bytes(entries);
 };
 
-/** To all, or to the other replicas of our primary (of ourselves, for a primary). */
+/** Sends a PONG to all nodes, or only to the replicas in this node's shard. */
 export const broadcastPong = (state: ClusterState, to: 'all' | 'siblings'): void => {
   const { myself } = state;
   const primary = myself.isPrimary ? myself : myself.primary;
@@ -141,7 +142,7 @@ export const broadcastFail = (state: ClusterState, failing: ClusterNode): void =
 export const broadcastPublish = (state: ClusterState, channel: Bytes, message: Bytes): void =>
   broadcast(state, 'publish', { kind: 'publish', channel, message });
 
-/** Shard channels stay within the shard. */
+/** Forwards a shard channel message to the other nodes of this shard. */
 export const publishToShardPeers = (state: ClusterState, channel: Bytes, message: Bytes): void => {
   const { myself } = state;
   const primary = myself.isPrimary ? myself : myself.primary;
@@ -152,7 +153,7 @@ export const publishToShardPeers = (state: ClusterState, channel: Bytes, message
   }
 };
 
-/** `isForced`: voters need not see the primary as failed. */
+/** Requests votes from all nodes. With `isForced`, voters need not see the primary as failed. */
 export const broadcastAuthRequest = (state: ClusterState, isForced: boolean): void =>
   broadcast(state, 'auth-req', NOTHING, isForced ? MESSAGE_FLAG.forceAck : 0);
 
@@ -164,7 +165,7 @@ export const sendManualFailoverStart = (state: ClusterState, primary: ClusterNod
   if (primary.link !== null) send(state, primary.link, 'mfstart', NOTHING);
 };
 
-/** Tells a node that `owner` serves other slots than it thinks. */
+/** Sends an UPDATE with the slots of `owner` to a node whose slot map is outdated. */
 export const sendUpdate = (state: ClusterState, link: BusLink | null, owner: ClusterNode): void => {
   if (link === null) return;
   send(state, link, 'update', {

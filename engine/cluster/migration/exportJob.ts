@@ -12,7 +12,7 @@
  *   failover-paused             REQUEST-FAILOVER: FAILOVER-GRANTED is sent
  *   failover-granted            the target's claim arrives: success
  *
- * Always holds: the handover is granted only while writes have been paused since PAUSED. If the claim does not arrive
+ * Invariant: the handover is granted only while writes have been paused since PAUSED. If the claim does not arrive
  * before the pause times out, writes resume, and are lost if it arrives later.
  * Source: cluster_migrateslots.c of Valkey 9, for behaviour.
  */
@@ -61,7 +61,7 @@ const LOST_MESSAGE =
 export class ExportJob extends Job<ExportState> {
   protected readonly next: Transitions<ExportState> = NEXT;
   readonly operation = 'EXPORT';
-  /** When this job's pause of writes times out; null: it has none. */
+  /** When this job's write pause times out, or null if the job has not paused writes. */
   pauseEndMs: number | null = null;
   private readonly link: ExportLink;
   private steps = 0;
@@ -78,7 +78,7 @@ export class ExportJob extends Job<ExportState> {
     return this.state === 'failover-granted' && this.isPaused && this.owner?.name === this.ends?.target;
   }
 
-  /** A write to these keys, which share a slot, has entered the replication stream. */
+  /** Forwards a write from the replication stream to the target, if the slot of its keys is being migrated. */
   feed(argv: readonly Bytes[], keys: readonly Bytes[]): void {
     if (!STREAMING.includes(this.state) || !this.has(keySlot(keys[0] as Bytes))) return;
     const id = this.nextCommandId();
@@ -120,7 +120,7 @@ export class ExportJob extends Job<ExportState> {
     return this.link.waiting.stream;
   }
 
-  /** Plans can wait for each state. */
+  /** Changes the state, and emits an instrumentation event so that plan steps can wait for that state. */
   protected override to(state: ExportState | FinalState): void {
     super.to(state);
     const { myself, services } = this.parts.cluster;
@@ -193,7 +193,7 @@ export class ExportJob extends Job<ExportState> {
     this.to('failover-granted');
   }
 
-  /** Valkey forks here. We encode the keys at once, which has the same effect on the data. */
+  /** Sends all keys of the slots. Valkey forks here; encoding the keys immediately yields the same data. */
   private sendSnapshot(): void {
     const { services } = this.parts;
     const { keyspace } = services;

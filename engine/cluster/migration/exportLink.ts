@@ -18,7 +18,7 @@ export type LinkEvent =
 
 export class ExportLink {
   readonly events: LinkEvent[] = [];
-  /** The bytes that the connection has not accepted yet: of the snapshot, and of everything else. */
+  /** The bytes not yet written to the connection, counted separately for the snapshot and the command stream. */
   readonly waiting: { snapshot: number; stream: number } = { snapshot: 0, stream: 0 };
   private queue: { readonly text: Bytes; readonly part: 'snapshot' | 'stream' }[] = [];
   private queueAt = 0;

@@ -32,7 +32,7 @@ type ImportState =
   | 'cleaning-up'
   | 'occurring-on-primary';
 
-/** A failure, or a demotion. */
+/** The states that an active import enters after a failure or a demotion. */
 const ASIDE = ['cleaning-up', 'occurring-on-primary'] as const;
 
 const NEXT: Transitions<ImportState> = {
@@ -45,7 +45,7 @@ const NEXT: Transitions<ImportState> = {
   'occurring-on-primary': ['cleaning-up'],
 };
 
-/** For each message of the source: the state that expects it, the next state, and our answer. */
+/** For each message from the source: the state that expects it, the next state, and the reply. */
 const TRANSITIONS: ReadonlyMap<string, readonly [ImportState, ImportState, string?]> = new Map([
   ['snapshot-eof', ['receiving-snapshot', 'waiting-for-paused', 'REQUEST-PAUSE']],
   ['paused', ['waiting-for-paused', 'failover-requested', 'REQUEST-FAILOVER']],
@@ -74,7 +74,7 @@ export class ImportJob extends Job<ImportState> {
     if (this.client !== null) this.client.imported = (argv, reply) => this.executed(argv, reply);
   }
 
-  /** A control message of the source, in lower case. */
+  /** Handles a control message from the source. `word` is its name in lower case. */
   received(word: string): void {
     if (word === 'ack') {
       this.ackReceivedSeconds = this.seconds;
@@ -110,7 +110,7 @@ export class ImportJob extends Job<ImportState> {
     this.to(state);
   }
 
-  /** A demoted node must not delete keys: its new primary does. */
+  /** Switches to tracking the primary's import. A demoted node must not delete the keys: its new primary does. */
   private track(): void {
     this.wasOnReplica = true;
     if (this.state === 'occurring-on-primary') return;

@@ -1,5 +1,5 @@
 /**
- * What both ends of an atomic slot migration have in common: the record that CLUSTER GETSLOTMIGRATIONS shows.
+ * The base class for both ends of an atomic slot migration, with the record that CLUSTER GETSLOTMIGRATIONS shows.
  * Source: cluster_migrateslots.c of Valkey 9, for behaviour; replies of Valkey 9.1.0.
  */
 import { type Transitions, assertTransition } from '../../core/transitions.ts';
@@ -14,21 +14,21 @@ import type { ClusterNode } from '../clusterNode.ts';
 import type { ClusterState } from '../clusterState.ts';
 import type { SlotRange } from '../slots.ts';
 
-/** What migrations need from the server around them. */
+/** The services that the server provides to slot migrations. */
 export interface MigrationServices {
   readonly keyspace: Keyspace;
-  /** The keys that a write command names; none for any other command. */
+  /** Returns the keys of a write command, or an empty list for any other command. */
   writtenKeys(argv: readonly Bytes[]): readonly Bytes[];
-  /** Calls `listener` with each command that has entered the replication stream; null ends that. */
+  /** Calls `listener` with each command that enters the replication stream. Null removes the listener. */
   watchStream(listener: ((argv: readonly Bytes[]) => void) | null): void;
   /** Adds a command to the replication stream and the AOF. */
   propagate(argv: readonly Bytes[]): void;
-  /** Pauses writes until then; null ends the pause. */
+  /** Pauses writes until `untilMs`. Null ends the pause. */
   pauseWrites(untilMs: number | null): void;
-  /** Reports what happened to these keys at the current position of the stream. */
+  /** Emits an instrumentation event for the migration stage of these keys, at the current replication offset. */
   noteKeys(stage: MovedNote['stage'], keys: readonly Bytes[], checksums: readonly Bytes[]): void;
   drop(client: Client, reason: string): void;
-  /** The hard output buffer limit, which is that of replicas. */
+  /** Returns the hard output buffer limit for replicas, which also applies to migrations. */
   bufferBytesMax(): number;
   hasChild(): boolean;
   /** The number of snapshots that child processes have begun. */
@@ -38,11 +38,11 @@ export interface MigrationServices {
 export interface JobParts {
   readonly cluster: ClusterState;
   readonly services: MigrationServices;
-  /** Set by DEBUG SLOTMIGRATION. */
+  /** The migration steps that DEBUG SLOTMIGRATION has blocked. */
   readonly prevented: { pause: boolean; failover: boolean };
 }
 
-/** The node IDs of both ends. */
+/** The node IDs of a migration's source and target. */
 export interface Ends {
   readonly source: Bytes;
   readonly target: Bytes;
@@ -55,7 +55,7 @@ const FINAL_STATES: readonly string[] = ['success', 'failed', 'cancelled'];
 export const UNEXPECTED_MESSAGE = 'Unexpected state machine transition';
 export const SILENCE_MESSAGE = 'Timed out after too long with no interaction';
 
-/** A control message between the ends, or from the target to its replicas. */
+/** Builds a CLUSTER SYNCSLOTS message, sent between source and target, or from the target to its replicas. */
 export const syncSlots = (...words: readonly (string | number)[]): readonly Bytes[] =>
   ['CLUSTER', 'SYNCSLOTS', ...words].map((word) => bytes(String(word)));
 
@@ -67,10 +67,10 @@ export abstract class Job<State extends string = string> {
   readonly name: Bytes;
   readonly ranges: readonly SlotRange[];
   state: State | FinalState;
-  /** A final state may follow any of these. */
+  /** The allowed transitions between non-final states. A final state may follow any of them. */
   protected abstract readonly next: Transitions<State>;
   protected readonly parts: JobParts;
-  /** Null on a node that only tracks its primary's import. */
+  /** The source and target, or null on a node that only tracks its primary's import. */
   protected ends: Ends | null;
   protected message = '';
   protected ackReceivedSeconds: number;
@@ -92,7 +92,7 @@ export abstract class Job<State extends string = string> {
     this.ackSentSeconds = this.seconds;
   }
 
-  /** Does what is due; called at the end of every turn until the job is finished. */
+  /** Advances the job. Called at the end of every event loop turn until the job is finished. */
   abstract step(): void;
   abstract fail(message: string): void;
 
@@ -147,12 +147,12 @@ export abstract class Job<State extends string = string> {
     return syncSlots('ESTABLISH', 'SOURCE', source, 'NAME', this.name, 'SLOTSRANGE', ...this.ranges.flat());
   }
 
-  /** Both ends number the commands that carry data, so that instrumentation events can be matched. */
+  /** Returns the next data command's ID. Both ends count alike, so their instrumentation events can be matched. */
   protected nextCommandId(): Bytes {
     return bytes(`${this.name}:${++this.commands}`);
   }
 
-  /** True once a second. */
+  /** Returns true if an ACK is due, which is on the first call in each second. */
   protected takeAckDue(): boolean {
     const { seconds, ackSentSeconds } = this;
     this.ackSentSeconds = seconds;
