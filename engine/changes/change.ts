@@ -9,12 +9,12 @@ export type Release = (typeof RELEASES)[number];
 export type ValkeyRelease = 8 | 8.1 | 9;
 
 export interface Change {
-  /** The first version of Redis with the change; null: none has it. */
+  /** The first Redis version with the change, or null if no Redis version has it. */
   readonly since: Release | null;
-  /** The first version of Valkey, null: none; without this, it has what came with Redis 7.2. */
+  /** The first Valkey version with the change, or null for none. By default, Valkey has the changes up to Redis 7.2. */
   readonly valkey?: ValkeyRelease | null;
   /** The function in the source where the change was made, or its pull request. */
   readonly source: string;
-  /** What an operator notices. */
+  /** The effect of the change that an operator can observe. */
   readonly noticed: string;
 }

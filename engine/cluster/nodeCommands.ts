@@ -1,5 +1,5 @@
 /**
- * CLUSTER subcommands about nodes: who is in the cluster, who follows whom, which epoch is ours.
+ * The CLUSTER subcommands for membership, replication, failover and epochs.
  * Source: clusterCommand, clusterStartHandshake, clusterReset in cluster.c of Redis 7.0.
  */
 import type { Bytes } from '../core/bytes.ts';
@@ -21,29 +21,29 @@ import { SLOTS } from './slots.ts';
 
 const PORT_MAX = 65_535;
 const BUS_PORT_OFFSET = 10_000;
-/** A node that was forgotten is not believed to exist for so long, whatever others say. */
+/** How long gossip about a node is ignored after CLUSTER FORGET. */
 const FORGET_MS = 60_000;
 const INT_BITS = 32;
 
 const unknownNode = (name: Bytes): ErrorReply => error(`ERR Unknown node ${name}`);
 
-/** More words than the subcommand takes, where the command table allows them. */
+/** Returns the error for surplus arguments that the command table's arity check allows. */
 const tooManyWords = (argv: readonly Bytes[]): ErrorReply =>
   error(`ERR unknown subcommand or wrong number of arguments for '${argv[1] as Bytes}'. Try CLUSTER HELP.`);
 
-/** As C takes a number of 64 bits for an int. */
+/** Parses a port as Redis does: as a 64-bit integer, truncated to a C int. */
 const readPort = (argument: Bytes): number | null => {
   const value = parseInt64(argument);
   return value === null ? null : Number(BigInt.asIntN(INT_BITS, value));
 };
 
-/** The address in its usual form, of either family; null where it is none, or only by the old rules of IPv4. */
+/** Returns the canonical form of an IPv4 or IPv6 address, or null if it is invalid or uses a legacy IPv4 notation. */
 const strictAddress = (text: Bytes): Bytes | null => {
   const address = numericAddress(text);
   return text.includes(':') || address === text ? address : null;
 };
 
-/** MEET: greets an address. Whose it is will be known when it answers. */
+/** Handles CLUSTER MEET, which starts a handshake with an address. The node's ID is learnt from its reply. */
 export const meet = (state: ClusterState, argv: readonly Bytes[]): Reply => {
   if (argv.length > 5) return tooManyWords(argv);
   const [, , host, portText, busPortText] = argv as readonly [Bytes, Bytes, Bytes, Bytes, Bytes?];
@@ -68,7 +68,7 @@ export const meet = (state: ClusterState, argv: readonly Bytes[]): Reply => {
 export const forget = (state: ClusterState, name: Bytes): Reply => {
   const { myself } = state;
   const node = state.nodes.get(name);
-  // Another node may have told of it already.
+  // Gossip from another node may already have removed this node.
   if (node === undefined) return state.spreadsForget && state.isForgotten(name) ? OK : unknownNode(name);
   if (node === myself) return error("ERR I tried hard but I can't forget myself...");
   if (!myself.isPrimary && myself.primary === node) return error(CLUSTER_TEXT.ownPrimary);
@@ -108,7 +108,7 @@ export const countFailureReports = (state: ClusterState, name: Bytes): Reply => 
   return node === undefined ? unknownNode(name) : reportCount(state, node);
 };
 
-/** FAILOVER [FORCE|TAKEOVER]: with the primary's help, without it, or without anybody's vote. */
+/** Handles CLUSTER FAILOVER. FORCE skips the coordination with the primary, and TAKEOVER also skips the election. */
 export const failover = (state: ClusterState, argv: readonly Bytes[], call: Call): Reply => {
   const {
     myself,
@@ -157,7 +157,7 @@ export const setConfigEpoch = (state: ClusterState, argument: Bytes): Reply => {
   }
   if (myself.configEpoch !== 0) return error('ERR Node config epoch is already non-zero');
   const epoch = Number(value);
-  // The bus carries no greater one, so nobody could hear of it.
+  // The bus decoder rejects epochs above the safe integer range, so no other node could learn this epoch.
   if (!Number.isSafeInteger(epoch)) return error(`ERR Invalid config epoch specified: ${value}`);
   myself.configEpoch = epoch;
   state.currentEpoch = Math.max(state.currentEpoch, epoch);
@@ -171,7 +171,7 @@ export const bump = (state: ClusterState): Reply => {
   return new Status(`${word} ${state.myself.configEpoch}`);
 };
 
-/** RESET: a cluster of its own, without slots; HARD: under another name too, and with no epochs. */
+/** Handles CLUSTER RESET, which forgets all slots and other nodes. HARD also picks a new ID and resets the epochs. */
 export const reset = (state: ClusterState, argv: readonly Bytes[], keyspace: Keyspace): Reply => {
   const { myself, services } = state;
   if (argv.length > 3) return tooManyWords(argv);
@@ -188,7 +188,7 @@ export const reset = (state: ClusterState, argv: readonly Bytes[], keyspace: Key
   resetManualFailover(state);
   for (let slot = 0; slot < SLOTS; slot++) if (state.dropSlot(slot)) state.commandedSlots.add(slot);
   for (const node of [...state.nodes.values()]) if (node !== myself) state.removeNode(node);
-  // Those whom it meets next would hear of them.
+  // Otherwise the list of forgotten nodes would spread to the next cluster that this node joins.
   if (state.spreadsForget) state.forgotten.clear();
   if (isHard) {
     state.currentEpoch = 0;

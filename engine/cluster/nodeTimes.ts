@@ -1,16 +1,15 @@
 /**
- * The times of a cluster's nodes that its timer and every message ask for, in one table for all nodes: in a large
- * cluster the timer finds by one walk over it which nodes it has to look at, and no other is touched.
+ * One table of the frequently read timestamps of all cluster nodes. The timer scans the table to find the nodes that
+ * are due, without touching the other node objects of a large cluster.
  *
- * Always holds: at `CHECK_AT` stands a wall-clock time before which the timer has nothing to do with the node; 0: that
- * is not known.
+ * Invariant: `CHECK_AT` holds the wall-clock time before which the timer need not check the node, or 0 if unknown.
  */
 export const PING_SENT = 0;
 export const PONG_RECEIVED = 1;
 export const DATA_RECEIVED = 2;
 export const CHECK_AT = 3;
-/** Numbers for each node. */
+/** The number of timestamps per node. */
 export const NODE_TIMES = 4;
 
-/** Room for the times of so many nodes. */
+/** Allocates a timestamp table for the given number of nodes. */
 export const timesOf = (nodes: number): Float64Array => new Float64Array(nodes * NODE_TIMES);

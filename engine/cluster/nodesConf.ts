@@ -1,10 +1,10 @@
 /**
- * nodes.conf: what a node must not forget. A line for each node, then `vars`.
+ * Reads and writes nodes.conf, a node's persistent cluster state. It has one line per node, then a `vars` line.
  *
  *     <name> <ip>:<port>@<bus port>[,<hostname>] <flags> <primary or -> <ping sent> <pong received> <config epoch> <link> <slots…>
  *     vars currentEpoch <epoch> lastVoteEpoch <epoch>
  *
- * From Redis 7.2 on the file has more behind the hostname, which may be empty: `,,tls-port=0,shard-id=<id>`.
+ * Since Redis 7.2, more fields follow the hostname, which may be empty: `,,tls-port=0,shard-id=<id>`.
  * Source: clusterLoadConfig, clusterGenNodesDescription in cluster.c of Redis 7.0.
  */
 import { type Bytes, EMPTY, bytes } from '../core/bytes.ts';
@@ -16,7 +16,7 @@ import { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 import { SLOTS } from './slots.ts';
 
-/** The line of one node, as CLUSTER NODES shows it and the file keeps it. */
+/** Returns a node's line for CLUSTER NODES or nodes.conf. */
 export const describeNode = (state: ClusterState, node: ClusterNode, isForFile = false): Bytes => {
   const link = node.link !== null || node.isMyself ? 'connected' : 'disconnected';
   const words = [
@@ -39,7 +39,7 @@ export const describeNode = (state: ClusterState, node: ClusterNode, isForFile =
   return bytes(words.join(' '));
 };
 
-/** Behind a node's address in the file. */
+/** Returns the fields that follow a node's address in nodes.conf: its hostname, TLS port and shard ID. */
 const moreOf = ({ knowsShards }: ClusterState, { hostname, shard }: ClusterNode): string => {
   if (!knowsShards) return hostname === EMPTY ? '' : `,${hostname}`;
   return `,${hostname},tls-port=0${shard === EMPTY ? '' : `,${SHARD_FIELD}${shard}`}`;
@@ -47,15 +47,15 @@ const moreOf = ({ knowsShards }: ClusterState, { hostname, shard }: ClusterNode)
 
 const SHARD_FIELD = 'shard-id=';
 
-/** A replica shows its primary's. */
+/** Returns the config epoch to show for a node. A replica shows its primary's epoch. */
 const epochOf = (node: ClusterNode): number =>
   !node.isPrimary && node.primary !== null ? node.primary.configEpoch : node.configEpoch;
 
-/** `myself,master`; in the order that Redis writes them. */
+/** Returns a node's flags in the order that Redis writes them, such as `myself,master`. */
 const flagWords = (node: ClusterNode): string => {
   const words: string[] = [];
   if (node.isMyself) words.push('myself');
-  // Its role is told by the answer to the handshake.
+  // A node's role is unknown until its handshake completes.
   if (!node.isHandshake) words.push(roleWord(node.role));
   if (node.isPfail) words.push('fail?');
   if (node.isFail) words.push('fail');
@@ -65,7 +65,7 @@ const flagWords = (node: ClusterNode): string => {
   return words.join(',');
 };
 
-/** CLUSTER NODES; nodes in a handshake are not in the file. */
+/** Returns the node lines for CLUSTER NODES or nodes.conf. The file omits nodes that are still in a handshake. */
 export const describeNodes = (state: ClusterState, isForFile = false): Bytes =>
   bytes(
     [...state.nodes.values()]
@@ -77,7 +77,7 @@ export const describeNodes = (state: ClusterState, isForFile = false): Bytes =>
 export const nodesConfText = (state: ClusterState): Bytes =>
   bytes(`${describeNodes(state, true)}vars currentEpoch ${state.currentEpoch} lastVoteEpoch ${state.lastVoteEpoch}\n`);
 
-/** Who we are, by the file. Throws `ConfigError`, with the line; also where nobody is `myself`. */
+/** Returns the ID of the `myself` node in nodes.conf. Throws `ConfigError` if the ID is invalid or missing. */
 export const ownName = (text: Bytes, file: string): Bytes => {
   for (const { words, place } of linesOf(text, file)) {
     if (words[0] === 'vars') continue;
@@ -114,14 +114,14 @@ const numberOf = (word: string | undefined, place: string): number => {
   return value;
 };
 
-/** Fills a fresh state, whose own node has the name that the file gives it. Throws `ConfigError`, with the line. */
+/** Loads nodes.conf into a new state, which must have the file's `myself` ID. Throws `ConfigError` for a bad line. */
 export const loadNodesConf = (state: ClusterState, text: Bytes, file: string): void => {
   if (text !== EMPTY && !text.endsWith('\n')) throw damaged(`the end of ${file}`, 'the last line is cut off');
   for (const { words, place } of linesOf(text, file)) {
     if (words[0] === 'vars') loadVars(state, words, place);
     else loadNode(state, words, place);
   }
-  // A configuration that is newer than our epoch makes that the current one.
+  // The current epoch must be at least as high as every config epoch.
   for (const node of state.nodes.values()) state.currentEpoch = Math.max(state.currentEpoch, node.configEpoch);
 };
 
@@ -161,7 +161,7 @@ const loadNode = (state: ClusterState, words: readonly Bytes[], place: string): 
   if (numberOf(pingSent, place) > 0) node.pingSentMs = state.nowMs;
   if (numberOf(pongReceived, place) > 0) node.pongReceivedMs = state.nowMs;
   const epoch = numberOf(configEpoch, place);
-  // A replica's line shows the epoch of its primary: it has none of its own, and takes a new one when it takes over.
+  // A replica's line shows its primary's epoch. The replica gets its own epoch only when it is promoted.
   node.configEpoch = node.isPrimary || node.primary === null ? epoch : 0;
   for (const word of words.slice(WORDS_MIN)) loadSlots(state, node, word, place);
 };
@@ -210,7 +210,7 @@ const loadFlags = (state: ClusterState, node: ClusterNode, flags: Bytes, place: 
   }
 };
 
-/** `5`, `0-5460`, `[77->-name]`, `[77-<-name]`. */
+/** Loads one slot field of a node's line: `5`, `0-5460`, `[77->-name]` or `[77-<-name]`. */
 const loadSlots = (state: ClusterState, node: ClusterNode, word: Bytes, place: string): void => {
   const moving = /^\[([0-9]+)-([<>])-([0-9a-f]{40})\]$/.exec(word);
   if (moving !== null) {

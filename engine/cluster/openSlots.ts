@@ -1,8 +1,8 @@
 /**
- * How Valkey keeps slots that are being moved consistent across failovers: a move goes on with the shard's new primary,
- * and replicas get its state with their snapshot.
+ * Keeps migrating and importing slots consistent across failovers, as Valkey does: a migration continues with the
+ * shard's new primary, and replicas receive its state in their snapshot.
  *
- * Precondition of everything here: the behaviour `replicatesSetSlot`.
+ * These functions apply only to versions with the behaviour `replicatesSetSlot`.
  * Source: clusterUpdateSlotsConfigWith and clusterEncodeOpenSlotsAuxField of Valkey 8.0.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -10,7 +10,7 @@ import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 import { SLOTS, hasSlot } from './slots.ts';
 
-/** `owner` is about to get `slot` by its claim. */
+/** Updates the migrating and importing state of `slot`, just before the claim of `owner` is accepted. */
 export const followClaim = (state: ClusterState, slot: number, owner: ClusterNode): void => {
   const { host } = state.services;
   if (!owner.sharesShardWith(state.myself)) state.migratingTo.delete(slot);
@@ -28,7 +28,7 @@ export const followClaim = (state: ClusterState, slot: number, owner: ClusterNod
   }
 };
 
-/** `sender`, a primary, claims only `claimed`. Moves to its shard now go to it. */
+/** Redirects migrations to the shard of `sender` to that primary, except for slots that it already claims. */
 export const followTarget = (state: ClusterState, sender: ClusterNode, configEpoch: number, claimed: Bytes): void => {
   for (const [slot, target] of state.migratingTo) {
     if (target === sender || hasSlot(claimed, slot) || !target.sharesShardWith(sender)) continue;
@@ -64,7 +64,7 @@ export const takeAbandoned = (state: ClusterState, sender: ClusterNode, claimed:
   return hasGained;
 };
 
-/** `successor` has replaced `old` as the primary of their shard. */
+/** Redirects open slot migrations from `old` to `successor`, which has replaced it as the shard's primary. */
 export const redirectMoves = (state: ClusterState, old: ClusterNode, successor: ClusterNode): void => {
   for (const moves of [state.importingFrom, state.migratingTo])
     for (const [slot, node] of moves) if (node === old) moves.set(slot, successor);
@@ -77,7 +77,7 @@ export const encodeOpenSlots = ({ importingFrom, migratingTo }: ClusterState): B
   return bytes(encode(importingFrom, '<') + encode(migratingTo, '>'));
 };
 
-/** Opens the slots that our primary's snapshot names. Those of nodes that we do not know stay closed. */
+/** Restores the migrating and importing slots from the primary's snapshot. Skips slots that name an unknown node. */
 export const adoptOpenSlots = (state: ClusterState, encoded: Bytes): void => {
   for (const [, slot, sign, name] of encoded.matchAll(/([0-9]{1,5})([<>])([0-9a-f]{40}),/g)) {
     const node = state.nodes.get(name as Bytes);

@@ -1,8 +1,8 @@
 /**
- * What a node makes of each message of the bus.
+ * Processes incoming cluster bus messages.
  *
- * Always holds: nothing but a MEET is believed of a node that is not known; numbers of the wire change state only
- * through the rules for epochs.
+ * Invariant: MEET is the only message that is trusted from an unknown node. Received epochs change the state only
+ * according to the epoch rules.
  * Source: clusterProcessPacket, clusterProcessGossipSection in cluster.c of Redis 7.0.
  */
 import { type Bytes, EMPTY, detach } from '../core/bytes.ts';
@@ -28,7 +28,7 @@ import { takeRole } from './roles.ts';
 import { isUnreadable, takeExtensions } from './shards.ts';
 import { correctStaleClaims, noteEpochs, resolveCollision, takeClaims } from './slotConfiguration.ts';
 
-/** A pong time of another's clock may be so far ahead of ours. */
+/** How far a gossiped pong time may be ahead of the local clock. */
 const CLOCK_TOLERANCE_MS = 500;
 
 export const receive = (state: ClusterState, link: BusLink, message: BusMessage): void => {
@@ -131,7 +131,7 @@ const takeUpdate = (state: ClusterState, name: Bytes, configEpoch: number, slots
   takeClaims(state, node, configEpoch, slots);
 };
 
-/** PING, PONG and MEET. */
+/** Handles a PING, PONG or MEET. */
 const takeGossipMessage = (
   state: ClusterState,
   link: BusLink,
@@ -143,7 +143,7 @@ const takeGossipMessage = (
   const { entries, hostname } = body;
   if (header.type !== 'pong') answer(state, link, sender, header, entries);
   if (!link.isInbound && !completeHandshake(state, link, sender, header)) return;
-  // Met by ourselves, or somebody has our name: what we are we know.
+  // Stop if the sender is unknown or has this node's ID, as when a node meets itself.
   if (sender === null || sender.isMyself) return;
   sender.neverFailsOver = (header.flags & NODE_FLAG.noFailover) !== 0;
   if (header.type === 'ping' && !sender.isHandshake) updateAddress(state, sender, link, header);
@@ -169,7 +169,7 @@ const takeHostname = (state: ClusterState, sender: ClusterNode, hostname: Bytes 
   state.mustSave = true;
 };
 
-/** PING and MEET: our own address is learnt by them, a stranger by MEET; they are answered in any case. */
+/** Replies to a PING or MEET. Either may reveal this node's own address, and a MEET adds an unknown sender. */
 const answer = (
   state: ClusterState,
   link: BusLink,
@@ -202,7 +202,7 @@ const answer = (
   sendPing(state, link, 'pong');
 };
 
-/** Over our own link: who answers there? False: the link is of no more use. */
+/** Checks which node replied on an outbound link, and completes its handshake. Returns false if the link was closed. */
 const completeHandshake = (state: ClusterState, link: BusLink, sender: ClusterNode | null, header: Header): boolean => {
   const node = link.node as ClusterNode;
   const { host } = state.services;
@@ -239,9 +239,9 @@ const completeHandshake = (state: ClusterState, link: BusLink, sender: ClusterNo
   return true;
 };
 
-/** Its address as the connection shows it, or as it announces it. */
+/** Updates a node's address to the announced address, or else to the connection's remote address. */
 const updateAddress = (state: ClusterState, node: ClusterNode, link: BusLink, header: Header): void => {
-  // Over our own link we know the address already: that is where we connected to.
+  // The outbound link was opened to the known address, so it cannot reveal a new address.
   if (link === node.link) return;
   const ip = header.ip === EMPTY ? link.remoteAddress : header.ip;
   if (node.port === header.port && node.busPort === header.busPort && node.ip === ip) return;
@@ -277,7 +277,7 @@ const takePong = (state: ClusterState, node: ClusterNode): void => {
   } else if (node.isFail) clearFail(state, node);
 };
 
-/** What another node says of third ones. */
+/** Processes the gossip entries of a message. */
 const takeGossip = (state: ClusterState, sender: ClusterNode | null, entries: Bytes): void => {
   for (let at = 0; at < entries.length; at += GOSSIP_BYTES) {
     const node = state.nodeNamed(entries, at);
@@ -287,7 +287,7 @@ const takeGossip = (state: ClusterState, sender: ClusterNode | null, entries: By
   }
 };
 
-/** A node that is well, by all accounts. */
+/** Whether the node is healthy according to both the gossip entry and the local state. */
 const isNothingNew = (node: ClusterNode, flags: number): boolean =>
   (flags & (NODE_FLAG.fail | NODE_FLAG.pfail)) === 0 && !node.isPfail && !node.isFail && !node.hasFailReports;
 

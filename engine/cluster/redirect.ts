@@ -1,8 +1,8 @@
 /**
- * Where a request belongs: here, to another node (MOVED, ASK), or nowhere for now (CROSSSLOT, TRYAGAIN, CLUSTERDOWN).
- * The requests of a transaction are judged as one.
+ * Decides whether a request runs on this node, is redirected (MOVED, ASK) or is rejected (CROSSSLOT, TRYAGAIN,
+ * CLUSTERDOWN). The commands of a transaction are checked together.
  *
- * Always holds: nothing changes here; a request without keys belongs here.
+ * Invariant: this module changes no state. A request without keys always runs on this node.
  * Source: getNodeByQuery, clusterRedirectClient and clusterRedirectBlockedClientIfNeeded in cluster.c of Redis 7.0; the
  * cluster specification.
  */
@@ -12,19 +12,19 @@ import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 import { keySlot } from './slots.ts';
 
-/** What is judged: one command, or all that EXEC would run. */
+/** The request to route: one command, or all the commands that EXEC would run. */
 export interface SlotRequest {
   readonly keys: readonly Bytes[];
-  /** The command itself writes. For EXEC: see `queuedWrites`. */
+  /** Whether the command itself is a write. For EXEC, see `queuedWrites`. */
   readonly isWrite: boolean;
-  /** EXEC would run a write. */
+  /** Whether EXEC would run a write. */
   readonly queuedWrites: boolean;
-  /** SSUBSCRIBE, SUNSUBSCRIBE, SPUBLISH: their channels are no keys that could be missing. */
+  /** Whether the command is SSUBSCRIBE, SUNSUBSCRIBE or SPUBLISH, whose channels never count as missing keys. */
   readonly isShardPubsub: boolean;
   readonly isMigrate: boolean;
-  /** The client said ASKING just before, or the command is of the kind that needs no ASKING. */
+  /** Whether the client has just sent ASKING, or the command implies ASKING. */
   readonly isAsking: boolean;
-  /** The client said READONLY. */
+  /** Whether the client has sent READONLY. */
   readonly isReadOnlyClient: boolean;
 }
 
@@ -34,17 +34,17 @@ export const CLUSTER_DOWN: ErrorReply = error('CLUSTERDOWN The cluster is down')
 export const CLUSTER_READ_ONLY: ErrorReply = error('CLUSTERDOWN The cluster is down and only accepts read commands');
 export const SLOT_NOT_SERVED: ErrorReply = error('CLUSTERDOWN Hash slot not served');
 
-/**
- * The common case: one key of a slot that is ours, while no slot moves and the cluster serves. `redirection` would let
- * it run too.
- */
+/** The fast path of `redirection`: whether this node owns the key's slot, no slot is moving, and the cluster is up. */
 export const isPlainlyHere = (state: ClusterState, key: Bytes): boolean =>
   state.isOk &&
   state.migratingTo.size === 0 &&
   state.importingFrom.size === 0 &&
   state.owners[keySlot(key)] === state.myself;
 
-/** Null: the request may run here. `exists` says whether database 0 holds a key that has not expired. */
+/**
+ * Returns the redirection or error for a request, or null if it may run on this node. `exists` reports whether database
+ * 0 holds an unexpired key.
+ */
 export const redirection = (
   state: ClusterState,
   request: SlotRequest,
@@ -65,7 +65,7 @@ export const redirection = (
   const seesMoves = myself.isPrimary || request.isReadOnlyClient;
   const target = seesMoves && owner === (myself.primary ?? myself) ? state.migratingTo.get(slot) : undefined;
   const isImporting = seesMoves && target === undefined && state.importingFrom.has(slot);
-  // MIGRATE moves keys of an open slot freely.
+  // MIGRATE always runs locally on a slot that is migrating or importing.
   if ((target !== undefined || isImporting) && request.isMigrate) return null;
   if (target !== undefined) {
     const elsewhere = whileMigrating(state, request, exists, slot, target);
@@ -85,7 +85,7 @@ const refusalWhileDown = ({ services: { settings } }: ClusterState, request: Slo
   return request.isWrite ? CLUSTER_READ_ONLY : null;
 };
 
-/** The slot is ours and on its way out: keys that are gone already are asked for at the target. */
+/** Routes a request for a slot that is migrating away. Missing keys cause an ASK to the target, or TRYAGAIN. */
 const whileMigrating = (
   state: ClusterState,
   request: SlotRequest,
@@ -101,7 +101,7 @@ const whileMigrating = (
     : redirect(state, 'ASK', slot, target);
 };
 
-/** A replica serves readers who asked for that; and shard channels, for which a replica is as good. */
+/** Whether this replica may serve the request: a read from a READONLY client, or a shard channel command. */
 const mayReadHere = ({ myself }: ClusterState, owner: ClusterNode, request: SlotRequest): boolean =>
   (request.isReadOnlyClient || request.isShardPubsub) &&
   !request.isWrite &&
@@ -112,7 +112,7 @@ const mayReadHere = ({ myself }: ClusterState, owner: ClusterNode, request: Slot
 const redirect = (state: ClusterState, kind: 'MOVED' | 'ASK', slot: number, node: ClusterNode): ErrorReply =>
   error(`${kind} ${slot} ${preferredEndpoint(state, node)}:${node.port}`);
 
-/** How clients are told to call a node; empty: by the address that they have used already. */
+/** Returns the host by which clients should reach a node. Empty means the address that they already use. */
 export const preferredEndpoint = ({ services: { settings } }: ClusterState, node: ClusterNode): string => {
   switch (settings.text('cluster-preferred-endpoint-type')) {
     case 'hostname':
@@ -124,7 +124,7 @@ export const preferredEndpoint = ({ services: { settings } }: ClusterState, node
   }
 };
 
-/** Why a client that waits for keys waits in vain; null: it does not. */
+/** Returns the redirection or error with which to unblock a client blocked on `key`, or null if it may keep waiting. */
 export const redirectionOfWaiting = (state: ClusterState, key: Bytes, mayRead: boolean): ErrorReply | null => {
   if (!state.isOk) return CLUSTER_DOWN;
   const slot = keySlot(key);

@@ -1,17 +1,17 @@
 /**
- * A primary without a working replica gets one from the primary that has most.
+ * Replica migration: a primary without a working replica gets a replica from the primary that has the most.
  * Source: clusterHandleSlaveMigration in cluster.c of Redis 7.0.
  */
 import { mark } from '../core/marks.ts';
 import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 
-/** An orphan is left alone for so long: its replica may come back. */
+/** How long a primary must be orphaned before a replica migrates to it, since its own replica may return. */
 const MIGRATION_DELAY_MS = 5000;
 
 /**
- * How many replicas the primaries have that have most: where that is two or more, ours is one of them, and somebody has
- * none. 0: there is nothing to do for us.
+ * Returns the number of healthy replicas of this node's primary, if it has at least two, no primary has more, and some
+ * primary is orphaned. Otherwise returns 0, and this node does not migrate.
  */
 export const replicasOfOrphans = (state: ClusterState): number => {
   const { myself } = state;
@@ -29,7 +29,7 @@ export const replicasOfOrphans = (state: ClusterState): number => {
   return hasOrphans ? ownReplicas : 0;
 };
 
-/** A primary that lives. */
+/** Whether the node is another primary with a known address that is not marked FAIL. */
 const isGiver = (node: ClusterNode): boolean =>
   !node.isMyself && !node.hasNoAddress && !node.isHandshake && node.isPrimary && !node.isFail;
 
@@ -55,10 +55,10 @@ export const migrateToOrphan = (state: ClusterState, replicasMax: number): void 
       if (target === null && node.slots.count > 0) target = node;
     } else node.orphanedMs = 0;
     if (!node.isPrimary || replicas !== replicasMax) continue;
-    // Failing ones count too, as they do for redis-server: while the smallest of all is dead, nobody goes.
+    // As in Redis, failed replicas count too: while the replica with the smallest ID is down, none migrates.
     for (const replica of node.replicas) if (replica.name < candidate.name) candidate = replica;
   }
-  // The replica with the smallest name goes, so that only one does.
+  // Only the replica with the smallest ID migrates, so that no two migrate at the same time.
   if (target === null || candidate !== myself || now - target.orphanedMs <= MIGRATION_DELAY_MS) return;
   host.log('warning', `Migrating to orphaned master ${target.name}`);
   mark(host, 'clusterReplicaMigrated');

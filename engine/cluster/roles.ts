@@ -1,5 +1,5 @@
 /**
- * What a node concludes from the role that another node announces.
+ * Updates the cluster state from the role that another node announces.
  * Source: clusterProcessPacket of Redis 7.0 and 7.4, and of Valkey 8.0 and 9.1.
  */
 import type { Header } from './busMessage.ts';
@@ -9,7 +9,7 @@ import { redirectMoves } from './openSlots.ts';
 import { leaveDemotedPrimary } from './slotConfiguration.ts';
 import { slotsOf } from './slots.ts';
 
-/** Returns false if the message is outdated, and the rest of it must be ignored. */
+/** Applies the role that the sender announces. Returns false if the message is stale and the rest must be ignored. */
 export const takeRole = (state: ClusterState, sender: ClusterNode, header: Header): boolean => {
   if (header.primary === null) {
     state.setAsPrimary(sender);
@@ -41,7 +41,7 @@ export const takeRole = (state: ClusterState, sender: ClusterNode, header: Heade
   return true;
 };
 
-/** `old` was a primary and follows a node of its own shard, so there was a failover. */
+/** Records a failover, inferred because the former primary `old` now replicates from a node of its own shard. */
 const takeSuccessor = (state: ClusterState, old: ClusterNode, successor: ClusterNode, configEpoch: number): void => {
   state.services.host.log(
     'notice',

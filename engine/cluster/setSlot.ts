@@ -1,5 +1,6 @@
 /**
- * CLUSTER SETSLOT: the steps of a slot move. Valkey sends each step to the replicas, and takes it when they have it.
+ * CLUSTER SETSLOT: the steps of a slot migration. Valkey sends each step to the replicas, and applies it once they have
+ * acknowledged it.
  * Source: clusterCommand of Redis 7.0; clusterCommandSetSlot of Valkey 8.0.
  */
 import { type Bytes, lower } from '../core/bytes.ts';
@@ -47,7 +48,7 @@ const readTimeout = (words: readonly Bytes[]): number | ErrorReply => {
   return timeoutMs < 0 ? error('ERR timeout is negative') : timeoutMs;
 };
 
-/** The step that the command asks for, or why this node cannot take it now. */
+/** Parses and validates a SETSLOT command. Returns an error if this node cannot apply it now. */
 const readStep = (state: ClusterState, argv: readonly Bytes[]): Step | ErrorReply => {
   const { myself } = state;
   const slot = readSlot(argv[2] as Bytes);
@@ -78,7 +79,9 @@ const take = (state: ClusterState, step: Step): Reply => {
   return saveAndUpdate(state);
 };
 
-/** The end of a move, sent to each node. The new owner takes a new epoch, so that the others accept its claim. */
+/**
+ * Applies SETSLOT NODE, which ends a migration. The new owner bumps its epoch, so that other nodes accept its claim.
+ */
 const giveSlot = (state: ClusterState, slot: number, node: ClusterNode): void => {
   const { myself, services } = state;
   const primary = myself.primary ?? myself;

@@ -1,6 +1,6 @@
 /**
- * From Redis 7.2 on nodes tell each other their shard, which a primary and its replicas have in common, and which nodes
- * CLUSTER FORGET has removed: so one command reaches the whole cluster.
+ * Since Redis 7.2, nodes announce their shard ID, which a primary shares with its replicas. They also announce the
+ * nodes removed by CLUSTER FORGET, so that one command reaches the whole cluster.
  * Source: updateShardId, clusterProcessPingExtensions in cluster.c of Redis 7.2.
  */
 import { type Bytes, EMPTY } from '../core/bytes.ts';
@@ -9,7 +9,7 @@ import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 import { MS_PER_SECOND } from '../core/units.ts';
 
-/** What a message says beside its gossip; null: nothing. */
+/** Returns the extensions to send after the gossip section, or null if there are none. */
 export const toldExtensions = (state: ClusterState): Extensions | null => {
   const {
     myself: { hostname, shard },
@@ -29,14 +29,14 @@ const stillForgotten = (state: ClusterState): readonly ForgottenNode[] =>
     untilMs > state.nowMs ? [{ name, seconds: Math.floor((untilMs - state.nowMs) / MS_PER_SECOND) }] : [],
   );
 
-/** What a node that we know says beside its gossip. */
+/** Applies the shard ID and forgotten nodes that a known node has sent. */
 export const takeExtensions = (
   state: ClusterState,
   sender: ClusterNode,
   { shard, forgotten = [] }: Extensions,
 ): void => {
   if (state.spreadsForget) for (const one of forgotten) takeForgotten(state, one);
-  // A node of an older version says nothing of it.
+  // Older versions send no shard ID.
   if (state.knowsShards) setShard(state, sender, shard ?? sender.primary?.shard ?? sender.shard);
 };
 
@@ -50,7 +50,7 @@ const takeForgotten = (state: ClusterState, { name, seconds }: ForgottenNode): v
   state.mustUpdate = true;
 };
 
-/** We belong to the shard of our primary. */
+/** Sets a node's shard ID. If the node is this node's primary, this node adopts the ID too. */
 const setShard = (state: ClusterState, node: ClusterNode, shard: Bytes): void => {
   if (shard === EMPTY) return;
   const { myself } = state;
@@ -65,8 +65,8 @@ const setShard = (state: ClusterState, node: ClusterNode, shard: Bytes): void =>
 };
 
 /**
- * Whether this node discards a message because of its extensions. Redis 6.2 does, since the length seems wrong to it.
- * Only 7.0 sends it any: the versions with shards omit them for such a node, so here it ignores theirs.
+ * Whether this node discards a message because of its extensions, as Redis 6.2 does because the length looks wrong.
+ * Only 7.0 sends extensions to 6.2. Later versions omit them, which is modelled by ignoring them on receipt.
  */
 export const isUnreadable = ({ services: { settings } }: ClusterState, { hostname, shard }: Extensions): boolean =>
   hostname !== null && shard === undefined && !settings.version.behaviour.knowsHostnames;

@@ -1,7 +1,7 @@
 /**
- * CLUSTER subcommands about slots: who owns them, and which keys they hold.
+ * The CLUSTER subcommands that assign slots, and that count or list the keys in a slot.
  *
- * Always holds: ADDSLOTS and DELSLOTS change all the slots that they name or none. Source: clusterCommand,
+ * Invariant: ADDSLOTS and DELSLOTS change all the slots that they name or none. Source: clusterCommand,
  * getSlotOrReply, checkSlotAssignmentsOrReply, clusterUpdateSlots in cluster.c of Redis 7.0.
  */
 import type { Bytes } from '../core/bytes.ts';
@@ -19,7 +19,7 @@ export const readSlot = (argument: Bytes): number | ErrorReply => {
   return value === null || value < 0n || value >= BigInt(SLOTS) ? BAD_SLOT : Number(value);
 };
 
-/** Single slots, or pairs of first and last. */
+/** Parses single slots if `step` is 1, or pairs of first and last slot if it is 2. */
 const readSlots = (words: readonly Bytes[], step: 1 | 2): readonly number[] | ErrorReply => {
   const slots: number[] = [];
   for (let index = 0; index < words.length; index += step) {
@@ -33,7 +33,7 @@ const readSlots = (words: readonly Bytes[], step: 1 | 2): readonly number[] | Er
   return slots;
 };
 
-/** Why the slots cannot be given to us (or, `isRemoval`, taken from their owners); null when they can. */
+/** Returns the error if the slots cannot be added, or with `isRemoval` removed. Otherwise returns null. */
 const refusalOf = (state: ClusterState, slots: readonly number[], isRemoval: boolean): ErrorReply | null => {
   const seen = new Uint8Array(SLOTS);
   for (const slot of slots) {
@@ -52,7 +52,7 @@ export const saveAndUpdate = (state: ClusterState): Reply => {
   return OK;
 };
 
-/** ADDSLOTS, DELSLOTS (`step` 1); ADDSLOTSRANGE, DELSLOTSRANGE (`step` 2). */
+/** Handles ADDSLOTS and DELSLOTS (`step` 1), and ADDSLOTSRANGE and DELSLOTSRANGE (`step` 2). */
 export const assignSlots = (state: ClusterState, argv: readonly Bytes[], step: 1 | 2, isRemoval: boolean): Reply => {
   const words = argv.slice(2);
   if (words.length % step !== 0) return arityError(`cluster|${isRemoval ? 'del' : 'add'}slotsrange`);
@@ -61,7 +61,7 @@ export const assignSlots = (state: ClusterState, argv: readonly Bytes[], step: 1
   const refusal = refusalOf(state, slots, isRemoval);
   if (refusal !== null) return refusal;
   for (const slot of slots) {
-    // Whoever owns a slot no longer imports it.
+    // Adding or deleting a slot clears its importing state.
     if (state.importingFrom.size > 0) state.importingFrom.delete(slot);
     state.commandedSlots.add(slot);
     if (isRemoval) state.dropSlot(slot);
@@ -77,7 +77,7 @@ export const flushSlots = (state: ClusterState, keyspace: Keyspace): Reply => {
   return saveAndUpdate(state);
 };
 
-/** A slot as COUNTKEYSINSLOT and GETKEYSINSLOT read it. */
+/** Parses the slot argument of COUNTKEYSINSLOT and GETKEYSINSLOT. Returns -1 if it is out of range. */
 const slotOfKeys = (argument: Bytes): number | ErrorReply => {
   const value = readInt64(argument);
   if (value instanceof ErrorReply) return value;

@@ -1,5 +1,5 @@
 /**
- * Whose slots are whose: the greater configuration epoch wins, and equal ones are told apart.
+ * Resolves slot ownership: the higher config epoch wins, and collisions between equal epochs are resolved.
  * Source: clusterUpdateSlotsConfigWith, clusterHandleConfigEpochCollision in cluster.c of Redis 7.0.
  */
 import type { Bytes } from '../core/bytes.ts';
@@ -10,7 +10,9 @@ import { sendUpdate } from './messenger.ts';
 import { followClaim, followTarget, takeAbandoned } from './openSlots.ts';
 import { hasSlot, nextSlot, slotsOf } from './slots.ts';
 
-/** Takes over what `sender` claims with `configEpoch`; we may lose our last slot by it, and follow then. */
+/**
+ * Applies the slot claims of `sender`. If this shard loses its last slot, this node may become the sender's replica.
+ */
 export const takeClaims = (state: ClusterState, sender: ClusterNode, configEpoch: number, claimed: Bytes): void => {
   const { myself, services, behaviour } = state;
   if (sender === myself) {
@@ -22,7 +24,7 @@ export const takeClaims = (state: ClusterState, sender: ClusterNode, configEpoch
   let claims = 0;
   let taken = 0;
   let moved = 0;
-  // Redis leaves a slot that it imports to the operator, whoever claims it.
+  // Redis ignores claims on a slot that it is importing, and leaves the slot to the operator.
   const isImporting = state.importingFrom.size > 0 && !behaviour.replicatesSetSlot;
   for (let slot = nextSlot(claimed, 0); slot >= 0; slot = nextSlot(claimed, slot + 1)) {
     claims++;
@@ -30,7 +32,7 @@ export const takeClaims = (state: ClusterState, sender: ClusterNode, configEpoch
     if (owner === sender) state.unclaimed.delete(slot);
     if (owner === sender || (isImporting && state.importingFrom.has(slot))) continue;
     if (owner !== null && owner.configEpoch >= configEpoch) {
-      // Given up by command, at its owner: no epoch is asked for.
+      // The owner released the slot by command, so the claim needs no higher epoch.
       if (state.unclaimed.has(slot)) state.commandedSlots.add(slot);
       else if (!services.bugs.staleSlotMap) continue;
     }
@@ -78,8 +80,8 @@ export const takeClaims = (state: ClusterState, sender: ClusterNode, configEpoch
 };
 
 /**
- * If our primary has become a replica, follows its primary and returns true. Redis checks this only when slots are
- * claimed, so a node whose primary was made a replica by command stays below it.
+ * If this node's primary has become a replica, replicates from that node's primary and returns true. Redis checks this
+ * only when slots are claimed, so a node whose primary was demoted by command stays a sub-replica.
  */
 export const leaveDemotedPrimary = (state: ClusterState): boolean => {
   const next = state.myself.primary?.primary ?? null;
@@ -91,7 +93,7 @@ export const leaveDemotedPrimary = (state: ClusterState): boolean => {
   return true;
 };
 
-/** The sender claims slots that somebody has with a greater epoch: it is told. */
+/** Sends an UPDATE to the sender if it claims a slot that another node owns with a higher config epoch. */
 export const correctStaleClaims = (
   state: ClusterState,
   sender: ClusterNode,
@@ -111,7 +113,7 @@ export const correctStaleClaims = (
   }
 };
 
-/** Two primaries with one epoch: the one with the smaller name takes a new one. */
+/** Resolves equal config epochs of two primaries: the primary with the smaller ID takes a new epoch. */
 export const resolveCollision = (state: ClusterState, sender: ClusterNode): void => {
   const { myself } = state;
   if (!sender.isPrimary || !myself.isPrimary || sender.configEpoch !== myself.configEpoch || sender.name <= myself.name)
@@ -128,8 +130,8 @@ export const resolveCollision = (state: ClusterState, sender: ClusterNode): void
 };
 
 /**
- * Takes the next epoch for our slots, without asking anybody: CLUSTER BUMPEPOCH, the end of a slot's move, a takeover.
- * False: ours is the greatest already.
+ * Takes a new config epoch without an election, for CLUSTER BUMPEPOCH, the end of a slot migration or a takeover.
+ * Returns false if this node's epoch is already the highest.
  */
 export const bumpEpoch = (state: ClusterState): boolean => {
   const { myself } = state;
@@ -152,7 +154,7 @@ export const noteEpochs = (state: ClusterState): void => {
   host.note({ kind: 'epoch', name: myself.name, current: state.currentEpoch, config: myself.configEpoch });
 };
 
-/** The first claimed slot that somebody claims with a greater epoch; null: there is none. */
+/** Returns the first slot in `claimed` whose owner has a higher config epoch, or null if there is none. */
 export const claimsAreNewest = (state: ClusterState, claimed: Bytes, configEpoch: number): number | null => {
   for (let slot = nextSlot(claimed, 0); slot >= 0; slot = nextSlot(claimed, slot + 1)) {
     const owner = state.claimantOf(slot);

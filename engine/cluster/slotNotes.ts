@@ -1,13 +1,13 @@
 /**
- * Tells the world which slots went to whom in a turn, however that came about: by a claim, a failover, a command,
- * nodes.conf.
+ * Emits instrumentation events for the slots that changed owner in an event loop turn, whether through a claim, a
+ * failover, a command or nodes.conf.
  *
- * Always holds: whoever adds up these notes from a process's start has its slot map.
+ * Invariant: replaying these events from the start of a process yields its slot map.
  */
 import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterState } from './clusterState.ts';
 
-/** Notes what moved since the last time, one note for each new owner (and way of becoming it). */
+/** Reports the slots that moved since the last call: one event per new owner, with moves by command kept separate. */
 export const noteMovedSlots = (state: ClusterState): void => {
   const { commandedSlots } = state;
   const moved = state.takeMovedSlots();
@@ -30,7 +30,7 @@ export const noteMovedSlots = (state: ClusterState): void => {
 const noteSlots = (state: ClusterState, moved: readonly number[], byCommand: boolean): void => {
   if (moved.length === 0) return;
   const byOwner = new Map<ClusterNode | null, number[]>();
-  // Slots move in ranges: most have the owner of the one before.
+  // Slots move in ranges, so most have the same owner as the previous slot.
   let owner: ClusterNode | null | undefined;
   let slots: number[] = [];
   for (const slot of moved) {

@@ -1,5 +1,5 @@
 /**
- * Hash slots: which slot a key belongs to, and sets of slots as the bus writes them.
+ * Hash slots: the slot of a key, and slot sets in the bitmap format of the cluster bus.
  * Source: the Redis Cluster specification (CRC16 of the XMODEM kind, hash tags); cluster.c of Redis 7.0 (bitmaps).
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -22,7 +22,7 @@ const crcTable = (): Uint16Array => {
 
 const CRC_TABLE: Readonly<Uint16Array> = crcTable();
 
-/** CRC16 of bytes `from` to before `to`. */
+/** Returns the CRC16 of the bytes from index `from` up to, but not including, `to`. */
 export const crc16 = (text: Bytes, from = 0, to: number = text.length): number => {
   let crc = 0;
   for (let at = from; at < to; at++) {
@@ -44,10 +44,10 @@ export const keySlot = (key: Bytes): number => {
   return crc16(key) % SLOTS;
 };
 
-/** So many characters are made in one call. */
+/** The number of bytes converted per call to `String.fromCharCode`. */
 const WIRE_PART_BYTES = 512;
 
-/** Spreading them into arguments would go through an iterator, number by number. */
+/** Converts character codes to a string. Uses `apply`, because spread syntax would go through an iterator. */
 const codesToText = (codes: ArrayLike<number>): string => String.fromCharCode.apply(null, codes as number[]);
 
 const bitmapText = (bits: Uint8Array): Bytes => {
@@ -59,7 +59,7 @@ const bitmapText = (bits: Uint8Array): Bytes => {
 
 export type SlotRange = readonly [first: number, last: number];
 
-/** A set of slots. Its bitmap in wire form and its ranges are made once for each change. */
+/** A set of slots. Its wire bitmap and its ranges are cached until the set changes. */
 export class SlotSet {
   private readonly bits: Uint8Array = new Uint8Array(BITMAP_BYTES);
   private wire: Bytes | null = null;
@@ -98,7 +98,7 @@ export class SlotSet {
     this.known = null;
   }
 
-  /** The bitmap as 2048 bytes: slot 0 is the lowest bit of the first. */
+  /** The bitmap as 2048 bytes. Slot 0 is the lowest bit of the first byte. */
   get bitmap(): Bytes {
     this.wire ??= bitmapText(this.bits);
     return this.wire;
@@ -110,7 +110,7 @@ export class SlotSet {
     return bitmapText(this.bits.map((bits, index) => bits & ~(other.bits[index] as number)));
   }
 
-  /** Ranges of neighbours, ends included: nodes.conf asks for those of all nodes at each change of one. */
+  /** Returns the inclusive ranges of consecutive slots. Cached, because each save of nodes.conf reads every node's. */
   ranges(): readonly SlotRange[] {
     this.known ??= this.findRanges();
     return this.known;
@@ -147,10 +147,7 @@ export const slotsOf = (bitmap: Bytes): readonly number[] => {
 export const hasSlot = (bitmap: Bytes, slot: number): boolean =>
   (bitmap.charCodeAt(slot >> 3) & (1 << (slot & 7))) !== 0;
 
-/**
- * The first slot from `from` on that a bitmap in wire form has; -1: none. For loops over thousands of slots that keep
- * none.
- */
+/** Returns the first slot at or after `from` in a wire bitmap, or -1. Lets loops avoid building an array of slots. */
 export const nextSlot = (bitmap: Bytes, from: number): number => {
   for (let index = from >> 3, start = from & 7; index < BITMAP_BYTES; index++, start = 0) {
     const byte = bitmap.charCodeAt(index);

@@ -1,14 +1,13 @@
 /**
- * Why a replica does not take over from its failed primary although it should: a line in the log, which operators
- * search for. The same reason is given once in five minutes, and none while the primary's failure is so new that all
- * this is ordinary.
+ * Logs why a replica cannot take over from its failed primary. The same reason is logged at most every five minutes,
+ * and nothing is logged during the time that a normal failover takes.
  * Source: clusterLogCantFailover in cluster.c of Redis 7.0.
  */
 import type { ClusterState } from './clusterState.ts';
 
 export type Standstill = 'data too old' | 'waits to start' | 'expired' | 'waits for votes';
 
-/** Redis's words: people and programs look for them. */
+/** The exact log texts of Redis, which operators and tools search for. */
 const TEXTS: Readonly<Record<Standstill, string>> = {
   'data too old':
     "Disconnected from master for longer than allowed. Please check the 'cluster-replica-validity-factor' configuration option.",
@@ -18,7 +17,7 @@ const TEXTS: Readonly<Record<Standstill, string>> = {
 };
 
 const REPEAT_SECONDS = 5 * 60;
-/** After the node timeout: an election that goes well takes no longer. */
+/** The time, in addition to the node timeout, within which a normal election finishes. */
 const ORDINARY_MS = 5000;
 
 export const logStandstill = (state: ClusterState, reason: Standstill): void => {

@@ -23,7 +23,7 @@ type Answer = (migrations: SlotMigrations, argv: readonly Bytes[], call: Call) =
 interface Slots {
   readonly ranges: readonly SlotRange[];
   readonly owner: ClusterNode | null;
-  /** The index of the argument after them. */
+  /** The index of the first argument after the slot ranges. */
   readonly next: number;
 }
 
@@ -41,7 +41,7 @@ const overlaps = (one: SlotRange, other: SlotRange): boolean => one[0] <= other[
 const shareSlots = (some: readonly SlotRange[], others: readonly SlotRange[]): boolean =>
   some.some((one) => others.some((other) => overlaps(one, other)));
 
-/** Reads pairs of slots up to the first word that is no number. With `cluster`, they must all have one owner there. */
+/** Parses slot ranges up to the first non-numeric argument. If `cluster` is given, all slots must have one owner. */
 const readRanges = (argv: readonly Bytes[], from: number, cluster: ClusterState | null): Slots | ErrorReply => {
   const ranges: SlotRange[] = [];
   let owner: ClusterNode | null = null;
@@ -72,7 +72,7 @@ const whyNotReady = ({ myself, importingFrom, migratingTo }: ClusterState): Erro
   return migratingTo.size > 0 ? error('ERR Slots are being manually migrated') : null;
 };
 
-/** `SLOTSRANGE first last … NODE id`, once or more. All of the migrations start, or none. */
+/** Handles CLUSTER MIGRATESLOTS, with one or more `SLOTSRANGE first last … NODE id`. All migrations start, or none. */
 const migrateSlots: Answer = (migrations, argv) => {
   const { cluster, exports } = migrations;
   const refusal = whyNotReady(cluster);
@@ -108,7 +108,7 @@ const cancel: Answer = (migrations) => {
   return OK;
 };
 
-/** `ESTABLISH SOURCE id NAME name SLOTSRANGE first last …`, from the source or from our primary. */
+/** Handles `ESTABLISH SOURCE id NAME name SLOTSRANGE first last …`, sent by the source or by this node's primary. */
 const establish: Answer = (migrations, argv, call) => {
   const { cluster } = migrations;
   const { client } = call;
@@ -129,7 +129,7 @@ const establish: Answer = (migrations, argv, call) => {
   }
   call.propagate(argv);
   if (earlier.some((job) => job.name === name)) return OK;
-  // Our primary has forgotten them, so it has restarted.
+  // The primary no longer knows about these overlapping imports, so it must have restarted.
   for (const job of earlier) job.finish('failed', 'Process restarted');
   migrations.add(
     new ImportJob(migrations, detach(name), slots.ranges, isTracked ? null : { name: detach(source), client }),
@@ -139,7 +139,7 @@ const establish: Answer = (migrations, argv, call) => {
   return NO_REPLY;
 };
 
-/** `FINISH STATE state NAME name [MESSAGE text]`, from our primary. */
+/** Handles `FINISH STATE state NAME name [MESSAGE text]`, sent by this node's primary. */
 const finish: Answer = (migrations, argv, call) => {
   const [, , , , state, , name = EMPTY, , message = EMPTY] = argv;
   if (!isWord(argv[3], 'state') || !isWord(argv[5], 'name') || name.length !== NODE_NAME_LENGTH) return SYNTAX_ERROR;
@@ -164,7 +164,7 @@ const syncSlots: Answer = (migrations, argv, call) => {
     : SYNTAX_ERROR;
 };
 
-/** Adds these commands to the other `rows` of CLUSTER, and makes SETSLOT refuse during a migration. */
+/** Adds the migration subcommands to the `rows` of CLUSTER, and makes SETSLOT fail during a migration. */
 export const withSlotMigrations = (
   migrations: SlotMigrations | null,
   rows: readonly CommandRow[],
@@ -196,7 +196,7 @@ export const withSlotMigrations = (
   ];
 };
 
-/** `DEBUG SLOTMIGRATION PREVENT-PAUSE|PREVENT-FAILOVER 0|1`. */
+/** Handles `DEBUG SLOTMIGRATION PREVENT-PAUSE|PREVENT-FAILOVER 0|1`. */
 export const preventMigrationStep = (migrations: SlotMigrations | null, [step, value]: readonly Bytes[]): Reply => {
   const isPause = isWord(step, 'prevent-pause');
   if (!isPause && !isWord(step, 'prevent-failover'))

@@ -15,7 +15,7 @@ export class SlotMigrations implements JobParts {
   readonly cluster: ClusterState;
   readonly services: MigrationServices;
   readonly prevented: JobParts['prevented'] = { pause: false, failover: false };
-  /** Newest first. */
+  /** The running and finished jobs, newest first. */
   private jobs: Job[] = [];
   /** The jobs that were unfinished when `settle` was last called. */
   private running: readonly Job[] = [];
@@ -57,7 +57,7 @@ export class SlotMigrations implements JobParts {
     this.settle();
   }
 
-  /** All data were removed: by a command, or for a full sync. */
+  /** Fails all running jobs. Called when the dataset is flushed, by a command or for a full sync. */
   flushed(isByCommand: boolean): void {
     if (this.running.length === 0) return;
     for (const job of this.running)
