@@ -1,10 +1,15 @@
-/** What each kind of step does. A story names a step as a cause only if this effect can produce the symptom. */
+/**
+ * The effect of each kind of plan step. A run's explanation blames a step only if its effect can produce the symptom.
+ */
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { PlanEntry } from '../scenario.ts';
 import { commandText } from '../schema/commandWords.ts';
 import type { KindName } from './kindName.ts';
 
-/** `stalls`, `slows`: a process that runs. `cuts`, `delays`, `resets`: links. `lies`, `damages`: the data on a disk. */
+/**
+ * The kind of effect that a step has. `stalls` and `slows` affect a running process; `cuts`, `delays` and `resets`
+ * affect links; `lies` and `damages` affect the data on a disk.
+ */
 export type Does =
   | ('stops' | 'stalls' | 'slows' | 'cuts' | 'delays' | 'resets' | 'failsNames' | 'movesClock')
   | ('failsDisk' | 'lies' | 'damages' | 'setsPersistence' | 'limitsWrites' | 'limitsSync' | 'locksOut')
@@ -12,21 +17,21 @@ export type Does =
 
 export interface Effect {
   readonly does: Does;
-  /** About the longest that it can hold up one message. Default: as long as it lasts. */
+  /** Roughly the longest delay that the step can add to one message. Default: the step's duration. */
   readonly delayMs?: number;
-  /** How long it lasts, if the step does not end by itself. */
+  /** The duration of the effect, for steps that have no end of their own. */
   readonly lastsMs?: number;
 }
 
 /** TCP's first retransmission timeout, which doubles each time. */
 const RETRANSMIT_MS = 200;
-/** A run sends too few packets to see a rarer series of losses. */
+/** The lowest probability of consecutive packet losses to consider. A run sends too few packets for rarer cases. */
 const RAREST = 1e-4;
-/** What a busy link has to pass before the next message. */
+/** The number of bytes assumed to be queued ahead of a message on a bandwidth-limited link. */
 const QUEUED_BYTES = 100_000;
-/** A drift matters by how far it moves a timeout of this length. */
+/** The reference timeout for clock drift. A drift's delay is how much it changes a timeout of this length. */
 const TIMEOUT_MS = 10_000;
-/** Sentinels act again this long after their clock has jumped. */
+/** How long a sentinel stays in TILT mode after its clock jumps. */
 export const TILT_MS = 30_000;
 
 const amount = ({ with: values }: PlanEntry, name: string): number => Number(values?.[name] ?? Infinity);
@@ -38,7 +43,7 @@ const retransmissionsMs = (share: number): number => {
   return delayMs;
 };
 
-/** The first row that matches counts. Any other command may write. */
+/** The effects of commands, by pattern. The first match applies, and unmatched commands count as writes. */
 const COMMANDS: readonly (readonly [RegExp, Does])[] = [
   [/^(?:(?:SENTINEL|CLUSTER) )?FAILOVER\b/, 'failsOver'],
   [/^(?:SHUTDOWN|DEBUG (?:SEGFAULT|PANIC|RESTART|CRASH-AND-RECOVER))\b/, 'stops'],
@@ -64,7 +69,10 @@ const COMMANDS: readonly (readonly [RegExp, Does])[] = [
 
 const SETTINGS: readonly Does[] = ['locksOut', 'setsPersistence', 'limitsWrites', 'limitsSync'];
 
-/** A command that stalls its server does so until its reply, except for these two. */
+/**
+ * Returns the effect of a `command` step. A stall lasts until the reply, except for DEBUG SLEEP and CLIENT PAUSE, whose
+ * arguments give the duration.
+ */
 const ofCommand = (entry: PlanEntry): Effect => {
   const command = commandText(entry.with?.['argv']).toUpperCase();
   const does = COMMANDS.find(([pattern]) => pattern.test(command))?.[1] ?? 'writes';

@@ -1,8 +1,8 @@
 /**
- * What a plan can wait for: every kind of note, what it tells, and its fields. A pattern with any other name would
- * never match, so the entry would never strike.
+ * The events that a plan step can wait for: every kind of instrumentation event, with its description and fields. A
+ * pattern with any other name would never match, so its step would never run.
  *
- * Always holds: the table is complete, or it would not compile.
+ * Invariant: the table is complete, or it would not compile.
  */
 import { type Note, SENTINEL_EVENT } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -15,7 +15,7 @@ type FieldsOf<Kind extends Note['kind']> = Readonly<
 >;
 
 interface EventRow<Fields> {
-  /** What has happened, in one sentence. */
+  /** A one-sentence description of the event. */
   readonly says: string;
   readonly fields: Fields;
 }
@@ -125,23 +125,23 @@ export const EVENTS: { readonly [Kind in Note['kind']]: EventRow<FieldsOf<Kind>>
 
 const PREFIX = 'note.';
 
-/** The one event that is no single kind of note: the end of a sentinel's failover, or the election of a cluster replica. */
+/** The name of a composite event: the end of a Sentinel failover, or the election of a cluster replica. */
 const FAILOVER_EVENT = 'failover';
 
-/** In a cluster, an election is named after the ID of the failed primary. */
+/** Matches a cluster node ID. A cluster election is named after the ID of the failed primary. */
 const NODE_ID = /^[0-9a-f]{40}$/;
 
 const isFailover = (note: Note): boolean =>
   (note.kind === 'sentinel' && note.event === SENTINEL_EVENT.failoverEnd) ||
   (note.kind === 'leader' && NODE_ID.test(note.name));
 
-/** As a plan names them. */
+/** The event names that a plan can use. */
 export const EVENT_NAMES: readonly string[] = [
   FAILOVER_EVENT,
   ...Object.keys(EVENTS).map((name) => `${PREFIX}${name}`),
 ];
 
-/** Whether a pattern means what the process `node` has noted. */
+/** Whether a pattern matches an instrumentation event from the process `node`. */
 export const isMeant = (pattern: EventPattern, node: string, note: Note): boolean => {
   const isOfKind = pattern.kind === FAILOVER_EVENT ? isFailover(note) : pattern.kind === `${PREFIX}${note.kind}`;
   if (!isOfKind || (pattern.node !== undefined && pattern.node !== node)) return false;
@@ -150,7 +150,7 @@ export const isMeant = (pattern: EventPattern, node: string, note: Note): boolea
   return true;
 };
 
-/** What is wrong with a pattern that nothing can ever match. `place`: where it is in the plan. */
+/** Reports an unknown event or field in a pattern, which could then never match. `place` is its path in the plan. */
 export const checkPattern = ({ kind, fields = {} }: EventPattern, place: string, problems: Problems): void => {
   const found = Object.entries(EVENTS).find(([name]) => `${PREFIX}${name}` === kind);
   if (found === undefined && kind !== FAILOVER_EVENT) {

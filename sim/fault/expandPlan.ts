@@ -1,8 +1,8 @@
 /**
- * Turns a generated plan into a list of entries, drawn from the seed. As in swarm testing each run uses only some of
- * the kinds, each a few times, so that some runs have a single kind and others rare combinations.
+ * Expands a plan generator into a list of steps, using the seed. As in swarm testing, each run uses only some fault
+ * kinds, each a few times, so that some runs have a single kind and others have rare combinations.
  *
- * Always holds: the result depends on scenario and seed only, and is within `CHAOS_BOUNDS`; a plan that is a list
+ * Invariant: the result depends on scenario and seed only, and is within `CHAOS_BOUNDS`; a plan that is a list
  * changes only by its jitter. Each kind has a random stream of its own, so that leaving one kind out does not change
  * the others, unless `entriesMax` is reached.
  */
@@ -25,7 +25,7 @@ export const isExpanded = (scenario: ResolvedScenario): scenario is ExpandedScen
  * topology does not support.
  */
 export const expandScenario = (scenario: ResolvedScenario, seed: number): ExpandedScenario => {
-  // Types say so; whoever writes JavaScript hears it here.
+  // The types already rule this out, but JavaScript callers need a run-time error.
   if (!Object.hasOwn(scenario.topology, 'processes')) {
     throw new ScenarioError(
       said`the topology of ${scenario.name} is a file name; call resolve(scenario, readText) to load the file`,
@@ -51,7 +51,7 @@ export const expandScenario = (scenario: ResolvedScenario, seed: number): Expand
 
 const MILLION = 1_000_000;
 
-/** A fault at a round time may always meet a program's timer at the same point. */
+/** Applies the steps' `jitterMs`. Without it, a fault at a round time may always hit the same phase of a timer. */
 const shifted = (scenario: ExpandedScenario, seed: number): ExpandedScenario => {
   if (scenario.plan.every(({ when }) => !('jitterMs' in when))) return scenario;
   const share = new Streams(seed).named('plan/jitter').below(MILLION) / MILLION;
@@ -64,11 +64,11 @@ const shifted = (scenario: ExpandedScenario, seed: number): ExpandedScenario => 
   return { ...scenario, plan };
 };
 
-/** Whether each seed draws its own deployment and clients, and not only its plan. */
+/** Whether each seed generates its own deployment and clients, in addition to its plan. */
 export const drawsDeployment = ({ plan }: Pick<ResolvedScenario, 'plan'>): boolean =>
   'generate' in plan && plan.generate === 'random';
 
-/** Makes a generated plan aim at these application instances too, unless it names its own. */
+/** Adds these application instances to a generated plan's targets, unless the plan already lists applications. */
 export const aimedAt = (scenario: ResolvedScenario, apps: readonly string[]): ResolvedScenario =>
   'generate' in scenario.plan && scenario.plan.apps === undefined && apps.length > 0
     ? { ...scenario, plan: { ...scenario.plan, apps } }
@@ -83,7 +83,7 @@ const generated = (scenario: ResolvedScenario, generator: PlanGenerator, streams
     ? randomScenario(scenario, generator, streams)
     : { ...scenario, plan: chaos(scenario, generator, streams) };
 
-/** Probabilities of each kind to be used; a run draws one of these. */
+/** The possible probabilities of including each fault kind in a plan. Each run picks one at random. */
 const DENSITIES_PER_MILLION: readonly number[] = [60_000, 120_000, 250_000, 400_000];
 
 const chaos = (scenario: ResolvedScenario, generator: PlanGenerator, streams: Streams): readonly PlanEntry[] => {

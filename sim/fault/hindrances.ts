@@ -1,9 +1,9 @@
 /**
- * Every fault and action that affected a process, a machine or a path between two machines, and every process that
- * ended by itself. A timeout is caused by a message that did not come. So we look here for what struck after the last
- * message and could have stopped the next one.
+ * A log of every fault and action that affected a process, a machine or a network path, and of every process that
+ * exited on its own. It explains timeouts: the cause is whatever happened after the last message and could have blocked
+ * the next.
  *
- * Always holds: entries are in the order of their events.
+ * Invariant: entries are in the order of their events.
  */
 import { type CauseId, NO_CAUSE } from '../../engine/core/units.ts';
 import type { NetStack } from '../net/netStack.ts';

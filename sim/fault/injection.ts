@@ -1,8 +1,8 @@
 /**
- * The parts of a kind of fault or action: the row that describes it, the result of a step, and functions that read an
- * entry's parameters.
+ * The building blocks of faults and actions: the definition of a kind, the result of an executed step, and functions
+ * that read a step's parameters.
  *
- * Always holds: a step on several targets is one step, and ends for all of them at once.
+ * Invariant: a step with several targets is a single step, and ends for all of them simultaneously.
  */
 import type { Reply } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -22,7 +22,7 @@ import type { ActionName, FaultName, KindName } from './kindName.ts';
  * nothing was tested.
  */
 export interface Strike {
-  /** The processes or machines that it hit. */
+  /** The processes or machines that the step affected. */
   readonly targets: readonly string[];
   /** The groups of a partition, or the two ends of links. Absent if all links of the targets are affected. */
   readonly sides?: readonly (readonly string[])[];
@@ -55,11 +55,11 @@ export interface KindRow {
   readonly parameters: readonly string[];
   /** All parameters that `with` accepts. */
   readonly takes: Parameters;
-  /** Whether `heal` ends it. */
+  /** Whether the `heal` action ends this kind of fault. */
   readonly isHealed: boolean;
   /** The label in the web UI menu, or `null` if it is not offered there. */
   readonly label: string | null;
-  /** The reason why it does not accept `forMs`, or `null` if it has a duration and does accept it. */
+  /** Why this kind does not accept `forMs`, or `null` if it has a duration and accepts it. */
   readonly isOver: string | null;
   /** An example step for the reference, without `when`. */
   readonly example: Omit<PlanEntry, 'when'>;
@@ -71,16 +71,16 @@ export interface KindRow {
 /** The target and parameters of a kind. */
 export interface KindTraits
   extends Pick<KindRow, 'says'>, Partial<Pick<KindRow, 'needsTarget' | 'isOver' | 'isHealed' | 'label' | 'check'>> {
-  /** Parameters that must be in `with`, and those that may be. */
+  /** The required parameters of `with`. `may` lists the optional ones. */
   readonly needs?: Parameters;
   readonly may?: Parameters;
-  /** What the example cannot take from the parameters, where the target is not the primary. */
+  /** Overrides for the example step: parameters that have no initial value, or a target other than the primary. */
   readonly example?: Pick<PlanEntry, 'target' | 'with'>;
 }
 
 const EXAMPLE_MS = 5000;
 
-/** Numbers are those that a form proposes. */
+/** Builds a kind's example step. Required parameters get the initial values that a form suggests. */
 const exampleOf = (
   name: string,
   { needs = {}, needsTarget = true, isOver = null, example = {} }: KindTraits,
@@ -125,11 +125,11 @@ const kind = (name: KindName, isFault: boolean, step: KindRow['strike'], traits:
   };
 };
 
-/** A fault: it lasts until its time is over or settling begins. */
+/** Defines a kind of fault. A fault lasts for its duration or until the recovery phase begins. */
 export const fault = (name: FaultName, step: KindRow['strike'], traits: KindTraits): KindRow =>
   kind(name, true, step, traits);
 
-/** An action of a human: its effect stays. */
+/** Defines a kind of manual action, whose effect is permanent. */
 export const action = (name: ActionName, step: KindRow['strike'], traits: KindTraits): KindRow =>
   kind(name, false, step, { isOver: 'it runs once and its effect is permanent', ...traits });
 
@@ -145,7 +145,7 @@ export const numberOf = (entry: PlanEntry, name: string, otherwise: number | nul
   return value;
 };
 
-/** The command comes from somebody without the password: `with.stranger`. */
+/** Whether the step's command is sent by an unauthenticated client (`with.stranger`). */
 export const isStranger = (entry: PlanEntry): boolean => entry.with?.['stranger'] === true;
 
 export const together = (strikes: readonly Strike[]): Strike | null => {

@@ -17,5 +17,5 @@ export type ActionName =
 
 export type KindName = FaultName | ActionName;
 
-/** `Keys`, for a table that has other keys too. It compiles only if they include all of `Needed`. */
+/** Evaluates to `Keys`, but compiles only if they include all of `_Needed`. For tables that also have other keys. */
 export type Covering<Keys, _Needed extends Keys> = Keys;

@@ -1,7 +1,4 @@
-/**
- * Every fault and action that a plan can name. Faults end when settling begins; actions are what a human does, and
- * stay.
- */
+/** Every fault and action that a plan can use. Faults end at the recovery phase. Actions are manual and permanent. */
 import { bytes } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
@@ -34,7 +31,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export type { KindRow } from './injection.ts';
 
-/** Ten years: enough for a certificate to expire. */
+/** The largest clock jump: ten years, enough for a certificate to expire. */
 const CLOCK_MS_MAX = 315_360_000_000;
 const PPM_MAX = 500_000;
 
@@ -91,8 +88,8 @@ const sent =
   };
 
 /**
- * Redis takes REPLICAOF with a server's own address, and then nobody is a primary: no plan that nobody wrote asks for
- * that.
+ * Returns the REPLICAOF command of a `follow` step. A generated step never points a server at itself, which Redis would
+ * accept, leaving no primary.
  */
 const followWords = (parts: WorldParts, entry: PlanEntry): readonly string[] | null => {
   const primary = resolveProcess(parts, textOf(entry, 'primary'));
@@ -101,9 +98,9 @@ const followWords = (parts: WorldParts, entry: PlanEntry): readonly string[] | n
   return view === undefined ? null : ['REPLICAOF', view.process.machine.address, String(view.port)];
 };
 
-/** The function `strike` of `heal` does nothing: the plan's runner ends the faults. */
+/** The name of the `heal` action. Its `strike` function does nothing, because the plan runner ends the faults. */
 export const HEAL = 'heal';
-/** The same for `repair`, after which the runner also starts the servers. */
+/** The name of the `repair` action, for which the plan runner ends the faults and starts the servers that are down. */
 export const REPAIR = 'repair';
 
 /** Every fault and action that a plan can use, with its parameters. */
@@ -131,7 +128,7 @@ export const KINDS: readonly KindRow[] = [
     'kill',
     onProcess((process, { forMs, mayMiss }) => {
       const { starts, state, isStoppedByHand: wasStopped } = process;
-      // Chaos once drew kills with a duration that meant nothing, and saved runs have them still.
+      // Ignore `forMs` on generated kills: old saved runs contain durations that had no effect.
       const isLasting = forMs !== undefined && mayMiss !== true;
       if (isLasting) process.isStoppedByHand = true;
       process.kill();

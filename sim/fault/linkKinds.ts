@@ -1,7 +1,7 @@
 /**
- * Faults of the links between machines, in one direction or both: cut, delayed, narrow or lossy links, and reset
- * connections. A group is a list of names, roles and zones. In a partition one group may be `the others`: all machines
- * that are in no other group.
+ * Link faults, in one or both directions: partitions, latency, bandwidth limits, packet loss and connection resets. A
+ * group is a list of names, roles and zones. In a partition, one group may be `the others`: all machines that are in no
+ * other group.
  */
 import { said } from '../../engine/core/said.ts';
 import type { LinkChange } from '../net/link.ts';
@@ -24,7 +24,7 @@ const PER_MILLION_PER_PERCENT = 10_000;
 const isGroups = (value: PlanValue | undefined): value is readonly (readonly string[])[] =>
   Array.isArray(value) && value.every((group) => Array.isArray(group));
 
-/** The machines that a group's words mean; a role that no node has adds none. */
+/** Resolves a group's names and roles to network stacks. A role that no node has adds nothing. */
 const stacksOf = (parts: WorldParts, words: readonly string[]): NetStack[] => {
   const stacks: NetStack[] = [];
   for (const word of words) {
@@ -38,7 +38,7 @@ const namesOf = (stacks: readonly NetStack[]): readonly string[] => stacks.map((
 const allStacks = (parts: WorldParts): readonly NetStack[] =>
   [...parts.machines.values()].map((machine) => machine.stack);
 
-/** A machine that belongs to several groups counts for the first of them. */
+/** Resolves the groups of a partition. A machine that matches several groups goes into the first. */
 const groupsOf = (parts: WorldParts, groups: readonly (readonly string[])[]): readonly (readonly NetStack[])[] => {
   const isOthers = (group: readonly string[]): boolean => group.includes(THE_OTHERS);
   const taken = new Set<NetStack>();
@@ -125,7 +125,7 @@ const linkChange =
     };
   };
 
-/** Both ends of each connection get a RST, and data under way are lost. */
+/** Resets connections: both ends get a RST, and data in flight is lost. */
 const reset: KindRow['strike'] = (parts, entry) => {
   const sides = sidesOf(parts, entry);
   if (sides === null) return null;

@@ -1,6 +1,6 @@
 /**
- * Faults of the name service: it is silent, slow, or gives wrong answers. They affect look-ups made during the fault;
- * resolvers keep using what they have in their caches.
+ * DNS faults: the server is unresponsive, is slow, or gives wrong answers. They affect only lookups made during the
+ * fault; resolvers keep using their cached answers.
  */
 import { type Bytes, bytes } from '../../engine/index.ts';
 import { phrase } from '../text/phrase.ts';
@@ -34,7 +34,7 @@ const slowNames: KindRow['strike'] = ({ network: { names } }, entry) => {
   };
 };
 
-/** Without `with.to` the name does not exist. */
+/** Makes a name resolve to the machine `with.to`, or not resolve at all if that parameter is absent. */
 const wrongName: KindRow['strike'] = (parts, entry) => {
   const name = bytes(textOf(entry, 'name'));
   const to = entry.with?.['to'] === undefined ? null : resolveMachine(parts, textOf(entry, 'to'));

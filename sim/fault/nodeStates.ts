@@ -1,16 +1,16 @@
-/** The passing states of a node that a step can wait for and aim at. All are visible on real binaries too. */
+/** The transient node states that a plan step can wait for and target. All are also observable on real binaries. */
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 import type { NodeState } from '../scenario.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { WorldParts } from './worldParts.ts';
 
 interface StateRow {
-  /** Completes "The node …". */
+  /** A description of the state that completes the sentence "The node …". */
   readonly says: string;
   holds(node: NodeView): boolean;
 }
 
-/** `atMicros` is 0 for an event that has not happened. */
+/** Whether `atMicros` is within the last second. A value of 0 means that the event has not happened. */
 const isRecent = ({ process }: NodeView, atMicros: number): boolean =>
   atMicros > 0 && process.kernel.now - atMicros < MICROS_PER_SECOND;
 

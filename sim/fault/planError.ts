@@ -1,7 +1,4 @@
-/**
- * Something impossible in a plan. Code that finds it may not know where in the plan it is; `checkEntry.ts` adds the
- * place.
- */
+/** An error in a plan. The code that throws it may not know the step's path, which `checkEntry.ts` then adds. */
 import { ScenarioError } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 

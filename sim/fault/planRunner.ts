@@ -1,6 +1,6 @@
 /**
- * Injects the entries of a plan, at their time, in a node's state, or at the n-th note that matches their pattern. Keeps
- * what each did, and ends faults when their time is over or settling begins.
+ * Executes the steps of a plan: at their time, when a node enters a state, or at the nth matching instrumentation
+ * event. Records each step's outcome, and ends faults after their duration or when the recovery phase begins.
  */
 import { type Micros, type Note, micros } from '../../engine/index.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
@@ -24,12 +24,12 @@ import { plainReply } from '../client/plainReply.ts';
 
 type StateTime = Extract<PlanTime, { readonly waitsFor: unknown }>;
 
-/** One entry and its outcome. */
+/** A plan step with its execution state and outcome. */
 class PlanStep {
   entry: PlanEntry;
   readonly ordinal: number;
   readonly row: KindRow;
-  /** How many matching notes it still waits for; 0: it has no pattern. */
+  /** The number of matching events that the step still waits for. 0 if it has no event pattern. */
   awaited: number;
   atMicros: Micros | null = null;
   doneMicros: Micros | null = null;
@@ -41,7 +41,7 @@ class PlanStep {
   reply: StrikeReport['reply'];
   undo: (() => void) | null = null;
   hindrance: Hindrance | null = null;
-  /** Null until its time is known. */
+  /** The scheduled event that executes the step, or null until its time is known. */
   striking: Later | null = null;
 
   constructor(entry: PlanEntry, ordinal: number, row: KindRow) {
@@ -59,7 +59,7 @@ export class PlanRunner {
   /** The steps whose time has come, and the state that each waits for. */
   private readonly awaitedStates: Map<PlanStep, StateTime> = new Map();
 
-  /** Throws `ScenarioError` with all that is impossible. */
+  /** Validates and schedules the plan. Throws a `ScenarioError` that lists every problem. */
   constructor(parts: WorldParts, plan: readonly PlanEntry[]) {
     this.parts = parts;
     const problems = new Problems();
@@ -83,12 +83,12 @@ export class PlanRunner {
     this.scheduleIfTimed(step);
   }
 
-  /** The processes that a name or role means now. Throws `PlanError` for an unknown one. */
+  /** Returns the processes that currently match a name or role. Throws `PlanError` for an unknown target. */
   resolve(target: string): readonly SimProcess[] {
     return resolveProcesses(this.parts, target);
   }
 
-  /** Marks the last step, which has matched nothing, as one that may miss. */
+  /** Sets `mayMiss` on the last step, so that its failure to find a target does not fail the run. */
   excuseLast(): void {
     const step = this.steps.at(-1);
     if (step !== undefined) step.entry = { ...step.entry, mayMiss: true };
@@ -98,18 +98,18 @@ export class PlanRunner {
     return this.steps.length;
   }
 
-  /** The steps that have not been taken yet never will be. */
+  /** Cancels the steps that have not been executed yet. */
   cancel(): void {
     this.awaitedStates.clear();
     for (const { striking } of this.steps) if (striking !== null) this.parts.kernel.cancel(striking);
   }
 
-  /** What is wrong with an entry in this world, whether it is in the plan or not. */
+  /** Validates a step against this simulation, whether or not it is in the plan. */
   check(entry: PlanEntry, place: string, problems: Problems): KindRow | null {
     return checkEntry(this.parts, entry, place, problems);
   }
 
-  /** A process made a note; some entries may have waited for it. */
+  /** Handles an instrumentation event from a process, and schedules the steps that it triggers. */
   note(process: SimProcess, note: Note): void {
     if (this.waiting.length === 0) return;
     for (const step of this.waiting) {
@@ -123,7 +123,7 @@ export class PlanRunner {
     this.waiting = this.waiting.filter((step) => step.awaited > 0);
   }
 
-  /** Settling begins: all faults end. What only a human could repair stays as it is. */
+  /** Begins the recovery phase by ending all faults. Damage that needs manual recovery remains. */
   settle(): void {
     this.waiting = [];
     this.awaitedStates.clear();

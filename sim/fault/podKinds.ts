@@ -1,7 +1,4 @@
-/**
- * What people do to pods each week: one is deleted, a set is updated, a node is drained. The platform puts a new pod in
- * the place of each.
- */
+/** Routine Kubernetes actions: deleting a pod, updating a set and draining a node. Kubernetes replaces each pod. */
 import type { Machine } from '../machine/machine.ts';
 import { POD_START_MS, type Pods } from '../machine/pods.ts';
 import { type Wording, phrase } from '../text/phrase.ts';
@@ -14,7 +11,7 @@ const SCALE_MAX = 256;
 
 const namesOf = (machines: readonly Machine[]): readonly string[] => machines.map(({ name }) => name);
 
-/** Replaces the pods that a target means, and returns them. `replaced` is called for each that is there again. */
+/** Replaces the targeted pods and returns them. `replaced` is called as each pod comes back. */
 type Way = (
   pods: Pods,
   machines: readonly Machine[],
@@ -80,7 +77,7 @@ const drain: KindRow['strike'] = (parts, entry, report) => {
     : evictPods(parts, entry, report);
 };
 
-/** Without a word when it has that number already. */
+/** Scales a StatefulSet. No progress is reported if it already has the requested number of pods. */
 const scale: KindRow['strike'] = (parts, entry, report) => {
   const sets = parts.pods.setsOf(resolveMachines(parts, entry.target as string));
   const [set] = sets;

@@ -1,6 +1,6 @@
 /**
- * What an operator does while things break: switches roles, saves, changes settings, stops and starts processes.
- * Commands for debugging are not among them.
+ * The operator actions of generated plans: switching roles, saving, changing settings, and stopping and starting
+ * processes. Debugging commands are not included.
  */
 import type { RandomStream } from '../../random/streams.ts';
 import type { PlanEntry } from '../../scenario.ts';
@@ -50,7 +50,7 @@ const commands = (
   },
 });
 
-/** If clients use a fixed name, it is set to the new primary. */
+/** Returns a step that points the clients' DNS name at the new primary, if they connect by a fixed name. */
 const pointed = (at: number, { serverName }: Ground): readonly PlanEntry[] =>
   serverName === null ? [] : [entry(at, 'point', { with: { name: serverName, to: 'the primary' } })];
 
@@ -111,7 +111,7 @@ export const ACTION_ROWS: readonly ChaosRow[] = [
     },
   },
   {
-    // An operator who repairs everything at the end: one primary, and all others follow it.
+    // An operator repairs everything at the end: starts the dead nodes and makes all replicate from one primary.
     name: 'repair',
     fits: isReplication,
     draw: (_draws, ground) => {

@@ -1,4 +1,4 @@
-/** Everything that chaos can draw, by name: single faults, actions, and pairs, which have names of their own. */
+/** All kinds that a chaos plan can contain: single faults, actions, and named pairs of faults. */
 import type { Topology } from '../../topology/topology.ts';
 import { ACTION_ROWS } from './actionRows.ts';
 import { FAULT_ROWS } from './faultRows.ts';
@@ -7,7 +7,7 @@ import { PAIR_ROWS } from './pairRows.ts';
 
 export const CHAOS_ROWS: readonly ChaosRow[] = [...FAULT_ROWS, ...ACTION_ROWS, ...PAIR_ROWS];
 
-/** The chaos fault kinds that apply to any topology. */
+/** The names of all chaos fault kinds. `chaosKinds` returns those that a given topology supports. */
 export const CHAOS_KINDS: readonly string[] = CHAOS_ROWS.map(({ name }) => name);
 
 /** Returns the chaos fault kinds that this topology supports. */

@@ -1,17 +1,16 @@
 /**
- * Which disks chaos may harm. A vote that a disk forgets is given twice, which is the disk's fault and not Redis's, so
- * those under a sentinel are spared; and one machine in a run is the victim of all that leaves lasting damage, so that
- * there is a good copy left.
+ * Which disks a chaos plan may damage. Sentinels' disks are spared, because a vote lost from disk could be cast twice
+ * through no fault of Redis. All lasting damage in a run goes to one machine, so that a good copy remains.
  */
 import type { PlanEntry } from '../../scenario.ts';
 import type { Topology } from '../../topology/topology.ts';
 
-/** What any disk without votes may suffer. */
+/** The faults allowed on any disk that stores no Sentinel votes. */
 const ON_PLAIN_DISKS: readonly string[] = ['fullDisk', 'ioError', 'undoneRename'];
-/** What only the run's one victim suffers. */
+/** The faults with lasting damage, which are allowed on only one machine per run. */
 const ON_THE_VICTIM: readonly string[] = ['lyingFsync', 'tornWrites', 'bitRot', 'newAddress'];
 
-/** The machines of data nodes that have no sentinel beside them. */
+/** Returns the machines that run a data node but no sentinel. */
 export const plainDisksOf = ({ processes }: Topology): readonly string[] => {
   const shared = new Set(processes.filter(({ kind }) => kind === 'sentinel').map(({ machine }) => machine));
   return [...new Set(processes.filter(({ kind }) => kind === 'redis').map(({ machine }) => machine))].filter(
@@ -19,13 +18,11 @@ export const plainDisksOf = ({ processes }: Topology): readonly string[] => {
   );
 };
 
-/**
- * What an entry of this kind could aim at in place of its target, out of `targets`. None: it keeps the one that it has.
- */
+/** Returns the alternative targets for a step of this kind. An empty list means that it must keep its target. */
 export const otherTargets = (kind: string, targets: readonly string[], topology: Topology): readonly string[] =>
   ON_THE_VICTIM.includes(kind) ? [] : ON_PLAIN_DISKS.includes(kind) ? plainDisksOf(topology) : targets;
 
-/** Whether the entry would make a second victim in this plan. */
+/** Whether adding the step would inflict lasting damage on a second machine in this plan. */
 export const makesSecondVictim = (plan: readonly PlanEntry[], added: PlanEntry, { processes }: Topology): boolean => {
   const machineOf = ({ target }: PlanEntry): string | undefined =>
     processes.find(({ name }) => name === target)?.machine ?? target;

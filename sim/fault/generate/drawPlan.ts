@@ -1,16 +1,16 @@
-/** Draws the steps of a generated plan from rows of kinds, and puts them in order. */
+/** Generates the steps of a random plan from a table of fault kinds, and sorts them. */
 import type { RandomStream, Streams } from '../../random/streams.ts';
 import type { PlanEntry } from '../../scenario.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';
 import type { ChaosRow, Ground } from './ground.ts';
 
-/** One step of one kind, and its rank when too many have to be reduced. */
+/** The steps of one generated fault, with a random rank that decides which faults to drop if there are too many. */
 export interface Incident {
   readonly entries: readonly PlanEntry[];
   readonly rank: number;
 }
 
-/** Each row is used with the probability `density`, per million. */
+/** Generates faults from the rows. Each row is used with the probability `density`, per million. */
 export const drawSteps = (
   rows: readonly ChaosRow[],
   density: number,
@@ -30,7 +30,7 @@ export const incidents = (row: ChaosRow, draws: RandomStream, ground: Ground): r
   return Array.from({ length: count }, () => ({ rank: draws.integer(), entries: row.draw(draws, ground) }));
 };
 
-/** Strikes of several entries are kept or dropped as a whole. */
+/** Keeps faults in rank order, up to `entriesMax` steps. The steps of one fault are kept or dropped together. */
 const within = (drawn: readonly Incident[], entriesMax: number): readonly Incident[] => {
   const byRank = [...drawn].sort((left, right) => left.rank - right.rank || drawn.indexOf(left) - drawn.indexOf(right));
   const kept = new Set<Incident>();
@@ -43,7 +43,7 @@ const within = (drawn: readonly Incident[], entriesMax: number): readonly Incide
   return drawn.filter((incident) => kept.has(incident));
 };
 
-/** By time; entries that wait for an event come last. Equal ones keep the order in which they were drawn. */
+/** Sorts the steps by time, with event-triggered steps last. Ties keep the order in which they were generated. */
 const inOrder = (kept: readonly Incident[]): readonly PlanEntry[] => {
   const timeOf = ({ when }: PlanEntry): number => ('atMs' in when ? when.atMs : Number.MAX_SAFE_INTEGER);
   return kept

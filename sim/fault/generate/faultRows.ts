@@ -1,6 +1,7 @@
 /**
- * Single faults as chaos draws them: the target, the length, the strength. Sentinels and cluster nodes keep their votes
- * on disk, so their disks never lie or lose data: a vote given twice would then be the disk's fault, not that of Redis.
+ * Generators of single faults for chaos plans, which choose the target, duration and severity. Sentinels and cluster
+ * nodes store their votes on disk, so their disks never ignore fsync or lose data: a double vote would then be the
+ * disk's fault, not that of Redis.
  */
 import type { RandomStream } from '../../random/streams.ts';
 import { addressAt } from '../../topology/addresses.ts';
@@ -24,7 +25,7 @@ const always = (): boolean => true;
 
 type Drawing = (name: string) => ChaosRow;
 
-/** A fault with a length, at a drawn time. */
+/** Builds the generator of a fault with a random start time and duration. */
 const lasting =
   (fits: ChaosRow['fits'], parts: (draws: RandomStream, ground: Ground) => Parts): Drawing =>
   (name) => ({
@@ -37,12 +38,12 @@ const lasting =
     },
   });
 
-/** A fault without a length. */
+/** Builds the generator of an instantaneous fault at a random time. */
 const momentary =
   (fits: ChaosRow['fits'], parts: (draws: RandomStream, ground: Ground) => Parts): Drawing =>
   (name) => ({ name, fits, draw: (draws, ground) => [entry(timeIn(draws, ground), name, parts(draws, ground))] });
 
-/** A machine, a zone, or several machines. */
+/** Picks a random target: a machine, a zone or a minority of the machines. */
 const anyMachines = (draws: RandomStream, ground: Ground): string => {
   const choice = draws.below(6);
   if (choice === 0 && ground.zones.length > 1) return `zone ${draws.pick(ground.zones)}`;
@@ -50,7 +51,7 @@ const anyMachines = (draws: RandomStream, ground: Ground): string => {
   return anybody(draws, ground);
 };
 
-/** The machines to cut off from all others, sometimes with clients on their side. */
+/** Picks the machines to partition from all others, sometimes with clients on their side. */
 const apart = (draws: RandomStream, ground: Ground): readonly string[] => {
   const app = anyApp(draws, ground.apps);
   if (app !== undefined) return [app];
@@ -70,13 +71,13 @@ const sides = (draws: RandomStream, ground: Ground): Parts => {
   };
 };
 
-/** A cluster node exits if it cannot save nodes.conf. */
+/** Whether disk faults are allowed. They are safe in a cluster, where a node exits if it cannot save nodes.conf. */
 const hasDisks = ({ hasPlainDisks, deployment }: Shape): boolean => hasPlainDisks || deployment === 'cluster';
 
 const hit = ({ damaged }: Ground): string => damaged.machine;
 const hasNoVotes = ({ hasPlainDisks }: Shape): boolean => hasPlainDisks;
 
-/** Faults that could make a disk forget a vote are for data nodes without votes only. */
+/** Picks the machine of a data node with no sentinel, so that a disk fault cannot lose a Sentinel vote. */
 const nodeDisk = (draws: RandomStream, ground: Ground): string => draws.pick(ground.diskMachines);
 
 const DRAWINGS: Readonly<Record<FaultName, Drawing | null>> = {
@@ -165,10 +166,10 @@ const DRAWINGS: Readonly<Record<FaultName, Drawing | null>> = {
   terminate: null,
 };
 
-/** Seeds depend on this order. */
+/** The generators of single faults. Reordering them changes the plans that seeds produce. */
 export const FAULT_ROWS: readonly ChaosRow[] = Object.entries(DRAWINGS).flatMap(([name, row]) => row?.(name) ?? []);
 
-/** A bad disk is noticed only after a power loss, so one follows. */
+/** Builds the generator of a disk fault followed by a power loss, without which the fault would go unnoticed. */
 function withPower(fits: ChaosRow['fits']): Drawing {
   return (name) => ({
     name,
@@ -185,7 +186,7 @@ function withPower(fits: ChaosRow['fits']): Drawing {
   });
 }
 
-/** Any lasting fault, for pairs. */
+/** Generates a random fault with a duration, for use in a pair of faults. */
 export const drawLasting = (draws: RandomStream, ground: Ground, at: number): ReturnType<typeof entry> => {
   const kind = draws.pick(['power', 'pause', 'partition', 'clog']);
   const forMs = lengthFrom(draws, 500);

@@ -1,8 +1,8 @@
 /**
- * What generators know of the scenario: what is deployed, which targets there are, and when faults may strike. Also the
- * small draws that all kinds share.
+ * The context of plan generators: what is deployed, the available targets, and when faults may be injected. Also
+ * contains the random choices that all fault kinds share.
  *
- * Always holds: times are multiples of `CHAOS_BOUNDS.gapMsMin`; lengths are round numbers.
+ * Invariant: times are multiples of `CHAOS_BOUNDS.gapMsMin`, and durations are round numbers.
  */
 import type { RandomStream } from '../../random/streams.ts';
 import type { PlanEntry, PlanTime, PlanValue, ResolvedScenario } from '../../scenario.ts';
@@ -11,29 +11,29 @@ import { sentinelServices } from '../../topology/sentinelService.ts';
 import { CHAOS_BOUNDS } from './bounds.ts';
 import { plainDisksOf } from './diskRules.ts';
 
-/** What replaces a dead primary. */
+/** The kind of deployment, which determines how a dead primary is replaced. */
 export type Deployment = 'replication' | 'sentinel' | 'cluster';
 
 export interface Ground {
   readonly deployment: Deployment;
-  /** Names of processes. */
+  /** The process names of the data nodes. */
   readonly nodes: readonly string[];
   readonly sentinels: readonly string[];
-  /** Machines of data nodes whose disks may fail; not those with a sentinel on them. */
+  /** The data nodes' machines whose disks may fail. Machines that run a sentinel are excluded. */
   readonly diskMachines: readonly string[];
   readonly machines: readonly string[];
   readonly zones: readonly string[];
-  /** With the availability probes, which are also in `probes`. */
+  /** The names of all clients, including the availability probes that are also in `probes`. */
   readonly clients: readonly string[];
   readonly probes: readonly string[];
-  /** The machines of the user's code, which are also in `clients`, and those of them that may be killed. */
+  /** The machines that run user code, which are also in `clients`. `killableApps` lists those that may be killed. */
   readonly apps: readonly string[];
   readonly killableApps: readonly string[];
   readonly replicas: number;
   /** The names under which sentinels monitor primaries. */
   readonly primaryNames: readonly string[];
   readonly hasAof: boolean;
-  /** Some machines have no votes on their disks. */
+  /** Whether some data node's disk stores no Sentinel or cluster votes. */
   readonly hasPlainDisks: boolean;
   readonly firstMs: number;
   readonly lastMs: number;
@@ -71,7 +71,7 @@ export const shapeOf = (topology: Topology): Shape => {
   };
 };
 
-/** `damage` chooses the machine whose disk may be damaged. */
+/** Builds the generators' context for a scenario. `damage` picks the machine whose disk may be damaged. */
 export const groundOf = (scenario: ResolvedScenario, damage: RandomStream): Ground => {
   const { topology, workload, durationMs, plan } = scenario;
   const apps = ('generate' in plan ? plan.apps : undefined) ?? [];
@@ -79,7 +79,7 @@ export const groundOf = (scenario: ResolvedScenario, damage: RandomStream): Grou
   const nodes = topology.processes.filter(isDataNode);
   const diskMachines = plainDisksOf(topology);
   const apart = nodes.filter(({ machine }) => diskMachines.includes(machine));
-  // Where each has a sentinel beside it, only what no vote suffers from is drawn.
+  // If every data node shares a machine with a sentinel, pick any: only faults that cannot lose a vote are used.
   const choice = apart.length > 0 ? apart : nodes;
   const hit = choice[damage.below(Math.max(1, choice.length))];
   const { gapMsMin, firstMsMin, quietMsMin } = CHAOS_BOUNDS;
@@ -103,7 +103,7 @@ export const groundOf = (scenario: ResolvedScenario, damage: RandomStream): Grou
 export const timeIn = (draws: RandomStream, { firstMs, lastMs }: Pick<Ground, 'firstMs' | 'lastMs'>): number =>
   firstMs + draws.below(Math.floor((lastMs - firstMs) / CHAOS_BOUNDS.gapMsMin) + 1) * CHAOS_BOUNDS.gapMsMin;
 
-/** Lengths of faults, each as likely as the others. */
+/** The possible durations of a fault, all equally likely. */
 const LENGTHS_MS: readonly number[] = [
   100,
   200,
@@ -121,22 +121,25 @@ const LENGTHS_MS: readonly number[] = [
 export const lengthFrom = (draws: RandomStream, minMs: number = 0): number =>
   draws.pick(LENGTHS_MS.filter((length) => length >= minMs));
 
-/** A data node, by role or by name. */
+/** Picks a random data node as a target, by role or by name. */
 export const anyNode = (draws: RandomStream, { deployment, nodes, replicas }: Ground): string => {
   const roles = deployment === 'cluster' || replicas === 0 ? [] : ['a replica', 'the most advanced replica'];
-  // The primary is chosen more often, since that hurts most.
+  // Pick the primary more often, because its failure has the greatest impact.
   return draws.below(2) === 0 ? 'the primary' : draws.pick([...roles, ...nodes]);
 };
 
-/** A data node, or one or several sentinels if there are any. */
+/** Picks a random target: a data node, or one or more sentinels if there are any. */
 export const anybody = (draws: RandomStream, ground: Ground): string =>
   ground.sentinels.length === 0 || draws.below(3) > 0 ? anyNode(draws, ground) : anySentinel(draws, ground);
 
-/** One of `apps` in a third of the draws. Without any, it draws nothing, so other plans do not depend on it. */
+/** Picks an application a third of the time. With no applications it uses no randomness, so plans are unaffected. */
 export const anyApp = (draws: RandomStream, apps: readonly string[]): string | undefined =>
   apps.length > 0 && draws.below(3) === 0 ? draws.pick(apps) : undefined;
 
-/** A server or a client. A probe stands for the clients, so a fault of its links alone would be a false outage. */
+/**
+ * Picks a server or client for a link fault. A probe is replaced by `the clients`, because a fault on its links alone
+ * would report a false outage.
+ */
 export const anyEnd = (draws: RandomStream, ground: Ground): string => {
   if (ground.clients.length === 0 || draws.below(4) > 0) return anybody(draws, ground);
   const client = draws.pick([...ground.clients, 'the clients']);
@@ -158,7 +161,7 @@ export interface Parts {
   readonly with?: Readonly<Record<string, PlanValue>>;
 }
 
-/** An entry that may find no target: it is not known yet who will have that role. */
+/** Builds a plan step with `mayMiss` set, because no node may have the target role when the step runs. */
 export const entry = (when: PlanTime | number, kind: string, parts: Parts = {}): PlanEntry => ({
   when: typeof when === 'number' ? { atMs: when } : when,
   do: kind,
@@ -168,11 +171,11 @@ export const entry = (when: PlanTime | number, kind: string, parts: Parts = {}):
   mayMiss: true,
 });
 
-/** One kind of trouble. */
+/** A generator of one kind of fault or action for chaos plans. */
 export interface ChaosRow {
   readonly name: string;
-  /** Whether this deployment supports it. */
+  /** Whether the deployment supports this kind of fault. */
   fits(shape: Shape): boolean;
-  /** One step: an entry, or several that belong together. */
+  /** Generates one occurrence: a plan step, or several that belong together. */
   draw(draws: RandomStream, ground: Ground): readonly PlanEntry[];
 }

@@ -1,4 +1,4 @@
-/** Faults that belong together: one strikes at the worst moment of another. */
+/** Generators of paired faults, where the second is injected at the worst moment of the first. */
 import type { EventPattern, PlanEntry, PlanTime } from '../../scenario.ts';
 import type { RandomStream } from '../../random/streams.ts';
 import { THE_OTHERS } from '../linkKinds.ts';
@@ -7,7 +7,7 @@ import { drawLasting } from './faultRows.ts';
 import { type ChaosRow, type Ground, type Shape, anyNode, entry, lengthFrom, timeIn } from './ground.ts';
 
 const NTH_MAX = 3;
-/** Delays after a note: none, a short one to hit the next steps, a longer one. */
+/** The possible delays between a triggering event and its fault. The short delays hit the protocol's next steps. */
 const DELAYS_MS: readonly number[] = [0, 1, 10, 100, 500];
 
 const hasReplicas = ({ replicas }: Shape): boolean => replicas > 0;
@@ -21,7 +21,7 @@ const after = (draws: RandomStream, pattern: EventPattern, nthMax: number = NTH_
   delayMs: draws.pick(DELAYS_MS),
 });
 
-/** Steps of a failover, by what makes them: sentinels or the cluster. */
+/** Returns the event patterns for the stages of a Sentinel or cluster failover. */
 const decisions = ({ deployment }: Ground): readonly EventPattern[] =>
   deployment === 'cluster'
     ? [
@@ -38,7 +38,7 @@ const primaryFailure = (draws: RandomStream, ground: Ground): PlanEntry => {
   return entry(at, draws.pick(['power', 'pause']), { target, forMs: lengthFrom(draws, 8000) });
 };
 
-/** Resets a replica's connection, so that it asks for a synchronisation. */
+/** Generates a step that kills a replica, so that it requests a sync after restarting. */
 const resync = (draws: RandomStream, ground: Ground): PlanEntry =>
   entry(timeIn(draws, ground), 'kill', { target: 'a replica' });
 
@@ -48,7 +48,7 @@ export const PAIR_ROWS: readonly ChaosRow[] = [
     fits: hasReplicas,
     draw: (draws, ground) => [
       resync(draws, ground),
-      // The first transfers are those at the start of the run.
+      // Skip each replica's initial full sync at the start of the run.
       entry(
         {
           after: { kind: 'note.sync', fields: { state: 'transfer' } },
@@ -121,7 +121,7 @@ export const PAIR_ROWS: readonly ChaosRow[] = [
     },
   },
   {
-    // The second strikes while the first is still being repaired.
+    // The second fault is injected while the deployment is still recovering from the first.
     name: 'faultInHealing',
     fits: always,
     draw: (draws, ground) => {
