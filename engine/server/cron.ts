@@ -1,5 +1,5 @@
 /**
- * The regular work of a data node, `hz` times a second; some of it only once a second.
+ * The periodic tasks of a data node. Most run `hz` times a second, and some once a second.
  * Source: server.c of Redis 7.0 (serverCron, replicationCron), for the order.
  */
 import { ms, MS_PER_SECOND } from '../core/units.ts';
@@ -10,7 +10,7 @@ import type { ServerParts } from './serverParts.ts';
 export class Cron {
   private readonly parts: ServerParts;
   private readonly expiring: ExpiringKeys;
-  /** Null: there is no real machine to measure. */
+  /** Reads the metrics of the real machine, or null if the server does not run on one. */
   private readonly machine: (() => MachineFigures) | null;
   private loops = 0;
 
@@ -52,7 +52,9 @@ export class Cron {
     primarySide.cron(replicaSide.primary === null && !isFailingOver && !this.isHandingOver());
   }
 
-  /** In CLUSTER FAILOVER the replica waits for our final offset, so no pings are sent then either. */
+  /**
+   * Returns whether writes are paused for CLUSTER FAILOVER. Pings must then stop: the replica awaits the final offset.
+   */
   private isHandingOver(): boolean {
     const { clusterMode, host, pause } = this.parts;
     return (clusterMode?.cluster.state.manualFailover ?? null) !== null && pause.scope(host.wallMs()) !== null;

@@ -1,4 +1,4 @@
-/** The families of commands that need only the data set. */
+/** The command families that depend only on the dataset. */
 import type { CommandRow } from '../commands/command.ts';
 import { bitmapCommands } from '../commands/strings/bitmaps.ts';
 import { expiryCommands } from '../commands/keys/expiry.ts';

@@ -1,8 +1,8 @@
 /**
- * The connections that MIGRATE keeps to other nodes, and one conversation over such a connection: requests out, so many
- * replies in.
+ * The connections that MIGRATE caches to other nodes. Each exchange on a connection sends a batch of requests and reads
+ * a known number of replies.
  *
- * Always holds: one conversation at a time; a connection that failed is in the cache no more.
+ * Invariant: a connection has one exchange at a time, and a failed connection is removed from the cache.
  * Source: migrateGetSocket, migrateCloseTimedoutSockets and migrateCommand in cluster.c, and syncio.c, of Redis 7.0.
  */
 import type { Connection, ConnectionHandlers, Host, NetError, Timer } from '../../host.ts';
@@ -18,7 +18,7 @@ const IDLE_SECONDS_MAX = 10;
 const WRITE_BYTES = 65_536;
 const PORT_MAX = 65_535;
 
-/** How a conversation ended: with all replies, or early. */
+/** The result of an exchange with a MIGRATE target: the replies received, and the failure if it ended early. */
 export interface TalkResult {
   readonly replies: readonly Reply[];
   readonly failure: { readonly stage: 'writing' | 'reading'; readonly isTimeout: boolean } | null;
@@ -30,13 +30,13 @@ interface Talk {
   readonly timeoutMs: number;
   readonly replies: Reply[];
   readonly done: (result: TalkResult) => void;
-  /** So much of `text` was handed over. */
+  /** The number of bytes of `text` already written to the connection. */
   at: number;
   stage: 'writing' | 'reading';
 }
 
 export class MigrateSocket {
-  /** The database that is selected there; -1: not known. */
+  /** The database selected on the target, or -1 if unknown. */
   database = -1;
   usedSeconds = 0;
   private readonly host: Host;
@@ -63,7 +63,7 @@ export class MigrateSocket {
     this.connection = connection;
   }
 
-  /** Sends `text` and waits for so many replies; `timeoutMs` is for each step, not for the whole. */
+  /** Sends `text` and waits for `expected` replies. `timeoutMs` applies to each write or read, not to the total. */
   talk(text: Bytes, expected: number, timeoutMs: number, done: (result: TalkResult) => void): void {
     assert(this.talking === null, 'one conversation at a time');
     this.talking = { text, expected, timeoutMs, replies: [], done, at: 0, stage: 'writing' };
@@ -90,7 +90,7 @@ export class MigrateSocket {
 
   private receive(chunk: Bytes): void {
     const talk = this.talking;
-    // Nobody asked: what comes now cannot be told from an answer later.
+    // Close on unsolicited data, which could later be mistaken for a reply.
     if (talk === null) return this.close();
     this.decoder.push(chunk);
     try {
@@ -150,7 +150,7 @@ export class MigrateSockets {
     return this.sockets.size;
   }
 
-  /** The connection to that node: the one that is there, or a new one. `done` is called once. */
+  /** Calls `done` once with a cached or new connection to the node, or with an error. */
   get(name: Bytes, portText: Bytes, timeoutMs: number, done: (result: MigrateSocket | NetError) => void): void {
     const place = `${name}:${portText}`;
     const known = this.sockets.get(place);
@@ -194,7 +194,7 @@ export class MigrateSockets {
     attempt.begin();
   }
 
-  /** Once a second: connections that nobody used for a while are closed. */
+  /** Closes connections that have been unused for more than `IDLE_SECONDS_MAX`. Called once a second. */
   closeIdle(): void {
     for (const socket of [...this.sockets.values()])
       if (this.seconds - socket.usedSeconds > IDLE_SECONDS_MAX) socket.close();

@@ -26,7 +26,10 @@ const HANDOVER_SINCE = 9;
 
 const majorOf = ({ version }: ReplicaLink): number => Number.parseInt(version ?? '0', 10);
 
-/** Replicates the running command, and calls `apply` when every online replica has it. A timeout of 0 means none. */
+/**
+ * Replicates the current command, and calls `apply` when every online replica that supports it has acknowledged it. A
+ * timeout of 0 means none.
+ */
 export const applyAfterReplicas = (parts: Parts, call: Call, timeoutMs: number, apply: () => Reply): Reply => {
   const { state, primarySide, blocked } = parts;
   const count = primarySide

@@ -31,7 +31,7 @@ const servicesOf = (
   snapshotsBegun: () => state.saver.stats.forks,
 });
 
-/** Null outside a cluster, and in versions without atomic slot migration. */
+/** Creates `SlotMigrations`, or returns null outside cluster mode and in versions without atomic slot migration. */
 export const slotMigrationsOf = (
   parts: DispatchParts,
   clusterMode: ClusterMode | null,

@@ -16,7 +16,7 @@ import { type VersionDirectives, directivesOf } from './laterParameters.ts';
 import { PARAMETERS, type Parameter } from './parameters.ts';
 import { OWN_VERSION, type Version } from '../../versions.ts';
 
-/** Returns `null` or nothing if the change has taken effect, otherwise the reason why it has not. */
+/** Applies a directive's new value. Returns `null` or nothing on success, or the reason for the failure. */
 type Listener = () => string | null | void;
 
 const SENTINEL = 'sentinel';
@@ -49,7 +49,7 @@ const PARAMETERS_BY_NAME: ReadonlyMap<string, Parameter> = new Map(
   PARAMETERS.map((parameter) => [parameter.name, parameter]),
 );
 
-/** Parsed once for all instances. */
+/** The default value of each directive, parsed once and shared by all `Config` instances. */
 const DEFAULT_VALUES: ReadonlyMap<string, Value> = new Map(
   PARAMETERS.map((parameter) => [parameter.name, defaultValue(parameter, parameter.default)]),
 );
@@ -135,7 +135,7 @@ export class Config implements Settings {
         this.addRename(directive);
         continue;
       }
-      // `sentinel` alone has been handled by the caller.
+      // The caller has already handled a `sentinel` directive without arguments.
       if (name === SENTINEL && directive.values.length === 0) continue;
       if (this.directives.givenUp.includes(name) && directive.values.length === 1) continue;
       if (name === SENTINEL) throw directiveError(directive, 'sentinel directive while not in sentinel mode');
@@ -181,7 +181,7 @@ export class Config implements Settings {
     const failed = (spelled: Bytes, problem: string): string =>
       invalid(spelled, problem, pairs.find(([name]) => lower(name) === lower(spelled))?.[1] ?? '');
     const chosen: Parameter[] = [];
-    // An old name and the new one may both be there: the last counts.
+    // A request may contain both the legacy and the current name of a directive. The last value wins.
     const names: Bytes[] = pairs.map(([spelled]) => lower(spelled));
     for (const [index, [spelled]] of pairs.entries()) {
       const parameter = this.parameterOf(lower(spelled));
@@ -304,7 +304,7 @@ export class Config implements Settings {
     return null;
   }
 
-  /** Client classes that are not in `value` keep their limits. */
+  /** Merges `value` into the current `client-output-buffer-limit`. Client classes that it omits keep their limits. */
   private mergeOutputLimits(value: Bytes): Bytes {
     const limits = parseOutputLimits(
       `${this.values.get(OUTPUT_LIMITS) as Bytes} ${lower(value)}` as Bytes,
@@ -320,7 +320,7 @@ export class Config implements Settings {
 }
 
 const BACKLOG_SIZE = bytes('repl-backlog-size');
-/** CONFIG SET raises a smaller size to this one; a file may have it. */
+/** The minimum to which CONFIG SET raises `repl-backlog-size`. A configuration file may set a smaller size. */
 const BACKLOG_BYTES_MIN = 16 * 1024;
 const OUTPUT_LIMITS = 'client-output-buffer-limit';
 const DUPLICATE_USER = 'Duplicate user found. A user can only be defined once in config files';

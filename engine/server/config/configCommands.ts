@@ -1,6 +1,6 @@
 /**
- * CONFIG. After a change of `port` or `bind` the client waits until the host has opened the new sockets; other such
- * changes wait until then. In MULTI, where clients cannot wait, it is refused.
+ * The CONFIG command. A change of `port` or `bind` blocks the client, and further such changes, until the host has
+ * opened the new sockets. It is rejected inside MULTI, where clients cannot block.
  * Source: config.c of Redis 7.0 (configSetCommand, configGetCommand, configRewriteCommand).
  */
 import { type Bytes, EMPTY, bytes, lower } from '../../core/bytes.ts';
@@ -34,7 +34,9 @@ const LISTENING_PROBLEMS: Readonly<Record<ListeningDirective, string>> = {
   bind: 'Failed to bind to specified addresses.',
 };
 const NOT_FROM_MULTI = error("ERR CONFIG SET of port or bind isn't allowed for DENY BLOCKING client");
-/** A directive that is named without wildcards is shown with the name in the request, even if patterns skip it. */
+/**
+ * Handles CONFIG GET. A directive named without wildcards is returned as spelled in the request, even if it is hidden.
+ */
 const configGet = (config: Config, patterns: readonly Bytes[]): Reply => {
   const found: (readonly [Reply, Reply])[] = [];
   const globs = patterns.filter((pattern) => /[*?[]/.test(pattern));
@@ -96,7 +98,7 @@ const setNow = ({ config, state }: ConfigParts, client: Client, pairs: readonly 
   return problem === null ? OK : error(`ERR ${problem}`);
 };
 
-/** Like `setNow`, but also reopens the sockets. The client waits for the answer. */
+/** Applies a CONFIG SET that may reopen the listening sockets, then replies to the blocked client. */
 const setListening = (parts: ConfigParts, client: Client, pairs: readonly Pair[]): void => {
   const { config, dispatch, listening } = parts;
   const before = pairs.map(([name]): Pair => [name, config.presentText(name) ?? EMPTY]);
@@ -130,13 +132,13 @@ const setListening = (parts: ConfigParts, client: Client, pairs: readonly Pair[]
   );
 };
 
-/** Returns null, or why the file could not be written; the old file is then unchanged. */
+/** Rewrites the configuration file. Returns null on success, or an error message with the old file left unchanged. */
 export const rewriteConfigFile = (
   { config, host, state }: Pick<ConfigParts, 'config' | 'host' | 'state'>,
   forcesAll: boolean,
 ): string | null => {
   const path = state.configFile;
-  // The system's error for a file without a name.
+  // Without a configuration file, return the operating system's error for a null path.
   if (path === EMPTY) return 'Bad address';
   try {
     replaceFile(host, path, rewriteConfig(readWhole(host, path), configLines(config), optionOf(config), forcesAll));

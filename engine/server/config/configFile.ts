@@ -2,8 +2,8 @@
  * Parses the text of a configuration file, or of the command line, into a list of directives. `engine/node` reads the
  * files and follows `include`.
  *
- * Always holds: names are in lower case, values are unquoted, the order is that of the text (the last one counts).
- * Every directive has its place, so that errors can name it. Source: redis.conf of Redis 7.0, config.c
+ * Invariant: names are in lower case, values are unquoted, and directives keep their order (the last one wins). Every
+ * directive records its location for error messages. Source: redis.conf of Redis 7.0, config.c
  * loadServerConfigFromString, read for its behaviour.
  */
 import { type Bytes, EMPTY, bytes, lower, quote } from '../../core/bytes.ts';

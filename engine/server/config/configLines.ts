@@ -8,7 +8,7 @@ import { CLIENT_TYPE_REPLICA, CLIENT_TYPE_REPLICA_OLD } from '../../protocol/wir
 import type { Config, PresentValue } from './config.ts';
 import { PARAMETERS, type Parameter } from './parameters.ts';
 
-/** Directives that are left out if they are empty. */
+/** Directives that CONFIG REWRITE omits if they are empty. */
 const ABSENT_WHEN_EMPTY: readonly string[] = [
   'unixsocket',
   'pidfile',
@@ -25,10 +25,10 @@ const ABSENT_WHEN_EMPTY: readonly string[] = [
   'cluster-announce-hostname',
   'replicaof',
 ];
-/** Numbers that we store as text. They are not quoted. */
+/** Numeric directives that are stored as text. CONFIG REWRITE does not quote them. */
 const UNQUOTED: readonly string[] = ['unixsocketperm', 'maxmemory-clients'];
 
-/** Directives that exist only in files. Their lines are kept. */
+/** Directives that exist only in configuration files. CONFIG REWRITE keeps their lines. */
 const ONLY_IN_FILES: readonly string[] = ['include', 'rename-command', 'user', 'loadmodule'];
 
 const UNITS: readonly (readonly [number, string])[] = [
@@ -37,21 +37,21 @@ const UNITS: readonly (readonly [number, string])[] = [
   [1024, 'kb'],
 ];
 
-/** A size in the largest unit that divides it. */
+/** Formats a size with the largest unit (gb, mb or kb) that divides it exactly. */
 const memory = (text: string): string => {
   const size = Number(text);
   const unit = size === 0 ? undefined : UNITS.find(([factor]) => size % factor === 0);
   return unit === undefined ? text : `${size / unit[0]}${unit[1]}`;
 };
 
-/** All directives with their lines, then the users, unless those are in their own file. */
+/** Returns the CONFIG REWRITE lines of every directive, followed by the ACL users unless `aclfile` is set. */
 export const configLines = (config: Config): RewrittenOption[] => [
   ...Array.from(config.present(), (present): RewrittenOption => {
     const { parameter, value, isDefault, isComputed } = present;
-    // Sentinels write their files often, and most directives are never changed.
+    // Reuse precomputed lines for defaults: sentinels rewrite their files often, and most directives never change.
     const usual = isDefault && !isComputed && value === parameter.default ? DEFAULT_OPTIONS.get(parameter) : undefined;
     if (usual !== undefined) return usual;
-    // In a cluster nodes.conf says who is whose replica, and `replicaof` would be refused at the start.
+    // Omit `replicaof` in cluster mode: nodes.conf records the primary, and the directive is rejected at start-up.
     return {
       name: parameter.name,
       lines: parameter.name === 'replicaof' && config.flag('cluster-enabled') ? [] : linesOf(present),
@@ -66,7 +66,7 @@ export const configLines = (config: Config): RewrittenOption[] => [
   },
 ];
 
-/** The directive that a line of the old file belongs to. */
+/** Returns a function that maps a line of the old configuration file to the name of its directive. */
 export const optionOf =
   (config: Config): OptionOf =>
   (words) => {
@@ -94,7 +94,7 @@ const linesOf = (present: PresentValue): readonly RewrittenLine[] => {
     // An empty value must be quoted, or Redis would use the default.
     case 'latency-tracking-info-percentiles':
       return one(value === EMPTY ? '""' : value, true);
-    // Always written, because relative paths depend on it.
+    // `dir` is always written, because relative paths depend on it.
     case 'dir':
       return one(quoted(value), present.isComputed || !isDefault);
     default:
@@ -105,7 +105,7 @@ const linesOf = (present: PresentValue): readonly RewrittenLine[] => {
   return one(value === EMPTY ? '""' : value);
 };
 
-/** One line per save point; without any, a line that switches the default ones off. */
+/** Returns one `save` line per save point. With none, returns `save ""`, which disables the default save points. */
 const saveLines = (value: Bytes): readonly RewrittenLine[] => {
   const words = value.split(' ');
   if (value === EMPTY) return [{ text: bytes('save ""'), isForced: true }];
@@ -115,7 +115,7 @@ const saveLines = (value: Bytes): readonly RewrittenLine[] => {
   }));
 };
 
-/** One line per kind of client: kind, hard limit, soft limit, seconds. */
+/** Returns one `client-output-buffer-limit` line per client class: class, hard limit, soft limit, seconds. */
 const outputLimitLines = ({ parameter, value }: PresentValue): readonly RewrittenLine[] => {
   const defaults = parameter.default.split(' ');
   const words = value.split(' ');

@@ -11,10 +11,9 @@ import { LONG_MAX, type Parameter } from './parameters.ts';
 const BIND_ADDRESSES_MAX = 16;
 const HZ_MIN = 1;
 const HZ_MAX = 500;
-/** The largest 64-bit integer, which JavaScript numbers cannot hold exactly. */
-/** `LONG_MAX` in full. */
+/** The exact digits of `LONG_MAX`, the largest 64-bit integer, which a JavaScript number cannot hold. */
 const LONG_MAX_TEXT = '9223372036854775807';
-/** Why a value is invalid. */
+/** The reason why a directive's value is invalid. */
 export class Problem {
   readonly text: string;
   constructor(text: string) {
@@ -43,7 +42,7 @@ export const parseValue = (parameter: Parameter, value: Bytes): Value | Problem 
       }
       const refusal = parameter.rule?.(value);
       if (refusal instanceof Problem) return refusal;
-      // Values outside the range are replaced by the nearest valid one.
+      // An `hz` value outside the supported range is clamped rather than rejected.
       return parameter.name === 'hz' ? Math.min(Math.max(number, HZ_MIN), HZ_MAX) : number;
     }
     case 'memory': {
@@ -66,7 +65,7 @@ export const parseValue = (parameter: Parameter, value: Bytes): Value | Problem 
   }
 };
 
-/** It is sent on the cluster bus and written to nodes.conf, so its characters are limited. */
+/** Validates a hostname. Its characters are restricted, as it is sent on the cluster bus and written to nodes.conf. */
 export const parseHostname = (value: Bytes): Bytes | Problem => {
   if (value.length > HOSTNAME_BYTES_MAX) return new Problem('Hostnames must be less than 256 characters');
   return /^[-.0-9A-Za-z]*$/.test(value)
@@ -77,7 +76,7 @@ export const parseHostname = (value: Bytes): Bytes | Problem => {
 const UNKNOWN_EVENT_CLASS = "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
 const HOSTNAME_BYTES_MAX = 255;
 
-/** `host port`, `no one`, or empty. */
+/** Validates a `replicaof` value: `host port`, `no one`, or empty. */
 const parseReplicaof = (value: Bytes): Bytes | Problem => {
   if (value === '' || lower(value) === 'no one') return value;
   const [, port, ...others] = value.split(' ') as Bytes[];
@@ -120,7 +119,7 @@ export const parseMemory = (value: Bytes): number | null => {
   return Number.isSafeInteger(size) ? size : null;
 };
 
-/** A size in bytes, or a percentage of `whole`; null if it is invalid. */
+/** Parses a size or a percentage of `whole` into bytes. Returns null if it is invalid. */
 export const memoryOrPercent = (value: Bytes, whole: number): number | null => {
   const percent = /^([0-9]{1,3})%$/.exec(value);
   return percent === null ? parseMemory(value) : Math.floor((whole * Number(percent[1])) / 100);
@@ -133,7 +132,7 @@ const parseMemoryOrPercent = (value: Bytes): Bytes | Problem => {
   return value.endsWith('%') ? value : bytes(String(size));
 };
 
-/** A file name without a directory. */
+/** Returns a validator that accepts a plain file or directory name, but not a path. */
 const fileName =
   (name: string, what: 'filename' | 'dirname', mayBeEmpty: boolean) =>
   (value: Bytes): Bytes | Problem => {
@@ -189,7 +188,7 @@ const parseOomScores = (value: Bytes): Bytes | Problem => {
     : new Problem(`Invalid oom-score-adj-values, elements must be between -${OOM_SCORE_MAX} and ${OOM_SCORE_MAX}.`);
 };
 
-/** Groups of kind, hard limit, soft limit, seconds. */
+/** Validates `client-output-buffer-limit`: groups of client class, hard limit, soft limit and seconds. */
 const parseOutputLimitGroups = (value: Bytes): Bytes | Problem => {
   const words = value.split(' ').filter((word) => word !== '') as Bytes[];
   if (words.length % 4 !== 0) return new Problem('Wrong number of arguments in buffer limit configuration.');
@@ -223,7 +222,7 @@ const parseTitleTemplate = (value: Bytes): Bytes | Problem => {
   return value !== '' && isKnown ? value : new Problem('template format is invalid or contains unknown variables');
 };
 
-/** Directives with their own checks. */
+/** The custom validator of each directive that needs one. */
 const OWN_RULES: Readonly<Record<string, (value: Bytes) => Bytes | Problem>> = {
   'cluster-announce-hostname': parseHostname,
   'maxmemory-clients': parseMemoryOrPercent,

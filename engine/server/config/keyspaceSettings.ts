@@ -8,7 +8,7 @@ import { DEL, type Keyspace, UNLINK } from '../../keyspace/keyspace.ts';
 import type { EncodingLimits } from '../../keyspace/value.ts';
 import type { Config } from './config.ts';
 
-/** The directive of each limit. */
+/** The directive that sets each encoding limit. */
 const LIMITS: Readonly<Record<keyof EncodingLimits, string>> = {
   setMaxIntsetEntries: 'set-max-intset-entries',
   hashMaxListpackEntries: 'hash-max-listpack-entries',
@@ -32,7 +32,7 @@ const NAMES: readonly string[] = [
 const DURATION = 'stream-idmp-duration';
 const SIZE = 'stream-idmp-maxsize';
 
-/** Applies them now and after every CONFIG SET. */
+/** Applies the encoding limits and lazyfree settings to the keyspace, now and whenever CONFIG SET changes them. */
 export const followKeyspaceSettings = (config: Config, keyspace: Keyspace): void => {
   const { knowsProducers, unlinksForServer } = config.version.behaviour;
   const apply = (): void => {
@@ -53,7 +53,7 @@ export const followKeyspaceSettings = (config: Config, keyspace: Keyspace): void
   apply();
 };
 
-/** `notify-keyspace-events`, now and whenever CONFIG SET changes it. */
+/** Applies `notify-keyspace-events`, now and whenever CONFIG SET changes it. */
 export const followKeyEvents = (config: Config, keyspace: Keyspace, pubsub: PubSub): void => {
   const apply = (): void => {
     keyspace.keyEvents = keyEventListener(

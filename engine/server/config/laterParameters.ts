@@ -1,6 +1,6 @@
 /**
- * How the directives of each version differ from those of Redis 7.0 in `parameters.ts`. `settingEffects.ts` says which
- * of them have no effect here.
+ * Describes how the directives of each version differ from those of Redis 7.0 in `parameters.ts`. `settingEffects.ts`
+ * lists the directives that have no effect in this engine.
  * Source: CONFIG GET and CONFIG SET of each version, compared by test. Redis 8.2: CONFIG GET * of 8.2.3, and its
  * release notes.
  */
@@ -23,21 +23,21 @@ import {
 import { REDIS_6_SET_ERRORS, SET_ERRORS, type SetErrors } from './setErrors.ts';
 
 export interface VersionDirectives {
-  /** Further directives, and those of 7.0 that differ. Of several with one name, the last applies. */
+  /** Directives that are new or differ from Redis 7.0. If a name appears more than once, the last entry applies. */
   readonly parameters: readonly Parameter[];
-  /** Names of 7.0 that the version rejects. The engine uses their defaults. */
+  /** Directives of Redis 7.0 that this version rejects. The engine uses their defaults. */
   readonly lacks: readonly string[];
-  /** Names that files may still contain, without effect. CONFIG does not know them. */
+  /** Obsolete directives, which are ignored in files and unknown to CONFIG. */
   readonly givenUp: readonly string[];
-  /** Names that only files and the command line can set. CONFIG does not know them. */
+  /** Directives that only files and the command line can set. They are unknown to CONFIG. */
   readonly onlyAtStart: readonly string[];
-  /** How CONFIG SET words its errors. */
+  /** The error messages of CONFIG SET in this version. */
   readonly errors: SetErrors;
-  /** Further names of directives, with those that they have here. */
+  /** Maps each additional alias of a directive to its internal name. */
   readonly names: ReadonlyMap<string, string>;
 }
 
-/** A directive of 7.0 with some of its properties changed. */
+/** Returns a directive of Redis 7.0 with some of its properties changed. */
 const changed = (name: string, change: (parameter: Parameter) => Parameter): readonly Parameter[] =>
   PARAMETERS.filter((parameter) => parameter.name === name).map(change);
 
@@ -96,7 +96,7 @@ const REDIS_6_2: VersionDirectives = {
     'shutdown-on-sigterm',
     'shutdown-timeout',
     'socket-mark-id',
-    // It has these under their older names.
+    // Redis 6.2 has the following directives only under their older names.
     'busy-reply-threshold',
     'hash-max-listpack-entries',
     'hash-max-listpack-value',

@@ -1,5 +1,5 @@
 /**
- * Directives of versions other than Redis 7.0 that check their values themselves.
+ * Directives with custom validators, for versions other than Redis 7.0.
  * Source: CONFIG SET of these versions, compared by test.
  */
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
@@ -7,7 +7,7 @@ import { readEventClasses } from '../../keyspace/keyEvents.ts';
 import { Problem, parseHostname } from './configValues.ts';
 import { type Parameter, text, words } from './parameters.ts';
 
-/** A value is accepted as it is, unless `problemOf` finds something. */
+/** Defines a text directive whose value is stored unchanged unless `problemOf` returns an error. */
 const checked = (name: string, problemOf: (value: Bytes) => string | null): Parameter => ({
   ...text(name),
   rule: (value) => {
@@ -55,7 +55,10 @@ export const SLOT_STATS: Parameter = {
   },
 };
 
-/** `further`: classes of events that are accepted and never published. `lacking`: one of 7.0 that is rejected. */
+/**
+ * Defines `notify-keyspace-events` for a version. The event classes in `further` are accepted but never published.
+ * `lacking` is a class of Redis 7.0 that the version rejects.
+ */
 export const eventClasses = (further: string, lacking?: string): Parameter => ({
   ...text('notify-keyspace-events'),
   rule: (value) => {

@@ -1,5 +1,5 @@
 /**
- * The options of a server's command line as lines of a configuration file.
+ * Converts a server's command-line options to configuration file lines.
  *
  * Source: server.c main of Redis 7.0, read for its behaviour; `test/interop/serverArguments.test.ts` compares versions.
  */
@@ -13,8 +13,8 @@ const VALUE_WHEN_ALONE: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * A word with two dashes begins a new directive, unless the last directive still needs a value. `isOld`: it always does,
- * as up to Redis 7.0.0.
+ * Converts arguments to directive lines. An argument that starts with `--` begins a new directive, unless the previous
+ * one still needs a value. With `isOld` (up to Redis 7.0.0), it always begins one.
  */
 export const optionLines = (words: readonly string[], isOld: boolean = false): string[] => {
   const lines: string[] = [];

@@ -1,6 +1,5 @@
 /**
- * `client-output-buffer-limit` as text and as numbers. Source: config.c of Redis 7.0
- * (setConfigOutputBufferLimitOption).
+ * Parses and formats `client-output-buffer-limit`. Source: config.c of Redis 7.0 (setConfigOutputBufferLimitOption).
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { CLIENT_TYPE_REPLICA, CLIENT_TYPE_REPLICA_OLD } from '../../protocol/wireNames.ts';
@@ -13,7 +12,7 @@ export interface OutputLimit {
 
 export type OutputLimits = Readonly<Record<'normal' | 'replica' | 'pubsub', OutputLimit>>;
 
-/** Parses the directive: groups of kind, hard limit, soft limit, seconds. Null if it is invalid. */
+/** Parses groups of client class, hard limit, soft limit and seconds. Returns null if the text is invalid. */
 export const parseOutputLimits = (text: Bytes, parseBytes: (word: Bytes) => number | null): OutputLimits | null => {
   const words = text.split(' ').filter((word) => word !== '');
   const limits: Record<string, OutputLimit> = {};
@@ -36,7 +35,7 @@ export const parseOutputLimits = (text: Bytes, parseBytes: (word: Bytes) => numb
   return { normal: limits['normal'] ?? none, replica: limits['replica'] ?? none, pubsub: limits['pubsub'] ?? none };
 };
 
-/** The format of CONFIG GET. */
+/** Formats output buffer limits as CONFIG GET shows them. */
 export const formatOutputLimits = (limits: OutputLimits): Bytes => {
   const words = (name: string, limit: OutputLimit): string =>
     `${name} ${limit.hardBytes} ${limit.softBytes} ${limit.softSeconds}`;

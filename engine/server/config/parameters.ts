@@ -14,7 +14,7 @@ export type ParameterKind =
   | { readonly kind: 'memory'; readonly min: number }
   | { readonly kind: 'text' }
   | { readonly kind: 'choice'; readonly choices: readonly string[] }
-  /** Any of these options of SHUTDOWN, joined by a space. */
+  /** A space-separated combination of the SHUTDOWN options in `choices`. */
   | { readonly kind: 'shutdown'; readonly choices: readonly string[] }
   /** Several words, joined by a space. */
   | { readonly kind: 'words' };
@@ -23,22 +23,20 @@ export interface Parameter {
   readonly name: string;
   readonly kind: ParameterKind;
   readonly default: string;
-  /** Whether CONFIG SET can change it. */
+  /** Whether CONFIG SET can change the directive. */
   readonly mutable: boolean;
-  /**
-   * CONFIG SET can change it only with `enable-protected-configs`, because it could be used to write files anywhere.
-   */
+  /** Whether CONFIG SET requires `enable-protected-configs`, as the directive could be used to write files anywhere. */
   readonly isProtected?: true;
-  /** CONFIG SET cannot change it while the dataset is loading. */
+  /** Whether CONFIG SET rejects the directive while the dataset is loading. */
   readonly waitsForLoading?: true;
-  /** CONFIG GET shows it only if it is named exactly. */
+  /** Whether CONFIG GET shows the directive only when it is named exactly, without wildcards. */
   readonly isHidden?: true;
-  /** Checks a text, or an integer that is within its bounds. It returns the text to store. */
+  /** A custom validator for text, or for an integer that passed the bounds check. Returns the text to store. */
   readonly rule?: (value: Bytes) => Bytes | Problem;
 }
 
 const INT_MAX = 2147483647;
-/** Stands for the largest 64-bit integer, which is no safe number here. */
+/** Represents the largest 64-bit integer, which a JavaScript number cannot hold exactly. */
 export const LONG_MAX = 0x8000000000000000;
 
 export const flag = (name: string, value: 'yes' | 'no', mutable = true): Parameter => ({
@@ -53,7 +51,7 @@ export const integer = (name: string, value: number, min = 0, max: number = INT_
   default: String(value),
   mutable,
 });
-/** An integer without a bound of its own. */
+/** Defines an integer directive whose maximum is `LONG_MAX`. */
 export const long = (name: string, value: number, min = 0): Parameter => integer(name, value, min, LONG_MAX);
 export const memory = (name: string, value: number, min = 0): Parameter => ({
   name,
@@ -82,7 +80,7 @@ export const words = (name: string, value: string, mutable = true): Parameter =>
   mutable,
 });
 
-/** What a server does at each signal. `further`: the options beyond those of Redis 7.0. */
+/** Defines `shutdown-on-sigint` and `shutdown-on-sigterm`. `further` lists the options added after Redis 7.0. */
 export const signalOptions = (...further: readonly string[]): readonly Parameter[] =>
   ['shutdown-on-sigint', 'shutdown-on-sigterm'].map((name) => ({
     name,
@@ -141,7 +139,7 @@ export const PARAMETERS: readonly Parameter[] = [
   integer('shutdown-timeout', 10),
   ...signalOptions(),
 
-  // Access
+  // Access control
   text('requirepass'),
   text('aclfile', '', false),
   long('acllog-max-len', 128),
@@ -169,7 +167,7 @@ export const PARAMETERS: readonly Parameter[] = [
   integer('tls-session-cache-size', 20480),
   integer('tls-session-cache-timeout', 300),
 
-  // Limits
+  // Memory and client limits, and monitoring
   memory('maxmemory', 0),
   choice('maxmemory-policy', 'noeviction', [
     'volatile-lru',
@@ -197,7 +195,7 @@ export const PARAMETERS: readonly Parameter[] = [
   text('notify-keyspace-events'),
   long('tracking-table-max-keys', 1000000),
 
-  // Encodings
+  // Data structure encodings
   long('set-max-intset-entries', 512),
   long('hash-max-listpack-entries', 512),
   memory('hash-max-listpack-value', 64),

@@ -1,5 +1,5 @@
 /**
- * The errors of CONFIG SET, without `ERR `.
+ * The error messages of CONFIG SET, without the `ERR ` prefix.
  * Source: CONFIG SET of Redis 6.2 and 7.0, compared by test.
  */
 
@@ -20,7 +20,7 @@ export const SET_ERRORS: SetErrors = {
 
 const unsupported = (name: string): string => `Unsupported CONFIG parameter: ${name}`;
 
-/** Redis 6.2 gives no reason for these. */
+/** Matches the directives for which Redis 6.2 reports an invalid value without giving a reason. */
 const WITHOUT_REASON = /^(?:save|client-output-buffer-limit|notify-keyspace-events|oom-score-adj-values|watchdog-.*)$/;
 
 export const REDIS_6_SET_ERRORS: SetErrors = {

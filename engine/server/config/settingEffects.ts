@@ -7,7 +7,7 @@ import { ConfigError } from '../../core/errors.ts';
 import { type VersionName, versionOf } from '../../versions.ts';
 import { Config } from './config.ts';
 
-/** They cannot change what is lost or how long an outage lasts, with the small datasets of a simulation. */
+/** Ignored directives that cannot affect data loss or downtime with a simulation's small datasets, grouped by topic. */
 export const HARMLESS_SETTINGS: Readonly<Record<string, readonly string[]>> = {
   'memory layout': [
     'active-defrag-cycle-max',
@@ -94,7 +94,7 @@ export const HARMLESS_SETTINGS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** They can change an outcome. With each: what it does on the real server. */
+/** Ignored directives that could change an outcome, each with a description of its effect on a real server. */
 export const UNMODELLED_SETTINGS: Readonly<Record<string, string>> = {
   'aof-load-corrupt-tail-max-size': 'Drops a corrupt end of the AOF at startup, up to this size, instead of exiting.',
   'cluster-announce-client-ipv4': 'The address that IPv4 clients are redirected to.',
@@ -123,7 +123,7 @@ export const UNMODELLED_SETTINGS: Readonly<Record<string, string>> = {
 
 type Words = readonly string[];
 
-/** Returns why a server of this version does not start with this line, or null if it does. */
+/** Returns why a server of this version would refuse to start with this line, or null if the line is valid. */
 export const directiveProblem = (config: Config, [name = '', ...values]: Words): string | null => {
   const spelled = bytes(name.toLowerCase());
   try {
@@ -137,7 +137,7 @@ export const directiveProblem = (config: Config, [name = '', ...values]: Words):
   }
 };
 
-/** The settings that are not modelled and to which any of these lines gives a value other than the default. */
+/** Returns the unmodelled settings that the configuration lines set to a non-default value. */
 export const unmodelledSettings = (version: VersionName | undefined, lines: readonly Words[]): Words => {
   const names = lines
     .filter(([name = '']) => Object.hasOwn(UNMODELLED_SETTINGS, name.toLowerCase()))

@@ -1,12 +1,12 @@
 /**
- * Passes the TLS configuration to the host, at the start and after each change.
+ * Passes the TLS configuration to the host, at start-up and after each change.
  * Source: tls.c and config.c of Redis 7.0 (tlsConfigure, applyTlsCfg), for behaviour.
  */
 import type { Host, TlsSettings } from '../../host.ts';
 import { ConfigError } from '../../core/errors.ts';
 import type { Config } from './config.ts';
 
-/** Directives after whose change keys and certificates are loaded again. */
+/** Directives whose change reloads the TLS keys and certificates. */
 const CONTEXT_DIRECTIVES = [
   'tls-cert-file',
   'tls-key-file',
@@ -53,7 +53,7 @@ const settingsOf = (config: Config): TlsSettings => ({
   sessionSeconds: config.number('tls-session-cache-timeout'),
 });
 
-/** Returns null if TLS is set up or not wanted, else the error. */
+/** Configures the host's TLS if any directive enables it. Returns an error message on failure, or else null. */
 const configure = (host: Host, config: Config): string | null => {
   if (!isWanted(config)) return null;
   if (host.tls === null) return 'TLS is not modelled in the virtual world';
@@ -71,8 +71,8 @@ const configure = (host: Host, config: Config): string | null => {
 };
 
 /**
- * Sets up TLS at the start. Returns false if it failed: the reason is logged, and the process exits. Throws
- * `ConfigError` if the host has no TLS, as in the simulation.
+ * Sets up TLS at start-up. On failure, logs the reason, exits the process and returns false. Throws `ConfigError` if
+ * TLS is enabled and the host does not support it, as in the simulation.
  */
 export const startTls = (host: Host, config: Config): boolean => {
   const problem = configure(host, config);
@@ -85,7 +85,7 @@ export const startTls = (host: Host, config: Config): boolean => {
   return false;
 };
 
-/** Handles CONFIG SET. A change of `tls-port` is handled here before its socket is opened. */
+/** Reconfigures TLS when CONFIG SET changes a TLS directive. For `tls-port`, this precedes opening the socket. */
 const followChanges = (host: Host, config: Config): void => {
   const follow = (): string | null => {
     const problem = configure(host, config);
