@@ -1,8 +1,8 @@
 /**
- * Reads redis.conf and sentinel.conf, with everything that they include, into lines that know their place.
- * `checkLines.ts` checks whether a server accepts them.
+ * Parses redis.conf and sentinel.conf, and the files that they include, into lines with source locations.
+ * `checkLines.ts` checks whether a server accepts the lines.
  *
- * Always holds: directives have their current names (`replicaof`).
+ * Invariant: directives have their current names (`replicaof`).
  * Source: redis.conf and sentinel.conf of Redis 7.0.
  */
 import { type Directive, ConfigError, parseConfigText, utf8 } from '../../../engine/index.ts';
@@ -14,13 +14,19 @@ import { canonical } from '../../startup/serverLines.ts';
 import { cannotStart } from '../cannotStart.ts';
 import { BAD_DIRECTIVE, BYTE_ORDER_MARK, missingFile, rejectedLine } from './serverExits.ts';
 
-/** One directive. `at.key` is its name, or the place of the command that has it; `at.text` its values. */
+/**
+ * One configuration directive. `at.key` is its name, or the key of the command that contains it; `at.text` holds its
+ * values.
+ */
 export interface ConfLine {
   readonly words: readonly string[];
   readonly at: Placed;
 }
 
-/** The file that an `include` names; null: there is none. `unknown`: it may exist on the server. May throw `ScenarioError`. */
+/**
+ * Finds the file that an `include` names. Returns null if the file does not exist, or `unknown` if it may exist on the
+ * real server. May throw `ScenarioError`.
+ */
 export type FindIncluded = (
   path: string,
   from: string,
@@ -32,8 +38,8 @@ const LINES_MAX = 500;
 const INCLUDE_DEPTH_MAX = 8;
 
 /**
- * The lines of a file, with those of included files in their places. `key`: the text is the value of that key in
- * another file, and messages say so. Throws `ScenarioError`.
+ * Parses a configuration file and expands its includes. If the text is a value in another file, `key` names that value
+ * in messages. Throws `ScenarioError`.
  */
 export const readConf = (
   text: string,
@@ -80,7 +86,7 @@ const expand = (
   return lines;
 };
 
-/** The lines of the file that this line includes, or the line itself. A file of users is treated like an include. */
+/** Expands an `include` or `aclfile` line to the lines of the named file. Returns any other line unchanged. */
 const includedLines = (
   line: ConfLine,
   file: string,
@@ -101,9 +107,9 @@ const includedLines = (
   if (/[*?[]/.test(path))
     throw placedError(at, file, said`'${path}': wildcards are not supported; list the files by name`);
   const found = namesUsers(line) ? foundOrUnknown(() => find(path, file)) : find(path, file);
-  // Whoever checks the lines says that these users are not known.
+  // Keep the `aclfile` line, so that `checkLines` warns that its users are not loaded.
   if (namesUsers(line) && found === 'unknown') return [line];
-  // A relative path depends on the directory that the server is in by then.
+  // Only a missing absolute path is certain to fail: a relative path depends on the server's working directory.
   if (found === null && path.startsWith('/')) throw cannotStart(at, file, missingFile(path, namesUsers(line)));
   if (found === null || found === 'unknown') throw placedError(at, file, said`'${path}' not found`);
   if (open.includes(found.file)) throw placedError(at, file, said`'${path}' includes itself`);
@@ -122,9 +128,7 @@ const foundOrUnknown = <Found>(find: () => Found): Found | 'unknown' => {
 
 const namesUsers = ({ words: [name, path = ''] }: ConfLine): boolean => name === 'aclfile' && path !== '';
 
-/**
- * The options of a command, with the lines of files that they include. `mainFile` is the file of places that name none.
- */
+/** Expands the includes among command-line options. `mainFile` is used for locations without a file name. */
 export const withIncluded = (options: readonly ConfLine[], mainFile: string, find: FindIncluded): readonly ConfLine[] =>
   options.flatMap((line) => includedLines(line, mainFile, find, []));
 
@@ -143,18 +147,19 @@ const parse = (text: string, file: string, key: string | null, writtenBy?: Writt
 
 const lineOf = ({ written }: Directive): number => written?.number ?? 1;
 
-/** A line that comes from a command or an image, not from a file. */
+/** Creates a configuration line from arguments that come from a command or an image, not from a file. */
 export const lineOfWords = (words: readonly string[], at: Placed): ConfLine => {
   const [name = '', ...values] = words.map(utf8);
   return { words: canonical(name, values), at };
 };
 
-/** The last line of that name, which is the one that counts; null: there is none. */
+/** Returns the last line with this directive, which is the line that takes effect, or null if there is none. */
 export const lastLine = (lines: readonly ConfLine[], name: string): ConfLine | null =>
   lines.findLast(({ words }) => words[0] === name) ?? null;
 
 /**
- * Where clients connect, be it with TLS; null: the lines do not say it. If nobody can, what `errorAt` makes is thrown.
+ * Returns the client port, or `tls-port` if `port` is 0, or null if `port` is not set. Throws `errorAt(…)` if both are
+ * 0.
  */
 export const clientPort = (
   lines: readonly ConfLine[],
@@ -167,7 +172,7 @@ export const clientPort = (
   return number;
 };
 
-/** The value in the last line of that name, if it is not empty. */
+/** Returns the value of the last line with this directive, or null if it is missing or empty. */
 export const lastValue = (lines: readonly ConfLine[], name: string): Placed | null => {
   const line = lastLine(lines, name);
   const text = line?.words.slice(1).join(' ') ?? '';

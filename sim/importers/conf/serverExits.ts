@@ -1,5 +1,5 @@
 /**
- * The errors with which a server exits for its configuration, and their fixes.
+ * The errors with which a server exits because of its configuration, and their fixes.
  *
  * Source: the output of the real servers, which `test/interop/cannotStart.test.ts` compares.
  */
@@ -11,15 +11,15 @@ export const BAD_DIRECTIVE = 'Bad directive or wrong number of arguments';
 export const NO_SUCH_FILE = 'No such file or directory';
 export const UNRESOLVED = "Can't resolve instance hostname.";
 
-/** A variable of a shell or of Kubernetes, or a tag of a template. */
+/** Matches an unexpanded shell or Kubernetes variable, or a template tag. */
 export const PLACEHOLDER: RegExp = /\$[{(]?[A-Za-z_]|\{[{%]|<%/;
 
-/** As the first bytes of a directive's name. */
+/** The UTF-8 byte-order mark, as it appears at the start of the first directive's name. */
 export const BYTE_ORDER_MARK = '\u00ef\u00bb\u00bf';
 
 /**
- * Redis 8 leaves an unknown directive with a value to its modules, and exits when none has taken it. Its sentinel loads
- * no modules, and starts.
+ * Whether Redis 8 treats the line, an unknown directive with a value, as a module setting. The server exits if no
+ * module uses it, whereas a sentinel loads no modules and starts.
  */
 export const isLeftToModules = (words: readonly string[], reason: string | null, version?: VersionName): boolean =>
   reason === BAD_DIRECTIVE && words.length > 1 && version?.startsWith('redis-8') === true;
@@ -41,7 +41,7 @@ const fixOf = (words: readonly string[], reason: string): Sentence => {
     : said`correct or remove this directive`;
 };
 
-/** `reason`: the error of the engine. */
+/** Describes the exit caused by a rejected configuration line. `reason` is the engine's error message. */
 export const rejectedLine = (words: readonly string[], reason: string, version?: VersionName): Exit => ({
   output: outputOf(words, reason, version),
   ...(words[0]?.startsWith(BYTE_ORDER_MARK) === true
@@ -52,7 +52,7 @@ export const rejectedLine = (words: readonly string[], reason: string, version?:
     : { why: said`the server rejects ${`'${words.join(' ')}'`}`, fix: fixOf(words, reason) }),
 });
 
-/** For a configuration file, or a file of users, that a container does not have. */
+/** Describes the exit caused by a configuration or ACL file that is missing from the container. */
 export const missingFile = (path: string, isOfUsers: boolean = false): Exit => ({
   why: said`'${path}' is not in the image, and nothing is mounted there`,
   output: `${isOfUsers ? 'Error loading ACLs, opening file' : "Fatal error, can't open config file"} '${path}': ${NO_SUCH_FILE}`,
@@ -67,7 +67,7 @@ export const missingDirectory = (path: string, isOfLog: boolean): Exit => ({
 
 export const readOnlySentinel = (path: string): Exit => ({
   why: said`'${path}' is mounted read-only, and a sentinel does not start when it cannot write its configuration`,
-  // The reason that follows depends on the owner of the file.
+  // The real message continues with a reason that depends on the file's owner, so that part is omitted.
   output: `Sentinel config file ${path} is not writable`,
   fix: said`copy the file to a writable volume at the first start, and start the sentinel with that copy`,
 });

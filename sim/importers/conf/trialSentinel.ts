@@ -4,7 +4,7 @@
  */
 import { type Directive, type Host, type VersionName, NO_CAUSE, bytes, startSentinel } from '../../../engine/index.ts';
 
-/** Throws `ConfigError` for the first line that is refused. */
+/** Starts a sentinel with these directives to validate them. Throws `ConfigError` for the first rejected line. */
 export const trySentinel = (directives: readonly Directive[], version: VersionName = 'redis-7.0'): void => {
   startSentinel(DEAF_HOST, directives, { configFile: bytes('sentinel.conf'), version });
 };

@@ -1,4 +1,4 @@
-/** Gives a deployment the size that a user has declared, directly or through saved INFO output. */
+/** Applies the dataset size that the user specified, directly or through saved INFO output, to a deployment. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { type DatasetSize, resized, shardsOf } from '../../topology/size.ts';
@@ -15,13 +15,13 @@ export interface SizeChoice {
   readonly size?: Partial<WrittenSize>;
   /** Saved output of `redis-cli INFO`, from which size, write rate and measured speeds are taken. */
   readonly info?: readonly DeploymentFile[];
-  /** What error messages call a field of the size. Default: `size.FIELD`. */
+  /** Returns the name to use for a size field in error messages. Default: `size.FIELD`. */
   readonly sizeNames?: (field: string) => string;
 }
 
 /**
- * What `choice` does not set stays as the topology has it. Throws
- * `ScenarioError`, also for a size that the deployment cannot hold.
+ * Sets a topology's dataset size, keeping its values for unspecified fields. Throws `ScenarioError` if the size is
+ * invalid or too large for the deployment.
  */
 export const applySize = (
   topology: Topology,
@@ -58,7 +58,7 @@ const ofShards = (shard: DatasetSize, shards: number): DatasetSize => ({
   ...(shard.keys === undefined ? {} : { keys: shard.keys * shards }),
 });
 
-/** Another size or rate for the same kind of data has keys and writes of the same size. */
+/** Rescales a known dataset to the requested size and write rate, keeping the size of each key and write. */
 const keepingKeySize = (known: DatasetSize | undefined, given: Partial<WrittenSize>): Partial<DatasetSize> =>
   known === undefined
     ? {}

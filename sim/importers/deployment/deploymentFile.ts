@@ -1,4 +1,4 @@
-/** A file that describes a deployment, and its kind, which is told from the content, or else from the name. */
+/** Deployment files, and detection of their format from the content or else from the file name. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { VersionName } from '../../../engine/index.ts';
@@ -47,10 +47,13 @@ export const noOtherFiles: ReadText = (file) => {
   throw new ScenarioError(said`${file}: cannot be read in this environment`);
 };
 
-/** Characters of a file in which its first line of content is looked for. */
+/** The maximum number of characters that are searched for a file's first line of content. */
 const HEAD_MAX = 1_048_576;
 
-/** `yaml`: Docker Compose or values of a chart; `conf`: redis.conf or sentinel.conf; `nodes`: nodes.conf; `proxy`: haproxy.cfg. */
+/**
+ * Detects a file's format: `yaml` (Compose, Helm values or manifests), `conf` (redis.conf or sentinel.conf), `nodes`
+ * (nodes.conf) or `proxy` (haproxy.cfg).
+ */
 export const deploymentKind = ({ file, text }: DeploymentFile): DeploymentKind => {
   const [first = ''] = /^(?!\s*(?:#|$)).*$/m.exec(withoutPrompts(text.slice(0, HEAD_MAX))) ?? [];
   if (/^(?:[0-9a-f]{40} \S*:\d+(?:@\d+\S*)? \S*(?:master|slave|noaddr|handshake)|vars currentEpoch )/.test(first))

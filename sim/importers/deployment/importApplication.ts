@@ -1,6 +1,6 @@
 /**
- * What a deployment file says of the container of a user's own program: a service of Docker Compose, a Deployment, or
- * values beside those of the chart.
+ * Reads the container settings of a user's application from a Compose service, a Kubernetes Deployment, or Helm values
+ * next to those of the Redis chart.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -17,7 +17,7 @@ import type { ReadText } from '../../topology/topology.ts';
 import { type DeploymentChoice, type DeploymentFile, deploymentKind } from './deploymentFile.ts';
 import { projectsOf } from './importDeployment.ts';
 
-/** `files` are those of the deployment. Throws `ScenarioError`, also if there is no such service. */
+/** Reads the application `service` from the deployment's files. Throws `ScenarioError` if it is invalid or missing. */
 export const importApplication = (
   files: readonly DeploymentFile[],
   service: string,

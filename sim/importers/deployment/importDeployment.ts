@@ -32,7 +32,7 @@ import { withRenderCommand } from '../helm/renderCommand.ts';
 
 export { type DeploymentChoice, type DeploymentFile, noOtherFiles } from './deploymentFile.ts';
 
-/** Files for one deployment at most. */
+/** The maximum number of files in one deployment. */
 const FILES_MAX = 600;
 
 /**
@@ -48,7 +48,7 @@ export const importDeployment = (
   applications: readonly string[] = [],
   choice: DeploymentChoice = {},
 ): Topology => {
-  // Before anything scans the texts, which takes many seconds for a large one.
+  // Reject oversized files first, because scanning a large file takes many seconds.
   for (const one of files) refuseLarge(one);
   const texts = new SourceTexts(files, read, choice.variables);
   const versions = new ImageVersions(choice.as ?? null, choice.newest, choice.without);
@@ -67,13 +67,19 @@ const refuseLarge = ({ file, text }: DeploymentFile): void => {
   throw refusalOfOtherFile(head) ?? tooLarge(file);
 };
 
-/** Earlier releases, which `without` stands for, knew only the settings of Redis 7.0. */
+/**
+ * Fits the settings to each server's version. With `without`, only Redis 7.0's settings are kept, as in earlier
+ * releases.
+ */
 const withSettings = (topology: Topology, { without }: DeploymentChoice): Topology =>
   without === undefined
     ? withPinnedPods(withNodesFilesInData(withUnmodelledSettings(withKnownDirectives(topology))))
     : withKnownDirectives(topology, VERSION_DEFAULT);
 
-/** The error of a file in another format says nothing about that file. */
+/**
+ * Imports the files. If that fails and a file is in an unsupported format, reports the format instead of a misleading
+ * parse error.
+ */
 const importOrExplain: typeof importFiles = (files, read, applications, choice, versions) => {
   try {
     return importFiles(
@@ -141,13 +147,13 @@ const repeatsIn = ({ file, text }: DeploymentFile): readonly Sentence[] =>
     .flatMap((tree) => repeatedKeys(tree))
     .map((place) => asLine(said`${placeOf(place, file)}: ${said`is specified twice; the last value is used`}`));
 
-/** Values may have a key `services` too, but no containers below it. */
+/** Whether a YAML file is a Compose file. Helm values may also have a `services` key, but with no images under it. */
 const isCompose = ({ file, text }: DeploymentFile): boolean => {
   const services = /\bservices\b/.test(text) ? entryAt(readYaml(text, file), 'services')?.value : undefined;
   return services?.kind === 'map' && [...services.entries.values()].some(({ value }) => textAt(value, 'image') !== '');
 };
 
-/** A service without an image cannot stand alone: it says what is new in that of another file. */
+/** Whether a Compose file is an override file: it has a service without `image`, `build` or `extends`. */
 const isChange = ({ file, text }: DeploymentFile): boolean => {
   const tree = readYaml(text, file);
   const services = tree.kind === 'map' ? tree.entries.get('services')?.value : undefined;
@@ -159,7 +165,9 @@ const isChange = ({ file, text }: DeploymentFile): boolean => {
   );
 };
 
-/** What is started by each call of `docker compose`: a file, and those that change it. */
+/**
+ * Groups Compose files into projects, one per `docker compose` invocation: a base file followed by its override files.
+ */
 export const projectsOf = (
   files: readonly DeploymentFile[],
   { variables = {}, profiles = [] }: DeploymentChoice,

@@ -1,4 +1,4 @@
-/** Imports manifests of Kubernetes: texts in, topology out. */
+/** Imports Kubernetes manifests as a topology. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from './deploymentFile.ts';
 import type { ImageVersions } from '../imageVersions.ts';
@@ -16,7 +16,10 @@ import { importRendered } from '../rendered/renderedChart.ts';
 import { importRenderedOfficial } from '../rendered/renderedOfficial.ts';
 import { withPodProxies } from '../kubernetes/podProxies.ts';
 
-/** All files together are one deployment. `applications`: see `importDeployment`. `chart`: see `findChart`. Throws `ScenarioError`. */
+/**
+ * Imports all the files as one deployment. See `importDeployment` for `applications`, and `findChart` for `chart`.
+ * Throws `ScenarioError`.
+ */
 export const importKubernetes = (
   given: readonly DeploymentFile[],
   read: ReadText,

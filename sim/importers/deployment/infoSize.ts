@@ -16,14 +16,17 @@ interface Info {
   readonly fields: ReadonlyMap<string, string>;
 }
 
-/** The size of one shard, and where its figures come from. */
+/** The size of one shard, with messages that name the source of each number. */
 export interface InfoSize {
   readonly size: DatasetSize;
   readonly notes: readonly Said[];
 }
 
 const KIB = 1024;
-/** Save times are whole seconds, and forks of small processes mostly measure a constant. */
+/**
+ * The minimum measurements for deriving speeds. Save times are whole seconds, and small forks are mostly fixed
+ * overhead.
+ */
 const SAVE_SECONDS_MIN = 3;
 const FORKED_BYTES_MIN = 100 * BYTES_PER_MIB;
 
@@ -32,7 +35,10 @@ const numberIn = ({ fields }: Info, name: string): number | null => {
   return /^\d{1,18}(?:\.\d+)?$/.test(text) ? Number(text) : null;
 };
 
-/** A field that occurs again begins the next output. Line breaks may be escaped, as in a quoted reply. */
+/**
+ * Splits a file into INFO outputs; a repeated field starts the next output. Line breaks may be escaped, as in a quoted
+ * reply.
+ */
 const readInfos = ({ file, text }: DeploymentFile): readonly Info[] => {
   const outputs = [new Map<string, string>()];
   for (const line of text.split(/\r\n?|\n|\\r\\n/)) {
@@ -46,7 +52,7 @@ const readInfos = ({ file, text }: DeploymentFile): readonly Info[] => {
   throw new ScenarioError(said`${file}: has no used_memory; save the output of 'redis-cli INFO' from a data node`);
 };
 
-/** Memory without the program, its clients and its buffers. */
+/** Estimates the dataset size as `used_memory` minus start-up memory and the client, AOF and replication buffers. */
 const dataBytesOf = (info: Info): number => {
   const get = (name: string): number => numberIn(info, name) ?? 0;
   const stream =
@@ -66,7 +72,7 @@ const secondsOf = (info: Info): number | null => {
   return micros === null ? numberIn(info, 'uptime_in_seconds') : micros / MICROS_PER_SECOND;
 };
 
-/** By how much a counter grew each second, between the outputs of each server. */
+/** Returns a counter's growth per second between consecutive INFO outputs of each server. */
 const growthOf = (infos: readonly Info[], counter: string): readonly number[] =>
   groupBy(infos, ({ fields }) => fields.get('run_id')).flatMap((same) => {
     const samples = same.map((one) => [secondsOf(one), numberIn(one, counter)]);
@@ -77,9 +83,12 @@ const growthOf = (infos: readonly Info[], counter: string): readonly number[] =>
     });
   });
 
-/** `others`: all outputs of the same shard. The best source comes first. Null if there is none. */
+/**
+ * Returns the write rate from the best available INFO field, and its source, or null. `others` holds all outputs of the
+ * shard.
+ */
 const rateOf = (info: Info, others: readonly Info[]): readonly [number, Said] | null => {
-  // Without a backlog the offset stands still, or counts the commands in the AOF.
+  // Without a backlog, `master_repl_offset` either does not advance or counts the commands in the AOF.
   const streaming = others.filter((one) => numberIn(one, 'repl_backlog_active') !== 0);
   const between = growthOf(streaming, 'master_repl_offset');
   if (between.length > 0)
@@ -116,14 +125,14 @@ const speedsOf = (info: Info, size: DatasetSize): Partial<Speeds> => {
       ? { fork: atLeast((size.data * MICROS_PER_SECOND) / forkMicros) }
       : {}),
     ...(isSaved ? { save } : {}),
-    // The disk has kept up with that save.
+    // The disk must be at least as fast as the measured save.
     ...(isSaved && save > sizeModelOf(size, 1).speeds.disk ? { disk: save } : {}),
   };
 };
 
 /**
- * The largest server of the files stands for every shard. `needsRate`, `needsData`: these are not given otherwise.
- * Throws `ScenarioError`.
+ * Derives a shard's size from INFO files, assuming that every shard is like the largest server. `needsRate` and
+ * `needsData` are true if the user did not specify those values. Throws `ScenarioError`.
  */
 export const readInfoSize = (
   files: readonly DeploymentFile[],

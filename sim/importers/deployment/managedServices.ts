@@ -1,6 +1,6 @@
 /**
- * Managed services in files of Terraform. Nobody outside knows how their providers fail over, so they are refused, with
- * what stands near them and can be simulated.
+ * Recognises managed Redis services in Terraform files. Their failover logic is not public, so they are rejected, with
+ * a suggestion of the closest deployment that can be simulated.
  *
  * Source: Terraform Registry: `aws_elasticache_replication_group`, `aws_elasticache_cluster`,
  * `aws_elasticache_serverless_cache`, `aws_memorydb_cluster`, `google_redis_instance`, `google_redis_cluster`,
@@ -12,11 +12,11 @@ import { FAULTLINE } from '../../text/command.ts';
 import { placedError } from '../placed.ts';
 import type { DeploymentFile } from './deploymentFile.ts';
 
-/** The nodes of a resource. Null: an expression decides it. */
+/** The node layout of a Terraform resource. A field is null if it depends on an expression. */
 interface Shape {
-  /** 0 without cluster mode. */
+  /** The number of shards, or 0 without cluster mode. */
   readonly shards: number | null;
-  /** Of each primary. `some`: at least one. */
+  /** The number of replicas per primary. `some` means at least one. */
   readonly replicas: number | 'some' | null;
   readonly failsOver: boolean | null;
 }
@@ -26,7 +26,10 @@ type Argument = (...names: readonly string[]) => string | null | undefined;
 
 interface Service {
   readonly provider: string;
-  /** A sentence if no simulated deployment is close to it. */
+  /**
+   * Derives the node layout from the resource's arguments, or is a message that explains why nothing similar can be
+   * simulated.
+   */
   readonly shape: ((argument: Argument) => Shape) | Sentence;
 }
 
@@ -56,7 +59,7 @@ const ofReplicationGroup = (argument: Argument): Shape => {
   };
 };
 
-/** A tier without replicas, or one whose replicas take over. */
+/** Returns the node layout for a service tier. The tier `single` has no replicas; other tiers fail over to replicas. */
 const byTier = (tier: string | null, single: string, shards: number | null, replicas: number | null): Shape =>
   tier === null ? UNKNOWN : tier === single ? ALONE : { shards, replicas: replicas || 'some', failsOver: true };
 
@@ -107,14 +110,14 @@ const SERVICES: Readonly<Record<string, Service>> = {
   azurerm_redis_enterprise_cluster: { provider: 'Microsoft', shape: ENTERPRISE },
 };
 
-/** In other files such a line may stand too, but further right. */
+/** Matches a top-level Terraform block. It must be unindented, because other formats may embed such lines. */
 const BLOCK = /^(?:(?:resource|data)\s+"[\w-]+"\s+"[\w-]+"|(?:provider|module|variable)\s+"[\w-]+"|terraform)\s*\{/m;
 const RESOURCE = /^[ \t]*resource[ \t]+"?([\w-]+)"?[ \t]+"?([\w-]+)"?[ \t]*\{/gm;
 
 export const isTerraform = ({ file, text }: DeploymentFile): boolean =>
   /\.(?:tf|tofu)$/i.test(file) || BLOCK.test(text);
 
-/** Why the file cannot be simulated, at the service that it has. */
+/** Returns the error that explains why a Terraform file cannot be simulated, located at its Redis resource. */
 export const refusalOfTerraform = ({ file, text }: DeploymentFile): ScenarioError => {
   const resources = [...text.matchAll(RESOURCE)].map(({ index, 0: head, 1: kind = '', 2: name = '' }) => ({
     line: text.slice(0, index + head.length).split('\n').length,

@@ -12,20 +12,20 @@ import { placedError } from '../placed.ts';
 import { type DeploymentFile, deploymentKind } from './deploymentFile.ts';
 import { FORMATS, UNSUPPORTED_FORMAT } from '../formats.ts';
 
-/** Lines of a file, and characters of a line, that are looked at. */
+/** The maximum number of lines per file, and of characters per line, that are inspected. */
 const LINES_MAX = 5000;
 const COLUMNS_MAX = 400;
 
-/** Each may follow the prefix of Compose, kubectl, journald or a log driver. */
+/** Patterns of server log lines. Each may follow a prefix from Compose, kubectl, journald or a log driver. */
 const LOG_LINES: readonly RegExp[] = [
   /(?:\d:[XCSM]|\[\d+\]) (?:\d\d? \w{3} (?:\d{4} )?\d\d:\d\d:\d\d(?:\.\d{3})?|\d{4}-\d\d-\d\dT\S+|\d{13}) [.*#-] /,
   /\d:signal-handler \(\d+\) /,
   // Valkey's logfmt and JSON
   /\bpid=\d+ role=\S+ timestamp=|\\?"pid\\?": ?\d+, ?\\?"role\\?":/,
-  // Syslog has the text alone.
+  // Syslog lines contain only the message, without the server's usual prefix.
   /\b(?:redis|valkey|sentinel)[\w.@-]*\[\d+\]: /,
   /(?:^|\s)[+-](?:[so]down|tilt|new-epoch|try-failover|switch-\w+|vote-for-leader) /,
-  // The setup of Bitnami's images
+  // Output of the setup scripts in Bitnami's images.
   /\b(?:redis|valkey)(?:-\w+)? \d\d:\d\d:\d\d\.\d\d /,
 ];
 
@@ -34,7 +34,10 @@ const INFO_LINES: readonly RegExp[] = [
   /^\s*(?:role:[a-z]+\s*$|db\d+:keys=)/,
 ];
 
-/** For a file that could not be imported; null if it may be in a supported format. */
+/**
+ * Returns a specific error for a log, INFO output or plain text that failed to import, or null if the format may be
+ * supported.
+ */
 export const refusalOfOtherFile = ({ file, text }: DeploymentFile): ScenarioError | null => {
   const lines = withoutPrompts(text)
     .split(/\r\n?|\n/, LINES_MAX)
@@ -45,7 +48,7 @@ export const refusalOfOtherFile = ({ file, text }: DeploymentFile): ScenarioErro
     );
     return index < 0 ? null : placedError({ line: index + 1, key: 'file' }, file, message);
   };
-  // A deployment may quote such lines, in a script for example.
+  // Skip Compose files and manifests, which may quote log or INFO lines, for example in a script.
   if (/^["']?(?:services|apiVersion)["']?:/m.test(text)) return null;
   return (
     refusal(LOG_LINES, said`is a log of Redis or Sentinel, which does not describe the deployment; pass ${FORMATS}`) ??
@@ -57,7 +60,7 @@ export const refusalOfOtherFile = ({ file, text }: DeploymentFile): ScenarioErro
   );
 };
 
-/** It was read as redis.conf only for lack of another format. */
+/** Whether a file was treated as redis.conf only because no other format matched, and does not look like one. */
 const isPlainText = (given: DeploymentFile, lines: readonly string[]): boolean => {
   if (deploymentKind(given) !== 'conf') return false;
   // Other programs have .conf files too, with blocks or sections.

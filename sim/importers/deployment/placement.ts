@@ -1,12 +1,12 @@
 /**
- * A placement file: which processes of a topology run on which machines, and which machines stand in which zones. It
- * says what a deployment file leaves open.
+ * Applies a placement file, which assigns processes to machines and machines to zones where the deployment files do
+ * not.
  *
  *     machines: { m1: [redis-main, redis-sentinel-1], m2: [redis-replica-1, redis-sentinel-2] }
  *     zones: { zone-a: [m1], zone-b: [m2] }
  *
- * Always holds of the result: everybody is where the file says, the others where they were, and everybody's address is
- * what it was: a container has its own, whatever computer it runs on.
+ * Invariant: listed processes are placed as the file specifies, and the others do not move. No address changes, because
+ * a container has its own address on any host.
  */
 import { allOf, said } from '../../../engine/core/said.ts';
 import { type Placed, placedError } from '../placed.ts';
@@ -17,10 +17,10 @@ import { allProcesses } from '../../topology/proxies.ts';
 const NAME = /^[A-Za-z0-9._-]{1,63}$/;
 const SECTIONS: readonly string[] = ['machines', 'zones'];
 
-/** Names in a list under a name, each with its place. */
+/** The members of each machine or zone, by its name, with their source locations. */
 type Lists = ReadonlyMap<string, readonly Placed[]>;
 
-/** `file` is the placement file's name, for messages. Throws `ScenarioError`. */
+/** Applies the placement in `text` to a topology. `file` is the name used in messages. Throws `ScenarioError`. */
 export const applyPlacement = (topology: Topology, text: string, file: string): Topology => {
   const tree = readStrictYaml(text, file);
   if (tree.kind !== 'map')
@@ -36,7 +36,9 @@ export const applyPlacement = (topology: Topology, text: string, file: string): 
   );
 };
 
-/** A machine's name may be a number or a word. A process may be in one list only. */
+/**
+ * Reads the `machines` or `zones` section. Names may be numbers or strings, and a member may appear in only one list.
+ */
 const readLists = (tree: YamlMap, section: string, file: string): Lists => {
   const entry = tree.entries.get(section);
   if (entry === undefined) return new Map();
@@ -65,7 +67,7 @@ const readLists = (tree: YamlMap, section: string, file: string): Lists => {
   return lists;
 };
 
-/** Containers keep their addresses; they only share a computer and its power. */
+/** Assigns processes to hosts. Containers keep their addresses, and share only the host and its power supply. */
 const withMachines = (topology: Topology, wanted: Lists, file: string): Topology => {
   const hostOf = new Map<string, Placed & { readonly process: string }>();
   for (const [host, names] of wanted) {
@@ -103,7 +105,7 @@ const withMachines = (topology: Topology, wanted: Lists, file: string): Topology
 
 const namesOf = (named: readonly { readonly name: string }[]): string => named.map(({ name }) => name).join(', ');
 
-/** A zone lists computers: hosts from the same file, or machines that share theirs with no other. */
+/** Assigns zones. A zone may list hosts from the `machines` section, and machines that do not share a host. */
 const withZones = (topology: Topology, wanted: Lists, file: string): Topology => {
   const zoneOf = new Map(topology.machines.map(({ name, host = name, zone }) => [host, zone]));
   for (const [zone, names] of wanted) {

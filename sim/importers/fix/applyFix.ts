@@ -1,7 +1,7 @@
 /**
- * Makes a change in the imported model, however the files spell the deployment.
+ * Applies a fix to an imported topology, independently of the format of the deployment files.
  *
- * Always holds: a model that has the change already stays equal. That is how edited files are checked.
+ * Invariant: applying a fix to a topology that already has it changes nothing. This is how edited files are verified.
  */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { editLines, withDirective, without } from '../../topology/editProcess.ts';
@@ -12,7 +12,10 @@ import { applyPlacement } from '../deployment/placement.ts';
 import { dataNodesOf, isPod, replicasOf, sentinelsOf, serviceOf } from '../roles.ts';
 import { type Fix, directiveOfFix, monitoredNames, placementText, sentinelOptionOf } from './fix.ts';
 
-/** Null if the model does not say enough, as for the first sentinel, whose image and settings are unknown. */
+/**
+ * Returns the topology with the fix applied, or null if information is missing, such as the image and settings for a
+ * first sentinel.
+ */
 export const applyFix = (topology: Topology, fix: Fix): Topology | null => {
   const [nodes, sentinels] = [dataNodesOf(topology), sentinelsOf(topology)];
   const inPods = (meant: readonly ProcessSpec[], edit: (pod: Pod) => Pod): Topology => ({
@@ -107,7 +110,7 @@ const inSentinel = (sentinel: ProcessSpec, fix: Fix): ProcessSpec => {
 
 const inDataNode = (node: ProcessSpec, fix: Fix, topology: Topology): ProcessSpec => {
   const [words, password] = [directiveOfFix(fix), passwordOf(node)];
-  // An output limit begins with its class of clients.
+  // `client-output-buffer-limit` is identified by its name and its client class.
   const named = (words?.length ?? 0) > 2 ? 2 : 1;
   if (words !== null) return withDirective(node, words.slice(0, named), words.slice(named));
   switch (fix.kind) {
@@ -139,6 +142,8 @@ const inDataNode = (node: ProcessSpec, fix: Fix, topology: Topology): ProcessSpe
   }
 };
 
-/** The containers of one Compose service would share a volume, and overwrite each other's files. */
+/**
+ * Whether a node's Compose service has several containers. They would share a volume and overwrite each other's files.
+ */
 const isScaled = (node: ProcessSpec, topology: Topology): boolean =>
   !isPod(topology, node) && dataNodesOf(topology).some((other) => other !== node && other.origin === node.origin);

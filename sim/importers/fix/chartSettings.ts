@@ -1,8 +1,8 @@
 /**
  * Sets a directive in the values of a chart.
  *
- * Always holds: it is changed wherever the user's values have it. Otherwise it is added to a key that the user has set,
- * or to one that the chart leaves empty, so none of the chart's defaults is lost.
+ * Invariant: the directive is changed wherever the user's values contain it. Otherwise it is added to a key that the
+ * user has set or that the chart leaves empty, so that no chart default is lost.
  * Source: the order in which each chart's templates put these keys into the configuration.
  */
 import { COMMON_CONFIGURATION } from '../helm/helmValues.ts';
@@ -11,7 +11,7 @@ import { hasDirective, withDirective } from './editConf.ts';
 import { replaces, withLine } from './fix.ts';
 import type { ValuesEdit } from './valuesEdit.ts';
 
-/** A key with settings: a text of lines, a list of lines, or a list of arguments. */
+/** A Helm values key that holds Redis settings: as multi-line text, a list of lines, or a list of arguments. */
 interface Key {
   has(words: readonly string[]): boolean;
   set(words: readonly string[]): boolean;
@@ -40,7 +40,7 @@ const flagsKey = (values: ValuesEdit, path: string): Key => {
 
 /** The keys that one kind of pod reads. */
 interface PodKeys {
-  /** Where a new directive goes. */
+  /** The key to which a new directive is added. */
   readonly added: Key;
   /** Keys that override `added`, or that can take its place. */
   readonly others: readonly Key[];
@@ -54,7 +54,10 @@ const setIn = (pods: readonly PodKeys[], words: readonly string[]): boolean => {
   return [...new Set(keys)].every((key) => key.set(words));
 };
 
-/** `sections`: for each kind of pod, the sections of its configuration and of its flags. */
+/**
+ * Sets a directive in a Bitnami chart. For each kind of pod, `sections` names the values sections with its
+ * configuration and its flags.
+ */
 const ofBitnami = (
   values: ValuesEdit,
   words: readonly string[],
@@ -64,7 +67,8 @@ const ofBitnami = (
 ): boolean => {
   const shared = textKey(values, common);
   const isOwnCommon = values.reader.says(common);
-  // With sentinels, the default of the common key is read after the section's text.
+  // With sentinels, the chart's default common configuration is read after the section's configuration, and overrides
+  // it.
   const isInDefault = hasDirective(COMMON_CONFIGURATION, words);
   const flags = new Map(sections.map(([, section]) => [section, flagsKey(values, `${section}.extraFlags`)]));
   return setIn(
@@ -77,7 +81,7 @@ const ofBitnami = (
   );
 };
 
-/** redis-ha has a key for each directive, whose value may be a list. */
+/** Sets a directive in the redis-ha chart, which has one key per directive. The key's value may be a list. */
 const ofHa = (values: ValuesEdit, words: readonly string[]): boolean => {
   const [name = '', ...rest] = words;
   const config = values.reader.find('redis.config')?.value;
@@ -115,7 +119,8 @@ export const setChartDirective = (values: ValuesEdit, words: readonly string[]):
         dataSections(values).map((section) => [section, section]),
       );
     case 'older': {
-      // With sentinels, a pod reads the text of the role in which it starts.
+      // With sentinels, a pod reads the configuration of the role in which it starts, so both sections need the
+      // directive.
       const sections = dataSections(values);
       const pods =
         sections[0] === 'slave'
@@ -123,7 +128,7 @@ export const setChartDirective = (values: ValuesEdit, words: readonly string[]):
           : sections.map((section) => [section, section] as const);
       return ofBitnami(values, words, 'configmap', 'configmap', pods);
     }
-    // The image sets this directive from a variable.
+    // The cluster image sets `appendonly` from an environment variable.
     case 'cluster':
       return words[0] === 'appendonly'
         ? values.set('redis.useAOFPersistence', words[1])

@@ -1,7 +1,7 @@
 /**
  * Puts a directory of a pod's container on a PersistentVolumeClaim.
  *
- * Always holds: no two pods get the same claim, and containers that shared the directory still do.
+ * Invariant: no two pods get the same claim, and containers that shared the directory still do.
  */
 import { isWithin } from '../../shell/shellFiles.ts';
 import { POD_VOLUMES } from '../kubernetes/podMounts.ts';
@@ -11,7 +11,7 @@ import type { YamlEdit } from './yamlEdit.ts';
 const SIZE_DEFAULT = '8Gi';
 
 interface Directory {
-  /** The description of the pod. */
+  /** The editor for the pod spec. */
   readonly pod: YamlEdit;
   readonly container: YamlEdit;
   readonly path: string;
@@ -23,7 +23,10 @@ const targetOf = (mount: YamlEdit): string => (mount.scalar(['mountPath']) ?? ''
 const unusedName = (wanted: string, taken: readonly (string | null)[]): string =>
   [wanted, ...taken.map((_, index) => `${wanted}-${index + 2}`)].find((name) => !taken.includes(name)) ?? wanted;
 
-/** True also if the directory has a lasting volume already. `all`: the objects of all files. */
+/**
+ * Puts the directory on a PersistentVolumeClaim. Returns true on success or if it is already persistent. `all` holds
+ * the objects of all files.
+ */
 export const claimVolume = (
   own: ManifestEdit,
   { pod, container, path }: Directory,

@@ -6,7 +6,7 @@
 import { SENTINEL_PROGRAM, SERVER_PROGRAM } from '../../shell/programs.ts';
 import { replaces } from './fix.ts';
 
-/** A word with its quotes, and where it is in its text. */
+/** A command-line argument, including its quotes, with its offsets in the source text. */
 export interface Word {
   readonly text: string;
   readonly start: number;
@@ -16,7 +16,7 @@ export interface Word {
 const QUOTED = String.raw`"(?:\\[^]|[^"\\])*"|'[^']*'|\$\{[^}]*\}`;
 const SUBSTITUTED = String.raw`\$\((?:[^()]|\([^()]*\))*\)|\x60[^\x60]*\x60|\\.`;
 
-/** The words of a command line that no shell reads. */
+/** Splits a command line into arguments, without interpreting shell operators. */
 export const wordsIn = (line: string): readonly Word[] =>
   [...line.matchAll(new RegExp(String.raw`(?:${QUOTED}|\S)+`, 'g'))].map(({ 0: text, index }) => ({
     text,
@@ -32,7 +32,10 @@ export const startsSentinel = (words: readonly string[]): boolean =>
   SENTINEL_PROGRAM.test(unquoted(words.find(isServerProgram) ?? '')) ||
   words.some((word) => /^--sentinel\b/.test(unquoted(word)));
 
-/** The range of the last option that `option` replaces; null if there is none. One argument may hold all its words. */
+/**
+ * Returns the index range of the last option that `option` replaces, or null. An option and its values may be a single
+ * argument.
+ */
 const rangeOf = (args: readonly string[], option: readonly string[]): readonly [number, number] | null => {
   for (let first = args.length - 1; first >= 0; first--) {
     const name = unquoted(args[first] ?? '');
@@ -49,13 +52,15 @@ const spelled = ([name, ...values]: readonly string[]): readonly string[] => [`-
 export const hasOption = (args: readonly string[], option: readonly string[]): boolean =>
   rangeOf(args, option) !== null;
 
-/** `option`: the words of a directive. */
+/** Returns `args` with an option replaced or appended. `option` is a directive's name followed by its values. */
 export const withArguments = (args: readonly string[], option: readonly string[]): readonly string[] => {
   const [first, end] = rangeOf(args, option) ?? [args.length, args.length];
   return args.toSpliced(first, end - first, ...(end - first === 1 ? [spelled(option).join(' ')] : spelled(option)));
 };
 
-/** `words`: those of the server's command in `text`. */
+/**
+ * Returns `text` with a server option replaced or appended. `words` are the arguments of the server command in `text`.
+ */
 export const withOption = (text: string, option: readonly string[], words: readonly Word[] = wordsIn(text)): string => {
   const [first, end] =
     rangeOf(
@@ -81,7 +86,7 @@ export const withOption = (text: string, option: readonly string[], words: reado
 const START =
   /(?<=(?:^|[;&|({]|\b(?:exec|then|else|do|gosu \w+|su-exec \w+)|entrypoint\.sh)[ \t]{0,200})(?:\/\S*\/)?(?:redis(?:-stack)?|valkey)-(?:server|sentinel)(?![\w.-])/gm;
 
-/** The commands of a shell script that start a server, each as its words. */
+/** Returns the arguments of each command in a shell script that starts a server. */
 export const serverCommands = (script: string): readonly (readonly Word[])[] =>
   [...script.matchAll(START)]
     .map(({ index }) => {

@@ -1,6 +1,6 @@
 /**
- * The services of Compose files, for editing. A service may be defined in several places: the one that it extends, its
- * own file, and the files that override it.
+ * Editable views of Compose services. A service may be defined by the service that it extends, its own file, and
+ * override files.
  */
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { knownImage } from '../images/images.ts';
@@ -15,13 +15,13 @@ const EXTENDS_MAX = 16;
 export class Service implements Container {
   readonly name: string;
   readonly image: Container['image'];
-  /** The document that defines it. */
+  /** The YAML document that first defines the service. */
   readonly document: YamlEdit;
   private readonly documents: readonly YamlEdit[];
-  /** Later ones win. */
+  /** The definitions that make up the service. Later layers override earlier ones. */
   private readonly layers: readonly YamlEdit[];
 
-  /** `documents`: those of its project. */
+  /** Collects the service's definitions from `documents`, the files of its Compose project. */
   constructor(name: string, document: YamlEdit, documents: readonly YamlEdit[]) {
     this.name = name;
     this.document = document;
@@ -30,12 +30,15 @@ export class Service implements Container {
     this.image = this.at('build').has() ? null : imageNamed(this.at('image').scalar() ?? '');
   }
 
-  /** The value that counts, or the place for a new one. */
+  /**
+   * Returns an editor for the effective value at `path`. If no layer sets it, the editor points into the service's own
+   * definition.
+   */
   at(...path: readonly string[]): YamlEdit {
     return (this.layers.findLast((layer) => layer.has(path)) ?? this.own).at(...path);
   }
 
-  /** Its own definition, without what it extends. */
+  /** The service's own definition, without the service that it extends. */
   get own(): YamlEdit {
     return this.document.at('services', this.name);
   }
@@ -73,7 +76,7 @@ export class Service implements Container {
     return this.entryOf(name)?.entry.remove([]) ?? true;
   }
 
-  /** An environment is a list of `NAME=value`, or a map. */
+  /** Finds a variable's effective entry in `environment`, which may be a list of `NAME=value` or a map. */
   private entryOf(name: string): { readonly entry: YamlEdit; readonly prefix: string } | null {
     const entries = this.layers.flatMap((layer) => [
       ...layer
@@ -86,7 +89,7 @@ export class Service implements Container {
   }
 }
 
-/** A variable without a default may be the registry or the tag. */
+/** Identifies an image by name, ignoring a registry or tag that is a variable without a default. */
 const imageNamed = (text: string): Container['image'] =>
   knownImage(interpolate(text, () => undefined).text.replace(/^\/|:$/g, ''));
 
@@ -96,7 +99,7 @@ const layersOf = (document: YamlEdit, name: string, depth: number): readonly Yam
   return [...(base === null || depth === 0 ? [] : layersOf(document, base, depth - 1)), ...(own.has() ? [own] : [])];
 };
 
-/** `projects`: the files of each call of `docker compose`. */
+/** Returns the editable services of all `projects`. A project is the files of one `docker compose` invocation. */
 export const servicesOf = (
   projects: readonly { readonly files: readonly DeploymentFile[] }[],
   editOf: (file: string) => YamlEdit,

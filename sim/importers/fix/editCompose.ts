@@ -1,4 +1,4 @@
-/** Makes changes in Compose files: the settings of their servers, and keys of Compose itself. */
+/** Applies fixes to Compose files, by editing server settings and Compose's own keys. */
 import { wordsIn } from './commandLine.ts';
 import type { Service } from './composeServices.ts';
 import {
@@ -18,10 +18,13 @@ import { serviceOf } from '../roles.ts';
 import { allProcesses } from '../../topology/proxies.ts';
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 
-/** Compose refuses to start while the variable is not set. */
+/** A required reference to the password variable: Compose refuses to start if the variable is unset. */
 const PASSWORD = `\${${PASSWORD_VARIABLE}:?}`;
 
-/** `topology` says what each service runs; without it, its command does. False if the change is impossible. */
+/**
+ * Applies a fix to the services, and returns false if that is impossible. Roles come from `topology`, or else from each
+ * service's command.
+ */
 export const editCompose = (services: readonly Service[], fix: Fix, topology: Topology | undefined): boolean => {
   const primaries = monitoredNames(topology?.processes ?? []);
   const runs = ({ name }: Service, kind: ProcessSpec['kind']): boolean | undefined =>
@@ -90,7 +93,7 @@ export const editCompose = (services: readonly Service[], fix: Fix, topology: To
   }
 };
 
-/** True if there is at least one, and all of them could be changed. */
+/** Applies `change` to each service. Returns true if there is at least one service and every change succeeded. */
 const each = (services: readonly Service[], change: (service: Service) => boolean): boolean =>
   services.length > 0 && services.every(change);
 
@@ -105,7 +108,10 @@ const mountsOf = (service: Service): readonly string[] =>
       .map((item) => item.scalar() ?? item.scalar(['target']) ?? ''),
   );
 
-/** Options and mounted configuration override Bitnami's variable. */
+/**
+ * Enables the AOF through Bitnami's variable, or through a server option if options or mounted files would override the
+ * variable.
+ */
 const setAppendOnly = (service: Service): boolean => {
   const words = ['appendonly', 'yes'];
   const isOverridden =
@@ -115,7 +121,7 @@ const setAppendOnly = (service: Service): boolean => {
     : setServerOption(service, 'data', words);
 };
 
-/** Copies the password as it is written, which may be a variable. */
+/** Adds `--masterauth` with the value of `--requirepass` copied verbatim, since that may be a variable. */
 const addMasterauth = (service: Service): boolean => {
   const { command } = service;
   const words = command.isList() ? (command.texts() ?? []) : wordsIn(command.scalar() ?? '').map(({ text }) => text);
@@ -129,7 +135,7 @@ const addMasterauth = (service: Service): boolean => {
 const countOf = (service: Service): number =>
   Number(service.at('deploy', 'replicas').scalar() ?? service.at('scale').scalar() ?? 1);
 
-/** Only a single service of Bitnami's can have more containers. */
+/** Sets the number of containers. This works only if there is exactly one service and it uses a Bitnami image. */
 const scale = ([first, ...others]: readonly Service[], count: number): boolean =>
   first !== undefined &&
   others.length === 0 &&
@@ -139,7 +145,7 @@ const scale = ([first, ...others]: readonly Service[], count: number): boolean =
 const isReplica = (service: Service): boolean =>
   /^(?:slave|replica|secondary)$/i.test(service.variable(variableName(service, 'REPLICATION_MODE')) ?? '');
 
-/** Adds a service beside Bitnami's nodes. */
+/** Adds a sentinel service to a deployment of Bitnami data nodes. */
 const addSentinels = (data: readonly Service[], { count, quorum }: Extract<Fix, { kind: 'sentinels' }>): boolean => {
   const primary = data.find((service) => service.image?.kind === 'bitnami' && !isReplica(service));
   if (primary === undefined) return false;
@@ -165,7 +171,10 @@ const addSentinels = (data: readonly Service[], { count, quorum }: Extract<Fix, 
   );
 };
 
-/** A service keeps a volume that it has there, unless that is one that it shares through an anchor. */
+/**
+ * Mounts a named volume on the data directory. An existing volume there is kept, unless it is shared through a YAML
+ * anchor.
+ */
 const addVolume = (service: Service, given: string | undefined): boolean => {
   const { name, image, own, document } = service;
   const directory = given ?? (image === null || image.kind === 'official' ? '/data' : `/bitnami/${image.product}/data`);
@@ -192,7 +201,7 @@ const setPassword = (service: Service, isSentinel: boolean): boolean => {
   return names.every((name) => setBitnami(service, name, PASSWORD)) && service.removeVariable('ALLOW_EMPTY_PASSWORD');
 };
 
-/** The service that creates the cluster needs the password too. */
+/** Adds the password to the redis-cli command of the service that creates the cluster. */
 const setToolPassword = ({ command }: Service): boolean => {
   const words = command.texts() ?? [];
   return (

@@ -1,7 +1,7 @@
-/** Makes changes in redis.conf and sentinel.conf, and in texts that contain their lines. */
+/** Applies fixes to redis.conf and sentinel.conf, and to other text that contains their lines. */
 import { type Fix, directiveOfFix, replaces, sentinelOptionOf } from './fix.ts';
 
-/** The changed text; null: the change is impossible in this kind of file. */
+/** Returns the redis.conf text with the fix applied, or null if the fix cannot be made in such a file. */
 export const editRedisConf = (text: string, fix: Fix): string | null => {
   const words = directiveOfFix(fix);
   if (words !== null) return withDirective(text, words);
@@ -16,7 +16,10 @@ export const editRedisConf = (text: string, fix: Fix): string | null => {
 export const hasDirective = (text: string, words: readonly string[]): boolean =>
   text.split('\n').some((line) => replaces(words, line));
 
-/** Changes the line that counts, which is the last one unless a file is included after it, or adds a line. */
+/**
+ * Sets a directive by replacing its last occurrence. Appends a line instead if there is none, or if an `include`
+ * follows it.
+ */
 export const withDirective = (text: string, words: readonly string[]): string => {
   const lines = text.split('\n');
   const index = lines.findLastIndex((line) => replaces(words, line) || /^\s*include\s/i.test(line));
@@ -43,7 +46,7 @@ const NUMBER = String.raw`(?:\d+|\$+\{[^}]*\}|\$+\(\w+\)|\$+\w+|[A-Z_]{2,})`;
 const outsideComments = (text: string, change: (line: string) => string): string =>
   text.replace(/^(?![ \t]*#).+$/gm, change);
 
-/** Changes the values of the sentinel's lines that the text has, which may be within a script. */
+/** Applies a fix to the existing `sentinel` lines in `text`, which may be a script. */
 export const withSentinelValues = (text: string, fix: Fix): string => {
   const option =
     fix.kind === 'quorum'
@@ -59,13 +62,16 @@ export const withSentinelValues = (text: string, fix: Fix): string => {
 
 const unquoted = (name: string): string => name.replace(/\\?["']/g, '');
 
-/** The primaries for which the text has a line with this option, as they are written. */
+/** Returns the primary names in the `sentinel <option>` lines of `text`, as written but without quotes. */
 export const sentinelNames = (text: string, option: string): readonly string[] =>
   [...text.replace(/^[ \t]*#.*$/gm, '').matchAll(new RegExp(String.raw`sentinel[ \t]+${option}[ \t]+(\S+)`, 'gi'))].map(
     ([, name = '']) => unquoted(name),
   );
 
-/** Adds the option of a fix below the `sentinel monitor` of this primary, if that is a line of its own. */
+/**
+ * Adds a fix's sentinel option below this primary's `sentinel monitor` directive, if that directive is alone on its
+ * line.
+ */
 export const withSentinelLine = (text: string, name: string, fix: Fix): string => {
   const option = sentinelOptionOf(fix);
   return text.replace(
