@@ -1,6 +1,6 @@
 /**
- * What Redis 7.0 changed, which Redis 6.2 therefore lacks. Fixes that later releases of 6.2 also received are not
- * listed: `redis-6.2` has them.
+ * The changes made in Redis 7.0, which Redis 6.2 lacks. Fixes that were backported to 6.2 are not listed, because
+ * `redis-6.2` has them.
  */
 import type { Change } from './change.ts';
 

@@ -1,7 +1,7 @@
 /**
- * Differences between versions that can change an outcome and that the engine does not model. A run names a row in its
- * scope if one of its processes has one of the row's versions and all the row's circumstances occurred in it
- * (`sim/outcome/unmodelled.ts`).
+ * Differences between versions that can change an outcome and that the engine does not model. A run's report lists a
+ * difference if one of its processes has an affected version and all the circumstances in `when` occurred (see
+ * `sim/outcome/unmodelled.ts`).
  *
  * Source: the release notes that docs/reference/versions.md lists, and the pull requests named in each row.
  */
@@ -9,7 +9,7 @@ import type { Release, ValkeyRelease } from './change.ts';
 
 type VersionName = `redis-${Release}` | `valkey-${ValkeyRelease}`;
 
-/** Something that a run has, or that happened in it. */
+/** A feature of a run's deployment, or an event that occurred during the run. */
 export type Circumstance =
   | 'cluster'
   | 'sentinel'
@@ -30,16 +30,16 @@ export type Circumstance =
   | 'slot move'
   /** The plan adds, removes or moves a cluster node. */
   | 'membership change'
-  /** A data node was started again. */
+  /** A data node was restarted. */
   | 'restart'
   | 'power loss'
-  /** A data node was sent this signal. */
+  /** A data node received SIGTERM. */
   | 'SIGTERM'
   /** A server reached `maxmemory`. */
   | 'memory limit'
   /** The cluster has 100 nodes or more. */
   | 'large cluster'
-  /** A user's application takes part. */
+  /** A user's application runs in the simulation. */
   | 'application'
   /** A step of this kind was executed, such as `pause`. */
   | `step ${string}`
@@ -55,9 +55,12 @@ export interface Unmodelled {
   readonly versions: readonly VersionName[];
   /** The pull request, or the function in the source. */
   readonly source: string;
-  /** What an operator notices on the real server. */
+  /** The difference that an operator can observe on the real server. */
   readonly noticed: string;
-  /** All must apply. `null`: the engine rejects the feature, so no run can depend on it unnoticed. */
+  /**
+   * The circumstances that must all apply for the difference to matter. Null if the engine rejects the feature, so that
+   * no run can depend on it unnoticed.
+   */
   readonly when: readonly Circumstance[] | null;
 }
 
@@ -68,7 +71,7 @@ const VALKEY: readonly VersionName[] = ['valkey-8', ...VALKEY_SINCE_8_1];
 const SINCE_7_4: readonly VersionName[] = ['redis-7.4', 'redis-8.2', 'redis-8.8', ...VALKEY];
 const SINCE_7_2: readonly VersionName[] = ['redis-7.2', ...SINCE_7_4];
 
-/** Keyed by the name that reports print. */
+/** The unmodelled differences, keyed by the name that reports print. */
 export const UNMODELLED: Readonly<Record<string, Unmodelled>> = {
   // Fixes of Redis 7.0 and 7.2 that the engine has in every version.
   'replica-epoch-at-restart': {

@@ -1,4 +1,4 @@
-/** The user of a client, as far as commands need it. Users are implemented in `server/access/aclUser.ts`. */
+/** The part of a client's ACL user that commands need. Users are implemented in `server/access/aclUser.ts`. */
 import type { Bytes } from '../core/bytes.ts';
 
 /** A key in a request, with its flags as reported by COMMAND GETKEYSANDFLAGS. */

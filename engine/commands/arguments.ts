@@ -1,7 +1,7 @@
 /**
  * Functions that read arguments and values. They return what they have read, or the `ErrorReply` for the client; check
  * that with `instanceof`.
- * Source: getLongLongFromObjectOrReply and its kin in object.c of Redis 7.0, for behaviour.
+ * Source: getLongLongFromObjectOrReply and related functions in object.c of Redis 7.0, for behaviour.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { lower } from '../core/bytes.ts';
@@ -17,23 +17,23 @@ import type { Call } from './command.ts';
 export const isWord = (argument: Bytes | undefined, word: string): boolean =>
   argument !== undefined && argument.length === word.length && lower(argument) === word;
 
-/** A 64-bit integer. */
+/** Parses a signed 64-bit integer. */
 export const readInt64 = (argument: Bytes): bigint | ErrorReply => parseInt64(argument) ?? NOT_AN_INTEGER;
 
-/** An integer for counts and indexes. Beyond 2^53 it is not exact, because only the magnitude matters there. */
+/** Parses a count or an index. Values beyond 2^53 are rounded, because only their magnitude matters. */
 export const readLong = (argument: Bytes): number | ErrorReply => {
   const value = parseInt64(argument);
   return value === null ? NOT_AN_INTEGER : Number(value);
 };
 
-/** An integer within limits. `message` replaces Redis's usual error. */
+/** Parses an integer from `min` to `max`. `message` is the error for a value outside that range. */
 const readLongInRange = (argument: Bytes, min: bigint, max: bigint, message: string): number | ErrorReply => {
   const value = parseInt64(argument);
   if (value === null) return NOT_AN_INTEGER;
   return value < min || value > max ? error(message) : Number(value);
 };
 
-/** A count that may be negative. Only the smallest integer is invalid. */
+/** Parses a count that may be negative. Accepts every 64-bit integer except the smallest. */
 export const readSignedCount = (argument: Bytes): number | ErrorReply =>
   readLongInRange(
     argument,
@@ -42,13 +42,13 @@ export const readSignedCount = (argument: Bytes): number | ErrorReply =>
     `ERR value is out of range, value must between ${-INT64_MAX} and ${INT64_MAX}`,
   );
 
-/** A count of at least one; `message` is the error for everything else. */
+/** Parses a count of at least one. `message` is the error for any other input. */
 export const readAtLeastOne = (argument: Bytes, message: string): number | ErrorReply => {
   const value = parseInt64(argument);
   return value === null || value < 1n ? error(message) : Number(value);
 };
 
-/** A count of at least zero. */
+/** Parses a count of at least zero. */
 export const readPositive = (
   argument: Bytes,
   message = 'ERR value is out of range, must be positive',
@@ -85,13 +85,13 @@ export const readKind = <Type extends Collection>(
 export const readSet = (call: Call, key: Bytes): Readonly<SetValue> | undefined | ErrorReply =>
   readKind(call, key, SetValue);
 
-/** A collection that will be changed, with its entry. */
+/** A collection that may be modified in place, with its keyspace entry. */
 export interface Writable<Type extends Collection> {
   readonly entry: Entry;
   readonly value: Type;
 }
 
-/** The collection at a key for a change in place; undefined if there is none. Call `finishChange` afterwards. */
+/** Returns the collection at a key for modification, or undefined if there is none. Call `finishChange` afterwards. */
 export const writeKind = <Type extends Collection>(
   call: Call,
   key: Bytes,
@@ -102,9 +102,7 @@ export const writeKind = <Type extends Collection>(
   return entry.value instanceof kind ? { entry, value: entry.value } : WRONG_TYPE;
 };
 
-/**
- * Call this after a change in place. Sends the notification `event`, and removes the key if the collection is empty.
- */
+/** Completes an in-place change: sends the keyspace notification `event`, and removes the key if it is now empty. */
 export const finishChange = (
   call: Call,
   { entry, value }: Writable<Collection>,
@@ -120,7 +118,7 @@ export const finishChange = (
   call.db.notify('g', 'del', entry.key);
 };
 
-/** The entry of a key, without counting an access; undefined if there is none. */
+/** Returns a key's entry without updating its access time, or undefined if there is none. */
 export const glance = (call: Call, key: Bytes): Readonly<Entry> | undefined => {
   const isThere = call.db.has(key);
   call.db.countRead(key, isThere);

@@ -38,23 +38,23 @@ export interface Transaction {
   refusedInAsyncLoading: boolean;
   /** Whether any queued command is rejected when the server is out of memory. */
   deniesOom: boolean;
-  /** The memory of the first commands of the queue. Set by `clientMemory`. */
+  /** How many queued commands have been measured so far, and their size. Set by `clientMemory`. */
   measured?: { commands: number; bytes: number };
 }
 
 /** Why a client is blocked. */
 export type BlockedOn =
   | { readonly kind: 'keys'; readonly blocking: Blocking; readonly argv: readonly Bytes[]; readonly deadlineMs: number }
-  /** WAIT: until this many replicas have acknowledged an offset. */
+  /** Blocked by WAIT, until `count` replicas have acknowledged `offset`. */
   | {
       readonly kind: 'replicas';
       readonly count: number;
       readonly offset: number;
       readonly deadlineMs: number;
-      /** For another command than WAIT: completes it, and returns its reply. */
+      /** Completes the blocked command and returns its reply. Set only for commands other than WAIT. */
       readonly finish?: (isAcknowledged: boolean) => Reply;
     }
-  /** WAITAOF: the same for their disks, and for our own if `own` is set. */
+  /** Blocked by WAITAOF, until `count` replicas, and this node if `own` is set, have fsynced the writes. */
   | {
       readonly kind: 'disks';
       readonly logOffset: number;
@@ -65,7 +65,7 @@ export type BlockedOn =
     }
   /** CLIENT PAUSE: the request will run when the pause ends. */
   | { readonly kind: 'pause'; readonly argv: readonly Bytes[] }
-  /** Until the host has finished work for the command. */
+  /** Blocked until the host has finished asynchronous work for the command. */
   | { readonly kind: 'host' };
 
 /** A channel, a channel pattern or a shard channel. */
@@ -96,12 +96,12 @@ export interface TrackingState {
   readonly prefixes: readonly Bytes[];
 }
 
-/** The name of a command that is none, as CLIENT LIST shows it. */
+/** The name that CLIENT LIST shows for a client that has no last command. */
 export const NO_COMMAND = 'NULL';
 
-/** Chunks of output are joined for one write until they have this size. */
+/** The size up to which output chunks are joined into one socket write. */
 const WRITE_BYTES_MAX = 65536;
-/** A longer chunk is written in parts, so that the rest counts as output while the client does not read. */
+/** Chunks above this size are written in parts, so that the unsent rest still counts towards the output buffer. */
 const CHUNK_BYTES_MAX = 1024 * 1024;
 
 /** The library that a client uses. */
@@ -146,15 +146,15 @@ export class Client {
   isSubscriber = false;
   /** The replication offset after the client's last write, for WAIT. */
   writeOffset = 0;
-  /** The same as the AOF counts it, for WAITAOF. */
+  /** The AOF offset after the client's last write, for WAITAOF. */
   writeLogOffset = 0;
   /** When the client's output exceeded the soft limit, in Unix seconds. `null` if it is within the limit. */
   overSoftLimitSinceSeconds: number | null = null;
   /** Whether the last command was ASKING, so that the next one may use a slot that is being imported. */
   isAsking = false;
   /**
-   * Set for the source of an atomic slot migration. Its commands are not redirected, and their replies go here instead
-   * of to the connection.
+   * Set if the client is the source of an atomic slot migration. Its commands are not redirected, and their replies are
+   * passed to this callback instead of the connection.
    */
   imported: ((argv: readonly Bytes[], reply: Reply) => void) | null = null;
   /** Set by READONLY: the client may read from a cluster replica. */
@@ -176,7 +176,7 @@ export class Client {
   held = false;
   output: Bytes[] = [];
   outputBytes = 0;
-  /** Whether its output may contain ballast. */
+  /** Whether the output may contain ballast: short placeholders that count as large amounts of data. */
   hasBallast = false;
   /** Memory accounting for the output buffer limits. */
   readonly outputMemory: OutputMemory = new OutputMemory();
@@ -185,14 +185,14 @@ export class Client {
    * the turn.
    */
   isOverLimit = false;
-  /** The client's share of the memory of all clients, when it was last measured. */
+  /** The memory last measured for this client, as included in the total of all clients. */
   countedBytes = 0;
   /** Called when pending output needs more memory. */
   outputGrown: ((client: Client) => void) | null = null;
   /** The next client in the linked list of clients with output in this turn. */
   nextPending: Client | null = null;
   /**
-   * The first chunks of `output`, which were sent and are empty now. Removing them after each write would take
+   * The number of chunks at the start of `output` that were sent and cleared. Removing them after each write would take
    * quadratic time for a replica that is millions of commands behind.
    */
   private sentChunks = 0;

@@ -69,9 +69,9 @@ export interface Blocking {
    * blocked on the same key are served in arrival order.
    */
   retry(call: Call, key: Bytes): Reply | null;
-  /** Also retry if one of the keys is no longer a stream. */
+  /** Whether to retry also when one of the keys is no longer a stream. */
   readonly needsStream?: true;
-  /** Also retry at this wall-clock time, even if no key has received new data. */
+  /** Returns a wall-clock time at which to retry, even if no key has received new data. */
   readonly wakeAtMs?: () => number;
 }
 

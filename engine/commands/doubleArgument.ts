@@ -1,5 +1,5 @@
 /**
- * Reads scores and limits of ranges. Source: getDoubleFromObject in object.c, zslParseRange and zslParseLexRange in
+ * Parses scores and range bounds. Source: getDoubleFromObject in object.c, zslParseRange and zslParseLexRange in
  * t_zset.c of Redis 7.0, for behaviour; strtod's grammar.
  */
 import { type Bytes, EMPTY, bytes, compare } from '../core/bytes.ts';
@@ -10,7 +10,7 @@ import type { Scored } from '../keyspace/scoreTree.ts';
 const NOT_A_SCORE_RANGE = error('ERR min or max is not a float');
 const NOT_A_LEX_RANGE = error('ERR min or max not valid string range item');
 
-/** Reads a number as strtod does; null if the whole text is none. The value is NaN for the text `nan`. */
+/** Parses a number as strtod does. Returns null unless the whole text is a number; `nan` is rejected. */
 const parseDouble = (text: string): { readonly value: number; readonly inRange: boolean } | null => {
   const infinite = /^([-+]?)inf(?:inity)?$/i.exec(text);
   if (infinite !== null) return { value: infinite[1] === '-' ? -Infinity : Infinity, inRange: true };
@@ -25,23 +25,23 @@ const parseDouble = (text: string): { readonly value: number; readonly inRange: 
 };
 
 /**
- * The digits are rounded once, when they are converted. Applying the exponent is exact, except at the limits of the
- * range.
+ * Converts a hexadecimal float. The digits are rounded once; scaling by the exponent is exact, except at the limits of
+ * the range.
  */
 const parseHex = (hex: RegExpExecArray): { readonly value: number; readonly inRange: boolean } => {
   const fraction = hex[3] ?? hex[4] ?? '';
   const digits = BigInt(`0x${hex[2] ?? ''}${fraction}`);
   const exponent = Number(hex[5] ?? '0') - 4 * fraction.length;
   let size = Number(digits);
-  // Greater exponents give the same result.
+  // Larger exponents give the same result: zero or infinity.
   const steps = Math.min(Math.abs(exponent), 4200);
   for (let step = 0; step < steps && size !== 0 && size !== Infinity; step++) size *= exponent < 0 ? 0.5 : 2;
   return { value: hex[1] === '-' ? -size : size, inRange: size !== Infinity && (size !== 0 || digits === 0n) };
 };
 
-/** A score. `message` replaces Redis's usual error. */
+/** Parses a score. `message` replaces Redis's default error. */
 export const readDouble = (argument: Bytes, message?: string): number | ErrorReply => {
-  // The usual scores.
+  // Fast path for integer scores.
   const whole = parseSafeInteger(argument);
   if (whole !== null) return whole;
   const parsed = parseDouble(argument);
@@ -49,7 +49,10 @@ export const readDouble = (argument: Bytes, message?: string): number | ErrorRep
   return message === undefined ? NOT_A_FLOAT : error(message);
 };
 
-/** Reads a number as C does: up to a zero byte, without leading spaces; empty text is zero. Null: no number. */
+/**
+ * Parses a SORT value as C does: skips leading spaces, stops at a zero byte, and reads empty text as 0. Returns null if
+ * the text is not a number.
+ */
 export const readSortNumber = (argument: Bytes): number | null => {
   const zero = argument.indexOf('\0');
   const text = zero < 0 ? argument : argument.slice(0, zero);
@@ -58,9 +61,9 @@ export const readSortNumber = (argument: Bytes): number | null => {
   return parsed !== null && parsed.inRange ? parsed.value : null;
 };
 
-/** The limits of a range of members. */
+/** The bounds of a score or lexicographic range in a sorted set. */
 export interface Bounds {
-  /** The range is empty for every set. */
+  /** Whether the bounds exclude every possible member. */
   readonly isEmpty: boolean;
   /** Whether the member is before the start of the range. */
   isBelow(item: Scored): boolean;
@@ -73,7 +76,7 @@ interface Bound<Limit> {
   readonly isOpen: boolean;
 }
 
-/** Reads a number as C does: up to a zero byte, without leading spaces; empty text is zero. */
+/** Parses a score bound as C does: skips leading spaces, stops at a zero byte, and reads empty text as 0. */
 const readScoreBound = (argument: Bytes): Bound<number> | null => {
   const zero = argument.indexOf('\0');
   const whole = zero < 0 ? argument : argument.slice(0, zero);
@@ -95,7 +98,7 @@ export const readScoreRange = (min: Bytes, max: Bytes): Bounds | ErrorReply => {
   };
 };
 
-/** `limit` null: the limit is before or after all members. */
+/** Parses a lexicographic bound. `limit` is null for `-` and `+`, which sort before and after all members. */
 const readLexBound = (argument: Bytes): (Bound<Bytes | null> & { readonly sign: number }) | null => {
   if (argument === '-') return { limit: null, isOpen: false, sign: -1 };
   if (argument === '+') return { limit: null, isOpen: false, sign: 1 };

@@ -27,7 +27,7 @@ const match = (pattern: Bytes, text: Bytes): boolean => {
   if (text.length === 0) return pattern.length === 0;
   let at = 0;
   let place = 0;
-  /** Where to continue after the last star, and the position in the text from which it is tried again. */
+  /** The pattern index after the last `*`, and the text index from which matching is retried. */
   let starNext = -1;
   let starPlace = 0;
   for (;;) {
@@ -56,12 +56,12 @@ const step = (pattern: Bytes, at: number, code: number): number => {
   const element = pattern.charCodeAt(at);
   if (element === QUESTION) return at + 1;
   if (element === BRACKET_OPEN) return stepClass(pattern, at + 1, code);
-  // A backslash at the end stands for itself.
+  // A trailing backslash matches a literal backslash.
   if (element === BACKSLASH && at + 1 < pattern.length) return pattern.charCodeAt(at + 1) === code ? at + 2 : -1;
   return element === code ? at + 1 : -1;
 };
 
-/** A character class ends at its bracket, or at the end of the pattern if there is none. */
+/** Like `step`, for a character class. An unclosed class extends to the end of the pattern. */
 const stepClass = (pattern: Bytes, from: number, code: number): number => {
   const inverted = pattern.charCodeAt(from) === CARET;
   let at = inverted ? from + 1 : from;

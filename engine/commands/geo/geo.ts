@@ -35,7 +35,7 @@ const geoadd: Handler = (call, argv) => {
   return reply;
 };
 
-/** Answers for each member with `show` of its position, or with `missing`. */
+/** Creates a handler that replies with each member's position, formatted by `show`, or with `missing`. */
 const each =
   (missing: Reply, show: (call: Call, place: Place) => Reply): Handler =>
   (call, argv) => {

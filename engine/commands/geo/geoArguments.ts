@@ -1,5 +1,5 @@
 /**
- * What the geo commands have in common: reading positions and units, formatting positions and distances.
+ * Helpers for the geo commands: parsing positions and units, and formatting positions and distances.
  * Source: geo.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
@@ -31,7 +31,7 @@ export const readPlace = (longitudeText: Bytes, latitudeText: Bytes): Place | Er
 
 const sixDecimals = (value: number): string => (Number.isFinite(value) ? value.toFixed(6) : value > 0 ? 'inf' : '-inf');
 
-/** Formats a distance. */
+/** Formats a distance with four decimals. */
 export const distanceText = (distance: number): Bytes => bytes(distance.toFixed(4));
 
 /** A coordinate with up to 17 decimals, as a double in RESP3. */

@@ -22,10 +22,10 @@ interface Form {
   readonly stores: 'never' | 'option' | 'always';
 }
 
-/** The request. Lengths are in metres; `unit` is for distances in the reply. */
+/** A parsed geo search. Lengths are in metres, and `unit` applies to the distances in the reply. */
 interface Request {
   center: Place | null;
-  /** How the centre was given. It may be unknown if there is no set. */
+  /** How the centre was specified. `center` itself may be null if the key does not exist. */
   centerKind: 'member' | 'place' | null;
   radius: number | null;
   sides: { readonly width: number; readonly height: number } | null;
@@ -77,7 +77,7 @@ const setSides = (request: Request, widthText: Bytes, heightText: Bytes, unitTex
 
 const setMember = (request: Request, set: SourceSet, member: Bytes): ErrorReply | null => {
   request.centerKind = 'member';
-  // Without a set the other arguments are still checked.
+  // If the key does not exist, the remaining arguments are still validated.
   if (set === undefined) return null;
   const score = set.score(member);
   if (score === undefined) return NO_SUCH_MEMBER;
@@ -109,7 +109,7 @@ const readFixed = (form: Form, set: SourceSet, argv: readonly Bytes[], request: 
   return setRadius(request, argv[at] as Bytes, argv[at + 1] as Bytes) ?? at + 2;
 };
 
-/** Reads the option at `at`. Returns its number of words, or the error. */
+/** Parses the option at index `at`. Returns the number of arguments consumed, or an error. */
 const readOption = (
   form: Form,
   set: SourceSet,
@@ -260,7 +260,7 @@ const searchAs =
       return 0;
     }
     const found = search(call, set, shapeOf(request), any ? count : 0);
-    // If only some members are wanted, they must be the nearest.
+    // COUNT without ANY must return the nearest members, so it implies ascending order.
     const order = request.order ?? (count > 0 && !any ? 'ascending' : null);
     const sign = order === 'ascending' ? 1 : -1;
     if (order !== null) found.sort((left, right) => sign * (left.distance - right.distance));
@@ -294,7 +294,7 @@ const store = (call: Call, form: Form, target: Bytes, chosen: readonly Found[], 
   return count;
 };
 
-/** The source key, and the last target. */
+/** Returns the keys of GEORADIUS: the source, and the last STORE or STOREDIST target. */
 const radiusKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
   let target: Bytes | null = null;
   for (let index = 5; index + 1 < argv.length; index++) {

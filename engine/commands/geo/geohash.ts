@@ -12,7 +12,7 @@ export const LONGITUDE_MAX = 180;
 export const LATITUDE_MAX = 85.05112878;
 const STEPS = 26;
 const EARTH_RADIUS_METRES = 6372797.560856;
-/** Half the width of the map. */
+/** Half the width of the Mercator projection. */
 const MERCATOR_MAX_METRES = 20037726.37;
 const DEGREE = PI / 180;
 
@@ -50,7 +50,7 @@ const interleave = (column: number, row: number): number => {
   return value;
 };
 
-/** Up to 2^52. */
+/** Returns 2^`exponent`, for exponents up to 52. */
 const powerOfTwo = (exponent: number): number => (exponent < 30 ? 1 << exponent : 0x40000000 * (1 << (exponent - 30)));
 
 const encodeBox = ({ longitude, latitude }: Place, step: number, latitudeMax: number): Box => {
@@ -62,7 +62,7 @@ const encodeBox = ({ longitude, latitude }: Place, step: number, latitudeMax: nu
   };
 };
 
-/** A position as the text of its score. On the eastern edge it is too large for a double to hold exactly. */
+/** Returns a position's score as text, because on the eastern edge the score is too large for an exact double. */
 export const placeScoreText = (place: Place): string => {
   const { column, row } = encodeBox(place, STEPS, LATITUDE_MAX);
   const boxes = powerOfTwo(STEPS);
@@ -70,7 +70,7 @@ export const placeScoreText = (place: Place): string => {
   return String(onEdge + BigInt(interleave(column % boxes, row)));
 };
 
-/** Every second bit of 32, beginning with the lowest. */
+/** Extracts the even-numbered bits of a 32-bit value. */
 const everyOther = (bits: number): number => {
   let value = bits & 0x55555555;
   value = (value | (value >>> 1)) & 0x33333333;
@@ -124,7 +124,7 @@ export const distanceWithin = (shape: Shape, place: Place): number | null => {
   return across > shape.width / 2 ? null : distanceBetween(center, place);
 };
 
-/** The step at which a box and its neighbours usually cover a circle. */
+/** Returns the geohash precision at which a box and its neighbours usually cover a circle of this radius. */
 const stepFor = (radius: number, latitude: number): number => {
   if (radius === 0) return STEPS;
   let step = 1;
@@ -167,7 +167,7 @@ const areaOf = ({ step, column, row }: Box): Bounds => {
   };
 };
 
-/** The neighbour at this distance. Over the edge of the map it continues on the other side. */
+/** Returns the box at this column and row offset, wrapping around at the edges of the map. */
 const neighbour = ({ step, column, row }: Box, columns: number, rows: number): Box => {
   const boxes = powerOfTwo(step);
   return {
@@ -177,7 +177,7 @@ const neighbour = ({ step, column, row }: Box, columns: number, rows: number): B
   };
 };
 
-/** The box itself and its neighbours, in search order: columns to the east, rows to the north. */
+/** The offsets of the centre box and its neighbours, in search order. Columns count east, and rows north. */
 const AROUND: readonly (readonly [columns: number, rows: number])[] = [
   [0, 0],
   [0, 1],
@@ -224,7 +224,7 @@ const reachesFar = (box: Box, bounds: Bounds): boolean =>
   areaOf(neighbour(box, 1, 0)).east >= bounds.east &&
   areaOf(neighbour(box, -1, 0)).west <= bounds.west;
 
-/** The middle box already covers the bounds on that side, so the neighbour is not needed. */
+/** Whether a neighbouring box can be skipped, because the centre box already covers the bounds on that side. */
 const isNeedless = (area: Bounds, bounds: Bounds, columns: number, rows: number): boolean =>
   (rows < 0 && area.south < bounds.south) ||
   (rows > 0 && area.north > bounds.north) ||
@@ -233,7 +233,7 @@ const isNeedless = (area: Bounds, bounds: Bounds, columns: number, rows: number)
 
 const ALPHABET = '0123456789bcdefghjkmnpqrstuvwxyz';
 const TEXT_LENGTH = 11;
-/** The standard text form includes the poles. */
+/** The latitude limit of standard geohash strings, which include the poles. */
 const TEXT_LATITUDE_MAX = 90;
 const BITS_PER_LETTER = 5;
 

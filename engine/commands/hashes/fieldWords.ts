@@ -1,7 +1,7 @@
 /**
- * Reads the words of commands about fields that expire: `FIELDS number field …`, times and conditions. Since Redis 8.8
- * they stand in any order in HEXPIRE, HSETEX and HGETEX; before, FIELDS is the last of them.
- * Source: t_hash.c of Redis 7.4, for behaviour; a Redis 8.8.0 that was asked.
+ * Parses the arguments of the hash field expiry commands: `FIELDS number field …`, times and conditions. Since Redis
+ * 8.8, HEXPIRE, HSETEX and HGETEX accept them in any order; earlier versions require FIELDS last.
+ * Source: t_hash.c of Redis 7.4, for behaviour; replies of Redis 8.8.0.
  */
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
 import { parseInt64 } from '../../core/integers.ts';
@@ -10,7 +10,7 @@ import { arityError, isWord } from '../arguments.ts';
 import type { Call } from '../command.ts';
 import { type ExpiryForm, expiryForm, invalidExpireTime } from '../keys/expireTime.ts';
 
-/** The latest time that a field can have. */
+/** The latest expiry time that a field can have. */
 const FIELD_MS_MAX = 0x3fffffffffffn;
 
 const POSITIVE_NUMBER = error('ERR Number of fields must be a positive integer');
@@ -22,7 +22,7 @@ const NEGATIVE = error('ERR invalid expire time, must be >= 0');
 
 const FIELDS = bytes('FIELDS');
 
-/** `FIELDS number field …` from `at` on, to the end. */
+/** Parses `FIELDS number field …`, from index `at` to the last argument. */
 export const readFields = (
   argv: readonly Bytes[],
   at: number,
@@ -41,7 +41,7 @@ export const fieldWords = (fields: readonly Bytes[]): readonly Bytes[] => [
   ...fields,
 ];
 
-/** Unix time in ms. */
+/** Parses an expiry argument, and returns it as Unix time in ms. */
 export const readWhen = (call: Call, argument: Bytes, form: ExpiryForm, name: string): bigint | ErrorReply => {
   const value = parseInt64(argument);
   if (value === null) return NOT_AN_INTEGER;
@@ -60,7 +60,7 @@ const FIELDS_MAX = 0x7fffffffn;
 
 const unknown = (word: Bytes): ErrorReply => error(`ERR unknown argument: ${word}`);
 
-/** Reads the words after `FIELDS number`, which stands at `at`; each field has `parts`. */
+/** Returns the arguments that follow the `FIELDS number` at index `at`. Each field takes `parts` arguments. */
 export type ReadCounted = (
   argv: readonly Bytes[],
   at: number,
@@ -80,7 +80,7 @@ export interface ConditionalFields<Condition> {
   readonly condition: Condition | null;
 }
 
-/** From HEXPIRE's third argument on. */
+/** Parses the condition and the fields of HEXPIRE, in any order, starting at its third argument. */
 export const readConditionalFields = <Condition extends string>(
   argv: readonly Bytes[],
   conditions: readonly Condition[],
@@ -104,16 +104,16 @@ export const readConditionalFields = <Condition extends string>(
 };
 
 export interface TimedFields<Word> {
-  /** With their values, where they have some. */
+  /** The field names. For HSETEX, each name is followed by its value. */
   readonly fields: readonly Bytes[];
   readonly condition: 'fnx' | 'fxx' | null;
-  /** Unix time in ms, or the word that stood in its place. */
+  /** The expiry as Unix time in ms, or the keyword given instead (KEEPTTL or PERSIST). */
   readonly when: bigint | Word | null;
 }
 
 const ONE_CONDITION = error('ERR Only one of FXX or FNX arguments can be specified');
 
-/** From the second argument of HSETEX (`keepttl`) or HGETEX (`persist`) on. */
+/** Parses the arguments after the key of HSETEX or HGETEX. `instead` is the keyword that may replace an expiry. */
 export const readTimedFields = <Word extends 'keepttl' | 'persist'>(
   call: Call,
   argv: readonly Bytes[],

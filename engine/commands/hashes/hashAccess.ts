@@ -1,6 +1,6 @@
 /**
- * The hash at a key as commands see it: without fields that have expired. Those are removed first, where this node may
- * do so.
+ * Looks up hashes for commands. Expired fields are deleted first if this node may delete them, and otherwise hidden
+ * from readers.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { removeExpiredFields, withoutExpiredFields } from '../../keyspace/fieldExpiry.ts';
@@ -9,7 +9,7 @@ import { ErrorReply } from '../../protocol/reply.ts';
 import { type Writable, readKind, writeKind } from '../arguments.ts';
 import type { Call } from '../command.ts';
 
-/** Undefined: there is none. Do not change it. */
+/** Returns the hash at a key, or undefined if there is none. Do not modify the result. */
 export const readHash = (call: Call, key: Bytes): Readonly<HashValue> | undefined | ErrorReply => {
   const hash = readKind(call, key, HashValue);
   if (hash === undefined || hash instanceof ErrorReply || hash.earliestMs >= call.nowMs) return hash;
@@ -20,7 +20,7 @@ export const readHash = (call: Call, key: Bytes): Readonly<HashValue> | undefine
   return db.peek(key)?.value as HashValue | undefined;
 };
 
-/** For a change in place; undefined: there is none. */
+/** Returns the hash at a key for modification in place, or undefined if there is none. */
 export const writeHash = (call: Call, key: Bytes): Writable<HashValue> | undefined | ErrorReply => {
   const target = writeKind(call, key, HashValue);
   if (target === undefined || target instanceof ErrorReply || target.value.earliestMs >= call.nowMs) return target;

@@ -57,7 +57,7 @@ const hincrby: Handler = (call, argv) => {
   return narrow(sum);
 };
 
-/** What sets the field in the stream. HSET would end its expiry. */
+/** Returns the commands that propagate a field's new value. HSET alone would clear the field's expiry. */
 const stored = (
   { keyspace }: Call,
   key: Bytes,

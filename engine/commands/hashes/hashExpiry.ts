@@ -1,6 +1,6 @@
 /**
- * Commands about the expiry of a hash's fields. What they set is propagated with absolute times; a time that has passed
- * removes the field, which is propagated as HDEL.
+ * The hash field expiry commands. Expiries are propagated as absolute times. A time in the past deletes the field,
+ * which is propagated as HDEL.
  * Source: t_hash.c of Redis 7.4 (hexpireGenericCommand, httlGenericCommand, hpersistCommand), for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
@@ -32,7 +32,7 @@ const REMOVED = 2;
 const CONDITIONS = ['nx', 'xx', 'gt', 'lt'] as const;
 type Condition = (typeof CONDITIONS)[number];
 
-/** A field that never expires counts as one that expires infinitely late. */
+/** Whether the NX, XX, GT or LT condition is met. A field without an expiry counts as having an infinite TTL. */
 const holds = (condition: Condition | null, before: number | null, when: number): boolean => {
   switch (condition) {
     case 'nx':

@@ -1,6 +1,6 @@
 /**
- * HSETEX, HGETEX and HGETDEL: fields are set together with their expiry, or read and given one, or read and removed.
- * Source: a Redis 8.2.3 that was asked.
+ * HSETEX sets fields with an expiry, HGETEX reads fields and changes their expiry, and HGETDEL reads and deletes them.
+ * Source: replies of Redis 8.2.3.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { parseInt64 } from '../../core/integers.ts';
@@ -26,7 +26,7 @@ const HSETEX = bytes('HSETEX');
 const KEEPTTL = bytes('KEEPTTL');
 const PXAT_WORD = bytes('PXAT');
 
-/** All that stands behind FIELDS and its number. */
+/** Reads all the arguments after `FIELDS number` as field-value pairs. */
 const readLastPairs: ReadCounted = (argv, at) => {
   const count = parseInt64(argv[at + 1] ?? bytes(''));
   if (count === null || count < 1n) return INVALID_NUMBER;
@@ -54,7 +54,7 @@ const hsetex: Handler = (call, argv) => {
   if ((condition === 'fnx' && there.length > 0) || (condition === 'fxx' && there.length < fields.length)) return 0;
   const isPast = typeof when === 'bigint' && isAlreadyPast(call, when);
   if (isPast) {
-    // What would be gone at once is never set.
+    // The expiry is in the past, so nothing is set and existing fields are deleted.
     if (there.length === 0 || target === undefined) return 1;
     for (const field of there) target.value.delete(field);
     finishChange(call, target, 'h', 'hdel');
