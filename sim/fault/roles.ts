@@ -16,27 +16,27 @@ export interface Member {
 export interface DataNode extends Member {
   readonly role: Role | null;
   readonly offset: number;
-  /** When it was last promoted, or 0. Unknown on real processes. */
+  /** When the node was last promoted, or 0 if never. Absent for real processes. */
   readonly promotedAt?: number;
   /** The address, as `address:port`. */
   readonly place: string;
-  /** The place of its primary; null if it has none, or none is known. */
+  /** The `address:port` of the node's primary, or null if it has none or it is unknown. */
   readonly primary: string | null;
 }
 
-/** Who owns the slots of a cluster, dead or alive. */
+/** The owners of a cluster's slots, whether they are running or not. */
 export interface SlotOwners {
   owner(slot: number): string | null;
-  /** Sorted by name. */
+  /** Returns the names of all slot owners, sorted. */
   owners(): readonly string[];
 }
 
 /** What is known about a deployment when a fault is injected. */
 export interface Roster {
-  /** Ordered by name, as are the sentinels. */
+  /** The data nodes, sorted by name, as are `sentinels`. */
   readonly nodes: readonly DataNode[];
   readonly sentinels: readonly Member[];
-  /** In the order of the topology. */
+  /** The proxies, in topology order. */
   readonly proxies?: readonly Member[];
   /** The sentinel that was elected last. */
   readonly leader: string | null;
@@ -50,9 +50,9 @@ export interface Roster {
   readonly zones: ReadonlyMap<string, string>;
   /** The zone of each client and probe. Each has a machine with its name. */
   readonly clients: ReadonlyMap<string, string>;
-  /** Null without a cluster, or while its slots are unknown. */
+  /** The slot owners, or null if there is no cluster or its slots are not yet known. */
   readonly slots: SlotOwners | null;
-  /** The running nodes in a state of `nodeStates.ts`. Unknown on real processes. */
+  /** Returns the running nodes that are in a state from `nodeStates.ts`. Absent for real processes. */
   inState?(state: string): Names;
 }
 
@@ -80,8 +80,8 @@ export const fullRole = (target: string): string =>
   SHORT_ROLES.get(target) ?? (target.startsWith('primary of ') ? `the ${target}` : target);
 
 /**
- * The processes that `target` means now: empty if none has the role, null if it is neither a name nor a role. A machine
- * means its first process.
+ * Resolves `target` to process names. Returns an empty list if no process has the role, and null if it is neither a
+ * name nor a role. A machine name resolves to its first process.
  */
 export const processNames = (roster: Roster, target: string): Names | null => {
   if (roster.processes.has(target)) return [target];
@@ -101,7 +101,7 @@ export const processNames = (roster: Roster, target: string): Names | null => {
   );
 };
 
-/** The machines that `target` means now, each once; otherwise like `processNames`. */
+/** Like `processNames`, but resolves `target` to distinct machine names. */
 export const machineNames = (roster: Roster, target: string): Names | null => {
   if (roster.machines.has(target)) return [target];
   const group = roster.processes.has(target) ? null : machineGroup(roster, target);
@@ -116,7 +116,7 @@ const living = (members: readonly (Member | undefined)[]): Names =>
 const deployed = ({ nodes, sentinels, proxies = [] }: Roster): readonly Member[] =>
   [...nodes, ...sentinels, ...proxies].sort((left, right) => (left.name < right.name ? -1 : 1));
 
-/** The largest minority at the start of `all`, the majority after it, or all: whichever `target` begins with. */
+/** Returns the largest minority from the start of `all`, the remaining majority, or everything, as `target` asks. */
 const partOf = <Item>(all: readonly Item[], target: string): readonly Item[] => {
   const minority = Math.max(0, Math.floor((all.length - 1) / 2));
   return target.startsWith('a minority')

@@ -29,7 +29,7 @@ import { SLOTS, isBytes } from '../../engine/index.ts';
 
 const TOOL = /^redis-cli(?:-[1-9][0-9]{0,2})?$/;
 
-/** A redis-cli that an action has started, or will start. */
+/** Whether this is the name of a redis-cli process that an action has started or may start. */
 export const isTool = (name: string): boolean => TOOL.test(name);
 
 const memberOf = ({ process, isAlive }: NodeView | SentinelView): Member => ({
@@ -69,11 +69,11 @@ const rosterOf = (parts: WorldParts): Roster => {
   };
 };
 
-/** A process or machine with this name exists. Names have precedence over roles. */
+/** Whether a process or machine has this name. Names take precedence over roles. */
 const isNamed = (parts: WorldParts, target: string): boolean =>
   parts.processes.has(target) || parts.machines.has(target);
 
-/** The error for an unknown target, with all that it could be in this world. */
+/** Returns the error for an unknown target, with the names and roles that are valid in this deployment. */
 const unknownTarget = (parts: WorldParts, target: string): PlanError => {
   const names = new Set([...parts.processes.keys(), ...parts.machines.keys()]);
   return new PlanError(
@@ -96,7 +96,7 @@ export const checkProcess = ({ processes }: WorldParts, name: string): void => {
     throw new PlanError(unknownName(said`process`, name, [...processes.keys()]));
 };
 
-/** Throws `PlanError` if nobody in this world can ever be meant. A redis-cli that the plan starts later is allowed. */
+/** Throws `PlanError` if the target can never match anything. A redis-cli that the plan starts later is allowed. */
 export const checkTarget = (parts: WorldParts, target: string): void => {
   if (isNamed(parts, target)) return;
   resolveProcesses(parts, target);
@@ -126,7 +126,7 @@ const checkClusterRole = ({ cluster }: WorldParts, target: string): void => {
     throw new PlanError(said`'${target}': the key must contain only single-byte characters`);
 };
 
-/** Throws `PlanError` if nobody in this world can be meant, or nobody with a node ID. */
+/** Throws `PlanError` if the target can never match a cluster node. */
 export const checkClusterNode = (parts: WorldParts, target: string): void => {
   checkTarget(parts, target);
   const { nodes } = parts.cluster;
@@ -148,20 +148,18 @@ const resolved = <Found>(
   return (names ?? []).flatMap((name) => all.get(name) ?? []);
 };
 
-/**
- * The processes that `target` means now, by name; empty if none has the role. Throws `PlanError` for an unknown name.
- */
+/** Returns the processes that currently match `target`, if any. Throws `PlanError` for an unknown name. */
 export const resolveProcesses = (parts: WorldParts, target: string): readonly SimProcess[] =>
   resolved(parts, target, processNames, parts.processes);
 
-/** The first process that `target` means now; null if nobody has the role. Throws `PlanError` for an unknown name. */
+/** Returns the first process that currently matches `target`, or null. Throws `PlanError` for an unknown name. */
 export const resolveProcess = (parts: WorldParts, target: string): SimProcess | null =>
   resolveProcesses(parts, target)[0] ?? null;
 
-/** The machines that `target` means, each once; empty if none has the role. */
+/** Returns the distinct machines that currently match `target`, if any. */
 export const resolveMachines = (parts: WorldParts, target: string): readonly Machine[] =>
   resolved(parts, target, machineNames, parts.machines);
 
-/** The first machine that `target` means; null if nobody has the role. */
+/** Returns the first machine that currently matches `target`, or null if there is none. */
 export const resolveMachine = (parts: WorldParts, target: string): Machine | null =>
   resolveMachines(parts, target)[0] ?? null;

@@ -1,9 +1,9 @@
-/** The roles that a plan can aim at beside names, each with what it means at the instant of the fault. */
+/** The roles that a plan can use as targets instead of names, and what each selects when the fault is injected. */
 
 export interface TargetRow {
   /** The target as written in a plan. N, K and NAME stand for a number, a key and a name. */
   readonly name: string;
-  /** What it selects. */
+  /** A description of what the target selects. */
   readonly says: string;
   /** The deployments that have such a target. */
   readonly of: 'every world' | 'sentinels' | 'a cluster' | 'proxies';
@@ -64,10 +64,7 @@ export const CLUSTER_ROWS: readonly TargetRow[] = (
   ] as const
 ).map(row('a cluster'));
 
-/**
- * Several machines by where they are, or what has become of them. Clients are no part of the deployment, whatever their
- * zone.
- */
+/** Targets that select a group by location or state. Clients are not part of the deployment, whatever their zone. */
 export const GROUP_ROWS: readonly TargetRow[] = (
   [
     ['zone NAME', "the deployment's machines in that zone"],

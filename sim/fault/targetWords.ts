@@ -1,7 +1,4 @@
-/**
- * Roles of a plan's targets as phrases, for languages in which a plan is read: `the primary as C1 believes`. Names have
- * no spaces.
- */
+/** Converts target roles such as `the primary as C1 believes` to translatable messages. Only roles contain spaces. */
 import type { Phrase } from '../text/phrase.ts';
 
 /** Roles with a name or a number in them. */
@@ -11,7 +8,7 @@ const WITH_NAME: readonly RegExp[] = [
   /^(.+ in state )(.+)()$/,
 ];
 
-/** Null: it is the name of a process or a machine, or no target at all. */
+/** Returns a role as a translatable message, or null if the target is empty or names a process or machine. */
 export const targetPhrase = (target: string): Phrase | null => {
   if (!target.includes(' ')) return null;
   for (const pattern of WITH_NAME) {

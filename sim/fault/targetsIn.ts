@@ -1,4 +1,4 @@
-/** The targets of a step of which only the text `resolved` is known, as in a trace or on real processes. */
+/** Parses a step's targets from its `resolved` text, which is all that traces and runs on real processes record. */
 import type { StrikeReport } from '../report.ts';
 
 const UNTARGETED: readonly string[] = ['world', 'the name server'];

@@ -1,4 +1,4 @@
-/** What faults and actions act on. */
+/** The parts of a simulation that faults and actions operate on. */
 import type { ClusterWatch } from '../verify/watch/clusterWatch.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
@@ -22,7 +22,7 @@ export interface WorldParts {
   readonly clients: ReadonlySet<string>;
   /** The data nodes, sorted by name. */
   readonly views: readonly NodeView[];
-  /** Sorted by name. */
+  /** The sentinels, sorted by name. */
   readonly sentinels: readonly SentinelView[];
   /** Returns the most recently elected sentinel, running or not, or `null` if none has been elected. */
   sentinelLeader(): SentinelView | null;
@@ -50,6 +50,6 @@ export interface WorldParts {
   readonly beliefs: ReadonlyMap<string, string>;
   /** Called when a machine has powered on again without a plan action. Restart policies then start its processes. */
   bootedByItself(machine: Machine): void;
-  /** Starts those of these processes that are servers, proxies or outside clients and are down. */
+  /** Starts each of the given processes that is down and is a server, a proxy or an outside client. */
   restart(processes: readonly SimProcess[]): void;
 }

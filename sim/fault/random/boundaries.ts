@@ -1,11 +1,11 @@
-/** Sizes and durations just below and above the limits that a drawn deployment has. */
+/** Generates sizes and durations just below and above the configured limits of a random deployment. */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { RandomStream } from '../../random/streams.ts';
 import type { PlanEntry } from '../../scenario.ts';
 import type { Topology } from '../../topology/topology.ts';
 import { oneIn } from './choices.ts';
 
-/** The first positive number in each directive of any server that has one of these words. */
+/** Returns the first positive number of each directive, on any server, that contains one of `names`. */
 const configured = ({ processes }: Topology, ...names: readonly string[]): readonly number[] => {
   const directives = processes
     .flatMap((process) => process.directives)
@@ -13,10 +13,10 @@ const configured = ({ processes }: Topology, ...names: readonly string[]): reado
   return [...new Set(directives.flatMap((words) => words.map(Number).find((value) => value > 0) ?? []))];
 };
 
-/** A setting and its default. A limit without a setting is fixed. */
+/** A setting's name and its default value. An empty name means that the limit is not configurable. */
 type Limit = readonly [setting: string, otherwise: number];
 
-/** Where a type changes its encoding: at a size of one value, and at a number of entries. */
+/** The value size at which each type changes its encoding. `ENTRY_LIMITS` has the corresponding entry counts. */
 const VALUE_LIMITS: Readonly<Record<string, Limit>> = {
   string: ['', 44],
   hash: ['hash-max-ziplist-value', 64],
@@ -29,7 +29,7 @@ const ENTRY_LIMITS: Readonly<Record<string, readonly [Limit, command: string, wo
   hash: [['hash-max-ziplist-entries', 512], 'HSET', 2],
   set: [['set-max-intset-entries', 512], 'SADD', 1],
   zset: [['zset-max-ziplist-entries', 128], 'ZADD', 2],
-  // Larger values are freed in the background.
+  // The fallback of 64 is the threshold above which Redis frees a value in the background.
   list: [['list-max-ziplist-size', 64], 'RPUSH', 1],
 };
 
@@ -39,17 +39,17 @@ const BUFFERS = [
   'replica-full-sync-buffer-limit',
   'auto-aof-rewrite-min-size',
 ];
-/** The blocks of replies and of the replication buffer have this size. */
+/** The block size of reply buffers and of the replication buffer. */
 const BLOCK_BYTES = 16_384;
-/** Larger values make runs slow. */
+/** The largest buffer limit to test, because larger values make runs slow. */
 const VALUE_BYTES_MAX = 65_536;
-/** A buffer also holds the rest of the command. */
+/** The buffer space to allow for the rest of a command, besides its value. */
 const COMMAND_BYTES = 200;
 
 const limitOf = (topology: Topology, [setting, otherwise]: Limit): number =>
   configured(topology, setting)[0] ?? otherwise;
 
-/** Two sizes of values, one on each side of the limit of this type's encoding or of a buffer. */
+/** Picks two value sizes, one on each side of a limit: either the type's encoding limit or a buffer size. */
 export const drawSizes = (draws: RandomStream, topology: Topology, keyType: string): readonly [number, number] => {
   const encoding = VALUE_LIMITS[keyType];
   if (encoding !== undefined && oneIn(draws, 2)) return [limitOf(topology, encoding), limitOf(topology, encoding) + 1];
@@ -60,7 +60,7 @@ export const drawSizes = (draws: RandomStream, topology: Topology, keyType: stri
   return [limit - COMMAND_BYTES, limit + 1];
 };
 
-/** A command that fills a key up to about its limit of entries, if its type has one. */
+/** Generates a command that fills a key to about its encoding's entry limit, if its type has such a limit. */
 export const drawFilling = (draws: RandomStream, topology: Topology, keyType: string): readonly string[] => {
   const row = ENTRY_LIMITS[keyType];
   if (row === undefined) return [];
@@ -78,10 +78,10 @@ const timeoutsMsOf = (topology: Topology): readonly number[] => [
   ...configured(topology, 'cluster-node-timeout').flatMap((ms) => [ms, 2 * ms]),
 ];
 
-/** Servers check some timeouts ten times a second, and others once. */
+/** Offsets of a fault's duration from a timeout. Servers check some timeouts every 100 ms, others every second. */
 const MARGINS_MS: readonly number[] = [-500, -100, 100, 500, 1100];
 
-/** Gives one lasting fault in three a duration near a timeout. */
+/** Changes one in three fault durations to a value near a configured timeout. */
 export const nearTimeouts = (
   draws: RandomStream,
   topology: Topology,

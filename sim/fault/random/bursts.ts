@@ -1,4 +1,4 @@
-/** When the steps of `random` happen: in a few short periods, so that some race each other and others find a settled state. */
+/** The timing of steps in `random` plans: a few short bursts, so that some steps race and others hit a stable state. */
 import type { RandomStream } from '../../random/streams.ts';
 import type { ChaosRow, Ground } from '../generate/ground.ts';
 

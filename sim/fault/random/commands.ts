@@ -1,7 +1,7 @@
 /**
- * The commands that `random` draws for its clients, by family, in the form of a client's `commands`. All are valid; some
- * get an error because a key or a group does not exist yet. PFCOUNT changes the value even on a replica, so it is
- * sent together with a write.
+ * The command families from which the `random` generator builds workloads, in the format of a client's `commands`. All
+ * are valid, but some get an error because a key or a group does not exist yet. PFCOUNT changes the value even on a
+ * replica, so it is sent together with a write.
  */
 import { type Versioned, since } from './choices.ts';
 
@@ -132,7 +132,7 @@ export const FAMILIES: readonly CommandFamily[] = [
   ),
 ];
 
-/** Databases other than the first, and commands without a key, which a cluster client cannot route. */
+/** Commands for non-cluster deployments only: they use other databases, or have no key to route by. */
 export const STANDALONE: CommandFamily = family(`
   SELECT 1 ; SET <string> <value> PX <ms> ; SELECT 0
   SELECT 2 ; RPUSH <list> <value> ; SELECT 0
@@ -142,7 +142,7 @@ export const STANDALONE: CommandFamily = family(`
   SET <string> <value>
   PUBLISH channel <value>`);
 
-/** Each has a client that blocks, and commands for other clients that wake it. */
+/** Families of blocking commands, each paired with the commands that other clients send to unblock them. */
 export const BLOCKING: readonly { readonly waits: CommandFamily; readonly wakes: CommandFamily }[] = [
   {
     waits: family(`

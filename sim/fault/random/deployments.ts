@@ -1,8 +1,8 @@
 /**
- * The deployments that `random` draws. Small ones are more likely, because they run faster.
+ * Generates the deployments of `random` scenarios. Small deployments are more likely, because they run faster.
  *
- * Always holds: `n1` is the first primary, and its replicas follow it in the order of names, so `the primary` and `a
- * replica` mean that shard. In a cluster it owns `FOCUS_SLOT`.
+ * Invariant: `n1` is the first primary and its replicas come next in name order, so the targets `the primary` and `a
+ * replica` refer to that shard. In a cluster, `n1` owns `FOCUS_SLOT`.
  */
 import { SENTINEL_DIRECTIVE, SLOTS, type VersionName } from '../../../engine/index.ts';
 import type { RandomStream } from '../../random/streams.ts';
@@ -16,7 +16,7 @@ import { drawSettings } from './settings.ts';
 type Directives = ProcessSpec['directives'];
 type Server = Pick<ProcessSpec, 'name' | 'directives'> & Partial<ProcessSpec>;
 
-/** A hash tag, and its slot. */
+/** The hash tag that puts the workload's keys in `FOCUS_SLOT`. */
 export const FOCUS_TAG = '3';
 export const FOCUS_SLOT = 1584;
 /** The name that clients use without sentinels or a cluster. */
@@ -27,7 +27,7 @@ const ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
 
 export interface DeploymentNeeds {
   readonly deployment: Deployment;
-  /** The servers start as the first. */
+  /** The server versions of the run. Servers start with the first. */
   readonly versions: readonly VersionName[];
   readonly needsAof: boolean;
   readonly isFirstVersion: boolean;
@@ -64,7 +64,7 @@ const topologyOf = (
   };
 };
 
-/** A primary and its replicas. In a chain, each follows the one before it. */
+/** Returns a primary and `count` replicas. In a chain, each replica replicates from the previous node. */
 const replicated = (count: number, settings: Directives, usesNames: boolean, isChain: boolean): readonly Server[] =>
   Array.from({ length: 1 + count }, (_, index) => {
     const followed = isChain ? index - 1 : 0;
@@ -120,7 +120,7 @@ const drawSentinels = (draws: RandomStream, needs: DeploymentNeeds, settings: Di
   return topologyOf(draws, needs, [...nodes, ...sentinels]);
 };
 
-/** The first shard may own only a few slots, so that a migration can take its last one. */
+/** Divides the slots among the shards. With `ownsFew` the first has one slot, so a migration can leave it empty. */
 const slotsOfShards = (shards: number, ownsFew: boolean): readonly ClusterPart[] => {
   const first = ownsFew ? FOCUS_SLOT + 1 : Math.floor(SLOTS / shards);
   const startOf = (shard: number): number => first + Math.floor(((SLOTS - first) * (shard - 1)) / (shards - 1));
@@ -135,7 +135,9 @@ const slotsOfShards = (shards: number, ownsFew: boolean): readonly ClusterPart[]
   }));
 };
 
-/** A run's cost grows with the square of its nodes, so version 2 has fewer outside the shard that the steps aim at. */
+/**
+ * The possible cluster sizes. Cost is quadratic in nodes, so generator version 2 has fewer outside the target shard.
+ */
 const CLUSTER_SIZES = {
   first: {
     shards: [3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 5, 6, 7],

@@ -1,6 +1,7 @@
 /**
- * An episode is three things in order: a node goes away, its shard changes, and then the shard must fail over or start
- * from its files. Steps that are drawn independently seldom come in this order without another step undoing the effect.
+ * Generates episodes, which are sequences of three stages: a node becomes unavailable, its shard changes, and then the
+ * shard must fail over or restart from its files. Independent random steps seldom occur in this order without another
+ * step undoing the effect.
  */
 import type { RandomStream } from '../../random/streams.ts';
 import type { PlanEntry } from '../../scenario.ts';
@@ -16,7 +17,10 @@ const EPISODE_MS = 8000;
 
 export type EpisodeKind = Ground['deployment'] | 'persistence';
 
-/** Names of rows: what changes while the node is away, and what then depends on that change. */
+/**
+ * The generator rows for each kind of episode: the changes made while a node is away, and the final steps that depend
+ * on those changes.
+ */
 const PARTS: Readonly<Record<EpisodeKind, Readonly<Record<'changes' | 'endings', readonly string[]>>>> = {
   persistence: {
     changes: ['rewriteAof', 'slowRewrite', 'slowSave', 'switchAof', 'swapRoles'],
@@ -36,14 +40,14 @@ const PARTS: Readonly<Record<EpisodeKind, Readonly<Record<'changes' | 'endings',
   },
 };
 
-/** When the changes of each episode happen. */
+/** Picks the period in which each episode's changes happen. */
 export const drawEpisodeBursts = (draws: RandomStream, fromMs: number): readonly Burst[] =>
   Array.from({ length: draws.pick([1, 1, 2]) }, (_, index) => {
     const firstMs = fromMs + draws.below(10) * STEP_MS + index * EPISODE_MS;
     return { firstMs, lastMs: firstMs + CHANGES_WITHIN_MS };
   });
 
-/** A replica restarts, or is cut off from all nodes or only from the first primary. */
+/** Generates a step that restarts a replica, or partitions it from all nodes or only from the first primary. */
 const drawAbsence = (draws: RandomStream, { nodes }: Ground, atMs: number, forMs: number): readonly PlanEntry[] => {
   const [primary = '', ...others] = nodes;
   if (others.length === 0 || oneIn(draws, 4)) return [];
@@ -53,7 +57,10 @@ const drawAbsence = (draws: RandomStream, { nodes }: Ground, atMs: number, forMs
     : [entry(atMs, 'partition', { forMs, with: { groups: [[target], [draws.pick([primary, THE_OTHERS])]] } })];
 };
 
-/** `rows`: all that fit the deployment. The changes happen between the first and last time of `ground`. */
+/**
+ * Generates one episode from `rows`, which must all suit the deployment. Its changes happen between the context's
+ * `firstMs` and `lastMs`.
+ */
 export const drawEpisode = (
   draws: RandomStream,
   kind: EpisodeKind,

@@ -1,5 +1,5 @@
 /**
- * Clients that send a few commands to keys of one type, so that those commands meet on one field or member.
+ * Generates clients that send a few commands to keys of one type, so that they interact on the same field or member.
  *
  * Data is compared only at the end of a run, and later writes to a key would hide a difference. So such a client soon
  * moves on to new keys, and each key keeps the result of one short sequence.
@@ -19,7 +19,7 @@ export type Work = Pick<ClientWork, 'kind'> & Partial<ClientWork>;
 export interface FocusNeeds {
   readonly durationMs: number;
   readonly versions: readonly VersionName[];
-  /** Empty if the servers do not describe their commands. The built-in lists are used then. */
+  /** The commands that the servers describe. If this is empty, the built-in command lists are used. */
   readonly serverCommands: readonly ServerCommand[];
 }
 
@@ -30,7 +30,7 @@ interface Focus {
 
 const ANY_TYPE = 'key';
 
-/** Gives the other commands of a type something to work on. Reads make expired data disappear. */
+/** Commands that populate a key of each type for the other commands. Their reads also trigger lazy expiry. */
 const PREPARATIONS: Readonly<Record<string, string>> = {
   string: 'GET <string> ; SET <string> <1|2> NX',
   hash: 'HGETALL <hash> ; HSETNX <hash> m0 1 ; HSETNX <hash> m1 <value>',
@@ -43,7 +43,7 @@ const PREPARATIONS: Readonly<Record<string, string>> = {
   scripting: 'FUNCTION LOAD REPLACE <lua-library> ; FUNCTION DUMP',
 };
 
-/** A type is as likely as its share of the commands. */
+/** Picks a key type and commands from those the server describes. Each type is weighted by its number of commands. */
 const drawDerived = (draws: RandomStream, commands: readonly ServerCommand[]): Focus => {
   const typed = commands.filter((one) => one.keyType !== ANY_TYPE);
   const preferred = typed.filter(({ isPreferred }) => isPreferred === true);
@@ -101,14 +101,14 @@ const drawClient = (draws: RandomStream, topology: Topology, needs: FocusNeeds):
   };
 };
 
-/** By the placeholder of their keys: commands that wait without a timeout. */
+/** Commands that block without a timeout, keyed by the placeholder of their keys. */
 const BLOCKING: Readonly<Record<string, readonly string[]>> = {
   '<list>': ['BLPOP <list> <list> <list> 0', 'BLMOVE <list> <list> LEFT RIGHT 0'],
   '<zset>': ['BZPOPMIN <zset> <zset> <zset> 0'],
   '<stream>': ['XGROUP CREATE <stream> g 0 MKSTREAM ; XREADGROUP GROUP g m2 BLOCK 0 STREAMS <stream> >'],
 };
 
-/** Clients that wait for the keys of the others, or for a replica. `no-stuck-clients` looks at them in the end. */
+/** Generates clients that block on the other clients' keys or on WAIT. `no-stuck-clients` checks them at the end. */
 const drawWaiters = (
   draws: RandomStream,
   topology: Topology,

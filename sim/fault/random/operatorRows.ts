@@ -1,4 +1,4 @@
-/** What an operator does in `random`, besides the actions of chaos. Every command is one that the documentation offers. */
+/** The operator actions of the `random` generator, in addition to those of chaos plans. All use documented commands. */
 import { CLIENT_TYPE_PRIMARY, type VersionName } from '../../../engine/index.ts';
 import type { RandomStream } from '../../random/streams.ts';
 import type { CommandWord, PlanEntry } from '../../scenario.ts';
@@ -22,7 +22,7 @@ import { SETTINGS, SAVE_DELAY } from './settings.ts';
 
 const STEP_MS = CHAOS_BOUNDS.gapMsMin;
 const SPARE_ADDRESSES = 200;
-/** Long enough for all nodes to hear of it. */
+/** How long before the first fault the epoch is bumped: long enough for all nodes to learn of it. */
 const PAST_MS = 3000;
 const OWNER = `the primary of slot ${FOCUS_SLOT}`;
 const FOLLOWER = `a replica of slot ${FOCUS_SLOT}`;
@@ -48,7 +48,7 @@ const row = (name: string, fits: ChaosRow['fits'], draw: Drawing): ChaosRow => (
   draw: (draws, ground) => [draw(timeIn(draws, ground), draws, ground)].flat(),
 });
 
-/** A child keeps the delay that was set when it started, so this one takes seconds and later ones do not. */
+/** Generates one slow save or rewrite. A child keeps the delay that was set at its fork, so later children are fast. */
 const slowChild =
   (name: string): Drawing =>
   (at, draws, { nodes }) => {
@@ -62,7 +62,7 @@ const slowChild =
     ];
   };
 
-/** Most bugs need one of these as well, so they are as likely as the actions of one kind of deployment. */
+/** Restarts, power losses and partitions. Most bugs need one, so they are as likely as deployment-specific actions. */
 const BASIC_ROWS: readonly ChaosRow[] = [
   row('restart', always, (at, draws, ground) =>
     entry(at, 'terminate', { target: anyMember(draws, ground), forMs: draws.pick([100, 200, 1000, 5000]) }),
@@ -213,7 +213,7 @@ const clusterRows = ({ cluster, processes }: Topology): readonly ChaosRow[] => {
         },
       }),
     ),
-    // How an operator gives a slot to a node without moving its keys.
+    // Assign a slot to a node without moving its keys, as an operator would.
     row('assignSlot', isCluster, (at, draws) => {
       const target = otherPrimary(draws);
       return [
@@ -248,11 +248,14 @@ const clusterRows = ({ cluster, processes }: Topology): readonly ChaosRow[] => {
   ];
 };
 
-/** A new cluster gives the first shard the oldest epoch. In one that has a past, any shard may have the newest. */
+/**
+ * Sometimes bumps the first shard's epoch before the faults. In a new cluster that shard has the oldest epoch, whereas
+ * in a long-running cluster any shard may have the newest.
+ */
 export const drawPast = (draws: RandomStream, ground: Ground): readonly PlanEntry[] =>
   isCluster(ground) && oneIn(draws, 3) ? [command(ground.firstMs - PAST_MS, OWNER, 'CLUSTER', 'BUMPEPOCH')] : [];
 
-/** The rows that matter most in this kind of deployment, and the others. */
+/** Returns the action generators: `own` matter most in this kind of deployment, and `general` are the rest. */
 export const operatorRows = (
   topology: Topology,
   versions: readonly VersionName[],

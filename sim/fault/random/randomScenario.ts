@@ -1,6 +1,6 @@
 /**
- * The generator `random`: the seed draws the deployment, its settings, the clients and the plan. The scenario's own
- * topology gives only the kind of deployment, whether it must have an AOF, and the version.
+ * The `random` generator: the seed determines the deployment, its settings, the clients and the plan. The scenario's
+ * own topology supplies only the kind of deployment, whether it must have an AOF, and the version.
  *
  * Bugs need several things to happen to one shard at nearly the same time. So the steps of a run come in bursts,
  * and most runs aim at the first shard only.
@@ -8,7 +8,7 @@
  * Version 2 adds focused clients, further settings, steps that wait for a state, and durations near timeouts. Half of its
  * runs are episodes with few other steps.
  *
- * Always holds: the result depends only on the scenario and the seed.
+ * Invariant: the result depends only on the scenario and the seed.
  */
 import type { VersionName } from '../../../engine/index.ts';
 import type { Streams } from '../../random/streams.ts';
@@ -29,14 +29,19 @@ import { drawFocusedWork } from './focusedWork.ts';
 import { nearTimeouts } from './boundaries.ts';
 import { drawWorkload } from './workloads.ts';
 
-/** By then replicas have synchronised, a cluster has formed, and sentinels have found the replicas. */
+/**
+ * The earliest time for a fault. By then replicas have synced, a cluster has formed and sentinels know the replicas.
+ */
 const FIRST_MS: Readonly<Record<Deployment, number>> = { replication: 5000, sentinel: 12_000, cluster: 8000 };
-/** From the end of the last burst until the faults end. */
+/** The possible intervals between the end of the last burst and the recovery phase. */
 const TAILS_MS: readonly number[] = [4000, 8000, 20_000];
 const EPISODE_TAIL_MS = 6000;
-/** After the deadline for recovery, long enough to see that syncs have ended. */
+/** The extra time after the recovery deadline, long enough to see that syncs have ended. */
 const QUIET_MS = 15_000;
-/** The probability of each kind, per million: of chaos, of what operators do anywhere and here, and in states. */
+/**
+ * The possible probabilities, per million, of including each kind of step: chaos faults, general actions,
+ * deployment-specific actions and state-triggered steps.
+ */
 const DENSITIES = {
   chaos: [0, 30_000, 60_000, 120_000],
   general: [60_000, 120_000, 250_000],
@@ -46,17 +51,17 @@ const DENSITIES = {
 
 const DENSITIES_BESIDE_EPISODES: readonly number[] = [0, 0, 30_000];
 
-/** More than in chaos, because many actions have several steps. */
+/** The default limit on plan steps. It is higher than for chaos plans, because many actions have several steps. */
 const ENTRIES_MAX = 20;
 
-/** This kind of chaos changes timeouts, which would move the deadline. `changeSetting` takes its place. */
+/** The chaos kind to exclude, because it changes timeouts and so the recovery deadline. `changeSetting` replaces it. */
 const OWN_SETTINGS = 'setting';
 
 /** The versions of a run. Servers start as the first, and may be upgraded to the others. */
 const versionsOf = ({ topology }: ResolvedScenario, { versions }: PlanGenerator): readonly VersionName[] =>
   versions ?? [topology.processes[0]?.version ?? VERSION_DEFAULT];
 
-/** Turns further stops into restarts. A shard that loses all its nodes for good makes a long run that shows little. */
+/** Turns stops beyond `stopsMax` into restarts. Losing a whole shard permanently makes a long, uninformative run. */
 const withFewStops = (plan: readonly PlanEntry[], stopsMax: number): readonly PlanEntry[] => {
   const further = plan.filter((step) => step.do === 'stop').slice(stopsMax);
   return plan.map((step) => (further.includes(step) ? { ...step, do: 'terminate', forMs: 5000 } : step));
@@ -141,7 +146,7 @@ export const randomScenario = (
   const plan = isFirstVersion
     ? kept
     : nearTimeouts(streams.named('random/durations'), topology, withFewStops(kept, shard.length - 1));
-  // A step may bring others that follow after its burst.
+  // An action may have follow-up steps after its burst, so extend the run to cover them.
   const latestMs = Math.max(0, ...plan.map(({ when }) => ('atMs' in when ? when.atMs : 0)));
   return { ...scenario, plan, durationMs: Math.max(durationMs, latestMs + Math.min(...TAILS_MS)) };
 };

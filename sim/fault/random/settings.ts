@@ -1,7 +1,7 @@
 /**
- * The settings of data nodes that `random` draws, extreme ones included.
+ * The data node settings that the `random` generator chooses from, including extreme values.
  *
- * Always holds: no combination prevents a sync by itself. Pings come more often than the shortest `repl-timeout`, and a
+ * Invariant: no combination prevents a sync by itself. Pings come more often than the shortest `repl-timeout`, and a
  * snapshot of the workload's keys is written and loaded within it.
  */
 import type { VersionName } from '../../../engine/index.ts';
@@ -18,7 +18,7 @@ export interface Setting extends Versioned {
 
 const setting = (name: string, ...values: readonly string[]): Setting => ({ name, values });
 
-/** They can also be changed while a server runs. */
+/** The optional settings and their possible values. All can also be changed with CONFIG SET. */
 export const SETTINGS: readonly Setting[] = [
   setting('repl-backlog-size', '16384', '65536', '104857600'),
   setting('repl-backlog-ttl', '1', '5'),
@@ -61,7 +61,9 @@ const CLUSTER_SETTINGS: readonly Setting[] = [
 ];
 
 export const SAVE_DELAY = 'rdb-key-save-delay';
-/** By key of a snapshot or a rewrite. They make these take simulated time, also on a real server. */
+/**
+ * The possible delays per key of a snapshot or AOF rewrite, so that saving takes simulated time on real servers too.
+ */
 const SAVE_DELAYS_MICROS: readonly string[] = ['1000', '5000', '20000'];
 
 export interface SettingNeeds {
@@ -105,14 +107,14 @@ const FURTHER_SETTINGS: readonly Setting[] = [
   { ...setting('repl-rdb-channel', 'no'), ...REDIS_8 },
 ];
 
-/** Adds the settings of version 2. Those that rank the replicas differ between nodes. */
+/** Adds the settings of generator version 2. The settings that rank replicas for failover differ between nodes. */
 export const withFurtherSettings = (
   draws: RandomStream,
   topology: Topology,
   versions: readonly VersionName[],
 ): Topology => {
   const { cluster, processes } = topology;
-  // A drawn cluster may have shards without a replica, which would never accept a write.
+  // Skip `min-replicas-to-write` in clusters: a generated shard with no replica would never accept a write.
   const needsReplica = cluster === undefined && processes.length > 1 && oneIn(draws, 8);
   const common = [
     ...drawSome(draws, FURTHER_SETTINGS, versions),
@@ -128,7 +130,8 @@ export const withFurtherSettings = (
       ? setting('replica-priority', '0', '1', '100')
       : setting('cluster-replica-no-failover', 'yes', 'no');
   const isRanked = oneIn(draws, 8);
-  // With this setting, a replica of Redis 6.2 whose primary is cut off reconnects without a pause, and the run takes minutes.
+  // With this setting, a Redis 6.2 replica partitioned from its primary reconnects in a tight loop, and the run takes
+  // minutes.
   const isKept = ([name]: Directives[number]): boolean =>
     name !== 'replica-serve-stale-data' || isAvailable(since('redis-7.0'), versions);
   const own = (): Directives => (isRanked ? [[rank.name, draws.pick(rank.values)]] : []);

@@ -1,6 +1,6 @@
 /**
- * Steps that hit a node in a passing state. Most states last only milliseconds, so a step at a fixed time seldom meets
- * one. Each row draws a step that brings the state about, and one that waits for it.
+ * Generates steps that hit a node in a transient state. Most states last only milliseconds, so a step at a fixed time
+ * seldom coincides with them. Each row generates a step that causes the state, and a step that waits for it.
  */
 import { CLIENT_TYPE_PRIMARY } from '../../../engine/index.ts';
 import type { RandomStream } from '../../random/streams.ts';
@@ -10,7 +10,7 @@ import { type ChaosRow, type Deployment, type Ground, entry, timeIn } from '../g
 import { THE_OTHERS } from '../linkKinds.ts';
 import { oneIn } from './choices.ts';
 
-/** The names of the rows that can bring each state about. */
+/** The names of the generator rows that can cause each state. */
 const CAUSES: Readonly<Record<NodeState, readonly string[]>> = {
   saving: ['save', 'rewrite', 'slowRewrite', 'switchAof'],
   restarted: ['restart', 'powerCycle', 'reschedule'],
@@ -46,17 +46,17 @@ const OWN_STEPS: Readonly<Record<Deployment, readonly string[]>> = {
   cluster: ['stop', 'CLUSTER FAILOVER', 'CLUSTER FAILOVER FORCE', 'CLUSTER FAILOVER TAKEOVER', 'CLUSTER BUMPEPOCH'],
 };
 
-/** Kinds of steps, and commands in upper case. A sentinel has none of these commands. */
+/** Returns the step kinds and (in upper case) commands to use in a state. Sentinels support none of the commands. */
 const stepsFor = (deployment: Deployment, state: NodeState): readonly string[] =>
   deployment === 'sentinel' && state === 'electing' ? FAULTS : [...FAULTS, ...COMMANDS, ...OWN_STEPS[deployment]];
 
 const pairName = (state: NodeState, step: string): string => `${state}: ${step}`;
 
-/** The pairs of state and step that can be drawn for this kind of deployment, such as `syncing: power`. */
+/** Returns the state and step pairs that can be generated for this kind of deployment, such as `syncing: power`. */
 export const statePairsOf = (deployment: Deployment): readonly string[] =>
   statesOf(deployment).flatMap((state) => stepsFor(deployment, state).map((step) => pairName(state, step)));
 
-/** The pair of a step that waits for a state and aims at it. Null for other steps. */
+/** Returns the `state: step` label of a step that waits for a state and targets it, or null for other steps. */
 export const statePairOf = ({ when, do: kind, target, with: options }: PlanEntry): string | null =>
   'waitsFor' in when && (target?.endsWith(when.waitsFor) ?? true)
     ? pairName(when.waitsFor, kind === 'command' ? commandText(options?.['argv']) : kind)
@@ -71,7 +71,7 @@ const stepOf = (draws: RandomStream, when: PlanTime, step: string, target: strin
   });
 };
 
-/** The peer comes first, since a step on the node itself may end its state. */
+/** The possible sequences of targets. The peer comes first, since a step on the node itself may end its state. */
 const VICTIMS: readonly (readonly string[])[] = [
   ['a node'],
   ['a node'],
@@ -87,7 +87,7 @@ const drawHits = (
   atMs: number,
 ): readonly PlanEntry[] => {
   const isBrief = state === 'handshake' || (state === 'electing' && deployment === 'cluster');
-  // A slow child outlasts the two seconds for which `everysec` may postpone a sync.
+  // With a slow child, 2500 ms exceeds the two seconds for which `everysec` may postpone an fsync.
   const delaysMs = [2, 20, 200, ...(state === 'saving' ? [2500] : [])];
   const when = { atMs, waitsFor: state, ...(isBrief || oneIn(draws, 3) ? {} : { delayMs: draws.pick(delaysMs) }) };
   return draws
@@ -95,7 +95,7 @@ const drawHits = (
     .map((who) => stepOf(draws, when, draws.pick(stepsFor(deployment, state)), `${who} in state ${state}`));
 };
 
-/** `rows`: all others that fit the deployment. */
+/** Returns one generator per node state. `rows` are all the other generators that suit the deployment. */
 export const stateRows = (deployment: Deployment, rows: readonly ChaosRow[]): readonly ChaosRow[] =>
   statesOf(deployment).map((state) => {
     const causes = rows.filter(({ name }) => CAUSES[state].includes(name));

@@ -1,6 +1,6 @@
 /**
- * The clients that `random` draws: some whose writes the ledger follows, and some that send commands of a few families.
- * In one run of three, all of them pause for a while, and the probes store nothing.
+ * Generates the clients of `random` scenarios: some whose writes the ledger tracks, and some that send commands from a
+ * few families. In one run in three, they all pause for a while and the probes store nothing.
  */
 import type { VersionName } from '../../../engine/index.ts';
 import { CLIENT_DEFAULTS, clusterClients, locatorOf } from '../../client/usualClients.ts';
@@ -14,7 +14,7 @@ import { BLOCKING, type CommandFamily, FAMILIES, STANDALONE } from './commands.t
 import { FOCUS_TAG, SERVICE } from './deployments.ts';
 import type { Work } from './focusedWork.ts';
 
-/** Longer than the commands of `BLOCKING` block. */
+/** The timeout of blocking clients, which is longer than any command in `BLOCKING` blocks. */
 const BLOCKED_MS_MAX = 3000;
 
 export interface WorkloadNeeds {
@@ -23,7 +23,7 @@ export interface WorkloadNeeds {
   readonly versions: readonly VersionName[];
   /** Further commands, which every run sends. */
   readonly commands: readonly string[];
-  /** Further clients. */
+  /** Additional clients to include in the workload. */
   readonly more: readonly Work[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * A decision of a node with the records that led to it: what chains of causes are made of. It is made from a note
- * during the run, or from a saved trace. Most notes are no decisions and give no record.
+ * The links of causal chains: a node's decision with the records that led to it. They are built from instrumentation
+ * events, during the run or from a saved trace. Most events are not decisions and produce no record.
  */
 import { type Bytes, type ClusterNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { type Phrase, type Wording, inWords } from '../../text/phrase.ts';
@@ -38,10 +38,10 @@ const RANK = { struck: 0, silent: 1, agreed: 2, begun: 3, voted: 4, elected: 5, 
 
 type Decision = Pick<CauseRecord, 'rank' | 'what' | 'said'>;
 
-/** The process that has this node ID in the cluster; any other name comes back unchanged. */
+/** Maps a cluster node ID to its process name. Any other name is returned unchanged. */
 export type CalledNode = (id: Bytes) => string;
 
-/** A node ID of 40 digits cut to 8, as Redis logs it where it is brief. */
+/** Abbreviates a 40-digit node ID to 8 digits, as Redis does in short log messages. */
 export const shortName: CalledNode = (id) => (/^[0-9a-f]{40}$/.test(id) ? id.slice(0, 8) : id);
 
 const worded = (said: Wording, words: CauseWords): Pick<CauseRecord, 'what' | 'said'> => ({
@@ -49,7 +49,7 @@ const worded = (said: Wording, words: CauseWords): Pick<CauseRecord, 'what' | 's
   what: inWords(said, words === CAUSE_WORDS ? undefined : causeTable(words)),
 });
 
-/** The decision that a note tells of, in `words`; null: it tells of none. */
+/** Returns the decision that an instrumentation event reports, phrased with `words`, or null if it reports none. */
 export const decisionOf = (
   node: string,
   note: Note,

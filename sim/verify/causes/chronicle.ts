@@ -1,9 +1,9 @@
 /**
- * The decisions of a run and their causes, collected during the run. A node that finds another one silent notes the
- * last message that it had from it. Here we add what stopped the next message: the fault, the action or the end of a
- * process since then.
+ * Collects the decisions of a run and their causes. When a node finds a peer unresponsive, it reports the last message
+ * that it received from the peer. This module adds what blocked the next message: a later fault, action or process
+ * exit.
  *
- * Always holds: it is the same whether or not a trace is written.
+ * Invariant: the records are the same whether or not a trace is written.
  */
 import { type Bytes, type CauseId, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
@@ -11,9 +11,9 @@ import { CauseIndex, type CauseRecord, type CauseRecords, decisionOf, shortName,
 import { ClusterCauses, type ClusterCausesWorld } from './clusterCauses.ts';
 
 export interface ChronicleWorld extends ClusterCausesWorld {
-  /** The process at `host:port`; null: there is none. */
+  /** Returns the process at `host:port`, or null if there is none. */
   find(place: Bytes): SimProcess | null;
-  /** The primary that a data node follows, as `host:port`. */
+  /** Returns the `host:port` of the primary that a data node replicates from. */
   followed(process: SimProcess): Bytes | null;
 }
 
@@ -23,9 +23,9 @@ export class Chronicle implements CauseRecords {
   private readonly world: ChronicleWorld;
   private readonly index: CauseIndex = new CauseIndex();
   private readonly cluster: ClusterCauses;
-  /** By name and sentinel: the record in which that sentinel found the primary to be subjectively down. */
+  /** The record in which each sentinel marked a primary SDOWN, keyed by primary name and then by sentinel. */
   private readonly silent: Map<Bytes, Map<SimProcess, CauseId>> = new Map();
-  /** By sentinel and name: the primary that it believes in. */
+  /** The primary's address as each sentinel sees it, keyed by sentinel and then by primary name. */
   private readonly primaries: Map<SimProcess, Map<Bytes, Bytes>> = new Map();
 
   constructor(world: ChronicleWorld) {
@@ -33,7 +33,7 @@ export class Chronicle implements CauseRecords {
     this.cluster = new ClusterCauses(world);
   }
 
-  /** Causes to add to those that the note names itself; empty for most notes. */
+  /** Returns an instrumentation event's causes, extended with those found here. Empty if there are none to add. */
   because(process: SimProcess, note: Note): readonly CauseId[] {
     switch (note.kind) {
       case 'sentinel':
@@ -52,7 +52,7 @@ export class Chronicle implements CauseRecords {
     }
   }
 
-  /** A note was recorded as `event`, at `at`, inside `parent`. */
+  /** Handles an instrumentation event that was recorded with the ID `event` at time `at`, during the event `parent`. */
   note(process: SimProcess, note: Note, event: CauseId, at: number, parent: CauseId): void {
     if (note.kind === 'sentinel') this.remember(process, note.event, note.name, note.instance, event);
     else if (note.kind === 'belief' && note.name !== undefined && note.primary !== null) {
@@ -70,7 +70,7 @@ export class Chronicle implements CauseRecords {
     this.cluster.note(process, note, event);
   }
 
-  /** A process ended. */
+  /** Discards the state kept for a process that has exited. */
   ended(process: SimProcess): void {
     for (const silent of this.silent.values()) silent.delete(process);
     this.primaries.delete(process);
@@ -86,7 +86,7 @@ export class Chronicle implements CauseRecords {
     return this.index.inside(event, node);
   }
 
-  /** `because` begins with the last message from the other node. */
+  /** Adds the faults that explain a peer's silence. `because` begins with the last message from that peer. */
   private silence(process: SimProcess, place: Bytes | null, because: readonly CauseId[]): readonly CauseId[] {
     const [last] = because;
     const other = place === null ? null : this.world.find(place);
@@ -95,13 +95,13 @@ export class Chronicle implements CauseRecords {
     return found.length === 0 ? NOTHING : [...because, ...found];
   }
 
-  /** A failover without a cause was ordered: the cause is the last thing that an operator did to the sentinel. */
+  /** Attributes a failover with no recorded cause to the operator's last action on the sentinel. */
   private told(process: SimProcess, because: readonly CauseId[]): readonly CauseId[] {
     const last = because.some((cause) => cause > 0) ? undefined : this.world.hindrances.lastOn(process);
     return last === undefined ? NOTHING : [last.event];
   }
 
-  /** The other sentinels that had found it down when they last told this one. */
+  /** Adds the SDOWN records of the other sentinels that precede the last reply that this sentinel received. */
   private agreed(process: SimProcess, name: Bytes, because: readonly CauseId[]): readonly CauseId[] {
     const lastWord = Math.max(0, ...because);
     const others = [...(this.silent.get(name) ?? [])].flatMap(([other, event]) =>
