@@ -1,10 +1,10 @@
 /**
- * From an argument list to a reply: which command it is, whether it may run now (`admission.ts`), running it, and
- * handing over what it leaves in the streams (`propagation.ts`).
+ * Turns a request into a reply: looks up the command, checks whether it may run now (`admission.ts`), runs it, and
+ * propagates its writes (`propagation.ts`).
  *
- * An error that nobody foresaw ends here. On real hosts (`outlivesErrors`) it costs the request alone if that had
- * changed nothing yet; where data may be half changed the process ends with a report, and nothing of that turn was
- * acknowledged. In the virtual world every such error ends the run.
+ * Unexpected exceptions are handled here. On real hosts (`outlivesErrors`), only the request fails if it has changed
+ * nothing yet. If data may be half changed, the process exits with a report, before anything from that event-loop turn
+ * is acknowledged. In the simulation, every such exception ends the run.
  * Source: server.c of Redis 7.0 (processCommand, call, afterCommand).
  */
 import { ballastBytes } from '../core/ballast.ts';
@@ -47,7 +47,7 @@ import type { ServerState } from './state/serverState.ts';
 import { namedInLog, reportStrayError } from './state/strayErrors.ts';
 import { unforeseenError } from './state/unforeseen.ts';
 
-/** One write in this many is dropped by the planted bug. */
+/** The injected bug `acknowledgedWriteDropped` drops one write in this many. */
 const DROPPED_WRITE_PERIOD = 50;
 
 export interface DispatchParts {
@@ -69,14 +69,14 @@ export interface DispatchParts {
   readonly eviction: Eviction;
   readonly bugs: PlantedBugs;
   readonly behaviour: Behaviour;
-  /** An unforeseen error costs only the request, where it has changed nothing. */
+  /** Whether the process survives an unexpected exception in a request that has not changed any data. */
   readonly outlivesErrors: boolean;
   readonly ignoresNotes: boolean;
   /** Drops a client; its connection closes at the end of the turn. */
   drop(client: Client, reason: string): void;
 }
 
-/** Another try of a command that waits for keys; or what is left of one that waited for the host. */
+/** The continuation of a blocked command: a retry after a key changed, or the work left after a `Host` operation. */
 interface Retry {
   readonly blocking: Pick<Blocking, 'retry'>;
   readonly key: Bytes;
@@ -88,15 +88,15 @@ export class Dispatch {
   private readonly admission: Admission;
   private readonly parts: DispatchParts;
   private table: CommandTable = new CommandTable([]);
-  /** One view for each depth of calls within calls: EXEC runs others while it runs itself. */
+  /** One reusable `CallContext` for each nesting depth, because commands such as EXEC run other commands. */
   private readonly contexts: CallContext[] = [];
   private writes = 0;
   private isReplaying = false;
-  /** The request that is being handled has no reply yet. */
+  /** Whether the current request has no reply yet. */
   private isUnanswered = false;
-  /** Clients are being served that waited for what a command of our primary has added. */
+  /** Whether blocked clients are being served with data that a command from the primary has just added. */
   private servesStream = false;
-  /** Null: this server is no node of a cluster. */
+  /** Redirects requests for other nodes' slots, or null outside cluster mode. */
   private readonly gate: ClusterGate | null;
 
   constructor(parts: DispatchParts, cluster: ClusterState | null) {
@@ -111,19 +111,17 @@ export class Dispatch {
     return this.table.commands;
   }
 
-  /** The command that an argument list names, with the checks of one that comes from a client. */
+  /** Returns the command that `argv` names, or the error that a client would get for an unknown command. */
   lookUp(argv: readonly Bytes[]): Command | ErrorReply {
     return lookUp(this.table, argv);
   }
 
-  /** The table comes later than the dispatch, since some commands need it. */
+  /** Sets the command table. It is built after `Dispatch`, because some commands depend on `Dispatch`. */
   install(table: CommandTable): void {
     this.table = table;
   }
 
-  /**
-   * Checks, executes and answers one request; then clients that were blocked on the keys that it changed are served.
-   */
+  /** Checks and executes one request and sends the reply, then serves the clients blocked on keys that it changed. */
   handle(client: Client, argv: readonly Bytes[]): void {
     this.parts.keyspace.isChanged = false;
     this.isUnanswered = true;
@@ -136,11 +134,11 @@ export class Dispatch {
 
   private serve(client: Client, argv: readonly Bytes[]): void {
     const reply = this.process(client, argv);
-    // The command is whole.
+    // The command has completed, so no data is half changed.
     this.parts.keyspace.isChanged = false;
     this.isUnanswered = false;
     if (client.kind === 'replica' && reply !== NO_REPLY) {
-      // What is sent to a replica is its stream: an answer in it would do harm.
+      // A replica's connection carries the replication stream, which a reply would corrupt.
       this.parts.host.log(
         'warning',
         `Replica generated a reply to command '${namedInLog(client)}', disconnecting it: ` +
@@ -154,7 +152,7 @@ export class Dispatch {
     this.parts.tracking.end(client);
     if (client.tracking?.caching === true) this.endCaching(client, client.tracking);
     if (client.isAsking) this.endAsking(client);
-    // What a script has written so far is nobody's yet.
+    // Blocked clients must not see the writes of a script that is still running.
     if (this.suspension.isActive) return;
     this.servesStream = client.kind === 'primary';
     this.parts.blocked.serveReadyKeys();
@@ -162,8 +160,8 @@ export class Dispatch {
   }
 
   /**
-   * The request ran into a bug of ours. The client gets an error, or is disconnected if it has a part of the answer
-   * already. A command of our primary must not be skipped, so that ends the process.
+   * Handles an engine bug during a request. The client gets an error, or is disconnected if it already has part of the
+   * reply. A command from the primary must not be skipped, so in that case the process exits.
    */
   private fail(client: Client, failure: unknown): void {
     const { drop, keyspace, tracking } = this.parts;
@@ -178,8 +176,8 @@ export class Dispatch {
   }
 
   /**
-   * The reply to a request that ran into a bug of ours. If data may be half changed, the error is thrown again, which
-   * ends the process.
+   * Returns the error reply for a request that hit an engine bug. If data may be half changed, rethrows the exception,
+   * which terminates the process.
    */
   answerUnforeseen(failure: unknown, isChanged: boolean): ErrorReply {
     const { propagation, suspension } = this;
@@ -192,18 +190,18 @@ export class Dispatch {
     return reply;
   }
 
-  /** CLIENT CACHING is for one request: or for a transaction. */
+  /** Clears the CLIENT CACHING flag, which lasts for one request or one transaction. */
   private endCaching(client: Client, tracking: TrackingState): void {
     if (client.transaction === null && !client.lastCommand.startsWith('client|')) tracking.caching = false;
   }
 
-  /** ASKING is for one request: or for a transaction, or for one that waits until a pause is over. */
+  /** Clears the ASKING flag, which lasts for one request or one transaction. A paused request keeps it. */
   private endAsking(client: Client): void {
     if (client.lastCommand !== 'asking' && client.transaction === null && client.blocked?.kind !== 'pause')
       client.isAsking = false;
   }
 
-  /** The answer to a client that waits for the host; nothing when it is gone meanwhile. */
+  /** Replies to a client blocked on a `Host` operation, and unblocks it. Does nothing if it has disconnected. */
   answer(client: Client, reply: Reply): void {
     if (client.blocked?.kind !== 'host') return;
     if (reply instanceof ErrorReply) this.countError(reply);
@@ -211,9 +209,7 @@ export class Dispatch {
     this.parts.blocked.release(client);
   }
 
-  /**
-   * What is left of a command that waited for the host, in an execution unit of its own; then its client is answered.
-   */
+  /** Runs the rest of a command that waited for a `Host` operation, in its own execution unit, then sends the reply. */
   complete(client: Client, argv: readonly Bytes[], rest: (call: Call) => Reply): void {
     const command = this.find(argv);
     if (command === undefined) throw new InvariantError('a client waits for the host in an unknown command');
@@ -221,7 +217,7 @@ export class Dispatch {
     this.parts.blocked.serveReadyKeys();
   }
 
-  /** Clients that wait for keys which are served elsewhere now, or nowhere, are told. */
+  /** Sends a redirection error to clients that are blocked on keys which this node no longer serves. */
   redirectWaiting(): void {
     if (this.gate === null || this.parts.blocked.size === 0) return;
     for (const client of this.parts.blocked.waiting()) {
@@ -234,7 +230,7 @@ export class Dispatch {
     }
   }
 
-  /** A client that waits for keys tries again, in an execution unit of its own. True when it got its answer. */
+  /** Retries the command of a client blocked on keys, in its own execution unit. Returns whether it got a reply. */
   retry(client: Client, blocking: Blocking, argv: readonly Bytes[], key: Bytes): boolean {
     const command = this.find(argv);
     if (command === undefined) throw new InvariantError('a blocked client waits in an unknown command');
@@ -248,7 +244,7 @@ export class Dispatch {
     return true;
   }
 
-  /** Runs one command that passed its checks (directly, or from EXEC) and gathers what it leaves in the stream. */
+  /** Runs a command that has passed its checks, directly or from EXEC, and collects its writes for propagation. */
   call(client: Client, command: Command, argv: readonly Bytes[]): Reply {
     const { bugs } = this.parts;
     command.calls++;
@@ -262,7 +258,7 @@ export class Dispatch {
     return this.run(client, command, argv, null);
   }
 
-  /** `retry`: the command was blocked, and a key that it waits for has changed. */
+  /** Runs a command's handler, or the continuation `retry` if the command was blocked. */
   private run(client: Client, command: Command, argv: readonly Bytes[], retry: Retry | null): Reply {
     const { host, keyspace, state } = this.parts;
     const { unit } = this.propagation;
@@ -285,7 +281,7 @@ export class Dispatch {
     return this.end(begun, reply, retry !== null ? 'resumed' : client.blocked === null ? 'whole' : 'begun');
   }
 
-  /** How the command treats expired keys. While data are loaded in the background, nothing expires. */
+  /** Returns how the client's command treats expired keys. Nothing expires while data is loading. */
   private expiryMode(client: Client, nowMs: number): ExpiryMode {
     const { config, pause, replicaSide, state } = this.parts;
     if (client.kind === 'primary' || client.imported !== null || this.servesStream || state.loading) return 'ignore';
@@ -294,7 +290,7 @@ export class Dispatch {
     return isPaused || config.flag('replica-read-only') ? 'hide' : 'hideFromReaders';
   }
 
-  /** What follows a handler that has returned. */
+  /** Updates statistics, client tracking and propagation after a command's handler has returned. */
   private end(
     { client, command, argv, context, startedMicros }: BegunCommand,
     reply: Reply,
@@ -326,7 +322,7 @@ export class Dispatch {
     return reply;
   }
 
-  /** A script that took long is over: so are the commands around it, and their client is answered. */
+  /** Called when a slow script finishes. Completes the enclosing commands, and replies to their client. */
   wake(reply: Reply): void {
     const woken = this.suspension.wake(reply, (begun, answer) => this.end(begun, answer, 'whole'));
     if (woken === null) return;
@@ -337,8 +333,8 @@ export class Dispatch {
   }
 
   /**
-   * A command of an append-only file that is being loaded: no checks of the node's state, nothing is passed on. Null
-   * when it ran, or was queued behind MULTI.
+   * Runs a command from the AOF being loaded, without state checks or propagation. Returns null if it ran or was queued
+   * by MULTI, or else why it is invalid.
    */
   replay(client: Client, argv: readonly Bytes[]): 'unknown' | 'arity' | null {
     const command = this.find(argv);
@@ -356,12 +352,12 @@ export class Dispatch {
     return null;
   }
 
-  /** Why a script's command does not belong on this node of a cluster; null: it does. */
+  /** Returns the cluster redirection error for a script's command, or null if this node can serve it. */
   redirection(client: Client, command: Command, argv: readonly Bytes[]): ErrorReply | null {
     return this.gate?.redirection(client, command, argv) ?? null;
   }
 
-  /** Commands between MULTI and EXEC are being run. */
+  /** Whether the current command is nested in another, as when EXEC runs its queued commands. */
   get isInTransaction(): boolean {
     return this.propagation.unit.depth > 1;
   }
@@ -390,7 +386,7 @@ export class Dispatch {
       return this.reject(client, command, refusal);
     }
     if (client.kind === 'primary' && !this.admission.mayWriteStream(command)) return NO_REPLY;
-    // What would only be queued waits too.
+    // A pause also delays commands that MULTI would only queue.
     if (this.admission.mustWait(client, command, effects)) {
       mark(this.parts.host, 'writeHeldByPause');
       this.parts.blocked.blockOnPause(client, argv);
@@ -398,7 +394,7 @@ export class Dispatch {
     }
     const { transaction } = client;
     if (transaction !== null && isQueued(client, command)) {
-      // It will not run.
+      // EXEC is already bound to fail, so the command need not be stored.
       if (transaction.aborted || client.dirty) return QUEUED;
       transaction.queue.push(argv);
       transaction.writes ||= effects.isWrite;
@@ -409,7 +405,7 @@ export class Dispatch {
       transaction.deniesOom ||= effects.deniesOom;
       return QUEUED;
     }
-    // Of keys that were evicted before the command, its client hears before the reply.
+    // Begin only now, so that invalidations for keys evicted before the command precede its reply.
     this.parts.tracking.begin(client);
     const reply = this.call(client, command, argv);
     if (!this.parts.behaviour.waitsForOwnWrites) client.wroteUpTo(this.parts.state.history);
@@ -424,13 +420,13 @@ export class Dispatch {
     return !client.closed;
   }
 
-  /** The command of an argument list that was accepted before. */
+  /** Returns the command or subcommand of a request that has already been validated. */
   find(argv: readonly Bytes[]): Command | undefined {
     const found = this.table.find(argv[0] as Bytes);
     return found?.subcommands?.get(lower(argv[1] ?? EMPTY)) ?? found;
   }
 
-  /** EXEC asks anew: the user's rights may have changed since the command was queued. */
+  /** Runs a queued command for EXEC, rechecking ACL permissions because they may have changed since it was queued. */
   callFromExec(client: Client, command: Command, argv: readonly Bytes[]): Reply {
     const {
       config: { acl },
@@ -439,7 +435,7 @@ export class Dispatch {
     return refusalInExec(acl, client, command, argv, host.wallMs()) ?? this.call(client, command, argv);
   }
 
-  /** A refused command spoils the transaction it was meant for; a refused EXEC ends it. */
+  /** Rejects a command, and marks any open transaction as aborted. A rejected EXEC discards the transaction. */
   private reject(client: Client, command: Command | null, reply: ErrorReply): ErrorReply {
     if (client.transaction !== null) client.transaction.aborted = true;
     if (command?.name !== 'exec') return reply;
@@ -447,7 +443,7 @@ export class Dispatch {
     return error(`EXECABORT Transaction discarded because of: ${reply.text.replace(/^ERR /, '')}`);
   }
 
-  /** A redirected command spoils its transaction; a redirected EXEC ends it, and says where to go. */
+  /** Redirects a command, and marks any open transaction as aborted. A redirected EXEC discards the transaction. */
   private redirect(client: Client, command: Command, elsewhere: ErrorReply): ErrorReply {
     command.rejected++;
     const reached = REDIRECTION_MARKS[elsewhere.code];
@@ -462,7 +458,7 @@ export class Dispatch {
     this.parts.watches.unwatch(client);
   }
 
-  /** `client`: who asked, if that may have been our primary or a replica. */
+  /** Counts an error reply. Pass `client` if it may be the primary or a replica, whose errors are also reported. */
   countError(reply: ErrorReply, client?: Client): void {
     if (!(reply instanceof CountedError)) this.parts.state.countError(reply);
     if (client !== undefined && client.kind !== 'normal')
@@ -470,7 +466,7 @@ export class Dispatch {
   }
 }
 
-/** By the error's first word. */
+/** The coverage point for each redirection error code. */
 const REDIRECTION_MARKS: Readonly<Partial<Record<string, MarkName>>> = {
   MOVED: 'clusterMovedAnswered',
   ASK: 'clusterAskAnswered',
@@ -478,5 +474,5 @@ const REDIRECTION_MARKS: Readonly<Partial<Record<string, MarkName>>> = {
   CLUSTERDOWN: 'clusterDownAnswered',
 };
 
-/** What a client would have heard: the planted bug's lie. */
+/** Returns a fake success reply for a write that the injected bug `acknowledgedWriteDropped` has dropped. */
 const pretend = (argv: readonly Bytes[]): Reply => (lower(argv[0] as Bytes) === 'set' ? OK : argv.length - 2);

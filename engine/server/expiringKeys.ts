@@ -1,6 +1,7 @@
 /**
- * Deletes expired keys, in the cron and at the end of a turn. Nobody does while requests are paused. Replicas wait for
- * their primary, but a writable one deletes the keys that its own clients gave an expiry.
+ * Deletes expired keys in the cron and at the end of an event-loop turn. A primary deletes none while requests are
+ * paused. Replicas wait for their primary's deletions, but a writable replica expires keys whose TTL its own clients
+ * set.
  * Source: databasesCron in server.c and expireSlaveKeys in expire.c of Redis 7.0.
  */
 import { ActiveExpiry, type ExpiryPace } from '../commands/keys/activeExpiry.ts';
@@ -13,7 +14,7 @@ type ExpiringParts = Pick<
   'host' | 'config' | 'keyspace' | 'state' | 'replicaSide' | 'clusterMode' | 'pause' | 'observation' | 'dispatch'
 >;
 
-/** A round over the keys of a writable replica ends when so many were found that stay. */
+/** An expiry pass on a writable replica stops after finding more than this many unexpired keys. */
 const KEPT_MAX = 3;
 
 export class ExpiringKeys {
@@ -24,7 +25,7 @@ export class ExpiringKeys {
     this.parts = parts;
   }
 
-  /** Runs one cycle: `slow` in the cron, `fast` at the end of a turn if the last slow one did not finish. */
+  /** Runs an expiry cycle: `slow` in the cron, or `fast` after an event-loop turn if the last slow cycle left work. */
   cycle(kind: 'slow' | 'fast'): void {
     if (kind === 'fast' && !this.expiry.hasWorkLeft) return;
     const { host, keyspace, state, observation, pause } = this.parts;
@@ -49,16 +50,13 @@ export class ExpiringKeys {
     return { effort: config.number('active-expire-effort'), hz: config.number('hz') };
   }
 
-  /** A cluster's replica may not know yet where its primary is. */
+  /** Whether this node is a primary. The cluster role counts too: a replica may not know its primary's address yet. */
   private get isPrimary(): boolean {
     const { replicaSide, clusterMode } = this.parts;
     return replicaSide.primary === null && clusterMode?.cluster.state.myself.isPrimary !== false;
   }
 
-  /**
-   * The keys that clients of this writable replica gave an expiry. What is deleted goes into our append-only file as
-   * one unit.
-   */
+  /** Expires keys whose TTL was set by this writable replica's own clients. The deletions go to the AOF as one unit. */
   private expireOwn(): void {
     const {
       host,
@@ -77,7 +75,7 @@ export class ExpiringKeys {
         if (isExpired || entry === undefined || entry.expireAtMs === NO_EXPIRY) databases.delete(database);
         else kept++;
       }
-      // The next round begins with others.
+      // Move the key to the end, so that the next pass starts with other keys.
       own.delete(key);
       if (databases.size > 0) own.set(key, databases);
       if (kept > KEPT_MAX) break;

@@ -1,7 +1,6 @@
 /**
- * A blocking read, as redis-server does it while it loads a snapshot from the socket: the program gets nothing but the
- * data of one connection, and serves its clients only where the reader allows it. The process is held for it
- * (`HeldHost`).
+ * Emulates redis-server's blocking read while it loads a snapshot from the socket. `HeldHost` defers all events except
+ * the data of one connection, and clients are served only when the reader yields.
  */
 import type { Connection, Timer } from '../host.ts';
 import { ms, MICROS_PER_MS, MS_PER_SECOND } from '../core/units.ts';
@@ -18,7 +17,7 @@ export class HeldRead implements BlockingRead {
   private next: Timer | null = null;
   private silence: Timer | null = null;
 
-  /** `timedOut` is called if no data arrive for that long. */
+  /** `timedOut` is called if no data arrives for `timeoutSeconds`. */
   constructor(host: HeldHost, connection: Connection, timeoutSeconds: number, timedOut: () => void) {
     this.host = host;
     this.connection = connection;
@@ -40,7 +39,7 @@ export class HeldRead implements BlockingRead {
   serveOthers(read: () => void, forMs: number = 0): void {
     this.soon(() => {
       this.host.release();
-      // What the clients were sent leaves at the end of this turn.
+      // Resume in a later event-loop turn, because the replies to clients are flushed at the end of this one.
       const resume = (): void => {
         if (this.isOver) return;
         this.host.hold(this.connection);
@@ -53,7 +52,7 @@ export class HeldRead implements BlockingRead {
   end(): void {
     this.isOver = true;
     for (const timer of [this.next, this.silence]) if (timer !== null) this.host.inner.clearTimer(timer);
-    // The reader is in the middle of its work, so the others come in a turn of their own.
+    // The reader is still in the middle of its work, so deliver the deferred events in a separate event-loop turn.
     if (this.host.isHeldFor(this.connection)) this.host.inner.setTimer(ms(0), () => this.host.release());
   }
 

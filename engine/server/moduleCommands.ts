@@ -1,4 +1,4 @@
-/** MODULE. Client libraries ask for the list; no module can be loaded. */
+/** The MODULE command, which exists because client libraries call MODULE LIST. No module can be loaded. */
 import { type CommandRow, NO_KEYS } from '../commands/command.ts';
 import { helpRow } from '../commands/help.ts';
 import { type Reply, error } from '../protocol/reply.ts';

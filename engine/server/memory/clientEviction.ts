@@ -1,6 +1,6 @@
 /**
- * `maxmemory-clients`: if clients together use more, disconnects the largest ones. The limit is enforced before each
- * command and at the end of each turn. A client is measured after each read and after each of its commands.
+ * Enforces `maxmemory-clients` by disconnecting the largest clients, before each command and at the end of each
+ * event-loop turn. A client is measured after each read and after each of its commands.
  * Source: evictClients and getClientEvictionLimit in networking.c of Redis 7.0.
  */
 import type { Host } from '../../host.ts';
@@ -11,7 +11,7 @@ import { describeClient } from '../state/clientDescription.ts';
 import type { ServerState } from '../state/serverState.ts';
 import type { MemoryUse } from './memoryUse.ts';
 
-/** With a lower limit, no client could send a command. */
+/** The smallest effective `maxmemory-clients`. With a lower limit, no client could send a command. */
 const LIMIT_MIN = 131_072;
 
 export interface ClientEvictionParts {

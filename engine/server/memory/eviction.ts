@@ -3,9 +3,9 @@
  * that need memory are refused. Memory is the estimate of `memoryUse.ts`, without the replication buffer beyond the
  * backlog's size and without the AOF buffer.
  *
- * Redis limits a round by time, we limit it by the number of keys; the next one follows when everybody was served. By
- * default a replica does not evict, because its primary does. Source: performEvictions, isSafeToPerformEvictions and
- * evictionPoolPopulate in evict.c of Redis 7.0.
+ * Redis limits an eviction round by time, and this engine by the number of keys. The next round runs after waiting
+ * clients have been served. By default a replica does not evict, because its primary does. Source: performEvictions,
+ * isSafeToPerformEvictions and evictionPoolPopulate in evict.c of Redis 7.0.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { mark } from '../../core/marks.ts';
@@ -27,11 +27,14 @@ import type { ServerState } from '../state/serverState.ts';
 
 export const OUT_OF_MEMORY: ErrorReply = error("OOM command not allowed when used memory > 'maxmemory'.");
 
-/** Number of candidates that are kept between rounds. */
+/** The number of eviction candidates kept between rounds. */
 const POOL_MAX = 16;
-/** About as many as Redis evicts in half a millisecond, its limit with the default tenacity. */
+/** The most keys evicted per round: about what Redis evicts in 0.5 ms, its time limit with the default tenacity. */
 const KEYS_PER_ROUND_MAX = 500;
-/** Keys of a running slot import are not evicted. After choosing this many of them, any other key is taken. */
+/**
+ * The number of attempts to pick a key outside a running slot import, whose keys cannot be evicted. After that, the
+ * first eligible key is taken.
+ */
 const CHOICES_MAX = 16;
 
 export interface EvictionParts {
@@ -44,12 +47,12 @@ export interface EvictionParts {
   readonly latency: Pick<LatencyMonitor, 'remove' | 'took'>;
   /** Whether eviction must wait: while data are loaded or writes are paused, and on replicas. */
   isHeldBack(): boolean;
-  /** A key was evicted; its deletion goes into the stream. */
+  /** Called after a key is evicted, to propagate its deletion. */
   evicted(database: Database, key: Bytes): void;
   drop(client: Client, reason: string): void;
 }
 
-/** A key that may be evicted. Higher merit goes first. */
+/** A key that may be evicted. Keys with a higher `merit` are evicted first. */
 interface Candidate {
   readonly database: Database;
   readonly key: Bytes;
@@ -83,7 +86,7 @@ export class Eviction {
   /** Result of the last `makeRoom`. Scripts use it for all their commands. */
   hasRoom = true;
 
-  /** Whether there is a limit. */
+  /** Whether `maxmemory` is set. */
   get isOn(): boolean {
     return this.limit > 0;
   }
@@ -131,7 +134,7 @@ export class Eviction {
     this.continueSoon();
   }
 
-  /** Evicts once the others were served. */
+  /** Schedules another eviction round, to run after waiting clients have been served. */
   private continueSoon(): void {
     if (this.isContinuing) return;
     this.isContinuing = true;
@@ -141,7 +144,7 @@ export class Eviction {
     });
   }
 
-  /** Continues eviction with fresh figures, and enforces `maxmemory-clients`. */
+  /** Remeasures client memory, continues eviction and enforces `maxmemory-clients`. */
   cron(): void {
     this.parts.state.clientsBytes = null;
     if (this.isOn) this.makeRoom();
@@ -190,7 +193,7 @@ export class Eviction {
     return this.policy.startsWith('allkeys') ? database.entries() : database.expiringEntries();
   }
 
-  /** Takes the databases in turn, so that all of them are affected. */
+  /** Picks a random key to evict, visiting the databases in round-robin order. */
   private chooseAny(): Pick<Candidate, 'database' | 'key'> | null {
     const { keyspace, random } = this.parts;
     for (let tries = 0; tries < keyspace.databases.length; tries++) {
@@ -213,7 +216,7 @@ export class Eviction {
       if (total === 0) return null;
       for (let best = this.pool.pop(); best !== undefined; best = this.pool.pop()) {
         const entry = best.database.peek(best.key);
-        // The key may have been deleted since, or lost its expiry.
+        // The key may have been deleted or lost its TTL since it entered the pool.
         if (entry !== undefined && (this.policy.startsWith('allkeys') || entry.expiryPlace >= 0)) return best;
       }
     }

@@ -2,8 +2,8 @@
  * Estimates the memory of the process: a constant for the program, each key's estimate, and what clients and
  * replication need. Used by INFO, MEMORY and `maxmemory`.
  *
- * It never looks at all keys: either the sum is kept up to date (`keyspace/memoryLedger.ts`), or it is extrapolated
- * from a fixed number of keys. Since Redis 7.0 the backlog and all replicas share one buffer.
+ * The estimate never scans all keys: either the sum is kept up to date (`keyspace/memoryLedger.ts`), or it is
+ * extrapolated from a fixed number of keys. Since Redis 7.0 the backlog and all replicas share one buffer.
  * Source: getMemoryOverheadData in object.c and freeMemoryGetNotCountedMemory in evict.c of Redis 7.0, for what counts.
  */
 import type { Keyspace } from '../../keyspace/keyspace.ts';
@@ -18,11 +18,11 @@ import { clientMemory, countClient } from '../state/clientMemory.ts';
 
 /** Memory of redis-server 7.0 right after its start. */
 const STARTUP_BYTES = 876_160;
-/** A write beside a child changes about three pages that both had in common. */
+/** The copy-on-write cost of one write while a forked child runs: about three memory pages. */
 const COPIED_FOR_A_WRITE = 3 * 4096;
 const SAMPLED_KEYS_MAX = 32;
 
-/** What is copied of the data while a child needs them as they were, after so many writes to keys at random. */
+/** Estimates how many of `data` bytes are duplicated by copy-on-write after `writes` writes to random keys. */
 export const copiedBytes = (data: number, writes: number): number => {
   const changed = writes * COPIED_FOR_A_WRITE;
   return changed === 0 ? 0 : Math.floor((data * changed) / (data + changed));
@@ -42,7 +42,7 @@ export interface MemoryFigures {
   readonly clients: number;
   readonly aofBuffer: number;
   readonly keys: number;
-  /** Databases that are not empty. */
+  /** The sizes in bytes of the key table and expiry table of each non-empty database. */
   readonly databases: readonly { readonly id: number; readonly keys: number; readonly expiring: number }[];
 }
 
@@ -100,17 +100,15 @@ export class MemoryUse {
   }
 
   /**
-   * The figure that is compared with `maxmemory`. It excludes the replication buffer beyond the backlog's size, and the
-   * AOF buffer. What clients take is added up by the cron, and whenever one of them has begun or ended to need much.
+   * Returns the memory that counts towards `maxmemory`. It excludes the replication buffer beyond the backlog's size,
+   * and the AOF buffer. Client memory is cached, and remeasured by the cron or when a client's buffers grow large or
+   * shrink again.
    */
   counted(): number {
     return STARTUP_BYTES + this.dataBytes() + this.countedStreamBytes() + this.clients;
   }
 
-  /**
-   * What the process takes of the machine, with the pages that were copied because a child still needs them as they
-   * were. Changes no figure.
-   */
+  /** Returns the machine memory that the process occupies, including copy-on-write pages. Updates no statistics. */
   held(): number {
     const { keyspace, state } = this.parts;
     const data = this.dataBytes();
@@ -128,7 +126,7 @@ export class MemoryUse {
     );
   }
 
-  /** What all clients take but replicas. */
+  /** The memory used by all clients except replicas. */
   get clients(): number {
     return (this.parts.state.clientsBytes ??= this.measureClients());
   }
@@ -164,7 +162,7 @@ export class MemoryUse {
     return sum;
   }
 
-  /** The entries, and the tables that they stand in. */
+  /** Returns the memory used by all keys and values, including the databases' hash tables. */
   private dataBytes(): number {
     let tables = 0;
     for (const database of this.parts.keyspace.databases) {

@@ -1,9 +1,9 @@
 /**
- * DEBUG, as far as tests of replication and persistence use it. Commands with an effect do what redis-server does;
- * figures that do not exist here, such as addresses in memory, are shown as 0.
+ * The DEBUG subcommands that tests of replication and persistence use. They have the same effects as in redis-server.
+ * Values that do not exist here, such as memory addresses, are shown as 0.
  *
- * RELOAD and LOADAOF load everything at once, without serving anybody. LOADAOF runs commands itself, so it starts after
- * the DEBUG command has ended, and its client waits. Source: debug.c of Redis 7.0, for behaviour.
+ * RELOAD and LOADAOF load everything without serving clients in between. LOADAOF runs commands itself, so it starts
+ * after the DEBUG handler has returned, and its client is blocked. Source: debug.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, EMPTY, bytes, lower } from '../../core/bytes.ts';
 import { ms } from '../../core/units.ts';
@@ -39,10 +39,10 @@ import { helpReply } from '../../commands/help.ts';
 
 export interface DebugParts extends DispatchParts {
   readonly dispatch: Dispatch;
-  /** Null: not a node of a cluster. */
+  /** The node's cluster component, or null outside cluster mode. */
   readonly cluster: Cluster | null;
   readonly slotMigrations: SlotMigrations | null;
-  /** CONFIG REWRITE. `forcesAll`: write all directives. Returns null, or why it failed. */
+  /** Runs CONFIG REWRITE, including default values if `forcesAll` is set. Returns an error message or null. */
   rewriteConfig(forcesAll: boolean): string | null;
 }
 
@@ -56,7 +56,7 @@ interface Subcommand {
 
 const LRU_CLOCK_MODULUS = 0x1000000;
 const PACKED_THRESHOLD_MAX = 4294967295;
-/** Exit status of a process that signal 11 has ended, as a shell shows it. On a real host the signal is sent. */
+/** The exit status that a shell shows for a process killed by SIGSEGV. A real host sends the actual signal. */
 const KILLED_BY_SIGSEGV = 139;
 
 const changeReplicationId = ({ host, state, primarySide }: DebugParts): Reply => {
@@ -77,7 +77,7 @@ const loadAof = (parts: DebugParts, call: Call): Reply => {
   return NO_REPLY;
 };
 
-/** How a value is stored: the fields that Redis shows for every type. */
+/** Handles DEBUG OBJECT, with the fields that Redis shows for every type of value. */
 const object = (call: Call, key: Bytes): Reply => {
   const entry = call.db.peek(key);
   if (entry === undefined) return NO_SUCH_KEY;
@@ -90,7 +90,7 @@ const object = (call: Call, key: Bytes): Reply => {
   );
 };
 
-/** Adds test keys. Existing keys stay unchanged, and nothing goes into the stream. */
+/** Handles DEBUG POPULATE, which adds test keys. Existing keys are kept, and nothing is replicated. */
 const populate = (
   call: Call,
   [countText = EMPTY, prefix = bytes('key'), sizeText = bytes('0')]: readonly Bytes[],
@@ -120,8 +120,8 @@ const reload = ({ persistence }: DebugParts, words: readonly Bytes[]): Reply => 
 };
 
 /**
- * Writes the words into the stream unchanged, in whatever database is selected there. Replicas may then have other data
- * than we.
+ * Handles DEBUG REPLICATE: writes the arguments to the replication stream, in whichever database it has selected.
+ * Replicas may then diverge from this node.
  */
 const replicate = ({ primarySide, replicaSide }: DebugParts, words: readonly Bytes[]): Reply => {
   if (replicaSide.primary === null) primarySide.feedBytes(encodeCommand(words), 'primary');
@@ -144,7 +144,7 @@ const htstatsKey = (call: Call, key: Bytes): Reply => {
     : new VerbatimReply('txt', text);
 };
 
-/** There are no plain nodes in our lists, so the threshold has no effect. */
+/** Validates DEBUG QUICKLIST-PACKED-THRESHOLD. It has no effect, because the engine's lists have no plain nodes. */
 const packedThreshold = (word: Bytes): Reply => {
   const size = parseMemory(word);
   return size === null || size > PACKED_THRESHOLD_MAX
@@ -164,7 +164,7 @@ const replyBuffer = ({ state: { bufferResizing } }: DebugParts, [what, word]: re
   return OK;
 };
 
-/** Redis writes a long report and ends by the signal itself; we log one line. */
+/** Crashes the process with a short log message. Redis would write a long report and raise the signal itself. */
 const crash = ({ host, config }: DebugParts, reason: string, isPanic: boolean): Reply => {
   host.log('warning', '=== REDIS BUG REPORT START: Cut & paste starting from here ===');
   host.log('warning', reason);
@@ -184,7 +184,7 @@ const sleep = ({ host }: DebugParts, seconds: Bytes): Reply => {
   return OK;
 };
 
-/** Like atoi: whatever is not a number is 0. */
+/** Returns whether an argument is a non-zero integer. As with atoi, anything else counts as 0. */
 const isOn = (word: Bytes | undefined): boolean => word !== undefined && (parseInt64(word) ?? 0n) !== 0n;
 
 const setting = (help: Subcommand['help'], set: (parts: DebugParts, on: boolean) => void): Subcommand => ({

@@ -1,7 +1,4 @@
-/**
- * DEBUG PROTOCOL: a sample of each type in the protocol, for tests of clients. Source: debug.c of Redis 7.0, by its
- * answers.
- */
+/** DEBUG PROTOCOL: a sample of each RESP type, for testing clients. Source: the replies of debug.c in Redis 7.0. */
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
 import {
   BooleanReply,
@@ -21,12 +18,12 @@ const UNKNOWN = error(
     'string|integer|double|bignum|null|array|set|map|attrib|push|verbatim|true|false',
 );
 const NOT_IN_RESP2 = error('ERR RESP2 is not supported by this command');
-/** An attribute precedes a reply; RESP2 clients get only the reply. */
+/** A sample RESP3 attribute, which precedes a reply. RESP2 clients get only the reply. */
 const ATTRIBUTE = '|1\r\n$14\r\nkey-popularity\r\n*2\r\n$7\r\nkey:123\r\n:90\r\n';
 const BEHIND_ATTRIBUTE = '$39\r\nSome real reply following the attribute\r\n';
 const BEHIND_PUSH = '$40\r\nSome real reply following the push reply\r\n';
 
-/** `push` sends a push message before the answer. */
+/** Returns the DEBUG PROTOCOL sample for a RESP type. `push` is used to send a push message before the reply. */
 export const protocolSample = (type: Bytes, protocol: 2 | 3, push: (reply: Reply) => void): Reply => {
   switch (lower(type) as string) {
     case 'string':

@@ -14,7 +14,7 @@ import { SetValue } from '../../keyspace/setValue.ts';
 import { SortedSetValue } from '../../keyspace/sortedSetValue.ts';
 
 const SLOTS_LEAST = 4;
-/** Longer chains are counted as one group. */
+/** The number of chain lengths in the distribution. Longer chains are counted in the last group. */
 const CHAINS_SHOWN = 50;
 
 /** The statistics of a database's two tables: keys and expiry times. */
@@ -23,7 +23,7 @@ export const databaseStatistics = (database: Database): Bytes => {
   return bytes(`[Dictionary HT]\n${table(database.entries())}[Expires HT]\n${table(database.expiringEntries())}`);
 };
 
-/** The statistics of a value's table; null if Redis would not store it as one. */
+/** Returns the statistics of a value's hash table, or null if Redis would not store the value in a hash table. */
 export const valueStatistics = (entry: Readonly<Entry>): Bytes | null => {
   const { value } = entry;
   if (!['hashtable', 'skiplist'].includes(encodingName(entry))) return null;

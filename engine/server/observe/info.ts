@@ -1,6 +1,6 @@
 /**
- * INFO. Sections and fields in Redis's order; those of a process on a real machine come from `machineInfo.ts`. Source:
- * server.c of Redis 7.0 (genRedisInfoString).
+ * Builds the reply to INFO, with sections and fields in Redis's order. `machineInfo.ts` adds the fields about a real
+ * machine. Source: server.c of Redis 7.0 (genRedisInfoString).
  */
 import type { Host } from '../../host.ts';
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
@@ -23,10 +23,10 @@ export interface InfoParts extends DispatchParts {
   readonly dispatch: { readonly commands: ReadonlyMap<string, Command> };
   readonly memory: MemoryUse;
   readonly scripting: Scripting;
-  /** Null: there is no real machine. */
+  /** Reads the metrics of the real machine, or null if the server does not run on one. */
   readonly machine: (() => MachineFigures) | null;
   readonly pace: Pace;
-  /** How long a shutdown will still wait; null: there is none. */
+  /** Returns how much longer a pending shutdown will wait, or null if none is pending. */
   readonly shutdownMs: () => number | null;
 }
 
@@ -53,7 +53,7 @@ const ALL_SECTIONS: readonly string[] = [
   'keyspace',
 ];
 
-/** Joins sections to the text of INFO. `lines` returns null for an unknown section. */
+/** Joins the requested sections into the text of INFO. `lines` returns null for an unknown section. */
 export const sectionsText = (
   asked: readonly Bytes[],
   defaults: readonly string[],
@@ -80,7 +80,7 @@ export const sectionsText = (
   return bytes(texts.join('\r\n'));
 };
 
-/** The requested sections, or the default ones if none is named. Unknown names are ignored. */
+/** Returns the INFO text of the requested sections, or of the default sections. Unknown names are ignored. */
 export const infoText = (parts: InfoParts, asked: readonly Bytes[]): Bytes =>
   sectionsText(asked, DEFAULT_SECTIONS, ALL_SECTIONS, (name) => {
     const lines = section(parts, name);
@@ -140,7 +140,7 @@ const servicesOf = (parts: InfoParts): Pick<ReplicationServices, 'history' | 'se
   host: parts.host,
 });
 
-/** What the sections need that servers and sentinels have in common. */
+/** The dependencies of the INFO sections that servers and sentinels share. */
 export interface ProcessInfoParts {
   readonly host: Host;
   readonly config: Config;
@@ -198,7 +198,7 @@ export const clientLines = ({ config, state }: ProcessInfoParts, blocked: number
   ];
 };
 
-/** All figures are estimates of `memoryUse.ts`. */
+/** Builds the memory section of INFO. All sizes are estimates from `memoryUse.ts`. */
 const memory = ({ config, keyspace, memory: use, scripting }: InfoParts): InfoLine[] => {
   const { total, peak, overhead, startup, dataset, backlog, replicas, notCounted, clients, aofBuffer } = use.figures();
   const limit = config.number('maxmemory');
@@ -231,7 +231,7 @@ const memory = ({ config, keyspace, memory: use, scripting }: InfoParts): InfoLi
 
 const HUMAN_UNITS = ['K', 'M', 'G', 'T'] as const;
 
-/** A size for humans: `1.08M`. */
+/** Formats a size in human-readable form, such as `1.08M`. */
 const humanBytes = (size: number): string => {
   if (size < 1024) return `${size}B`;
   let value = size / 1024;
@@ -242,7 +242,7 @@ const humanBytes = (size: number): string => {
 
 const persistence = ({ host, machine, state, persistence: { aof } }: InfoParts): InfoLine[] => {
   const { saver } = state;
-  // In the simulation nobody can watch a child's progress.
+  // The progress of a snapshot child cannot be observed in the simulation.
   const { processed, total } = machine === null ? { processed: 0, total: 0 } : saver.progress;
   const { stats: saves } = saver;
   const now = Math.floor(host.wallMs() / 1000);
@@ -365,7 +365,7 @@ const hundredths = (value: number): string => {
   return `${Math.floor(whole / 100)}.${String(whole % 100).padStart(2, '0')}`;
 };
 
-/** Nanoseconds written as microseconds. */
+/** Formats nanoseconds as microseconds with three decimal places. */
 const thousandths = (nanos: number): string => `${Math.floor(nanos / 1000)}.${String(nanos % 1000).padStart(3, '0')}`;
 
 const keyspaceLines = ({ keyspace }: InfoParts): InfoLine[] =>

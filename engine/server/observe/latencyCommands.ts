@@ -13,7 +13,7 @@ import { helpRow } from '../../commands/help.ts';
 export interface LatencyParts {
   readonly monitor: LatencyMonitor;
   readonly settings: Settings;
-  /** A function, because the table is complete only after all families have been added. */
+  /** Returns all commands. This is a function, because the command table is still incomplete at construction. */
   commands(): ReadonlyMap<string, Command>;
 }
 
@@ -26,7 +26,7 @@ const latest = ({ monitor }: LatencyParts): Reply =>
 const reset = ({ monitor }: LatencyParts, names: readonly Bytes[]): Reply =>
   (names.length === 0 ? monitor.events : names).filter((name) => monitor.reset(name)).length;
 
-/** Skips unknown commands and those that were never called. A container stands for its subcommands. */
+/** Handles LATENCY HISTOGRAM. Skips unknown and unused commands, and expands a container into its subcommands. */
 const histogram = ({ commands }: LatencyParts, names: readonly Bytes[]): Reply => {
   const shown: (readonly [Reply, Reply])[] = [];
   const show = (command: Command): void => {
@@ -54,7 +54,7 @@ const named = (table: ReadonlyMap<string, Command>, names: readonly Bytes[]): re
 
 const GRAPH_COLUMNS = 80;
 const GRAPH_ROWS = 4;
-/** The top of a column: which part of its row it fills. */
+/** The characters for the top of a LATENCY GRAPH bar, by how much of its row the bar fills. */
 const LEVELS = '_o#';
 
 /** An age in its largest unit: `5s`, `3m`. */
@@ -64,7 +64,7 @@ const ageText = (seconds: number): string => {
   return seconds < 86_400 ? `${Math.floor(seconds / 3600)}h` : `${Math.floor(seconds / 86_400)}d`;
 };
 
-/** Rows of bars, and below them the ages of the samples, written vertically. */
+/** Draws the bars of LATENCY GRAPH, with each sample's age written vertically below its bar. */
 const bars = (samples: readonly LatencySample[], nowSeconds: number): string => {
   const values = samples.map(({ ms }) => ms);
   const least = Math.min(...values);
@@ -101,7 +101,7 @@ const graph = ({ monitor }: LatencyParts, call: Call, event: Bytes): Reply => {
 const DISABLED = 'Spikes are not recorded. To record them, set latency-monitor-threshold.\n';
 const NO_SPIKES = 'No spike has been recorded.\n';
 
-/** Advice about slow commands. There is none for other events. */
+/** Returns LATENCY DOCTOR's advice about slow commands. Other events get no advice. */
 const advice = ({ monitor, settings }: LatencyParts): string => {
   if (!monitor.events.includes('command')) return '';
   const slowerThan = settings.number('slowlog-log-slower-than');

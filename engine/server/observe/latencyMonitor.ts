@@ -9,8 +9,8 @@ import type { Settings } from '../../commands/settings.ts';
 import type { Database } from '../../keyspace/database.ts';
 
 /**
- * `fast-command` is for commands with the flag `fast`, `command` for the others. `…-cycle` run between commands,
- * `…-del` is one key of them.
+ * The kinds of latency event. `fast-command` is for commands with the flag `fast`, and `command` for the others.
+ * `…-cycle` is an expiry or eviction cycle between commands, and `…-del` the deletion of one key.
  */
 export type LatencyEvent = 'command' | 'fast-command' | 'expire-cycle' | 'eviction-cycle' | DeletionEvent;
 
@@ -22,7 +22,7 @@ export interface LatencySample {
 }
 
 interface Series {
-  /** Oldest first. */
+  /** The event's latency samples, oldest first. */
   samples: LatencySample[];
   highestMs: number;
 }
@@ -51,7 +51,7 @@ export class LatencyMonitor {
     return this.settings.number('latency-monitor-threshold');
   }
 
-  /** An event has taken this long. It is recorded if it reaches the threshold; threshold 0 records nothing. */
+  /** Records an event's duration if it reaches `latency-monitor-threshold`. A threshold of 0 records nothing. */
   took(event: LatencyEvent, micros: number, nowMs: number): void {
     const limit = this.thresholdMs;
     const ms = Math.floor(micros / 1000);
@@ -69,7 +69,7 @@ export class LatencyMonitor {
     if (series.samples.length > SAMPLES_MAX) series.samples.shift();
   }
 
-  /** Removes a key whose time has come, or that is evicted, and records how long that took. */
+  /** Removes an expired or evicted key, and records how long that took. */
   remove(event: DeletionEvent, database: Pick<Database, 'remove'>, key: Bytes, isLazy: boolean): void {
     const { host } = this;
     const startedMicros = this.thresholdMs === 0 ? null : host.monotonicMicros();

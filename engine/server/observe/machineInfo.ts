@@ -1,9 +1,9 @@
 /**
- * The lines of INFO about the real process and machine: name, memory, processor time, rates. They are absent in the
- * simulation. Figures about parts that exist only in redis-server (allocator, defragmentation, threads) are those of an
- * idle process.
+ * The INFO fields about the real process and machine: name, memory, CPU time and rates. They are absent in the
+ * simulation. Fields for features that only redis-server has (allocator, defragmentation, threads) show the values of
+ * an idle process.
  *
- * Always holds: together with these lines, every section has redis-server's fields in its order (a test compares them).
+ * Invariant: together with these lines, every section has redis-server's fields in its order (a test compares them).
  * Source: server.c of Redis 7.0 (genRedisInfoString, trackInstantaneousMetric).
  */
 import { INFO_EXPIRES_TRACKED } from '../../protocol/wireNames.ts';
@@ -29,7 +29,7 @@ interface Sample {
 const SAMPLES = 16;
 const SAMPLE_MS = 100;
 
-/** Rates over the last 1.5 seconds. */
+/** Measures command and network throughput over the last 1.5 seconds. */
 export class Pace {
   private readonly samples: Sample[] = [];
 
@@ -53,8 +53,7 @@ export class Pace {
 }
 
 /**
- * Inserts the machine's lines into a section, each after the line that precedes it in redis-server. `counted` has
- * values for some of them.
+ * Inserts the real machine's fields into an INFO section, in redis-server's order. `counted` overrides values by name.
  */
 export const withMachineLines = (
   section: string,

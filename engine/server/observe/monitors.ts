@@ -1,5 +1,5 @@
 /**
- * MONITOR: sends every command that has run to some connections, except administrative commands.
+ * MONITOR: sends every executed command, except administrative commands, to the monitoring clients.
  *
  * A monitor gets its own commands after their replies, so lines are collected until the reply of the present command is
  * complete. Source: replicationFeedMonitors in replication.c of Redis 7.0, for behaviour.
@@ -22,20 +22,20 @@ export class Monitors {
     this.clients.add(client);
   }
 
-  /** The client has disconnected or sent RESET. */
+  /** Stops monitoring for a client that has disconnected or sent RESET. */
   forget(client: Client): void {
     if (!this.clients.delete(client)) return;
     client.isMonitor = false;
   }
 
-  /** A command has run. `source` is its client's address, or `lua`. */
+  /** Queues the MONITOR line for an executed command. `source` is the client's address, or `lua`. */
   ran(databaseId: number, source: Bytes, argv: readonly Bytes[], unixMicros: number): void {
     const micros = String(unixMicros % 1_000_000).padStart(6, '0');
     const words = argv.map((argument) => quote(argument)).join(' ');
     this.lines.push(bytes(`+${Math.floor(unixMicros / 1_000_000)}.${micros} [${databaseId} ${source}] ${words}\r\n`));
   }
 
-  /** The reply of the present command is complete. */
+  /** Sends the queued lines to all monitors. Called when the current command's reply is complete. */
   flush(): void {
     if (this.lines.length === 0) return;
     const { lines } = this;
@@ -54,7 +54,7 @@ const SECRET_DIRECTIVES: readonly string[] = [
   'tls-client-key-file-pass',
 ];
 
-/** The words of a command without its passwords, for logs and monitors. */
+/** Returns a command's arguments with passwords redacted, for logs and monitors. */
 export const redacted = (name: string, argv: readonly Bytes[]): readonly Bytes[] => {
   switch (name) {
     case 'auth':

@@ -38,14 +38,14 @@ export class Observation {
     follow();
   }
 
-  /** Monitors see what runs a script before the calls of that script. */
+  /** Shows a script command such as EVAL to monitors, before the commands that the script calls. */
   scriptBegins(client: Client, argv: readonly Bytes[]): void {
     if (!this.monitors.isEmpty) this.monitors.ran(client.databaseId, client.address, argv, this.host.wallMicros());
   }
 
   /**
-   * A command has run. `begun`: its client is blocked, so it is not complete. `resumed`: a blocked command has run
-   * again; monitors have seen it already. `fromScript`: a script called it.
+   * Records an executed command. `step` is `begun` if it blocked its client, and `resumed` if it ran again after
+   * blocking, in which case monitors have already seen it.
    */
   ran(
     client: Client,

@@ -16,7 +16,7 @@ export interface ObservingParts {
   readonly observation: Observation;
   readonly memory: MemoryUse;
   readonly tracking: Tracking;
-  /** A function, because the table is complete only after all families have been added. */
+  /** Returns all commands. This is a function, because the command table is still incomplete at construction. */
   commands(): ReadonlyMap<string, Command>;
 }
 
