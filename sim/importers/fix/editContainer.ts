@@ -21,12 +21,12 @@ import { withExec } from './withExec.ts';
 
 export interface Container {
   readonly name: string;
-  /** Null: it is another image, or built from a Dockerfile. */
+  /** The container's image, or null if it is unrecognised or built from a Dockerfile. */
   readonly image: KnownImage | null;
-  /** Each is a list or a command line, and may be missing. */
+  /** The container's entrypoint. Like `command`, it is a list or a command line, and may be missing. */
   readonly entrypoint: YamlEdit;
   readonly command: YamlEdit;
-  /** The texts of its configuration files and scripts. */
+  /** Editors for the contents of the container's configuration files and scripts. */
   readonly files: readonly YamlEdit[];
   variable(name: string): string | null;
   setVariable(name: string, value: string): boolean;
@@ -42,12 +42,12 @@ const commandOf = ({ entrypoint, command }: Container): readonly string[] => [
   ...argumentsOf(command),
 ];
 
-/** Whether no script is between the container and its server. */
+/** Whether the container starts the server directly, without a script. */
 const startsDirectly = (container: Container): boolean => {
   const words = commandOf(container);
   const isPrefixed = container.image?.kind === 'official' && !container.entrypoint.has();
   const first = (isPrefixed ? prefixed(words, 'redis-server') : words).findIndex(isServerProgram);
-  // A wrapper may precede the server, but a client's argument may be a host of that name.
+  // A wrapper may precede the server. In a client command, however, `redis-server` may be just a host name.
   return first === 0 || (first > 0 && container.image !== null && !words.some((word) => TOOL_PROGRAM.test(word)));
 };
 
@@ -66,7 +66,7 @@ const scriptsOf = ({ entrypoint, command }: Container): readonly Script[] =>
 
 const scriptIn = (text: YamlEdit): Script => ({ text, commands: serverCommands(text.scalar() ?? '') });
 
-/** As in `sh -c "redis-server"`. */
+/** Finds the server commands inside a quoted argument, as in `sh -c "redis-server"`. */
 const quotedCommands = ({ text, start }: Word): Script['commands'] =>
   /^["']/.test(text)
     ? serverCommands(text.slice(1, -1)).map((words) =>
@@ -78,7 +78,10 @@ const textsOf = (words: readonly Word[]): readonly string[] => words.map(({ text
 
 const roleOf = (words: readonly string[]): Role => (startsSentinel(words) ? 'sentinel' : 'data');
 
-/** What it starts. If its command does not show that, its name does. A container that only runs redis-cli has none. */
+/**
+ * Returns the roles of the servers that a container starts, judged by its command or else its name. A container that
+ * only runs redis-cli has no role.
+ */
 export const rolesOf = (container: Container): readonly Role[] => {
   const { name, image } = container;
   const words = commandOf(container);
@@ -90,7 +93,7 @@ export const rolesOf = (container: Container): readonly Role[] => {
   return [image.kind === 'official' && /sentinel/i.test([name, ...words].join(' ')) ? 'sentinel' : 'data'];
 };
 
-/** The name of a variable of Bitnami's images. */
+/** Returns the full name of a Bitnami variable, with the `REDIS_` or `VALKEY_` prefix that the container uses. */
 export const variableName = (container: Container, name: string): string => {
   const [own, other] = container.image?.product === 'valkey' ? ['VALKEY', 'REDIS'] : ['REDIS', 'VALKEY'];
   return `${container.variable(`${other}_${name}`) === null ? own : other}_${name}`;
@@ -106,7 +109,9 @@ export const isSetUp = (container: Container): boolean => {
   );
 };
 
-/** The variable whose words follow the command, if the image has one. */
+/**
+ * Returns the name of the variable whose value the image appends to the server's arguments, or null if there is none.
+ */
 const flagsVariable = (container: Container): string | null => {
   if (isSetUp(container)) return variableName(container, 'EXTRA_FLAGS');
   if (container.image?.isStack === true && commandOf(container).length === 0) return 'REDIS_ARGS';
@@ -115,7 +120,7 @@ const flagsVariable = (container: Container): string | null => {
     : null;
 };
 
-/** A place that holds arguments of the server. */
+/** An editable list of server arguments, in a command, a script or a variable. */
 interface Arguments {
   readonly words: readonly string[];
   set(option: readonly string[]): boolean;
@@ -130,7 +135,10 @@ const inPart = (part: YamlEdit): Arguments => ({
     ),
 });
 
-/** From the last to the first, so that a change moves no command that is still to be changed. */
+/**
+ * Returns the server arguments in the container's scripts, last command first, so that an edit does not shift the
+ * remaining offsets.
+ */
 const inScripts = (container: Container, role: Role): readonly Arguments[] => {
   const own = scriptsOf(container);
   const scripts = own.some(({ commands }) => commands.length > 0) ? own : container.files.map(scriptIn);
@@ -164,8 +172,8 @@ export const hasServerOption = (container: Container, option: readonly string[])
   hasOption(inVariable(container, flagsVariable(container) ?? '').words, option);
 
 /**
- * Sets an option wherever the server's arguments have it. `isAdded`: it is added where they lack it. False if that is
- * impossible.
+ * Sets an option wherever the server's arguments contain it, and adds it if it is missing and `isAdded` is true.
+ * Returns false if that is impossible.
  */
 export const setServerOption = (
   container: Container,
@@ -184,7 +192,7 @@ export const setServerOption = (
   return places.length > 0 && places.every((place) => place.set(option));
 };
 
-/** Lets the server replace the shell in the container's scripts. */
+/** Adds `exec` to the container's start scripts, so that the server replaces the shell. */
 export const setExec = (container: Container): boolean => {
   const { entrypoint, command, files } = container;
   const inScript = (script: string): string => withExec(script) ?? script;
@@ -204,7 +212,10 @@ export const setExec = (container: Container): boolean => {
   );
 };
 
-/** Not through a script, whose shell would interpret the characters of the password. */
+/**
+ * Sets `--requirepass` and `--masterauth`. Fails if a script starts the server, since the shell would interpret the
+ * password.
+ */
 export const setPasswordOptions = (container: Container, password: string): boolean =>
   startsDirectly(container) &&
   ['requirepass', 'masterauth'].every((name) => setServerOption(container, 'data', [name, password]));
@@ -216,8 +227,8 @@ const SENTINEL_VARIABLES: Readonly<Partial<Record<Fix['kind'], string>>> = {
 };
 
 /**
- * Changes a sentinel's quorum or one of its options. `primaries`: the names that it monitors, for a configuration file
- * that is not among the texts.
+ * Changes a sentinel's quorum or an option. `primaries` lists the monitored names, in case its configuration file is
+ * unavailable.
  */
 export const editSentinel = (container: Container, fix: Fix, primaries: readonly string[]): boolean => {
   const option = sentinelOptionOf(fix);

@@ -1,9 +1,8 @@
 /**
- * Makes a change in the files of a deployment, each in its own format.
+ * Applies a fix to the files of a deployment, each in its own format.
  *
- * Always holds: files that need no change come back unchanged. If the change is impossible in all of them, there is no
- * result, rather than a part of one. Whether the changed files work is not checked here: they are imported and run
- * again.
+ * Invariant: files that need no change are returned unchanged, and a fix that cannot be made gives no result rather
+ * than a partial edit. The edited files are not verified here; the caller imports and runs them again.
  */
 import type { ReadText, Topology } from '../../topology/topology.ts';
 import { type DeploymentFile, deploymentKind } from '../deployment/deploymentFile.ts';
@@ -30,15 +29,15 @@ import { takesEffect } from './takesEffect.ts';
 import { ValuesEdit } from './valuesEdit.ts';
 import { YamlEdit } from './yamlEdit.ts';
 
-/** What the import of the files has used besides them. Without it, fewer changes are possible. */
+/** The imported topology and the reader of referenced files. Fewer fixes are possible without them. */
 export interface Imported {
   readonly topology?: Topology;
   readonly read?: ReadText | undefined;
 }
 
 /**
- * The files with the change; null: it is impossible in them, or they have it already. Placements have a file of their
- * own: see `placementText`. `chart`: the chart that they were read as, in the form of `--chart`.
+ * Returns the files with the fix applied, or null if it is impossible or already present. Placements have their own
+ * file: see `placementText`. `chart` is the chart that the files were read as, in the format of `--chart`.
  */
 export const editFiles = (
   files: readonly DeploymentFile[],
@@ -47,7 +46,7 @@ export const editFiles = (
   imported: Imported = {},
 ): readonly DeploymentFile[] | null => {
   const { topology } = imported;
-  // The files may have the value from a default.
+  // Skip a directive that is already in effect, possibly through a default that the files do not show.
   if (topology !== undefined && directiveOfFix(fix) !== null && takesEffect(fix, topology, topology)) return null;
   const parts = files.map(({ text }) =>
     splitPasted(
@@ -140,7 +139,7 @@ export interface Edit {
   readonly indent?: number;
 }
 
-/** The new and changed lines; not those that only stand further left or right. */
+/** Returns the added and changed lines, excluding lines where only the indentation changed. */
 export const editsOf = (before: readonly DeploymentFile[], after: readonly DeploymentFile[]): readonly Edit[] =>
   after.flatMap(({ file, text }, index) => {
     const lines = text.split('\n');

@@ -1,7 +1,7 @@
 /**
- * Makes changes in the values of a chart, by the keys that this chart has for them.
+ * Applies fixes to Helm values, using the keys of each supported chart.
  *
- * Always holds: a change keeps the chart's other defaults, and the user's other values.
+ * Invariant: a change keeps the chart's other defaults, and the user's other values.
  */
 import { presetResources } from '../helm/helmMemory.ts';
 import type { ChartKind } from '../helm/knownCharts.ts';
@@ -10,7 +10,7 @@ import { withSentinelValues } from './editConf.ts';
 import { type Fix, PASSWORD_SECRET, directiveOfFix, memoryQuantity } from './fix.ts';
 import type { ValuesEdit } from './valuesEdit.ts';
 
-/** False if the change is impossible in values of this chart. */
+/** Applies a fix to Helm values. Returns false if this chart's values cannot express it. */
 export const editHelm = (values: ValuesEdit, fix: Fix): boolean => {
   const words = directiveOfFix(fix);
   return words === null ? FIXERS[values.chart.kind](values, fix) : setChartDirective(values, words);
@@ -18,7 +18,7 @@ export const editHelm = (values: ValuesEdit, fix: Fix): boolean => {
 
 type Fixer = (values: ValuesEdit, fix: Fix) => boolean;
 
-/** Lines in these texts override the chart's keys for sentinels. */
+/** Keys with raw sentinel configuration, whose lines override the chart's individual sentinel keys. */
 const SENTINEL_TEXTS: readonly string[] = ['sentinel.configuration', 'sentinel.configmap', 'sentinel.extraConfig'];
 
 const setTimeouts = (values: ValuesEdit, fix: Extract<Fix, { kind: 'downAfter' | 'failoverTimeout' }>): boolean =>
@@ -28,7 +28,10 @@ const setTimeouts = (values: ValuesEdit, fix: Extract<Fix, { kind: 'downAfter' |
     return withSentinelValues(text, fix) === text || values.rewrite(path, withSentinelValues(text, fix));
   });
 
-/** Any `resources` turn Bitnami's preset off, so its other requests and limits are written out. */
+/**
+ * Sets the memory limit. Setting `resources` disables Bitnami's preset, so the preset's other values are written
+ * explicitly.
+ */
 const setMemory = (values: ValuesEdit, section: string, bytes: number): boolean =>
   Object.entries({ ...presetResources(values.reader, section, 'nano'), 'limits.memory': memoryQuantity(bytes) }).every(
     ([path, value]) => values.set(`${section}.resources.${path}`, value),
@@ -153,7 +156,7 @@ const ofHa: Fixer = (values, fix) => {
 const VOLUME_SIZE = '8Gi';
 const EVERYTHING = '~* &* +@all';
 
-/** It has no sentinels. */
+/** Applies a fix to the values of the Valkey chart versions that have no sentinels. */
 const ofValkey: Fixer = (values, fix) => {
   switch (fix.kind) {
     case 'replicas':
@@ -185,7 +188,7 @@ const ofValkey1: Fixer = (values, fix) => {
         values.set('sentinel.replicas', fix.count) &&
         values.set('sentinel.quorum', fix.quorum)
       );
-    // This version counts the primary too.
+    // In this chart version, the replica count includes the primary.
     case 'replicas':
       return ofValkey(values, { ...fix, count: fix.count + 1 });
     default:

@@ -1,4 +1,4 @@
-/** Makes changes in the resources of operators, and in the ConfigMaps that these name. */
+/** Applies fixes to the custom resources of Kubernetes operators, and to the ConfigMaps that they reference. */
 import { SENTINEL_CONFIG } from '../kubernetes/redisFailover.ts';
 import { withDirective } from './editConf.ts';
 import { setApart } from './editPods.ts';
@@ -8,14 +8,20 @@ import type { YamlEdit } from './yamlEdit.ts';
 
 export const isOperated = ({ manifest }: ManifestEdit): boolean => Object.hasOwn(OPERATED, manifest.kind);
 
-/** `all`: the objects of all files. False if the change is impossible in this resource. */
+/**
+ * Applies a fix to an operator's resource, and returns false if that is impossible. `all` holds the objects of all
+ * files.
+ */
 export const editOperated = ({ manifest, edit }: ManifestEdit, fix: Fix, all: readonly ManifestEdit[]): boolean =>
   OPERATED[manifest.kind]?.(edit.at('spec'), fix, manifest.name, all) === true;
 
-/** `name`: of the resource. */
+/** Applies a fix to the `spec` of the resource called `name`, and returns whether it succeeded. */
 type Fixer = (spec: YamlEdit, fix: Fix, name: string, all: readonly ManifestEdit[]) => boolean;
 
-/** `byDefault`: the lines that the operator uses only while the list is empty. */
+/**
+ * Sets a directive in a list of lines. An empty list first gets `byDefault`, which the operator applies only to an
+ * empty list.
+ */
 const putLine = (list: YamlEdit, words: readonly string[], byDefault: readonly string[] = []): boolean =>
   list.rewrite([], withLine(list.items().length === 0 ? byDefault : (list.texts() ?? []), words));
 
@@ -46,7 +52,7 @@ const setTimeouts = (config: YamlEdit, fix: Fix): boolean =>
 const ofServers: Fixer = (spec, fix, _name, all) => {
   const words = directiveOfFix(fix);
   if (words !== null) {
-    // A server starts with these files, and gets the dynamic settings later.
+    // Edit the ConfigMap files too: a server starts with them, and gets `dynamicConfig` only later.
     const files = [spec, spec.at('redisLeader'), spec.at('redisFollower')]
       .flatMap((part) => filesOf(all, 'ConfigMap', part.scalar(['redisConfig', 'additionalRedisConfig'])))
       .filter(({ name }) => name.endsWith('.conf'));
@@ -79,7 +85,7 @@ const ofSentinel: Fixer = (spec, fix, name) => {
   }
 };
 
-/** By kind of resource. */
+/** The function that applies fixes to each kind of custom resource. */
 const OPERATED: Readonly<Record<string, Fixer>> = {
   RedisFailover: ofFailover,
   Redis: ofServers,

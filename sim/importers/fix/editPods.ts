@@ -17,7 +17,7 @@ import { type HeldFile, type ManifestEdit, filesOf } from './manifestEdits.ts';
 import { type Fix, directiveOfFix, memoryQuantity } from './fix.ts';
 import type { YamlEdit } from './yamlEdit.ts';
 
-/** A node for each of the pods with these labels. `pod`: their description. */
+/** Adds an anti-affinity rule to the pod spec, so that pods with these labels run on separate nodes. */
 export const setApart = (pod: YamlEdit, labels: Readonly<Record<string, string>>): boolean => {
   const terms = pod.at('affinity', 'podAntiAffinity', 'requiredDuringSchedulingIgnoredDuringExecution');
   const topologyKey = 'kubernetes.io/hostname';
@@ -34,11 +34,14 @@ export const setApart = (pod: YamlEdit, labels: Readonly<Record<string, string>>
 
 interface PodContainer extends Container {
   readonly edit: YamlEdit;
-  /** Those of its files that are a redis.conf. */
+  /** The container's redis.conf files, a subset of `files`. */
   readonly confs: readonly YamlEdit[];
 }
 
-/** `all`: the objects of all files. `primaries`: see `editSentinel`. False if the change is impossible in these pods. */
+/**
+ * Applies a fix to a workload's pods, and returns false if that is impossible. `all` holds the objects of all files;
+ * see `editSentinel` for `primaries`.
+ */
 export const editPods = (
   own: ManifestEdit,
   fix: Fix,
@@ -80,7 +83,7 @@ export const editPods = (
       });
     case 'recreate': {
       const strategy = edit.at('spec', 'strategy');
-      // The null removes the settings of the old strategy, which Kubernetes refuses beside Recreate.
+      // Setting `rollingUpdate` to null removes its settings, which Kubernetes rejects together with Recreate.
       return (
         data.length === 0 ||
         manifest.kind !== 'Deployment' ||
@@ -161,7 +164,7 @@ const mountedBy = (
     ]);
 };
 
-/** With `items`, a volume has only these keys, each under its path. */
+/** Applies a volume's `items`, which selects keys and gives each a file path. */
 const renamed = (source: YamlEdit, files: readonly HeldFile[]): readonly HeldFile[] =>
   source.has(['items'])
     ? source

@@ -1,4 +1,6 @@
-/** Makes a change in the values of a release that Flux, Argo CD or K3s installs, wherever these come from. */
+/**
+ * Applies a fix to the Helm values of a release that Flux, Argo CD or K3s installs, wherever those values are defined.
+ */
 import type { FoundRelease } from '../kubernetes/importRelease.ts';
 import type { ReleasePart, ValuesPlace } from '../kubernetes/release.ts';
 import { editHelm } from './editHelm.ts';
@@ -7,7 +9,10 @@ import type { Fix } from './fix.ts';
 import { ValuesEdit, type ValuesSource } from './valuesEdit.ts';
 import type { YamlEdit } from './yamlEdit.ts';
 
-/** `givenEdit`: that of a values file; null if the user has not passed it. False if the change is impossible. */
+/**
+ * Applies a fix to a release's values, and returns false if that is impossible. `givenEdit` returns the editor of a
+ * values file, or null if the user did not pass that file.
+ */
 export const editRelease = (
   { release, chart }: FoundRelease,
   fix: Fix,

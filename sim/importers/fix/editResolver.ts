@@ -1,7 +1,13 @@
-/** Makes Docker's DNS server deny the name of a stopped container itself, for a service of a Compose file. */
+/**
+ * Edits a Compose service so that Docker's DNS server rejects a stopped container's name instead of forwarding the
+ * query.
+ */
 import type { YamlEdit } from './yamlEdit.ts';
 
-/** `at` gives a key of the service. False if the service has settings that this would change or contradict. */
+/**
+ * Sets `dns_opt: ndots:1` and clears the search domain. Returns false if existing settings conflict. `at` returns a
+ * service key's editor.
+ */
 export const editResolver = (at: (key: string) => YamlEdit): boolean => {
   const [options, search] = [at('dns_opt'), at('dns_search')];
   const dots = options.texts()?.find((option) => option.startsWith('ndots:'));

@@ -1,4 +1,4 @@
-/** A change to a deployment as data, whatever file and key it needs. `withFix.ts` makes it in the model and the files. */
+/** A change to a deployment, independent of the file format. `withFix.ts` applies it to the topology and the files. */
 import { configName, roleOfWord } from '../../../engine/index.ts';
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, MS_PER_SECOND } from '../../../engine/core/units.ts';
@@ -7,7 +7,7 @@ import type { ProcessSpec } from '../../topology/topology.ts';
 export type Fix =
   /** A directive for every data node: `['min-replicas-to-write', '1']`. */
   | { readonly kind: 'directive'; readonly words: readonly string[] }
-  /** Turns the append-only file on at every data node. */
+  /** Enables the AOF on every data node. */
   | { readonly kind: 'appendOnly' }
   | { readonly kind: 'quorum'; readonly quorum: number }
   | { readonly kind: 'downAfter'; readonly ms: number }
@@ -19,27 +19,27 @@ export type Fix =
   /** The restart policy, or a supervisor for servers outside containers. */
   | { readonly kind: 'restart'; readonly isSupervisor?: true }
   /**
-   * Puts the data directory of every data node on a volume: the one that is mounted at `mount`, or a new one.
-   * `directory`: where the data is, if the image's default may not apply.
+   * Puts every data node's data directory on a volume: the volume mounted at `mount`, or else a new one. `directory` is
+   * the current data directory, if it may differ from the image's default.
    */
   | { readonly kind: 'volume'; readonly mount?: string; readonly directory?: string }
   /** A password from a variable or a Secret. `password` is a placeholder for files that can refer to neither. */
   | { readonly kind: 'password'; readonly password: string }
   /** Gives each data node its own `requirepass` as `masterauth`. */
   | { readonly kind: 'masterauth' }
-  /** Makes Docker's DNS server deny unknown short names itself, for these Compose services. */
+  /** Makes Docker's DNS server reject unknown short names instead of forwarding them, for these Compose services. */
   | { readonly kind: 'resolver'; readonly services: readonly string[] }
-  /** Makes every data node the process 1 of its container. */
+  /** Makes every data node run as PID 1 of its container. */
   | { readonly kind: 'exec' }
   /** Makes a Deployment stop a data pod before it starts the next one. */
   | { readonly kind: 'recreate' }
-  /** A node for each pod. */
+  /** Schedules each pod on a separate Kubernetes node. */
   | { readonly kind: 'apart' }
-  /** How many pods may be away at once while nodes are drained. */
+  /** A disruption budget: the maximum number of unavailable pods while nodes are drained. */
   | { readonly kind: 'budget'; readonly away: number }
-  /** How often in a row the liveness probe of a data node may fail, or its startup probe. */
+  /** The `failureThreshold` of the data nodes' liveness or startup probe. */
   | { readonly kind: 'liveness'; readonly failures: number; readonly probe?: 'startup' }
-  /** The memory limit of every data node, in whole MB. */
+  /** The memory limit of every data node, in bytes: a whole number of MiB. */
   | { readonly kind: 'memory'; readonly bytes: number }
   /** The time between SIGTERM and SIGKILL for every data node. */
   | { readonly kind: 'grace'; readonly seconds: number }
@@ -52,7 +52,7 @@ export type Fix =
       readonly zones: Readonly<Record<string, readonly string[]>>;
     };
 
-/** Where a Compose file gets a new password from, and where a chart does. */
+/** The variable from which a Compose file gets a new password. A chart gets it from the Secret named below. */
 export const PASSWORD_VARIABLE = 'REDIS_PASSWORD';
 export const PASSWORD_SECRET = 'redis-password';
 
@@ -85,8 +85,8 @@ export const sentinelOptionOf = (fix: Fix): { readonly name: string; readonly va
 };
 
 /**
- * Whether the directive `words` takes the place of this line. Output limits have a line for each class of clients, and
- * sentinels one for each option and primary.
+ * Whether the directive `words` would replace `line`. Output buffer limits match per client class, and sentinel lines
+ * per option and primary.
  */
 export const replaces = (words: readonly string[], line: string): boolean => {
   const [name = '', ...values] = line.trim().replace(/["']/g, '').split(/\s+/);
@@ -96,7 +96,7 @@ export const replaces = (words: readonly string[], line: string): boolean => {
   return words[0] !== OUTPUT_LIMIT || (values.length === words.length - 1 && roleOfWord(first) === words[1]);
 };
 
-/** A list of directives with this one, in the place of the last one that it replaces or else at the end. */
+/** Returns `lines` with the directive `words` replacing the last matching line, or appended if none matches. */
 export const withLine = (lines: readonly string[], words: readonly string[]): readonly string[] => {
   const index = lines.findLastIndex((line) => replaces(words, line));
   return index < 0 ? [...lines, words.join(' ')] : lines.with(index, words.join(' '));
@@ -124,13 +124,13 @@ export const placementText = ({ machines, zones }: Extract<Fix, { kind: 'place' 
   return `${section('machines', machines)}${section('zones', zones)}`;
 };
 
-/** `24Gi` or `512Mi`, as Kubernetes writes it. */
+/** Formats a number of bytes as a Kubernetes quantity, such as `24Gi` or `512Mi`. */
 export const memoryQuantity = (bytes: number): string => {
   const mebibytes = Math.ceil(bytes / BYTES_PER_MIB);
   return mebibytes % 1024 === 0 ? `${mebibytes / 1024}Gi` : `${mebibytes}Mi`;
 };
 
-/** As text for tables: `quorum 2`. */
+/** Returns a short description of a fix for tables, such as `quorum 2`. */
 export const describeFix = (fix: Fix): Sentence => {
   switch (fix.kind) {
     case 'directive':
@@ -181,7 +181,7 @@ export const describeFix = (fix: Fix): Sentence => {
   }
 };
 
-/** What the change gives up or uses, in one sentence. */
+/** Describes the cost or trade-off of a fix in one sentence. */
 export const costOfFix = (fix: Fix): Sentence => {
   switch (fix.kind) {
     case 'directive':

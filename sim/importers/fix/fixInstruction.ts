@@ -4,7 +4,9 @@ import { type Fix, describeFix } from './fix.ts';
 
 const NAMED_MAX = 3;
 
-/** A long list of changes is left to the diff, if there is one. */
+/**
+ * Joins fixes into one instruction. If there are many and a diff is shown, it names the first and refers to the diff.
+ */
 export const instructionOfFixes = (fixes: readonly Fix[], hasDiff: boolean = false): Sentence =>
   hasDiff && fixes.length > NAMED_MAX
     ? said`${allOf(fixes.slice(0, 1).map(instructionOf))}, and the settings in the diff`

@@ -4,7 +4,7 @@ import { type Manifest, isManifest, readManifests } from '../kubernetes/manifest
 import type { YamlEdit } from './yamlEdit.ts';
 
 export interface ManifestEdit {
-  /** As it was before any change. */
+  /** The manifest as parsed before any edit. */
   readonly manifest: Manifest;
   readonly edit: YamlEdit;
 }
@@ -26,7 +26,7 @@ const objectsIn = (edit: YamlEdit): readonly YamlEdit[] =>
     ? edit.items(['items']).flatMap(objectsIn)
     : [edit];
 
-/** A text of a ConfigMap, or of a Secret's `stringData`. */
+/** A file stored in a ConfigMap, or in a Secret's `stringData`. */
 export interface HeldFile {
   readonly name: string;
   readonly text: YamlEdit;

@@ -6,7 +6,7 @@
  */
 import { diffArrays } from 'diff';
 
-/** Bounds the time, which grows with the square of the number of edits. */
+/** The maximum edit distance to search. The diff's running time grows with the square of the number of edits. */
 const EDITS_MAX = 2000;
 
 /** For each line of `after`, the index of its line in `before`; -1 if it is new. */

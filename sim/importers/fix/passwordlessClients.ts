@@ -6,10 +6,13 @@ const PLACES_MAX = 20;
 const TOOL = /\b(?:redis|valkey)-cli\b/;
 const URL_HOST = /\b(?:redis|valkey)s?(?:[+-]sentinel)?:\/\/([^\s/:"',]+)(?::\d+)?(?![^\s/]*@)/;
 const VARIABLE_HOST = /\b\w*(?:HOST|ADDR|ADDRESS|SERVER)S?\b["']?\s*[:=]\s*["']?([\w.-]+)/;
-/** With these, Bitnami's images replicate; the fix gives them the password. */
+/**
+ * Matches the replication variables of Bitnami's images. They are not reported, because the fix adds the password for
+ * them.
+ */
 const OWN_VARIABLE = /\b(?:REDIS|VALKEY)_(?:MASTER|PRIMARY|SENTINEL)_HOST\b/;
 
-/** As `file:line`: calls of redis-cli, and URLs and variables that name a server of the topology. */
+/** Returns the `file:line` of redis-cli calls, and of URLs and variables that name a server of the topology. */
 export const passwordlessClients = (files: readonly DeploymentFile[], { processes }: Topology): readonly string[] => {
   const hosts = new Set(processes.flatMap(({ name, aliases }) => [name, ...aliases]));
   const connects = (line: string): boolean =>

@@ -1,10 +1,13 @@
-/** Confirms that edited files import as the fixed model. An editor may miss a server, or other files may override it. */
+/**
+ * Verifies that edited files import as the fixed topology. An editor may miss a server, or another file may override
+ * the edit.
+ */
 import { configName } from '../../../engine/index.ts';
 import type { ProcessSpec, Topology } from '../../topology/topology.ts';
 import { type Fix, directiveOfFix, monitoredNames, sentinelOptionOf } from './fix.ts';
 import { applyFix } from './applyFix.ts';
 
-/** `before`, `after`: the imports of the files without and with the edit. */
+/** Whether a fix is in effect. `before` and `after` are the topologies imported without and with the edit. */
 export const takesEffect = (fix: Fix, before: Topology, after: Topology): boolean =>
   after.processes.length >= before.processes.length &&
   (after.processes.some((process) => wantedOf(fix, process).length > 0)
@@ -36,7 +39,10 @@ const linesOf = ({ directives }: ProcessSpec): readonly string[] =>
 
 const withCurrentName = ([name = '', ...values]: readonly string[]): readonly string[] => [configName(name), ...values];
 
-/** A line with output limits may have those of several classes. */
+/**
+ * Whether the last relevant line has the expected value. One `client-output-buffer-limit` line may cover several
+ * classes.
+ */
 const isLast = (lines: readonly string[], [name, first = '', ...rest]: readonly string[]): boolean => {
   const own = name === 'sentinel' || rest.length === 0 ? lines : lines.filter((line) => line.includes(` ${first} `));
   return `${own.at(-1)} `.includes(` ${[first, ...rest].join(' ').toLowerCase()} `);

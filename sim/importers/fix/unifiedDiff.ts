@@ -9,8 +9,8 @@ export interface ChangedFile {
 }
 
 /**
- * Has no `diff --git` lines: with them, git reads the paths from the top of the repository, and silently skips those
- * outside the current directory.
+ * Returns a unified diff of the files. It omits `diff --git` lines, which would make git resolve paths from the
+ * repository root and silently skip those outside the current directory.
  */
 export const unifiedDiff = (files: readonly ChangedFile[], context: number): string =>
   files

@@ -1,8 +1,8 @@
 /**
- * The values of a chart as one, for editing, whatever files and manifests they come from.
+ * Edits a chart's values as one tree, even if they come from several files and manifests.
  *
- * Always holds: a value is changed in the source that has the last word. If that cannot be edited, or no source has the
- * value, it is set in the target.
+ * Invariant: a value is changed in the source with the highest precedence that sets it. If that source cannot be
+ * edited, or no source has the value, it is set in `target`.
  */
 import type { Chart } from '../helm/helmChart.ts';
 import { HelmReader } from '../helm/helmReader.ts';
@@ -11,22 +11,25 @@ import { type YamlMap, entryAt } from '../yamlTree.ts';
 import type { YamlEdit } from './yamlEdit.ts';
 
 export interface ValuesSource {
-  /** Its values before any change. */
+  /** The source's values before any edit. */
   readonly tree: YamlMap;
-  /** Where it has the value at a path; null if that cannot be edited. */
+  /** Returns an editor for the value at `path` in this source, or null if it cannot be edited. */
   at(path: readonly string[]): YamlEdit | null;
-  /** It takes values as texts, like `--set`. */
+  /** Whether the source takes values as strings, like `helm --set`. */
   readonly isText?: boolean;
 }
 
 export class ValuesEdit {
   readonly chart: Chart;
-  /** The values before any change. Its paths, like all here, have the names of the charts for Redis. */
+  /**
+   * Reads the values as they were before any edit. Like all paths in this class, its paths use the Redis charts' key
+   * names.
+   */
   readonly reader: HelmReader;
   private readonly sources: readonly ValuesSource[];
   private readonly target: YamlEdit;
 
-  /** Later `sources` win. */
+  /** Later `sources` override earlier ones. `target` receives the values that no editable source has. */
   constructor(chart: Chart, sources: readonly ValuesSource[], target: YamlEdit) {
     this.chart = chart;
     this.reader = new HelmReader(chart.place, defaultsOf(knownChart(chart.kind, chart.product), chart.version));
@@ -38,7 +41,10 @@ export class ValuesEdit {
     return this.change(path, value, (place, spelled) => place.set([], spelled));
   }
 
-  /** For texts and lists of settings: see `YamlEdit.rewrite`. */
+  /**
+   * Like `set`, but changes a value from a YAML anchor at the anchor. Used for configuration text and lists of
+   * settings.
+   */
   rewrite(path: string, value: string | readonly string[]): boolean {
     return this.change(path, value, (place, spelled) => place.rewrite([], spelled));
   }
@@ -58,7 +64,10 @@ export class ValuesEdit {
       : write(place, value);
   }
 
-  /** Older versions of the charts for Valkey have the names of those for Redis. */
+  /**
+   * Maps a path to this chart's keys. Older Valkey charts use the Redis key names, so these are kept if the values use
+   * them.
+   */
   private keysOf(path: string): readonly string[] {
     const { root, rootPath, spelled } = this.chart.place;
     const [own, older] = [spelled(path).split('.'), path.split('.')];

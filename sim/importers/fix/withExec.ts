@@ -1,8 +1,8 @@
 /**
- * Rewrites a start script so that its server replaces the shell: `exec` before the server, no `&` or `--daemonize yes`,
- * and none of the commands behind it that only kept the container alive.
+ * Rewrites a start script so that the server replaces the shell. It adds `exec`, and removes `&`, `--daemonize yes` and
+ * any later commands that only kept the container alive.
  *
- * Always holds: no command that does any work is removed or cut off, and all other text stays as it is.
+ * Invariant: no command that does real work is removed or made unreachable, and all other text is unchanged.
  */
 import { DIALECTS } from '../../shell/dialects.ts';
 import { SERVER_PROGRAM } from '../../shell/programs.ts';
@@ -11,13 +11,16 @@ import type { Command, Script, Step, Word } from '../../shell/shellTree.ts';
 
 type Edit = readonly [start: number, end: number, text: string];
 
-/** What becomes the server: the scripts of images, and the command that an entrypoint is given. */
+/** Matches commands that end up running the server: the images' entrypoint scripts, and an entrypoint's `$@`. */
 const STARTER = /(?:^|\/)docker-entrypoint\.sh$|^(?:\/opt\/bitnami\/scripts\/[\w-]+)?\/(?:run|entrypoint)\.sh$|^\$@$/;
 const PREFIX = /^(?:\S*\/)?(?:exec|env|gosu|su-exec|setpriv|nohup|nice|tini|dumb-init)$/;
 const IDLE = /^(?:wait|sleep|tail|trap|echo|exit|true|:|)$/;
 const DAEMON = /(?:[ \t]|\\\n){1,200}--daemonize[ \t]+(["']?)yes\1/;
 
-/** Null: no small edit does it, or none is needed. The text may have Compose's `$$` for `$`. */
+/**
+ * Returns the script with `exec` before the server, or null if no edit is needed or no small edit works. Accepts
+ * Compose's `$$` for `$`.
+ */
 export const withExec = (script: string): string | null => {
   try {
     const edits = editsOf(readScript(script.replaceAll('$$', '\0$'), DIALECTS.bash), script) ?? [];
@@ -55,7 +58,7 @@ const hasServer = ({ commands }: Step): boolean =>
     return (isServer && !/^(?:-v|--version)$/.test(words[1] ?? '')) || bodiesOf(command).flat().some(hasServer);
   });
 
-/** Whether it only waits or logs. */
+/** Whether a script step only waits or logs. */
 const isIdle = ({ commands }: Step): boolean =>
   commands.every((command) => {
     if (command.redirections.some(({ target }) => !/^(?:\d|\/dev\/null)$/.test(spelled(target)))) return false;
@@ -87,7 +90,7 @@ const editsOf = (script: Script, text: string): readonly Edit[] | null => {
   if (isCut && command.redirections.some(({ operator }) => operator === '<<')) return null;
   const own = text.slice(command.wordsStart, step.end).replace(DAEMON, '');
   const end = last.end + Number(last.isBackground);
-  // The `&` has also separated the command from a `fi` on the same line.
+  // The removed `&` may have separated the command from a `fi` on the same line, which then needs a `;`.
   const separator = last.isBackground && /^[ \t]*[^\s;#]/.test(text.slice(end)) ? ';' : '';
   const exec = wordsOf(command)[0] === 'exec' ? '' : 'exec ';
   return [[command.wordsStart, end, exec + (isCut ? own.trimEnd().replace(/ \\$/, '') : own) + separator]];

@@ -13,25 +13,27 @@ import { applyFix } from './applyFix.ts';
 export interface Deployment {
   readonly files: readonly DeploymentFile[];
   readonly place: string | null;
-  /** Reads the files that these refer to. */
+  /** Reads the files that the deployment files reference. */
   readonly read?: ReadText | undefined;
   /** Sample values for the variables that fixes have introduced. */
   readonly variables?: Readonly<Record<string, string>>;
 }
 
-/** Throws `ScenarioError` if the input is invalid. */
+/** Imports a deployment as a topology. Throws `ScenarioError` if the input is invalid. */
 export type Load = (deployment: Deployment) => Topology;
 
 export interface Loaded {
   readonly deployment: Deployment;
   readonly topology: Topology;
-  /** Set if the topology has a fix that the files lack, because no edit of them imports as it. */
+  /**
+   * Set if a fix was applied only to the topology, because no file edit produces it. The user must apply it manually.
+   */
   readonly isManual?: true;
 }
 
 /**
- * Edited files stand for the fixed model if they import as it, since they also have what a chart derives from a value.
- * Null if neither the model nor the files can express the fix.
+ * Applies a fix. Prefers editing and re-importing the files, which also updates settings that a chart derives from a
+ * value. Returns null if neither the topology nor the files can express the fix.
  */
 export const withFix = (start: Loaded, fix: Fix, load: Load): Loaded | null => {
   const topology = applyFix(start.topology, fix);
@@ -41,7 +43,10 @@ export const withFix = (start: Loaded, fix: Fix, load: Load): Loaded | null => {
   return edited ?? (topology && { deployment: start.deployment, topology, isManual: true });
 };
 
-/** A volume that is mounted elsewhere only has to be used, and nothing can be mounted at the root. */
+/**
+ * Expands a fix into file edits. An existing volume needs only `dir`; data in `/` must move, as nothing can be mounted
+ * there.
+ */
 const editsFor = (fix: Fix): readonly Fix[] => {
   if (fix.kind !== 'volume') return fix.kind === 'place' ? [] : [fix];
   const moved: Fix = { kind: 'directive', words: ['dir', fix.mount ?? '/data'] };
@@ -69,14 +74,20 @@ const withEdit = ({ deployment, topology }: Loaded, fix: Fix, load: Load): Loade
   }
 };
 
-/** The fixes one after another. Null if one is impossible: a part of a change must not be judged as the whole. */
+/**
+ * Applies the fixes in order. Returns null if any is impossible, so that a partial change is never evaluated as the
+ * whole.
+ */
 export const withFixes = (start: Loaded, fixes: readonly Fix[], load: Load): Loaded | null =>
   fixes.reduce<Loaded | null>((loaded, fix) => loaded && withFix(loaded, fix, load), start);
 
 /** The placement file that a fix creates, next to the deployment's first file. */
 export const newPlaceFile = (first: string): string => first.replace(/[^/\\]*$/, 'place.yaml');
 
-/** `placeFile`: the file that has the placement and nothing else; null if there is none. */
+/**
+ * Lists the files that differ between two deployments. `placeFile` is the existing placement-only file, or null if
+ * there is none.
+ */
 export const changedFiles = (
   before: Deployment,
   after: Deployment,

@@ -1,7 +1,7 @@
 /**
  * Reads and changes a part of a YAML text by paths. Only the lines of a changed value differ afterwards.
  *
- * Always holds: a change is made only if the new text parses to the wanted value. A collection that is reached through
+ * Invariant: a change is made only if the new text parses to the wanted value. A collection that is reached through
  * an alias or a merge key is changed at its anchor, and so for all that share it.
  */
 import {
@@ -26,13 +26,13 @@ export type YamlPath = readonly (string | number)[];
 interface Store {
   read(): string;
   write(text: string): boolean;
-  /** The documents of the text that was read last. */
+  /** A cache of the most recently parsed text and its documents. */
   parsed?: { readonly text: string; readonly trees: readonly YamlValue[] };
 }
 
 export class YamlEdit {
   private readonly store: Store;
-  /** It starts with the index of a document. */
+  /** The path of the node that this editor points to. The first element is a document index. */
   private readonly root: YamlPath;
 
   private constructor(store: Store, root: YamlPath) {
@@ -40,7 +40,7 @@ export class YamlEdit {
     this.root = root;
   }
 
-  /** The first document of `given`, which must be valid YAML. It is if it was imported before. */
+  /** Creates an editor for the first document of `given`, which must be valid YAML, as any imported file is. */
   static of(given: string): YamlEdit {
     let text = given;
     const write = (changed: string): boolean => {
@@ -50,12 +50,12 @@ export class YamlEdit {
     return new YamlEdit({ read: () => text, write }, [0]);
   }
 
-  /** The whole text. */
+  /** Returns the whole YAML text, including all edits. */
   toString(): string {
     return this.store.read();
   }
 
-  /** The documents of the text that are not empty. */
+  /** Returns an editor for each non-empty document in the text. */
   documents(): readonly YamlEdit[] {
     return this.trees().map((_, index) => new YamlEdit(this.store, [index]));
   }
@@ -65,17 +65,17 @@ export class YamlEdit {
     return this.store.write([text.trimEnd(), '---', ...blockLines(text, value, 0), ''].join('\n'));
   }
 
-  /** The part at a path, which need not exist yet. */
+  /** Returns an editor for the node at `path`, which need not exist yet. */
   at(...path: YamlPath): YamlEdit {
     return new YamlEdit(this.store, [...this.root, ...path]);
   }
 
-  /** The YAML that the scalar here contains. */
+  /** Returns an editor for the YAML text embedded in this scalar. */
   embedded(): YamlEdit {
     return new YamlEdit({ read: () => this.scalar() ?? '', write: (text) => this.rewrite([], text) }, [0]);
   }
 
-  /** With aliases and merge keys resolved; undefined if it is missing. */
+  /** Returns the value at `path` with aliases and merge keys resolved, or undefined if it is missing. */
   value(path: YamlPath = []): YamlValue | undefined {
     return valueAt(this.trees(), [...this.root, ...path]);
   }
@@ -92,7 +92,9 @@ export class YamlEdit {
     return value?.kind === 'scalar' && value.value !== null ? String(value.value) : null;
   }
 
-  /** The texts of a list, or a single text as a list of one; null if there is neither. */
+  /**
+   * Returns the strings of the list at `path`, treating a scalar as a one-item list. Returns null for anything else.
+   */
   texts(path: YamlPath = []): readonly string[] | null {
     const scalar = this.scalar(path);
     return scalar !== null ? [scalar] : this.isList(path) ? this.items(path).map((item) => item.scalar() ?? '') : null;
@@ -113,14 +115,14 @@ export class YamlEdit {
   }
 
   /**
-   * Sets a value, and creates missing maps on the way. It overrides an alias or a merged entry here, without changing
-   * the anchor. A map is merged into an existing one. False if something else is in the way.
+   * Sets a value, creating missing parent maps. An alias or merged entry is overridden locally, without changing its
+   * anchor. A map is merged into an existing map. Returns false if an existing value has an incompatible type.
    */
   set(path: YamlPath, value: unknown): boolean {
     return this.put([...this.root, ...path], value, false);
   }
 
-  /** As `set`, but a value that comes from an anchor is changed there. */
+  /** Like `set`, but a value that comes from an anchor is changed at the anchor. */
   rewrite(path: YamlPath, value: unknown): boolean {
     return this.put([...this.root, ...path], value, true);
   }
@@ -176,7 +178,7 @@ export class YamlEdit {
     return commit([before + blockLines(text, wanted, 0).join('\n') + (text.slice(to) || '\n')]);
   }
 
-  /** Changes a collection item by item, so that the others keep their lines. */
+  /** Changes a collection item by item, so that unchanged items keep their source lines. */
   private putEach(path: YamlPath, node: Collection, value: unknown, isAtAnchor: boolean): boolean {
     if (typeof value !== 'object' || value === null || isSeq(node) !== Array.isArray(value)) return false;
     if (!Array.isArray(value))
@@ -225,7 +227,7 @@ const plainOf = (value: YamlValue | undefined): unknown => {
     : value?.value;
 };
 
-/** A number matches its text, and a map may have further keys. */
+/** Whether a parsed value matches `value`. A number matches its string form, and a map may have extra keys. */
 const matches = (found: YamlValue | undefined, value: unknown): boolean => {
   if (Array.isArray(value))
     return (
@@ -246,16 +248,19 @@ const matches = (found: YamlValue | undefined, value: unknown): boolean => {
 
 /** The deepest existing node on a path. */
 interface Located {
-  /** Null for the top of a document. */
+  /** The collection that contains the node, or null for the root of a document. */
   readonly parent: Collection | null;
-  /** Its pair in a map, or itself in a list. */
+  /** The node's key-value pair if the parent is a map, or the node itself if the parent is a list. */
   readonly item: Pair | Node | null;
   readonly node: Node | null;
-  /** The part of the path that is missing below it. */
+  /** The remainder of the path, which does not exist below the node. */
   readonly rest: YamlPath;
 }
 
-/** `isAtAnchor`: whether the last key is followed to an anchor too. `child`: a last key whose alias is never followed. */
+/**
+ * Finds the deepest existing node on a path. With `isAtAnchor`, an alias at the last key is followed too. `child` is an
+ * extra final key whose alias is never followed.
+ */
 const locate = (text: string, [index, ...path]: YamlPath, isAtAnchor: boolean, child?: string | number): Located => {
   const document = [...parseAllDocuments(text, { version: '1.2', uniqueKeys: false })].filter(
     ({ contents }) => contents !== null && !(isScalar(contents) && contents.value === null),

@@ -6,7 +6,10 @@
 import { Scalar, type ToStringOptions, stringify } from 'yaml';
 import { pairLines } from './pairLines.ts';
 
-/** Texts that YAML 1.1 reads as something else get quotes, since Helm and Kubernetes read `yes` as true. */
+/**
+ * Serialises a value as block YAML. Strings that are ambiguous in YAML 1.1 are quoted, as Helm and Kubernetes read
+ * `yes` as true.
+ */
 export const blockText = (value: unknown, layout: ToStringOptions = {}): string =>
   stringify(value, {
     compat: 'yaml-1.1',
@@ -16,7 +19,10 @@ export const blockText = (value: unknown, layout: ToStringOptions = {}): string 
     ...layout,
   });
 
-/** A value on one line that is valid in a flow collection too. `style`: that of its neighbour. */
+/**
+ * Serialises a value on one line, in a form that is valid in a flow collection. `style` is the quoting of a
+ * neighbouring scalar.
+ */
 export const flowText = (value: unknown, style?: Scalar.Type): string => {
   if (Array.isArray(value)) return `[${value.map((item) => flowText(item, style)).join(', ')}]`;
   if (typeof value === 'object' && value !== null) {
@@ -29,8 +35,8 @@ export const flowText = (value: unknown, style?: Scalar.Type): string => {
 };
 
 /**
- * The source of a scalar of several lines with another value, in which unchanged lines stay as they are. `source` has
- * no trailing white space. The result is a candidate, which the caller must parse; null if there is none.
+ * Rewrites the source of a multi-line scalar to hold `value`, preserving unchanged lines, or returns null. `source` has
+ * no trailing white space. The caller must parse the result to verify it.
  */
 export const patchedScalar = ({ type, value: old }: Scalar, source: string, value: string): string | null => {
   if (typeof old !== 'string' || old.trim() === '' || !source.includes('\n')) return null;
@@ -52,7 +58,7 @@ export const patchedScalar = ({ type, value: old }: Scalar, source: string, valu
   return `${open}${after.map((token, index) => written[pairs[index] ?? -1] ?? spelled(token)).join('')}${close}`;
 };
 
-/** What precedes the first word, the words, and what follows them. */
+/** For each scalar style, a pattern that captures the opening delimiter, the content and the closing delimiter. */
 const FRAMES: Readonly<Record<Scalar.Type, RegExp>> = {
   PLAIN: /^()(.*)()$/s,
   QUOTE_SINGLE: /^('\s*)(.*\S)(\s*')$/s,

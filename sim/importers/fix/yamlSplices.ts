@@ -2,7 +2,7 @@
  * The smallest changes of a YAML text that replace, add or remove one node. New nodes are laid out like their
  * neighbours.
  *
- * Always holds: the text outside the node is kept. Results are candidates, which the caller must parse.
+ * Invariant: the text outside the node is kept. Results are candidates, which the caller must parse.
  */
 import {
   type Node,
@@ -25,7 +25,7 @@ const startOf = (item: unknown): number =>
 
 const isEmpty = (node: unknown): boolean => !isNode(node) || node.range?.[0] === node.range?.[1];
 
-/** The end of its last character that is not white space or a comment. */
+/** Returns the offset just after a node's last character, ignoring trailing white space and comments. */
 const endOf = (text: string, item: unknown): number => {
   if (isPair(item)) return isEmpty(item.value) ? afterKey(text, item) : endOf(text, item.value);
   if (isCollection(item) && item.flow !== true) return endOf(text, item.items.at(-1));
@@ -78,7 +78,7 @@ export const replacements = (text: string, parent: Collection, item: unknown, va
     return [...first, inline];
   const column = columnOf(text, parent);
   const [head = '', ...body] = blockLines(text, isPair(item) ? { k: value } : [value], column);
-  // The comment of the line stays on it.
+  // Keep a trailing comment on its original line.
   const rest = lineEnd(text, end);
   const comment = /^[|>]\S*([ \t]+#.*)/.exec(text.slice(start, end))?.[1];
   const block = [
@@ -88,7 +88,7 @@ export const replacements = (text: string, parent: Collection, item: unknown, va
   return [...first, spliced(text, text.slice(0, start).trimEnd().length, rest, block), inline];
 };
 
-/** Adds an entry to a map, or with a `key` of null an item to a list. */
+/** Returns candidate texts with an entry added to a map or, if `key` is null, an item added to a list. */
 export const additions = (text: string, parent: Collection, key: string | null, value: unknown): readonly string[] => {
   const last = parent.items.at(-1);
   const beside = isPair(last) ? last.key : last;
@@ -134,7 +134,7 @@ const addedToFlow = (text: string, parent: Collection, added: string): string =>
   );
 };
 
-/** Removes a pair or an item. A collection that loses its only one stays an empty collection. */
+/** Removes a map entry or list item. Removing the only one leaves `{}` or `[]`. */
 export const removal = (text: string, parent: Collection, item: Pair | Node): string => {
   const items: readonly unknown[] = parent.items;
   const index = items.indexOf(item);
@@ -151,7 +151,8 @@ export const removal = (text: string, parent: Collection, item: Pair | Node): st
   if (items.length === 1) return spliced(text, startOf(parent), end, isMap(parent) ? '{}' : '  []');
   const blanks = keepsBlankLines(text, previous) ? blankLinesAt(text, to) : 0;
   if ((isMap(parent) ? /^ *$/ : /^ *- +$/).test(before)) return spliced(text, from, to + blanks + 1, '');
-  // It shares its line with the dash of an outer list. The next one takes that over, unless a comment is between them.
+  // The item shares its line with an outer list's dash. The next item moves up to that dash, unless a comment is
+  // between them.
   const gap = /^[^\n]*\s*/.exec(text.slice(end))?.[0] ?? '';
   if (text[end + gap.length] === '#') return spliced(text, text.slice(0, startOf(parent)).trimEnd().length, to, '');
   return spliced(text, startOf(parent), end + gap.length, '');
