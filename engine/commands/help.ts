@@ -1,6 +1,6 @@
 /**
- * `CONTAINER HELP`, in the layout of Redis: a heading, then for each subcommand its syntax and an indented summary.
- * COMMAND DOCS uses the same summaries.
+ * The HELP subcommand of commands such as CLIENT and CONFIG, in Redis's layout: a heading, then each subcommand's
+ * syntax and an indented summary. COMMAND DOCS uses the same summaries.
  */
 import { SENTINEL_HELP } from '../protocol/sentinelNames.ts';
 import { type Reply, Status } from '../protocol/reply.ts';
@@ -175,7 +175,7 @@ export const helpRow = (container: string, since: string): CommandRow => ({
   handler: () => helpReply(container, HELP[container] as Help),
 });
 
-/** The summary of a subcommand such as `config|get`; undefined: HELP does not list it. */
+/** Returns the summary of a subcommand such as `config|get`, or undefined if HELP does not list it. */
 export const subcommandSummary = (name: string): string | undefined => {
   const [container = '', subcommand] = name.split('|');
   const help = HELP[container];

@@ -7,7 +7,7 @@
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 
-/** `mantissa` x 2^`exponent`; |mantissa| < 2^64. */
+/** A number with the value `mantissa` x 2^`exponent`, where |mantissa| < 2^64. */
 export interface LongDouble {
   readonly mantissa: bigint;
   readonly exponent: number;
@@ -20,16 +20,16 @@ const MANTISSA_BITS = 64;
 const BITS_MAX = 16384;
 const EXPONENT_MIN = -16445;
 
-/** MAX_LONG_DOUBLE_CHARS: longer texts are invalid. */
+/** The length limit for the text of a number: MAX_LONG_DOUBLE_CHARS in Redis. */
 const TEXT_LENGTH_MAX = 5 * 1024;
-/** For greater exponents the result does not depend on the digits (at most 5120) any more. */
+/** Beyond this exponent a non-zero number is out of range, whatever its digits (at most 5120). */
 const DECIMAL_EXPONENT_MAX = 20000;
 
 const DECIMALS = 17;
 
 const bitLength = (value: bigint): number => (value === 0n ? 0 : value.toString(2).length);
 
-/** numerator / denominator, rounded to the format; null if it is too large. The denominator must be positive. */
+/** Returns numerator / denominator as a long double, or null on overflow. The denominator must be positive. */
 const round = (numerator: bigint, denominator: bigint): LongDouble | null => {
   if (numerator === 0n) return LONG_DOUBLE_ZERO;
   const negative = numerator < 0n;
@@ -49,7 +49,7 @@ const round = (numerator: bigint, denominator: bigint): LongDouble | null => {
   return { mantissa: negative ? -mantissa : mantissa, exponent };
 };
 
-/** size / (denominator x 2^exponent), rounded half to even. */
+/** Returns size / (denominator x 2^exponent), rounded half to even. */
 const divideEven = (size: bigint, denominator: bigint, exponent: number): bigint => {
   const top = exponent < 0 ? size << BigInt(-exponent) : size;
   const bottom = exponent > 0 ? denominator << BigInt(exponent) : denominator;
@@ -59,10 +59,9 @@ const divideEven = (size: bigint, denominator: bigint, exponent: number): bigint
   return quotient;
 };
 
-/** A power of ten. */
 const tenTo = (power: number): bigint => BigInt(`1${'0'.repeat(power)}`);
 
-/** `infinite`: valid, but nothing can be added to it. Null: no number, or out of range. */
+/** Parses a long double. Returns `infinite` for an infinity, or null if the text is invalid or out of range. */
 export const parseLongDouble = (text: Bytes): LongDouble | 'infinite' | null => {
   if (text.length === 0 || text.length >= TEXT_LENGTH_MAX) return null;
   if (/^[-+]?inf(?:inity)?$/i.test(text)) return 'infinite';
@@ -105,7 +104,7 @@ export const addLongDouble = (left: LongDouble, right: LongDouble): LongDouble |
   return exponent >= 0 ? round(sum << BigInt(exponent), 1n) : round(sum, 1n << BigInt(-exponent));
 };
 
-/** 17 decimals without trailing zeros; never `-0`. */
+/** Formats a long double with up to 17 decimals and no trailing zeros. Never returns `-0`. */
 export const longDoubleText = (value: LongDouble): Bytes => {
   const negative = value.mantissa < 0n;
   const size = negative ? -value.mantissa : value.mantissa;

@@ -1,5 +1,6 @@
 /**
- * What LMPOP, ZMPOP and blocking commands have in common: `numkeys key … WHERE [COUNT n]`, and the timeout.
+ * Parses the arguments shared by LMPOP, ZMPOP and the blocking commands: `numkeys key … WHERE [COUNT n]`, and the
+ * timeout.
  * Source: mpopGenericCommand in t_list.c, zmpopGenericCommand in t_zset.c and getTimeoutFromObjectOrReply in timeout.c
  * of Redis 7.0, for behaviour.
  */
@@ -14,11 +15,11 @@ const NOT_A_TIMEOUT = error('ERR timeout is not a float or out of range');
 const TIMEOUT_OUT_OF_RANGE = error('ERR timeout is out of range');
 const NEGATIVE_TIMEOUT = error('ERR timeout is negative');
 
-/** Reads a timeout in seconds, possibly with a fraction, and returns milliseconds; 0: no limit. */
+/** Parses a timeout in seconds, which may be fractional, and returns milliseconds. Zero means no limit. */
 export const readTimeout = (call: Call, argument: Bytes): number | ErrorReply => {
   const seconds = parseLongDouble(argument);
   if (seconds === null) return NOT_A_TIMEOUT;
-  // A value that does not fit into 64 bits becomes the smallest integer.
+  // In Redis, a timeout that overflows 64 bits becomes the smallest integer, so it is reported as negative.
   if (seconds === 'infinite') return NEGATIVE_TIMEOUT;
   const thousand = seconds.mantissa * 1000n;
   const { exponent } = seconds;
@@ -41,7 +42,7 @@ export interface MultiPop<End> {
   readonly count: number;
 }
 
-/** Reads the arguments from `numkeys` on. `readEnd` reads the word after the keys. */
+/** Parses the arguments starting at `numkeys`. `readEnd` parses the direction that follows the keys. */
 export const readMultiPop = <End extends string>(
   argv: readonly Bytes[],
   at: number,
@@ -64,7 +65,7 @@ export const readMultiPop = <End extends string>(
   return { keys: argv.slice(at + 1, endAt), end, count: count === -1 ? 1 : count };
 };
 
-/** The keys after a `numkeys` at a fixed position; none if it is invalid. */
+/** Creates a function that returns the keys after the `numkeys` at index `at`, or no keys if the count is invalid. */
 export const countedKeysAt =
   (at: number) =>
   (argv: readonly Bytes[]): readonly Bytes[] => {

@@ -1,7 +1,7 @@
 /**
- * The memory that Redis would need for a client's waiting output: a buffer that every client has, which does not count,
- * then nodes of at least 16 KB. A replica's nodes are those of the replication stream, which are small. The limits of
- * `client-output-buffer-limit` are held against it.
+ * Models the memory that Redis would use for a client's pending output, which is compared with
+ * `client-output-buffer-limit`. Output fills a static buffer, which does not count, and then list nodes of at least 16
+ * KB. A replica uses the small nodes of the replication stream.
  * Source: _addReplyToBufferOrList, _addReplyProtoToList and getClientOutputBufferMemoryUsage in networking.c,
  * clientsCronResizeOutputBuffer in server.c of Redis 7.0.
  */
@@ -52,7 +52,7 @@ export class OutputMemory {
   private room: number = BUFFER_BYTES_MAX;
   private peakResetMs = 0;
 
-  /** Returns true if a node was added. */
+  /** Accounts for `size` more bytes of output. Returns true if a list node was allocated. */
   add(size: number, reply: Reply = null): boolean {
     if (this.nodes === 0) {
       this.buffered = Math.min(this.bufferBytes, this.buffered + size);
@@ -64,7 +64,9 @@ export class OutputMemory {
     return true;
   }
 
-  /** Redis appends an aggregate reply element by element, so no node of it is larger than an element needs. */
+  /**
+   * Allocates nodes for the overflow. Redis appends an aggregate reply element by element, which limits the node size.
+   */
   private addNodes(reply: Reply): void {
     const isInPieces = -this.room > BUFFER_BYTES_MAX && elementsOf(reply) !== null;
     const bytesMax = isInPieces ? Math.max(longestString(reply), BUFFER_BYTES_MAX) : this.nodeBytesMax;

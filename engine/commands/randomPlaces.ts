@@ -3,14 +3,12 @@ import type { Random } from '../core/random.ts';
 
 /** Largest number of members in a reply that may repeat them. Redis has no limit and runs out of memory. */
 export const REPEATED_MEMBERS_MAX: number = 1 << 24;
-/** 2^62. Counts for pairs must be smaller. */
+/** The exclusive limit (2^62) on the count when random members are returned with their values or scores. */
 export const PAIRS_COUNT_END = 4611686018427387904;
-/**
- * If more than a third of the members are wanted, indexes are shuffled; else they are drawn until all are different.
- */
+/** If more than 1 in this many members is requested, indexes are shuffled instead of picked until all differ. */
 const DRAW_RATIO = 3;
 
-/** `count` different indexes from 0 to `size` - 1; all of them in order if there are no more. */
+/** Returns `count` distinct random indexes below `size`, or all indexes in order if `count` is at least `size`. */
 export const distinctPlaces = (size: number, count: number, random: Random): number[] => {
   if (count >= size) return Array.from({ length: size }, (_, place) => place);
   if (count * DRAW_RATIO <= size) {
@@ -33,6 +31,6 @@ export const distinctPlaces = (size: number, count: number, random: Random): num
 export const repeatedPlaces = (size: number, count: number, random: Random): number[] =>
   Array.from({ length: Math.min(count, REPEATED_MEMBERS_MAX) }, () => random.below(size));
 
-/** As HRANDFIELD and similar commands define it: with a negative count, members may be repeated. */
+/** Picks random indexes for HRANDFIELD and similar commands. A negative count allows repetitions. */
 export const randomPlaces = (size: number, count: number, random: Random): number[] =>
   count < 0 ? repeatedPlaces(size, -count, random) : distinctPlaces(size, count, random);

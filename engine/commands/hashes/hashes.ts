@@ -1,5 +1,5 @@
 /**
- * Hash commands except counters, and the rows of the whole family.
+ * The basic hash commands, and the command table rows of all hash commands.
  * Source: t_hash.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
@@ -52,7 +52,9 @@ const hsetnx: Handler = (call, argv) => {
   return setPairs(call, argv);
 };
 
-/** Handler that answers with `show` of the hash at argv[1], or with `none` if there is none. */
+/**
+ * Creates a handler that replies with `show` applied to the hash at argv[1], or with `none()` if the key is missing.
+ */
 const about =
   (none: () => Reply, show: (hash: Readonly<HashValue>, argv: readonly Bytes[], call: Call) => Reply): Handler =>
   (call, argv) => {
@@ -131,7 +133,7 @@ const hscan: Handler = (call, argv) => {
   return [bytes(String(next)), out];
 };
 
-/** The indexes that one step of a scan visits, from the end of the list; see `core/indexedSet.ts`. */
+/** Appends the indexes of one backward scan step to `out`, and returns the next cursor. See `core/indexedSet.ts`. */
 const scanDownPlaces = (size: number, cursor: number, count: number, out: number[]): number => {
   const start = cursor === 0 ? size : Math.min(cursor, size);
   const end = Math.max(0, start - count);

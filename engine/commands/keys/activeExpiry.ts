@@ -1,6 +1,6 @@
 /**
- * Active expiry: deletes expired keys even if nobody accesses them. The slow cycle runs in the server's cron, the fast
- * one at the end of a turn.
+ * Active expiry: deletes expired keys that no client accesses. The slow cycle runs in the server's cron, and the fast
+ * cycle at the end of an event loop turn.
  *
  * Redis limits the cycles by time (25 % of a cron period, 1 ms). Here they are limited by a number of keys, so that a
  * run does not depend on the machine. Each database has a cursor, from which samples are taken in the order of the
@@ -14,18 +14,18 @@ import { scanDown } from '../../core/indexedSet.ts';
 
 const DATABASES_PER_CALL = 16;
 const KEYS_PER_LOOP = 20;
-/** If more than this percentage of a sample has expired, the next sample follows at once. */
+/** If more than this percentage of a sample has expired, another sample is taken immediately. */
 const ACCEPTABLE_STALE_PERCENT = 10;
-/** A slow cycle may take this share of the time between two, and a fast one 1 ms. We take a microsecond for a key. */
+/** The percentage of a cron period that a slow cycle may use. A fast cycle may use 1 ms. Each key counts as 1 µs. */
 const SLOW_CYCLE_PERCENT = 25;
 const FAST_CYCLE_KEYS_MAX = 1_000;
 const MICROS_PER_PERCENT = 10_000;
-/** The limit is checked once in this many loops. */
+/** The number of sampling loops between checks of the cycle's budget. */
 const LOOPS_PER_CHECK = 16;
 /** Weight of the newest sample in the average of expired keys. */
 const STALE_WEIGHT = 0.05;
 
-/** `active-expire-effort` and `hz`. */
+/** The settings that control active expiry: `active-expire-effort` and `hz`. */
 export interface ExpiryPace {
   readonly effort: number;
   readonly hz: number;
@@ -85,15 +85,15 @@ export class ActiveExpiry {
     return { expired, sampled };
   }
 
-  /** Whether the slow cycle did not finish; only then is a fast one useful. */
+  /** Whether the last cycle ran out of budget. A fast cycle runs only in that case. */
   get hasWorkLeft(): boolean {
     return this.wasCapped;
   }
 
-  /** Whether enough time has passed since the last fast cycle: twice as long as one may take. */
+  /** Whether a fast cycle should run: work is left, and twice its time limit has passed since the last fast cycle. */
   private fastIsDue(nowMs: number, micros: number): boolean {
     if (!this.hasWorkLeft) return false;
-    // If the clock was set back, the cycle must not wait for it.
+    // If the clock was set back, do not wait for it to catch up.
     if (nowMs >= this.lastFastMs && nowMs < this.lastFastMs + micros / 500) return false;
     this.lastFastMs = nowMs;
     return true;
@@ -108,7 +108,7 @@ export class ActiveExpiry {
       if (database.isExpired(entry) && !database.isImported(entry.key)) due.push(entry);
     });
     this.cursors.set(database.id, next);
-    // Done after the scan, because a deletion changes the list.
+    // Delete the keys after the scan, because a deletion changes the list.
     for (const entry of due) keyspace.expire(database, entry.key);
     return { expired: due.length, sampled };
   }

@@ -26,13 +26,13 @@ const FORMS: ReadonlyMap<string, ExpiryForm> = new Map([
   ['pxat', PXAT],
 ]);
 
-/** Of the word in front of a time; undefined: it is none. */
+/** Returns the expiry form for the keyword EX, PX, EXAT or PXAT, or undefined for any other argument. */
 export const expiryForm = (argument: Bytes): ExpiryForm | undefined => {
   for (const [word, form] of FORMS) if (isWord(argument, word)) return form;
   return undefined;
 };
 
-/** The latest time that the keyspace stores: the last double below 2^63. Later times are practically never. */
+/** The latest expiry that the keyspace stores: the largest double below 2^63. Later times are clamped to it. */
 const STORED_MS_MAX = Number(INT64_MAX - 1023n);
 
 export const invalidExpireTime = (commandName: string): ErrorReply =>
@@ -55,17 +55,18 @@ export const toUnixMs = (call: Call, value: bigint, form: ExpiryForm): bigint | 
   return when > INT64_MAX ? null : when;
 };
 
-/** The time as the keyspace stores it. Times before 1970, which only replicas store, must not look like "no expiry". */
+/**
+ * Clamps an expiry to the stored range. Times before 1970, which only replicas store, must not look like `NO_EXPIRY`.
+ */
 export const storedMs = (when: bigint): number => Math.max(0, Math.min(Number(when), STORED_MS_MAX));
 
 /**
- * Whether the time has passed and this node may delete the key. Replicas wait for the DEL of their primary, and so does
- * loading.
+ * Whether the time has passed and this node may delete the key. Replicas and loading nodes wait for an explicit DEL.
  */
 export const isAlreadyPast = ({ keyspace: { expiryMode }, nowMs }: Call, when: bigint): boolean =>
   (expiryMode === 'delete' || expiryMode === 'pause') && when <= BigInt(nowMs);
 
-/** The key's time has passed before it was set. `name`: of the command that deletes it at replicas. */
+/** Deletes a key whose new expiry is already in the past. `name` is the command that propagates the deletion. */
 export const removePast = (call: Call, key: Bytes, name: Bytes = call.keyspace.deletionNames.expire): void => {
   call.db.remove(key);
   call.db.notify('g', 'del', key);

@@ -50,7 +50,7 @@ const readConditions = (argv: readonly Bytes[]): Conditions | ErrorReply => {
   return conditions.gt && conditions.lt ? GT_AND_LT : conditions;
 };
 
-/** A key without an expiry counts as one that expires infinitely late. */
+/** Whether the NX, XX, GT and LT conditions are met. A key without an expiry counts as having an infinite TTL. */
 const holds = (conditions: Conditions, entry: Readonly<Entry>, when: bigint): boolean => {
   const hasExpiry = entry.expireAtMs !== NO_EXPIRY;
   if (conditions.nx && hasExpiry) return false;
@@ -86,7 +86,7 @@ const expireAs =
 const NO_KEY = -2;
 const NO_TTL = -1;
 
-/** Handler that answers with `show` of the expiry time. */
+/** Creates a handler that replies with the key's expiry time, converted by `show`. */
 const ttlAs =
   (show: (expireAtMs: number, nowMs: number) => number): Handler =>
   (call: Call, argv): Reply => {

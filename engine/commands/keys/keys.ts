@@ -20,7 +20,7 @@ const DATABASE_OUT_OF_RANGE = error('ERR DB index is out of range');
 
 const NO_TYPE = new Status('none');
 
-/** Number of random draws in RANDOMKEY before it searches the whole database. */
+/** The number of random picks that RANDOMKEY tries before it searches the whole database. */
 const RANDOM_KEY_TRIES_MAX = 100;
 
 const removing =
@@ -30,7 +30,7 @@ const removing =
     let removed = 0;
     for (let index = 1; index < argv.length; index++) {
       const key = argv[index] as Bytes;
-      // An expired key is deleted here if that is ours to do, and does not count then; on a writable replica it counts.
+      // On a primary this lookup deletes an expired key, which then does not count. On a writable replica it counts.
       call.db.has(key);
       if (!call.db.remove(key, isLazy)) continue;
       call.db.notify('g', 'del', key);
@@ -80,10 +80,10 @@ const scan: Handler = (call, argv) => {
   const next = scanDown(call.db.entries(), cursor, options.count, (entry) => found.push(entry));
   call.cost(found.length);
   const out: Bytes[] = [];
-  // Done after the scan, because checking an expired key may delete it and change the list.
+  // Filter after the scan, because checking an expired key may delete it and change the list.
   for (const entry of found) {
     if (!scanMatches(options, entry.key) || call.db.isImported(entry.key)) continue;
-    // Checking the type counts as an access.
+    // Checking the type counts as a keyspace hit or miss.
     const isThere = options.type === null ? call.db.has(entry.key) : glance(call, entry.key) !== undefined;
     if (isThere && (options.type === null || isWord(options.type, typeName(entry.value)))) out.push(entry.key);
   }
@@ -97,7 +97,7 @@ const randomkey: Handler = (call) => {
     if (entry === undefined) return null;
     if (!db.isImported(entry.key) && db.has(entry.key)) return entry.key;
   }
-  // On a replica all keys may have expired. Then one of those is returned.
+  // On a replica all keys may have expired. In that case, return an expired key.
   const visible = db.entries().filter(({ key }) => !db.isImported(key));
   if (visible.length === 0) return null;
   return (visible.find((entry) => !db.isExpired(entry)) ?? visible[call.random.below(visible.length)])?.key ?? null;
@@ -182,7 +182,7 @@ const copy: Handler = (call, argv) => {
 
 const dbsize: Handler = (call) => call.db.visibleSize + call.keyspace.ballastKeys(call.db);
 
-/** Whether to empty databases lazily; null: syntax error. */
+/** Parses the ASYNC or SYNC option of a flush. Returns whether to flush lazily, or null for a syntax error. */
 const flushForm = (argv: readonly Bytes[], byDefault: boolean): boolean | null => {
   if (argv.length === 1) return byDefault;
   if (argv.length > 2) return null;

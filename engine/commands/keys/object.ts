@@ -21,7 +21,7 @@ const NO_IDLE_TIME = error(
 
 /** Longest string with the encoding `embstr`. */
 const EMBEDDED_LENGTH_MAX = 44;
-/** Smaller integers are shared objects in Redis, which OBJECT REFCOUNT shows. */
+/** Integers below this limit are shared objects in Redis, as OBJECT REFCOUNT shows. */
 const SHARED_INTEGERS = 10000;
 const SHARED_REFERENCES = 0x7fffffff;
 
@@ -43,13 +43,13 @@ const isShared = (entry: Readonly<Entry>): boolean => {
   return value !== null && value >= 0 && value < SHARED_INTEGERS;
 };
 
-/** Handler that answers with `show` of the entry, or null if the key does not exist. */
+/** Creates a handler that replies with `show` applied to the key's entry, or with null if the key is missing. */
 const about =
   (show: (entry: Readonly<Entry>, call: Call) => Reply): Handler =>
   (call, argv) => {
     const key = argv[2] as Bytes;
     const entry = call.db.has(key) ? call.db.peek(key) : undefined;
-    // It counts as a lookup, but nobody is told of a miss.
+    // OBJECT counts as a keyspace hit or miss, but sends no `keymiss` notification.
     if (entry === undefined) call.keyspace.misses++;
     else call.keyspace.hits++;
     return entry === undefined ? null : show(entry, call);

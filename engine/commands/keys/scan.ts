@@ -1,5 +1,5 @@
 /**
- * What SCAN and SSCAN have in common: the cursor and the options.
+ * Parses the cursor and the options of SCAN, SSCAN, HSCAN and ZSCAN.
  * Source: scanGenericCommand in db.c of Redis 7.0, for behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
@@ -19,7 +19,7 @@ export interface ScanOptions {
   readonly count: number;
   readonly pattern: Bytes | null;
   readonly type: Bytes | null;
-  /** NOVALUES or NOSCORES. */
+  /** Whether NOVALUES or NOSCORES was given. */
   readonly isBare: boolean;
 }
 
@@ -38,13 +38,13 @@ export const readCursor = (argument: Bytes): number | ErrorReply => {
   return Number(negative && size > 0n ? CURSOR_MAX + 1n - size : size);
 };
 
-/** The options that omit values, with the command that takes each and the change that brought it. */
+/** The scan options that omit values, each with its command and the version change that introduced it. */
 const BARE = [
   { word: 'novalues', command: 'hscan', change: 'scansFieldsOnly' },
   { word: 'noscores', command: 'zscan', change: 'scansMembersOnly' },
 ] as const;
 
-/** Reads MATCH, COUNT, and the options of this command alone. */
+/** Parses MATCH, COUNT and the options specific to `command`. */
 export const readScanOptions = (
   { keyspace }: Call,
   argv: readonly Bytes[],

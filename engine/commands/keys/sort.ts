@@ -1,7 +1,7 @@
 /**
  * SORT and SORT_RO: sort the elements of a list, set or sorted set, or look up other keys for them.
  *
- * Always holds: elements with equal numbers are ordered by their bytes, so the result does not depend on the encoding.
+ * Invariant: elements with equal numbers are ordered by their bytes, so the result does not depend on the encoding.
  * Only with ALPHA do elements with equal weights keep their original order. Texts are compared as bytes (the C locale).
  * Source: sortCommandGeneric, sortCompare and lookupKeyByPattern in sort.c of Redis 7.0, for behaviour.
  */
@@ -24,22 +24,22 @@ const GET_DENIED = error('ERR GET option of SORT denied due to insufficient ACL 
 interface SortOptions {
   isDescending: boolean;
   isAlpha: boolean;
-  /** Below 0: from the start. `count` below 0: up to the end. */
+  /** The LIMIT option. A negative `offset` means the start, and a negative `count` means all remaining elements. */
   offset: number;
   count: number;
-  /** Pattern of the keys to sort by; null: sort by the elements. */
+  /** The BY pattern, or null to sort by the elements themselves. */
   by: Bytes | null;
   gets: Bytes[];
   store: Bytes | null;
 }
 
-/** Number of words after each option. */
+/** The number of arguments that follow each option. */
 const OPTION_WORDS: Readonly<Record<string, number>> = { asc: 0, desc: 0, alpha: 0, limit: 2, store: 1, by: 1, get: 1 };
 
 const optionName = (argument: Bytes): string | undefined =>
   Object.keys(OPTION_WORDS).find((name) => isWord(argument, name));
 
-/** `isBlind`: the client may not read all keys, so patterns for keys are not allowed. */
+/** Parses the options of SORT. `isBlind` means that the ACL user may not read all keys, so key patterns are denied. */
 const readOptions = (argv: readonly Bytes[], isReadOnly: boolean, isBlind: boolean): SortOptions | ErrorReply => {
   const options: SortOptions = {
     isDescending: false,
@@ -105,7 +105,7 @@ const elementsOf = (value: Readonly<Sortable>): readonly Bytes[] => {
 interface Weighed {
   readonly element: Bytes;
   readonly score: number;
-  /** The weight with ALPHA; null: missing, which comes first. */
+  /** The sort key with ALPHA, or null if it is missing. Null sorts first. */
   readonly text: Bytes | null;
 }
 
@@ -119,7 +119,7 @@ const weigh = (call: Call, elements: readonly Bytes[], options: SortOptions): We
       continue;
     }
     const score = text === null ? 0 : readSortNumber(text);
-    // The other keys are still looked up, because this counts as an access.
+    // Continue after an invalid number, because looking up the remaining keys counts as an access.
     if (score === null) areNumbers = false;
     else weighed.push({ element, score, text: null });
   }
@@ -141,7 +141,7 @@ const inOrder = (weighed: readonly Weighed[], { isAlpha, isDescending }: SortOpt
   return weighed.toSorted(order).map(({ element }) => element);
 };
 
-/** All elements in the requested order. A pattern without a star means that they are not sorted. */
+/** Returns all elements in the requested order. A BY pattern without `*` disables sorting. */
 const ordered = (
   call: Call,
   value: Readonly<Sortable> | undefined,
@@ -155,7 +155,7 @@ const ordered = (
     return weighed instanceof ErrorReply ? weighed : inOrder(weighed, options);
   }
   if (!(value instanceof SetValue)) return options.isDescending ? elements.toReversed() : elements;
-  // What is stored, or what a script may write, must be the same on all nodes.
+  // A set must still be sorted for STORE and in scripts, so that the result is the same on all nodes.
   if (options.store === null && call.client.scriptTargets === null) return elements;
   return inOrder(
     elements.map((element) => ({ element, score: 0, text: element })),
@@ -207,7 +207,7 @@ const isBlind = ({ client: { user } }: Call, argv: readonly Bytes[], isReadOnly:
   return !user.mayReadEveryKey({ name: isReadOnly ? 'sort_ro' : 'sort', argv, isFree: false, keys: () => keys });
 };
 
-/** The source key, and the last target. */
+/** Returns the keys of SORT: the source, and the last STORE target. */
 const sortKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
   let target: Bytes | null = null;
   for (let index = 2; index < argv.length; index++) {
@@ -215,7 +215,7 @@ const sortKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
     if (name === undefined) continue;
     const value = argv[index + 1];
     if (name === 'store' && value !== undefined) target = value;
-    // As in Redis, the word after STORE is checked too.
+    // As in Redis, the argument after STORE is also checked for being an option.
     if (name !== 'store') index += OPTION_WORDS[name] as number;
   }
   const source = argv[1] as Bytes;

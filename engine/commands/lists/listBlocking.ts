@@ -7,7 +7,7 @@ import type { Call, CommandRow, Handler, KeyRange } from '../command.ts';
 import { type Side, popName, popSome } from './listEnds.ts';
 import { readTimeout } from '../multiPop.ts';
 
-/** Takes an element from the first list that has one, and returns key and element; null if none has. */
+/** Pops from the first non-empty list, and returns the key and the element. Returns null if all lists are empty. */
 const popOne = (call: Call, keys: readonly Bytes[], side: Side, skipsWrongType: boolean): Reply | null => {
   for (const key of keys) {
     const target = writeKind(call, key, ListValue);

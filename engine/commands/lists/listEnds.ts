@@ -27,7 +27,7 @@ export const popSome = (call: Call, target: Writable<ListValue>, side: Side, cou
   return out;
 };
 
-/** LEFT or RIGHT. */
+/** Parses LEFT or RIGHT. */
 export const readSide = (argument: Bytes | undefined): Side | ErrorReply => {
   if (isWord(argument, 'left')) return 'left';
   return isWord(argument, 'right') ? 'right' : SYNTAX_ERROR;

@@ -1,6 +1,6 @@
 /**
- * LMOVE, RPOPLPUSH, LMPOP and their blocking variants. What a blocked client gets is propagated as the command without
- * blocking. Source: lmoveGenericCommand and mpopGenericCommand in t_list.c of Redis 7.0, for behaviour.
+ * LMOVE, RPOPLPUSH, LMPOP and their blocking variants. A blocking command is propagated in its non-blocking form.
+ * Source: lmoveGenericCommand and mpopGenericCommand in t_list.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { ListValue } from '../../keyspace/listValue.ts';
@@ -48,7 +48,7 @@ const lmove: Handler = (call, argv) => {
 const rpoplpush: Handler = (call, argv) =>
   moveElement(call, { from: argv[1] as Bytes, to: argv[2] as Bytes, fromSide: 'right', toSide: 'left' });
 
-/** Moves an element, or blocks the client. `plain`: the command to propagate after the move. */
+/** Moves an element, or blocks the client. Propagates `plain` for an immediate move, or `whenServed` after blocking. */
 const moveOrWait = (
   call: Call,
   move: Move,
@@ -101,7 +101,7 @@ const brpoplpush: Handler = (call, argv) => {
   return moveOrWait(call, { from, to, fromSide: 'right', toSide: 'left' }, argv[3] as Bytes, plain, plain);
 };
 
-/** Takes up to `count` elements from the first list that has any; null if none has. */
+/** Pops up to `count` elements from the first non-empty list. Returns null if all lists are empty. */
 const popFirst = (
   call: Call,
   keys: readonly Bytes[],

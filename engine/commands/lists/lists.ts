@@ -1,5 +1,5 @@
 /**
- * List commands except moving and blocking, and the rows of the whole family. Source: t_list.c of Redis 7.0, for
+ * The basic list commands, and the command table rows of all list commands. Source: t_list.c of Redis 7.0, for
  * behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';

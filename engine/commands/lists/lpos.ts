@@ -11,11 +11,11 @@ const RANK_IS_ZERO = error(
 );
 
 interface LposOptions {
-  /** The first match to return; negative: count matches from the right. */
+  /** The RANK option: the first match to return. A negative rank counts from the tail. */
   rank: number;
-  /** Number of matches to return; 0: all; null: one, as a single number. */
+  /** The number of matches to return, or 0 for all. Null returns one match, as a number instead of an array. */
   count: number | null;
-  /** Number of elements to compare; 0: all. */
+  /** The MAXLEN option: the maximum number of elements to compare, or 0 for all. */
   comparedMax: number;
 }
 

@@ -2,7 +2,7 @@
  * Subscriptions to channels, patterns and shard channels, and the delivery of messages. It depends on clients only, so
  * every kind of process can use it.
  *
- * Always holds: a client is registered under a name exactly if the name is in its `subscriptions`; names without
+ * Invariant: a client is registered under a name exactly if the name is in its `subscriptions`; names without
  * subscribers are removed; messages are delivered in the order of subscription, first for channels, then for patterns.
  * Source: pubsub.c of Redis 7.0, for behaviour. Redis serves patterns in the order of a hash table.
  */
@@ -12,7 +12,7 @@ import { type ErrorReply, PushReply, type Reply, error } from '../../protocol/re
 import type { Client, SubscriptionKind } from '../client.ts';
 import { globMatch } from '../glob.ts';
 
-/** First word of messages to subscribers. */
+/** The first element of each kind of message to subscribers. */
 const WORDS: Readonly<Record<SubscriptionKind, Readonly<Record<'begin' | 'end' | 'message', Bytes>>>> = {
   channel: { begin: bytes('subscribe'), end: bytes('unsubscribe'), message: bytes('message') },
   pattern: { begin: bytes('psubscribe'), end: bytes('punsubscribe'), message: bytes('pmessage') },
@@ -34,9 +34,7 @@ const ALLOWED_WHILE_SUBSCRIBED: readonly string[] = [
   'reset',
 ];
 
-/**
- * The error if a subscribed client may not run this command, else null. `name`: the full name, also for subcommands.
- */
+/** Returns the error if a subscribed client may not run this command, or null. `name` includes any subcommand. */
 export const refusalWhileSubscribed = (client: Client, name: string): ErrorReply | null => {
   if (!client.isSubscriber || client.protocol === 3 || ALLOWED_WHILE_SUBSCRIBED.includes(name)) return null;
   return error(
@@ -83,7 +81,7 @@ export class PubSub {
     }
   }
 
-  /** The client has disconnected or sent RESET: removes its subscriptions without confirmations. */
+  /** Removes a client's subscriptions without confirming. Called when the client disconnects or sends RESET. */
   forget(client: Client): void {
     for (const kind of KINDS) for (const name of client.subscriptions?.[kind] ?? []) this.remove(client, kind, name);
   }
@@ -128,19 +126,20 @@ export class PubSub {
   }
 }
 
-/** Confirmations and messages are sent even if CLIENT REPLY suppresses replies. */
+/** Sends a subscribe or unsubscribe confirmation. Like messages, it is sent even if CLIENT REPLY suppresses replies. */
 const confirm = (client: Client, kind: SubscriptionKind, occasion: 'begin' | 'end', name: Bytes | null): void => {
   client.push(encodeReply(new PushReply([WORDS[kind][occasion], name, countFor(client, kind)]), client.protocol));
 };
 
-/** Channels and patterns are counted together, shard channels separately. */
+/** Returns a client's subscription count. Channels and patterns are counted together, shard channels separately. */
 const countFor = ({ subscriptions }: Client, kind: SubscriptionKind): number => {
   if (subscriptions === null) return 0;
   return kind === 'shard' ? subscriptions.shard.size : subscriptions.channel.size + subscriptions.pattern.size;
 };
 
 /**
- * Clients that are closing or have become replicas get nothing and are not counted. A replica may only get its stream.
+ * Sends a message to subscribers, and returns their number. Closing clients and replicas are counted but skipped: a
+ * replica may only receive the replication stream.
  */
 const deliver = (clients: ReadonlySet<Client> | undefined, items: readonly Reply[]): number => {
   if (clients === undefined) return 0;

@@ -12,9 +12,9 @@ import { helpRow } from '../help.ts';
 
 const subscribe = (pubsub: PubSub, kind: SubscriptionKind, call: Call, argv: readonly Bytes[]): Reply => {
   const { client } = call;
-  // The older commands are allowed in MULTI, as they have always been.
+  // SUBSCRIBE and PSUBSCRIBE are allowed in MULTI for backward compatibility, but SSUBSCRIBE is not.
   if (kind === 'shard' && call.denyBlocking) return error("ERR SSUBSCRIBE isn't allowed for a DENY BLOCKING client");
-  // A replica may only get its stream: whatever is answered ends its connection.
+  // A replica may only receive the replication stream, so any reply closes its connection.
   if (client.kind !== 'normal') return OK;
   for (const name of argv.slice(1)) pubsub.subscribe(client, kind, name);
   return confirmed(client);
@@ -27,7 +27,7 @@ const unsubscribe = (pubsub: PubSub, kind: SubscriptionKind, { client }: Call, a
   return confirmed(client);
 };
 
-/** The confirmations are the answer. CLIENT REPLY SKIP counts it as skipped. */
+/** Returns `NO_REPLY`, because the confirmations replace the reply. This still uses up a CLIENT REPLY SKIP. */
 const confirmed = (client: Client): Reply => {
   if (client.replyMode === 'skip') client.replyMode = 'on';
   return NO_REPLY;
@@ -36,7 +36,7 @@ const confirmed = (client: Client): Reply => {
 /** Sends a message to all other nodes of a cluster, or to those of our shard. */
 export type PublishToPeers = (channel: Bytes, message: Bytes, isShard: boolean) => void;
 
-/** In a cluster, the bus brings the message to all nodes including replicas; else the replication stream does. */
+/** Publishes a message. It reaches other nodes over the cluster bus, or without a cluster by replication. */
 const publish = (
   pubsub: PubSub,
   peers: PublishToPeers | null,
@@ -63,7 +63,7 @@ const subscriberCounts = (pubsub: PubSub, kind: SubscriptionKind, argv: readonly
 const wrongArguments = (argv: readonly Bytes[]): Reply =>
   error(`ERR unknown subcommand or wrong number of arguments for '${argv[1] as Bytes}'. Try PUBSUB HELP.`);
 
-/** `peers`: null if the process is not a node of a cluster. */
+/** Returns the command table rows for Pub/Sub. `peers` is null outside cluster mode. */
 export const pubsubCommands = (pubsub: PubSub, peers: PublishToPeers | null = null): readonly CommandRow[] => {
   const listen = (name: string, kind: SubscriptionKind, since: string, keys: KeyRange): readonly CommandRow[] => [
     {
