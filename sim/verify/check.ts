@@ -1,4 +1,4 @@
-/** What a check is: it gets notes during the run and gives its verdict at the end. */
+/** The interface of an invariant: it receives instrumentation events during the run and gives a verdict at the end. */
 import type { CauseId, Micros, Note } from '../../engine/index.ts';
 import type { Call } from '../client/call.ts';
 import type { ProcessEnd } from '../machine/simProcess.ts';
@@ -15,11 +15,11 @@ import type { Serving } from './views/serving.ts';
 export interface FinalState {
   readonly tree: HistoryTree;
   readonly views: readonly NodeView[];
-  /** Sorted by name. */
+  /** The sentinels, sorted by name. */
   readonly sentinels: readonly SentinelView[];
   /** When the recovery phase began. */
   readonly settledFrom: Micros;
-  /** Sorted by name. */
+  /** The cluster nodes, sorted by name. */
   readonly clusterNodes: readonly ClusterView[];
   /**
    * The nodes that accept writes, as clients would find them: the node that their configured name resolves to, the
@@ -35,18 +35,18 @@ export interface FinalState {
 export interface Observation {
   /** The simulated time, in microseconds. */
   readonly at: number;
-  /** The server or client at which it was seen. */
+  /** The server or client at which the observation was made. */
   readonly node: string;
   /** The trace event that the node was handling, if any. */
   readonly event?: number;
-  /** A whole sentence. */
+  /** A description of the observation, as a complete sentence. */
   readonly what: Wording;
 }
 
 export interface CheckResult {
   readonly verdict: Verdict;
   readonly detail: string;
-  /** The same text in localisable form. Absent for custom invariants. */
+  /** The `detail` text in localisable form. Absent for custom invariants. */
   readonly phrase?: Phrase;
   /** Number of comparisons made. Shows whether a campaign exercised the invariant at all. */
   readonly comparisons?: number;
@@ -54,7 +54,7 @@ export interface CheckResult {
   readonly event?: CauseId;
   /** The events of all violations. */
   readonly events?: ReadonlySet<CauseId>;
-  /** What shows the first violation. The time of the latest is the time of the violation. */
+  /** The evidence for the first violation. The latest observation gives the time of the violation. */
   readonly observations?: readonly Observation[];
   /** The client calls that prove the violation, sorted by invocation time. */
   readonly evidence?: readonly Call[];
@@ -85,19 +85,19 @@ export interface HistoryCheck extends Check {
   finish(): CheckResult;
 }
 
-/** Something that a violated check has disproved: it can explain no loss any more, see `doubt.ts`. */
+/** An assumption that a violated invariant has disproved, and that can no longer explain a loss. See `doubt.ts`. */
 export interface Doubt {
   /** The check that was violated. */
   readonly check: string;
-  /** What the check had taken for true. */
+  /** The subject of the disproved assumption. */
   readonly about: 'positions' | 'promotions' | 'acceptance' | 'waits';
-  /** The event of the first violation; 0: it concerns the whole run. */
+  /** The event of the first violation, or 0 if the violation concerns the whole run. */
   readonly since: number;
   /** The events of all violations. */
   readonly events: ReadonlySet<number>;
 }
 
-/** Makes a result: the detail as English text, and as a phrase if it is one. */
+/** Builds an invariant's result, with the detail in English and, if it is a message, also in localisable form. */
 export const resultOf = (verdict: Verdict, detail: Wording, comparisons?: number): CheckResult => ({
   verdict,
   detail: inWords(detail),
@@ -105,7 +105,7 @@ export const resultOf = (verdict: Verdict, detail: Wording, comparisons?: number
   ...(comparisons === undefined ? {} : { comparisons }),
 });
 
-/** The things that were compared take their grammatical number from `count`. */
+/** Adds `count` to a message's values, so that its noun is rendered in the singular or plural. */
 const counting = (what: Wording, count: number): Wording =>
   typeof what === 'string' ? what : { ...what, values: { ...what.values, count } };
 
@@ -115,7 +115,7 @@ export const comparedAll = (comparisons: number, what: Wording): CheckResult =>
     ? resultOf('not exercised', phrase('found.none', { what }), 0)
     : resultOf('holds', phrase('found', { count: comparisons, what: counting(what, comparisons) }), comparisons);
 
-/** The first of several violations, and how many there are. */
+/** Returns a `violated` result that describes the first violation and counts the rest. */
 export const violated = (first: Wording, count: number, comparisons: number): CheckResult =>
   resultOf('violated', count > 1 ? phrase('found.more', { first, count: count - 1 }) : first, comparisons);
 
@@ -126,7 +126,7 @@ export class Violations {
   private observations: readonly Observation[] = [];
   private count = 0;
 
-  /** Reports and the timeline show the `observations` of the first violation as its evidence. */
+  /** Records a violation. Reports and the timeline show the first violation's `observations` as evidence. */
   add(detail: Wording, event: CauseId, observations: readonly Observation[] = []): void {
     if (this.count++ === 0) this.observations = observations;
     this.events.add(event);

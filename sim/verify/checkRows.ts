@@ -1,11 +1,11 @@
-/** Every check by its name, with what it promises. A scenario expects verdicts by these names. */
+/** The names and descriptions of all built-in invariants. Scenarios refer to these names in their expected verdicts. */
 
 export interface CheckRow {
   /** The name of the invariant. */
   readonly name: string;
-  /** What it verifies. */
+  /** A description of what the invariant verifies. */
   readonly says: string;
-  /** Where it is evaluated: in every run, with sentinels, in a cluster, or only if the scenario lists it. */
+  /** When the invariant is evaluated: in every run, with sentinels, in a cluster, or only if the scenario lists it. */
   readonly of: 'every run' | 'sentinels' | 'a cluster' | 'named alone';
 }
 

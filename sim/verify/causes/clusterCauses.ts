@@ -1,8 +1,9 @@
 /**
- * Causes that a cluster node's decision has beyond those in its note. PFAIL: the silence, and what caused it. FAIL: the
- * PFAIL of the other nodes. Told of a FAIL: the node that told. A vote: the request for it. An election: its votes.
+ * Finds the causes of a cluster node's decision, beyond those in its instrumentation event. PFAIL is caused by whatever
+ * silenced the peer, FAIL by other nodes' PFAIL, a received FAIL by its sender's FAIL, a vote by its request, and an
+ * election win by its votes.
  *
- * Always holds: records are kept by node ID, so they outlive processes; a node's own suspicions end with its process.
+ * Invariant: records are kept by node ID, so they outlive processes; a node's own suspicions end with its process.
  */
 import { type Bytes, CLUSTER_BY_HAND, type CauseId, type ClusterNote, type Note } from '../../../engine/index.ts';
 import type { Hindrances } from '../../fault/hindrances.ts';
@@ -23,10 +24,12 @@ const NOTHING: readonly CauseId[] = [];
 
 export class ClusterCauses {
   private readonly world: ClusterCausesWorld;
-  /** By suspected node: the records in which other processes found it silent, and failed. */
+  /**
+   * The record in which each process marked a node PFAIL, keyed by that node's ID. `failures` does the same for FAIL.
+   */
   private readonly suspicions: Records = new Map();
   private readonly failures: Records = new Map();
-  /** By candidate and epoch. */
+  /** The record that started each election, keyed by candidate and epoch. */
   private readonly elections: Map<string, CauseId> = new Map();
   private readonly votes: Map<string, CauseId[]> = new Map();
   private readonly wins: ElectionWins = new ElectionWins();
@@ -35,7 +38,7 @@ export class ClusterCauses {
     this.world = world;
   }
 
-  /** Causes to add to those that the note names itself; empty if there are none. */
+  /** Returns the causes found for an instrumentation event, or an empty list if its own causes need no additions. */
   because(process: SimProcess, note: Note): readonly CauseId[] {
     if (this.world.clusterName(process) === null) return NOTHING;
     switch (note.kind) {
@@ -58,7 +61,7 @@ export class ClusterCauses {
     }
   }
 
-  /** The note was recorded as `event`. */
+  /** Remembers a cluster decision that was recorded with the ID `event`. */
   note(process: SimProcess, note: Note, event: CauseId): void {
     if (this.world.clusterName(process) === null) return;
     if (note.kind === 'vote') {
@@ -112,13 +115,13 @@ export class ClusterCauses {
     }
   }
 
-  /** The newest record of each node that this one finds silent or failed. */
+  /** Returns the latest record for each node that this process has marked PFAIL or FAIL. */
   private missingNodes(process: SimProcess): readonly (CauseId | undefined)[] {
     const nodes = new Set([...this.suspicions.keys(), ...this.failures.keys()]);
     return [...nodes].map((node) => this.failures.get(node)?.get(process) ?? this.suspicions.get(node)?.get(process));
   }
 
-  /** `because` begins with the last message from the other node. */
+  /** Adds the faults that explain a peer's silence. `because` begins with the last message from that peer. */
   private silence(process: SimProcess, node: Bytes, because: readonly CauseId[]): readonly CauseId[] {
     const [last] = because;
     const other = this.world.clusterProcess(node);
@@ -129,7 +132,7 @@ export class ClusterCauses {
     );
   }
 
-  /** An operator ordered it: the last thing that was done to the process. */
+  /** Returns the cause of a manual failover: the last action applied to the process. */
   private told(process: SimProcess): readonly CauseId[] {
     const last = this.world.hindrances.lastOn(process);
     return last === undefined ? NOTHING : [last.event];
@@ -138,7 +141,7 @@ export class ClusterCauses {
 
 const ballot = (candidate: Bytes, epoch: number): string => `${candidate} ${epoch}`;
 
-/** Empty if nothing was found: then the causes in the note are used as they are. */
+/** Appends the found causes to `because`. Returns an empty list if none was found, so the event's own causes apply. */
 const beside = (because: readonly CauseId[], found: readonly (CauseId | undefined)[]): readonly CauseId[] => {
   const known = found.filter((id): id is CauseId => id !== undefined);
   return known.length === 0 ? NOTHING : [...because, ...known];

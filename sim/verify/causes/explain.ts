@@ -1,13 +1,10 @@
-/**
- * Why did that happen? The chain of causes from one decision back to the fault, a line each: the time, what happened,
- * and the number of its record.
- */
+/** Renders the causal chain from a decision back to the fault. Each line gives a time, an event and its record ID. */
 import { type Phrase, inWords } from '../../text/phrase.ts';
 import type { CauseRecord, CauseRecords } from './causeRecord.ts';
 import { CAUSE_WORDS, type CauseWords, causePhrase, causeTable } from '../../text/causeWords.ts';
 import { microsAsSeconds } from '../../../engine/core/units.ts';
 
-/** Lines of a chain at most. */
+/** The maximum number of lines in a causal chain. */
 const LINES_MAX = 32;
 
 /** Returns the causal chain that led to the record `id`. The result is empty if that record is not a decision. */
@@ -16,7 +13,7 @@ export const explain = (records: CauseRecords, id: number, words: CauseWords = C
   return chainOf(records, id).map((line) => inWords(line, table));
 };
 
-/** As reports have it: in English, and for other languages. */
+/** Returns a causal chain as report fields: in English, and as localisable messages. */
 export const becauseOf = (
   records: CauseRecords,
   id: number,
@@ -25,7 +22,7 @@ export const becauseOf = (
   return { because: becausePhrases.map((line) => inWords(line)), becausePhrases };
 };
 
-/** The chain as phrases. */
+/** Returns the causal chain of the record `id` as messages, one per line. */
 const chainOf = (records: CauseRecords, id: number): readonly Phrase[] => {
   const first = records.find(id);
   if (first === undefined) return [];
@@ -47,7 +44,7 @@ const sentenceOf = (records: CauseRecords, record: CauseRecord): Phrase => {
   const sentence = causePhrase('sentence', { seconds: microsAsSeconds(at, 3), what: said, id });
   const [last] = because;
   const isPlain = last !== undefined && last > 0 && causeBehind(records, record, last) === undefined;
-  // The cause of a silence is the last message, an ordinary event.
+  // A timeout's first cause is the last message received, which is an ordinary event and has no line of its own.
   return rank === SILENT && isPlain ? causePhrase('silence', { sentence, last }) : sentence;
 };
 
@@ -57,7 +54,8 @@ const causesOf = (records: CauseRecords, record: CauseRecord): readonly CauseRec
   record.because.flatMap((id) => causeBehind(records, record, id) ?? []);
 
 /**
- * The record itself. If `id` is an event instead: the latest step that the same node made during it before this one.
+ * Resolves a cause ID to its record. If `id` is an ordinary event, returns the highest-ranked decision that the same
+ * node made during that event and before `record`.
  */
 const causeBehind = (records: CauseRecords, record: CauseRecord, id: number): CauseRecord | undefined => {
   const direct = records.find(id);

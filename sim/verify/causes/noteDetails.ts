@@ -1,4 +1,4 @@
-/** What notes of the engine say beside their names, in the words in which they say it: a trace has them so. */
+/** Converts the English `detail` text of instrumentation events, as stored in traces, to localisable messages. */
 import type { Wording } from '../../text/phrase.ts';
 import { CAUSE_WORDS, type CauseWord, causePhrase } from '../../text/causeWords.ts';
 
@@ -14,7 +14,7 @@ const FORMS: readonly (readonly [word: CauseWord, names: readonly string[], form
     new RegExp(`^${words.replace(PLACE, '(\\w+)')}$`),
   ]);
 
-/** Other words are the engine's own in every language: an error of a socket, an address. */
+/** Returns the message for a known detail. Other text, such as a socket error or an address, is returned unchanged. */
 export const noteDetail = (detail: string): Wording => {
   for (const [word, names, form] of FORMS) {
     const found = form.exec(detail);

@@ -1,12 +1,13 @@
 /**
- * The checks that add up: a lock's holds, a queue's elements, a counter's increments.
+ * The invariants that account for every lock hold, queue element and counter increment.
  *
- * - `lock-mutual-exclusion`: no two clients hold one lock at the same instant, each by its own belief: from the answer
- *   until it asks for the release, or until the lease is over that it counts from its request. No fencing is assumed.
- * - `queue-no-loss`: an acknowledged element was delivered, lies in the queue or in a consumer's own list in the end,
- *   or may have been taken by a pop whose answer was lost.
- * - `queue-no-duplicates`: no element is delivered twice, or lies in the queue again when it was delivered.
- * - `counter-exact`: in the end a counter holds all acknowledged increments, and at most those besides whose answers
+ * - `lock-mutual-exclusion`: no two clients consider themselves holders of one lock at the same time. A hold lasts from
+ *   the reply until the client requests the release, or until its lease, counted from the request, expires. No fencing
+ *   is assumed.
+ * - `queue-no-loss`: every acknowledged element was delivered, ends up in the queue or a consumer's processing list, or
+ *   may have been taken by a pop whose reply was lost.
+ * - `queue-no-duplicates`: no element is delivered twice, or is still in the queue after its delivery.
+ * - `counter-exact`: a counter's final value includes all acknowledged increments, plus at most those whose replies
  *   were lost.
  */
 import type { Bytes } from '../../../engine/index.ts';
@@ -20,10 +21,10 @@ import { grouped, isOk, isOpen } from './model.ts';
 import { itemsOf } from './models.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
-/** Missing elements to show at most. */
+/** The maximum number of missing elements to show as evidence. */
 const SHOWN_MAX = 4;
 
-/** Judges one key. Returns how much was compared; null if the key could not be read in the end. */
+/** Checks one key's history. Returns the number of comparisons, or null if the final read of the key failed. */
 type Account = (history: KeyHistory, findings: Findings) => number | null;
 
 class AccountCheck implements HistoryCheck {
@@ -99,11 +100,11 @@ const exclusion: Account = ({ key, calls }, findings) => {
   return holds.length;
 };
 
-/** The final read; undefined: nobody could read the key. */
+/** Returns the final read of a key, or undefined if the key could not be read. */
 const finalRead = (calls: readonly Call[]): Call | undefined =>
   calls.find(({ client, what }) => client === FINAL_READER && what === 'read');
 
-/** By element: the calls that delivered it. */
+/** Groups the calls that delivered a queue element by that element. */
 const deliveries = (calls: readonly Call[]): ReadonlyMap<Bytes, readonly Call[]> =>
   grouped(calls, (call) =>
     (call.what === 'pop' || call.what === 'redeliver') && isOk(call) && typeof call.result === 'string'

@@ -19,6 +19,6 @@ const all = (history: History): readonly HistoryCheck[] => [
 
 export const CONSISTENCY_CHECKS: readonly string[] = all(new History()).map(({ name }) => name);
 
-/** The checks that are in `names`. */
+/** Creates the consistency checks whose names are in `names`. */
 export const consistencyChecks = (history: History, names: readonly string[]): readonly HistoryCheck[] =>
   all(history).filter(({ name }) => names.includes(name));

@@ -1,7 +1,7 @@
 /**
- * Decides histories of unique values without a search, in the time that sorting takes. Workloads write unique values,
- * so this covers all registers and sets, and all but a few queues with unanswered pops.
- * `test/simulation/linearizability.test.ts` compares the answers with those of trying every order.
+ * Decides linearizability without a search, in the time of a sort, if all values are unique. Workloads write unique
+ * values, so this covers all registers and sets, and all queues except a few with unanswered pops.
+ * `test/simulation/linearizability.test.ts` compares the results with a brute-force search.
  */
 import type { Call } from '../../client/call.ts';
 import { decideQueue } from './fifoQueue.ts';
@@ -9,8 +9,8 @@ import { decideSet } from './growingSet.ts';
 import { decideRegister } from './uniqueRegister.ts';
 
 /**
- * `calls` are the essential ones of one key. Returns calls that refute the history, or none if it is linearizable; null
- * if only a search can tell.
+ * Checks one key's calls, as filtered by `Model.essential`. Returns a counterexample, an empty list if the history is
+ * linearizable, or null if a search is needed.
  */
 export const decideFast = (calls: readonly Call[]): readonly Call[] | null => {
   switch (calls[0]?.model) {

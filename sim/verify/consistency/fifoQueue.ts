@@ -1,13 +1,13 @@
 /**
- * Decides queues of unique elements without a search, by patterns that no queue can show: an element is taken before it
- * was put, or twice; two elements are taken in the wrong order; a pop finds the queue empty when it cannot have been.
- * Elements that are left in the end count as taken after everything else, one by one.
+ * Decides the linearizability of queues with unique elements without a search, by looking for impossible patterns: an
+ * element is popped before its push, or twice; two elements are popped in the wrong order; a pop finds the queue empty
+ * when it cannot have been. Elements that remain at the end count as popped last, in order.
  *
- * A missing element may have been taken by a pop that was never answered. Each has a deadline: it must have gone before
- * any element that was put later and is known to be taken. Unanswered pops are given out by earliest deadline first; if
- * that fails, nothing else works. Only histories with both empty answers and unanswered pops need a search.
+ * A missing element may have been taken by a pop that got no reply. Its deadline is the first known pop of any element
+ * pushed after it. Unanswered pops are assigned earliest deadline first; if that fails, no assignment works. Only
+ * histories with both empty replies and unanswered pops need a search.
  *
- * Always holds: the calls that are returned as a refutation are illegal by themselves.
+ * Invariant: the calls returned as a counterexample are not linearizable even on their own.
  * Source: Henzinger, Sezgin and Vafeiadis, "Aspect-Oriented Linearizability Proofs" (2013), for the patterns.
  */
 import type { Bytes } from '../../../engine/index.ts';
@@ -15,13 +15,13 @@ import type { Call } from '../../client/call.ts';
 import { byInvocation, endOf, grouped, isOk, isOpen } from './model.ts';
 import { elementOf, itemsOf } from './models.ts';
 
-/** Later than any time of a run. */
+/** A timestamp after the end of any run, at which the remaining elements count as popped. */
 const IN_THE_END = 2_251_799_813_685_248;
 
-/** An element, the call that put it, and the time span in which it was taken. */
+/** A queue element: the call that pushed it, and the interval in which it was popped. */
 interface Element {
   readonly push: Call;
-  /** The pop, or the last read; null: nobody is known to have taken it. */
+  /** The pop or final read that returned the element, or null if none did. */
   readonly taker: Call | null;
   readonly takenFrom: number;
   readonly takenTo: number;
@@ -30,14 +30,11 @@ interface Element {
 interface Deadline {
   readonly element: Element;
   readonly before: number;
-  /**
-   * The element that was put later and is known to be taken; null: there is none, but the element is missing in the
-   * end.
-   */
+  /** The later element whose pop sets the deadline, or null if the final read sets it. */
   readonly by: Element | null;
 }
 
-/** Returns calls that refute the history, or none if it is linearizable; null if only a search can tell. */
+/** Returns a counterexample, an empty list if the queue's history is linearizable, or null if a search is needed. */
 export const decideQueue = (calls: readonly Call[]): readonly Call[] | null => {
   const pushes = grouped(calls, (call) => (call.what === 'push' ? (call.argument ?? undefined) : undefined));
   for (const sameElement of pushes.values()) if (sameElement.length > 1) return null;
@@ -90,7 +87,7 @@ const takenWrongly = (
   return null;
 };
 
-/** The read with only these elements in its result. */
+/** Returns a copy of the read with its result restricted to `elements`. */
 const about = (read: Call, elements: readonly (Bytes | null)[]): Call => ({
   ...read,
   result: itemsOf(read.result).filter((item) => elements.includes(item)),
@@ -125,7 +122,7 @@ const callsOf = (...elements: readonly Element[]): readonly Call[] => {
   ];
 };
 
-/** Visits each element after all elements that had been put before it was. */
+/** Calls `visit` for each element, after calling `earlier` for all whose push completed before its push began. */
 const visitInOrder = (
   elements: readonly Element[],
   put: readonly Element[],
@@ -142,7 +139,7 @@ const visitInOrder = (
   }
 };
 
-/** Two elements that were put in one order and taken in the other. */
+/** Returns the calls of two elements that were popped in the opposite order to their pushes, or null. */
 const crossing = (taken: readonly Element[]): readonly Call[] | null => {
   let latest: Element | null = null;
   let found: readonly Call[] | null = null;
@@ -159,7 +156,7 @@ const crossing = (taken: readonly Element[]): readonly Call[] | null => {
   return found;
 };
 
-/** Gives each missing element to an unanswered pop. */
+/** Assigns each missing element to an unanswered pop, or returns a counterexample if that is impossible. */
 const assign = (
   elements: readonly Element[],
   taken: readonly Element[],
@@ -197,7 +194,7 @@ const assign = (
   };
 };
 
-/** Missing elements that must have been taken, by deadline. */
+/** Returns the missing elements that must have been popped, sorted by deadline. */
 const deadlinesOf = (
   elements: readonly Element[],
   taken: readonly Element[],
@@ -205,7 +202,7 @@ const deadlinesOf = (
 ): readonly Deadline[] => {
   const missing = new Set(elements.filter(({ taker }) => taker === null));
   const deadlines: Deadline[] = [];
-  // Going back from the last push: of the elements put after each one, the first that was taken.
+  // Walk the pushes backwards, tracking the earliest pop among the elements pushed later.
   const begun = [...taken].sort((left, right) => right.push.invokedAt - left.push.invokedAt);
   let first: Element | null = null;
   let next = 0;
@@ -223,8 +220,8 @@ const deadlinesOf = (
 };
 
 /**
- * A chain of elements, each put before the previous one was taken, that lasted as long as the pop: the queue was never
- * empty.
+ * Tries to prove that the queue was never empty during `pop`, using a chain of elements that were each pushed before
+ * the previous one was popped. Returns the chain's calls, or null.
  */
 const neverEmpty = (pop: Call, elements: readonly Element[]): readonly Call[] | null => {
   const beginning = ({ push, takenTo }: Element): number => Math.min(endOf(push), takenTo);

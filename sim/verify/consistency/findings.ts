@@ -6,7 +6,7 @@ import { type CheckResult, comparedAll, violated } from '../check.ts';
 import { byInvocation } from './model.ts';
 import { observeCall } from '../evidence/observations.ts';
 
-/** Calls that a report shows at most: nobody reads more. */
+/** The maximum number of calls that a report shows as evidence. */
 const EVIDENCE_MAX = 16;
 
 export class Findings {
@@ -17,7 +17,7 @@ export class Findings {
   } | null = null;
   private count = 0;
 
-  /** The event of the violation is that of the last answer in `evidence`. */
+  /** Records a violation. Its trace event is that of the last reply in `evidence`. */
   add(detail: Wording, evidence: readonly (Call | null | undefined)[], lock?: LockConflict): void {
     this.count++;
     this.first ??= {

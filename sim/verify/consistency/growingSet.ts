@@ -1,9 +1,9 @@
 /**
- * Decides sets that only grow without a search. Of two reads one must contain the other. So reads can be sorted by
- * size, and each add belongs between two of them; this gives blocks of calls. A violation is a call that ended before a
- * call of an earlier block began.
+ * Decides the linearizability of grow-only sets without a search. Of any two reads, one must contain the other, so
+ * reads can be sorted by size and each add placed between two of them. This divides the calls into ordered blocks. A
+ * violation is a call that completed before a call of an earlier block began.
  *
- * Always holds: the calls that are returned as a refutation are illegal by themselves.
+ * Invariant: the calls returned as a counterexample are not linearizable even on their own.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import type { Call } from '../../client/call.ts';
@@ -11,8 +11,8 @@ import { endOf, grouped } from './model.ts';
 import { itemsOf } from './models.ts';
 
 /**
- * Returns calls that refute the history, or none if it is linearizable; null if a member was added twice, which needs a
- * search.
+ * Returns a counterexample, or an empty list if the set's history is linearizable. Returns null if a member was added
+ * twice, which needs a search.
  */
 export const decideSet = (calls: readonly Call[]): readonly Call[] | null => {
   const adds = grouped(calls, ({ argument }) => argument ?? undefined);
@@ -48,7 +48,7 @@ const firstBeyond = (one: ReadonlySet<Bytes>, other: ReadonlySet<Bytes>): readon
   return [];
 };
 
-/** These calls with only these members in their results, and the calls that added the members. */
+/** Returns the calls with their results restricted to `members`, plus the calls that added those members. */
 const about = (
   calls: readonly Call[],
   members: readonly Bytes[],

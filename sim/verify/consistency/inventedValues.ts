@@ -1,6 +1,6 @@
 /**
- * Checks the final values of keys against the clients' calls: every value and element was written by somebody, and no
- * counter is higher than all increments together.
+ * Checks the final values of keys against the clients' calls: every value and element was written by some client, and
+ * no counter exceeds the sum of all increments.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import type { Call } from '../../client/call.ts';
@@ -11,8 +11,8 @@ import { grouped } from './model.ts';
 import { elementOf, itemsOf, madeValue } from './models.ts';
 
 /**
- * `problem`: the first value that nobody wrote. `compared`: the number of keys. Keys of the ledger and keys that the
- * plan changed are ignored.
+ * Returns the first value that no client wrote (`problem`) and the number of keys checked (`compared`). Skips keys that
+ * the ledger tracks or that the plan changed.
  */
 export const inventedValues = (
   history: History,

@@ -1,6 +1,6 @@
 /**
- * All calls to each key in one form, for the consistency checks: those of the ledger's workloads, of the other
- * workloads, of readers, and the final read.
+ * Collects all calls to each key in one format for the consistency checks: ledger-tracked writes, other workloads'
+ * calls, readers' reads and the final read.
  */
 import { type Bytes, type Micros, NO_CAUSE, micros } from '../../../engine/index.ts';
 import type { Call, CallResult, DataModel } from '../../client/call.ts';
@@ -20,7 +20,7 @@ export interface KeyHistory {
   readonly calls: readonly Call[];
 }
 
-/** Ordered by first use of the key. `index` is the place in this list, not in the history. */
+/** Groups the calls by key, in order of first use. Each call's `index` is renumbered to be unique across sources. */
 export const keyHistories = (history: History): readonly KeyHistory[] => {
   const keys = new Map<Bytes, Call[]>();
   const add = (call: Call): void => {
@@ -80,7 +80,7 @@ const callOfRead = (
   completedBy,
 });
 
-/** Records the final read as calls of one more client. Keys that nobody answered for are left out. */
+/** Records the final read as the calls of an additional client. Keys that got no reply are omitted. */
 export const recordFinalReads = (
   history: History,
   clients: readonly ClientSpec[],
@@ -94,7 +94,7 @@ export const recordFinalReads = (
     done.add(first.key);
     const found = values.get(first.key) ?? null;
     const result = parts.length > 1 ? oneValue(parts.map((part) => textOf(values.get(part.key)))) : resultOf(found);
-    // Elements that a consumer did not finish are in its own list: not lost, but perhaps not delivered.
+    // Unfinished elements remain in a consumer's processing list: they are not lost, but may be undelivered.
     const what = isTaken ? 'redeliver' : 'read';
     history.found(
       FINAL_READER,

@@ -1,10 +1,11 @@
 /**
- * Can all calls to a key be put into one order in which every answer is right, each call at an instant between its
- * invocation and its answer? `ok`; `illegal`, with a few calls that prove it; or `unknown` if the budget was used up.
+ * The linearizability checker. It looks for an order of a key's calls in which every reply is correct and each call
+ * takes effect between its invocation and its reply. The verdict is `ok`, `illegal` with a small counterexample, or
+ * `unknown` if the search budget ran out.
  *
  *     judge(registerModel, calls)    // { verdict: 'illegal', refutation: [write a, write b, read a], … }
  *
- * Always holds: the verdict depends neither on the order in which calls are given nor on the machine's speed.
+ * Invariant: the verdict depends neither on the order in which calls are given nor on the machine's speed.
  * `fastPaths.ts` decides without a search, `search.ts` searches, `refute.ts` finds the calls to show, `models.ts` has
  * the kinds of keys.
  */
@@ -16,14 +17,14 @@ import { type SearchBudget, type SearchVerdict, search } from './search.ts';
 
 export interface Judgement {
   readonly verdict: SearchVerdict;
-  /** If it is illegal: calls that have no legal order, by time of invocation. Results are cut down to what matters. */
+  /** For an illegal history, the calls of a counterexample, by invocation time, with irrelevant results trimmed. */
   readonly refutation: readonly Call[];
-  /** Steps of the search; 0: none was needed. */
+  /** The number of search steps, or 0 if no search was needed. */
   readonly steps: number;
   readonly states: number;
 }
 
-/** `calls` are of one key, which began in the model's initial state. */
+/** Checks whether the calls to one key are linearizable, starting from the model's initial state. */
 export const judge = (model: Model, calls: readonly Call[], budget?: SearchBudget): Judgement => {
   const fast = decideFast(model.essential(calls));
   if (fast !== null) {

@@ -13,7 +13,7 @@ import { isOk } from './model.ts';
 import { modelOf } from './models.ts';
 import { BUDGET } from './search.ts';
 
-/** Steps of the search for all keys of a run together. */
+/** The search budget in steps, shared by all keys of a run. */
 const STEPS_MAX = 3_000_000;
 
 export class Linearizable implements Check {
@@ -47,7 +47,7 @@ export class Linearizable implements Check {
   }
 }
 
-/** Some read of the key found something. */
+/** Whether any completed call observed the key's state, rather than only writing to it. */
 const hasContent = ({ calls }: KeyHistory): boolean =>
   calls.some((call) => isOk(call) && call.what !== 'write' && call.what !== 'add' && call.what !== 'push');
 

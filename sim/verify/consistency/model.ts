@@ -2,7 +2,7 @@
  * What the linearizability checker must know of a kind of key: its state, what each call does to the state, and which
  * calls can be left out. The five kinds are in `models.ts`.
  *
- * Always holds: `essential` and `without` never make a legal history illegal. So if what they return is refuted, the
+ * Invariant: `essential` and `without` never make a legal history illegal. So if what they return is refuted, the
  * whole history is.
  */
 import type { Call, DataModel } from '../../client/call.ts';
@@ -10,34 +10,32 @@ import type { Call, DataModel } from '../../client/call.ts';
 export interface Model {
   readonly name: DataModel;
   readonly initial: string;
-  /**
-   * The state after the call; null: a call in this state cannot get this answer. An open call has no answer to compare.
-   */
+  /** Returns the state after the call, or null if its reply is impossible in this state. Open calls have no reply. */
   step(state: string, call: Call): string | null;
   /**
-   * Leaves out calls that were not executed, open calls that change nothing, and open calls whose effect nobody saw.
+   * Drops calls that were not executed, and unanswered calls that change nothing or whose effect was never observed.
    */
   essential(calls: readonly Call[]): readonly Call[];
   /**
-   * Open calls with the same name have the same effect, so only one order of them is tried. Null: there is no other
-   * call like it.
+   * Returns a key shared by unanswered calls with the same effect, so that only one order of them is tried. Returns
+   * null if the call has no equivalent.
    */
   alike(call: Call): string | null;
-  /** Tells whether later answers prove that one finished call came after another; null: they prove nothing. */
+  /** Returns a test of whether later replies prove that one completed call followed another, or null if they cannot. */
   order(calls: readonly Call[]): ((later: Call, earlier: Call) => boolean) | null;
   /**
-   * A simpler model that allows everything that this one allows: refutations are looked for in it first, since they are
-   * shorter. Null: there is none for this history.
+   * Returns a more permissive model, or null if none applies to this history. It is tried first because its
+   * counterexamples are shorter.
    */
   weaker(calls: readonly Call[]): Model | null;
-  /** Leaves out those of `victims` that can go, and the calls that depend on them. Results may be shortened too. */
+  /** Removes the `victims` that can safely be removed, and the calls that depend on them. May also trim results. */
   without(calls: readonly Call[], victims: ReadonlySet<Call>): readonly Call[];
 }
 
-/** It was answered, and executed. */
+/** Whether the call was executed and got a reply. */
 export const isOk = ({ outcome }: Call): boolean => outcome === 'ok';
 
-/** It may take effect at any time after its invocation, or never. */
+/** Whether the call's outcome is unknown: it may take effect at any time after its invocation, or never. */
 export const isOpen = ({ outcome }: Call): boolean => outcome === 'unknown' || outcome === 'pending';
 
 /** The time by which a call has taken effect for certain. */
@@ -46,7 +44,7 @@ export const endOf = (call: Call): number => (call.outcome === 'ok' ? (call.comp
 export const byInvocation = (left: Call, right: Call): number =>
   left.invokedAt - right.invokedAt || left.index - right.index;
 
-/** Groups in the order in which their names first appear. Items without a name are left out. */
+/** Groups items by `nameOf`, in order of first appearance. Items whose name is undefined are omitted. */
 export const grouped = <Name, Item>(
   items: readonly Item[],
   nameOf: (item: Item) => Name | undefined,

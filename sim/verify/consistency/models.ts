@@ -1,9 +1,9 @@
 /**
- * The five sequential objects that workloads work on. States are text: a register's value, a counter's number, the
- * elements of a queue and the members of a set by lines, a lock's token and the earliest end of its lease.
+ * The sequential models of the five data types that workloads use. Each state is a string: a register's value, a
+ * counter's number, a queue's elements or a set's members (one per line), or a lock's token and earliest lease expiry.
  *
- * Always holds: values of registers, elements and members hold no line feed. See `model.ts` for what `essential` and
- * `without` owe.
+ * Invariant: values, elements and members contain no line feed. See `model.ts` for the contract of `essential` and
+ * `without`.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import type { Call, CallResult, DataModel } from '../../client/call.ts';
@@ -13,7 +13,7 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 const NONE = '';
 const LINE = '\n';
 
-/** Defaults. */
+/** The default implementations of a model's optional search hints. */
 const plain = { alike: () => null, order: () => null, weaker: () => null } as const satisfies Partial<Model>;
 
 const textOf = (result: CallResult): string => (typeof result === 'string' ? result : NONE);
@@ -22,16 +22,16 @@ const textOf = (result: CallResult): string => (typeof result === 'string' ? res
 export const itemsOf = (result: CallResult): readonly Bytes[] =>
   result === null || typeof result === 'string' ? [] : result;
 
-/** Calls that were or may have been executed; open ones only if they change something. */
+/** Whether a call can affect the history: it completed, or it is unanswered and is not a read. */
 const mayMatter = (call: Call): boolean => isOk(call) || (isOpen(call) && call.what !== 'read');
 
-/** The value that a call of a register read, and the one that it wrote; undefined: none. */
+/** Returns the value that a register call read, or undefined if it reads nothing. */
 export const sawValue = ({ what, result }: Call): string | undefined =>
   what === 'read' || what === 'cas' ? textOf(result) : undefined;
 export const madeValue = ({ what, argument }: Call): string | undefined =>
   (what === 'write' || what === 'cas') && argument !== null ? argument : undefined;
 
-/** The calls that are kept, and those that wrote the values that these read. */
+/** Returns the calls that satisfy `isKept`, plus the calls that wrote the values they read. */
 const withMakers = (calls: readonly Call[], isKept: (call: Call) => boolean): readonly Call[] => {
   const kept = new Set(calls.filter(isKept));
   const makers = grouped(calls, madeValue);
@@ -52,7 +52,7 @@ export const registerModel: Model = {
     if (textOf(result) !== state) return null;
     return what === 'cas' ? (argument ?? NONE) : state;
   },
-  // An open write whose value nobody read can be left out.
+  // An unanswered write can be dropped if no call read its value.
   essential: (calls) => withMakers(calls.filter(mayMatter), isOk),
   without: (calls, victims) => withMakers(calls, (call) => !victims.has(call)),
 };
@@ -60,7 +60,10 @@ export const registerModel: Model = {
 const linesOf = (state: string): string[] => (state === NONE ? [] : state.slice(0, -1).split(LINE));
 const stateOf = (items: readonly string[]): string => items.map((item) => item + LINE).join('');
 
-/** Without the calls about these items, and without the items in results. `itemOf` tells which item a call is about. */
+/**
+ * Removes the victims' items from the history: their calls, and their occurrences in read results. `itemOf` returns a
+ * call's item.
+ */
 const withoutItems = (
   calls: readonly Call[],
   victims: ReadonlySet<Call>,
@@ -75,7 +78,7 @@ const withoutItems = (
   });
 };
 
-/** Members are added and never taken away. */
+/** The model of a grow-only set. */
 export const setModel: Model = {
   ...plain,
   name: 'set',
@@ -93,13 +96,13 @@ export const setModel: Model = {
   without: (calls, victims) => withoutItems(calls, victims, ({ argument }) => argument),
 };
 
-/** The element that a call put or took; null: none. */
+/** Returns the element that a call pushed or popped, or null if there is none. */
 export const elementOf = ({ what, argument, result }: Call): Bytes | null => {
   if (what === 'push') return argument;
   return what === 'pop' && typeof result === 'string' ? result : null;
 };
 
-/** First in, first out. Elements that are delivered again are not part of the model. */
+/** The model of a FIFO queue. Redeliveries are not part of the model. */
 export const queueModel: Model = {
   ...plain,
   name: 'queue',
@@ -118,7 +121,7 @@ export const queueModel: Model = {
     const head = textOf(result) + LINE;
     return state.startsWith(head) ? state.slice(head.length) : null;
   },
-  // An open push whose element nobody saw is left out, with the open pop that may have taken it.
+  // Drop an unanswered push if its element was never observed.
   essential: (calls) => {
     const matter = calls.filter((call) => mayMatter(call) && call.what !== 'redeliver');
     const seen = new Set(
@@ -144,15 +147,18 @@ interface Span {
   readonly end: number;
 }
 
-/** Two times after the end of any run. */
+/** Two sentinel timestamps, `IN_THE_END` and `NEVER`, that are later than the end of any run. */
 const IN_THE_END = 2_251_799_813_685_248;
 const NEVER = 4_503_599_627_370_496;
 
-/** When an element left its queue: during its pop, or in the end in the order of the final read. Null: unknown. */
+/**
+ * Returns a lookup of when a pushed element left the queue: during its pop, or at the end in the order of the final
+ * read. The lookup returns null if this is unknown.
+ */
 const leftAt = (calls: readonly Call[]): ((push: Call) => Span | null) => {
   const spans = new Map<Bytes, Span>();
   const isAnyOpen = calls.some((call) => call.what === 'pop' && isOpen(call));
-  // An open pop may have taken any element that the read saw.
+  // Ignore the final read if a pop is unanswered, because that pop may have taken any element that the read saw.
   const last = isAnyOpen ? undefined : calls.findLast((call) => call.what === 'read' && isOk(call));
   itemsOf(last?.result ?? null).forEach((item, place) =>
     spans.set(item, { start: IN_THE_END + place, end: IN_THE_END + place }),
@@ -174,7 +180,7 @@ const counter = {
   essential: (calls) => calls.filter(mayMatter),
 } as const satisfies Partial<Model>;
 
-/** A weaker counter that others may increase unseen: it can only be refuted by going back. */
+/** A weaker counter model that allows unobserved increments, so that only a value that is too low refutes it. */
 const risingModel: Model = {
   ...counter,
   step: (state, call) => {
@@ -203,8 +209,8 @@ const isRefused = ({ what, result, outcome }: Call): boolean =>
   what === 'acquire' && outcome === 'ok' && result === null;
 
 /**
- * A lock is held until its release, or until its lease may be over. Whose clock measures the lease is unknown, so any
- * time during a call is allowed.
+ * The model of a lock, which is held until its release or until its lease may have expired. The clock that measures the
+ * lease is unknown, so any time during a call is allowed.
  */
 export const lockModel: Model = {
   ...plain,
@@ -221,7 +227,7 @@ export const lockModel: Model = {
     return `${call.argument ?? NONE}${LINE}${call.invokedAt + call.leaseMs * MICROS_PER_MS}`;
   },
   essential: (calls) => calls.filter(mayMatter),
-  // If a hold is left out, a refusal because of it would look wrong.
+  // Keep all holds while any refused acquire remains, or that refusal would look wrong.
   without: (calls, victims) => {
     const left = calls.filter((call) => !(victims.has(call) && isRefused(call)));
     if (left.some(isRefused)) return left;

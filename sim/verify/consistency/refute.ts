@@ -1,19 +1,19 @@
 /**
- * Cuts an illegal history down to a few calls that people can read: first to its shortest illegal beginning, then by
- * leaving out calls in ever smaller groups.
+ * Shrinks a non-linearizable history to a readable counterexample: first to its shortest illegal prefix, then by
+ * removing ever smaller groups of calls.
  *
- * Always holds: the result is illegal, and proves that the whole history is.
+ * Invariant: the result is illegal, and proves that the whole history is.
  */
 import { type Micros, micros } from '../../../engine/index.ts';
 import type { Call } from '../../client/call.ts';
 import { type Model, byInvocation, isOk } from './model.ts';
 import { search } from './search.ts';
 
-/** Steps of the search in all, and for one attempt. */
+/** The total budget of search steps for shrinking. `PART_BUDGET` limits a single attempt. */
 const STEPS_MAX = 3_000_000;
 const PART_BUDGET = { steps: 300_000, states: 60_000 } as const;
 
-/** `calls` must be illegal. The result is ordered by time of invocation. */
+/** Shrinks non-linearizable `calls` to a small counterexample, sorted by invocation time. */
 export const refute = (model: Model, calls: readonly Call[]): readonly Call[] => new Refutation(model, calls).run();
 
 class Refutation {
@@ -39,7 +39,7 @@ class Refutation {
     return this.part;
   }
 
-  /** The shortest beginning that is illegal already. */
+  /** Cuts the history to its shortest non-linearizable prefix, by binary search. */
   private shorten(): void {
     const ends = [...new Set(this.part.filter(isOk).map(({ completedAt }) => completedAt as Micros))].sort(
       (left, right) => left - right,
@@ -57,7 +57,7 @@ class Refutation {
     if (this.isIllegal(begun, this.model)) this.part = begun;
   }
 
-  /** Tries to leave out `size` calls at a time. True: some are gone. */
+  /** Tries to remove `size` calls at a time. Returns whether any were removed. */
   private thin(size: number): boolean {
     const before = this.part;
     for (let from = 0; from < this.part.length && this.steps <= STEPS_MAX;) {
@@ -75,7 +75,7 @@ class Refutation {
   }
 }
 
-/** The history as it was known at that time: without later answers. */
+/** Returns the prefix of the history up to time `at`. Calls that completed later become unanswered. */
 const beginning = (calls: readonly Call[], at: number): readonly Call[] =>
   calls.flatMap((call): readonly Call[] => {
     if (call.invokedAt > at) return [];

@@ -1,22 +1,22 @@
 /**
- * Searches for an order in which all answers of one key are right. Each call takes effect at one instant between its
- * invocation and its answer; an open call at any instant after its invocation, or never.
+ * Searches for an order of one key's calls in which all replies are correct. A completed call takes effect at one
+ * instant between its invocation and its reply. An open (unanswered) call takes effect at any later instant, or never.
  *
- * Depth first over pairs of a set of finished calls and a state, each visited once. The set is stored as the first call
- * that is not done, the few later ones that are, and the open calls used. Two shortcuts lose no order: a call that fits
- * and does not change the state is taken at once, and of open calls with the same effect the earlier one is taken
- * first.
+ * The search is depth-first over pairs of applied calls and state, and visits each pair once. The applied set is stored
+ * as the first unapplied call, the few later calls that are applied, and the open calls used. Two shortcuts are safe: a
+ * valid call that does not change the state is applied immediately, and equivalent open calls are applied in invocation
+ * order.
  *
- * Always holds: the budget counts steps, never time; the order in which calls are given does not matter. Sources: Wing
+ * Invariant: the budget counts steps, never time; the order in which calls are given does not matter. Sources: Wing
  * and Gong, "Testing and Verifying Concurrent Objects" (1993); Lowe, "Testing for Linearizability" (2017).
  */
 import type { Call } from '../../client/call.ts';
 import { type Model, byInvocation, endOf, isOk, isOpen } from './model.ts';
 
 export interface SearchBudget {
-  /** Steps at most. */
+  /** The maximum number of search steps. */
   readonly steps: number;
-  /** Visited positions to remember at most. */
+  /** The maximum number of visited states to remember. */
   readonly states: number;
 }
 
@@ -30,31 +30,31 @@ export interface SearchResult {
   readonly states: number;
 }
 
-/** `calls` of one key, in any order. */
+/** Searches for a linearization of the calls to one key, which may be given in any order. */
 export const search = (model: Model, calls: readonly Call[], budget: SearchBudget = BUDGET): SearchResult =>
   new Search(model, [...model.essential(calls)].sort(byInvocation), budget).run();
 
-/** What was done at one depth: enough to undo it and to try the next call. */
+/** One level of the search stack, with enough information to undo its call and try the next. */
 interface Frame {
   /** Index of the call: finished calls come first, then open ones. */
   readonly place: number;
   readonly state: string;
-  /** No other call need be tried at this depth. */
+  /** Whether the choice was safe, so that no other call needs to be tried at this depth. */
   readonly isCertain: boolean;
 }
 
 class Search {
   private readonly model: Model;
   private readonly budget: SearchBudget;
-  /** Finished calls by time of invocation, then open ones. */
+  /** The completed calls sorted by invocation time, followed by the unanswered calls. */
   private readonly calls: readonly Call[];
   private readonly ends: readonly number[];
   /** The number of finished calls. */
   private readonly over: number;
   private readonly isDone: boolean[];
-  /** For each open call: the index of the previous one with the same effect; -1: there is none. */
+  /** For each unanswered call, the index of the previous call with the same effect, or -1 if there is none. */
   private readonly before: readonly number[];
-  /** The first finished call that is not done. */
+  /** The index of the first completed call that the search has not applied yet. */
   private low = 0;
   private readonly seen: Set<string> = new Set();
   private readonly follows: ((later: Call, earlier: Call) => boolean) | null;
@@ -104,7 +104,7 @@ class Search {
     return { verdict, steps: this.steps, states: this.seen.size };
   }
 
-  /** Does the next possible call, starting at that index, that fits the state and leads to a new position. */
+  /** Applies the next call, from index `from` on, that is valid in `state` and leads to an unvisited search state. */
   private next(state: string, from: number): { readonly place: number; readonly state: string } | null {
     const limit = this.limit();
     for (let place = from; place < this.calls.length; place++) {
@@ -132,7 +132,7 @@ class Search {
     return null;
   }
 
-  /** The earliest answer among the calls that are not done: calls that were sent later cannot come yet. */
+  /** Returns the earliest reply time of the unapplied calls. No call invoked after that time can be applied yet. */
   private limit(): number {
     let limit = Infinity;
     for (let place = this.low; place < this.over; place++) {
@@ -142,7 +142,7 @@ class Search {
     return limit;
   }
 
-  /** Another call that is not done must come before this one. */
+  /** Whether another unapplied call must precede this call. */
   private mustWait(call: Call, place: number, limit: number): boolean {
     const { follows, calls } = this;
     if (follows === null || place >= this.over) return false;

@@ -1,13 +1,13 @@
 /**
- * What each client may expect of its own session, whatever the others do. On registers with unique values, and on
- * counters that only grow. One value is certainly older than another where its write was over before the other's began,
- * or where it was there from the beginning; nothing is held against a pair that may stand in either order.
+ * The session guarantees, checked on registers with unique values and on counters that only grow. A value is older than
+ * another if its write completed before the other's began, or if it is the initial value. Concurrent writes may appear
+ * in either order.
  *
- * - `read-your-writes`: after its own acknowledged write a client finds nothing older.
- * - `monotonic-reads`: after one read a client finds nothing older.
- * - `monotonic-writes`: who saw the later of one writer's two writes does not find the earlier one afterwards.
- * - `writes-follow-reads`: who saw a write does not afterwards find what its writer had read before, or something
- *   older.
+ * - `read-your-writes`: after its own acknowledged write, a client reads nothing older.
+ * - `monotonic-reads`: after a read, a client reads nothing older.
+ * - `monotonic-writes`: a client that has seen the later of one writer's two writes never reads the earlier write.
+ * - `writes-follow-reads`: a client that has seen a write never reads the value that its writer had read before, or
+ *   anything older.
  *
  * Source: Terry et al., "Session Guarantees for Weakly Consistent Replicated Data" (1994); the last two as far as a
  * client sees them.
@@ -57,10 +57,7 @@ interface Known {
   readonly by: Call;
 }
 
-/**
- * Goes through one client's calls in time: `known` gets each finished call before `reads` gets the calls that were sent
- * later.
- */
+/** Replays one client's calls in time order: `known` gets each completed call before `reads` gets any later read. */
 const sweep = (calls: readonly Call[], known: (call: Call) => void, reads: (call: Call) => void): void => {
   const over = calls.filter(isOk).sort((left, right) => endOf(left) - endOf(right));
   const begun = calls
@@ -133,7 +130,7 @@ class RegisterKey {
     return compared;
   }
 
-  /** The write whose value a call read; null: it read the initial value, or an unknown one, or nothing. */
+  /** Returns the write whose value a call read, or null if it read the initial value, an unknown value or nothing. */
   private sawWrite(call: Call): Call | null {
     const value = sawValue(call);
     return value === undefined ? null : (this.makers.get(value) ?? null);
@@ -166,7 +163,7 @@ class RegisterKey {
   }
 }
 
-/** Counters only grow, so a smaller number is an older one. */
+/** Checks the session guarantees of one counter. Counters only grow, so a smaller number is older. */
 class CounterKey {
   private readonly calls: readonly Call[];
 

@@ -1,11 +1,10 @@
 /**
- * How old the data were that readers saw, from the clients' history alone. A read is stale if a newer write of the
- * register was acknowledged before the read was sent; its staleness is the time since the first such acknowledgement.
- * If a register has one writer, its writes are ordered by invocation; if it has several, a write is newer if it began
- * after the other had ended.
+ * Measures the staleness of reads from the clients' history alone. A read is stale if a newer write of the register was
+ * acknowledged before the read was sent; its staleness is the time since the first such acknowledgement. With one
+ * writer, writes are ordered by invocation. With several, a write is newer if it began after the other completed.
  *
- * A write that was acknowledged and then lost counts too: its reader saw less than was promised. Not so where a key was
- * evicted: who finds nothing there asks a cache.
+ * An acknowledged write that was later lost also makes reads stale. An empty read of an evicted key does not count,
+ * because it is an ordinary cache miss.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type History, type Operation, type Read, shownToken } from '../../client/history.ts';
@@ -20,7 +19,7 @@ import { MICROS_PER_MS, microsAsSeconds } from '../../../engine/core/units.ts';
 /** The GET of a reader, or a read by a workload with shared registers. */
 type JudgeableRead = Pick<Read, 'client' | 'key' | 'invokedAt' | 'completedAt' | 'value' | 'completedBy'>;
 
-/** A read, and for how long its value was out of date when it was sent; 0: it was fresh. */
+/** A read, and how long its value had been out of date when it was sent (0 for a fresh read). */
 export interface JudgedRead {
   readonly read: JudgeableRead;
   readonly staleMicros: number;
@@ -30,7 +29,7 @@ export interface JudgedRead {
 class Register {
   readonly writes: Operation[] = [];
   private readonly places: Map<Bytes, number> = new Map();
-  /** When the first write from that index on was acknowledged. */
+  /** For each index, the earliest acknowledgement of a write at or after that index. Computed lazily. */
   private firstFrom: readonly number[] | null = null;
 
   add(write: Operation): void {
@@ -38,10 +37,7 @@ class Register {
     this.writes.push(write);
   }
 
-  /**
-   * When it was first certain that the value had been replaced; Infinity: never. Null: it is not a value of the
-   * workload.
-   */
+  /** Returns when a newer write than `value` was first acknowledged: Infinity if never, null for an unknown value. */
   replacedAt(value: Bytes | null): number | null {
     const place = value === null ? -1 : this.places.get(value);
     if (place === undefined) return null;
@@ -76,7 +72,7 @@ class SharedRegister {
     this.firstFrom = firstAcknowledgedFrom(this.writes);
   }
 
-  /** The same as for a register with one writer. */
+  /** Returns when a newer write than `value` was first acknowledged: Infinity if never, null for an unknown value. */
   replacedAt(value: Bytes | null): number | null {
     const maker = value === null ? null : this.makers.get(value);
     if (maker === undefined) return null;
@@ -92,12 +88,12 @@ class SharedRegister {
   }
 }
 
-/** Knows which keys were evicted at some time. */
+/** The set of keys that were evicted at any time during the run. */
 export interface EvictedKeys {
   has(key: Bytes): boolean;
 }
 
-/** Every answered read of a value of the workload, or of an empty register. Call it at the end of the run. */
+/** Returns the staleness of each completed read that found a workload value or nothing. Call it after the run. */
 export const judgeReads = (history: History, evicted: EvictedKeys = new Set()): readonly JudgedRead[] => {
   const registers = new Map<Bytes, Register | SharedRegister>();
   const shared = history.calls.filter(({ model, client }) => model === 'register' && client !== FINAL_READER);
@@ -136,7 +132,9 @@ export const staleness = (judged: readonly JudgedRead[]): StalenessReport => {
   };
 };
 
-/** Holds if no read was stale. It runs only if the scenario names it: replication alone does not promise it. */
+/**
+ * The invariant that no read was stale. It counts only if the scenario lists it, as replication does not promise it.
+ */
 export class FreshReads implements Check {
   readonly name = 'fresh-reads';
   readonly isSafety = false;
