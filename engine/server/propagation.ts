@@ -1,6 +1,6 @@
 /**
- * Passes commands on to the replication stream and the append-only file. A command and everything that it runs form one
- * unit, which is collected while they run and passed on when the outermost command has returned.
+ * Propagates commands to the replication stream and the AOF. A command and all its nested commands form one execution
+ * unit, which is propagated when the outermost command returns.
  * Source: server.c of Redis 7.0 (call, propagatePendingCommands, afterCommand), db.c (propagateDeletion).
  */
 import type { Host } from '../host.ts';
@@ -31,7 +31,7 @@ export interface PropagationParts {
   readonly ignoresNotes: boolean;
 }
 
-/** The planted bug `writeNotPropagated` drops one unit in this many. */
+/** The injected bug `writeNotPropagated` drops one execution unit in this many. */
 const DROPPED_UNIT_PERIOD = 50;
 
 export class Propagation {
@@ -46,24 +46,24 @@ export class Propagation {
     this.unit = new ExecutionUnit(parts.behaviour.selectsInTransactions);
   }
 
-  /** A key has expired; its deletion goes into the stream. */
+  /** Propagates the deletion of an expired key. */
   expired(database: number, key: Bytes): void {
     if (!this.parts.bugs.expiryNotPropagated) this.deleted(database, key, this.parts.keyspace.deletionNames.expire);
   }
 
-  /** A key was deleted, but not by a command: a command `name` with the key goes into the stream. */
+  /** Propagates a deletion that the server made itself, as the command `name` (DEL or UNLINK). */
   deleted(database: number, key: Bytes, name: Bytes): void {
     this.removed(database, [name, key]);
   }
 
-  /** `command` stands in the stream for what was removed, but not by a command. */
+  /** Propagates `command` to represent a removal that the server made itself, such as an expiry. */
   removed(database: number, command: readonly Bytes[]): void {
     if (!this.isHeard) return;
     this.unit.add(database, command);
     if (this.unit.depth === 0) this.flushUnit(false);
   }
 
-  /** Passes on a unit that does not belong to a command, such as that of the expiry cycle. */
+  /** Propagates writes that were collected outside any command, such as the deletions of an expiry cycle. */
   flushUnit(wrap: boolean): void {
     if (this.unit.isEmpty || this.unit.depth > 0) return;
     const { replicaSide, persistence } = this.parts;
@@ -79,8 +79,7 @@ export class Propagation {
   }
 
   /**
-   * Called after a command. Adds the command itself to the unit, or the commands that its handler named instead, or
-   * nothing.
+   * Adds a finished command to the execution unit if it needs propagating, or the substitutes that its handler chose.
    */
   gather(context: CallContext, command: Command, argv: readonly Bytes[], client: Client): void {
     if (!this.isHeard) return;
@@ -95,7 +94,7 @@ export class Propagation {
     } else if (context.toReplicasOnly && this.hasStream) this.unit.addForReplicas(database, argv);
   }
 
-  /** `redis.set_repl` in a script has limited where its writes go. */
+  /** Collects a script's write for only the AOF, only the replicas or neither, as selected by `redis.set_repl`. */
   private gatherPart(
     context: CallContext,
     command: Command,
@@ -111,10 +110,7 @@ export class Propagation {
     }
   }
 
-  /**
-   * Whether anybody gets what commands leave: replicas (now, or later from the backlog), the append-only file, or who
-   * reads notes.
-   */
+  /** Whether propagated writes have a consumer: the backlog, the AOF, a slot export or instrumentation events. */
   private get isHeard(): boolean {
     const { ignoresNotes, state, persistence } = this.parts;
     return (
@@ -127,7 +123,7 @@ export class Propagation {
     return this.parts.replicaSide.primary === null && this.parts.state.history.backlog !== null;
   }
 
-  /** The outermost command has returned. `isReplaying`: it came from a file, so it is not passed on. */
+  /** Propagates the execution unit after its outermost command returns, unless it was replayed from the AOF. */
   endUnit(client: Client, command: Command, isReplaying: boolean): void {
     if (this.unit.isEmpty) return;
     const { host, replicaSide, persistence, state, bugs, behaviour, ignoresNotes } = this.parts;
@@ -138,7 +134,7 @@ export class Propagation {
     const fed = isFed ? unit.forReplicas() : null;
     if (fed !== null) this.feed(fed);
     persistence.propagate(unit);
-    // For commands of our primary, the position is known only after they are counted as applied.
+    // For commands from the primary, the replication position is known only after they are counted as applied.
     if (client.kind !== 'primary') persistence.seal();
     // A writable replica does not pass on its own writes.
     if (replicaSide.primary !== null) return;

@@ -12,7 +12,7 @@ const SECTIONS: readonly string[] = ['server', 'clients', 'stats', 'cpu', 'senti
 export interface SentinelInfoParts extends ProcessInfoParts {
   readonly pubsub: PubSub;
   readonly sentinel: Sentinel;
-  /** Null: there is no real machine. */
+  /** Reads the metrics of the real machine, or null if the sentinel does not run on one. */
   readonly machine: (() => MachineFigures) | null;
   readonly pace: Pace;
 }
@@ -43,7 +43,7 @@ const section = (parts: SentinelInfoParts, name: string): readonly InfoLine[] | 
   }
 };
 
-/** What only a server with data has. */
+/** Returns INFO fields with the value 0, for statistics that only a data server has. */
 const none = (...names: readonly string[]): InfoLine[] => names.map((name): InfoLine => [name, 0]);
 
 const stats = ({ pubsub, state: { stats: counted } }: SentinelInfoParts): InfoLine[] => [

@@ -29,7 +29,7 @@ interface SlowEntry {
 
 export class Slowlog {
   private readonly settings: Settings;
-  /** Oldest first. */
+  /** The slow log entries, oldest first. */
   private entries: SlowEntry[] = [];
   private nextId = 0;
 
@@ -37,7 +37,7 @@ export class Slowlog {
     this.settings = settings;
   }
 
-  /** A command has taken this long; it is recorded if that reaches the threshold. */
+  /** Records a command if its duration reaches `slowlog-log-slower-than`. */
   ran(client: Client, argv: readonly Bytes[], micros: number, nowMs: number): void {
     const limit = this.settings.number('slowlog-log-slower-than');
     const kept = this.settings.number('slowlog-max-len');
@@ -79,7 +79,7 @@ export class Slowlog {
   }
 }
 
-/** Keeps the first arguments and the beginning of long ones, and says how much is missing. */
+/** Truncates the argument list and long arguments, adding markers that show how much was omitted. */
 const shortened = (argv: readonly Bytes[], { argumentsMax, bytesMax }: Cut): readonly Bytes[] => {
   const isLong = argv.length > argumentsMax;
   const kept = (isLong ? argv.slice(0, argumentsMax - 1) : argv).map((argument) =>

@@ -1,4 +1,4 @@
-/** What INFO and CLUSTER NODES would say of a server, for pictures. Reading it changes nothing. */
+/** A summary of a server's INFO and CLUSTER NODES state, for visualisations. Reading it has no side effects. */
 import type { ClusterState } from '../../cluster/clusterState.ts';
 import type { PrimarySide } from '../../replication/primarySide.ts';
 import type { Config } from '../config/config.ts';
@@ -7,21 +7,21 @@ import type { Config } from '../config/config.ts';
 export interface ReplicationStatus {
   readonly id: string;
   readonly offset: number;
-  /** The offset of the first byte in its backlog, or `null` if it has none. */
+  /** The offset of the first byte in the backlog, or `null` if there is no backlog. */
   readonly backlogFrom: number | null;
 }
 
 /** One node's view of its cluster. */
 export interface ClusterStatus {
-  /** If not, it replies CLUSTERDOWN. */
+  /** Whether the cluster state is `ok`. Otherwise the node replies CLUSTERDOWN. */
   readonly isOk: boolean;
-  /** It knows no other node. */
+  /** Whether the node knows no other node. */
   readonly isAlone: boolean;
   readonly busPort: number;
-  /** The nodes that it has marked PFAIL, and FAIL. */
+  /** The IDs of the nodes that this node has marked PFAIL. `failed` lists the nodes marked FAIL. */
   readonly suspected: readonly string[];
   readonly failed: readonly string[];
-  /** The slots that it is sending, and receiving. */
+  /** The slots that this node is migrating away. `importing` lists the slots that it is receiving. */
   readonly migrating: readonly number[];
   readonly importing: readonly number[];
 }
@@ -30,7 +30,7 @@ export interface ClusterStatus {
 export interface ServerStatus {
   readonly replication: ReplicationStatus;
   readonly cluster: ClusterStatus | null;
-  /** `dbfilename` and `appendfilename`. */
+  /** The values of `dbfilename` and `appendfilename`. */
   readonly fileNames: { readonly rdb: string; readonly aof: string };
 }
 

@@ -1,17 +1,17 @@
 /**
- * The time that it takes to remove all keys. A replica does that before it loads the snapshot of its primary. From Redis
- * 8 on its clients get LOADING meanwhile; before, they get no reply until all keys are gone.
+ * Models the time taken to remove all keys, which a replica does before it loads its primary's snapshot. From Redis 8,
+ * clients get LOADING meanwhile. In earlier versions, they get no reply until all keys are gone.
  * Source: replicationEmptyDbCallback in replication.c of Redis 8, emptyData in db.c.
  */
 import { ms } from '../../core/units.ts';
 import { waitFor } from '../../core/waitFor.ts';
 import type { HeldHost } from '../cluster/heldHost.ts';
 
-/** Clients are served each time so many keys are gone. */
+/** The number of keys freed before the flush yields to serve clients. */
 const SLICE_KEYS = 65_536;
 
 export class Emptying {
-  /** What was removed and has not been paid for yet; null: it is paid for immediately. */
+  /** The removed data whose time cost `measure` is collecting, or null if removals are charged immediately. */
   private unpaid: { keys: number; ballastBytes: number } | null = null;
   private readonly host: HeldHost;
 
@@ -19,7 +19,7 @@ export class Emptying {
     this.host = host;
   }
 
-  /** So many keys were removed, with so much ballast. */
+  /** Charges the time to free `keys` keys and `ballastBytes` of ballast (simulated bulk data). */
   removed(keys: number, ballastBytes: number): void {
     if (this.unpaid !== null) {
       this.unpaid.keys += keys;
@@ -31,8 +31,8 @@ export class Emptying {
   }
 
   /**
-   * `flush` removes the keys; `done` is called when that time has passed, immediately if there are few. Clients are
-   * served meanwhile.
+   * Runs `flush`, and calls `done` after the time that freeing the keys takes (immediately if there are few). Clients
+   * are served meanwhile.
    */
   inSlices(flush: () => void, progress: () => void, done: () => void): void {
     const { keys, waitMs } = this.measure(flush);
@@ -46,7 +46,7 @@ export class Emptying {
     slice();
   }
 
-  /** The same, but only `progress` runs meanwhile. */
+  /** Like `inSlices`, but blocks the process while the keys are freed: only `progress` runs. */
   blocking(flush: () => void, progress: () => void, done: () => void): void {
     const { keys, waitMs } = this.measure(flush);
     this.host.cost('keyFreed', keys);

@@ -1,6 +1,5 @@
 /**
- * The client that runs the commands of append-only files. It has no connection, gets no replies, and has the rights of
- * our primary.
+ * The fake client that replays AOF commands. It has no connection, gets no replies, and has a primary's privileges.
  * Source: aof.c of Redis 7.0 (createAOFClient).
  */
 import type { Connection } from '../../host.ts';
@@ -43,7 +42,7 @@ const fileClient = (): Client => {
   return client;
 };
 
-/** The connection of a client that is not connected. */
+/** A no-op connection for internal clients, such as those of AOF replay and scripts. */
 export const NO_CONNECTION: Connection = {
   localAddress: EMPTY,
   localPort: 0,

@@ -17,17 +17,19 @@ import { type RdbContents, type RdbReadOptions, logLoaded, readRdb } from '../..
 import type { LoadResult } from '../../replication/services.ts';
 import type { ServerState } from '../state/serverState.ts';
 
-/** `slices`: serve clients between slices. `at once`: finish before the call returns, for DEBUG, unless a slow
- * script is replayed. */
+/**
+ * How a file is loaded. `slices` serves clients between slices. `at once`, for DEBUG, finishes before the call returns
+ * unless a slow script is replayed.
+ */
 type Pace = 'slices' | 'at once';
 
 /**
- * What happens to existing data: `flush` removes them first, `merge` replaces only keys and function libraries that are
- * in the file, `keep` makes such keys and libraries an error.
+ * How loading treats existing data: `flush` removes it first, `merge` overwrites the keys and function libraries that
+ * are also in the file, and `keep` treats such duplicates as an error.
  */
 export type BeforeLoading = 'flush' | 'merge' | 'keep';
 
-/** A function library of the file does not go together with those that are there. */
+/** Thrown when a function library in the RDB file cannot be added to those already loaded. */
 class LibraryRefused extends Error {}
 
 export const NOBODY_ASKS = (): void => {};
@@ -38,7 +40,7 @@ export class Loader {
   private readonly settings: Settings;
   private readonly state: ServerState;
   private readonly bugs: AofBugs;
-  /** Called between two slices. */
+  /** Called whenever loading pauses between two slices of the file. */
   progress: () => void = NOBODY_ASKS;
 
   constructor(host: Host, keyspace: Keyspace, settings: Settings, state: ServerState, bugs: AofBugs) {
@@ -50,8 +52,7 @@ export class Loader {
   }
 
   /**
-   * Replaces the data set by that of a file. `skipExpiredBeforeMs`: skip keys that had expired by then; null: load all
-   * keys.
+   * Loads an RDB file into the dataset. Keys that expired before `skipExpiredBeforeMs` are skipped, unless it is null.
    */
   load(
     path: Bytes,
@@ -120,7 +121,7 @@ export class Loader {
     if (problem !== null) throw new LibraryRefused(`Failed loading functions: ${problem}`);
   }
 
-  /** Replaces the data set by that of the append-only files. */
+  /** Replaces the dataset with the contents of the AOF. */
   loadAof(
     directory: Bytes,
     manifest: AofManifest,
@@ -153,7 +154,7 @@ export class Loader {
 
   private pace(): Pick<RdbReadOptions, 'sliceBytes' | 'spend'> {
     const { host, settings } = this;
-    // For tests that need slow loading. Negative values mean fractions of a microsecond, which count as 0.
+    // `key-load-delay` slows loading for tests. Negative values mean fractions of a microsecond, and count as 0.
     const delayMicros = Math.max(0, settings.number('key-load-delay'));
     return {
       sliceBytes: settings.number('loading-process-events-interval-bytes'),
@@ -200,8 +201,8 @@ export class Loader {
   }
 
   /**
-   * The ballast is read immediately, and its time passes afterwards. What an AOF of `logBytes` has beyond the dataset
-   * is commands.
+   * Returns the milliseconds to wait for the ballast (simulated bulk data) that was just loaded instantly. The part of
+   * an AOF's `logBytes` that exceeds the dataset is charged as replayed writes.
    */
   private beginBallast(logBytes: number): number {
     const { ballast, ballastBytes } = this.keyspace;
@@ -209,7 +210,7 @@ export class Loader {
     return ballast.begin('load', ballastBytes) + ballast.begin('write', Math.max(0, logBytes - ballastBytes));
   }
 
-  /** Data are being loaded by another part. `isAsync`: the old data are served meanwhile; else requests are refused. */
+  /** Enters the loading state for a load done elsewhere. With `isAsync`, the old data is served instead of LOADING. */
   begin(isAsync: boolean): void {
     this.state.loading = true;
     this.state.asyncLoading = isAsync;

@@ -1,6 +1,6 @@
 /**
- * What a server saves to disk, and when: loading at the start, save points, the append-only file, its restart after a
- * full synchronisation, and the last save before the exit.
+ * Coordinates a server's persistence: loading at start-up, save points, the AOF, restarting the AOF after a full sync,
+ * and the final save before exit.
  * Source: server.c of Redis 7.0 (loadDataFromDisk, serverCron, finishShutdown), replication.c (restartAOFAfterSYNC).
  */
 import type { Host } from '../../host.ts';
@@ -33,29 +33,29 @@ export interface PersistenceParts {
   readonly primarySide: PrimarySide;
   readonly replay: AofReplay;
   readonly bugs: AofBugs;
-  /** A key of the snapshot was skipped because it had expired. */
+  /** Called for each key of the snapshot that was skipped because it had expired. */
   expired(database: number, key: Bytes): void;
   isReplica(): boolean;
   /** Whether EXEC is running the commands of a transaction. */
   isInTransaction(): boolean;
 }
 
-/** After a synchronisation, switching the append-only file on again is tried this many times, once a second. */
+/** The number of attempts, one per second, to re-enable the AOF after a full sync. */
 const RESTART_TRIES_MAX = 10;
-/** Exit status of a process that SIGABRT has ended, as a shell shows it. Redis calls abort here. */
+/** The exit status that a shell shows for a process killed by SIGABRT. Used where Redis calls abort(). */
 const ABORTED = 134;
 const LOG_INTERVAL_MS = 10_000;
 
 export class Persistence {
   readonly aof: Aof;
-  /** BGSAVE SCHEDULE was called while another child was running. */
+  /** Whether a BGSAVE has been postponed until no other child process is running. */
   isSaveScheduled = false;
   private readonly parts: PersistenceParts;
   private readonly loader: Loader;
   private savePoints: readonly SavePoint[];
   private lastIgnoredErrorMs = 0;
   private restartTries = 0;
-  /** The file of our primary's snapshot, just after it has been loaded. */
+  /** The path of the primary's snapshot immediately after it has been loaded, or null at other times. */
   private received: Bytes | null = null;
 
   constructor(parts: PersistenceParts) {
@@ -84,8 +84,8 @@ export class Persistence {
   }
 
   /**
-   * Loads the data. `ready` is told whether they are a known point of a replication history, and which database was
-   * selected there.
+   * Loads the data at start-up. `ready` receives whether the data has a known replication ID and offset, and which
+   * database the stream had selected there.
    */
   start(ready: (continues: boolean, database: number) => void): void {
     const { config } = this.parts;
@@ -99,7 +99,7 @@ export class Persistence {
     }
   }
 
-  /** Appends a unit of execution to the append-only file, if it changed data. */
+  /** Appends an execution unit (a command, transaction or script) to the AOF, if it changed data. */
   propagate(unit: StreamUnit): void {
     const kept = unit.forFile();
     if (kept === null || this.aof.state === 'off') return;
@@ -108,20 +108,17 @@ export class Persistence {
     else this.aof.feed(kept.rewritten((argv) => withAbsoluteExpiry(argv, keyspace.nowMs)));
   }
 
-  /** Sets the position after the last units to the node's present position. */
+  /** Tags the writes last appended to the AOF with the node's current replication position. */
   seal(): void {
     if (this.aof.state !== 'off') this.aof.writer.seal(this.position());
   }
 
-  /** An error is ending the process: nothing more may be done, and no replies may be sent. */
+  /** Whether a fatal error is terminating the process. No further work may be done, and no replies sent. */
   get hasFailed(): boolean {
     return this.aof.writer.hasFailed;
   }
 
-  /**
-   * Called before the replies of a turn are sent. Returns false if they must not be sent because the process is
-   * exiting.
-   */
+  /** Flushes the AOF before replies are sent. Returns false if the process is exiting and must not send them. */
   endOfTurn(): boolean {
     const {
       aof,
@@ -133,7 +130,7 @@ export class Persistence {
     return !this.hasFailed;
   }
 
-  /** Called `hz` times a second; `isSecond` is true once a second. */
+  /** Starts the saves and AOF rewrites that are due. Called `hz` times a second, with `isSecond` true once a second. */
   cron(isSecond: boolean): void {
     const { state, host } = this.parts;
     const { saver } = state;
@@ -152,14 +149,15 @@ export class Persistence {
       this.isSaveScheduled = false;
       saver.saveToFile(() => {});
     }
-    // A failed synchronisation leaves the append-only file off. If we have become a primary since, it is switched on
-    // again.
+    // A failed full sync leaves the AOF off. Re-enable it if this node has since become a primary.
     if (isSecond && aof.state === 'off' && this.parts.config.flag('appendonly') && !this.parts.isReplica()) {
       this.restartAof();
     }
   }
 
-  /** Why writes and PING are refused because of disk errors; null: they are not. */
+  /**
+   * Returns the MISCONF error with which writes and PING are refused after a disk error, or null if they are allowed.
+   */
   denial(): ErrorReply | null {
     const { state, config } = this.parts;
     if (!config.version.behaviour.stopsReplicaOnDiskError && this.parts.isReplica()) return null;
@@ -185,7 +183,7 @@ export class Persistence {
     return true;
   }
 
-  /** Ends the process at once: nothing more is done, and no replies are sent. */
+  /** Terminates the process immediately, without further work or replies. */
   abort(reason: string): void {
     if (this.hasFailed) return;
     this.parts.host.log('warning', reason);
@@ -230,7 +228,7 @@ export class Persistence {
     });
   }
 
-  /** Our primary's snapshot is being loaded from the socket. */
+  /** Called when the primary's snapshot starts loading from the socket. */
   startLoading(isAsync: boolean): void {
     this.loader.begin(isAsync);
   }
@@ -239,7 +237,10 @@ export class Persistence {
     this.loader.end();
   }
 
-  /** That snapshot is the data set now, and is in no file yet. `adopt` sets our position in the history. */
+  /**
+   * Called when a snapshot from the socket has become the dataset, which is not on disk yet. `adopt` sets the
+   * replication position.
+   */
   finishLoading(loaded: { readonly keys: number; readonly expired: number }, adopt: () => void): void {
     this.loader.end();
     this.loader.countKeys(loaded.keys, loaded.expired);
@@ -249,8 +250,7 @@ export class Persistence {
   }
 
   /**
-   * FLUSHALL has emptied the data set: a running save of the old one is given up. Returns whether the empty one was
-   * saved.
+   * Called after FLUSHALL. Cancels any running save of the old dataset, and returns whether the empty one was saved.
    */
   saveEmptied(): boolean {
     const { saver } = this.parts.state;
@@ -295,7 +295,7 @@ export class Persistence {
       (result) => {
         problem = result.ok ? null : 'ERR Error trying to load the RDB dump';
         host.log('warning', result.ok ? 'DB reloaded by DEBUG RELOAD' : result.reason);
-        // Half of the file is loaded, and a key existed already: Redis panics.
+        // Redis panics if it meets a duplicate key partway through the file.
         if (!result.ok && isThere && before === 'keep' && result.isDamaged) host.exit(1);
       },
       'at once',
@@ -304,7 +304,7 @@ export class Persistence {
     return problem;
   }
 
-  /** Returns false if the process is exiting because the manifest is damaged. */
+  /** Reads the AOF manifest. If it is damaged, exits the process and returns false. */
   private readManifest(): boolean {
     const { host } = this.parts;
     const problems = this.aof.readManifest();
@@ -314,8 +314,8 @@ export class Persistence {
   }
 
   /**
-   * DEBUG LOADAOF: loads the data set from the append-only files that are there, also if none is being written. If
-   * there are none, the process exits, as it does after an error, and `loaded` is not called.
+   * Handles DEBUG LOADAOF: loads the existing AOF files, even if the AOF is off. If there are none or loading fails,
+   * the process exits and `loaded` is not called.
    */
   reloadAof(loaded: () => void): void {
     const { host, replay, state } = this.parts;
@@ -346,8 +346,8 @@ export class Persistence {
   }
 
   /**
-   * Begins the save of ballast before the exit, and returns how long it takes. `saveBeforeExit` follows after that
-   * time, so that a process that is killed meanwhile leaves no new snapshot.
+   * Starts the final save of the ballast (simulated bulk data), and returns its duration. `saveBeforeExit` runs after
+   * that time, so that a process killed meanwhile leaves no new snapshot.
    */
   beginFinalSave(save: boolean | null): number {
     const { host, keyspace, state } = this.parts;
@@ -360,10 +360,7 @@ export class Persistence {
     return !this.parts.state.loading && (save ?? this.savePoints.length > 0);
   }
 
-  /**
-   * Saves before the exit; returns whether the process may exit. `save`: whether to save; null: if there are save
-   * points.
-   */
+  /** Saves before exit, and returns whether the process may exit. A null `save` saves only if there are save points. */
   saveBeforeExit(save: boolean | null, isForced: boolean): boolean {
     const { host, state } = this.parts;
     const { saver } = state;
@@ -469,8 +466,8 @@ export class Persistence {
   }
 
   /**
-   * If the snapshot names its history, a replica can continue there, and other nodes can continue from us if we are a
-   * primary.
+   * Restores the replication ID and offset from a snapshot, so that a partial resync is possible after the restart.
+   * Returns whether it did.
    */
   private adoptLoadedHistory(auxiliary: ReadonlyMap<Bytes, Bytes>, following: boolean): boolean {
     if (!following && !this.parts.config.version.behaviour.resumesAfterRestart) return false;
@@ -497,7 +494,7 @@ export class Persistence {
     return true;
   }
 
-  /** For CONFIG SET appendonly. Returns null, or the error. */
+  /** Starts or stops the AOF after CONFIG SET `appendonly`. Returns null on success, or an error message. */
   private switchAof(): string | null {
     const { aof, parts } = this;
     const wanted = parts.config.flag('appendonly');

@@ -20,7 +20,7 @@ export interface PersistenceCommandParts {
   readonly isCluster: boolean;
   /** Whether EXEC is running the commands of a transaction. */
   isInTransaction(): boolean;
-  /** The error for other clients while a script takes long; null: none does. */
+  /** Returns the BUSY error while a slow script is running, or else null. */
   busyReply(): ErrorReply | null;
 }
 
@@ -60,7 +60,7 @@ const bgsave = (parts: PersistenceCommandParts, argv: readonly Bytes[]): Reply =
   return new Status('Background saving started');
 };
 
-/** The snapshot on the disk becomes an empty one as well. */
+/** Handles FLUSHALL, which also saves an empty snapshot if there are save points. */
 const flushall = ({ persistence }: PersistenceCommandParts, call: Call, argv: readonly Bytes[]): Reply => {
   const removed = flush(call, argv, -1);
   if (typeof removed !== 'number') return removed;
@@ -76,7 +76,7 @@ const bgrewriteaof = (parts: PersistenceCommandParts): Reply => {
   if (saver.activeKind === 'rewrite') return error('ERR Background append only file rewriting already in progress');
   if (saver.activeKind !== null || parts.isInTransaction()) {
     aof.isRewriteScheduled = true;
-    // A rewrite that was requested starts without the delay after failures.
+    // A manually requested rewrite skips the back-off that follows failed rewrites.
     aof.limit.failures = 0;
     return new Status('Background append only file rewriting scheduled');
   }
@@ -100,7 +100,7 @@ const shutdown = (parts: PersistenceCommandParts, call: Call, argv: readonly Byt
     return error("ERR SHUTDOWN without NOW or ABORT isn't allowed for DENY BLOCKING client");
   }
   const busy = parts.busyReply();
-  // Saving is not possible while a script is interrupted.
+  // Saving is not possible in the middle of a slow script.
   if (busy !== null && !has('nosave')) return busy;
   parts.shutdown.request({ ...shutdownOptions(words), isNow: has('now') || busy !== null }, call.client);
   return NO_REPLY;

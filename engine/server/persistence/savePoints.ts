@@ -10,7 +10,7 @@ export interface SavePoint {
 /** Seconds to wait after a failed save. */
 const RETRY_SECONDS = 5;
 
-/** Parses the directive, which was checked when it was set. */
+/** Parses the value of the `save` directive, which was validated when it was set. */
 export const parseSavePoints = (text: Bytes): readonly SavePoint[] => {
   const words = text.split(' ').filter((word) => word !== '');
   const points: SavePoint[] = [];

@@ -1,19 +1,19 @@
 /** The options of a shutdown, as SHUTDOWN and `shutdown-on-sigterm` give them. */
 
 export interface ShutdownOptions {
-  /** Whether to save; null: save if there are save points. */
+  /** Whether to save a snapshot, or null to save only if there are save points. */
   readonly save: boolean | null;
-  /** Do not wait for replicas. */
+  /** Whether to exit without waiting for replicas (NOW). */
   readonly isNow: boolean;
-  /** Exit even if saving fails. */
+  /** Whether to exit even if saving fails (FORCE). */
   readonly isForced: boolean;
-  /** A cluster primary with slots refuses to exit, unless forced. */
+  /** Whether a cluster primary with slots refuses to exit unless forced (SAFE). */
   readonly isSafe: boolean;
-  /** A cluster primary tells a replica to take over. */
+  /** Whether a cluster primary asks a replica to take over (FAILOVER). */
   readonly failsOver: boolean;
 }
 
-/** Reads the words of SHUTDOWN or of `shutdown-on-sigterm`, which must be in lower case. */
+/** Parses the arguments of SHUTDOWN or `shutdown-on-sigterm`, which must be in lower case. */
 export const shutdownOptions = (words: readonly string[]): ShutdownOptions => ({
   save: words.includes('save') ? true : words.includes('nosave') ? false : null,
   isNow: words.includes('now'),

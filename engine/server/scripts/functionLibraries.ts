@@ -1,9 +1,7 @@
 /**
- * The function libraries of one server: their code, what they registered, and the payload in which FUNCTION DUMP hands
- * them on.
+ * The function libraries of one server: their code, their registered functions, and their FUNCTION DUMP payload.
  *
- * Always holds: names of libraries are unique, and names of functions among all libraries; a change that fails changes
- * nothing.
+ * Invariant: library names are unique, and function names are unique across libraries. A failed change has no effect.
  * Source: functions.c of Redis 7.0 (functionsCreateWithLibraryCtx, functionRestoreCommand, rdbFunctionLoad), for
  * behaviour.
  */
@@ -18,7 +16,7 @@ import { readLibraryHead } from './scriptFlags.ts';
 
 export interface Library {
   readonly name: Bytes;
-  /** With its first line. */
+  /** The library's source code, including its shebang line. */
   readonly code: Bytes;
   readonly loaded: LoadedLibrary;
 }
@@ -36,7 +34,7 @@ const LIST_LISTPACK_SIZE = -2;
 export class FunctionLibraries implements LibraryCodes {
   private readonly engine: () => ScriptEngine | null;
   private libraries: ReadonlyMap<Bytes, Library> = new Map();
-  /** By their names in lower case: whoever calls one may write it as he likes. */
+  /** The functions by lower-case name, because FCALL is case-insensitive. */
   private functions: ReadonlyMap<string, FoundFunction> = new Map();
 
   constructor(engine: () => ScriptEngine | null) {
@@ -55,7 +53,7 @@ export class FunctionLibraries implements LibraryCodes {
     return this.functions.get(lower(name));
   }
 
-  /** The name of the library that was loaded, or what is wrong with it. */
+  /** Loads a library. Returns its name, or an error message. */
   load(code: Bytes, replaces: boolean): { readonly name: Bytes } | string {
     const head = readLibraryHead(code);
     if (typeof head === 'string') return head;
@@ -70,7 +68,7 @@ export class FunctionLibraries implements LibraryCodes {
     return typeof loaded === 'string' ? loaded : null;
   }
 
-  /** False: there is no such library. */
+  /** Deletes a library. Returns false if it does not exist. */
   delete(name: Bytes): boolean {
     if (!this.libraries.has(name)) return false;
     this.adopt(this.all.filter((library) => library.name !== name));
@@ -90,7 +88,7 @@ export class FunctionLibraries implements LibraryCodes {
     return typeof made === 'string' ? made : this.adopt(made);
   }
 
-  /** The body of a DUMP. */
+  /** Serialises all libraries as the body of a FUNCTION DUMP payload. */
   dump(): Bytes {
     const writer = new ValueWriter({ compression: true, listMaxListpackSize: LIST_LISTPACK_SIZE });
     return bytes(
@@ -100,7 +98,7 @@ export class FunctionLibraries implements LibraryCodes {
     );
   }
 
-  /** Null, or why the body of a DUMP cannot be taken. */
+  /** Restores libraries from the body of a FUNCTION DUMP payload. Returns null on success, or an error message. */
   restore(body: Bytes, policy: RestorePolicy): string | null {
     const codes = readDump(body);
     if (codes === null) return 'ERR failed loading functions payload';
@@ -133,8 +131,8 @@ export class FunctionLibraries implements LibraryCodes {
   }
 
   /**
-   * These are all there are, unless two have functions of one name. Within one library, names may differ in their case
-   * alone.
+   * Replaces all libraries, or returns an error if two define the same function name. Within one library, names may
+   * differ only in case.
    */
   private adopt(libraries: readonly Library[]): string | null {
     const functions = new Map<string, FoundFunction>();

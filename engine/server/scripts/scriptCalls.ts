@@ -1,6 +1,6 @@
 /**
- * What a running script asks of the server. Its commands run as those of a client of its own, after checks in Redis's
- * order; what they write belongs to the execution unit of the command that runs the script.
+ * Implements the server calls of a running script. Its commands run on a dedicated internal client, after checks in
+ * Redis's order. Their writes belong to the execution unit of the command that started the script.
  * Source: script.c of Redis 7.0 (scriptCall and the scriptVerify functions), for behaviour and messages.
  */
 import type { Host } from '../../host.ts';
@@ -28,12 +28,12 @@ export interface ScriptCallParts extends Pick<
   readonly isClustered: boolean;
 }
 
-/** How one script may act. */
+/** The permissions of one script run, derived from its flags and command. */
 export interface ScriptRights {
   readonly isReadOnly: boolean;
-  /** Its keys may lie in several slots. */
+  /** Whether the script may access keys in different hash slots. */
   readonly mayCrossSlots: boolean;
-  /** It may run commands that need memory when there is none. */
+  /** Whether the script may run commands that need memory when `maxmemory` is exceeded. */
   readonly mayExceedMemory: boolean;
 }
 
@@ -54,7 +54,7 @@ const DENIALS: Readonly<Record<Denial['reason'], ErrorReply>> = {
   channel: error("ERR The user executing the script can't publish to the channel mentioned in the command"),
 };
 
-/** What a client would be told, and what a script is told instead; of all else that it lies elsewhere. */
+/** Maps cluster errors for clients to their equivalents for scripts. All other redirections become `ELSEWHERE`. */
 const REDIRECTIONS: ReadonlyMap<ErrorReply, ErrorReply> = new Map([
   [CLUSTER_DOWN, error('ERR Script attempted to execute a command while the cluster is down')],
   [CLUSTER_READ_ONLY, error('ERR Script attempted to execute a write command while the cluster is down and readonly')],
@@ -62,11 +62,11 @@ const REDIRECTIONS: ReadonlyMap<ErrorReply, ErrorReply> = new Map([
 const ELSEWHERE = error('ERR Script attempted to access a non local key in a cluster node');
 
 export class ScriptCalls implements ScriptServices {
-  /** The script has written, or tried to. */
+  /** Whether the script has run a write command, even one that failed. */
   hasWritten = false;
   private readonly parts: ScriptCallParts;
   private client: Client = scriptClient();
-  /** Who asked for the script, and with which keys. */
+  /** The client that started the script. `keys` holds the keys that it declared. */
   private caller: Client = this.client;
   private keys: readonly Bytes[] = [];
   private rights: ScriptRights = { isReadOnly: false, mayCrossSlots: true, mayExceedMemory: false };
@@ -77,7 +77,7 @@ export class ScriptCalls implements ScriptServices {
     this.parts = parts;
   }
 
-  /** A script begins for `caller`, whose declared keys are `keys`. */
+  /** Prepares to run a script for `caller`, with the declared `keys`. */
   begin(caller: Client, rights: ScriptRights, keys: readonly Bytes[]): void {
     const client = scriptClient();
     client.databaseId = caller.databaseId;
@@ -109,7 +109,7 @@ export class ScriptCalls implements ScriptServices {
     client.lastCommand = command.name;
     if (command.isWrite) this.hasWritten = true;
     const reply = dispatch.call(client, command, argv);
-    // By what the script was told that it may read, not by what it did.
+    // Client tracking records the script's declared keys, not the keys that it actually read.
     if (this.caller.tracking !== null && command.isTracked) this.parts.tracking.remember(this.caller, this.keys);
     if (reply instanceof ErrorReply) dispatch.countError(reply);
     return reply === NO_REPLY ? null : reply;
@@ -147,9 +147,9 @@ export class ScriptCalls implements ScriptServices {
     if (denial !== null) return DENIALS[denial.reason];
     const lacksMemory =
       command.deniesOom && !this.parts.eviction.hasRoom && !this.rights.mayExceedMemory && !this.isObeyed;
-    // In the middle of what it began to write it cannot be stopped.
+    // A script that has already written must not be stopped halfway by an OOM error.
     if (lacksMemory && !this.hasWritten && !this.rights.isReadOnly) return OUT_OF_MEMORY;
-    // What replicas may be told of counts as a write here.
+    // In a read-only script, any command that may be replicated counts as a write.
     if (this.rights.isReadOnly && (command.isWrite || command.mayReplicate)) return READ_ONLY_SCRIPT;
     return (command.isWrite ? this.writeRefusal() : null) ?? this.slotRefusal(command, argv);
   }
@@ -159,7 +159,7 @@ export class ScriptCalls implements ScriptServices {
     if (this.isObeyed) return null;
     const follows = replicaSide.primary !== null;
     if (follows && config.flag('replica-read-only')) return READ_ONLY_REPLICA;
-    // Once it has written it may finish what it began.
+    // A script that has already written may continue despite disk errors or too few replicas.
     if (this.hasWritten) return null;
     return persistence.denial() ?? (!follows && !primarySide.hasEnoughReplicas ? NO_REPLICAS : null);
   }
@@ -181,7 +181,7 @@ export class ScriptCalls implements ScriptServices {
 const scriptClient = (): Client => {
   const client = new Client(0, NO_CONNECTION, 0, () => {});
   client.scriptTargets = REPLICATE_TO_ALL;
-  // A client between MULTI and EXEC may not wait, and neither may this one.
+  // Give the script's client a dummy transaction, because a client inside MULTI never blocks.
   client.transaction = {
     queue: [],
     aborted: false,

@@ -1,5 +1,5 @@
 /**
- * EVAL and its like, and SCRIPT: scripts by their text and by its SHA-1.
+ * The EVAL family and SCRIPT: commands that run and manage scripts by source text or SHA-1.
  * Source: eval.c of Redis 7.0 (evalGenericCommand, scriptCommand), for behaviour and messages.
  */
 import { type Bytes, lower, toHex } from '../../core/bytes.ts';
@@ -22,7 +22,7 @@ const TOO_MANY_KEYS = error("ERR Number of keys can't be greater than number of 
 const NEGATIVE_KEYS = error("ERR Number of keys can't be negative");
 const NOT_AN_INTEGER = error('ERR value is not an integer or out of range');
 
-/** The scripts that were compiled, by SHA-1. They are in no file: clients send them again. */
+/** The compiled scripts, by SHA-1. They are not persisted, so clients must resend them after a restart. */
 export class ScriptCache {
   private readonly engine: () => ScriptEngine | null;
   private readonly scripts: Map<Bytes, ScriptFlags> = new Map();
@@ -39,7 +39,7 @@ export class ScriptCache {
     return this.scripts.get(sha);
   }
 
-  /** Its SHA-1; an error reply for what cannot be compiled. */
+  /** Compiles and caches a script. Returns its SHA-1, or an error reply if it does not compile. */
   add(body: Bytes): Bytes | ErrorReply {
     const sha = toHex(sha1(body));
     if (this.scripts.has(sha)) return sha;
@@ -60,7 +60,7 @@ export class ScriptCache {
   }
 }
 
-/** Keys and further arguments behind a count of keys; an error reply for a wrong count. */
+/** Splits the arguments after `numkeys` into keys and other arguments. Returns an error for an invalid `numkeys`. */
 export const splitKeys = (
   argv: readonly Bytes[],
   notANumber: ErrorReply = NOT_AN_INTEGER,
@@ -73,7 +73,7 @@ export const splitKeys = (
   return { keys: argv.slice(3, end), args: argv.slice(end) };
 };
 
-/** The keys that a call declares; none where the count is wrong, which the command says itself. */
+/** Returns the keys that a script call declares, or none if `numkeys` is invalid, which the handler reports. */
 export const declaredKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
   const split = splitKeys(argv);
   return split instanceof ErrorReply ? [] : split.keys;
@@ -91,7 +91,7 @@ const headFlags = (body: Bytes): ScriptFlags | undefined => {
   return typeof head === 'string' ? undefined : head.flags;
 };
 
-/** Flags of everything that runs scripts. */
+/** The flags shared by all commands that run scripts or functions. */
 export const RUNNING_FLAGS: readonly CommandFlag[] = [
   'noscript',
   'stale',

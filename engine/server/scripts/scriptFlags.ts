@@ -1,5 +1,5 @@
 /**
- * What a script says of itself in its first line, and what follows for where it may run.
+ * Parses the shebang line of scripts and libraries, whose flags determine where a script may run.
  * Source: evalExtractShebangFlags in eval.c, functionExtractLibMetaData in functions.c and scriptPrepareForRun in
  * script.c of Redis 7.0.
  */
@@ -11,11 +11,11 @@ export type ScriptFlag = 'no-writes' | 'allow-oom' | 'allow-stale' | 'no-cluster
 
 const FLAGS: readonly string[] = ['no-writes', 'allow-oom', 'allow-stale', 'no-cluster', 'allow-cross-slot-keys'];
 
-/** A script without a first line of that kind may do what it could always do. */
+/** Marks a script without a shebang line, which runs in backward-compatible mode. */
 export const COMPATIBLE = 'compatible';
 export type ScriptFlags = readonly ScriptFlag[] | typeof COMPATIBLE;
 
-/** What a script with these flags may do; null: the command that runs it decides. */
+/** Returns the effects that a script's flags declare, or null if the flags of the calling command apply. */
 export const effectsOf = (flags: ScriptFlags | undefined): RequestEffects | null => {
   if (flags === undefined || flags === COMPATIBLE) return null;
   const isWrite = !flags.includes('no-writes');
@@ -29,11 +29,11 @@ export const effectsOf = (flags: ScriptFlags | undefined): RequestEffects | null
 
 export interface ScriptHead {
   readonly flags: ScriptFlags;
-  /** The code behind the first line, whose end stays so that lines keep their numbers. */
+  /** The code after the shebang. The shebang's newline is kept, so that line numbers do not change. */
   readonly code: Bytes;
 }
 
-/** A text: what is wrong with the first line. */
+/** Parses a script's optional shebang line. Returns an error message if it is invalid. */
 export const readScriptHead = (body: Bytes): ScriptHead | string => {
   if (!body.startsWith('#!')) return { flags: COMPATIBLE, code: body };
   const end = body.indexOf('\n');
@@ -63,7 +63,7 @@ export interface LibraryHead {
 
 const LIBRARY_NAME = /^[A-Za-z0-9_]+$/;
 
-/** The first line of a library: `#!lua name=…`. A text: what is wrong with it. */
+/** Parses a library's shebang line, `#!lua name=…`. Returns an error message if it is invalid. */
 export const readLibraryHead = (body: Bytes): LibraryHead | string => {
   if (!body.startsWith('#!')) return 'ERR Missing library metadata';
   const end = body.indexOf('\n');

@@ -1,6 +1,6 @@
 /**
- * Runs scripts and functions, one at a time. One that takes longer than `busy-reply-threshold` goes on in slices, and
- * the server answers others BUSY in between; it can be killed as long as it has not written.
+ * Runs scripts and functions, one at a time. A script that exceeds `busy-reply-threshold` continues in slices, between
+ * which other clients get BUSY. It can be killed as long as it has not written.
  *
  *     none --begin--> running --(over within the threshold)--> none
  *                        '--(threshold)--> slow --(over, or killed)--> none
@@ -23,7 +23,7 @@ import type { DispatchParts } from '../dispatch.ts';
 import { namedErrors } from '../state/namedErrors.ts';
 import type { Suspension } from './suspension.ts';
 
-/** Between two looks at the clock. */
+/** The number of Lua instructions executed between two checks of the clock. */
 const SLICE_INSTRUCTIONS = 100_000;
 
 export type ScriptKind = 'script' | 'function';
@@ -38,22 +38,22 @@ export interface ScriptRunnerParts extends Pick<
   readonly suspension: Suspension;
   readonly isClustered: boolean;
   readonly calls: ScriptCalls;
-  /** The script that took long is over. */
+  /** Called with a slow script's reply when the script finishes. */
   wake(reply: Reply): void;
-  /** What its client hears of an unforeseen error; thrown on where the script has changed something. */
+  /** Returns the error reply for an unexpected exception, or rethrows it if the script has changed data. */
   answerUnforeseen(failure: unknown, isChanged: boolean): ErrorReply;
 }
 
-/** What is to run, and for whom. */
+/** A client's request to run a script or function. */
 export interface ScriptOrder {
   readonly client: Client;
   readonly kind: ScriptKind;
-  /** SHA-1, or the function's name. */
+  /** The script's SHA-1, or the function's name. */
   readonly name: Bytes;
   readonly argv: readonly Bytes[];
   readonly keys: readonly Bytes[];
   readonly flags: ScriptFlags;
-  /** EVAL_RO and its like. */
+  /** Whether the command is EVAL_RO, EVALSHA_RO or FCALL_RO. */
   readonly isReadOnlyCommand: boolean;
   start(): ScriptRun;
 }
@@ -87,14 +87,14 @@ const NO_MEMORY = error("OOM allow-oom flag is not set on the script, can not ru
 
 export class ScriptRunner {
   private readonly parts: ScriptRunnerParts;
-  /** The script that others have to wait for. */
+  /** The slow script that is making the server reply BUSY, if any. */
   private running: Running | null = null;
 
   constructor(parts: ScriptRunnerParts) {
     this.parts = parts;
   }
 
-  /** Within a command's handler: its reply, or `NO_REPLY` where the script goes on without it. */
+  /** Runs a script from a command handler. Returns its reply, or `NO_REPLY` if it is slow and continues in slices. */
   run(order: ScriptOrder): Reply {
     assert(this.running === null, 'one script at a time');
     const refusal = this.refusal(order);
@@ -112,7 +112,7 @@ export class ScriptRunner {
     return this.firstSteps({ ...order, run: order.start(), startedMicros: host.monotonicMicros(), isKilled: false });
   }
 
-  /** SCRIPT KILL, FUNCTION KILL. */
+  /** Handles SCRIPT KILL and FUNCTION KILL. */
   kill(kind: ScriptKind): Reply {
     const { running } = this;
     if (running === null) return NOT_BUSY;
@@ -124,7 +124,7 @@ export class ScriptRunner {
     return OK;
   }
 
-  /** What runs, for FUNCTION STATS. */
+  /** The slow script or function that is running, if any, for FUNCTION STATS. */
   get current(): {
     readonly name: Bytes;
     readonly argv: readonly Bytes[];
@@ -137,11 +137,11 @@ export class ScriptRunner {
       : { name: running.name, argv: running.argv, elapsedMs: this.elapsedMs(running), kind: running.kind };
   }
 
-  /** Up to the threshold nobody else is served. */
+  /** Runs the script without serving other clients, until it finishes or reaches `busy-reply-threshold`. */
   private firstSteps(running: Running): Reply {
     const { blocked, config, host, suspension } = this.parts;
     const { kind, closed } = running.client;
-    // The client of an AOF has the kind of a primary too, but is not among the connected ones.
+    // The AOF replay client also has the kind `primary`, but is not among the connected clients.
     const maySuspend = !closed && (kind === 'normal' || (kind === 'primary' && this.primaries().length === 0));
     for (;;) {
       const step = running.run.step(SLICE_INSTRUCTIONS);
@@ -156,7 +156,7 @@ export class ScriptRunner {
       suspension.ask(null);
       this.running = running;
       blocked.blockOnHost(running.client);
-      // What our primary sends waits too.
+      // The replication stream from the primary must also wait for the script.
       for (const link of this.primaries()) blocked.blockOnHost(link);
       host.setTimer(ms(0), () => this.slice(running));
       return NO_REPLY;
@@ -192,7 +192,7 @@ export class ScriptRunner {
     return Math.floor((this.parts.host.monotonicMicros() - startedMicros) / MICROS_PER_MS);
   }
 
-  /** What the script's own flags forbid here and now. */
+  /** Returns an error if the script's flags do not let it run in the node's current state, or else null. */
   private refusal({ client, flags, isReadOnlyCommand }: ScriptOrder): ErrorReply | null {
     const { config, eviction, isClustered, persistence, primarySide, replicaSide } = this.parts;
     const follows = replicaSide.primary !== null;

@@ -1,6 +1,4 @@
-/**
- * Everything that runs scripts on one server, put together. The engine is made when the first script or library comes.
- */
+/** Assembles the scripting components of one server. The Lua engine is created for the first script or library. */
 import type { CommandRow } from '../../commands/command.ts';
 import type { CreateScriptEngine, ScriptEngine } from '../../scripting/scriptEngine.ts';
 import type { Dispatch, DispatchParts } from '../dispatch.ts';
@@ -18,7 +16,7 @@ export class Scripting {
   private readonly calls: ScriptCalls;
   private made: ScriptEngine | null = null;
 
-  /** `create`: null in a build without scripts. */
+  /** `create` is null in a build without scripting. */
   constructor(parts: DispatchParts, dispatch: Dispatch, isClustered: boolean, create: CreateScriptEngine | null) {
     this.create = create;
     this.calls = new ScriptCalls({ ...parts, dispatch, isClustered });

@@ -1,8 +1,9 @@
 /**
- * Commands that are not over when their handler returns: a script that takes long, and the EXEC around it. Their
- * execution unit stays open while the server answers others.
+ * Tracks commands that are unfinished when their handler returns: a slow script, and any EXEC around it. Their
+ * execution unit stays open while the server replies to other clients.
  *
- * Always holds: the innermost comes first; as many are kept as the unit is deep; they end in that order.
+ * Invariant: there is one frame for each nesting level of the execution unit. Frames are stored, and finish, innermost
+ * first.
  * Source: blockingOperationStarts and processEventsWhileBlocked of Redis 7.0, for behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
@@ -12,10 +13,10 @@ import { type ErrorReply, type Reply, error } from '../../protocol/reply.ts';
 import type { CallContext } from '../state/callContext.ts';
 import type { Command } from '../catalogue/commandTable.ts';
 
-/** What a command that goes on makes of the reply of the one inside it. It may be suspended again. */
+/** Resumes a suspended command with the reply of its nested command. It may suspend the command again. */
 export type Continuation = (inner: Reply) => Reply;
 
-/** One command that began and has not ended. */
+/** A command that has started but not finished. */
 export interface BegunCommand {
   readonly client: Client;
   readonly command: Command;
@@ -25,44 +26,44 @@ export interface BegunCommand {
 }
 
 interface Frame extends BegunCommand {
-  /** Null: its reply is what it waits for. */
+  /** Resumes the command, or null if the awaited reply is the command's own reply. */
   readonly continuation: Continuation | null;
 }
 
 export class Suspension {
-  /** What others are told who must wait for it. */
+  /** The BUSY error that other clients get while a command is suspended. */
   busyReply: ErrorReply = error('BUSY Redis is busy');
   private frames: Frame[] = [];
-  /** Asked for by the handler that runs now. */
+  /** The suspension requested by the currently running handler, if any. */
   private asked: { readonly continuation: Continuation | null } | null = null;
 
-  /** Some command is not over. */
+  /** Whether any command is suspended. */
   get isActive(): boolean {
     return this.frames.length > 0;
   }
 
-  /** How many are not over. */
+  /** The number of suspended commands. */
   get depth(): number {
     return this.frames.length;
   }
 
-  /** What a client hears that must wait; null: for nothing. */
+  /** The BUSY error for other clients, or null if no command is suspended. */
   get busyNow(): ErrorReply | null {
     return this.isActive ? this.busyReply : null;
   }
 
-  /** Called by a handler, which then returns `NO_REPLY`. */
+  /** Requests suspension of the current command. Its handler must then return `NO_REPLY`. */
   ask(continuation: Continuation | null): void {
     assert(this.asked === null, 'a command is suspended once at a time');
     this.asked = { continuation };
   }
 
-  /** The handler that runs now has failed. */
+  /** Cancels the suspension request of a handler that has thrown. */
   forget(): void {
     this.asked = null;
   }
 
-  /** After a handler: whether it asked. */
+  /** Called after a handler returns. Suspends the command if the handler requested it, and returns whether it did. */
   takes(begun: BegunCommand): boolean {
     const { asked } = this;
     if (asked === null) return false;
@@ -72,8 +73,8 @@ export class Suspension {
   }
 
   /**
-   * The innermost has its reply. `end` closes a command and says what it is answered. The outermost with its answer;
-   * null: one of them was suspended again.
+   * Resumes the suspended commands with the innermost one's reply. `end` completes each command and returns its reply.
+   * Returns the outermost client and reply, or null if a command was suspended again.
    */
   wake(
     reply: Reply,
