@@ -11,7 +11,7 @@ import { RENDER_IT } from './renderCommand.ts';
 import type { ChartKind } from './knownCharts.ts';
 import type { Values } from './valuesFiles.ts';
 
-/** Paths of CloudPirates' `valkey` that its `redis` lacks. */
+/** Value paths that CloudPirates' `valkey` chart has and its `redis` chart lacks. */
 export const OF_CLOUDPIRATES_VALKEY: readonly string[] = [
   'externalReplica',
   'config.maxMemory',
@@ -23,15 +23,15 @@ export const OF_CLOUDPIRATES_VALKEY: readonly string[] = [
 interface Marks {
   /** Paths that only this chart has. */
   readonly own: readonly string[];
-  /** Paths that other charts have too: two of them are enough. */
+  /** Paths that other charts have too. Two matches are enough to identify the chart. */
   readonly shared?: readonly string[];
-  /** Shared paths count only if one of these is among them. */
+  /** Paths of which at least one must be present for `shared` to count. */
   readonly needs?: readonly string[];
-  /** With one of these paths it is another chart. */
+  /** Paths whose presence rules this chart out. */
   readonly not?: readonly string[];
 }
 
-/** In this order: what the first ones have, the last ones may have too. */
+/** The identifying keys of each chart. The order matters: keys overlap between charts, and the first match wins. */
 const CHARTS: readonly (readonly [ChartKind, Marks])[] = [
   [
     'cloudPirates',
@@ -75,7 +75,7 @@ const CHARTS: readonly (readonly [ChartKind, Marks])[] = [
       not: ['architecture', 'master', 'primary', 'sentinel', 'commonConfiguration'],
     },
   ],
-  // With Sentinel, whose keys resemble Bitnami's.
+  // The Valkey chart with Sentinel, whose keys resemble Bitnami's.
   [
     'valkey',
     {
@@ -138,7 +138,7 @@ const OTHERS: readonly (readonly [string, readonly string[]])[] = [
 
 export const hasAt = (map: YamlMap, path: string): boolean => entryAt(map, ...path.split('.')) !== null;
 
-/** Null: the keys point to no chart. `isAssumed`: none of them is this chart's alone. */
+/** Identifies a chart by its keys, or returns null. `isAssumed` is true if no matched key is unique to the chart. */
 export const chartByKeys = (map: YamlMap): { readonly kind: ChartKind; readonly isAssumed: boolean } | null => {
   const count = (paths: readonly string[] = []): number => paths.filter((path) => hasAt(map, path)).length;
   const found = CHARTS.find(
@@ -183,7 +183,10 @@ const MISPLACED: readonly string[] = [
 ];
 const FOREIGN_MIN = 3;
 
-/** Throws `ScenarioError` if the map at `path`, which nothing identifies as Bitnami's `redis`, is clearly not that. */
+/**
+ * Throws `ScenarioError` if values that are only assumed to be for Bitnami's `redis` chart clearly belong to another
+ * chart.
+ */
 export const refuseUnknownKeys = (values: Values, map: YamlMap, path: string): void => {
   const keys = [...map.entries.keys()];
   const foreign = keys.filter((key) => !BITNAMI_KEYS.includes(key) && !MISPLACED.includes(key));

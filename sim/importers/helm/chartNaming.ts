@@ -1,4 +1,4 @@
-/** What a report says about the chart and version that an import has used, and about what it has assumed. */
+/** Describes, for reports, the chart and version that an import used, and whether they were assumed. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Topology } from '../../topology/topology.ts';
 import { CLOUDPIRATES_KEYS } from './cloudPiratesPods.ts';
@@ -18,7 +18,7 @@ export const namingOf = ({ kind, product, version, isAssumed }: Chart): Naming =
   };
 };
 
-/** The reverse: the value of `--chart` that selects a topology's chart; undefined: it has none. */
+/** Returns the `--chart` value that selects a topology's chart, or undefined if it has no chart. */
 export const chartChoiceOf = ({ chart, chartVersion = '' }: Naming): string | undefined =>
   chart === undefined ? undefined : `${chart.split(' ')[0]}@${chartVersion}`;
 

@@ -2,9 +2,9 @@
  * CloudPirates' charts `redis` and `valkey`: one StatefulSet with a standalone server, a primary and its replicas, a
  * sentinel beside each of them, or a cluster (`redis` only).
  *
- * Always holds: an init container writes the server's configuration when a pod is created. With sentinels it asks them
- * for the primary; if none replies, the first pod is the primary. A sentinel's configuration is rewritten at every
- * start. There is no append-only file outside a cluster unless the values add it.
+ * Invariant: an init container writes the server's configuration when a pod is created. With sentinels it asks them for
+ * the primary; if none replies, the first pod is the primary. A sentinel's configuration is rewritten at every start.
+ * Outside a cluster, the AOF is off unless the values enable it.
  *
  * Source: CloudPirates-io/helm-charts, `redis` and `valkey`: `values.yaml`, `statefulset.yaml`, `configmap.yaml`,
  * `prestop-configmap.yaml` and `job.yaml`, read for their behaviour.
@@ -36,7 +36,7 @@ import { MS_MAX, PODS_MAX, PORT_MAX } from './helmValues.ts';
 
 type Directives = ProcessSpec['directives'];
 
-/** The keys at the top of the values of both charts. */
+/** The top-level keys in the values of both CloudPirates charts. */
 export const CLOUDPIRATES_KEYS: readonly string[] = `
   global enabled nameOverride fullnameOverride namespaceOverride clusterDomain commonLabels commonAnnotations image
   architecture replicaCount clusterReplicaCount revisionHistoryLimit updateStrategy useDeployment podLabels
@@ -49,7 +49,7 @@ export const CLOUDPIRATES_KEYS: readonly string[] = `
   .trim()
   .split(/\s+/);
 
-/** The liveness probe does not look at the reply. */
+/** A PING that accepts any reply, since the chart's liveness probe does not check the reply. */
 const ANSWERS: HealthQuestion = { command: ['PING'], wants: ANY_ANSWER };
 const PROBES: Readonly<
   Record<Chart['product'], Readonly<Record<'startup' | 'liveness' | 'readiness', ProbeDefaults>>>
@@ -65,7 +65,7 @@ const PROBES: Readonly<
     readiness: { delay: 5, every: 5, timeout: 1, failures: 3 },
   },
 };
-/** The hooks of the server and the sentinel. */
+/** The timings of the server's and the sentinel's preStop hooks. */
 const HOOKS = {
   pauseWritesMs: 22_000,
   waitMs: 20_000,
@@ -83,7 +83,7 @@ interface Release {
   readonly port: number;
   readonly password: string | null;
   readonly hostOf: (pod: string) => string;
-  /** How a starting container asks for the primary; null: there are no sentinels. */
+  /** How a starting container queries the sentinels for the primary, or null if there are no sentinels. */
   readonly ask: AskSentinels | null;
   readonly sentinelPort: number;
 }
@@ -265,7 +265,10 @@ const clusterOf = ({ reader, pods }: Release): ClusterSetup => {
   return { create: pods, replicas };
 };
 
-/** The hooks of `redis` compare the primary's host with the pod's IP address, so a hostname ends their wait at once. */
+/**
+ * Whether the preStop hooks wait for the failover. The `redis` chart's hooks compare the primary's host with the pod's
+ * IP address, so they stop waiting immediately if host names are announced.
+ */
 const waitsForFailover = ({ reader, product }: Release): boolean => (product === 'redis') !== announcesNames(reader);
 
 const serverHook = (release: Release): { readonly preStop?: PreStop } => {

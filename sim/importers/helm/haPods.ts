@@ -1,10 +1,10 @@
 /**
- * The chart redis-ha: pods of a StatefulSet, each with a data node and a sentinel, and for each pod a service that has
- * its address.
+ * Models the redis-ha chart: a StatefulSet whose pods each run a data node and a sentinel, and a Service per pod that
+ * provides its address.
  *
- * Always holds: an init container writes both configurations when a pod is made, and asks the sentinels for the
- * primary (`sim/machine/haInit.ts`). If none answers, the first pod is the primary. A container that starts again in its pod finds its file as it
- * was left.
+ * Invariant: when a pod is created, an init container asks the sentinels for the primary and writes both configurations
+ * (`sim/machine/haInit.ts`). If no sentinel replies, the first pod is the primary. A container that restarts in its pod
+ * keeps its configuration file.
  *
  * Source: DandyDeveloper/charts, charts/redis-ha: `values.yaml`, `templates/_configs.tpl` and
  * `redis-ha-statefulset.yaml`, read for their behaviour.
@@ -40,7 +40,7 @@ import type { Deployed } from '../proxy/deployProxies.ts';
 import { withHaProxies } from './haProxies.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
-/** The chart's `redis.config`, to which the values add theirs. */
+/** The chart's default `redis.config`, into which the user's values are merged. */
 const CONFIG: Readonly<Record<string, string>> = {
   maxmemory: '0',
   'maxmemory-policy': 'volatile-lru',
@@ -51,16 +51,16 @@ const CONFIG: Readonly<Record<string, string>> = {
   'repl-diskless-sync': 'yes',
   save: '900 1',
 };
-/** The init container asks three times, with four to six seconds in between, and pings the primary each time. */
+/** The init container queries the sentinels three times, four to six seconds apart, and pings the primary each time. */
 const TRIES = 3;
 const PAUSE_MS = 5000;
 const ID_LENGTH = 40;
 const PROBED: ProbeDefaults = { delay: 30, every: 15, timeout: 15, failures: 5 };
-/** A replica must have its primary. */
+/** A probe check that passes for a primary, or for a replica that is connected to its primary. */
 const IN_STEP: HealthQuestion = { command: ['ROLE'], wants: ['master', ' connected '] };
-/** The hook waits so long for the failover that it orders. */
+/** How long the preStop hook waits for the failover that it requests. */
 const HOOK_MS = 30_000;
-/** The sidecar resets a sentinel after so many rounds without a reply. */
+/** The number of rounds without a reply after which the sidecar resets a sentinel. */
 const RESET_AFTER = 5;
 
 export interface Ha {
@@ -107,7 +107,7 @@ export const haPods = (reader: HelmReader, chart: Chart): Deployed => {
       : reader.boolean(`${path}.enabled`, false) && /^$|zone$/.test(reader.text(`${path}.topologyKey`, '')),
   );
   const pods = ha.hosts.map((_, index) => `${name}-server-${index}`);
-  // The address that others know is that of the pod's own service.
+  // Peers reach a pod through its own Service, so its address survives when the pod is recreated.
   const { pod: common } = podIn(
     `${name}-server`,
     graceMsOf(reader, 'redis.terminationGracePeriodSeconds', 60),
@@ -142,7 +142,7 @@ const dataNode = (
     password,
     hosts: [first = ''],
   } = ha;
-  // The chart looks for the digit of the pod in this text.
+  // Like the chart, search `ro_replicas` for the pod's ordinal as a substring.
   const isReadOnly = reader.text('ro_replicas', '').includes(String(index));
   return {
     name: pod,
@@ -240,7 +240,7 @@ const sentinel = (reader: HelmReader, ha: Ha, pod: string, index: number): Proce
   };
 };
 
-/** Of both containers of a pod. */
+/** Returns the settings that a pod's server and sentinel containers share. */
 const common = (
   reader: HelmReader,
   ha: Ha,
@@ -268,7 +268,7 @@ const common = (
   };
 };
 
-/** The chart writes them in the order of their names; a list is a line for each item. */
+/** Converts `redis.config` to directives as the chart does: sorted by name, with one line per item of a list. */
 const configLines = (reader: HelmReader): ProcessSpec['directives'] => {
   const at = reader.placed('redis.config');
   const given = reader.find('redis.config')?.value;

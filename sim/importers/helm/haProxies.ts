@@ -1,7 +1,7 @@
 /**
  * The HAProxy pods of the chart redis-ha, behind one Service.
  *
- * Always holds: a connection goes to the first pod that reports the primary role and that two sentinels name, whatever
+ * Invariant: a connection goes to the first pod that reports the primary role and that two sentinels name, whatever
  * the quorum. If there is none, connections are balanced over all pods that report the role. Established connections stay
  * where they are.
  *
@@ -42,7 +42,9 @@ const PROBE: HealthProbe = {
   successes: 1,
 };
 
-/** `placeOf`: by the index of a pod. */
+/**
+ * Adds the chart's HAProxy pods to `servers` if `haproxy.enabled` is set. `placeOf` gives a pod's placement by index.
+ */
 export const withHaProxies = (reader: HelmReader, ha: Ha, servers: Deployed, placeOf: PodPlaces): Deployed => {
   if (!reader.boolean('haproxy.enabled', false)) return servers;
   const at = reader.placed('haproxy.enabled');
@@ -96,11 +98,17 @@ const instancesOf = (reader: HelmReader, ha: Ha, placeOf: PodPlaces): readonly P
   }));
 };
 
-/** What the init container puts in the place of a pod's marker. The line end keeps 10.0.0.1 from matching 10.0.0.10. */
+/**
+ * Returns the text that the init container substitutes for `REPLACE_ANNOUNCE<n>`. The CRLF keeps 10.0.0.1 from matching
+ * 10.0.0.10.
+ */
 const announced = ({ name, resolvesNames }: Ha, { machines }: Deployed, index: number): string =>
   resolvesNames ? `${name}-announce-${index}.${NAMESPACE}.svc` : escaped(`${machines[index]?.address}\r\n`);
 
-/** The user's own lines, as the init container and the pod's variables complete them. */
+/**
+ * Reads the user's HAProxy configuration at `path`, substituting the init container's placeholders and the pod's
+ * variables.
+ */
 const linesAt = (reader: HelmReader, ha: Ha, servers: Deployed, path: string): readonly ProxyLine[] => {
   const { file, line } = reader.placed(path);
   const variables = new Map([
@@ -111,7 +119,7 @@ const linesAt = (reader: HelmReader, ha: Ha, servers: Deployed, path: string): r
     word
       .replace(/^REPLACE_ANNOUNCE(\d{1,3})$/, (_, index: string) => announced(ha, servers, Number(index)))
       .replace(/REPLACE_ANNOUNCE(\d{1,3})/, (_, index: string) => `${ha.name}-announce-${index}`)
-      // The values do not tell the release's name or namespace.
+      // The values do not give the release's name or namespace, so accept any in the name of an announce Service.
       .replace(
         /^[\w-]+-announce-(\d{1,3})(?:\.[\w.-]+)?(?=:\d+$)/,
         (_, index: string) => `${ha.name}-announce-${index}`,

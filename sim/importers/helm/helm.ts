@@ -1,6 +1,6 @@
 /**
- * Imports the values of Helm charts for Redis and Valkey: texts in, topology out. Every pod is a machine; pods of one
- * deployment are spread as their values say.
+ * Imports the values of Redis and Valkey Helm charts as a topology. Each pod is a machine, placed as the values
+ * specify.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../deployment/deploymentFile.ts';
@@ -28,17 +28,23 @@ import { readValues } from './valuesFiles.ts';
 import { withTls } from '../tlsLines.ts';
 import { IN_MEMORY } from '../images/dataDirectory.ts';
 
-/** Charts with another name than their product's. */
+/** The names shown for guessed charts, where the name differs from the product's. */
 const GUESSED: Readonly<Partial<Record<Chart['kind'], string>>> = { cluster: 'redis-cluster', older: 'redis 13' };
 
-/** Several files are merged as Helm does it: later ones win. `wanted`: see `findChart`. Throws `ScenarioError`. */
+/**
+ * Imports Helm values files; as in Helm, later files override earlier ones. See `findChart` for `wanted`. Throws
+ * `ScenarioError`.
+ */
 export const importHelmValues = (
   files: readonly DeploymentFile[],
   versions: ImageVersions,
   wanted?: string,
 ): Topology => importChart(chartOf(readValues(files), wanted), [], versions);
 
-/** `warnings`: what is to be said of the values already. */
+/**
+ * Builds the topology of an identified chart. `warnings` are earlier warnings about the values, to include in the
+ * result.
+ */
 export const importChart = (chart: Chart, warnings: readonly Sentence[], versions: ImageVersions): Topology => {
   const defaults = versions.isEarlier ? {} : defaultsOf(knownChart(chart.kind, chart.product), chart.version);
   const reader = new HelmReader(chart.place, defaults);
@@ -49,7 +55,7 @@ export const importChart = (chart: Chart, warnings: readonly Sentence[], version
   );
 };
 
-/** `tag`: that of the chart's default image. */
+/** Builds a topology from a chart's values. `tag` is the tag of the chart's default image. */
 const deployChart = (reader: HelmReader, chart: Chart, tag: string, versions: ImageVersions): Topology => {
   if (chart.isGuessed) {
     reader.warn('', said`does not identify its chart; assuming Bitnami's ${GUESSED[chart.kind] ?? chart.product}`);

@@ -1,8 +1,8 @@
 /**
- * The values of a chart's own program, beside those of the Redis chart: a map with `replicaCount`, `env` or the like,
- * as `helm create` and most charts of applications have it.
+ * Reads an application's Helm values next to those of the Redis subchart: a map with keys such as `replicaCount` or
+ * `env`, as in charts made by `helm create` and most application charts.
  *
- * Source: Kubernetes, "Define Environment Variables for a Container"; a pod that ends is started again.
+ * Source: Kubernetes, "Define Environment Variables for a Container". A pod that exits is restarted.
  */
 import { said } from '../../../engine/core/said.ts';
 import { type DeployedApplication, noService } from '../application.ts';
@@ -16,7 +16,7 @@ const VARIABLES: readonly string[] = ['env', 'environment', 'envVars', 'extraEnv
 const REPLICAS_MAX = 100;
 const ZONE_LABEL = /(?:^|\/)zone$/;
 
-/** Throws `ScenarioError`, also if there are no such values. */
+/** Reads the application under the top-level key `service`. Throws `ScenarioError` if it is invalid or missing. */
 export const helmApplication = (
   files: readonly DeploymentFile[],
   service: string,
@@ -59,7 +59,8 @@ const replicasOf = (map: YamlMap, file: string, service: string): number => {
 };
 
 /**
- * A map of names to values, or a list of `name` and `value`. What comes from a secret or another map has no value here.
+ * Reads variables from a map, or from a list of `name` and `value` pairs. References to Secrets and ConfigMaps are
+ * skipped.
  */
 const variablesOf = ({ line, value }: YamlEntry, file: string, key: string): Readonly<Record<string, string>> => {
   if (value.kind === 'map') {

@@ -1,6 +1,6 @@
 /**
- * Finds the values of a Redis chart in those of a release: alone, or as a subchart under any name. The user's choice,
- * the release or else the keys tell which chart it is.
+ * Finds the values of a Redis chart in a release's values, at the top level or as a subchart under any name. The chart
+ * is identified by the user's choice, the release, or else the keys.
  *
  * Source: Helm's documentation of values files and subcharts.
  */
@@ -18,17 +18,17 @@ export interface Chart {
   readonly place: ChartPlace;
   readonly kind: ChartKind;
   readonly product: 'redis' | 'valkey';
-  /** The name of pods if the values have none. */
+  /** The base name of the pods, unless the values override it. */
   readonly name: string;
-  /** No key of the values points to any chart. */
+  /** Whether the chart is only a guess, because no key in the values points to any chart. */
   readonly isGuessed: boolean;
-  /** Neither its name nor a key that only this chart has identifies it. */
+  /** Whether the chart is assumed, because neither its name nor a key unique to it identifies it. */
   readonly isAssumed: boolean;
   /** The version or range that is installed; '' if it is unknown. */
   readonly version: string;
 }
 
-/** The paths of version 1.0 of the Valkey project's chart, by those of earlier versions. */
+/** Maps value paths of earlier versions of the Valkey project's chart to the paths in version 1.0. */
 const VALKEY_1_PATHS: Readonly<Record<string, string>> = {
   valkeyConfig: 'extraConfig',
   env: 'extraEnv',
@@ -40,7 +40,7 @@ const VALKEY_1_PATHS: Readonly<Record<string, string>> = {
   'replica.persistence.size': 'persistence.size',
 };
 
-/** Names in Bitnami's charts for Valkey, whole or in part, and the same for Redis. */
+/** Maps path segments of Bitnami's Redis charts to the corresponding segments of its Valkey charts. */
 const VALKEY_NAMES: Readonly<Record<string, string>> = {
   master: 'primary',
   masterSet: 'primarySet',
@@ -63,7 +63,7 @@ const OF_BITNAMI_VALKEY: readonly string[] = [
   'replica.containerPorts.valkey',
 ];
 
-/** Keys by which the top of a file is taken for values of the chart `redis`, if nothing in it is told for sure. */
+/** Top-level keys that suggest Bitnami's `redis` chart when no key identifies a chart with certainty. */
 const WEAK: readonly string[] = [
   'architecture',
   'auth',
@@ -73,7 +73,7 @@ const WEAK: readonly string[] = [
   'sentinel',
   'commonConfiguration',
 ];
-/** A map with one of these says where an application finds a server, and makes none. */
+/** Keys which show that a map holds an application's connection settings, and does not deploy a server. */
 const CONNECTION: readonly string[] = [
   'host',
   'hostname',
@@ -89,8 +89,8 @@ const CONNECTION: readonly string[] = [
 export const CHART_NAME: RegExp = /^(?:redis|valkey)(?:-(?:cluster|ha))?$/i;
 
 /**
- * Null: there are no values of such a chart. `wanted`: the chart as `NAME` or `NAME@VERSION`, if the user has chosen it.
- * Throws `ScenarioError` if there are values of several charts, or of one that is not read here.
+ * Finds the Redis chart in the values, or returns null. `wanted` is the user's choice, as `NAME` or `NAME@VERSION`.
+ * Throws `ScenarioError` if the values are for several charts or for an unsupported chart.
  */
 export const findChart = (values: Values, wanted?: string): Chart | null => {
   checkVersion(wanted);
@@ -114,7 +114,10 @@ export const findChart = (values: Values, wanted?: string): Chart | null => {
   return null;
 };
 
-/** The charts for clusters and redis-ha describe their servers under `redis` or `valkey`, which looks like a subchart. */
+/**
+ * Whether an apparent subchart is really the `redis` or `valkey` section in which the cluster and redis-ha charts
+ * configure servers.
+ */
 const isSection = ({ isGuessed, place: { root } }: Chart, wanted: string): boolean =>
   isGuessed &&
   /-(?:cluster|ha)(?:@|$)/.test(wanted) &&
@@ -122,7 +125,7 @@ const isSection = ({ isGuessed, place: { root } }: Chart, wanted: string): boole
     /^(?:config|configmap|resources\w*|\w+Probe|terminationGracePeriodSeconds)$/.test(key),
   );
 
-/** Keys at the top of Compose files, and of the values that `helm create` writes. */
+/** Typical top-level keys of Compose files. `VALUES_KEYS` lists those of the values that `helm create` writes. */
 const COMPOSE_KEYS: readonly string[] = ['version', 'include', 'networks'];
 const VALUES_KEYS: readonly string[] = [
   'image',
@@ -143,7 +146,7 @@ const unknownValues = ({ file, tree }: Values): ScenarioError =>
     said`contains no values for a supported chart; name the chart with --chart, or ${RENDER_IT}`,
   );
 
-/** The chart, unless its values are those of one that is not supported. */
+/** Returns `chart`, or throws if its values belong to an unsupported chart. */
 const checked = (chart: Chart): Chart => {
   const { values, root, rootPath } = chart.place;
   refuseOtherChart(values, root, rootPath);
@@ -171,7 +174,7 @@ const chosenIn = (values: Values, rootPath: string, wanted: string): Chart => {
   });
 };
 
-/** Some charts have renamed their keys. Without a version, the keys tell which of them applies. */
+/** Looks up a known chart. If its versions use different keys and no version is given, the keys in `root` decide. */
 const rowFor = (root: YamlMap, name: string, version: string): KnownChart | undefined => {
   const rows = chartsNamed(name, version);
   const kind = name === 'valkey/valkey' ? projectKind(root) : toldBy(root)?.kind;
@@ -191,17 +194,17 @@ const chartsBelow = (values: Values): readonly Chart[] =>
     return kind === null ? [] : [chartIn(values, name, kind)];
   });
 
-/** What a release says of the chart that it installs. */
+/** The chart that a release installs, as the release specifies it. */
 export interface ReleasedChart {
   readonly name: string;
-  /** Where it comes from, and its version; '' if that is not said. */
+  /** The chart's repository. Like `version`, it is '' if unspecified. */
   readonly repository: string;
   readonly version: string;
-  /** The key of its values, if it is a dependency of the installed chart. */
+  /** The key under which the chart's values appear, if it is a dependency of the installed chart. */
   readonly key?: string;
 }
 
-/** The first part of the names of known charts, by a part of their repositories' addresses. */
+/** Maps patterns of repository URLs to the publisher prefix of known chart names. */
 const MAKERS: readonly (readonly [RegExp, string])[] = [
   [/bitnami/i, 'bitnami'],
   [/cloudpirates/i, 'cloudpirates'],
@@ -212,8 +215,8 @@ export const makerOf = (repository: string): string | undefined =>
   MAKERS.find(([pattern]) => pattern.test(repository))?.[1];
 
 /**
- * Null: the release installs another chart, and none of these as a part of it. `wanted`: see `findChart`. Throws
- * `ScenarioError`.
+ * Returns the Redis chart that a release installs, directly or as a subchart, or null. See `findChart` for `wanted`.
+ * Throws `ScenarioError`.
  */
 export const chartOfRelease = (values: Values, released: ReleasedChart, wanted?: string): Chart | null => {
   checkVersion(wanted);
@@ -233,26 +236,29 @@ export const chartOfRelease = (values: Values, released: ReleasedChart, wanted?:
   }
   const maker = makerOf(repository);
   if (CHART_NAMES.includes(`${maker}/${name}`)) return chosenIn(values, key, `${maker}/${name}@${version}`);
-  // The repository may be a mirror of any of them.
+  // An unknown repository may mirror any publisher, so identify the chart by its keys.
   const told = toldBy(key === '' ? values.tree : mapOf(values.tree.entries.get(key)));
   const byKeys = `${told?.kind === 'cloudPirates' ? 'cloudpirates' : told?.kind.startsWith('valkey') === true ? 'valkey' : 'bitnami'}/${name}`;
   const chart = chosenIn(values, key, `${CHART_NAMES.includes(byKeys) ? byKeys : `bitnami/${name}`}@${version}`);
   return checked({ ...chart, isAssumed: told?.isAssumed ?? true });
 };
 
-/** The chart's values; throws if there are none. `wanted`: see `findChart`. */
+/** Like `findChart`, but throws if the values contain no supported chart. */
 export const chartOf = (values: Values, wanted?: string): Chart => {
   const chart = findChart(values, wanted);
   if (chart === null) throw unknownValues(values);
   return chart;
 };
 
-/** Without `product`, the keys tell it. */
+/** The result of identifying a chart. If `product` is absent, it is inferred from the keys. */
 type Told = Pick<Chart, 'kind' | 'isGuessed' | 'isAssumed'> & Partial<Pick<Chart, 'product' | 'version'>>;
 
 const assumed = (kind: ChartKind, isGuessed: boolean = false): Told => ({ kind, isGuessed, isAssumed: true });
 
-/** The chart whose values stand under `name`; null: they are a part of one, or another chart's. */
+/**
+ * Identifies the subchart under the top-level key `name`. Returns null for a section of a chart, or for an unrelated
+ * chart.
+ */
 const kindBelow = (name: string, entry: YamlEntry): Told | null => {
   const { value } = entry;
   if (WEAK.includes(name) || ['global', 'image', 'metrics', 'cluster', 'haproxy'].includes(name)) return null;
@@ -262,7 +268,7 @@ const kindBelow = (name: string, entry: YamlEntry): Told | null => {
   const isNamed = /redis|valkey/i.test(`${name} ${repositoryOf(map)}`);
   const told = isNamed
     ? (toldBy(map) ?? (WEAK.some((mark) => map.entries.has(mark)) ? assumed('redis') : null))
-    : // Under any other name it must have what other charts have not.
+    : // If neither the key nor the image names Redis or Valkey, require keys that unrelated charts do not have.
       ['replica', 'commonConfiguration'].some((mark) => map.entries.has(mark)) &&
         map.entries.get('sentinel')?.value.kind === 'map'
       ? assumed('redis')
@@ -283,7 +289,10 @@ const kindBelow = (name: string, entry: YamlEntry): Told | null => {
   };
 };
 
-/** Values of redis-ha that say nothing that is this chart's alone, and have nothing that it has not. */
+/**
+ * Whether the values fit redis-ha although no key is unique to it: they have `haproxy` or `redis.config`, and no
+ * foreign keys.
+ */
 const isHaAlone = (map: YamlMap): boolean =>
   ['haproxy', 'redis.config'].some((path) => hasAt(map, path)) &&
   [...map.entries.keys()].every((key) =>
@@ -306,12 +315,12 @@ const toldBy = (map: YamlMap): Told | null => {
   return found && { ...found, kind: found.kind === 'valkey' ? projectKind(map) : found.kind, isGuessed: false };
 };
 
-/** Of the top of a file. An empty one is that of a release with the chart's defaults. */
+/** Guesses the chart from inconclusive top-level keys. An empty file means a release with the chart's defaults. */
 const weakKind = (map: YamlMap): Told | null => {
   if (isOtherProduct(map)) return null;
   const keys = [...map.entries.keys()].filter((key) => key !== 'global');
   if (keys.length === 0 || keys.some((key) => WEAK.includes(key))) return assumed('redis', keys.length === 0);
-  // Of Bitnami's charts only the one for clusters has this at the top.
+  // Among Bitnami's charts, only the cluster chart has a top-level `persistence`.
   return keys.includes('persistence') &&
     keys.every((key) => ['persistence', 'image', 'fullnameOverride', 'nameOverride', 'password'].includes(key))
     ? assumed('cluster', true)
@@ -332,7 +341,7 @@ const isOff = (root: YamlMap): boolean =>
     return flag?.kind === 'scalar' && flag.value === false;
   });
 
-/** One that is switched off is not installed beside another. */
+/** Returns the only chart, ignoring disabled charts if another is enabled. Throws if several are enabled. */
 const onlyOne = (charts: readonly Chart[]): Chart => {
   const [first = charts[0], second] = charts.filter((chart) => !isOff(chart.place.root));
   if (first === undefined) throw new RangeError('no chart');
@@ -398,6 +407,6 @@ const chartIn = (
   };
 };
 
-/** A key without a value has the chart's defaults. */
+/** Returns an entry's map. A key without a value gives an empty map, so that the chart's defaults apply. */
 const mapOf = (entry: YamlEntry | undefined): YamlMap =>
   entry?.value.kind === 'map' ? entry.value : { kind: 'map', line: entry?.line ?? 1, entries: new Map() };

@@ -1,7 +1,8 @@
 /**
- * The chart `redis-cluster`: pods with Bitnami's cluster image. The first one creates the cluster when all answer.
+ * Models the `redis-cluster` chart: pods with Bitnami's cluster image. The first pod creates the cluster once all pods
+ * reply.
  *
- * Always holds: nodes.conf is on the data volume, so a pod that keeps its volume keeps its node ID, and the image
+ * Invariant: nodes.conf is on the data volume, so a pod that keeps its volume keeps its node ID, and the image
  * corrects the addresses in it at each start. What a node has rewritten in its configuration is lost with the pod.
  *
  * Source: bitnami/charts, bitnami/redis-cluster: README, `values.yaml`, `templates/redis-statefulset.yaml` and
@@ -33,7 +34,7 @@ export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'm
   );
   const domain = `${NAMESPACE}.svc.${reader.text('clusterDomain', 'cluster.local')}`;
   const places = podPlaces(reader, 'redis');
-  // The image replaces lines by what it sets from the environment.
+  // The directives that the image sets from environment variables. They replace the user's lines.
   const set = [
     ['port', String(port)],
     ['cluster-enabled', 'yes'],
@@ -46,7 +47,7 @@ export const clusterPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'm
         ]),
   ];
   const own = [...confLines(reader, 'redis.defaultConfigOverride', ''), ...confLines(reader, 'redis.configmap', '')]
-    // The chart's configuration listens on the loopback only, until the image changes that.
+    // Drop `bind`: the chart's configuration binds only the loopback, but the image overrides that.
     .filter(([word]) => word !== 'bind' && !set.some(([other]) => other === word));
   const pod = podIn(
     name,

@@ -1,5 +1,5 @@
 /**
- * How charts let Kubernetes look after their pods: probes, hooks, grace periods and disruption budgets.
+ * Reads the probes, hooks, grace periods and disruption budgets that charts configure for their pods.
  *
  * Source: bitnami/charts: `values.yaml`, `health-configmap.yaml`, `scripts-configmap.yaml`, the StatefulSets and
  * `pdb.yaml` of `redis`, `valkey` and `redis-cluster`; DandyDeveloper/charts, `redis-ha`; valkey-io/valkey-helm,
@@ -16,15 +16,15 @@ import { MS_PER_SECOND, PER_CENT } from '../../../engine/core/units.ts';
 const SECONDS_MAX = 3600;
 
 export const PING: HealthQuestion = { command: ['PING'], wants: ['PONG'] };
-/** A server that loads its data, or has no primary, lives all the same. */
+/** The liveness check. A server counts as alive even while it is loading or has lost its primary. */
 export const LIVES: HealthQuestion = { command: ['PING'], wants: ['PONG', 'LOADING', 'MASTERDOWN'] };
-/** A replica has its primary, and all of its data. */
+/** A probe check that passes for a primary, or for a replica that is connected and fully synced. */
 export const IN_SYNC: HealthQuestion = {
   command: ['INFO', 'replication'],
   wants: ['role:master', 'master_link_status:up'],
 };
 
-/** What a chart's `values.yaml` has, in seconds. */
+/** A probe's defaults in a chart's `values.yaml`. Times are in seconds. */
 export interface ProbeDefaults {
   readonly isOff?: boolean;
   readonly delay: number;
@@ -34,7 +34,7 @@ export interface ProbeDefaults {
   readonly successes?: number;
 }
 
-/** Of Bitnami's charts `redis` and `valkey`. */
+/** The probe defaults of Bitnami's `redis` and `valkey` charts. */
 export const STARTUP: ProbeDefaults = { delay: 10, every: 10, timeout: 5, failures: 22 };
 export const LIVENESS: ProbeDefaults = { delay: 20, every: 5, timeout: 5, failures: 5 };
 export const READINESS: ProbeDefaults = { delay: 20, every: 5, timeout: 1, failures: 5 };
@@ -43,7 +43,7 @@ type Kind = keyof HealthProbes;
 
 const KINDS: readonly Kind[] = ['startup', 'liveness', 'readiness'];
 
-/** The probes of the container whose values stand at `section`. What is not in `asked` the chart has not. */
+/** Reads the probes of the container configured under `section`. `asked` lists the probes that the chart defines. */
 export const probesOf = (
   reader: HelmReader,
   section: string,
@@ -66,7 +66,7 @@ export const probesOf = (
   return found.length === 0 ? {} : { probes: Object.fromEntries(found) };
 };
 
-/** As the values bring it in place of the chart's; null: they do not. */
+/** Reads a custom probe that replaces the chart's probe. Returns null if the values define none. */
 const ownProbe = (
   reader: HelmReader,
   at: (key: string) => string,
@@ -85,7 +85,7 @@ const placeReader = (reader: HelmReader): PlaceReader => ({
   integer: ({ key, text }, min, max) => reader.integer(key, Number(text), min, max),
 });
 
-/** Undefined: it is switched off. */
+/** Reads the settings of a chart's probe. Returns undefined if the probe is disabled. */
 const probeOf = (
   reader: HelmReader,
   path: string,
@@ -100,14 +100,17 @@ const probeOf = (
     asks,
     delayMs: seconds('initialDelaySeconds', defaults.delay),
     everyMs: seconds('periodSeconds', defaults.every, 1),
-    // Each command has that time, and the probe a second more.
+    // With several commands, `timeoutSeconds` applies to each, and the whole probe gets one second more.
     timeoutMs: asks.length === 1 ? timeoutMs : timeoutMs + MS_PER_SECOND,
     failures: reader.integer(`${path}.failureThreshold`, defaults.failures, 1, SECONDS_MAX),
     successes: reader.integer(`${path}.successThreshold`, defaults.successes ?? 1, 1, SECONDS_MAX),
   };
 };
 
-/** Of the pods in a set. `budget`: what the set has for a disruption budget; null: none. */
+/**
+ * Returns the settings shared by the pods of a set. `budget` is the maximum number of unavailable pods, or null for no
+ * limit.
+ */
 export const podOf = (
   set: string,
   graceMs: number,
@@ -136,8 +139,8 @@ export const graceMsOf = (reader: HelmReader, path: string, otherwise: number = 
   reader.integer(path, otherwise, 0, SECONDS_MAX) * MS_PER_SECOND;
 
 /**
- * How many of `count` pods may be away; null: there is no budget. `otherwise`: what the chart writes where the values
- * say neither.
+ * Returns how many of `count` pods may be unavailable, or null without a disruption budget. `otherwise` is the chart's
+ * default if neither `maxUnavailable` nor `minAvailable` is set.
  */
 export const budgetOf = (reader: HelmReader, path: string, count: number, otherwise: number | null): number | null => {
   const amount = (key: string): number | null => {
@@ -154,8 +157,8 @@ export const budgetOf = (reader: HelmReader, path: string, count: number, otherw
 };
 
 /**
- * `charts`: the chart's own hook, which one of the values takes the place of; null: it has none. `path`: where the
- * values have theirs.
+ * Reads the preStop hook. Custom lifecycle hooks at `path` replace `charts`, the chart's built-in hook (null if it has
+ * none).
  */
 export const preStopOf = (reader: HelmReader, path: string, charts: PreStop | null): { readonly preStop?: PreStop } => {
   const value = reader.find(path)?.value;

@@ -1,5 +1,6 @@
 /**
- * What memory a chart lets its containers take: `resources`, or with nothing there Bitnami's `resourcesPreset`.
+ * Reads the memory limits of a chart's containers from `resources` or, if that is empty, from Bitnami's
+ * `resourcesPreset`.
  *
  * Source: bitnami/charts: `_resources.tpl` of `common`, and `values.yaml` of `redis`, `valkey` and `redis-cluster`;
  * read for their behaviour.
@@ -9,7 +10,7 @@ import { checkMemory, quantityBytes } from '../../topology/memorySizes.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
 import type { HelmReader } from './helmReader.ts';
 
-/** The requests and then the limits, each of CPU and memory. */
+/** Bitnami's resource presets, each as CPU request, memory request, CPU limit and memory limit. */
 const PRESETS: Readonly<Record<string, readonly string[]>> = {
   none: [],
   nano: ['100m', '128Mi', '150m', '192Mi'],
@@ -23,7 +24,9 @@ const PRESETS: Readonly<Record<string, readonly string[]>> = {
 
 const keyIn = (section: string, key: string): string => (section === '' ? key : `${section}.${key}`);
 
-/** What the preset in use sets, by the path below `resources`. `section`, `preset`: see `memoryOf`. */
+/**
+ * Returns the values of the active preset, keyed by their path under `resources`. See `memoryOf` for the parameters.
+ */
 export const presetResources = (
   reader: HelmReader,
   section: string,
@@ -48,8 +51,8 @@ export const presetResources = (
 };
 
 /**
- * Of the container whose values stand at `section`. `preset`: what the chart takes where nothing is said; null: it has
- * no presets.
+ * Reads the memory limit of the container configured under `section`. `preset` is the chart's default preset, or null
+ * if it has none.
  */
 export const memoryOf = (
   reader: HelmReader,

@@ -1,5 +1,5 @@
 /**
- * What the pods of all charts have in common: zones, names, password, and lines of configuration.
+ * Reads the pod settings common to all charts: zones, names, password and configuration lines.
  *
  * Source: Kubernetes, "Pod topology spread constraints" and "Assigning pods to nodes"; bitnami/charts, `common`
  * templates.
@@ -18,19 +18,19 @@ import { ASSUMED_PASSWORDS, type MachineSpec } from '../../topology/topology.ts'
 
 export const NAMESPACE = 'default';
 const ZONE_LABEL = /(?:^|\/)zone$/;
-/** Values do not tell how many zones there are; most regions have three. */
+/** The assumed zones. Helm values do not specify how many there are, and most regions have three. */
 const ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
 const NAME_MAX = 40;
 const QUORUM_MAX = 999_999_999;
-/** Replaces a password that the chart generates or takes from a secret. All clients here use it. */
+/** The placeholder for a password that the chart generates or reads from a Secret. All simulated clients use it. */
 const STAND_IN_PASSWORD = ASSUMED_PASSWORDS.ofChart;
 
-/** The zone of the pod with that index, and its node if it can run on only one. */
+/** Returns the zone of the pod at `index`, and its Kubernetes node if the pod is pinned to one. */
 export type PodPlaces = (index: number) => Pick<MachineSpec, 'zone' | 'host'>;
 
 /**
- * The places of pods: spread over zones if `section` asks for it, otherwise one zone for all. A chart with one
- * kind of pods has these values at its top, and `section` is ''.
+ * Returns the placement of pods: spread across zones if `section` requests it, otherwise all in one zone. `section` is
+ * '' for charts that have these values at the top level.
  */
 export const podPlaces = (
   reader: HelmReader,
@@ -52,7 +52,7 @@ export const podPlaces = (
   return () => ({ zone: 'zone-a' });
 };
 
-/** The same for a chart that has no anti-affinity of its own. */
+/** Returns the placement of pods, and whether they may share nodes, for a chart without default anti-affinity. */
 export const placesWithoutPreset = (
   reader: HelmReader,
   section: string,
@@ -78,7 +78,7 @@ export const readQuorum = (reader: HelmReader, nameAt: string, count: number): n
   return quorum;
 };
 
-/** Whether nothing keeps the pods of that section apart. */
+/** Whether the pods of `section` may share a node, because they have no anti-affinity or spread constraint. */
 export const mayShareNodes = (reader: HelmReader, section: string, preset: string = 'soft'): boolean => {
   const at = (key: string): string => (section === '' ? key : `${section}.${key}`);
   const isSaid = ['topologySpreadConstraints', 'affinity'].some((key) => {
@@ -106,7 +106,7 @@ const selectedZone = (reader: HelmReader, path: string): string | null => {
   return null;
 };
 
-/** Whether a `topologyKey` in it is a zone. */
+/** Whether any `topologyKey` within `value` is a zone label. */
 const hasZone = (value: YamlValue | undefined): boolean => {
   if (value === undefined || value.kind === 'scalar') return false;
   if (value.kind === 'list') return value.items.some(hasZone);
@@ -119,8 +119,8 @@ const hasZoneKey = (map: YamlMap): boolean => {
 };
 
 /**
- * The chart's full name: `fullnameOverride`, or `nameOverride` or else the chart's own name, behind that of the release
- * if this has it not in it.
+ * Returns the chart's full name: `fullnameOverride` if set. Otherwise it is `nameOverride` or the chart's name,
+ * prefixed with the release name; a release name that already contains it is used alone.
  */
 export const readName = (reader: HelmReader, otherwise: string): string => {
   const path = reader.text('fullnameOverride', '') === '' ? 'nameOverride' : 'fullnameOverride';
@@ -137,7 +137,10 @@ export const readName = (reader: HelmReader, otherwise: string): string => {
   return name;
 };
 
-/** `at` is the key of the chart's password, `secretAt` that of the name of a secret with it. */
+/**
+ * Reads the password at the key `at`. Returns a placeholder if it is generated, or comes from the Secret named at
+ * `secretAt`.
+ */
 export const readPassword = (reader: HelmReader, at: string, secretAt: string): string => {
   const common = reader.text('global.redis.password', '');
   const own = reader.text(at, '');
@@ -159,7 +162,7 @@ export const readPassword = (reader: HelmReader, at: string, secretAt: string): 
   return STAND_IN_PASSWORD;
 };
 
-/** The lines of a configuration file in the order in which the server reads them. */
+/** Parses the configuration text at `path` into directives, in the order in which the server reads them. */
 export const confLines = (
   reader: HelmReader,
   path: string,
@@ -167,7 +170,7 @@ export const confLines = (
   kind: 'redis' | 'sentinel' = 'redis',
 ): readonly (readonly string[])[] => linesOfText(reader, path, reader.text(path, otherwise), kind);
 
-/** The same for a text that a chart makes of the value at `path`. */
+/** Parses `text`, which a chart derives from the value at `path`, into directives. */
 export const linesOfText = (
   reader: HelmReader,
   path: string,
@@ -182,10 +185,10 @@ export const linesOfText = (
   return checkLines(lines, kind, file, (warning) => reader.note(warning)).map(({ words }) => words);
 };
 
-/** Disabled by default, and of no importance for availability. */
+/** Matches FLUSHDB and FLUSHALL, which the chart disables by default and which do not affect availability. */
 const FLUSHES = /^flush(?:db|all)$/i;
 
-/** What a section of the values adds to the configuration of its servers. */
+/** Returns the directives for a section's `disableCommands` and `extraFlags`. */
 export const sectionOptions = (reader: HelmReader, section: string): readonly (readonly string[])[] => [
   ...reader
     .texts(`${section}.disableCommands`)
@@ -194,7 +197,7 @@ export const sectionOptions = (reader: HelmReader, section: string): readonly (r
   ...extraFlags(reader, `${section}.extraFlags`),
 ];
 
-/** `--name value` in one item or in several. */
+/** Converts a list of flags to directives. `--name value` may be one list item or several. */
 export const extraFlags = (reader: HelmReader, path: string): readonly (readonly string[])[] => {
   const at = reader.placed(path);
   const lines: string[][] = [];
@@ -212,7 +215,7 @@ export const extraFlags = (reader: HelmReader, path: string): readonly (readonly
   ).map(({ words }) => words);
 };
 
-/** `true` or `false`, or the texts that charts allow for them. */
+/** Reads a boolean written as `true`, `false`, `yes` or `no`. */
 export const yesOrNo = (reader: HelmReader, path: string, otherwise: boolean): boolean => {
   const text = reader.text(path, otherwise ? 'yes' : 'no').toLowerCase();
   if (!['yes', 'no', 'true', 'false'].includes(text)) throw reader.error(path, said`must be yes or no, not '${text}'`);

@@ -10,15 +10,15 @@ import { Warnings } from '../warnings.ts';
 import { type YamlEntry, type YamlMap, type YamlScalar, type YamlValue, peek } from '../yamlTree.ts';
 import type { Values } from './valuesFiles.ts';
 
-/** The place of a chart's values among those of a release. */
+/** The location of a chart's values within the values of a release. */
 export interface ChartPlace {
-  /** All values; `global` is for all charts in them. */
+  /** All values of the release, including `global`, which applies to every chart. */
   readonly values: Values;
   /** The map with the chart's values, its file, and its path: '' or for example `redis`. */
   readonly root: YamlMap;
   readonly rootFile: string;
   readonly rootPath: string;
-  /** The key in this chart for a key of the chart `redis`. */
+  /** Translates a value path of the `redis` chart to this chart's equivalent. */
   spelled(path: string): string;
 }
 
@@ -28,14 +28,14 @@ export class HelmReader {
   private readonly defaults: ReadonlyMap<string, string>;
   private readonly gathered: Warnings = new Warnings();
 
-  /** `defaults`: values by path that take the place of the defaults which callers of `text` pass. */
+  /** `defaults` holds chart defaults by path. They override the defaults that callers pass to `text`. */
   constructor(place: ChartPlace, defaults: Readonly<Record<string, string>> = {}) {
     this.defaults = new Map(Object.entries(defaults));
     this.file = place.values.file;
     this.place = place;
   }
 
-  /** Null: it is not known. */
+  /** The name of the Helm release, or null if it is unknown. */
   get release(): string | null {
     return this.place.values.release ?? null;
   }
@@ -56,7 +56,7 @@ export class HelmReader {
     this.note(said`${placeOf(this.placed(path), this.file)}: ${message}`);
   }
 
-  /** A warning whose text has the place already. */
+  /** Adds a warning whose text already includes its location. */
   note(warning: Sentence): void {
     this.gathered.add(warning);
   }
@@ -65,7 +65,7 @@ export class HelmReader {
     return placedError(this.placed(path), this.file, message);
   }
 
-  /** The place of the value at `path`, or where it would be. */
+  /** Returns the source location of the value at `path`, or of its nearest parent if the value is missing. */
   placed(path: string): Placed & { readonly file: string } {
     const { entry, file } = this.walk(path);
     const key = this.key(path);
@@ -78,12 +78,15 @@ export class HelmReader {
     return entry === null || !isWhole || (entry.value.kind === 'scalar' && peek(entry.value) === null) ? null : entry;
   }
 
-  /** Whether the values say anything there, be it `null`. */
+  /** Whether the values set `path`, even to `null`. */
   says(path: string): boolean {
     return this.walk(path).isWhole;
   }
 
-  /** `otherwise` is the chart's default. A `null` takes it away, and the chart's templates find nothing. */
+  /**
+   * Reads a string, with `otherwise` as the chart's default. As in Helm, an explicit `null` removes the default and
+   * gives ''.
+   */
   text(path: string, otherwise: string): string {
     const value = this.scalar(path);
     return value === undefined ? (this.defaults.get(path) ?? otherwise) : String(value ?? '');
@@ -105,7 +108,7 @@ export class HelmReader {
     return number;
   }
 
-  /** A list of texts. */
+  /** Reads a list of strings. Returns an empty list if the value is missing. */
   texts(path: string): readonly string[] {
     const entry = this.find(path);
     if (entry === null) return [];
@@ -116,14 +119,16 @@ export class HelmReader {
     });
   }
 
-  /** The keys at the top that are not in the list, in any spelling. */
+  /**
+   * Returns the chart's top-level keys that are not in `known`, under either their Redis or their chart-specific names.
+   */
   keysBesides(known: readonly string[]): readonly string[] {
     const { root, spelled } = this.place;
     const names = known.flatMap((name) => [name, spelled(name)]);
     return [...root.entries.keys()].filter((name) => !names.includes(name));
   }
 
-  /** Undefined: nothing is said. */
+  /** Reads the scalar at `path`, or returns undefined if it is not set. */
   private scalar(path: string): YamlScalar | undefined {
     const { entry, isWhole } = this.walk(path);
     if (entry === null || !isWhole) return undefined;
@@ -136,13 +141,13 @@ export class HelmReader {
     const isShared = path.startsWith('global.') && !root.entries.has('global');
     const from = isShared ? { map: values.tree, file: values.file } : { map: root, file: rootFile };
     const own = walkFrom(from, values, spelled(path));
-    // Older versions of a chart still have the older names.
+    // Fall back to the untranslated path, which older versions of the chart still use.
     const older = own.isWhole ? own : walkFrom(from, values, path);
     return older.isWhole ? older : own;
   }
 }
 
-/** The deepest existing entry on a path, its file, and whether it is the value itself. */
+/** The deepest existing entry on a path, its file, and whether the whole path was found. */
 interface Found {
   readonly entry: YamlEntry | null;
   readonly file: string;
