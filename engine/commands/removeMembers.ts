@@ -1,4 +1,4 @@
-/** SREM, HDEL and ZREM do the same for three types. Source: t_set.c, t_hash.c and t_zset.c of Redis 7.0. */
+/** The shared implementation of SREM, HDEL and ZREM. Source: t_set.c, t_hash.c and t_zset.c of Redis 7.0. */
 import type { Bytes } from '../core/bytes.ts';
 import type { HashValue } from '../keyspace/hashValue.ts';
 import type { SetValue } from '../keyspace/setValue.ts';
@@ -11,13 +11,13 @@ import type { Call, Handler } from './command.ts';
 type Members = SetValue | HashValue | SortedSetValue;
 
 /**
- * Removes the arguments from the collection at the key, and the key if the collection becomes empty. Answers how many
- * were removed.
+ * Creates a handler that removes the given members from a collection, and deletes the key if it becomes empty. The
+ * reply is the number of members removed.
  */
 export const removeMembers = (kind: Kind<Members>, eventClass: EventClass, event: string): Handler =>
   removeMembersOf((call, key) => writeKind(call, key, kind), eventClass, event);
 
-/** `find`: the collection at a key. */
+/** Like `removeMembers`, but looks up the collection with `find`. */
 export const removeMembersOf =
   (
     find: (call: Call, key: Bytes) => Writable<Members> | undefined | ErrorReply,

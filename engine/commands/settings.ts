@@ -1,4 +1,4 @@
-/** How commands and other parts read the configuration. Names are Redis's newer ones (`replica-…`). */
+/** Read access to the server's configuration. Settings use Redis's newer names (`replica-…`). */
 import type { Bytes } from '../core/bytes.ts';
 import type { Version } from '../versions.ts';
 
@@ -11,7 +11,7 @@ export interface Settings {
   text(name: string): Bytes;
 }
 
-/** The port for our replicas and for sentinels. */
+/** Returns the port to announce to replication peers and sentinels: the TLS port if replication uses TLS. */
 export const replicationPort = (settings: Settings): number => {
   const secure = settings.flag('tls-replication') ? settings.number('tls-port') : 0;
   return secure === 0 ? settings.number('port') : secure;

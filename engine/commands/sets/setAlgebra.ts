@@ -24,7 +24,7 @@ const readSets = (call: Call, keys: readonly Bytes[]): Sets | ErrorReply => {
   return sets;
 };
 
-/** Up to `limit` members that all sets have in common. Goes through the smallest set. */
+/** Returns up to `limit` members that are in all the sets. Iterates over the smallest set. */
 const intersect = (call: Call, sets: Sets, limit: number): readonly Bytes[] => {
   const present = sets.filter((set) => set !== undefined);
   if (present.length < sets.length) return [];
@@ -66,7 +66,7 @@ const show =
     return sets instanceof ErrorReply ? sets : new SetReply(algebra(call, sets));
   };
 
-/** Replaces the target by the result, or removes it if the result is empty. */
+/** Creates a handler that stores the result in the target key, or deletes that key if the result is empty. */
 const store =
   (algebra: Algebra): Handler =>
   (call, argv): Reply => {
@@ -87,7 +87,7 @@ const store =
     return members.length;
   };
 
-/** The keys of SINTERCARD, whose number is its first argument; none if that is invalid. */
+/** Returns the keys of SINTERCARD, or an empty list if its `numkeys` argument is invalid. */
 const countedKeys = (argv: readonly Bytes[]): readonly Bytes[] => {
   const count = Number(argv[1]);
   return Number.isSafeInteger(count) && count > 0 && count <= argv.length - 2 ? argv.slice(2, 2 + count) : [];

@@ -11,12 +11,12 @@ import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts
 import { REPEATED_MEMBERS_MAX, distinctPlaces, repeatedPlaces } from '../randomPlaces.ts';
 
 const SREM = bytes('SREM');
-/** Members of one SREM. */
+/** The maximum number of members in each SREM that SPOP propagates. */
 const REMOVED_TOGETHER_MAX = 1024;
 
 const pickOne = (set: Readonly<SetValue>, random: Random): Bytes => set.members.at(random.below(set.size));
 
-/** `count` different members; `count` must be smaller than the set. */
+/** Returns `count` distinct random members. `count` must be less than the size of the set. */
 const pickDistinct = (set: Readonly<SetValue>, count: number, random: Random): Bytes[] =>
   distinctPlaces(set.size, count, random).map((place) => set.members.at(place));
 

@@ -1,5 +1,5 @@
 /**
- * Set commands except random choice and algebra, and the rows of the whole family.
+ * The basic set commands, and the command table rows of all set commands.
  * Source: t_set.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
@@ -35,7 +35,7 @@ const smembers: Handler = (call, argv) => {
   if (set === undefined) return new SetReply([]);
   if (set instanceof ErrorReply) return set;
   call.cost(set.size);
-  // A copy, because the set may change before the reply is encoded.
+  // Copy the members, because the set may change before the reply is encoded.
   return new SetReply([...set.list()]);
 };
 

@@ -1,4 +1,4 @@
-/** A score as replies show it, which depends on the version. */
+/** Formats sorted set scores for replies. The format depends on the server version. */
 import { DoubleReply } from '../../protocol/reply.ts';
 import type { Call } from '../command.ts';
 

@@ -61,7 +61,7 @@ const scoreToSet = (old: number | undefined, given: number, options: AddOptions)
   return score;
 };
 
-/** Runs ZADD or ZINCRBY. `changes`: number of changes. */
+/** Runs ZADD or ZINCRBY. Returns the reply, and the number of members added or updated. */
 export const addMembers = (
   call: Call,
   argv: readonly Bytes[],

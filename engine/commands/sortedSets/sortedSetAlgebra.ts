@@ -15,11 +15,11 @@ import { countedKeysAt } from '../multiPop.ts';
 import { scoredReply } from './sortedSetRange.ts';
 import { storeSortedSet } from './sortedSetStore.ts';
 
-/** `count`: as if every score were 1. */
+/** The AGGREGATE option. `count` sums as if every score were 1. */
 type Aggregate = 'sum' | 'min' | 'max' | 'count';
 type Operation = 'union' | 'inter' | 'diff';
 
-/** One of the sets to combine; undefined if the key does not exist. */
+/** An input set with its weight. `value` is undefined if the key does not exist. */
 interface Source {
   readonly value: Readonly<SortedSetValue> | Readonly<SetValue> | undefined;
   weight: number;
@@ -29,11 +29,11 @@ interface Combination {
   readonly sources: readonly Source[];
   aggregate: Aggregate;
   withScores: boolean;
-  /** ZINTERCARD: stop at this number of members; 0: no limit. */
+  /** The LIMIT of ZINTERCARD, or 0 for no limit. */
   limit: number;
 }
 
-/** The options that a command accepts. */
+/** The variant of the command, which determines the options that it accepts. */
 interface Form {
   readonly operation: Operation;
   /** Index of `numkeys`. */
@@ -117,7 +117,7 @@ const scoreIn = ({ value }: Source, member: Bytes): number | undefined => {
   return value !== undefined && (value as SetValue).has(member) ? 1 : undefined;
 };
 
-/** Infinities of opposite signs add up to 0, and infinity times zero is 0. */
+/** Replaces NaN with 0. NaN results from adding opposite infinities, or from infinity times zero. */
 const orZero = (score: number): number => (Number.isNaN(score) ? 0 : score);
 
 const weigh = ({ weight }: Source, score: number, aggregate: Aggregate): number =>
@@ -130,7 +130,7 @@ const combine = (left: number, right: number, aggregate: Aggregate): number => {
   return right > left ? right : left;
 };
 
-/** Smallest first, as in Redis: the order affects rounding. */
+/** Sorts the input sets smallest first, as Redis does, because the order affects rounding. */
 const bySize = (sources: readonly Source[]): readonly Source[] =>
   [...sources].sort((left, right) => sizeOf(left) - sizeOf(right));
 

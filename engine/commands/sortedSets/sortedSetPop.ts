@@ -1,6 +1,6 @@
 /**
- * ZPOPMIN, ZPOPMAX, ZMPOP and their blocking variants. What a blocked client gets is propagated as the command without
- * blocking. Source: genericZpopCommand in t_zset.c of Redis 7.0, for behaviour.
+ * ZPOPMIN, ZPOPMAX, ZMPOP and their blocking variants. A blocking command is propagated in its non-blocking form.
+ * Source: genericZpopCommand in t_zset.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import type { Scored } from '../../keyspace/scoreTree.ts';
@@ -61,7 +61,7 @@ const popFirst = (
   return null;
 };
 
-/** Takes one member; answers with key, member and score. */
+/** Creates a function that pops one member, and returns the key, the member and its score. */
 const takeOne =
   (call: Call, end: End) =>
   (target: Writable<SortedSetValue>): Reply => {
@@ -71,7 +71,7 @@ const takeOne =
     return [key, (item as Scored).member, scoreReply(call, (item as Scored).score)];
   };
 
-/** Takes up to `count` members; answers with the key and pairs. */
+/** Creates a function that pops up to `count` members, and returns the key and the member-score pairs. */
 const takeSome =
   (call: Call, end: End, count: number) =>
   (target: Writable<SortedSetValue>): Reply => {

@@ -1,5 +1,5 @@
 /**
- * Ranges of sorted sets by rank, score or bytes: read, count, store and remove.
+ * The commands that read, count, store and remove ranges of a sorted set by rank, score or lexicographic order.
  * Source: zrangeGenericCommand and zremrangeGenericCommand in t_zset.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, lower } from '../../core/bytes.ts';
@@ -20,7 +20,7 @@ const LEX_HAS_NO_SCORES = error('ERR syntax error, WITHSCORES not supported in c
 
 type RangeBy = 'rank' | 'score' | 'lex';
 
-/** First rank, and the one after the last. */
+/** A range of ranks, including `from` and excluding `to`. */
 interface Ranks {
   readonly from: number;
   readonly to: number;
@@ -44,7 +44,7 @@ const ranksByBounds =
     };
   };
 
-/** Negative indexes count from the end. */
+/** Resolves an inclusive index range to ranks. Negative indexes count from the end. */
 const ranksByPlace =
   (start: number, end: number): FindRanks =>
   ({ size }) => {
@@ -69,7 +69,7 @@ interface RangeRequest {
   reversed: boolean | null;
   withScores: boolean;
   offset: number;
-  /** Negative: no limit. */
+  /** The maximum number of members to return, or a negative number for no limit. */
   limit: number;
 }
 
@@ -98,13 +98,13 @@ const readOptions = (
   return request.withScores && request.by === 'lex' ? LEX_HAS_NO_SCORES : null;
 };
 
-/** What the command itself determines; null: an option may set it. */
+/** The range type and direction that the command's name fixes. A null field may be set by an option. */
 interface RangeForm {
   readonly by: RangeBy | null;
   readonly reversed: boolean | null;
 }
 
-/** Reads the request. `at`: index of the source key. Also returns how to find the ranks; or an error. */
+/** Parses a range request whose source key is at index `at`. Also returns a function that finds the range's ranks. */
 const readRange = (
   argv: readonly Bytes[],
   at: number,

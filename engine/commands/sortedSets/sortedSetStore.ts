@@ -6,8 +6,8 @@ import { removeTarget } from '../arguments.ts';
 import type { Call } from '../command.ts';
 
 /**
- * Replaces the target by a sorted set, or removes it if the result is empty. `choosesAfresh`: choose the encoding once
- * for the whole set. `event`: name of the notification. Returns the number of members.
+ * Stores a sorted set in the target key, or deletes the key if the result is empty. Returns the number of members. With
+ * `choosesAfresh`, the encoding is chosen from the finished set. `event` names the keyspace notification.
  */
 export const storeSortedSet = (
   call: Call,

@@ -1,6 +1,5 @@
 /**
- * Sorted set commands about members, scores and ranks, and the rows of the whole family. The other commands are in the
- * neighbouring files.
+ * The sorted set commands for single members, scores and ranks, and the command table rows of all sorted set commands.
  * Source: t_zset.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes, lower } from '../../core/bytes.ts';
@@ -22,7 +21,7 @@ import { scoredReply, sortedSetRangeCommands } from './sortedSetRange.ts';
 
 const OUT_OF_RANGE = error('ERR value is out of range');
 
-/** Handler that answers with `show` of the sorted set at argv[1], or with `none` if there is none. */
+/** Creates a handler that replies with `show` applied to the sorted set at argv[1], or `none` if the key is missing. */
 const about =
   (none: Reply, show: (set: Readonly<SortedSetValue>, argv: readonly Bytes[], call: Call) => Reply): Handler =>
   (call, argv) => {
@@ -36,7 +35,7 @@ const scoreOf = (call: Call, set: Readonly<SortedSetValue> | undefined, member: 
   return score === undefined ? null : scoreReply(call, score);
 };
 
-/** WITHSCORE came with Redis 7.2: before, the command takes no fourth word. */
+/** Creates the handler of ZRANK or ZREVRANK. Their WITHSCORE option exists since Redis 7.2. */
 const rank =
   (from: (set: Readonly<SortedSetValue>, place: number) => number): Handler =>
   (call, argv) => {

@@ -64,10 +64,10 @@ const xadd: Handler = (call, argv) => {
     const producers = producersOf(stream, call.keyspace);
     if (!call.fromStream) producers.forgetOld(call.nowMs);
     const known = given === null ? producers.find(producer.name, idOf(producer, words)) : undefined;
-    // A primary leaves the ID open only for what it has added before, though we may not know of it.
+    // The primary propagates `*` as the ID only for a duplicate, even if this node has no record of the original.
     if (known !== undefined || (given === null && call.fromStream)) {
       producers.duplicates = plusSigned(producers.duplicates, 1);
-      // A real replica makes another ID of the content, and would add the entry again.
+      // Do not propagate with IDMPAUTO: a real replica hashes the content differently, and would add the entry again.
       if (producer.id === null) call.propagate();
       else call.propagate(argv);
       return known === undefined ? null : idText(known);
@@ -93,7 +93,7 @@ const xadd: Handler = (call, argv) => {
     if (isIdFound) resolved[idAt] = idText(id);
     call.propagate(resolved);
   }
-  // Counts as new, so that blocked readers are served.
+  // Signal the key as ready, so that blocked readers are served.
   call.db.changed(entry, true);
   return idText(id);
 };
@@ -114,7 +114,7 @@ const xdel: Handler = (call, argv) => {
 };
 
 interface Settings {
-  /** Null: not given. */
+  /** The ENTRIESADDED option, or null if it was not given. */
   entriesAdded: Wide | null;
   maxDeletedId: StreamId;
 }

@@ -1,5 +1,5 @@
 /**
- * What the stream commands have in common: reading IDs and ranges, finding streams and groups, formatting entries.
+ * Helpers for the stream commands: parsing IDs and ranges, looking up streams, and formatting entries.
  * Source: t_stream.c (streamGenericParseIDOrReply, streamParseIntervalIDOrReply) and util.c (string2ull) of Redis 7.0,
  * for behaviour.
  */
@@ -28,15 +28,15 @@ const INVALID_END = error('ERR invalid end ID for the interval');
 const ID_LENGTH_MAX = 127;
 const UNSIGNED_MAX = BigInt(WIDE_MAX);
 
-/** The text up to a zero byte, where C strings end. */
+/** Truncates text at the first zero byte, like a C string. */
 export const cText = (text: Bytes): Bytes => {
   const end = text.indexOf('\0');
   return end < 0 ? text : bytes(text.slice(0, end));
 };
 
-/** An unsigned integer as C's strtoull reads it: leading spaces, a sign and zeros are allowed; null: invalid. */
+/** Parses an unsigned integer like C's strtoull, allowing leading spaces, a sign and zeros. Returns null if invalid. */
 const readUnsigned = (text: string): Wide | null => {
-  // Redis refuses negative integers in canonical form. In other forms a minus wraps.
+  // Redis rejects negative integers in canonical form. Other negative numbers wrap around.
   if (/^-[1-9][0-9]*$/.test(text) && BigInt(text) >= -(2n ** 63n)) return null;
   const parts = /^[ \t\n\v\f\r]*([-+]?)([0-9]+)$/.exec(text);
   if (parts === null) return null;
@@ -45,7 +45,7 @@ const readUnsigned = (text: string): Wide | null => {
   return narrow(parts[1] === '-' ? BigInt.asUintN(64, -value) : value);
 };
 
-/** An ID. `isOpen`: its sequence number is not known yet (`ms-*`). */
+/** A stream ID argument. `isOpen` means that the sequence number is to be generated (`ms-*`). */
 export interface GivenId {
   readonly id: StreamId;
   readonly isOpen: boolean;
@@ -66,22 +66,22 @@ const parse = (argument: Bytes, missing: Wide, isStrict: boolean, takesOpen: boo
   return seq === null ? INVALID_ID : { id: { ms, seq }, isOpen: false };
 };
 
-/** The ID of a single entry; `-` and `+` are not allowed. */
+/** Parses the ID of a single entry. `-` and `+` are not allowed. */
 export const readId = (argument: Bytes): StreamId | ErrorReply => {
   const given = parse(argument, 0, true, false);
   return given instanceof ErrorReply ? given : given.id;
 };
 
-/** The same, but `-` and `+` are allowed. */
+/** Like `readId`, but also accepts `-` and `+`. */
 export const readLooseId = (argument: Bytes): StreamId | ErrorReply => {
   const given = parse(argument, 0, false, false);
   return given instanceof ErrorReply ? given : given.id;
 };
 
-/** The ID for a new entry. */
+/** Parses the ID of a new entry, which may have the form `ms-*`. */
 export const readGivenId = (argument: Bytes): GivenId | ErrorReply => parse(argument, 0, true, true);
 
-/** All IDs from index `from` on, or the first error. */
+/** Parses all arguments from index `from` as IDs. Returns the error for the first invalid ID. */
 export const readIds = (argv: readonly Bytes[], from: number): StreamId[] | ErrorReply => {
   const ids: StreamId[] = [];
   for (const argument of argv.slice(from)) {
@@ -92,7 +92,7 @@ export const readIds = (argv: readonly Bytes[], from: number): StreamId[] | Erro
   return ids;
 };
 
-/** The IDs after their number, which stands at index `at`. `wrongNumber` and `tooFew`: what the command says then. */
+/** Parses the count at index `at`, then that many IDs. Returns `wrongNumber` or `tooFew` if the count is wrong. */
 export const readCountedIds = (
   argv: readonly Bytes[],
   at: number,
@@ -117,20 +117,20 @@ const readBound = (
   return isExclusive ? (beside(given.id) ?? none) : given.id;
 };
 
-/** The start of a range. With `(` the ID itself is excluded. */
+/** Parses the start of a range. A leading `(` excludes the ID itself. */
 export const readStart = (argument: Bytes): StreamId | ErrorReply => readBound(argument, 0, idAfter, INVALID_START);
 
-/** The end of a range. Without a sequence number it includes the whole millisecond. */
+/** Parses the end of a range. An ID without a sequence number includes its whole millisecond. */
 export const readEnd = (argument: Bytes): StreamId | ErrorReply => readBound(argument, WIDE_MAX, idBefore, INVALID_END);
 
-/** Finds a stream for a change, but counts the lookup like one for reading, with its notification. */
+/** Looks up a stream for writing, but records a keyspace hit or miss, with its notification, as a read does. */
 export const askForStream = (call: Call, key: Bytes): Writable<StreamValue> | undefined | ErrorReply => {
   const target = writeKind(call, key, StreamValue);
   call.db.countRead(key, target !== undefined);
   return target;
 };
 
-/** The ID of an entry and its fields. */
+/** Formats an entry as a reply: its ID, then its fields and values. */
 export const entryReply = ({ id, fields, values }: StreamEntry): readonly Reply[] => {
   const words: Bytes[] = [];
   for (let place = 0; place < fields.length; place++) words.push(fields[place] as Bytes, values[place] as Bytes);

@@ -1,6 +1,7 @@
 /**
- * XCLAIM and XAUTOCLAIM: give pending entries to another consumer. Entries that have been deleted from the stream are
- * removed from the pending ones. Source: t_stream.c of Redis 7.0 (xclaimCommand, xautoclaimCommand), for behaviour.
+ * XCLAIM and XAUTOCLAIM transfer pending entries to another consumer. Entries that were deleted from the stream are
+ * removed from the pending entries list. Source: t_stream.c of Redis 7.0 (xclaimCommand, xautoclaimCommand), for
+ * behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { INT64_MAX, narrow, parseInt64 } from '../../core/integers.ts';
@@ -25,11 +26,11 @@ import { GroupPropagation } from './streamPropagation.ts';
 const AUTOCLAIM_COUNT = 100;
 /** XAUTOCLAIM examines this many entries for each that it may claim. */
 const ATTEMPTS_PER_ENTRY = 10;
-/** Limits the count, so that no number overflows. */
+/** The largest COUNT of XAUTOCLAIM, which prevents integer overflow. */
 const AUTOCLAIM_COUNT_MAX = INT64_MAX / 16n;
 const WRONG_COUNT = error('ERR COUNT must be > 0');
 
-/** What both commands need. */
+/** The stream, group and consumer on which XCLAIM or XAUTOCLAIM operates. */
 interface Claiming extends Writable<StreamValue> {
   readonly key: Bytes;
   readonly group: StreamGroup;
@@ -37,7 +38,7 @@ interface Claiming extends Writable<StreamValue> {
   readonly out: GroupPropagation;
 }
 
-/** Finds the stream and its group. `target`: the value of the key. */
+/** Finds the named group in `target`, the stream at the command's key. Returns NOGROUP if either is missing. */
 const find = (
   argv: readonly Bytes[],
   target: Writable<StreamValue> | undefined | ErrorReply,
@@ -62,9 +63,9 @@ const readIdleMin = (argument: Bytes, command: string): number | ErrorReply => {
 };
 
 interface ClaimOptions {
-  /** Delivery time to store; null: now. */
+  /** The delivery time to store, or null for the current time. */
   deliveredMs: number | null;
-  /** Number of deliveries to store; below 0: increase the present one. */
+  /** The delivery count to store. If negative, the current count is incremented, except with JUSTID. */
   retryCount: Wide;
   force: boolean;
   justId: boolean;
@@ -117,7 +118,7 @@ const xclaim: Handler = (call, argv) => {
   const idleMsMin = readIdleMin(argv[4] as Bytes, 'XCLAIM');
   if (idleMsMin instanceof ErrorReply) return idleMsMin;
   const ids: StreamId[] = [];
-  // The first argument that is no ID begins the options.
+  // The options start at the first argument that is not an ID.
   for (const argument of argv.slice(5)) {
     const id = readId(argument);
     if (id instanceof ErrorReply) break;
@@ -132,7 +133,7 @@ const xclaim: Handler = (call, argv) => {
   const replies = ids.flatMap((id, place) =>
     claimOne(call, claiming, id, argv[5 + place] as Bytes, idleMsMin, options),
   );
-  // If an entry was claimed, its command contains the last ID already.
+  // If an entry was claimed, its propagated XCLAIM already carries the group's last ID.
   if (movesOn && out.commands.length === 0) {
     out.groupId(key, group, call.keyspace.version.behaviour);
     call.changed(1);
@@ -143,7 +144,7 @@ const xclaim: Handler = (call, argv) => {
   return replies;
 };
 
-/** Claims one entry. Returns a list with its reply, or an empty list. `asked`: the ID as the client wrote it. */
+/** Claims one entry, and returns its reply in a list, or an empty list. `asked` is the ID as the client wrote it. */
 const claimOne = (
   call: Call,
   { value: stream, group, key, consumerName, out }: Claiming,
@@ -205,7 +206,7 @@ const readAutoclaimOptions = (argv: readonly Bytes[]): AutoclaimOptions | ErrorR
 };
 
 const xautoclaim: Handler = (call, argv) => {
-  // Looked up first, because that counts as an access, although errors in the arguments are reported first.
+  // Look up the key first: the lookup counts as an access even if the arguments turn out to be invalid.
   const target = askForStream(call, argv[1] as Bytes);
   const options = readAutoclaimOptions(argv);
   if (options instanceof ErrorReply) return options;

@@ -1,7 +1,7 @@
 /**
- * XDELEX and XACKDEL: delete entries with regard to what groups know of them. KEEPREF leaves them pending, DELREF takes
- * them from all groups, and ACKED deletes only what every group has got and acknowledged. Source: a Redis 8.2.3 that
- * was asked.
+ * XDELEX and XACKDEL delete entries that consumer groups may refer to. KEEPREF leaves them pending, DELREF removes them
+ * from all groups, and ACKED deletes only entries that every group has read and acknowledged. Source: replies of Redis
+ * 8.2.3.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { type StreamId, compareIds } from '../../keyspace/streamId.ts';
@@ -21,7 +21,7 @@ const TOO_FEW = error('ERR The `numids` parameter must match the number of argum
 const WAYS = ['keepref', 'delref', 'acked'] as const;
 export type DeletionWay = (typeof WAYS)[number];
 
-/** The way that a word names; undefined: none. */
+/** Parses KEEPREF, DELREF or ACKED. Returns undefined for any other argument. */
 export const deletionWay = (argument: Bytes | undefined): DeletionWay | undefined =>
   WAYS.find((word) => isWord(argument, word));
 
@@ -49,7 +49,7 @@ const readRequest = (argv: readonly Bytes[], from: number): Request | ErrorReply
 const isNeeded = (stream: StreamValue, id: StreamId): boolean =>
   [...stream.groups.values()].some((group) => compareIds(id, group.lastId) > 0 || group.pending.get(id) !== undefined);
 
-/** Returns false if somebody still needs the entry. What groups know of it may outlive it. */
+/** Deletes an entry, and with DELREF its pending references. With ACKED, returns false if a group still needs it. */
 export const deleteAs = (stream: StreamValue, id: StreamId, way: DeletionWay): boolean => {
   if (way === 'acked' && isNeeded(stream, id)) return false;
   stream.delete(id);

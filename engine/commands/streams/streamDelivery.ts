@@ -1,6 +1,6 @@
 /**
- * Delivers entries to a consumer: new ones, which become pending, or its pending ones again. Source: t_stream.c of
- * Redis 7.0 (streamReplyWithRange, streamReplyWithRangeFromConsumerPEL), for behaviour.
+ * Delivers stream entries to a consumer: either new entries, which become pending, or its pending entries again.
+ * Source: t_stream.c of Redis 7.0 (streamReplyWithRange, streamReplyWithRangeFromConsumerPEL), for behaviour.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { advance } from '../../keyspace/streamCounters.ts';
@@ -12,22 +12,22 @@ import type { Call } from '../command.ts';
 import { entryReply } from './streamArguments.ts';
 import type { GroupPropagation } from './streamPropagation.ts';
 
-/** The reader and its options. */
+/** The consumer and options of an XREADGROUP, for one stream. */
 export interface GroupReading {
   readonly key: Bytes;
   readonly stream: StreamValue;
   readonly group: StreamGroup;
   readonly consumerName: Bytes;
-  /** Entries count as acknowledged at once. */
+  /** Whether NOACK was given, so that delivered entries do not become pending. */
   readonly noAck: boolean;
-  /** Null: nobody's entries are taken. */
+  /** The minimum idle time of the CLAIM option, or null if no pending entries are claimed. */
   readonly claimMs: number | null;
   readonly start: StreamId;
-  /** Largest number of entries. */
+  /** The maximum number of entries to deliver. */
   readonly max: number;
 }
 
-/** Finds or creates the consumer, and updates its time. */
+/** Finds or creates a consumer, and updates its `seen-time`. */
 export const seeConsumer = (call: Call, key: Bytes, group: StreamGroup, name: Bytes): StreamConsumer => {
   const known = group.consumers.get(name);
   if (known !== undefined) {
@@ -40,8 +40,8 @@ export const seeConsumer = (call: Call, key: Bytes, group: StreamGroup, name: By
 };
 
 /**
- * The same for reading. With NOACK no XCLAIM is propagated that would create the consumer on replicas, so its creation
- * is propagated.
+ * Like `seeConsumer`, for XREADGROUP. With NOACK it propagates the creation of the consumer, because no XCLAIM will
+ * create the consumer on replicas.
  */
 export const seeReader = (
   call: Call,
@@ -53,7 +53,7 @@ export const seeReader = (
   return seeConsumer(call, key, group, consumerName);
 };
 
-/** Runs `deliver`, and tells replicas of a consumer that it has made if no XCLAIM does. */
+/** Runs `deliver`. If that creates the consumer without propagating an XCLAIM, propagates the creation explicitly. */
 export const withReader = <Result>(
   call: Call,
   { key, group, consumerName }: GroupReading,
@@ -67,12 +67,12 @@ export const withReader = <Result>(
   return result;
 };
 
-/** Delivers entries from `start` on that are new for the group, or were delivered before it was set back. */
+/** Delivers the entries from `start` onwards. They are new to the group, unless its last ID was moved back. */
 export const deliverNew = (call: Call, reading: GroupReading, out: GroupPropagation): readonly Reply[] => {
   const { key, stream, group, noAck, start, max } = reading;
   const consumer = seeReader(call, reading, out);
   const entries = stream.entries(start, ID_MAX, max);
-  // XCLAIM says where the group stands, but not how many entries it has read.
+  // A propagated XCLAIM carries the group's last ID, but not its `entries-read` counter.
   const { sharesEntriesRead, claimsBeforeMoving } = call.keyspace.version.behaviour;
   const isToldApart = noAck || sharesEntriesRead;
   const before = group.lastId;
@@ -92,10 +92,7 @@ export const deliverNew = (call: Call, reading: GroupReading, out: GroupPropagat
   return reading.claimMs === null ? entries.map(entryReply) : entries.map((entry) => [...entryReply(entry), 0, 0]);
 };
 
-/**
- * XREADGROUP with CLAIM: first what others have left pending, then new entries; each with how long it was pending, and
- * how often it was delivered.
- */
+/** Claims and delivers idle pending entries for XREADGROUP CLAIM, each with its idle time and delivery count. */
 export const deliverClaimed = (call: Call, reading: GroupReading, out: GroupPropagation): readonly Reply[] => {
   const { key, stream, group, claimMs, max } = reading;
   if (claimMs === null) return [];

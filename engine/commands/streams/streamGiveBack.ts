@@ -1,7 +1,7 @@
 /**
- * XNACK: a consumer gives entries back. They stay pending without anybody who has them, and whoever claims next gets
- * them. SILENT takes the delivery back, and FATAL marks an entry as one that nobody can handle. Source: a Redis 8.8.0
- * that was asked.
+ * XNACK releases a consumer's pending entries. They stay pending without an owner until the next claim. SILENT
+ * decrements the delivery count, and FATAL sets it to the maximum to mark the entry as unprocessable. Source: replies
+ * of Redis 8.8.0.
  */
 import type { Bytes } from '../../core/bytes.ts';
 import { INT64_MAX, narrow } from '../../core/integers.ts';
@@ -23,7 +23,7 @@ type Mode = (typeof MODES)[number];
 interface Request {
   ids: readonly StreamId[];
   retryCount: Wide | null;
-  /** Also entries that are not pending. */
+  /** Whether FORCE was given, so that entries that are not pending are included. */
   force: boolean;
 }
 
@@ -73,7 +73,7 @@ const xnack: Handler = (call, argv) => {
     done++;
   }
   if (done === 0) return 0;
-  // Counts as new, so that clients who wait for something to claim are served.
+  // Signal the key as ready, so that clients blocked in XREADGROUP CLAIM are served.
   call.db.changed(target.entry, true);
   call.changed(done);
   return done;

@@ -49,7 +49,7 @@ const readOptions = (argv: readonly Bytes[], mayMake: boolean): Options | ErrorR
   return options;
 };
 
-/** The ID that `$` or an argument stands for. */
+/** Parses a group's last delivered ID. `$` means the last ID of the stream. */
 const placeOf = (
   argument: Bytes,
   stream: StreamValue | undefined,
@@ -121,7 +121,7 @@ const destroy: Handler = (call, argv) => {
   if (target instanceof ErrorReply) return target;
   if (target === undefined) return NO_STREAM;
   if (!target.value.groups.delete(argv[3] as Bytes)) return 0;
-  // Counts as new, so that blocked readers of the group run again and get an error.
+  // Signal the key as ready, so that the group's blocked readers run again and get an error.
   call.db.changed(target.entry, true);
   call.changed(1);
   call.db.notify('t', 'xgroup-destroy', target.entry.key);

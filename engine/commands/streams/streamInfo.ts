@@ -79,7 +79,7 @@ const fullGroup = (stream: Readonly<StreamValue>, group: StreamGroup, max: numbe
     ['consumers', inNameOrder(group.consumers).map((consumer) => fullConsumer(consumer, max, version))],
   );
 
-/** The count of FULL; null: FULL was not given. */
+/** Parses `FULL [COUNT n]`. Returns the count, or null if FULL was not given. */
 const readFull = (argv: readonly Bytes[]): number | null | ErrorReply => {
   if (argv.length === 3) return null;
   if ((argv.length !== 4 && argv.length !== 6) || !isWord(argv[3], 'full')) return subcommandSyntaxError(argv);
@@ -91,7 +91,7 @@ const readFull = (argv: readonly Bytes[]): number | null | ErrorReply => {
   return count === 0 ? Infinity : count;
 };
 
-/** Handler that answers with `show` of the stream at argv[2]. */
+/** Creates a handler that replies with `show` applied to the stream at argv[2]. */
 const about =
   (show: (stream: Readonly<StreamValue>, argv: readonly Bytes[], call: Call) => Reply): Handler =>
   (call, argv) => {
