@@ -1,7 +1,9 @@
 /**
- * As which version each server of a deployment runs: what its image's tag says, or what the user wants for all of them.
+ * Chooses the simulated version of each server: from its image tag, or the version that the user selects for all
+ * servers.
  *
- * Always holds: with `redis-7.0` for all, a deployment is what importers made before they knew versions, to the byte.
+ * Invariant: with `redis-7.0` for all servers, the topology is byte-identical to that of releases without version
+ * support.
  * Source: the tags of the images; a tag with only a major version means its last minor one, and `latest` the newest.
  */
 import { VERSION_NAMES, type VersionName } from '../../engine/index.ts';
@@ -32,8 +34,8 @@ interface Tag {
 }
 
 /**
- * The nearest that there is, where there is no such version. What decides is whose snapshots it reads: Redis 8.4 has
- * those of 8.2, and 8.6 newer ones. The first row that matches and is not excluded applies.
+ * Maps image tags to the nearest supported version, chosen by RDB compatibility: Redis 8.4 has the format of 8.2, and
+ * 8.6 a newer one. The first row that matches and is not excluded applies.
  */
 const TAGS: readonly Tag[] = [
   { product: 'redis', tag: /^[2-6](?:\.|$|-)/, version: 'redis-6.2' },
@@ -75,21 +77,26 @@ const isSubstituted = (image: TaggedImage, version: VersionName = nearestVersion
 export const isNewer = (image: TaggedImage): boolean =>
   nearestVersion(image) === NEWEST[image.product] && isSubstituted(image);
 
-/** Gathers the images of one deployment. */
+/** Collects the images of one deployment, and chooses the simulated version for each. */
 export class ImageVersions {
   private readonly as: VersionName | null;
   private readonly newest: VersionName;
   private readonly without: readonly VersionName[];
   private readonly images: TaggedImage[] = [];
 
-  /** `as`: the version of all servers; null: their images say it. `newest`, `without`: see `DeploymentChoice`. */
+  /**
+   * `as` forces one version for all servers; if it is null, their images decide. See `DeploymentChoice` for `newest`
+   * and `without`.
+   */
   constructor(as: VersionName | null, newest: VersionName = NEWEST.redis, without: readonly VersionName[] = []) {
     this.as = as;
     this.newest = newest;
     this.without = without;
   }
 
-  /** As a process has it; without a field it is the default. */
+  /**
+   * Records an image, and returns the `version` field for its process. The field is omitted for the default version.
+   */
   of(image: TaggedImage): Pick<ProcessSpec, 'version'> {
     this.images.push(image);
     return fieldOf(this.as ?? this.versionOf(image));
@@ -102,24 +109,27 @@ export class ImageVersions {
       : version;
   }
 
-  /** The version that is both in the image and simulated; null if these may differ. */
+  /** Returns the simulated version if it is exactly the image's version, or null if they may differ. */
   exactly(image: TaggedImage): VersionName | null {
     const version = this.versionOf(image);
     const isExact = (this.as ?? version) === version && !this.isEarlier && !isFloating(image);
     return isExact && !isSubstituted(image, version) ? version : null;
   }
 
-  /** Of servers whose files name no image. */
+  /** Returns the `version` field for a server whose files specify no image. */
   withoutImage(): Pick<ProcessSpec, 'version'> {
     return fieldOf(this.as ?? VERSION_DEFAULT);
   }
 
-  /** Whether the import reproduces that of an earlier release, which knew neither these notes nor versions of charts. */
+  /**
+   * Whether the import reproduces an earlier Faultline release, which had no substitution messages and ignored chart
+   * versions.
+   */
   get isEarlier(): boolean {
     return this.without.length > 0;
   }
 
-  /** The images whose tags name a version that is not supported, as a topology has them. */
+  /** The topology's `substitutedImages` field: the images whose tags name an unsupported version. */
   get substituted(): Pick<Topology, 'substitutedImages'> {
     const images = this.images.flatMap((image) => {
       const [release = ''] = /^\d+(?:\.\d+){0,2}/.exec(image.tag) ?? [];
@@ -130,7 +140,7 @@ export class ImageVersions {
     return this.as !== null || this.isEarlier || distinct.length === 0 ? {} : { substitutedImages: distinct };
   }
 
-  /** One for each release in a tag that is not among the supported versions. */
+  /** One message for each unsupported release in an image tag, naming the version that is simulated instead. */
   private get nearestNotes(): readonly Said[] {
     const notes = this.images.flatMap((image) => {
       const release = releaseOf(image);
@@ -169,13 +179,16 @@ export class ImageVersions {
   }
 }
 
-/** The releases behind titles without a minor version. */
+/** The releases that each version title without a minor number covers. */
 const SIMULATED_AS: Readonly<Record<string, readonly string[]>> = {
   'Valkey 8': ['Valkey 8.0'],
   'Valkey 9': ['Valkey 9.0', 'Valkey 9.1'],
 };
 
-/** Null: the tag has no minor version, or `olderNotes` covers it. */
+/**
+ * Returns a tag's release, such as `Redis 7.4`. Returns null if it has no minor version or is below 7, which
+ * `olderNotes` covers.
+ */
 const releaseOf = ({ product, tag }: TaggedImage): string | null => {
   const [release] = /^(?:[7-9]|\d\d)\.\d+/.exec(tag) ?? [];
   return release === undefined ? null : `${product === 'redis' ? 'Redis' : 'Valkey'} ${release}`;

@@ -1,8 +1,8 @@
 /**
- * The chart `redis` without sentinels: one primary, and with the architecture `replication` also replicas, which follow
- * it by name. Nobody ever promotes one.
+ * Models Bitnami's `redis` chart without sentinels: one primary and, with `architecture: replication`, replicas that
+ * connect to it by name. No replica is ever promoted.
  *
- * Always holds: the pods have no configuration file, so CONFIG REWRITE is refused and every start is like the first.
+ * Invariant: the pods have no configuration file, so CONFIG REWRITE is refused and every start is like the first.
  *
  * Source: bitnami/charts, bitnami/redis: README, `start-master.sh` and `start-replica.sh` of
  * `templates/scripts-configmap.yaml`, read for their behaviour.
@@ -31,9 +31,9 @@ import { COMMON_CONFIGURATION, PODS_MAX, PORT_MAX, checkSupported, warnOfUnused 
 
 /** One of the chart's two sets of pods. */
 interface PodSet {
-  /** The key of its values. */
+  /** The values section that configures this set of pods. */
   readonly section: 'master' | 'replica';
-  /** The name of its pods and its service. */
+  /** The base name of the set's pods, and the name of its Service. */
   readonly name: string;
   readonly count: number;
 }
@@ -101,10 +101,10 @@ export const replicatedPods = (reader: HelmReader, chart: Chart): Pick<Topology,
 /** Settings that all pods share. */
 interface Common {
   readonly name: string;
-  /** The ends of host names within Kubernetes, and of the pods' own names. */
+  /** The DNS suffix of Service names. `domain` is the suffix of pod names. */
   readonly cluster: string;
   readonly domain: string;
-  /** All replicas follow the first pod. */
+  /** The name of the primary pod, from which all replicas replicate. */
   readonly primary: string;
   readonly usesNames: boolean;
   readonly password: string | null;
@@ -155,12 +155,15 @@ const podOf = (
     ...memoryOf(reader, section, 'nano'),
     ...preStopOf(reader, `${section}.lifecycleHooks`, null),
     ...careOf(reader, section, isReplica ? `${common.primary}.${domain}:${portOf(reader, 'master')}` : null),
-    // Without sentinels the headless service leads to ready pods only, too.
+    // Without sentinels, even the headless Service resolves only to ready pods.
     services: aliases,
   };
 };
 
-/** `primary`: whom the probes of a replica ask too: without it the replica is ended and started again. */
+/**
+ * Returns a pod's probes. A replica's probes also ping the address `primary`, so the replica is restarted if the
+ * primary is down.
+ */
 const careOf = (
   reader: HelmReader,
   section: PodSet['section'],

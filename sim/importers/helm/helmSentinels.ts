@@ -1,11 +1,11 @@
 /**
- * The chart `redis` with sentinels: each pod of the StatefulSet is a machine with a data node and a sentinel, which
- * lose power together.
+ * Models Bitnami's `redis` chart with sentinels. Each pod of the StatefulSet is one machine, so its data node and
+ * sentinel lose power together.
  *
- * Always holds: at first the first pod is the primary and all sentinels know each other, as after the chart's
- * installation. At every later start a container asks the sentinels of the other pods for the primary, and takes its
- * own pod if none answers. The data nodes have no configuration file. That of a sentinel is written anew at each start,
- * so a restarted sentinel has forgotten its votes and epochs.
+ * Invariant: initially the first pod is the primary and all sentinels know each other, as after installation. On every
+ * later start, a container asks the other pods' sentinels for the primary, and uses its own pod if none replies. Data
+ * nodes have no configuration file. A sentinel's file is regenerated at each start, so a restarted sentinel loses its
+ * votes and epochs.
  *
  * Source: bitnami/charts, bitnami/redis: README, `templates/sentinel/statefulset.yaml`, `start-node.sh` and
  * `start-sentinel.sh` of `templates/scripts-configmap.yaml`, read for their behaviour.
@@ -39,13 +39,13 @@ import { readHelmValues } from './helmValues.ts';
 
 /** Kubernetes restarts a container whatever its exit status was. */
 const RESTART = 'always';
-/** The chart's start scripts ask twice, five seconds apart. */
+/** The chart's start scripts query the sentinels twice, five seconds apart. */
 const TRIES = 2;
 const PAUSE_MS = 5000;
-/** First whether there is a primary, then who it is. */
+/** The number of sentinel queries in a start script: one to check that a primary exists, and one to get its address. */
 const QUESTIONS = 2;
 /**
- * The hooks stop waiting for a failover so long before the grace period is over, and writes are paused for a little
+ * How long before the end of the grace period the hooks stop waiting for a failover. Writes stay paused slightly
  * longer.
  */
 const HOOK_SPARE_MS = 10_000;
@@ -96,7 +96,10 @@ export const sentinelPods = (reader: HelmReader, chart: Chart): Pick<Topology, '
 
 type Care = Pick<ProcessSpec, 'probes' | 'preStop' | 'memoryBytesMax'>;
 
-/** Both containers have hooks: one hands over the primary, the other only waits for that. */
+/**
+ * Returns the memory limits, probes and hooks of both containers. The server's hook requests a failover; the sentinel's
+ * only waits.
+ */
 const careOf = (
   reader: HelmReader,
   values: HelmValues,
@@ -228,7 +231,10 @@ const sentinel = (values: HelmValues, pods: readonly Pod[], pod: Pod, file: stri
   };
 };
 
-/** The start scripts ask the service, which never leads to the pod that is starting. */
+/**
+ * Returns an entrypoint that queries the other pods' sentinels. The real scripts use the Service, which excludes the
+ * starting pod.
+ */
 const askOthers = (values: HelmValues, pods: readonly Pod[], pod: Pod): Entrypoint | null => {
   const others = pods.filter((other) => other !== pod);
   if (others.length === 0) return null;

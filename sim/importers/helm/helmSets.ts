@@ -1,11 +1,11 @@
-/** What the values of each chart say about its sets of pods as a whole: their order, and claims that they share. */
+/** Reads chart settings that apply to a whole set of pods: their start order and shared volume claims. */
 import { roleWord } from '../../../engine/index.ts';
 import { groupBy } from '../../groupBy.ts';
 import { sharedFiles } from '../images/dataDirectory.ts';
 import type { Chart } from './helmChart.ts';
 import type { HelmReader } from './helmReader.ts';
 
-/** Whether its set with several pods has the policy `OrderedReady`. */
+/** Whether the chart's multi-pod set uses the pod management policy `OrderedReady`. */
 export const hasOrderedPods = (reader: HelmReader, { kind }: Chart): boolean => {
   const isOrdered = (path: string, usual = ''): boolean => reader.text(path, usual) !== 'Parallel';
   if (kind === 'cluster') return isOrdered('redis.podManagementPolicy', 'Parallel');
@@ -25,7 +25,7 @@ const claimantsOf = (reader: HelmReader, { kind }: Chart, nodes: number): Readon
     : { 'replica.persistence': nodes - 1, [`${roleWord('primary')}.persistence`]: 1 };
 };
 
-/** `nodes`: the number of data nodes. */
+/** Warns if several pods would use the same directory of an `existingClaim`. `nodes` is the number of data nodes. */
 export const warnOfSharedClaims = (reader: HelmReader, chart: Chart, nodes: number): void => {
   const claims = Object.entries(claimantsOf(reader, chart, nodes)).flatMap(([section, pods]) => {
     const text = (key: string): string => reader.text(`${section}.${key}`, '');

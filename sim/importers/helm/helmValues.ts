@@ -1,7 +1,7 @@
 /**
  * Reads the values of the Bitnami chart `redis` that decide what runs, with the chart's defaults.
  *
- * Always holds: a value that would change what runs, and is not modelled, is an error or a warning.
+ * Invariant: a value that would change what runs, and is not modelled, is an error or a warning.
  *
  * Source: bitnami/charts, bitnami/redis README, "Parameters", and `values.yaml`.
  */
@@ -18,7 +18,7 @@ export interface HelmValues {
   readonly clusterDomain: string;
   readonly pods: number;
   readonly usesNames: boolean;
-  /** Null: authentication is off. */
+  /** The Redis password, or null if authentication is off. */
   readonly password: string | null;
   /** Whether the sentinels need the password too. */
   readonly sentinelsWantPassword: boolean;
@@ -32,7 +32,7 @@ export interface HelmValues {
   readonly downAfterMs: number;
   readonly failoverTimeoutMs: number;
   readonly parallelSyncs: number;
-  /** How long a starting pod waits for an answer of the service. */
+  /** How long a starting pod waits for a reply from the sentinel Service (`sentinel.getMasterTimeout`). */
   readonly askMs: number;
   readonly sentinelConfiguration: readonly (readonly string[])[];
 }
@@ -40,13 +40,13 @@ export interface HelmValues {
 export const PORT_MAX = 65_535;
 export const MS_MAX = 999_999_999;
 const SECONDS_MAX = 3600;
-/** More pods than this, with all that they know of each other, would not fit into a saved run. */
+/** The maximum number of pods. Each pod lists all its peers, so more would not fit in a saved run. */
 export const PODS_MAX = 100;
 
 /** The chart's default for `commonConfiguration`. */
 export const COMMON_CONFIGURATION: string = 'appendonly yes\nsave ""';
 
-/** All keys at the top of the values. */
+/** All top-level keys in the values of Bitnami's `redis` chart. */
 export const BITNAMI_KEYS: readonly string[] = `
   nameOverride fullnameOverride clusterDomain useHostnames architecture auth commonConfiguration existingConfigmap
   master replica sentinel tls global kubeVersion commonLabels commonAnnotations secretAnnotations extraDeploy
@@ -57,7 +57,7 @@ export const BITNAMI_KEYS: readonly string[] = `
   .trim()
   .split(/\s+/);
 
-/** Keys of a pod's section, which people often put at the top. */
+/** Matches keys that belong in a pod's section, but that users often put at the top level. */
 const OF_SECTION =
   /^(?:\w+Probe|extra\w+|persistence|resources\w*|service|nodeSelector|tolerations|affinity|pod[A-Z]\w+|\w*ecurityContext|configuration|disableCommands|updateStrategy)$/;
 
@@ -96,7 +96,7 @@ export const readHelmValues = (reader: HelmReader, chart: { readonly name: strin
   };
 };
 
-/** Keys that would make a different deployment, which is not modelled. */
+/** Throws if the values are inconsistent, or select a kind of deployment that is not modelled. */
 export const checkSupported = (reader: HelmReader): void => {
   const architecture = reader.text('architecture', 'replication');
   const hasSentinels = reader.boolean('sentinel.enabled', false);
@@ -123,7 +123,10 @@ export const checkSupported = (reader: HelmReader): void => {
   }
 };
 
-/** Nothing, the server itself, or the image's own start script, which older versions of the chart named. */
+/**
+ * Whether a command override starts the server as usual: it is empty, `redis-server`, or the image's run.sh (as in
+ * older charts).
+ */
 export const isOwnStart = (value: YamlValue): boolean => {
   const words = value.kind === 'list' ? value.items : [value];
   return words.every(
@@ -133,7 +136,7 @@ export const isOwnStart = (value: YamlValue): boolean => {
   );
 };
 
-/** Values that the real chart does not use either. */
+/** Warns about values that the real chart ignores too. */
 export const warnOfUnused = (reader: HelmReader): void => {
   const hasSentinels = reader.boolean('sentinel.enabled', false);
   const isAlone = reader.text('architecture', 'replication') === 'standalone';

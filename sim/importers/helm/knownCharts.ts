@@ -19,12 +19,12 @@ export type ChartKind =
   | 'cloudPirates';
 
 export interface KnownChart {
-  /** Its repository and name. */
+  /** The chart's name with its repository, such as `bitnami/redis`. */
   readonly name: string;
   readonly kind: ChartKind;
   readonly product: 'redis' | 'valkey';
   readonly modelled: string;
-  /** The default image tag from each version of the chart on, oldest first. '': it follows the newest release. */
+  /** The default image tag from each chart version onwards, oldest first. An empty tag means the newest release. */
   readonly tags: readonly (readonly [since: string, tag: string])[];
   /** The first version that limits memory by default. */
   readonly presetsSince?: string;
@@ -35,7 +35,7 @@ const tags = (text: string): KnownChart['tags'] =>
 
 const BITNAMI_VALKEY = tags('0=7.2 1=8.0 3=8.1 5=');
 
-/** Rows with the same name are in order of their versions. */
+/** The supported charts. Rows with the same name are in version order. */
 const CHARTS: readonly KnownChart[] = [
   { name: 'bitnami/redis', kind: 'older', product: 'redis', modelled: '13', tags: tags('0=5.0 10.6.14=6.0 13=6.2') },
   {
@@ -102,7 +102,10 @@ export const knownChart = (kind: ChartKind, product: KnownChart['product']): Kno
   return found;
 };
 
-/** The highest version that a version or a range such as `18.x` or `^18.1.0` allows; null: it has no upper limit. */
+/**
+ * Returns the highest version allowed by a version or range, such as `18.x` or `^18.1.0`, or null if there is no upper
+ * limit.
+ */
 const highestIn = (range: string): readonly number[] | null => {
   const [, operator = '', text] =
     /^\s*(\^|~|=|<=|)\s*v?(\d+(?:\.(?:\d+|[xX*])){0,2})(?:[-+][\w.-]+)?\s*$/.exec(range) ?? [];
@@ -125,7 +128,7 @@ const highestIn = (range: string): readonly number[] | null => {
   });
 };
 
-/** Whether a release with that version or range is limited to known versions. */
+/** Whether a chart version or version range has an upper limit. */
 export const isPinned = (version: string): boolean => highestIn(version) !== null;
 
 const isAtLeast = (version: string, since: string): boolean => {
@@ -134,13 +137,13 @@ const isAtLeast = (version: string, since: string): boolean => {
   return (differences.find((difference) => difference !== 0) ?? 0) >= 0;
 };
 
-/** The rows of the chart with that name that fit the version: all of them if it is not pinned. */
+/** Returns the entries of the named chart that match `version`, or all its entries if the version is not pinned. */
 export const chartsNamed = (name: string, version: string): readonly KnownChart[] => {
   const rows = CHARTS.filter((row) => row.name === name);
   return isPinned(version) ? rows.filter((row) => isAtLeast(version, row.tags[0]?.[0] ?? '0')).slice(-1) : rows;
 };
 
-/** Whether that version may have other templates than the modelled one. */
+/** Whether the templates of `version` may differ from those of the modelled chart version. */
 export const differsFromModelled = ({ modelled }: KnownChart, version: string): boolean => {
   const [major, minor] = highestIn(version) ?? [];
   const [own, ownMinor] = modelled.split('.').map(Number);
@@ -150,13 +153,13 @@ export const differsFromModelled = ({ modelled }: KnownChart, version: string): 
 /** Kinds whose image is known without a pinned version. The other charts follow the newest release. */
 const WITH_OWN_IMAGE: readonly ChartKind[] = ['older', 'ha', 'cloudPirates', 'valkey', 'valkey1'];
 
-/** Of charts that share their importer with another, by kind and product. */
+/** Defaults that differ for charts which share an importer with another chart, keyed by kind and product. */
 const OWN_DEFAULTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'redis valkey': { 'sentinel.masterSet': 'myprimary' },
   'valkey1 valkey': { deploymentStrategy: 'Recreate' },
 };
 
-/** The values in which that version differs from what the importer of the chart assumes, by path. */
+/** Returns, by path, the defaults in which this chart version differs from the importer's assumptions. */
 export const defaultsOf = (chart: KnownChart, version: string): Readonly<Record<string, string>> => {
   const own = OWN_DEFAULTS[`${chart.kind} ${chart.product}`] ?? {};
   if (!isPinned(version)) return WITH_OWN_IMAGE.includes(chart.kind) ? defaultsOf(chart, chart.modelled) : own;

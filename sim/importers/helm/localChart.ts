@@ -11,19 +11,23 @@ import { type Part, readValues } from './valuesFiles.ts';
 
 export interface LocalChart {
   readonly chart: ReleasedChart;
-  /** Its own values.yaml, which a copy may have changed. */
+  /** The chart's own values.yaml, which may have been modified in a local copy. */
   readonly values: readonly Part[];
   /** The files that were read. */
   readonly files: readonly string[];
 }
 
-/** Null: there is no Chart.yaml at that path, or it names no supported chart. Throws `ScenarioError`. */
+/**
+ * Reads the chart in the folder `path`. Returns null if there is no Chart.yaml or it names no supported chart. Throws
+ * `ScenarioError`.
+ */
 export const findLocalChart = (manifestFile: string, path: string, beside: FilesBeside): LocalChart | null => {
   const described = path === '' ? null : findValueFile(manifestFile, path, 'Chart.yaml', beside);
   if (described === null) return null;
   const chart = chartDescribedBy(readYaml(described.text, described.file), path);
   if (chart === null) return null;
-  // A file that the user passes matches by the end of its path, so it may be an override with the same name.
+  // Require the exact path: user-supplied files normally match by suffix, which could select an override named
+  // values.yaml.
   const own = described.file.replace(/Chart\.yaml$/, 'values.yaml');
   const given = beside.given.filter(({ file }) => file === own);
   const defaults = findValueFile(manifestFile, path, 'values.yaml', { ...beside, given });
@@ -34,7 +38,7 @@ export const findLocalChart = (manifestFile: string, path: string, beside: Files
 
 const chartDescribedBy = (tree: YamlValue, path: string): ReleasedChart | null => {
   const [dependency, second] = itemsAt(tree, 'dependencies').filter((one) => CHART_NAME.test(textAt(one, 'name')));
-  // Of several dependencies, the values tell which one is installed.
+  // With several Redis dependencies, the values determine which is installed.
   if (second !== undefined) return { name: `./${path}`, repository: '', version: '' };
   const name = textAt(dependency ?? tree, 'name');
   const version = textAt(dependency ?? tree, 'version');
@@ -45,7 +49,7 @@ const chartDescribedBy = (tree: YamlValue, path: string): ReleasedChart | null =
     ...itemsAt(tree, 'sources').map((source) => (source.kind === 'scalar' ? String(source.value) : '')),
     ...itemsAt(tree, 'maintainers').map((one) => `${textAt(one, 'name')} ${textAt(one, 'url')}`),
   ].join(' ');
-  // Many charts of other makers are called redis too.
+  // Many other publishers also have a chart called redis, so require a known publisher.
   const isKnown = name === 'redis-ha' || (CHART_NAME.test(name) && makerOf(repository) !== undefined);
   return isKnown ? { name, repository, version } : null;
 };

@@ -1,7 +1,7 @@
 /**
- * Finds the values files that an Argo CD Application names. Their paths start at the root of a repository, whose place
- * is unknown: a file that the user passes matches by the end of its path, and others are looked for in the folders
- * above the manifest.
+ * Finds the values files that an Argo CD Application references. Their paths are relative to a repository root whose
+ * location is unknown. Files that the user passes are matched by path suffix, and others are searched for in the
+ * manifest's parent folders.
  *
  * Source: Argo CD, "Helm" (values files) and "Multiple Sources for an Application".
  */
@@ -13,13 +13,16 @@ import { besideFile } from '../placed.ts';
 export interface FilesBeside {
   /** The files that the user has passed and that are not manifests. */
   readonly given: readonly DeploymentFile[];
-  /** Null: other files are out of reach, and are not missed. */
+  /** Reads other files. If null, they are unavailable and are not reported as missing. */
   readonly read: ReadText | null;
 }
 
 const LEVELS_MAX = 6;
 
-/** `chartPath`: the chart's folder in its repository, or '' for a packaged chart. Null: the file was not found. */
+/**
+ * Finds the values file `named`, or returns null. `chartPath` is the chart's folder in its repository, or '' for a
+ * packaged chart.
+ */
 export const findValueFile = (
   manifestFile: string,
   chartPath: string,
@@ -33,7 +36,7 @@ export const findValueFile = (
     .filter(({ parts }) => parts > 0)
     .sort((one, other) => other.parts - one.parts || given.indexOf(one.file) - given.indexOf(other.file));
   if (best !== undefined && best.parts !== second?.parts && isWhole(best.file.file, path, best.parts)) return best.file;
-  // A plain name beside a packaged chart is a file inside that chart.
+  // For a packaged chart, a relative name refers to a file inside the package.
   const isLocal = (fromRoot !== undefined || chartPath !== '') && !named.includes('://');
   if (!isLocal || read === null) return null;
   for (let level = 0; level <= LEVELS_MAX; level++) {
@@ -53,13 +56,13 @@ const partsOf = (path: string): readonly string[] =>
     .filter((part) => !/^\.{0,2}$/.test(part))
     .reverse();
 
-/** How many parts at the end of both paths are equal. */
+/** Returns the number of trailing segments that two paths have in common. */
 const sharedEnd = (one: string, other: string): number => {
   const theirs = partsOf(other);
   const differs = partsOf(one).findIndex((part, index) => part !== theirs[index]);
   return differs < 0 ? partsOf(one).length : differs;
 };
 
-/** Whether one path ends with all of the other, so that `prod/values.yaml` is not taken for `base/values.yaml`. */
+/** Whether one path is a suffix of the other, so that `prod/values.yaml` does not match `base/values.yaml`. */
 const isWhole = (one: string, other: string, shared: number): boolean =>
   shared === Math.min(partsOf(one).length, partsOf(other).length);

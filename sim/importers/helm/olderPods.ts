@@ -1,9 +1,9 @@
 /**
- * Bitnami's chart `redis` before version 14: `cluster.slaveCount`, `usePassword` and `configmap` stand for what later
- * versions call otherwise, and its sentinels go by addresses.
+ * Models Bitnami's `redis` chart before version 14. It has the keys `cluster.slaveCount`, `usePassword` and
+ * `configmap`, which were later renamed, and its sentinels use IP addresses.
  *
- * Always holds: with sentinels the first pod is the primary at first. At later starts a container asks the service for
- * the primary, and ends if nobody names one that answers; so after a failure of all pods none of them starts.
+ * Invariant: with sentinels, the first pod is the initial primary. On later starts a container asks the Service for the
+ * primary, and exits unless a sentinel reports a primary that replies. So after all pods have failed, none can start.
  *
  * Source: bitnami/charts, bitnami/redis 13.0: `values.yaml`, `templates/configmap-scripts.yaml`, `configmap.yaml` and
  * the StatefulSets, read for their behaviour.
@@ -26,7 +26,7 @@ const GRACE_MS = 30_000;
 const PROBED: ProbeDefaults = { delay: 5, every: 5, timeout: 5, failures: 5 };
 const READINESS: ProbeDefaults = { ...PROBED, timeout: 1 };
 
-/** One of the chart's sets of pods: the key of its values, and what its pods are called. */
+/** One of the chart's sets of pods: its values section, the base name of its pods, and their number. */
 interface PodSet {
   readonly section: 'master' | 'slave';
   readonly name: string;
@@ -99,7 +99,7 @@ export const olderPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'mac
   };
 };
 
-/** These versions have the type and the partition as two plain values. */
+/** Reads the update strategy. These chart versions have the type and the partition as two scalar values. */
 const updateOf = (reader: HelmReader, { section, count }: PodSet): Pick<Pod, 'update'> =>
   readUpdate(reader, {
     kind: 'StatefulSet',
@@ -110,7 +110,7 @@ const updateOf = (reader: HelmReader, { section, count }: PodSet): Pick<Pod, 'up
     minReady: null,
   });
 
-/** `primary`: whom the probes ask too; null: nobody. */
+/** Returns a pod's probes. They also ping the address `primary`, unless it is null. */
 const careOf = (reader: HelmReader, { section }: PodSet, primary: string | null): Pick<ProcessSpec, 'probes'> => {
   const isReplica = section === 'slave';
   return probesOf(reader, section, {
@@ -125,7 +125,7 @@ const careOf = (reader: HelmReader, { section }: PodSet, primary: string | null)
   });
 };
 
-/** `primary`: null for the first pod. */
+/** Builds a pod's data node. `primary` is the host to replicate from, or null for the first pod. */
 const dataNode = (
   reader: HelmReader,
   { name, cluster, port, password }: Shared,
@@ -197,7 +197,7 @@ const sentinel = (reader: HelmReader, { port, password }: Shared, pod: string): 
       liveness: { asks: [PING], defaults: PROBED },
       readiness: { asks: [PING], defaults: READINESS },
     }),
-    // It orders the failover, and waits for nothing.
+    // The hook requests a failover, but does not wait for it.
     preStop: {
       handOver: {
         sentinelPort: own,

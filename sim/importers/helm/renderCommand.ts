@@ -1,5 +1,6 @@
 /**
- * The command that renders a chart which is not supported, and checks its manifests.
+ * Builds the command that errors suggest for an unsupported chart: render it with `helm template` and check the
+ * manifests.
  *
  * Source: Helm's documentation of `helm template`.
  */
@@ -16,10 +17,13 @@ import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 const renderWith = (words: readonly string[]): Said =>
   said`check its manifests instead: ${`helm template ${words.map(quoteArgument).join(' ')} | ${FAULTLINE} check -`}`;
 
-/** For an error that does not know where the chart is. `withRenderCommand` completes it. */
+/**
+ * The `helm template` suggestion with placeholders, for when the chart's location is unknown. `withRenderCommand` fills
+ * them in.
+ */
 export const RENDER_IT: Said = renderWith(['RELEASE', 'CHART', '-f', 'VALUES']);
 
-/** For a chart that a controller installs. */
+/** Returns the `helm template` suggestion for a release that a controller such as Flux or Argo CD installs. */
 export const renderRelease = (
   release: string,
   { name, repository, version }: ReleasedChart,
@@ -50,7 +54,7 @@ const replaced = (whole: Said, part: Said, by: Said): Said => {
   return whole === part ? by : new Said(whole.code, Object.fromEntries(Object.entries(whole.values).map(inside)));
 };
 
-/** The error of an import, with the command for these files of a chart if it calls for one. */
+/** Adds the `helm template` command for these files to an import error, if the error is about an unsupported chart. */
 export const withRenderCommand = (
   error: ScenarioError,
   files: readonly DeploymentFile[],

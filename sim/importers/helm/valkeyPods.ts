@@ -1,9 +1,10 @@
 /**
- * The Valkey project's own chart: one pod, or with `replica.enabled` a primary, which is always the first pod, and its
- * replicas. Only sentinels promote one: see `valkeySentinels.ts`. The reader maps the keys to those of version 1.0.
+ * Models the Valkey project's chart: one pod or, with `replica.enabled`, a primary (always the first pod) and its
+ * replicas. Only sentinels promote a replica: see `valkeySentinels.ts`. `HelmReader` translates the keys for version
+ * 1.0.
  *
- * Always holds: an init container writes the configuration when a pod is made. There is no append-only file unless
- * `valkeyConfig` has it.
+ * Invariant: an init container writes the configuration when a pod is created. The AOF is off unless `valkeyConfig`
+ * enables it.
  *
  * Source: valkey-io/valkey-helm, valkey: `values.yaml`, `templates/init_config.yaml`, `statefulset.yaml` and
  * `_helpers.tpl`, read for their behaviour.
@@ -21,7 +22,7 @@ import type { HelmReader } from './helmReader.ts';
 import { PODS_MAX, PORT_MAX } from './helmValues.ts';
 import { withSentinels } from './valkeySentinels.ts';
 
-/** Before version 1.0, the servers always listen here. */
+/** The default server port. Before chart version 1.0, the servers always listen on it. */
 const PORT = 6379;
 const REPLICAS = 2;
 const PROBED: ProbeDefaults = { delay: 0, every: 10, timeout: 1, failures: 3 };
@@ -70,7 +71,7 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
       kind: 'redis',
       machine: pod,
       port,
-      // The service has the first pod alone; that for reading has all.
+      // The main Service selects only the first pod; the read Service selects all pods.
       aliases: [
         ...(isReplicated ? [hostOf(pod), `${name}-headless`, `${name}-read`] : []),
         ...(index === 0 ? [name, `${name}.${cluster}`] : []),
@@ -99,7 +100,7 @@ export const valkeyPods = (reader: HelmReader, chart: Chart): Pick<Topology, 'ma
     : servers;
 };
 
-/** Version 1.0 counts the primary too. */
+/** Returns the number of server pods. From chart version 1.0, `replica.replicas` includes the primary. */
 const podCount = (reader: HelmReader, { kind }: Chart): number => {
   if (kind === 'valkey') return reader.integer('replica.replicas', REPLICAS, 0, PODS_MAX - 1) + 1;
   const count = reader.integer('replica.replicas', REPLICAS + 1, 1, PODS_MAX);
@@ -111,7 +112,7 @@ const podCount = (reader: HelmReader, { kind }: Chart): number => {
   return 2;
 };
 
-/** What only replicas have. */
+/** Returns the directives that only replicas have. */
 const following = (
   reader: HelmReader,
   primary: string,
@@ -150,11 +151,11 @@ const minReplicas = (reader: HelmReader): ProcessSpec['directives'] => {
 
 interface Users {
   readonly lines: ProcessSpec['directives'];
-  /** By the user's name. */
+  /** The password of each ACL user, by user name. */
   readonly passwords: ReadonlyMap<string, string>;
 }
 
-/** The chart puts them into an ACL file; here they are lines of the configuration. */
+/** Reads the ACL users as `user` directives. The real chart writes them to an ACL file. */
 const readUsers = (reader: HelmReader): Users => {
   if (!reader.boolean('auth.enabled', false)) return { lines: [], passwords: new Map() };
   const given = reader.find('auth.aclUsers')?.value;

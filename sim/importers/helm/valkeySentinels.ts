@@ -1,7 +1,7 @@
 /**
  * Sentinel in the Valkey project's chart: a StatefulSet of its own, and what that changes in the servers' pods.
  *
- * Always holds: a starting server asks the sentinels for the primary, then the other servers, and then keeps its last
+ * Invariant: a starting server asks the sentinels for the primary, then the other servers, and then keeps its last
  * role. A primary that restarts waits until a healthy replica is promoted. A primary that is terminated hands over by a
  * coordinated failover.
  *
@@ -23,14 +23,14 @@ import { MS_MAX, PODS_MAX, PORT_MAX } from './helmValues.ts';
 
 type Pods = Pick<Topology, 'machines' | 'processes'>;
 
-/** The servers as they are without Sentinel. */
+/** The Valkey chart's servers before Sentinel is added. */
 export interface ValkeyServers extends Pods {
   readonly name: string;
-  /** The end of the names of services. */
+  /** The DNS suffix of Service names. */
   readonly domain: string;
   /** The name that each server announces. */
   readonly hosts: readonly string[];
-  /** By ACL user. */
+  /** The password of each ACL user, by user name. */
   readonly passwords: ReadonlyMap<string, string>;
 }
 
@@ -96,7 +96,7 @@ const monitored = (
   const { name, hosts, processes } = servers;
   const failoverWaitMs = msOf(reader, 'restartFailoverWaitSeconds', 120);
   const places = placesOf(servers).filter((_, other) => other !== index);
-  // The first pod may become a replica too.
+  // Copy the replication credentials to the first pod, since it may become a replica too.
   const login = (processes[1]?.directives ?? []).filter(([word]) => word === 'masterauth' || word === 'masteruser');
   const startup = process.probes?.startup;
   const handOver = {
@@ -116,7 +116,8 @@ const monitored = (
       ask: { ...ask, servers: { places, waitMs: 0 }, keepsRole: true, failoverWaitMs },
       waitForPrimaryMs: 0,
     },
-    // The real wait carries over when the startup probe restarts the container, so here the probe outlasts it.
+    // Extend the startup probe to cover the failover wait, because the real wait continues across restarts by that
+    // probe.
     ...(startup === undefined
       ? {}
       : {

@@ -1,8 +1,8 @@
 /**
- * The values of a release as Helm takes them from several files (`-f a.yaml -f b.yaml`).
+ * Merges several values files as Helm does (`-f a.yaml -f b.yaml`).
  *
- * Always holds: maps are merged key by key; everything else is replaced as a whole by what a later file says. A `null`
- * stays, since it takes the chart's own value away.
+ * Invariant: maps are merged key by key, and any other value is replaced by a later file's value. A `null` is kept,
+ * because it removes the chart's default.
  * Source: Helm's documentation, "Values Files"; MergeMaps of its loader, read for its behaviour.
  */
 import { said } from '../../../engine/core/said.ts';
@@ -10,22 +10,22 @@ import type { DeploymentFile } from '../deployment/deploymentFile.ts';
 import { type YamlEntry, type YamlMap, readYaml, yamlError } from '../yamlTree.ts';
 
 export interface Values {
-  /** The first file: the name of the whole. */
+  /** The first values file, whose name identifies the merged values. */
   readonly file: string;
   readonly tree: YamlMap;
-  /** The name of the release; missing: it is not known. */
+  /** The name of the Helm release, if known. */
   readonly release?: string;
-  /** The file of an entry; null: that of the map in which it stands. */
+  /** Returns the file that an entry comes from, or null if it is the same as for the enclosing map. */
   fileOf(entry: YamlEntry): string | null;
 }
 
-/** Values of one file, or merged ones. */
+/** A tree of Helm values, possibly merged, and the file that it comes from. */
 export interface Part {
   readonly tree: YamlMap;
   readonly file: string;
 }
 
-/** Later files win. Throws `ScenarioError`. */
+/** Parses and merges values files. Later files override earlier ones. Throws `ScenarioError`. */
 export const readValues = (files: readonly DeploymentFile[]): Values =>
   mergeValues(
     files.map(({ file, text }) => {
@@ -35,10 +35,10 @@ export const readValues = (files: readonly DeploymentFile[]): Values =>
     }),
   );
 
-/** Whoever leaves all values as they are often has them there as comments. */
+/** Whether a file contains only comments. Users who keep all defaults often list them as comments. */
 const isAllComments = (text: string): boolean => /^\s*#/m.test(text) && !/^(?!\s*(?:#|---|$))/m.test(text);
 
-/** The same for trees that are read already; there must be one at least. */
+/** Merges one or more parsed trees of values. Later trees override earlier ones. */
 export const mergeValues = (parts: readonly Part[]): Values => {
   const [first, ...others] = parts;
   if (first === undefined) throw new RangeError('no values to merge');

@@ -2,7 +2,7 @@
  * What the entrypoint of the Bitnami Redis Cluster image does with a container's environment: it starts a cluster node,
  * and on one of them it also creates the cluster.
  *
- * Always holds: a variable that would change the server, and is not modelled, is an error or a warning; it is never
+ * Invariant: a variable that would change the server, and is not modelled, is an error or a warning; it is never
  * ignored silently.
  * Source: bitnami/containers, bitnami/redis-cluster README, "Environment variables", and `librediscluster.sh`, read for
  * its behaviour.
@@ -36,7 +36,7 @@ import { bitnamiData, bitnamiDataPath, nodesFileOf, storageOf } from './dataDire
 
 const DATA_DIRECTORY = /^\/bitnami(?:\/(?:redis|valkey)(?:\/data)?)?\/?$/;
 const PORT_DEFAULT = 6379;
-/** How often the image looks for each node's name, and how long it waits in between. */
+/** How many times the image tries to resolve each node's name, and the pause between attempts. */
 export const DNS_TRIES = 120;
 export const DNS_PAUSE_MS = 5000;
 const DNS_TRIES_MAX = 1000;
@@ -64,7 +64,7 @@ const READ: readonly string[] = [
   'CLUSTER_DNS_LOOKUP_SLEEP',
 ];
 
-/** The variables without which the image does not start. */
+/** Reads the variables that the image requires, and throws `CannotStartError` if one is missing. */
 const requiredOf = (reader: ComposeReader, service: ComposeService, variables: ReturnType<typeof readVariables>) => {
   const nodes = given(variables, 'NODES');
   if (nodes === null) {
@@ -138,8 +138,8 @@ export const readBitnamiCluster = (
     port: replaced === null ? port : portOf(reader, replaced, port),
     password: wantedPassword(flags) ?? (isOpen ? inFile : password),
     creates: creates ? { nodes, replicas } : null,
-    // The port stands on the command line before the file, and passwords behind it: none where an empty one is allowed,
-    // even if there is one.
+    // The image passes the port before the file and the passwords after it. With ALLOW_EMPTY_PASSWORD it passes no
+    // password, even if one is set.
     directives: [
       ...(port === PORT_DEFAULT ? [] : [['port', String(port)]]),
       ...file,
@@ -172,7 +172,7 @@ export const readBitnamiCluster = (
   };
 };
 
-/** `redis-0 redis-1:6380`: the image looks up the names. */
+/** Extracts the host names that the image resolves from a node list such as `redis-0 redis-1:6380`. */
 const nodeNames = (text: string, tries: number): NodeNames => ({
   names: [
     ...new Set(

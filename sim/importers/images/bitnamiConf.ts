@@ -17,7 +17,7 @@ import { findMounted } from './mounts.ts';
 import { omitted } from '../omitted.ts';
 
 export interface BitnamiConf {
-  /** Null: the image's own file is used. */
+  /** The lines of a mounted redis.conf, or null if the image's default file is used. */
   readonly replaced: readonly ConfLine[] | null;
   readonly overrides: readonly ConfLine[];
 }
@@ -68,7 +68,9 @@ const firstMounted = (
   return null;
 };
 
-/** The directory may be mounted without that file in it. */
+/**
+ * Reads a mounted file. Unless `isRequired`, a missing file gives null, since its directory may be mounted without it.
+ */
 const findIn = (
   reader: ComposeReader,
   service: ComposeService,

@@ -1,7 +1,7 @@
 /**
- * Defaults of Bitnami's images that scenarios use too. They are apart so that the web UI does not load the importers
- * for them.
+ * Defaults of Bitnami's images that scenarios also use. They are in a separate file so that the web UI need not load
+ * the importers.
  */
 
-/** The default name under which image and chart monitor the primary. */
+/** The default Sentinel name of the primary in Bitnami's image and chart. */
 export const PRIMARY_NAME_DEFAULT = 'mymaster';

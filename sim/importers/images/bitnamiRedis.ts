@@ -2,7 +2,7 @@
  * What the entrypoint of the Bitnami Redis (and Valkey) image does with a container's environment: role, port, primary,
  * passwords, and the directives that it sets at every start.
  *
- * Always holds: a variable that would change the server, and is not modelled, is an error or a warning; it is never
+ * Invariant: a variable that would change the server, and is not modelled, is an error or a warning; it is never
  * ignored silently.
  *
  * Source: bitnami/containers, bitnami/redis README, "Environment variables", and `libredis.sh`, read for its behaviour;
@@ -54,7 +54,7 @@ const WAIT_FOR_PRIMARY_MS = 30_000;
 const PORT_DEFAULT = 6379;
 const SENTINEL_PORT_DEFAULT = 26_379;
 
-/** Variables that are read below. */
+/** The image's variables that this importer reads, without their `REDIS_` or `VALKEY_` prefix. */
 const READ: readonly string[] = [
   'REPLICATION_MODE',
   'PORT_NUMBER',
@@ -116,9 +116,9 @@ export const readBitnamiRedis = (reader: ComposeReader, service: ComposeService,
     sentinel: readSentinel(reader, service, role, variables),
     directives: [
       ...(port === PORT_DEFAULT ? [] : [['port', String(port)]]),
-      // The image turns the append-only file on by default.
+      // The image enables the AOF by default.
       ...(isYesByDefault(variables.get('AOF_ENABLED')) ? [['appendonly', 'yes']] : []),
-      // Its own file has `save ""`: snapshots are off unless somebody asks for them.
+      // The image's default file has `save ""`, so snapshots are off unless `RDB_POLICY` is set.
       ...(given(variables, 'RDB_POLICY') === null ? [['save', '']] : savePoints(reader, variables)),
       ...(password === null ? [] : [['requirepass', password.text]]),
       ...primaryAuth(mode, password, primaryPassword),
@@ -173,7 +173,10 @@ const checkPasswords = (
   }
 };
 
-/** A primary uses its own password for a future primary too; a replica has a variable for that. */
+/**
+ * Returns the `masterauth` directive. A primary uses its own password, in case it is demoted; a replica uses
+ * `MASTER_PASSWORD`.
+ */
 const primaryAuth = (
   mode: Role | null,
   password: Placed | null,
@@ -208,8 +211,8 @@ const readSentinel = (
 };
 
 /**
- * `REDIS_RDB_POLICY`: `900#1 300#10`. If it is missing, the server's default save points are used, unless they are
- * turned off: so in the image for clusters.
+ * Converts `REDIS_RDB_POLICY`, such as `900#1 300#10`, to `save` directives. If it is unset, the server's defaults
+ * apply unless `RDB_POLICY_DISABLED` is set, as in the cluster image.
  */
 export const savePoints = (reader: ComposeReader, variables: Variables): readonly (readonly string[])[] => {
   const policy = given(variables, 'RDB_POLICY');
@@ -227,8 +230,8 @@ export const savePoints = (reader: ComposeReader, variables: Variables): readonl
 };
 
 /**
- * The image announces a replica with the primary's port, even if it listens on another one. It also announces the
- * machine's own address, which has no effect here.
+ * Returns the `replica-announce-*` directives. By default the image announces the primary's port, even if the replica
+ * listens on another port, and the machine's own address, which has no effect here.
  */
 const announcement = (reader: ComposeReader, variables: Variables, port: number): readonly (readonly string[])[] => {
   const ip = given(variables, 'REPLICA_IP');
@@ -244,7 +247,7 @@ const announcement = (reader: ComposeReader, variables: Variables, port: number)
   ];
 };
 
-/** `REDIS_DISABLE_COMMANDS`: names with commas between them. */
+/** Converts the comma-separated `REDIS_DISABLE_COMMANDS` to `rename-command` directives. */
 const disabledCommands = (variables: Variables): Directives =>
   (given(variables, 'DISABLE_COMMANDS')?.text.split(/[, ]+/) ?? [])
     .filter((name) => name !== '')
