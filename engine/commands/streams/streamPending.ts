@@ -11,7 +11,7 @@ import { isWord, readKind, readLong } from '../arguments.ts';
 import { type Call, type CommandRow, type Handler, ONE_KEY } from '../command.ts';
 import { cText, noGroup, readEnd, readStart } from './streamArguments.ts';
 
-/** Of an entry that was given back. */
+/** The idle time reported for an entry that was released with XNACK. */
 const NO_IDLE = -1;
 
 interface Range {
@@ -19,7 +19,7 @@ interface Range {
   readonly end: StreamId;
   readonly count: number;
   readonly idleMsMin: number;
-  /** Null: all consumers. */
+  /** The consumer to filter by, or null for all consumers. */
   readonly consumer: Bytes | null;
 }
 

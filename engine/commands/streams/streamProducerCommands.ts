@@ -1,6 +1,6 @@
 /**
- * The producers of a stream: what XADD says of them with IDMP, and the commands that configure and restore what is
- * remembered. With IDMPAUTO the content of an entry stands for the producer's ID. Source: a Redis 8.8.0 that was asked.
+ * Idempotent stream producers: the IDMP options of XADD, and XCFGSET and XIDMPRECORD, which configure and restore the
+ * tracked IDs. With IDMPAUTO, the idempotent ID is a hash of the entry's content. Source: replies of Redis 8.8.0.
  */
 import { type Bytes, bytes, join } from '../../core/bytes.ts';
 import { sha1 } from '../../core/sha1.ts';
@@ -29,11 +29,11 @@ const AUTO_BYTES = 16;
 
 export interface Producer {
   readonly name: Bytes;
-  /** Null: its entry's content says it. */
+  /** The idempotent ID, or null with IDMPAUTO, which derives the ID from the entry's content. */
   readonly id: Bytes | null;
 }
 
-/** The words of `IDMP producer id` or `IDMPAUTO producer` at `at`; null: there are none. */
+/** Parses `IDMP producer id` or `IDMPAUTO producer` at index `at`. Returns null if neither option is there. */
 export const readProducer = (
   argv: readonly Bytes[],
   at: number,

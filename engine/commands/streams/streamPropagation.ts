@@ -1,6 +1,6 @@
 /**
- * Propagates reading by a group as its effects, one command per entry, so that replicas and files do not depend on what
- * there was to read.
+ * Propagates consumer group reads as their effects, one command per entry, so that replicas and the AOF reach the same
+ * state without repeating the read.
  * Source: t_stream.c of Redis 7.0 (streamPropagateXCLAIM, streamPropagateGroupID, streamPropagateConsumerCreation), for
  * behaviour.
  */
@@ -25,12 +25,12 @@ const ZERO = bytes('0');
 /** Collects the commands to propagate instead of the original one. */
 export class GroupPropagation {
   readonly commands: (readonly Bytes[])[] = [];
-  /** How many of them are an XCLAIM. */
+  /** The number of XCLAIM commands in `commands`. */
   claims = 0;
 
   /**
-   * An entry was delivered to its consumer, or removed from the pending ones because it was deleted; if nobody had it,
-   * that is an XACK. `id`: as the client wrote it. `lastId`: where the group is said to stand.
+   * Adds an XCLAIM for a pending entry that was delivered, or dropped because it was deleted. Adds an XACK instead if
+   * the entry has no owner. `id` is the ID as the client wrote it, and `lastId` is sent as the group's last ID.
    */
   claim(
     key: Bytes,
@@ -62,7 +62,7 @@ export class GroupPropagation {
     ]);
   }
 
-  /** The group's last ID has changed, and no XCLAIM contains it. */
+  /** Adds an XGROUP SETID, for a change of the group's position that no XCLAIM carries. */
   groupId(key: Bytes, group: StreamGroup, { countsEntriesRead }: Behaviour): void {
     this.commands.push([
       XGROUP,

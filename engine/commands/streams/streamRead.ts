@@ -29,7 +29,7 @@ import {
   readSources,
 } from './streamReadArguments.ts';
 
-/** Largest number of entries for a blocked client without COUNT, because its ID may be old by then. */
+/** The default COUNT for a blocked client, since many entries may follow its ID by the time it is served. */
 const WAITED_COUNT = 1000;
 
 const STREAM_GONE = error('UNBLOCKED the stream key no longer exists');
@@ -44,7 +44,7 @@ const startAfter = (id: StreamId): StreamId => idAfter(id) ?? ID_MAX;
 const hasBehind = (stream: StreamValue, after: StreamId): boolean =>
   stream.size > 0 && compareIds(stream.lastLiveId(), after) > 0;
 
-/** Entries of one stream for XREAD; null: there are none. */
+/** Returns the entries of one stream for XREAD, or null if there are none. */
 const readPlain = (call: Call, stream: StreamValue, after: StreamId, max: number): Reply | null => {
   if (!hasBehind(stream, after)) return null;
   const entries = stream.entries(startAfter(after), ID_MAX, max);
@@ -52,7 +52,7 @@ const readPlain = (call: Call, stream: StreamValue, after: StreamId, max: number
   return entries.map(entryReply);
 };
 
-/** Entries of one stream for XREADGROUP; null: there are none. With an ID other than `>` there is always a reply. */
+/** Returns the entries of one stream for XREADGROUP, or null if there are none. An explicit ID always gets a reply. */
 const readAsGroup = (
   call: Call,
   options: ReadOptions,
@@ -162,7 +162,7 @@ const waiting = (options: ReadOptions, sources: readonly Source[], timeoutMs: nu
     };
   }
   const afters = new Map<Bytes, StreamId>();
-  // If a key is repeated, its first ID counts.
+  // If a key is repeated, its first ID is used.
   for (const { key, after } of sources) if (!afters.has(key)) afters.set(key, after);
   return {
     keys,

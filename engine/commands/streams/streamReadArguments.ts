@@ -30,20 +30,20 @@ const NOT_A_TIMEOUT = error('ERR timeout is not an integer or out of range');
 const NEGATIVE_TIMEOUT = error('ERR timeout is negative');
 const TIMEOUT_OUT_OF_RANGE = error('ERR timeout is out of range');
 
-/** The group and the consumer. */
+/** The group name and consumer name of the GROUP option. */
 export interface GroupNames {
   readonly group: Bytes;
   readonly consumer: Bytes;
 }
 
 export interface ReadOptions {
-  /** Null: do not block. 0: no limit. */
+  /** The BLOCK timeout: 0 for no limit, or null if the command does not block. */
   readonly timeoutMs: number | null;
-  /** Entries of each stream; null: not given. */
+  /** The maximum number of entries per stream, or null for no limit. */
   readonly count: number | null;
   readonly names: GroupNames | null;
   readonly noAck: boolean;
-  /** Also entries that have been pending for so long; null: only new ones. */
+  /** The CLAIM option: also deliver entries that have been pending this long. Null delivers only new entries. */
   readonly claimMs: number | null;
   readonly keys: readonly Bytes[];
   readonly ids: readonly Bytes[];
@@ -52,7 +52,7 @@ export interface ReadOptions {
 /** A stream to read: the ID to start after, and the group. */
 export interface Source {
   readonly key: Bytes;
-  /** Undefined: the key does not exist (yet). */
+  /** The stream, or undefined if the key does not exist. */
   readonly stream: StreamValue | undefined;
   readonly after: StreamId;
   readonly group: StreamGroup | null;
@@ -77,7 +77,7 @@ interface Reading {
 const blockInScript = (argv: readonly Bytes[]): ErrorReply =>
   error(`ERR ${cText(argv[0] as Bytes)} command is not allowed with BLOCK option from scripts`);
 
-/** Reads one option. Returns its number of words, or an error. */
+/** Parses one option. Returns the number of arguments consumed, or an error. */
 const readOption = (
   call: Call,
   argv: readonly Bytes[],
@@ -138,7 +138,7 @@ export const readReadOptions = (call: Call, argv: readonly Bytes[], isGroup: boo
   return { timeoutMs, count, names, noAck, claimMs, keys: argv.slice(streamsAt, middle), ids: argv.slice(middle) };
 };
 
-/** The group for reading a stream, or an error. */
+/** Returns the named consumer group of a stream, or a NOGROUP error. */
 const groupOf = (key: Bytes, stream: StreamValue | undefined, name: Bytes): StreamGroup | ErrorReply =>
   stream?.groups.get(name) ??
   noGroup(`No such key '${cText(key)}' or consumer group '${cText(name)}' in XREADGROUP with GROUP option`);
@@ -146,12 +146,12 @@ const groupOf = (key: Bytes, stream: StreamValue | undefined, name: Bytes): Stre
 const afterOf = (argument: Bytes, stream: StreamValue | undefined, isGroup: boolean): StreamId | ErrorReply => {
   const text = cText(argument);
   if (text === '$') return isGroup ? DOLLAR_IN_GROUP : (stream?.lastId ?? ID_MIN);
-  // The greatest ID stands for entries that were not delivered to the group yet.
+  // `ID_MAX` represents `>`: the entries not yet delivered to the group.
   if (text === '>') return isGroup ? ID_MAX : NEW_WITHOUT_GROUP;
   return readId(argument);
 };
 
-/** All streams with their IDs, or the first error. For groups the streams are prepared for changes. */
+/** Resolves each key to its stream and start ID, or returns the first error. XREADGROUP looks them up for writing. */
 export const readSources = (call: Call, { keys, ids, names }: ReadOptions): Source[] | ErrorReply => {
   const sources: Source[] = [];
   for (const [place, key] of keys.entries()) {

@@ -1,7 +1,7 @@
 /**
- * XTRIM, and the options that XADD has in common with it. An approximate trim, or one with a limit, is propagated as an
- * exact one with the resulting length, so that replicas with other blocks remove the same entries. With DELREF and
- * ACKED (Redis 8.2) entries go one by one, as `streamDelete.ts` says.
+ * XTRIM, and the trim options that XADD shares. An approximate or limited trim is propagated as an exact trim, so that
+ * replicas with a different block layout remove the same entries. With DELREF and ACKED (Redis 8.2), entries are
+ * deleted one at a time: see `streamDelete.ts`.
  * Source: t_stream.c of Redis 7.0 (streamParseAddOrTrimArgsOrReply, streamRewriteTrimArgument, xtrimCommand), for
  * behaviour.
  */
@@ -30,12 +30,12 @@ const EXACT_LIMIT = error('ERR syntax error, LIMIT cannot be used without the sp
 const EQUALS = bytes('=');
 
 export interface TrimOptions {
-  /** Null: do not trim. */
+  /** The MAXLEN or MINID threshold, or null for no trimming. */
   readonly target: TrimTarget | null;
-  /** Its index in argv. */
+  /** The index of the threshold in argv. */
   readonly targetAt: number;
   readonly wholeBlocks: boolean;
-  /** Largest number of entries to remove; 0: no limit. */
+  /** The maximum number of entries to remove, or 0 for no limit. */
   readonly limit: number;
   readonly way: DeletionWay;
 }
@@ -44,9 +44,9 @@ export interface AddOptions {
   readonly trim: TrimOptions;
   readonly makesStream: boolean;
   readonly producer: Producer | null;
-  /** Index of the ID; after the last argument if there is none. */
+  /** The index of the entry ID in argv, or the length of argv if the ID is missing. */
   readonly idAt: number;
-  /** Null: `*`. */
+  /** The ID that the client specified, or null for `*`. */
   readonly given: GivenId | null;
 }
 
@@ -95,7 +95,7 @@ const readLimit = (argv: readonly Bytes[], reading: Reading): ErrorReply | null 
   return null;
 };
 
-/** The limit to use. Commands of our primary have none, because it has applied it already. */
+/** Returns the effective LIMIT. Replicated commands have no limit, because the primary has already applied it. */
 const finishLimit = (call: Call, reading: Reading): number | ErrorReply => {
   if (call.fromStream) return 0;
   if (reading.hasLimit) return reading.wholeBlocks ? reading.limit : EXACT_LIMIT;
@@ -162,7 +162,10 @@ const readOptions = (call: Call, argv: readonly Bytes[], isAdd: boolean): AddOpt
 export const readAddOptions = (call: Call, argv: readonly Bytes[]): AddOptions | ErrorReply =>
   readOptions(call, argv, true);
 
-/** Ends with the first block that would not go as a whole, though all of its entries may be needed. */
+/**
+ * Trims entry by entry. Stops after the first block that the threshold does not fully cover, even if ACKED kept all of
+ * its entries.
+ */
 const trimOneByOne = (stream: StreamValue, target: TrimTarget, limit: number, way: DeletionWay): number => {
   const { maxDeletedId } = stream;
   let deleted = 0;
@@ -176,7 +179,7 @@ const trimOneByOne = (stream: StreamValue, target: TrimTarget, limit: number, wa
     }
     if (!goes) break;
   }
-  // That is for XDEL.
+  // Restore `maxDeletedId`, which tracks explicit deletions but not trimming.
   stream.maxDeletedId = maxDeletedId;
   return deleted;
 };

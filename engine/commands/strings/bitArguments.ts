@@ -11,7 +11,7 @@ import type { Call } from '../command.ts';
 
 const BAD_OFFSET = error('ERR bit offset is not an integer or out of range');
 
-/** An offset in bits. If `width` is given, `#3` means three times that many bits. */
+/** Parses a bit offset. If `width` is given, `#3` means three times `width`. */
 export const readBitOffset = (
   argument: Bytes,
   width: number | null = null,
@@ -30,7 +30,7 @@ export const readBits = (call: Call, key: Bytes): Bytes | ErrorReply => {
   return typeof value === 'string' ? value : WRONG_TYPE;
 };
 
-/** A string as an array of at least `length` bytes that can be changed. */
+/** Copies a string into a mutable byte array, padded with zeros to at least `length` bytes. */
 export const unpacked = (text: Bytes, length: number): Uint8Array => {
   const out = new Uint8Array(Math.max(text.length, length));
   for (let index = 0; index < text.length; index++) out[index] = text.charCodeAt(index);

@@ -106,7 +106,7 @@ const read = (content: Uint8Array, { type, offset }: Operation): bigint => {
   return type.isSigned ? BigInt.asIntN(type.width, value) : value;
 };
 
-/** `wanted`, changed to fit into the field; null if overflow is an error. */
+/** Applies the OVERFLOW mode so that `wanted` fits the field. Returns null on overflow in FAIL mode. */
 const fitted = ({ type: { isSigned, width }, overflow, kind }: Operation, wanted: bigint): bigint | null => {
   const least = isSigned ? -(1n << BigInt(width - 1)) : 0n;
   const most = isSigned ? -least - 1n : (1n << BigInt(width)) - 1n;

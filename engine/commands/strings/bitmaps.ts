@@ -12,7 +12,7 @@ const BAD_BIT = error('ERR bit is not an integer or out of range');
 const NOT_BIT = error('ERR The bit argument must be 1 or 0.');
 const NOT_TAKES_ONE = error('ERR BITOP NOT must be called with a single source key.');
 
-/** Bits after the end of a string count as zeros, up to the longest string in redis-server. */
+/** The maximum string size in Redis. GETBIT accepts offsets up to this size, and reads zeros past a string's end. */
 const STRING_BYTES_MAX = 536_870_912;
 
 const bitAt = (text: Bytes, offset: number): 0 | 1 => {
@@ -32,7 +32,7 @@ const setbit = (call: Call, argv: readonly Bytes[]): Reply => {
   const before = bitAt(old, offset);
   const at = Math.floor(offset / 8);
   if (entry !== undefined && at < old.length && String(before) === bit) {
-    // Only the encoding changes.
+    // The bit already has this value, so only the encoding changes.
     entry.form = 'raw';
     return before;
   }
@@ -53,16 +53,16 @@ const getbit = (call: Call, argv: readonly Bytes[]): Reply => {
   return text instanceof ErrorReply ? text : bitAt(text, offset);
 };
 
-/** A range of bits, both ends inclusive; null if it is empty. */
+/** A range of bits, including both ends. */
 interface BitRange {
   readonly first: number;
   readonly last: number;
 }
 
 /**
- * Reads `start [end [BYTE|BIT]]` from index `from` on, for a string of `length` bytes. Without an end the range ends
- * with the string. `isStrict`: two negative ends in the wrong order are always an empty range, even if both lie before
- * the string, and the unit is read last.
+ * Parses `start [end [BYTE|BIT]]` at index `from`, for a string of `length` bytes. The end defaults to the string's
+ * end. Returns null for an empty range. With `isStrict` (BITCOUNT), two reversed negative indexes are always an empty
+ * range, even if both lie before the string, and the unit is validated last.
  */
 const readRange = (
   argv: readonly Bytes[],
@@ -89,7 +89,7 @@ const readRange = (
 
 const bitcount = (call: Call, argv: readonly Bytes[]): Reply => {
   const text = call.db.lookupRead(argv[1] as Bytes)?.value;
-  // Without a string the range does not matter.
+  // If the key does not exist, the range is not validated.
   if (text === undefined) return 0;
   if (typeof text !== 'string') return WRONG_TYPE;
   if (argv.length === 3 || argv.length > 5) return SYNTAX_ERROR;
@@ -123,7 +123,7 @@ const bitpos = (call: Call, argv: readonly Bytes[]): Reply => {
   if (range === null || range.first > range.last) return -1;
   const found = firstBit(text, range, bit === 1);
   if (found >= 0) return found;
-  // Zeros follow the string, unless the range has an explicit end.
+  // The string counts as padded with zeros, unless the range has an explicit end.
   return bit === 0 && argv.length < 5 ? text.length * 8 : -1;
 };
 
@@ -137,7 +137,10 @@ const firstBit = (text: Bytes, { first, last }: BitRange, isSet: boolean): numbe
   return -1;
 };
 
-/** The result for one byte: of the first source, and the bits that any, all, an odd number and several of the others have. */
+/**
+ * Computes one byte of a BITOP result from the first source's byte, and the masks of the bits that are set in any, all,
+ * an odd number and several of the other sources.
+ */
 type BitOperation = (first: number, any: number, all: number, odd: number, several: number) => number;
 
 const OPERATIONS: Readonly<Record<string, BitOperation>> = {

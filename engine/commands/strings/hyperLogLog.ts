@@ -3,7 +3,7 @@
  * registers, either with 6 bits each (dense) or as runs (sparse). The bytes must be the same as in Redis, because GET,
  * DUMP and replication show them.
  *
- * Always holds: `content` is valid as far as it has been read. For invalid strings functions return null or -1, and
+ * Invariant: `content` is valid as far as it has been read. For invalid strings functions return null or -1, and
  * never throw.
  * Source: hyperloglog.c of Redis 7.0, for the format and for when runs are split and joined; Otmar Ertl's estimator
  * (arXiv 1702.01284).
@@ -23,17 +23,17 @@ const ALPHA = 0.7213475204444817;
 
 const ENCODING_AT = 4;
 const COUNT_AT = 8;
-/** This bit of the cached count means that it is out of date. */
+/** The byte, and below it the bit, that marks the cached count as out of date. */
 const STALE_AT = 15;
 const STALE = 0x80;
 
 const ZERO_RUN_MAX = 64;
 const VALUE_RUN_MAX = 4;
 const SPARSE_VALUE_MAX = 32;
-/** Number of runs that are checked for joining, beginning before the changed one. */
+/** The number of runs checked for merging after an update, starting at the run before the changed run. */
 const JOIN_RUNS_MAX = 5;
 
-/** The register for an element, and its rank: one more than the number of zeros at the end of the remaining hash. */
+/** Returns an element's register index and rank. The rank is one more than the trailing zeros of the remaining hash. */
 const placeOf = (element: Bytes): { readonly index: number; readonly rank: number } => {
   const hash = murmur64(element, SEED);
   const index = Number(hash & (BigInt(REGISTERS) - 1n));
@@ -47,7 +47,7 @@ const placeOf = (element: Bytes): { readonly index: number; readonly rank: numbe
 interface Run {
   readonly value: number;
   readonly length: number;
-  /** Size of its encoding in bytes. */
+  /** The encoded size of the run in bytes. */
   readonly size: 1 | 2;
 }
 
@@ -75,7 +75,7 @@ export class HyperLogLog {
     return new HyperLogLog([72, 89, 76, 76, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, ...encodeRun(0, REGISTERS)]);
   }
 
-  /** Returns null if the string is no HyperLogLog. Runs of the sparse form are checked only when they are read. */
+  /** Parses a string, or returns null if it is not a HyperLogLog. Sparse runs are validated only when they are read. */
   static of(text: Bytes): HyperLogLog | null {
     if (text.length < HEADER || !text.startsWith('HYLL')) return null;
     const encoding = text.charCodeAt(ENCODING_AT);
@@ -149,7 +149,7 @@ export class HyperLogLog {
     this.content[STALE_AT] = (this.content[STALE_AT] as number) | STALE;
   }
 
-  /** The cached count; null if registers have changed since. */
+  /** Returns the cached count, or null if it is out of date. */
   cachedCount(): number | bigint | null {
     if (((this.content[STALE_AT] as number) & STALE) !== 0) return null;
     let count = 0n;
@@ -206,7 +206,7 @@ export class HyperLogLog {
   }
 }
 
-/** Joins neighbouring runs of the same value if their length fits into one. */
+/** Merges adjacent runs with the same value, if their combined length fits in one run. */
 const joinRuns = (content: number[], from: number): void => {
   let at = from;
   for (let looked = 0; at < content.length && looked < JOIN_RUNS_MAX; looked++) {
@@ -219,7 +219,7 @@ const joinRuns = (content: number[], from: number): void => {
   }
 };
 
-/** Registers cross byte boundaries; their low bits come first. */
+/** Reads a 6-bit register of the dense form. Registers cross byte boundaries, with their low bits first. */
 const denseRegister = (content: Uint8Array, index: number): number => {
   const bit = index * REGISTER_BITS;
   const at = HEADER + (bit >> 3);

@@ -14,13 +14,13 @@ const CORRUPTED = error('INVALIDOBJ Corrupted HLL object detected');
 const NO_KEY = error('ERR The specified key does not exist');
 const NOT_SPARSE = error('ERR HLL encoding is not sparse');
 
-/** The HyperLogLog at a key; null if the key does not exist. `isSource`: it is one of several to merge. */
+/** Returns the HyperLogLog at a key, or null if the key does not exist. `isSource` marks an input of a merge. */
 const read = (call: Call, key: Bytes, writes: boolean, isSource = false): HyperLogLog | null | ErrorReply => {
   const entry = (writes ? call.db.lookupWrite(key) : call.db.lookupRead(key)) as Entry | undefined;
   if (entry === undefined) return null;
   if (typeof entry.value !== 'string') return WRONG_TYPE;
   const log = HyperLogLog.of(entry.value);
-  // A snapshot does not contain the encoding, so no copy is needed. Even PFCOUNT may change it.
+  // Even PFCOUNT may change the string encoding. Snapshots do not store it, so no copy-on-write is needed.
   if (log !== null && !isSource) entry.form = 'raw';
   return log ?? NOT_ONE;
 };
@@ -48,7 +48,7 @@ const pfadd = (call: Call, argv: readonly Bytes[]): Reply => {
   return 1;
 };
 
-/** For each register the maximum over several keys. Missing keys count as empty. */
+/** Merges several keys by taking the maximum of each register. Missing keys count as empty. */
 const merged = (
   call: Call,
   keys: readonly Bytes[],
@@ -135,7 +135,7 @@ const pfdebug = (call: Call, argv: readonly Bytes[]): Reply => {
   return name === 'todense' ? (wasSparse ? 1 : 0) : [...(log.registers() as Uint8Array)];
 };
 
-/** Both forms must give the same count for the same elements, and it must be close to the real one. */
+/** Handles PFSELFTEST: the sparse and dense forms must agree, and their estimate must be close to the true count. */
 const pfselftest = (call: Call): Reply => {
   const sparse = HyperLogLog.empty();
   const dense = HyperLogLog.empty();

@@ -1,6 +1,6 @@
 /**
- * INCREX: adds to a number within bounds, and sets its time to live. A result beyond the bounds is refused, or with
- * SATURATE the bound itself. Propagated as the SET that it comes to. Source: a Redis 8.8.0 that was asked.
+ * INCREX increments a number within bounds, and sets its TTL. A result outside the bounds is rejected, or clamped with
+ * SATURATE. The command is propagated as the equivalent SET. Source: replies of Redis 8.8.0.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { INT64_MAX, INT64_MIN, narrow, parseInt64 } from '../../core/integers.ts';
@@ -52,13 +52,13 @@ interface Request {
   upper: Bytes | null;
   saturates: boolean;
   persists: boolean;
-  /** Only if the key has no time to live. */
+  /** Whether ENX was given, so that the expiry is set only if the key has none. */
   onlyFirst: boolean;
   form: ExpiryForm | null;
   time: Bytes | null;
 }
 
-/** Nothing may be said twice. */
+/** Parses the options of INCREX. A repeated option is a syntax error. */
 const readRequest = (argv: readonly Bytes[]): Readonly<Request> | ErrorReply => {
   const request: Request = {
     isFloat: false,
@@ -96,14 +96,14 @@ const readRequest = (argv: readonly Bytes[]): Readonly<Request> | ErrorReply => 
   return request.onlyFirst && request.form === null ? NO_TIME : request;
 };
 
-/** The new number and what was added to it, as the client is told; null: refused. */
+/** The result of an increment. `reply` holds the new value and the amount that was actually added. */
 interface Sum {
   readonly text: Bytes;
   readonly reply: readonly [Reply, Reply];
   readonly isRefused: boolean;
 }
 
-/** Reads the bounds and the increment before the key is looked up, and returns what adds to its value. */
+/** Applies the increment to a key's value. Created before the key lookup, so that arguments are validated first. */
 type Adder = (old: Bytes | undefined) => Sum | ErrorReply;
 
 const integerAdder = ({ by, lower, upper, saturates }: Readonly<Request>): Adder | ErrorReply => {

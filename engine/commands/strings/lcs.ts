@@ -1,6 +1,6 @@
 /**
- * LCS: the longest common subsequence of two strings, as text, as a length, or as matching ranges. Source: lcsCommand
- * in t_string.c of Redis 7.0, for behaviour. If there are several solutions, the result is the same one.
+ * LCS: the longest common subsequence of two strings, as text, as a length, or as matching ranges. If there are several
+ * solutions, it returns the same one as Redis. Source: lcsCommand in t_string.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, EMPTY, bytes } from '../../core/bytes.ts';
 import { ErrorReply, MapReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
@@ -56,7 +56,9 @@ export const lcs = (call: Call, argv: readonly Bytes[]): Reply => {
   ]);
 };
 
-/** Cell (i, j) is the result's length for the first i bytes of `left` and the first j of `right`. */
+/**
+ * Builds the table in which cell (i, j) is the LCS length of the first i bytes of `left` and the first j of `right`.
+ */
 const fillTable = (left: Bytes, right: Bytes): Uint32Array => {
   const width = right.length + 1;
   const table = new Uint32Array((left.length + 1) * width);

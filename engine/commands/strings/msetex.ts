@@ -1,7 +1,4 @@
-/**
- * MSETEX: sets several keys with one time to live, all of them or none. Source: a Redis 8.8.0 and a Valkey 9.1.0 that
- * were asked.
- */
+/** MSETEX atomically sets several keys with the same TTL. Source: replies of Redis 8.8.0 and Valkey 9.1.0. */
 import { type Bytes, bytes, detach } from '../../core/bytes.ts';
 import { parseInt64 } from '../../core/integers.ts';
 import { ErrorReply, type Reply, SYNTAX_ERROR, error } from '../../protocol/reply.ts';
@@ -16,11 +13,11 @@ const KEYS_MAX = 0x7fffffffn;
 const PXAT_WORD = bytes('PXAT');
 
 interface Options {
-  /** Only if none of the keys exists, or all of them do. */
+  /** The condition for the write: with NX no key may exist, and with XX all keys must exist. */
   condition: 'nx' | 'xx' | null;
   keepsTtl: boolean;
   form: ExpiryForm | null;
-  /** Where the time stands. */
+  /** The index of the expiry time in argv. */
   at: number;
 }
 
