@@ -42,7 +42,7 @@ interface Snapshots {
   readonly sent: string;
   /** The newest RDB format version of Redis that the server can read. */
   readonly readMax: number;
-  /** The product's own signature, which the server can also read. */
+  /** An additional, product-specific snapshot signature that the server can read, such as Valkey 9's. */
   readonly readsOwn?: string;
   /** The format version of DUMP and MIGRATE payloads. The server accepts this version and older Redis versions. */
   readonly payload: number;
@@ -50,7 +50,7 @@ interface Snapshots {
 
 export type ChangeName = ClusterChange | DataChange | Redis7Change | ReplicationChange;
 
-/** The modelled differences. */
+/** The differences between versions that the engine models. */
 export const CHANGES: Readonly<Record<ChangeName, Change>> = {
   ...REDIS_7_CHANGES,
   ...DATA_CHANGES,
@@ -141,11 +141,11 @@ const VERSIONS: Readonly<Record<VersionName, Version>> = {
   }),
 };
 
-/** As programs of that version call themselves. */
+/** Returns the product name that a server of this version uses in messages. */
 export const productName = ({ product }: Pick<Version, 'product'>): string =>
   product === 'valkey' ? 'Valkey' : 'Redis';
 
-/** A server that nobody gave a version: Redis 7.0, which also reads files of 7.2. */
+/** The version used when none is specified: Redis 7.0, extended to read the RDB files of 7.2. */
 export const OWN_VERSION: Version = {
   ...VERSIONS['redis-7.0'],
   snapshots: { ...VERSIONS['redis-7.0'].snapshots, readMax: 11 },
@@ -155,7 +155,7 @@ export const OWN_VERSION: Version = {
 export const versionOf = (name: VersionName | undefined): Version =>
   name === undefined ? OWN_VERSION : VERSIONS[name];
 
-/** Why such a snapshot is refused, in Redis's words; null: it can be read. */
+/** Returns Redis's error message if this version cannot read a snapshot with this signature, or else null. */
 export const snapshotProblem = ({ snapshots }: Version, signature: string): string | null => {
   if (signature === snapshots.readsOwn) return null;
   const [, number] = /^REDIS([0-9]{4})$/.exec(signature) ?? [];
@@ -169,17 +169,19 @@ export const snapshotProblem = ({ snapshots }: Version, signature: string): stri
 export const readsSnapshot = (version: VersionName, signature: string): boolean =>
   snapshotProblem(versionOf(version), signature) === null;
 
-/** How the snapshot begins that replicas get, which have said that they are of these versions; null: one has not. */
+/**
+ * Returns the snapshot signature to use for replicas with these reported versions (null if a replica reported none).
+ */
 export const signatureFor = (
   { snapshots: { signature, sent } }: Version,
   replicas: readonly (string | null)[],
 ): string =>
   replicas.every((number) => number !== null && Number.parseInt(number, 10) >= OWN_FORMAT_SINCE) ? signature : sent;
 
-/** The version of Valkey that first read and wrote snapshots of its own. */
+/** The first major version of Valkey with its own snapshot format. */
 const OWN_FORMAT_SINCE = 9;
 
-/** Whether RESTORE takes a value of that version. */
+/** Returns whether RESTORE accepts a payload with this format version. */
 export const takesPayload = ({ snapshots: { payload, readMax } }: Version, version: number): boolean =>
   version === payload || version <= Math.min(payload, readMax);
 
@@ -193,7 +195,7 @@ export const promotesWhenFull = (version: VersionName): boolean => VERSIONS[vers
 export const protectsWhenBound = (version: VersionName | undefined): boolean =>
   versionOf(version).behaviour.protectsWhenBound;
 
-/** Returns whether the replicas of such a primary get the same expiry times as it has. */
+/** Returns whether a primary of this version replicates absolute expiry times, so that its replicas have the same. */
 export const replicatesAbsoluteExpiry = (version: VersionName): boolean =>
   VERSIONS[version].behaviour.replicatesAbsoluteExpiry;
 

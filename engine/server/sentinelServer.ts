@@ -2,7 +2,7 @@
  * A sentinel process: its clients, its commands and its configuration file. The logic of Sentinel is in
  * engine/sentinel.
  *
- * Always holds: a sentinel starts only if it can write its configuration file, because votes and epochs must survive a
+ * Invariant: a sentinel starts only if it can write its configuration file, because votes and epochs must survive a
  * restart.
  * Source: sentinel.c and server.c of Redis 7.0 (sentinel mode).
  */
@@ -59,9 +59,9 @@ export interface SentinelOptions {
   readonly configFile: Bytes;
   /** The absolute path of the data directory, for `dir`. Default: the configured directory. */
   readonly dataDirectory?: Bytes;
-  /** When it first connects to its primaries, in ms after the start. Default: 1. */
+  /** When the sentinel first connects to its primaries, in ms after the start. Default: 1. */
   readonly firstTickMs?: number | undefined;
-  /** Whether it looks a name up only once, as before Redis 6.2. Default: at every reconnect. */
+  /** Whether the sentinel resolves each hostname only once, as before Redis 6.2. Default: at every reconnect. */
   readonly resolvesOnce?: boolean;
   /** Called when the sockets are open. */
   readonly listens?: () => void;
@@ -86,16 +86,16 @@ const RUN_ID_LENGTH = 40;
 const ENTROPY_BYTES = 12;
 const DEFAULT_PORT = bytes('26379');
 
-/** Directives that sentinels have switched off, unlike servers. */
+/** The directives whose defaults differ between sentinels and data servers. */
 const SENTINEL_DEFAULTS: readonly Directive[] = [
   { name: bytes('port'), values: [DEFAULT_PORT], place: 'the defaults of a sentinel' },
   { name: bytes('protected-mode'), values: [bytes('no')], place: 'the defaults of a sentinel' },
 ];
 
-/** Left out of the file, because a sentinel has no data to save. */
+/** The directive omitted when a sentinel rewrites its configuration file, because it has no data to save. */
 const NEVER_WRITTEN = 'save';
 
-/** Commands of servers that sentinels have too. */
+/** The data server commands that sentinels also support. */
 const SHARED_COMMANDS: readonly string[] = [
   'auth',
   'command',
@@ -125,7 +125,7 @@ export const startSentinel = (host: Host, directives: readonly Directive[], opti
 };
 
 const SENTINEL = 'sentinel';
-/** The word `sentinel` alone is no such line: it only makes the process a sentinel. */
+/** Returns whether a directive is a `sentinel …` setting. `sentinel` without arguments only selects sentinel mode. */
 const isSentinelLine = ({ name, values }: Directive): boolean => name === SENTINEL && values.length > 0;
 
 class SentinelServer implements ServerHandle {
@@ -178,7 +178,7 @@ class SentinelServer implements ServerHandle {
       saveConfig: () => this.saveConfig(),
     });
     const drop = (client: Client, reason: string): void => this.networking.drop(client, reason);
-    // Handlers expect a data set. As in Redis, that of a sentinel is always empty.
+    // Command handlers expect a keyspace. As in Redis, a sentinel's keyspace is always empty.
     const keyspace = new Keyspace(1, { touched: () => {}, expired: () => {} }, false);
     const tracking = new Tracking(this.state.clients, keyspace);
     this.table = new CommandTable(
@@ -212,7 +212,7 @@ class SentinelServer implements ServerHandle {
     );
   }
 
-  /** Resolves all names before clients are accepted. */
+  /** Resolves the hostnames of all monitored primaries, before clients are accepted. */
   private resolveNames(done: () => void): void {
     const primaries = [...this.sentinel.primaries.values()];
     let waiting = primaries.length;
@@ -225,7 +225,7 @@ class SentinelServer implements ServerHandle {
     }
   }
 
-  /** There is nothing to save at the end: changes were saved at once. */
+  /** Exits the process. Nothing needs saving, because a sentinel saves each change immediately. */
   shutdown(): void {
     this.host.log('warning', 'User requested shutdown...');
     this.options.leaves?.();
@@ -263,7 +263,10 @@ class SentinelServer implements ServerHandle {
     };
   }
 
-  /** A sentinel has no data that could be half changed. */
+  /**
+   * Executes a request. With `outlivesErrors`, an exception becomes an error reply, which is always safe because a
+   * sentinel has no data that could be half changed.
+   */
   private answerOrExcuse(client: Client, argv: readonly Bytes[]): Reply {
     try {
       return this.answer(client, argv);
@@ -318,7 +321,7 @@ class SentinelServer implements ServerHandle {
         flags: ['loading', 'stale'],
         keys: NO_KEYS,
         since: '1.0.0',
-        // A bulk string in RESP3 too. For servers it is a verbatim string.
+        // A sentinel's INFO is a bulk string even in RESP3, whereas a data server's is a verbatim string.
         handler: (_call, argv) =>
           sentinelInfoText(
             {
@@ -344,7 +347,7 @@ class SentinelServer implements ServerHandle {
     ];
   }
 
-  /** Saving does not apply to sentinels. They exit at once, so there is never a shutdown to abort. */
+  /** Handles SHUTDOWN. Sentinels ignore the save options and exit immediately, so ABORT always fails. */
   private askedToShutDown(words: readonly Bytes[]): Reply {
     const isAbort = words.includes(bytes('abort'));
     const contradicts =

@@ -1,6 +1,6 @@
 /**
- * A data node: creates its parts and connects them. All activity starts in callbacks of the host: a request
- * (`dispatch.ts`), the end of a turn (`turnEnd.ts`), a timer (`cron.ts`).
+ * A data node: creates its components and connects them. All activity starts in host callbacks: a request
+ * (`dispatch.ts`), the end of an event-loop turn (`turnEnd.ts`) or a timer (`cron.ts`).
  * Source: server.c of Redis 7.0 (initServer).
  */
 import type { Host, LogLevel } from '../host.ts';
@@ -93,7 +93,7 @@ class Server implements DataServerHandle {
   private readonly failover: Failover;
   private readonly networking: Networking;
   private readonly listening: Listening;
-  /** Null: not a node of a cluster. */
+  /** The node's cluster support, or null outside cluster mode. */
   private readonly clusterMode: ClusterMode | null;
   private readonly slotMigrations: SlotMigrations | null;
   private readonly observation: Observation;
@@ -228,7 +228,7 @@ class Server implements DataServerHandle {
     this.followConfig();
   }
 
-  /** What replication needs from the server. */
+  /** Builds the server callbacks that the replication code needs. */
   private replicationServices(bugs: PlantedBugs): ReplicationServices {
     const {
       host,
@@ -295,7 +295,7 @@ class Server implements DataServerHandle {
         () => this.dispatch.suspension.isActive,
       ),
       expired: (database, key) => this.dispatch.propagation.expired(database, key),
-      // A cluster's replica does not follow anybody yet while it loads its files, but it is a replica already.
+      // While it loads its files, a cluster replica has no primary set yet, but already counts as a replica.
       isReplica: () => this.replicaSide.primary !== null || this.clusterMode?.cluster.state.myself.isPrimary === false,
       isInTransaction: () => this.dispatch.isInTransaction,
     });
@@ -458,8 +458,8 @@ class Server implements DataServerHandle {
   }
 
   /**
-   * Called when the data are loaded. `continues`: they are a known point of a replication history, at which `database`
-   * was selected.
+   * Called when the data is loaded. `continues` is set if the data has a known replication ID and offset, at which the
+   * stream had selected `database`.
    */
   private ready(continues: boolean, database: number): void {
     const primary = this.replicaSide.primaryAfterLoading;
@@ -485,7 +485,7 @@ class Server implements DataServerHandle {
     };
   }
 
-  /** Called after each request. Commands of our primary count as applied now. */
+  /** Called after each request. Counts a primary's command as applied, and returns whether to process more input. */
   private handled(client: Client): boolean {
     // If the process is exiting because of a disk error, the command was not applied.
     if (this.persistence.hasFailed) return false;
@@ -500,7 +500,7 @@ class Server implements DataServerHandle {
     return true;
   }
 
-  /** A client has disconnected. */
+  /** Removes all references to a client that has disconnected. */
   private removed(client: Client): void {
     this.watches.unwatch(client);
     this.pubsub.forget(client);
@@ -510,14 +510,14 @@ class Server implements DataServerHandle {
     this.blocked.release(client);
   }
 
-  /** Ends modes of a client such as MONITOR, for RESET and when it disconnects. */
+  /** Ends a client's MONITOR and tracking modes, on RESET and when it disconnects. */
   private forgetSpecial(client: Client): void {
     this.observation.monitors.forget(client);
     this.tracking.disable(client);
   }
 
   /**
-   * We follow a primary, or another one than before: clients that are blocked here get an answer, and are disconnected.
+   * Sends UNBLOCKED to blocked clients and disconnects them. Called when this node starts replicating a new primary.
    */
   private endWaits(): void {
     for (const client of this.blocked.waiting()) {

@@ -28,15 +28,15 @@ import type { ServerParts } from './serverParts.ts';
 
 export interface CommandServices {
   readonly replication: ReplicationServices;
-  /** Null: there is no real machine. */
+  /** Reads the metrics of the real machine, or null if the server does not run on one. */
   readonly machine: (() => MachineFigures) | null;
   /** Documentation for COMMAND DOCS. */
   readonly commandDocs: readonly string[];
-  /** Ends special modes of a connection, for RESET. */
+  /** Ends a client's MONITOR and tracking modes, for RESET. */
   forget(client: Client): void;
 }
 
-/** Throws `ConfigError` for an invalid `rename-command`. */
+/** Builds a data node's command table. Throws `ConfigError` for an invalid `rename-command`. */
 export const serverCommands = (parts: ServerParts, services: CommandServices): CommandTable => {
   const { clusterMode, config, migrations } = parts;
   const families = [...dataCommands, migrations.commands, ...ownFamilies(parts, services)].map(
@@ -50,7 +50,7 @@ export const serverCommands = (parts: ServerParts, services: CommandServices): C
   return table;
 };
 
-/** The families of commands that need more than the data set. */
+/** Returns the command families that depend on server components as well as the dataset. */
 const ownFamilies = (
   parts: ServerParts,
   { replication, machine, commandDocs, forget }: CommandServices,

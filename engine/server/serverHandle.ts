@@ -1,4 +1,4 @@
-/** How the surrounding process controls a server or sentinel that it has started. */
+/** The handles through which embedding code controls a server or sentinel that it has started. */
 import type { DataPreview } from '../keyspace/preview.ts';
 import type { ServerStatus } from './observe/status.ts';
 import type { LogLevel } from '../host.ts';
@@ -20,20 +20,20 @@ export interface DataServerHandle extends ServerHandle {
   heldBytes(): number;
   /** Saves a snapshot immediately if there are save points, as if the server had been running for a long time. */
   saveIfConfigured?(): void;
-  /** Returns whether the process is blocked by the final save of a declared dataset. */
+  /** Returns whether the process is blocked by the final save of its ballast (the scenario's simulated bulk data). */
   isSavingAtExit?(): boolean;
-  /** Returns whether a FAILOVER command has paused its writes. */
+  /** Returns whether a FAILOVER command has paused the server's writes. */
   isHandingOver?(): boolean;
-  /** Returns whether it has a running child that it did not start through the Host, as a real binary does. */
+  /** Returns whether the server has a child process that it did not start through the Host, as a real binary can. */
   hasChild?(): boolean;
   /** Returns the slots that this cluster node is importing. */
   importingSlots(): readonly number[];
   /** Returns the slots that this cluster node is moving to another. */
   migratingSlots?(): readonly number[];
-  /** Returns a number that changes with the data. */
+  /** Returns a digest of the dataset, which changes whenever the data does. */
   dataDigest?(): number;
-  /** Returns some keys and their values, without any effect on the server. While it loads, it has none. */
+  /** Returns a sample of keys and values, without any effect on the server. The sample is empty during loading. */
   preview?(onlyExpiring: boolean): DataPreview;
-  /** Returns its replication and cluster state, without any effect on the server. */
+  /** Returns the server's replication and cluster state, without any effect on the server. */
   status?(): ServerStatus;
 }

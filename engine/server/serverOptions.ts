@@ -1,4 +1,4 @@
-/** What the surrounding process tells a data server at its start. */
+/** The options that embedding code passes to a data server at start-up. */
 import type { Bytes } from '../core/bytes.ts';
 import type { CreateScriptEngine } from '../scripting/scriptEngine.ts';
 import type { MachineFigures } from './observe/machineInfo.ts';
@@ -10,9 +10,9 @@ import type { VersionName } from '../versions.ts';
 export interface ServerOptions {
   /** Maintain a digest of the dataset for instrumentation events. The simulation requires this. */
   readonly keepsDigest?: boolean;
-  /** False: the digest covers only which keys expire, not when. Default: true. */
+  /** Whether the dataset digest includes expiry times, rather than only which keys have one. Default: true. */
   readonly hasExactExpiry?: boolean;
-  /** When its timer first fires, in ms after it is ready. Default: after one period. */
+  /** When the server's cron first runs, in ms after the server is ready. Default: after one cron period. */
   readonly firstTickMs?: number | undefined;
   /**
    * The path of the configuration file in the host's file system, for INFO and CONFIG REWRITE. Empty if there is none.

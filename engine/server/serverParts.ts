@@ -1,4 +1,4 @@
-/** All parts of a data node, for the files that use several of them: commands, the end of a turn, the cron. */
+/** All components of a data node, for code that uses several of them: commands, `TurnEnd` and `Cron`. */
 import type { SlotMigrations } from '../cluster/migration/slotMigrations.ts';
 import type { MemoryUse } from './memory/memoryUse.ts';
 import type { BlockedClients } from './clients/blockedClients.ts';
@@ -23,8 +23,8 @@ export interface ServerParts extends DispatchParts {
   readonly memory: MemoryUse;
   readonly ending: Shutdown;
   readonly pace: Pace;
-  /** Null: not a node of a cluster. */
+  /** The node's cluster support, or null outside cluster mode. */
   readonly clusterMode: ClusterMode | null;
-  /** Null: not a node of a cluster, or of a version without atomic slot migration. */
+  /** The atomic slot migrations, or null outside cluster mode and in versions that lack them. */
   readonly slotMigrations: SlotMigrations | null;
 }

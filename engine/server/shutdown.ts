@@ -28,11 +28,11 @@ export interface ShutdownParts {
   readonly blocked: BlockedClients;
   readonly primarySide: PrimarySide;
   readonly persistence: Persistence;
-  /** Has replicas acknowledge at once what they have. A replica leaves that to its primary. */
+  /** Asks replicas to acknowledge their offsets immediately. On a replica, this is left to its primary. */
   askReplicas(): void;
-  /** Null outside a cluster. */
+  /** Returns the cluster's shutdown hooks, or null outside cluster mode. */
   cluster(): { readonly isVoter: boolean; handOver(): void; saveAtExit(): void } | null;
-  /** Stop accepting connections. */
+  /** Stops accepting connections. */
   closeListeners(): void;
 }
 
@@ -41,11 +41,13 @@ const FAILED = error('ERR Errors trying to SHUTDOWN. Check logs.');
 export class Shutdown {
   private readonly parts: ShutdownParts;
   private waiting: { readonly options: ShutdownOptions; readonly untilMs: number } | null = null;
-  /** A signal that arrived during DEBUG PAUSE-CRON. Redis handles signals in its cron. */
+  /**
+   * The shutdown requested by a signal during DEBUG PAUSE-CRON. It waits, because Redis handles signals in its cron.
+   */
   private scheduled: ShutdownOptions | null = null;
-  /** Whether the process is blocked by the final save of its ballast. */
+  /** Whether the process is blocked by the final save of its ballast (simulated bulk data). */
   isSaving = false;
-  /** Clients that requested the shutdown. They are blocked, and get an answer only if it fails. */
+  /** The clients that requested the shutdown. They are blocked, and get a reply only if it fails. */
   private readonly clients: Set<Client> = new Set();
 
   constructor(parts: ShutdownParts) {
@@ -57,7 +59,7 @@ export class Shutdown {
     else this.request(options, null);
   }
 
-  /** `client` gets an error if the shutdown fails; null: it was requested by a signal. */
+  /** Starts a shutdown. `client` gets an error if it fails, and is null if a signal requested it. */
   request(options: ShutdownOptions, client: Client | null): void {
     const { host, config, pause, askReplicas } = this.parts;
     if (client !== null) this.clients.add(client);
@@ -78,7 +80,7 @@ export class Shutdown {
     this.block(client);
   }
 
-  /** Returns false if there was no shutdown to abort. */
+  /** Aborts a pending shutdown. Returns false if there was none. */
   abort(): boolean {
     if (!this.isWaiting) return false;
     this.cancel();
@@ -91,7 +93,7 @@ export class Shutdown {
     return this.waiting !== null || this.scheduled !== null;
   }
 
-  /** Longest time that it will still wait; null: there is no shutdown. */
+  /** Returns how much longer the shutdown may wait for replicas, or null if it is not waiting. */
   leftMs(): number | null {
     return this.waiting === null ? null : Math.max(0, this.waiting.untilMs - this.parts.host.wallMs());
   }
@@ -134,7 +136,7 @@ export class Shutdown {
     closeListeners();
     host.log('warning', 'Redis is now ready to exit, bye bye...');
     host.exit(0);
-    // Requests that have waited for a long save are never served.
+    // Keep the process held, so that requests deferred during a long save are never served.
     if (host.isHeld) host.hold();
   }
 

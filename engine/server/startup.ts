@@ -1,5 +1,5 @@
 /**
- * What servers and sentinels have in common when they start: the first log lines, access, and `dir`.
+ * Start-up steps shared by servers and sentinels: the first log lines, TLS and ACL setup, and `dir`.
  * Source: redisAsciiArt in server.c and setConfigDirOption in config.c of Redis 7.0, for behaviour; the banner is our
  * own.
  */
@@ -11,10 +11,7 @@ import type { Listening } from './clients/listening.ts';
 import type { Config } from './config/config.ts';
 import { startTls } from './config/tls.ts';
 
-/**
- * Sets up TLS and users, which are needed before clients are accepted. Returns false if that failed and the process
- * exits.
- */
+/** Sets up TLS and ACL users before clients are accepted. On failure, exits the process and returns false. */
 export const startAccess = (host: Host, config: Config): boolean =>
   startTls(host, config) && loadAclAtStart(host, config);
 
@@ -32,7 +29,7 @@ export const logStart = (host: Host, config: Config, mode: 'standalone' | 'clust
   );
 };
 
-/** Has the process's title follow the configuration, from now on. */
+/** Sets the process title, and updates it whenever the listening sockets or `proc-title-template` change. */
 export const followTitle = (
   config: Config,
   listening: Listening,
@@ -51,8 +48,8 @@ export const followTitle = (
 const BANNER_EDGE = '='.repeat(60);
 
 /**
- * Makes `dir` show the process's present directory, and CONFIG SET change it. `directory`: the present one; null: as
- * configured.
+ * Makes `dir` show the working directory, and lets CONFIG SET change it. `directory` is the initial directory, or null
+ * to show the configured value.
  */
 export const followDirectory = (host: Host, config: Config, directory: Bytes | null): void => {
   let present = directory;

@@ -1,6 +1,6 @@
 /**
- * The end of a turn: expires keys, answers blocked clients, then sends all replies. Replies are sent only after the
- * append-only file has been written.
+ * The work at the end of each event-loop turn: expires keys, serves blocked clients, then sends all replies. Replies
+ * are sent only after the AOF has been written.
  * Source: server.c of Redis 7.0 (beforeSleep), for the order.
  */
 import type { Client } from '../commands/client.ts';
@@ -10,7 +10,7 @@ import type { ServerParts } from './serverParts.ts';
 export class TurnEnd {
   private readonly parts: ServerParts;
   private readonly expiring: ExpiringKeys;
-  /** Clients that are no longer blocked. Input that they sent meanwhile is processed now. */
+  /** Newly unblocked clients, whose buffered input is processed at the end of the turn. */
   private released: Client[] = [];
 
   constructor(parts: ServerParts, expiring: ExpiringKeys) {
@@ -18,14 +18,14 @@ export class TurnEnd {
     this.expiring = expiring;
   }
 
-  /** The client is no longer blocked. */
+  /** Queues a newly unblocked client, so that its buffered input is processed at the end of the turn. */
   release(client: Client): void {
     this.released.push(client);
   }
 
   run(): void {
     const { dispatch, eviction, host, blocked, clusterMode, failover, persistence, primarySide, tracking } = this.parts;
-    // While a script is interrupted, the data set must not be changed or read.
+    // The dataset must not be read or changed in the middle of a slow script.
     if (!dispatch.suspension.isActive) {
       if (blocked.size > 0) blocked.expire(host.wallMs());
       this.parts.slotMigrations?.endOfTurn();
@@ -41,14 +41,13 @@ export class TurnEnd {
       tracking.broadcast();
     }
     if (persistence.endOfTurn()) this.parts.networking.flushOutput();
-    // With `appendfsync always` the file was synced just now: whoever waits for that is answered in a turn that comes
-    // at once.
+    // With `appendfsync always`, the AOF has only just been fsynced, so WAITAOF clients need another event-loop turn.
     if (blocked.diskWaits > 0 && persistence.aof.writer.hasNewlySynced) host.later(() => {});
     eviction.clients.enforce();
   }
 
   private resumeReleased(): void {
-    // One of these requests may hold the process.
+    // Stop if one of the resumed requests, such as MIGRATE, blocks the whole process.
     while (!this.parts.host.isHeld) {
       const client = this.released.shift();
       if (client === undefined) return;
@@ -64,7 +63,7 @@ export class TurnEnd {
     if (blocked.takeAckRequest()) primarySide.requestAcks();
     for (const { client, argv } of blocked.takePaused()) {
       if (host.isHeld) blocked.blockOnPause(client, argv);
-      // What the client sent behind it comes before the next client's turn.
+      // Process this client's pipelined requests before those of the next client.
       else if (!client.closed && networking.handle(client, argv)) networking.processInput(client);
     }
     this.resumeReleased();

@@ -1,5 +1,5 @@
 /**
- * What the code of an application asked of its client library, and what it got: a reply, an error, or nothing at all.
+ * Tracks the calls that an application makes to its client library, and their results: a reply, an error or nothing.
  */
 import { ErrorCounts } from '../client/errorCounts.ts';
 import type { AppCallsReport } from '../report.ts';
@@ -9,29 +9,29 @@ import { append } from './command.ts';
 import { type Work, workIn } from './work.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-/** A call that has waited for so long at the end of the run never completes. */
+/** A call that has been pending for this long at the end of the run is reported as never settled. */
 const OPEN_MICROS = 10_000_000;
 
-/** Replies about the command or its data. Any other error of a call means that no server could serve it. */
+/** Matches errors caused by the command or its data. Any other error means that no server could serve the call. */
 const OWN_ERROR = /^(?:ERR|WRONGTYPE|NOSCRIPT|NOGROUP|BUSYGROUP|BUSYKEY|EXECABORT) /;
 
 export interface Call {
   readonly work: Work;
   readonly atMicros: number;
   isBlocking: boolean;
-  /** The application got an error, so it does not see a reply that arrives later. */
+  /** Whether the application got an error for the call, and so does not see a reply that arrives later. */
   hasFailed: boolean;
-  /** A queue's library made it for itself, and handles its failure. */
+  /** Whether a queue library made the call internally, and handles its failure itself. */
   isInternal: boolean;
 }
 
-/** A library has announced that it sends a command again. Its earlier attempt was sent no sooner than `sinceAt`. */
+/** A retry that a client library has announced. The command's earlier attempt was sent no earlier than `sinceAt`. */
 export interface Retry {
   readonly name: string;
   readonly sinceAt: number;
 }
 
-/** The oldest call that was made since this time, or else the oldest of all. */
+/** Returns the oldest call made at or after `sinceAt`, or else the oldest of all. */
 const oldestOf = (calls: Iterable<Call>, sinceAt: number): Call | undefined => {
   for (const call of calls) if (call.atMicros >= sinceAt) return call;
   const [first] = calls;
@@ -41,7 +41,7 @@ const oldestOf = (calls: Iterable<Call>, sinceAt: number): Call | undefined => {
 export class AppCalls {
   /** Retries that have not appeared on a connection yet, oldest first. */
   readonly retries: Set<Retry> = new Set();
-  /** Its calls, by their command. */
+  /** The successes and failures of the application's calls, by command name. */
   readonly works: Map<string, Work> = new Map();
   /** When the application last got the result of a call. */
   lastSettledAt: number = 0;
@@ -49,12 +49,12 @@ export class AppCalls {
   private readonly errors = new ErrorCounts();
   /** The calls that have no result yet, oldest first, each with whether the application still waits for it. */
   private readonly open = new Map<Call, boolean>();
-  /** By command: calls that have not appeared on a connection yet, oldest first. */
+  /** The calls that have not appeared on a connection yet, by command name, oldest first. */
   private readonly unsent = new Map<string, Set<Call>>();
-  /** By command: calls whose library has announced at `writingAt` that it writes them. */
+  /** The calls that the client library reported writing to a socket at time `writingAt`, by command name. */
   private readonly writing = new Map<string, Call[]>();
   private writingAt = 0;
-  /** The commands that were seen as calls; '' stands for any. */
+  /** The names of the commands observed as library calls. '' matches any command. */
   private readonly seen = new Set<string>();
   private announcesRetries = false;
   private hasUnseen = false;
@@ -70,12 +70,12 @@ export class AppCalls {
     return [...this.open].flatMap(([call, isAwaited]) => (isAwaited ? [call] : []));
   }
 
-  /** Whether all its commands come from calls that can be seen. */
+  /** Whether every command of the application came from an observed library call. */
   get areSeen(): boolean {
     return this.asked > 0 && !this.hasUnseen;
   }
 
-  /** Calls of a process that has ended wait for nothing. */
+  /** Called when the application's process exits. Abandons its pending calls. */
   exited(): void {
     for (const call of this.awaited) this.dropped(call);
     this.open.clear();
@@ -99,7 +99,7 @@ export class AppCalls {
     }
     const settled = (error: string | null): void => {
       unsent.delete(call);
-      // Libraries answer NOSCRIPT by sending the script's source.
+      // NOSCRIPT does not count as an error, because libraries handle it by sending the script's source.
       const isError = error !== null && !error.startsWith('NOSCRIPT');
       call.hasFailed ||= isError;
       for (const retry of announced.splice(0)) retries.delete(retry);
@@ -117,15 +117,15 @@ export class AppCalls {
     return Object.assign(settled, { retried, written, dropped: () => this.dropped(call) });
   }
 
-  /** A command appears on a connection. Returns its call if the library has announced it. */
+  /** Called when a command appears on a connection. Returns its call if the library has just reported writing it. */
   written(name: string): Call | null {
     return this.writingNow().get(name)?.shift() ?? null;
   }
 
   /**
-   * A command appears on a connection for the first time. Returns when the application asked for it, or null if no call
-   * explains it. Unless its call is `known`, that is assumed to be the oldest unsent one. `usedAt`: when the connection
-   * last carried a command. Calls that were unsent by then wait for another connection.
+   * Matches a command's first appearance on a connection to a library call: `known`, or else the oldest unsent call.
+   * Returns when the call was made, or null if none matches. Calls already unsent at `usedAt`, when the connection last
+   * carried a command, are assumed to be waiting for another connection.
    */
   claim(name: string, isBlocking: boolean, known: Call | null = null, usedAt = 0): number | null {
     if (!this.seen.has(name) && !this.seen.has('')) this.hasUnseen = true;
@@ -139,14 +139,14 @@ export class AppCalls {
     return null;
   }
 
-  /** Whether the library announces it whenever it sends this command again. */
+  /** Returns whether the client library announces every retry of this command. */
   announces(name: string): boolean {
     return this.announcesRetries && (this.seen.has(name) || this.seen.has(''));
   }
 
   /**
-   * Null if they were not measured: some commands came from a client library that is not known.
-   * `noScript`: the calls that got NOSCRIPT, after which the source was never sent.
+   * Returns the call statistics, or null if they are unavailable because commands came from an unknown client library.
+   * `noScript` counts the calls that got NOSCRIPT and whose script source was never sent.
    */
   report(noScript = 0): AppCallsReport | null {
     if (this.asked === 0 || (this.hasUnseen && this.announcesRetries)) return null;
@@ -161,7 +161,9 @@ export class AppCalls {
     };
   }
 
-  /** What was announced earlier and has not appeared went to a socket that was closed. */
+  /**
+   * Returns the calls being written at this instant. Earlier ones are dropped, because they went to a closed socket.
+   */
   private writingNow(): Map<string, Call[]> {
     if (this.writingAt !== this.now()) this.writing.clear();
     this.writingAt = this.now();

@@ -1,7 +1,7 @@
-/** Kinds of commands, for what is counted of an application. */
+/** Classifies Redis commands for the statistics about an application. */
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../engine/core/units.ts';
 
-/** By which client libraries introduce themselves and look around: none of them is a wish of the application. */
+/** Commands that client libraries send for handshakes and discovery. They do not count as application requests. */
 const OF_LIBRARIES: ReadonlySet<string> = new Set([
   'auth',
   'client',
@@ -18,7 +18,7 @@ const OF_LIBRARIES: ReadonlySet<string> = new Set([
   'select',
   'sentinel',
 ]);
-/** They wait for somebody else, so no answer is no outage. */
+/** Blocking commands. They wait for other clients or nodes, so a missing reply is not an outage. */
 const WAITING: ReadonlySet<string> = new Set([
   'blmove',
   'blmpop',
@@ -32,13 +32,13 @@ const WAITING: ReadonlySet<string> = new Set([
   'xread',
   'xreadgroup',
 ]);
-/** These make the server send what belongs to no request. */
+/** Commands after which the server pushes messages that are not replies to a request. */
 const LISTENING: ReadonlySet<string> = new Set(['monitor', 'psubscribe', 'ssubscribe', 'subscribe']);
 
-/** Whether a command of this name may wait for others. */
+/** Returns whether a command with this name can block. */
 export const mayBlock = (name: string): boolean => WAITING.has(name);
 
-/** Whether this command waits for others if there is nothing for it. */
+/** Returns whether this request blocks when no data is available. XREAD and XREADGROUP need the BLOCK option. */
 export const isBlocking = (name: string, argv: readonly string[]): boolean =>
   WAITING.has(name) && (!name.startsWith('xread') || argv.some((word) => word.toLowerCase() === 'block'));
 
@@ -50,14 +50,14 @@ export const blockedKeys = (name: string, argv: readonly string[]): readonly str
   return streams.slice(0, streams.length / 2);
 };
 
-/** Commands that can be replicated as DEL or HDEL. With any other, the server has removed what it found expired. */
+/** Matches commands that can be replicated as DEL or HDEL. With any other command, a deletion means an expiry. */
 const DELETING = /^(?:del|unlink|getdel|getex|h?p?expire|h[gs]etex|hgetdel|hdel|m?set|restore|spop|increx|eval|fcall)/;
 
 /** Whether an effect in the replication stream is the server's own removal of an expired key or field. */
 export const isExpiry = (effect: string, commands: readonly { readonly name: string }[]): boolean =>
   /^(?:h?del|unlink)$/.test(effect) && !commands.some(({ name }) => DELETING.test(name) && !name.endsWith('time'));
 
-/** For how long a blocking command asks to wait, in microseconds; infinite if it sets no limit. */
+/** Returns a blocking command's timeout in microseconds, or `Infinity` if it has none. */
 export const blockMicrosOf = (name: string, argv: readonly string[]): number => {
   const isInMs = name === 'wait' || name.startsWith('xread');
   const at = name.startsWith('xread')
@@ -68,7 +68,10 @@ export const blockMicrosOf = (name: string, argv: readonly string[]): number => 
   return Number(argv.at(at)) * MICROS_PER_MS * (isInMs ? 1 : MS_PER_SECOND) || Infinity;
 };
 
-/** Whoever waited longer was not served meanwhile, even if an answer came in the end. As long as probes wait. */
+/**
+ * A call that takes longer than this counts as unserved even if it gets a reply. Equals the availability probes'
+ * timeout.
+ */
 export const LATE_MICROS = 1_000_000;
 
 export const isScriptLoad = (name: string, argv: readonly string[]): boolean =>
@@ -77,5 +80,5 @@ export const isListening = (name: string): boolean => LISTENING.has(name);
 export const isOfLibrary = (name: string): boolean =>
   OF_LIBRARIES.has(name) || LISTENING.has(name) || name.endsWith('unsubscribe');
 
-/** A library sends a script by its source or by its hash, as the connection needs it. */
+/** Maps EVALSHA to EVAL, because a library may send the same script call in either form. */
 export const unifiedName = (name: string): string => (name.startsWith('evalsha') ? name.replace('sha', '') : name);

@@ -1,4 +1,4 @@
-/** What a handler sees of the server. One object is reused for all commands at the same depth. */
+/** The context passed to a command handler. One object is reused for all commands at the same nesting depth. */
 import type { Host } from '../../host.ts';
 import type { Bytes } from '../../core/bytes.ts';
 import type { Random } from '../../core/random.ts';
@@ -18,9 +18,9 @@ export class CallContext implements Call {
   fromStream = false;
   /** Number of changes that the handler has reported. */
   changes = 0;
-  /** Commands that go into the stream instead of this one; null: the command itself. */
+  /** The commands to propagate instead of the executed command, or null to propagate it unchanged. */
   substitutes: readonly (readonly Bytes[])[] | null = null;
-  /** The command goes to replicas, but not into the append-only file. */
+  /** Whether the command is propagated to replicas, but not to the AOF. */
   toReplicasOnly = false;
   /** Set if the handler has blocked its client. */
   blocking: Blocking | null = null;

@@ -8,7 +8,7 @@ import { clientMemory } from './clientMemory.ts';
 export const localAddress = ({ connection }: Client): Bytes =>
   bytes(`${connection.localAddress}:${connection.localPort}`);
 
-/** Unix sockets have their path as the address at both ends, and no port. */
+/** Returns whether the client is on a Unix socket, which has its path as the address and no port. */
 const isUnix = ({ connection }: Client): boolean => connection.remotePort === 0 && connection.remoteAddress !== EMPTY;
 
 const flagLetters = (client: Client): string => {
@@ -35,7 +35,7 @@ const flagLetters = (client: Client): string => {
 const libraryOf = ({ library }: Client): string =>
   library === null ? '' : ` lib-name=${library.name} lib-ver=${library.version}`;
 
-/** One line of CLIENT LIST. Sizes are those that redis-server would need. */
+/** Formats one line of CLIENT LIST. Memory sizes are estimates of what redis-server would use. */
 export const describeClient = (client: Client, nowMs: number): Bytes => {
   const seconds = (from: number): number => Math.max(0, Math.floor((nowMs - from) / 1000));
   const listens = (kind: SubscriptionKind): number => client.subscriptions?.[kind].size ?? 0;

@@ -1,6 +1,5 @@
 /**
- * What a client would take in redis-server: its input, the words of its request, what it has queued and subscribed to,
- * and its output.
+ * Estimates a client's memory in redis-server: query buffer, arguments, MULTI queue, subscriptions and output.
  * Source: getClientMemoryUsage and readQueryFromClient in networking.c, multiStateMemOverhead in multi.c of Redis 7.0.
  */
 import type { Client, Transaction } from '../../commands/client.ts';
@@ -14,21 +13,21 @@ const QUEUED_COMMAND_BYTES = 24;
 const TABLE_ENTRY_BYTES = 24;
 const TABLE_SLOTS_MIN = 4;
 const RADIX_NODE_BYTES = 32;
-/** What is read at once. */
+/** The number of bytes that Redis reads from a socket in one call. */
 const READ_BYTES = 16_384;
 const TEXT_HEADER_BYTES = 6;
-/** An empty text. */
+/** The memory of an empty query buffer. */
 const UNUSED_INPUT_BYTES = 8;
-/** The buffer of who has sent nothing for longer is given back. */
+/** The idle time after which Redis frees the unused part of a client's query buffer. */
 const IDLE_SECONDS_MAX = 2;
 
 export interface ClientMemory {
-  /** Its input: bytes that are there, and room for more. */
+  /** The bytes used in the query buffer. `inputFree` is its unused capacity. */
   readonly input: number;
   readonly inputFree: number;
-  /** The words of the request that it has begun, or that runs. */
+  /** The size in bytes of the arguments of the request that is being parsed or executed. */
   readonly words: number;
-  /** Requests between MULTI and EXEC. */
+  /** The size in bytes of the commands queued by MULTI. */
   readonly queued: number;
   readonly total: number;
 }
@@ -42,7 +41,7 @@ const tableBytes = (size: number): number => {
   return size * TABLE_ENTRY_BYTES + slots * POINTER_BYTES;
 };
 
-/** The allocated size of the buffer for input, and what of it is free. */
+/** Returns the allocated size of a client's query buffer, and its free space. */
 const inputBuffer = (client: Client, used: number, nowMs: number): { readonly size: number; readonly free: number } => {
   const idleSeconds = Math.floor(nowMs / 1000) - Math.floor(client.lastInteractionMs / 1000);
   if (idleSeconds > IDLE_SECONDS_MAX)
@@ -54,7 +53,7 @@ const inputBuffer = (client: Client, used: number, nowMs: number): { readonly si
   return { size, free: size - TEXT_HEADER_BYTES - used };
 };
 
-/** Measures only the commands that were queued since the last call. */
+/** Returns the size of a transaction's queue, measuring only the commands added since the last call. */
 const queuedBytes = (transaction: Transaction): number => {
   const measured = (transaction.measured ??= { commands: 0, bytes: 0 });
   for (const argv of transaction.queue.slice(measured.commands))
@@ -73,7 +72,7 @@ export const clientMemory = (client: Client, nowMs: number): ClientMemory => {
   const queued = transaction === null ? 0 : queuedBytes(transaction);
   let places = queue.length === 0 ? 0 : 2;
   while (places < queue.length) places *= 2;
-  // Once one has changed, the others do not matter.
+  // Once one watched key has changed, the client's watches no longer need memory.
   const watched = client.dirty ? 0 : client.watched.length;
   const listens =
     subscriptions === null
@@ -100,7 +99,7 @@ export const clientMemory = (client: Client, nowMs: number): ClientMemory => {
   return { input, inputFree: buffer.free, words: wordBytes, queued, total };
 };
 
-/** Updates `countedBytes`, and returns by how much it has grown. A replica's output is in the replication buffer. */
+/** Updates a client's `countedBytes` and returns the increase. Replicas count as 0: they use the replication buffer. */
 export const countClient = (client: Client, nowMs: number): number => {
   const before = client.countedBytes;
   client.countedBytes = client.kind === 'replica' ? 0 : clientMemory(client, nowMs).total;

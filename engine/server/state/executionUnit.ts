@@ -1,8 +1,7 @@
 /**
- * The commands that one unit of execution (a command, or an EXEC) adds to the stream. They are collected while it runs.
- * A single command is written as it is, even from MULTI; two or more are wrapped in MULTI and EXEC. PUBLISH goes to
- * replicas only, but counts for the unit, so the append-only file has MULTI and EXEC around what is left, even around
- * nothing.
+ * Collects the commands that one execution unit (a command, or an EXEC) propagates. A single command is written as it
+ * is, even from MULTI. Two or more are wrapped in MULTI and EXEC. PUBLISH goes only to replicas but counts towards the
+ * two, so the AOF can get MULTI and EXEC around one command or none.
  * Source: server.c of Redis 7.0 (propagatePendingCommands, alsoPropagate).
  */
 import type { Bytes } from '../../core/bytes.ts';
@@ -21,7 +20,7 @@ export class ExecutionUnit {
   private frame: Bytes | null = null;
   private readonly selectsWithin: boolean;
 
-  /** `selectsWithin`: SELECT follows MULTI. */
+  /** If `selectsWithin` is set, SELECT is written after MULTI rather than before it. */
   constructor(selectsWithin = false) {
     this.selectsWithin = selectsWithin;
   }
@@ -41,12 +40,12 @@ export class ExecutionUnit {
     else this.commands.push({ database, argv });
   }
 
-  /** A command that changes no data, so the append-only file does not need it. */
+  /** Adds a command for replicas only. It changes no data, so the AOF does not need it. */
   addForReplicas(database: number, argv: readonly Bytes[]): void {
     this.commands.push({ database, argv, target: 'replicas' });
   }
 
-  /** A write of a script that goes only into the append-only file. */
+  /** Adds a script's write that goes only to the AOF. */
   addForFile(database: number, argv: readonly Bytes[]): void {
     this.commands.push({ database, argv, target: 'file' });
   }
@@ -66,7 +65,7 @@ export class ExecutionUnit {
   }
 }
 
-/** A unit of one request. If the right database is selected in the stream, the client's own encoding is used. */
+/** A stream unit with a single request. It reuses the client's bytes if the stream needs no SELECT. */
 class RequestUnit extends StreamUnit {
   private readonly asSent: EncodedUnit;
 

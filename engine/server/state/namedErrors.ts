@@ -1,5 +1,5 @@
 /**
- * Errors in which a server says its name. Probes and clients look for their text, so a Valkey answers as one.
+ * Error replies that contain the product name. Probes and clients match their text, so Valkey needs its own wording.
  * Source: the strings of these errors in redis-server 7.0.15 and valkey-server 8.0.1.
  */
 import { type ErrorReply, error } from '../../protocol/reply.ts';
@@ -7,7 +7,7 @@ import type { Version } from '../../versions.ts';
 
 export interface NamedErrors {
   readonly loading: ErrorReply;
-  /** By who runs, a script or a function. */
+  /** The BUSY errors for a running script and for a running function. */
   readonly busy: Readonly<Record<'script' | 'function', ErrorReply>>;
   readonly notSaved: ErrorReply;
   readonly notSavedForScripts: ErrorReply;

@@ -14,7 +14,7 @@ export interface ProcessStats {
   evictedKeys: number;
   evictedClients: number;
   errorReplies: number;
-  /** Errors in answer to our primary or to a replica. */
+  /** The number of errors generated in reply to the primary or a replica. */
   unexpectedErrors: number;
   readsProcessed: number;
   writesProcessed: number;
@@ -27,12 +27,12 @@ export class ProcessState {
   readonly startedMs: number;
   readonly configFile: Bytes;
   readonly clients: Map<number, Client> = new Map();
-  /** Memory of all clients but replicas, as `maxmemory` counts it; null: it has to be added up again. */
+  /** The cached memory of all clients except replicas, as `maxmemory` counts it, or null if it must be recomputed. */
   clientsBytes: number | null = null;
-  /** Whether `maxmemory-clients` is set, so that `clientsBytes` has to follow every read and command. */
+  /** Whether `maxmemory-clients` is set, so that `clientsBytes` must be updated after every read and command. */
   limitsClients = false;
   readonly bufferResizing: BufferResizing = { isOn: true, peakResetMs: PEAK_RESET_MS, shrunk: 0, grown: 0 };
-  /** Number of error replies by their first word. */
+  /** The number of error replies for each error code. */
   readonly errors: Map<string, number> = new Map();
   readonly stats: ProcessStats = {
     connections: 0,
@@ -57,7 +57,7 @@ export class ProcessState {
     this.configFile = configFile;
   }
 
-  /** For INFO: a client was sent this error. */
+  /** Counts an error reply for INFO. */
   countError({ code }: ErrorReply): void {
     this.errors.set(code, (this.errors.get(code) ?? 0) + 1);
     this.stats.errorReplies++;
@@ -67,7 +67,7 @@ export class ProcessState {
   resetStats(): void {
     const { keysLoaded, keysLoadExpired } = this.stats;
     for (const name of Object.keys(this.stats) as (keyof ProcessStats)[]) this.stats[name] = 0;
-    // These describe the last load, and are not counters.
+    // The key counts describe the last load rather than accumulate, so they survive the reset.
     Object.assign(this.stats, { keysLoaded, keysLoadExpired });
     this.errors.clear();
     this.bufferResizing.shrunk = 0;

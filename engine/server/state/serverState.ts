@@ -8,18 +8,18 @@ export class ServerState extends ProcessState {
   readonly history: ReplicationHistory;
   readonly saver: SnapshotSaver;
   loading = false;
-  /** Set while `loading` if the old data are still served; the new ones will replace them at the end. */
+  /** Whether the old dataset is still served while `loading`. The new one replaces it when loading ends. */
   asyncLoading = false;
-  /** DEBUG SET-ACTIVE-EXPIRE. */
+  /** Whether the active expiry cycle runs. Set by DEBUG SET-ACTIVE-EXPIRE. */
   activeExpiry = true;
-  /** DEBUG PAUSE-CRON. */
+  /** Whether DEBUG PAUSE-CRON has paused the cron. */
   isCronPaused = false;
-  /** DEBUG AOF-FLUSH-SLEEP. */
+  /** The delay before each AOF write. Set by DEBUG AOF-FLUSH-SLEEP. */
   aofFlushSleepMicros = 0;
-  /** DEBUG SET-DISABLE-DENY-SCRIPTS: scripts may run all commands. */
+  /** Whether scripts may run `noscript` commands. Set by DEBUG SET-DISABLE-DENY-SCRIPTS. */
   scriptsMayRunAll = false;
   loadingStartedMs = 0;
-  /** A shutdown was requested. */
+  /** Whether a shutdown was requested. */
   exiting = false;
 
   constructor(runId: Bytes, history: ReplicationHistory, saver: SnapshotSaver, startedMs: number, configFile: Bytes) {

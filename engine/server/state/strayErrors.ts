@@ -1,7 +1,7 @@
 /**
- * An error in answer to our primary's stream, to a replica, or to an append-only file that is loaded. It is never sent;
- * but a command that fails in the stream means that the data of both differ from then on, so it is logged, counted, and
- * by `propagation-error-behavior` ends the process.
+ * Handles errors caused by commands from the primary, from a replica, or from the AOF being loaded. They are never
+ * sent. A failed replicated command means that the datasets diverge, so the error is logged and counted, and may
+ * terminate the process depending on `propagation-error-behavior`.
  * Source: afterErrorReply in networking.c and showLatestBacklog in replication.c of Redis 7.0, for behaviour.
  */
 import { type Client, NO_COMMAND } from '../../commands/client.ts';
@@ -20,7 +20,7 @@ export interface StrayErrorParts {
 }
 
 const SHOWN_BYTES = 256;
-/** The log has these with their code, and other errors of the code ERR without it. */
+/** The errors that are logged with their ERR prefix. Other ERR errors are logged without it. */
 const WITH_CODE: readonly string[] = [
   'ERR syntax error',
   'ERR no such key',
@@ -31,10 +31,10 @@ const WITH_CODE: readonly string[] = [
 const shown = ({ code, text }: ErrorReply): string =>
   code === 'ERR' && !WITH_CODE.includes(text) ? text.slice('ERR '.length) : `-${text}`;
 
-/** The client's last command. */
+/** Returns the name of the client's last command as the log shows it. */
 export const namedInLog = ({ lastCommand }: Client): string => (lastCommand === NO_COMMAND ? '<unknown>' : lastCommand);
 
-/** `asker`: who is answered. */
+/** Logs and counts an error caused by `asker` (the primary, a replica or the AOF), and aborts if so configured. */
 export const reportStrayError = (
   { host, config, state, persistence }: StrayErrorParts,
   asker: keyof typeof STRAY_ERROR_ENDS,

@@ -1,6 +1,6 @@
 /**
- * Bugs of ours: a broken invariant, or an exception of JavaScript. If the request had not changed anything yet, it
- * alone fails; otherwise the process ends, since half-changed data must neither be served nor saved.
+ * Reports engine bugs: broken invariants and JavaScript exceptions. If the request has not changed anything yet, only
+ * the request fails. Otherwise the process exits, because half-changed data must not be served or saved.
  */
 import type { Host } from '../../host.ts';
 import { type ErrorReply, error } from '../../protocol/reply.ts';
@@ -13,6 +13,6 @@ export const unforeseenError = (host: Host, failure: unknown): ErrorReply => {
   return INTERNAL_ERROR;
 };
 
-/** Where it came from, as far as that is known. */
+/** Returns an exception's stack trace, or its message if it has none. */
 export const traceOf = (failure: unknown): string =>
   failure instanceof Error ? (failure.stack ?? failure.message) : String(failure);
