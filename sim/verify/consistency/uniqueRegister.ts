@@ -1,12 +1,11 @@
 /**
- * Decides registers with unique values without a search. A write and the reads of its value form a cluster. A
- * compare-and-set replaces one value by another, so the two clusters follow each other directly; such clusters form a
- * chain. Of two chains one must come before the other as a whole. That is impossible if each has a call that ended
- * before a call of the other began. If there is no such pair, and each chain is in order by itself, the history is
- * linearizable.
+ * Decides the linearizability of registers with unique values without a search. A write and the reads of its value form
+ * a cluster. A compare-and-set makes two clusters adjacent, and adjacent clusters form a chain. Of any two chains, one
+ * must entirely precede the other, which is impossible if each has a call that completed before a call of the other
+ * began. If there is no such pair and each chain is internally in order, the history is linearizable.
  *
- * Always holds: the calls that are returned as a refutation are illegal by themselves.
- * Source: Gibbons and Korach, "Testing Shared Memories" (1997), for registers whose reads tell which write they saw.
+ * Invariant: the calls returned as a counterexample are not linearizable even on their own.
+ * Source: Gibbons and Korach, "Testing Shared Memories" (1997), for registers whose reads identify the write they saw.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import type { Call } from '../../client/call.ts';
@@ -15,11 +14,11 @@ import { madeValue, sawValue } from './models.ts';
 
 const INITIAL = '';
 
-/** Clusters that follow each other directly. The first chain begins with the initial value, which no call wrote. */
+/** A sequence of values linked by compare-and-sets, with their calls. The first chain starts at the initial value. */
 interface Chain {
-  /** The write of each value; null: the initial one. */
+  /** The call that wrote each value, or null for the initial value. */
   readonly makers: readonly (Call | null)[];
-  /** The call that ended first and the call that began last, with the indexes of their clusters. */
+  /** The chain's first call to complete, with the index of its value. `begun` is the last call to be invoked. */
   readonly over: Placed | null;
   readonly begun: Placed | null;
 }
@@ -34,8 +33,8 @@ const overAt = ({ makers, over }: Chain): number =>
 const begunAt = ({ begun }: Chain): number => begun?.call.invokedAt ?? -Infinity;
 
 /**
- * Returns calls that refute the history, or none if it is linearizable; null if a value was written twice, which needs
- * a search.
+ * Returns a counterexample, or an empty list if the register's history is linearizable. Returns null if a value was
+ * written twice, which needs a search.
  */
 export const decideRegister = (calls: readonly Call[]): readonly Call[] | null => {
   const makers = grouped(calls, madeValue);
@@ -58,7 +57,7 @@ class Register {
     return this.closed(this.refutation());
   }
 
-  /** A compare-and-set whose old value was written by a call that is left out becomes a plain write. */
+  /** Makes a counterexample self-contained: a compare-and-set becomes a plain write if its predecessor was omitted. */
   private closed(calls: readonly Call[]): readonly Call[] {
     const made = new Set(calls.map(madeValue));
     return calls.map((call): Call => {
@@ -86,7 +85,7 @@ class Register {
     return pair === null ? [] : [...new Set(pair.flatMap(boundaryCalls))];
   }
 
-  /** A value that was read but never written, or that was replaced twice. */
+  /** Returns a counterexample if a value was read but never written, or was replaced twice. */
   private strange(): readonly Call[] | null {
     for (const [value, readers] of this.reads)
       if (value !== INITIAL && !this.makers.has(value)) return readers.slice(0, 1);
@@ -97,7 +96,7 @@ class Register {
     return null;
   }
 
-  /** Adds to each unanswered call one that saw its value: that proves that it was executed. */
+  /** For each unanswered write, adds a call that saw its value, as proof that the write was executed. */
   private withReaders(calls: readonly Call[]): readonly Call[] {
     const all = new Set(calls);
     for (const call of all) {
@@ -109,7 +108,7 @@ class Register {
     return [...all];
   }
 
-  /** Compare-and-sets that replace each other in a circle. */
+  /** Returns the compare-and-sets that replace each other's values in a cycle. */
   private circle(first: Call): readonly Call[] {
     const found = new Set<Call>();
     for (let maker: Call | undefined = first; maker !== undefined && !found.has(maker);) {
@@ -153,14 +152,14 @@ const boundaryCalls = ({ makers, over, begun }: Chain): readonly Call[] => [
 ];
 
 /**
- * Two chains of which neither can come first. One of them then has a call that began after another of its calls had
- * ended.
+ * Returns two chains that cannot be ordered either way, or null. At least one of them must span an interval: it has a
+ * call that began after another of its calls completed.
  */
 const conflict = (chains: readonly Chain[]): readonly [Chain, Chain] | null => {
   const spans = chains
     .filter((chain) => overAt(chain) < begunAt(chain))
     .sort((left, right) => overAt(left) - overAt(right));
-  // Of the spans up to each, the one that ends last.
+  // For each prefix of the sorted spans, the span that ends last.
   const furthest: Chain[] = [];
   for (const [place, span] of spans.entries()) {
     const last = furthest[place - 1];
@@ -169,14 +168,14 @@ const conflict = (chains: readonly Chain[]): readonly [Chain, Chain] | null => {
   }
   for (const chain of chains) {
     if (overAt(chain) < begunAt(chain)) continue;
-    // Of the spans that began before this chain's last call: does one end after this chain's first answer?
+    // Look for a span that starts before this chain's last invocation and ends after its first reply.
     const span = furthest[countBelow(spans, begunAt(chain)) - 1];
     if (span !== undefined && overAt(chain) < begunAt(span)) return [span, chain];
   }
   return null;
 };
 
-/** How many of the sorted spans began before that time. */
+/** Returns how many of the sorted spans begin before `time`. */
 const countBelow = (spans: readonly Chain[], time: number): number => {
   let low = 0;
   let high = spans.length;

@@ -1,7 +1,4 @@
-/**
- * Whether each application ever worked, and went on working after an error. A run with one that did not says nothing
- * about it.
- */
+/** Checks that each application completed commands and kept working after errors. Otherwise the run did not test it. */
 import type { AppRun } from '../../app/appRun.ts';
 import { instant } from '../../text/wording.ts';
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
@@ -11,9 +8,9 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 export const APPS_CHECK = 'applications-served';
 export const ASSERTIONS_CHECK = 'application-assertions';
 
-/** An application that completed a command this shortly before a failure was still at work. */
+/** An application counts as active at a failure if it completed a command within this time before it. */
 const ACTIVE_MS = 1000;
-/** One that could have sent a command for this long, and did not, has stopped. */
+/** An application counts as stopped if it sends no command for this long although it could. */
 const SILENT_MS = 10_000;
 
 export const appsServed = (apps: readonly AppRun[], nowMs: number): CheckResult => {
@@ -31,7 +28,10 @@ export const appsServed = (apps: readonly AppRun[], nowMs: number): CheckResult 
     : resultOf('not exercised', phrase('app.unseen', { apps: unseen.join(', ') }), 0);
 };
 
-/** Null if no assertion has failed: nothing shows whether the applications have any. */
+/**
+ * Returns a violation for the applications' failed assertions. Returns null if none failed, since passing assertions
+ * are not observable.
+ */
 export const failedAssertions = (apps: readonly AppRun[]): CheckResult | null => {
   const failed = apps.flatMap(({ name, crashes: { assertion } }) =>
     assertion === null ? [] : [{ node: name, ...assertion }],
@@ -54,7 +54,7 @@ export const failedAssertions = (apps: readonly AppRun[]): CheckResult | null =>
 
 const problemOf = (app: AppRun, nowMs: number): Phrase | null => {
   const { outage, lastServedMs, lastFailedMs, waitingSinceMs, isListening } = app.activity();
-  // A recording cannot react to a world that has changed.
+  // Do not judge a recorded application after its recording ends, because it cannot react to a changed run.
   if (app.isRecordingOver) return null;
   if (lastServedMs === null) return isListening ? null : phrase('unmeasured.appIdle', { app: app.name });
   const [fromMicros = 0, toMicros = 0] = outage.spans.find(([, to]) => to > lastServedMs * MICROS_PER_MS) ?? [];

@@ -1,6 +1,6 @@
 /**
- * Whether any client was served before the first fault. If none was, the run says nothing about failures, even if all
- * other checks hold. Nor does it say anything about a command that the server does not know.
+ * Checks that some client was served before the first fault. Otherwise the run has not tested failures, even if all
+ * other invariants hold. The check also fails if clients send a command that the server does not know.
  */
 import type { Micros } from '../../../engine/index.ts';
 import type { History, Outcome } from '../../client/history.ts';
@@ -24,8 +24,8 @@ const requestsOf = ({ operations, reads, calls, finalReads }: Requests): readonl
 ];
 
 /**
- * `firstFaultMs`: Infinity if nothing was broken. `probed`: a probe was served; that counts only if there are no other
- * clients. `why`: the known reason why clients were not served, or null.
+ * Evaluates `clients-served`. `firstFaultMs` is Infinity if there was no fault. `probed` is whether a probe was served,
+ * which counts only without other clients. `why` returns the reason for the lack of service, if known.
  */
 export const clientsServed = (
   history: Requests,
@@ -65,10 +65,7 @@ export const clientsServed = (
   );
 };
 
-/**
- * A warning for each client that asked and was never served. Others may have been, so the run can still be good
- * evidence.
- */
+/** Returns a warning for each client whose requests were never served, provided that some other client was served. */
 export const neverServed = (history: Requests): readonly string[] => {
   const served = new Map<string, boolean>();
   for (const each of requestsOf(history)) {

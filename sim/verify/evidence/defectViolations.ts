@@ -1,4 +1,4 @@
-/** The violations of an invariant, some of which have the proven symptom of one known defect. */
+/** Collects an invariant's violations, separating those that show the symptom of a known server defect. */
 import type { CauseId } from '../../../engine/index.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 import type { Phrase, Wording } from '../../text/phrase.ts';
@@ -8,7 +8,7 @@ import type { DefectName } from '../excuses/defects.ts';
 
 type Server = Pick<SimProcess, 'name' | 'software'>;
 
-/** A result that leaves out the violations of a known defect. `withExcuses` decides whether it applies. */
+/** A result that omits the violations caused by a known defect. `withExcuses` decides whether they are tolerated. */
 export interface ExcusableResult extends CheckResult {
   readonly known?: {
     readonly defect: DefectName;
@@ -17,7 +17,7 @@ export interface ExcusableResult extends CheckResult {
   };
 }
 
-/** Violations whose result names each kind of finding. */
+/** Collects violations and reports one of each kind, rather than only the first. */
 export class SeparateViolations extends Violations {
   private readonly findings: Phrase[] = [];
 
@@ -44,7 +44,7 @@ export class DefectViolations {
     this.others = create();
   }
 
-  /** `suspect` is the server that shows the symptom of the defect, or null if this violation does not have it. */
+  /** Records a violation. `suspect` is the server that shows the defect's symptom, or null if none does. */
   add(finding: Phrase, event: CauseId, observations: readonly Observation[], suspect: Server | null): void {
     this.all.add(finding, event, observations);
     if (suspect !== null) this.servers.push({ name: suspect.name, software: suspect.software });
@@ -60,7 +60,7 @@ export class DefectViolations {
   }
 }
 
-/** The server, if it has lost power since that time and a power loss has undone a rename of its files. Otherwise null. */
+/** Returns the server if it has lost power since `sinceMicros` and a power loss undid a file rename; otherwise null. */
 export const ifSaveUndone = (process: SimProcess, sinceMicros: number): SimProcess | null =>
   process.startedAt > sinceMicros &&
   process.directory.hasLostRename &&

@@ -1,11 +1,11 @@
 /**
- * Whether the events that a scenario expects in an order came in it: each behind the one before it, whatever came
- * between. An event that came too early may come again.
+ * Checks that a scenario's expected events occurred in order. Other events may occur in between, and an event that came
+ * too early still counts if it occurs again.
  */
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { EventPattern } from '../../scenario.ts';
 
-/** As a scenario says it, on a line: `note.leader of s1 (epoch 2)`. */
+/** Formats an event pattern on one line, such as `note.leader of s1 (epoch 2)`. */
 const eventText = ({ kind, node, fields = {} }: EventPattern): string => {
   const told = Object.entries(fields).map(([name, value]) => `${name} ${value}`);
   return `${kind}${node === undefined ? '' : ` of ${node}`}${told.length === 0 ? '' : ` (${told.join(', ')})`}`;
@@ -13,16 +13,16 @@ const eventText = ({ kind, node, fields = {} }: EventPattern): string => {
 
 export class EventOrder {
   private readonly expected: readonly EventPattern[];
-  /** When those came that came in their turn, in ms. */
+  /** The times of the expected events that have occurred in order so far, in ms. */
   private readonly cameMs: number[] = [];
-  /** By place: when an event came last before its turn. */
+  /** When each expected event last occurred too early, keyed by its index in the order. */
   private readonly earlyMs: Map<number, number> = new Map();
 
   constructor(expected: readonly EventPattern[]) {
     this.expected = expected;
   }
 
-  /** Something has happened; `isMeant` tells whether a pattern means it. */
+  /** Records an event. `isMeant` returns whether a pattern matches it. */
   happened(atMs: number, isMeant: (pattern: EventPattern) => boolean): void {
     const { expected, cameMs, earlyMs } = this;
     const next = expected[cameMs.length];
@@ -35,7 +35,7 @@ export class EventOrder {
       if (isMeant(expected[place] as EventPattern)) earlyMs.set(place, atMs);
   }
 
-  /** The first event that did not come in its turn; null: all did. */
+  /** Describes the first expected event that did not occur in order, or returns null if all did. */
   failure(): Phrase | null {
     const { expected, cameMs, earlyMs } = this;
     const place = cameMs.length;

@@ -3,7 +3,7 @@ import type { LostWrite, RunReport, VerdictReport } from '../../report.ts';
 
 export const LEDGER_CHECK = 'ledger-no-bugs';
 
-/** Those with an event come first, in its order, since later ones often follow from it. */
+/** Returns the violations that fail the run, earliest trace event first, since later ones are often consequences. */
 export const failedVerdicts = ({
   verdicts,
   failurePhrases = [],

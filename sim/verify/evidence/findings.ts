@@ -13,7 +13,7 @@ export const partOf = ({ values }: Phrase, name: string): Wording => {
   return typeof value === 'number' ? String(value) : value;
 };
 
-/** The findings that `severalFindings` has joined. Any other message is one finding. */
+/** Splits a message that `severalFindings` joined into its findings. Any other message is a single finding. */
 export const findingsIn = (message: Wording): readonly Wording[] =>
   typeof message !== 'string' && message.code === 'found.several'
     ? [...findingsIn(partOf(message, 'first')), partOf(message, 'second')]
@@ -87,7 +87,7 @@ export const severalFindings = (findings: readonly Wording[], comparisons: numbe
   return resultOf('violated', detail, comparisons);
 };
 
-/** A finding for people: without the names of invariants, and without a count of a server's attempts to start. */
+/** Simplifies a finding for display, removing invariant names and the count of a server's start attempts. */
 export const plainFinding = (finding: Wording): Wording => {
   if (typeof finding === 'string') return finding;
   const first = partOf(finding, 'first');

@@ -1,4 +1,4 @@
-/** The path of a lost write: its execution, its OK, where it was copied, and what became of each copy. */
+/** Builds the evidence for a lost write: its execution, its acknowledgement, its copies and how each was lost. */
 import { operationText } from '../../client/operationText.ts';
 import type { CauseStep, EvidenceEvent, LostWrite, ViolationReport } from '../../report.ts';
 import { type Phrase, inWords, phrase } from '../../text/phrase.ts';

@@ -1,4 +1,4 @@
-/** The observations that several invariants make. A report replaces the IDs and addresses in them with names. */
+/** Builders of the evidence that several invariants record. Reports replace its IDs and addresses with names. */
 import type { HistoryNote, LeaderNote, VoteNote, WriteNote } from '../../../engine/index.ts';
 import { microsAsSeconds } from '../../../engine/core/units.ts';
 import { type Call, describeCall, describeResult } from '../../client/call.ts';
@@ -20,7 +20,7 @@ export const shortId = (id: string): string => id.slice(0, 8);
 
 export const placeOf = (id: string, offset: number): Phrase => phrase('seen.place', { id: shortId(id), offset });
 
-/** Something that is seen at `server` now. */
+/** Creates an observation at a server, at the current time. */
 export const observe = ({ name, process }: Server, what: Phrase, event: number = 0): Observation => ({
   at: process.kernel.now,
   node: name,
@@ -65,7 +65,7 @@ export const observeWrite = (write: WriteRecord): readonly Observation[] => {
   ];
 };
 
-/** Calls with a reply that says more than OK. */
+/** The kinds of call whose reply carries a value, not just OK. */
 const WITH_RESULT: ReadonlySet<string> = new Set(['read', 'cas', 'pop', 'redeliver', 'increment', 'acquire']);
 
 export const resultText = ({ outcome, what, result }: Call): string | null =>

@@ -1,13 +1,10 @@
-/**
- * Kills that tested no failover: the restart policy had the primary back before anybody noticed, so sentinels or the
- * cluster had nothing to do.
- */
+/** Detects kills that tested no failover, because the primary restarted before the sentinels or the cluster noticed. */
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { StrikeReport } from '../../report.ts';
 import type { Expectations } from '../../scenario.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
-/** Checks and figures by which a scenario says what it expects of failovers. */
+/** The invariants about failovers. A scenario that lists one has stated what it expects of failovers. */
 const ABOUT_FAILOVERS: readonly string[] = [
   'one-vote-per-epoch',
   'one-leader-per-epoch',
@@ -18,8 +15,8 @@ const ABOUT_FAILOVERS: readonly string[] = [
 ];
 
 /**
- * For a run with sentinels or a cluster in which no failover began. `restarted`: a restart policy starts this node
- * again.
+ * Returns a failure for each killed primary that restarted unnoticed. Call it only for a Sentinel or cluster run in
+ * which no failover began. `restarted` returns whether a node has a restart policy.
  */
 export const unnoticedKills = (
   strikes: readonly StrikeReport[],

@@ -1,8 +1,11 @@
 /**
- * Why a cluster could not serve all slots again: too few primaries with slots are left for a majority, a range of slots
- * has lost its primary and every replica that could be elected, a slot was given to a node that had lost it by then, a
- * node still imports a slot from a primary that was replaced, a replica took over with an outdated epoch, a primary
- * waits by a clock that went back, or takes no writes without replicas that are dead.
+ * Proves why a cluster could not serve all slots again. The reasons include:
+ * - too few primaries with slots remain for a majority;
+ * - a slot range has lost its primary and every electable replica;
+ * - a slot was assigned to a node that had already lost it;
+ * - a node is still importing a slot from a primary that was replaced;
+ * - a replica took over with an outdated epoch;
+ * - a primary is delayed by a clock that went back, or refuses writes because its replicas are dead.
  *
  * Source: Redis 7.0 cluster.c, clusterUpdateState and clusterHandleSlaveFailover.
  */
@@ -22,10 +25,13 @@ import { type StalledWorld, clockWentBack } from './stalledWorld.ts';
 import { newerSnapshots } from './versionExcuse.ts';
 import { dataAgeLimitMs } from '../watch/configuredChecks.ts';
 
-/** In node timeouts: two to detect a failure, and four until an election is repeated. */
+/** The time allowed for an election, in node timeouts: two to detect the failure and four until a retry. */
 const ELECTION_TIMEOUTS = 6;
 
-/** `config-epochs-unique` has no excuse: two living primaries always settle on different epochs. */
+/**
+ * Returns why a cluster's violation of `check` was unavoidable, or null. `config-epochs-unique` is never excused,
+ * because two running primaries always converge on different epochs.
+ */
 export const clusterExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null =>
   check === 'config-epochs-unique'
     ? null
@@ -42,11 +48,11 @@ export const clusterExcuse = (check: string, world: StalledWorld, state: FinalSt
         ? (rejoinsLate(world, state) ?? withoutReplicas(world, state) ?? leftMigrating(world, state))
         : null));
 
-/** The owners by the slot map of a living node; dead nodes have no map. */
+/** Returns the slot owners according to a running node's slot map. Dead nodes have no map. */
 const ownersOf = (clusterNodes: readonly ClusterView[]): readonly ClusterView[] => {
   const living = clusterNodes.filter((view) => view.isAlive && view.slotOwners.size > 0);
   const assigned = ({ slotOwners }: ClusterView): number => [...slotOwners.values()].reduce((sum, one) => sum + one, 0);
-  // A map with gaps has missed a claim, and that of a node that imports a slot may be out of date.
+  // Prefer the fullest map, since gaps mean a missed claim, and then nodes that import no slots, which may be stale.
   const [witness] = living.sort(
     (left, right) => assigned(right) - assigned(left) || left.importing.length - right.importing.length,
   );
@@ -88,8 +94,8 @@ const uncovered = (world: StalledWorld, { clusterNodes }: FinalState): Wording |
 };
 
 /**
- * A replica that reused its votes has an older epoch than the dead primary that it replaced, so no other node accepts
- * its claim.
+ * Explains an outage in which a replica won with reused votes. Its epoch is older than that of the dead primary that it
+ * replaced, so no other node accepts its claim.
  */
 const outdatedWin = (world: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
   for (const view of clusterNodes.filter(
@@ -112,8 +118,8 @@ const outdatedWin = (world: StalledWorld, { clusterNodes }: FinalState): Wording
 };
 
 /**
- * A node ignores claims for a slot that it imports. If the source is replaced during the move, the target never learns
- * of the new owner, and with full coverage required it stops serving its own slots.
+ * Explains an outage caused by an interrupted import. A node ignores claims for a slot that it is importing, so it
+ * never learns if the source is replaced. With `cluster-require-full-coverage` it then stops serving its own slots.
  */
 const stillImporting = (check: string, { defects }: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
   const living = clusterNodes.filter(({ isAlive }) => isAlive);
@@ -133,9 +139,9 @@ const stillImporting = (check: string, { defects }: StalledWorld, { clusterNodes
 };
 
 /**
- * Two moves of slots at once, in opposite directions: the target takes a slot, then hears from the source, which has
- * taken a newer epoch for another slot and does not know yet that this one is gone. So the target gives it back, and
- * the source is told to give it away. From then on no node claims it, and Redis has nothing that fixes that.
+ * Explains a slot left unowned by two simultaneous migrations in opposite directions. The target takes the slot, then
+ * receives a stale claim from the source, which has a newer epoch from the other migration. The target gives the slot
+ * back, and the source is then ordered to give it up. No node claims it after that, and Redis does not recover.
  */
 const unclaimed = ({ clusterNodes }: FinalState): Phrase | null => {
   const living = clusterNodes.filter(({ isAlive }) => isAlive);
@@ -150,7 +156,7 @@ const unclaimed = ({ clusterNodes }: FinalState): Phrase | null => {
   return null;
 };
 
-/** Only a primary with slots is replaced, so the replicas of one that has lost them all keep waiting for it. */
+/** Explains replicas that keep waiting for a dead primary without slots, which the cluster never fails over. */
 const withoutSlots = (world: StalledWorld, { clusterNodes, serving }: FinalState): Wording | null => {
   const owners = ownersOf(clusterNodes);
   const waiting = clusterNodes.filter(({ node }) => whyNotInStep(serving, node) !== null);
@@ -163,7 +169,7 @@ const withoutSlots = (world: StalledWorld, { clusterNodes, serving }: FinalState
   return proofs.length > 0 && proofs.length === waiting.length ? allOf(proofs) : null;
 };
 
-/** A move that fails leaves the source sending clients to a target that sends them back, until a human closes the slot. */
+/** Explains an outage after a failed migration: source and target redirect to each other until the slot is fixed. */
 const leftMigrating = ({ strikes, refusals }: StalledWorld, { clusterNodes }: FinalState): Phrase | null => {
   const open = new Set(clusterNodes.flatMap(({ migrating, importing }) => [...migrating, ...importing]));
   if (open.size === 0 || !refusals().every(({ key }) => open.has(keySlot(key)))) return null;
@@ -173,7 +179,7 @@ const leftMigrating = ({ strikes, refusals }: StalledWorld, { clusterNodes }: Fi
     : phrase('stall.leftMigrating', { at: (move.atMs ?? 0) / 1000 });
 };
 
-/** A node was promoted while an operator removed it, and the others have forgotten it with its slots. */
+/** Explains an outage in which a node was promoted while being removed, so the others forgot it and its slots. */
 const removedOwner = ({ strikes, claimants }: StalledWorld, { clusterNodes }: FinalState): Phrase | null => {
   const removed = strikes.flatMap(({ entry, targets = [] }) => (entry.do === 'removeNode' ? targets : []));
   // Another node may have claimed the same slots later, without the removed node learning of it.
@@ -183,8 +189,8 @@ const removedOwner = ({ strikes, claimants }: StalledWorld, { clusterNodes }: Fi
 };
 
 /**
- * A primary that found the cluster down takes no part in it until some seconds have passed since then, by its wall
- * clock: with a clock that went back that takes until it has caught up.
+ * Explains a primary that stays down after its clock went back. It rejoins the cluster only after a delay measured on
+ * its wall clock, which must first catch up.
  */
 const rejoinsLate = (world: StalledWorld, { clusterNodes }: FinalState): Wording | null => {
   const waiting = ownersOf(clusterNodes)
@@ -195,8 +201,8 @@ const rejoinsLate = (world: StalledWorld, { clusterNodes }: FinalState): Wording
 };
 
 /**
- * Primaries that answer NOREPLICAS, whose replicas are dead for good or cannot read their snapshots. A cluster gives
- * them others only where a primary has more replicas than it needs.
+ * Explains primaries that reply NOREPLICAS because their replicas are permanently down or cannot load their snapshots.
+ * Replica migration would help only if another primary had a spare replica.
  */
 const withoutReplicas = (world: StalledWorld, state: FinalState): Wording | null => {
   const { clusterNodes } = state;
@@ -208,7 +214,7 @@ const withoutReplicas = (world: StalledWorld, state: FinalState): Wording | null
   const proofs = refusing(world, state, 'NOREPLICAS').map((primary) => {
     const replicas = replicasOf(primary);
     const needed = neededReplicas(world, primary);
-    // Whoever was promoted has none of his own: the one that he has replaced should be it.
+    // A promoted node may have no replicas yet, so consider all nodes, including the primary that it replaced.
     const why = (replicas.length > 0 ? replicas : clusterNodes).map(unable).filter((reason) => reason !== null);
     return why.length === 0 || replicas.length - why.length >= needed
       ? null
@@ -217,7 +223,7 @@ const withoutReplicas = (world: StalledWorld, state: FinalState): Wording | null
   return proofs.length === 0 || proofs.includes(null) ? null : allOf(proofs.filter((proof) => proof !== null));
 };
 
-/** A replica whose configuration forbids it to ask for votes. */
+/** Returns a reason if `cluster-replica-no-failover` keeps the replica from being elected. */
 const mayNotBeElected = ({ topology }: StalledWorld, { name }: NodeView): Phrase | null => {
   const spec = topology.processes.find((process) => process.name === name);
   return spec !== undefined && directiveOf(spec, 'cluster-replica-no-failover')?.[0] === 'yes'
@@ -226,8 +232,8 @@ const mayNotBeElected = ({ topology }: StalledWorld, { name }: NodeView): Phrase
 };
 
 /**
- * A replica that was never connected to its primary since its start counts its data as too old, and never asks for
- * votes.
+ * Returns a reason if the replica has not connected to its primary since it started. It then considers its data too
+ * old, and never requests votes.
  */
 const neverConnected = ({ topology }: StalledWorld, node: NodeView): Phrase | null => {
   const spec = topology.processes.find(({ name }) => name === node.name);
@@ -237,7 +243,9 @@ const neverConnected = ({ topology }: StalledWorld, node: NodeView): Phrase | nu
     : null;
 };
 
-/** Faults went on until the replica's data was too old by its own clock, or left it no time for an election. */
+/**
+ * Returns a reason if the faults lasted until the replica's data was too old, by its own clock, to hold an election.
+ */
 const tooOld = ({ topology, changedMs, strikes }: StalledWorld, { name, linkLostAt }: NodeView): Phrase | null => {
   const spec = topology.processes.find((process) => process.name === name);
   const limitMs = spec === undefined ? null : dataAgeLimitMs(spec);
@@ -269,11 +277,11 @@ const oldAddress = ({ strikes, find, defects }: StalledWorld, { views }: FinalSt
       );
 };
 
-/** A dead node has no role any more: the primary that it followed last counts. */
+/** Whether `view` replicates from `owner`. For a dead node, its last primary counts. */
 const isReplicaOf = (world: StalledWorld, view: ClusterView, owner: ClusterView): boolean =>
   placeOf(world, view) === owner.node;
 
-/** The primary that it follows; null: it is one itself, or nobody has that address. */
+/** Returns the node's primary, or null if the node is itself a primary or no node has its primary's address. */
 const placeOf = (world: StalledWorld, view: ClusterView): NodeView | null => {
   const place: Bytes | null = view.isAlive ? view.node.primary : view.lastPrimary;
   return place === null ? null : world.find(place);

@@ -1,12 +1,15 @@
 /**
- * Whether a dead process will stay dead until a human starts it, and why. A process that its restart policy would start
- * again, or that ended for no known reason, is no excuse.
+ * Determines whether a dead process will stay down until it is started manually, and why. A process that its restart
+ * policy would restart, or that exited for no known reason, does not justify an outage.
  */
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import { type RestartState, isFailure } from '../../machine/restartPolicy.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
 
-/** Null: it runs, or should run. `refused`: why it does not start with its files. */
+/**
+ * Returns why the process is permanently down, or null if it is running or should be. `refused` returns why it cannot
+ * start with its files.
+ */
 export const deadForGood = (
   process: SimProcess,
   { policy, restarts, restartsMax }: RestartState,

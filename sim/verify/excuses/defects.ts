@@ -1,20 +1,20 @@
 /**
- * The known defects of Redis and Valkey that do not fail a run. Each is excused only on the versions that have it, and
- * not at all if the scenario sets `excuses: false`.
+ * The known defects of Redis and Valkey that do not fail a run. Each is tolerated only on the versions that have it,
+ * and never if the scenario sets `excuses: false`.
  *
- * Always holds: a defect that has excused something is in the report.
+ * Invariant: every defect that was used to tolerate a violation appears in the report.
  * Source: the pull requests, and the first tags that contain them.
  */
 import type { SimProcess, Software } from '../../machine/simProcess.ts';
 import { type Phrase, inWords, phrase, type PhraseCode, type Wording, allOf } from '../../text/phrase.ts';
 import { compareReleases } from '../views/releases.ts';
 
-/** A known defect of the server's version that the run has met, and that did not fail it. */
+/** A known defect of the server's version that occurred in the run and was tolerated. */
 export interface ExcusedDefect {
-  /** The upstream pull request that fixes it, such as `valkey#782`. `null` if no report of it is known. */
+  /** The upstream pull request that fixes the defect, such as `valkey#782`. `null` if no upstream report is known. */
   readonly issue: string | null;
   readonly url: string | null;
-  /** The servers involved whose version has it. */
+  /** The affected servers whose version has the defect. */
   readonly nodes: readonly string[];
   /** What the defect does. */
   readonly detail: string;
@@ -23,9 +23,9 @@ export interface ExcusedDefect {
 }
 
 interface Defect {
-  /** The pull request that fixes it. Null: no report was found, and docs/reference/found-bugs.md describes it. */
+  /** The pull request that fixes the defect, or null if it is unreported (see docs/reference/found-bugs.md). */
   readonly issue: `${Software['product']}#${number}` | null;
-  /** The first release with the fix in each release line, oldest first. Lines after the last have it from their start. */
+  /** The first fixed release of each release series, oldest first. All later series contain the fix. */
   readonly fixedIn: Readonly<Record<Software['product'], readonly string[]>>;
 }
 
@@ -44,7 +44,7 @@ const DEFECTS: Readonly<Record<DefectName, Defect>> = {
   votesReused: { issue: 'valkey#782', fixedIn: { redis: [], valkey: ['8.0.0'] } },
   oldAddress: { issue: 'valkey#965', fixedIn: { redis: [], valkey: ['7.2.7', '8.0.0'] } },
   missedEpoch: { issue: 'valkey#2178', fixedIn: { redis: [], valkey: ['7.2.10', '8.0.4', '8.1.3'] } },
-  // Merged after 9.1 had branched.
+  // The fix was merged after Valkey 9.1 had branched.
   openTransaction: { issue: 'valkey#4342', fixedIn: { redis: [], valkey: ['9.2.0'] } },
   dividedEpoch: { issue: null, fixedIn: { redis: [], valkey: [] } },
   failoverNeverEnds: { issue: null, fixedIn: { redis: [], valkey: [] } },
@@ -60,11 +60,11 @@ export const hasDefect = (name: DefectName, { product, number }: Software): bool
   return fix === undefined || compareReleases(number, fix, 3) < 0;
 };
 
-/** What the defect does, with its issue. */
+/** Returns a description of the defect, with its upstream issue. */
 export const defectPhrase = (name: DefectName): Phrase =>
   phrase('defect', { issue: DEFECTS[name].issue ?? phrase('defectUnreported'), what: phrase(`defect.${name}`) });
 
-/** The defects that one run has met. */
+/** Tracks the known server defects that occurred in one run. */
 export class Defects {
   private readonly isExcusing: boolean;
   private readonly used: Map<DefectName, Set<string>> = new Map();
@@ -73,12 +73,15 @@ export class Defects {
     this.isExcusing = isExcusing;
   }
 
-  /** Whether the defect would be excused on this server. It is not reported. */
+  /** Whether the defect would be tolerated on this server. Does not add it to the report. */
   wouldExcuse(name: DefectName, { software }: Pick<SimProcess, 'software'>): boolean {
     return this.isExcusing && software !== null && hasDefect(name, software);
   }
 
-  /** Whether one of these servers has the defect, and it is excused. Call it only once its symptom is proven. */
+  /**
+   * Returns whether the defect is tolerated on any of these servers, and if so adds it to the report. Call this only
+   * once its symptom is proven.
+   */
   excuses(name: DefectName, ...processes: readonly Pick<SimProcess, 'name' | 'software'>[]): boolean {
     const affected = processes.filter((process) => this.wouldExcuse(name, process));
     if (affected.length === 0) return false;
@@ -86,7 +89,7 @@ export class Defects {
     return true;
   }
 
-  /** The proof of a stall, followed by the defect; null if that is not excused. */
+  /** Returns an outage's explanation followed by the defect's description, or null if the defect is not tolerated. */
   excuse(name: DefectName, process: Pick<SimProcess, 'name' | 'software'>, proof: Wording): Wording | null {
     return this.excuses(name, process) ? allOf([proof, defectPhrase(name)]) : null;
   }

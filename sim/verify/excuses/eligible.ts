@@ -1,6 +1,6 @@
 /**
- * Why sentinels cannot promote a data node: their own view of it, which they keep in their configuration files, and how
- * old its data were when they lost its primary. Source: sentinelSelectSlave of Redis 7.0.
+ * Determines why sentinels cannot promote a data node, from the replicas listed in their configuration files and the
+ * age of its data when its primary went down. Source: sentinelSelectSlave of Redis 7.0.
  */
 import { commandText } from '../../schema/commandWords.ts';
 import { type Bytes, SENTINEL_DIRECTIVE, bytes } from '../../../engine/index.ts';
@@ -13,10 +13,10 @@ import type { StalledWorld } from './stalledWorld.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 const SENTINEL_FILE = bytes('sentinel.conf');
-/** A replica's link may have been down for so many times down-after when the primary went down. */
+/** How long a promotable replica's link may have been down, in multiples of `down-after-milliseconds`. */
 const LINK_DOWN_AFTERS = 10;
 
-/** Null: they could promote it. */
+/** Returns why the sentinels cannot promote the node, or null if they can. */
 export const whyNotEligible = (
   world: StalledWorld,
   sentinels: readonly SentinelView[],
@@ -28,7 +28,7 @@ export const whyNotEligible = (
   staleData(world, sentinels, name, view) ??
   unknownAddress(world, sentinels, name, view);
 
-/** By its configuration, unless the plan changed it. */
+/** Returns a reason if the node is configured with `replica-priority 0` and the plan did not change that. */
 const priorityZero = ({ topology, strikes }: StalledWorld, view: NodeView): Phrase | null => {
   const spec = topology.processes.find((process) => process.name === view.name);
   if (spec === undefined || directiveOf(spec, 'replica-priority')?.[0] !== '0') return null;
@@ -39,8 +39,8 @@ const priorityZero = ({ topology, strikes }: StalledWorld, view: NodeView): Phra
 };
 
 /**
- * Its link had been down for too long when the sentinels lost the primary. That never gets better while the primary is
- * away.
+ * Returns a reason if the replica's link had been down too long when the sentinels marked the primary SDOWN. This
+ * cannot improve while the primary is down.
  */
 const staleData = (
   { topology }: StalledWorld,
@@ -58,7 +58,7 @@ const staleData = (
     : null;
 };
 
-/** No sentinel knows a replica at its present address. */
+/** Returns a reason if no sentinel knows the replica at its current address. */
 const unknownAddress = (
   { find }: StalledWorld,
   sentinels: readonly SentinelView[],
@@ -69,7 +69,7 @@ const unknownAddress = (
   return isKnown ? null : phrase('stall.unknownAddress', { node: view.name, address: view.process.machine.address });
 };
 
-/** After SENTINEL RESET, a sentinel hears only of the replicas that a running primary lists. */
+/** Explains a node forgotten by SENTINEL RESET, after which a sentinel learns only of a running primary's replicas. */
 export const forgottenByReset = (
   world: StalledWorld,
   { views, sentinels, settledFrom }: Pick<FinalState, 'views' | 'sentinels' | 'settledFrom'>,
@@ -81,7 +81,7 @@ export const forgottenByReset = (
   );
   for (const sentinel of sentinels.filter(({ name }) => reset.includes(name)))
     for (const { name, primary } of sentinel.watched.values()) {
-      // A reset does not rewrite the file, so that may still list a former primary.
+      // A reset does not rewrite sentinel.conf, so the file may still list a former primary.
       const replicas = knownReplicas(sentinel, name).map((place) => world.find(place));
       const known = [world.find(primary ?? bytes('')), ...replicas.filter((view) => view?.role === 'replica')];
       const node = views.find((view) => view.isAlive && !known.includes(view));
@@ -90,7 +90,7 @@ export const forgottenByReset = (
   return null;
 };
 
-/** `host:port` of the replicas in its configuration file, which it writes at every change. */
+/** Returns the `host:port` of each replica in the sentinel's configuration file, which it rewrites on every change. */
 const knownReplicas = ({ process }: SentinelView, name: Bytes): readonly Bytes[] => {
   const file = process.directory.find(SENTINEL_FILE);
   const lines = file === null ? [] : file.read(0, file.size).split('\n');

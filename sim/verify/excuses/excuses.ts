@@ -1,9 +1,9 @@
 /**
- * Excuses for stalls: why there could be no service or no agreement after settling. They are proven from the final
- * state: who is dead for good, which roles a human set, how many votes were needed. A stall without such a proof is a
- * violation.
+ * Decides whether a stall (no service or no agreement after the recovery phase) was unavoidable. The proof, called an
+ * excuse, comes from the final state: which processes are permanently down, which roles were set manually, and how many
+ * votes were needed. A stall without a proof is a violation.
  *
- * Always holds: an excuse names the processes that it is about; being likely is not enough.
+ * Invariant: every proof names the processes concerned. A merely likely reason is not enough.
  */
 import { commandText } from '../../schema/commandWords.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -32,16 +32,16 @@ import {
 import type { NodeView } from '../views/nodeView.ts';
 import { versionExcuse } from './versionExcuse.ts';
 
-/** A shorter delay is within the deadlines. */
+/** The shortest clock delay that justifies late recovery. The deadlines already allow for shorter delays. */
 const DELAY_MS_MIN = 5000;
 
-/** By key. A few dozen keys then take longer than a short repl-timeout. */
+/** The `rdb-key-save-delay` from which a save counts as slow. A few dozen keys then outlast a short `repl-timeout`. */
 const SLOW_SAVE_MICROS = 100_000;
 
-/** Checks of what any server's timers must have done by the end. */
+/** The invariants that depend on the servers' timers having fired by the end of the run. */
 const BY_TIMERS: readonly string[] = [MEMBERS_CHECK, LISTS_CHECK, IN_TIME_CHECK, SYNCS_CHECK];
 
-/** Checks that are violated by a stall. */
+/** The liveness invariants, which are violated when the deployment fails to recover. */
 const STALLS: readonly string[] = [
   'service-restored',
   'convergence',
@@ -55,17 +55,19 @@ const STALLS: readonly string[] = [
 export interface NamedResult extends ExcusableResult {
   readonly name: string;
   readonly isSafety: Check['isSafety'];
-  /** Why a violation is forgiven: for a stall the proof that it was unavoidable. */
+  /** Why the violation is tolerated. For a failure to recover, this is the proof that it was unavoidable. */
   readonly excuse?: Wording;
-  /** Of a campaign's runs one is enough in which it holds. */
+  /** Whether this is a `sometimes` assertion, which needs to hold in only one run of a campaign. */
   readonly isSometimes?: true;
-  /** The servers that this check has shown to fail at every start, and why. Stalls that follow are not further failures. */
+  /**
+   * The servers that this check found to fail at every start, and why. The resulting outages are not further failures.
+   */
   readonly failingStarts?: ReadonlyMap<SimProcess, Phrase>;
 }
 
 /**
- * Adds the check `stall-is-excusable` to the results. If the scenario names that check, an excused stall counts as `not
- * exercised`; otherwise its check stays `violated`.
+ * Looks for a proof that each liveness violation was unavoidable, and adds the result `stall-is-excusable`. If the
+ * scenario lists that invariant, a proven violation becomes `not exercised`; otherwise it stays `violated`.
  */
 export const withExcuses = (
   found: readonly NamedResult[],
@@ -113,7 +115,7 @@ export const withExcuses = (
   return [...shown, { name: 'stall-is-excusable', isSafety: false, comparisons: stalls.length, ...result }];
 };
 
-/** The violations with the symptom of a known defect count, unless it is excused on every server that shows them. */
+/** Restores the violations attributed to a known defect, unless it is tolerated on every server that shows them. */
 const withKnownDefect = ({ known, ...result }: NamedResult, { defects }: StalledWorld): NamedResult => {
   if (known === undefined) return result;
   const { defect, servers, unexcused } = known;
@@ -131,7 +133,7 @@ const excuse = (check: string, world: StalledWorld, state: FinalState): Wording 
   excuseByRoles(check, world, state) ??
   pauseExcuse(check, world, state);
 
-/** A run can end while a server that fails at every start is trying again. That server counts as down. */
+/** Explains a violation by a crash-looping server that happens to be starting when the run ends. It counts as down. */
 const restartExcuse = (stall: NamedResult, world: StalledWorld, state: FinalState): Wording | null => {
   if (stall.name !== 'convergence' && stall.phrase?.code !== 'primary.notFollowed') return null;
   const whyDown = ({ isAlive, process }: NodeView): Phrase | null => (isAlive ? world.deadForGood(process) : null);
@@ -143,10 +145,10 @@ const restartExcuse = (stall: NamedResult, world: StalledWorld, state: FinalStat
   return ofOthers === null ? null : allOf([...reasons, ofOthers]);
 };
 
-/** All was well in the end, but not in time. */
+/** Whether the deployment did recover, but after the deadline. */
 const isLate = (stall: NamedResult): boolean => stall.phrase?.code.endsWith('.late') === true;
 
-/** Timers that a clock has delayed until after the last fault do not keep the deadlines. */
+/** Explains a missed deadline by a clock that went back, delaying a server's timers until after the last fault. */
 const clockExcuse = (
   stall: NamedResult,
   { strikes, changedMs }: StalledWorld,
@@ -158,7 +160,7 @@ const clockExcuse = (
         .find((why) => why !== null) ?? null)
     : null;
 
-/** CLIENT PAUSE ends by the wall clock. */
+/** Explains an outage by a CLIENT PAUSE that has not expired because the wall clock went back. */
 const pauseExcuse = (check: string, world: StalledWorld, { views }: FinalState): Phrase | null => {
   const isPaused = ({ name }: NodeView): boolean =>
     world.strikes.some(
@@ -168,7 +170,10 @@ const pauseExcuse = (check: string, world: StalledWorld, { views }: FinalState):
   return paused.map((view) => clockWentBack(world, view)).find((why) => why !== null) ?? null;
 };
 
-/** After a save has failed, a primary refuses writes and new replicas until one succeeds, and its save points may be an hour away. */
+/**
+ * Explains MISCONF after a disk fault. The primary refuses writes and new replicas until a save succeeds, and its next
+ * save point may be an hour away.
+ */
 const saveExcuse = (check: string, world: StalledWorld, state: FinalState): Phrase | null => {
   const hadDiskFault = ({ process }: NodeView): boolean =>
     world.strikes.some(
@@ -181,7 +186,7 @@ const saveExcuse = (check: string, world: StalledWorld, state: FinalState): Phra
     : null;
 };
 
-/** Replicas give up a snapshot that a step has slowed down, if no later step has undone that. */
+/** Explains full syncs that time out because a plan step left a high `rdb-key-save-delay` on the primary. */
 const slowSaveExcuse = (check: string, { strikes }: StalledWorld, { views }: FinalState): Phrase | null => {
   if (check !== SYNCS_CHECK && check !== 'convergence') return null;
   for (const { name: node, role, process } of views) {
@@ -200,7 +205,7 @@ const slowSaveExcuse = (check: string, { strikes }: StalledWorld, { views }: Fin
   return null;
 };
 
-/** Clients that connect through a proxy have no other way. */
+/** Explains an outage in which all proxies are permanently down, since their clients have no other route. */
 const proxyExcuse = (check: string, { proxies = [], deadForGood }: StalledWorld): Wording | null => {
   const dead = proxies.filter(({ starts }) => starts > 0).map(deadForGood);
   return check !== 'service-restored' || dead.length === 0 || dead.includes(null)
@@ -208,7 +213,7 @@ const proxyExcuse = (check: string, { proxies = [], deadForGood }: StalledWorld)
     : allOf(dead.filter((why) => why !== null));
 };
 
-/** A Kubernetes operator repairs at its own pace, and not everything. */
+/** Explains a late or missing recovery by the Kubernetes operator, which is slow and cannot repair everything. */
 const operatorExcuse = (stall: NamedResult, { reconciler }: StalledWorld, state: FinalState): Wording | null =>
   (isLate(stall) ? reconciler?.actedAfter(state.settledFrom) : reconciler?.whyStuck()) ?? null;
 
@@ -224,7 +229,7 @@ const excuseByRoles = (check: string, world: StalledWorld, state: FinalState): W
   return manualExcuse(check, world, state);
 };
 
-/** Without sentinels or a cluster only a human changes roles: nobody replaces a dead primary or promotes a replica. */
+/** Explains a failure to recover without Sentinel or Cluster, where roles change only manually. */
 const manualExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (check === 'service-restored') return noServiceAt(world, state);
   if (check === SYNCS_CHECK) return inCycle(world, state);
@@ -236,13 +241,13 @@ const manualExcuse = (check: string, world: StalledWorld, state: FinalState): Wo
   return reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
 };
 
-/** Replicas that follow each other get no pings, so their links time out again and again. */
+/** Explains repeated syncs by a replication cycle. Its replicas get no pings, so their links keep timing out. */
 const inCycle = (world: StalledWorld, { views }: FinalState): Phrase | null => {
   const view = views.find((one) => one.primary !== null && lineage(world, one).every(({ role }) => role === 'replica'));
   return view === undefined ? null : humanRoles(world, view);
 };
 
-/** The nodes that clients are led to, and why they take no writes. */
+/** Returns why the node that clients connect to accepts no writes, or null if no reason is proven. */
 const noServiceAt = (world: StalledWorld, state: FinalState): Phrase | null => {
   const [entry] = world.entries();
   if (entry === undefined) return null;
@@ -253,11 +258,11 @@ const noServiceAt = (world: StalledWorld, state: FinalState): Phrase | null => {
     : (refusesAfterFailedSync(entry) ?? replicasLeftAway(world, state, entry));
 };
 
-/** Why a node does not follow the one that serves. */
+/** Returns why a node does not replicate from the serving primary, or null if no reason is proven. */
 const whyNotFollowing = (world: StalledWorld, view: NodeView): Phrase | null => {
   const chain = lineage(world, view);
   const top = chain.at(-1);
-  // Who follows nobody waits for nobody.
+  // A node without a primary is not waiting for one, so only a manual role change can explain it.
   if (top === undefined || top === view) return humanRoles(world, view);
   const dead = world.deadForGood(top.process) ?? refusesAfterFailedSync(top);
   if (dead !== null) return phrase('stall.follows', { node: view.name, primary: top.name, why: dead });

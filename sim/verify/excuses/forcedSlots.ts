@@ -1,6 +1,6 @@
 /**
- * Slots that a step gives to a node with CLUSTER SETSLOT … NODE alone, without a migration. The former owner is not told,
- * and the claim may have an older epoch than its own, so the cluster does not promise to agree on such a slot.
+ * Handles slots that a step assigns with CLUSTER SETSLOT … NODE alone, without a migration. The former owner is not
+ * informed and may have a newer epoch, so the cluster is not guaranteed to agree on these slots.
  */
 import { SLOTS } from '../../../engine/index.ts';
 import type { PlanEntry } from '../../scenario.ts';
@@ -19,7 +19,7 @@ export const forcedSlots = (plan: readonly PlanEntry[]): ReadonlySet<number> => 
   return new Set(slotsOf('node').filter((slot) => !imported.includes(slot)));
 };
 
-/** Null unless the slot maps differ, and only in such slots. */
+/** Returns an explanation if the slot maps differ only in slots assigned without a migration; otherwise null. */
 export const forcedSlotExcuse = ({ strikes }: StalledWorld, { clusterNodes }: FinalState): Phrase | null => {
   const forced = forcedSlots(strikes.filter(({ atMs }) => atMs !== null).map(({ entry }) => entry));
   const maps = clusterNodes.filter((view) => view.isAlive && !view.isOutside).map(({ owners }) => owners);

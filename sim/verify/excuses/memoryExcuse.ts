@@ -1,4 +1,4 @@
-/** What full memory explains: a primary that takes no writes, and one that sentinels cannot make a replica. */
+/** Explains failures caused by full memory: a primary that rejects writes, or that sentinels cannot demote. */
 import { promotesWhenFull } from '../../../engine/index.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
@@ -20,7 +20,7 @@ export const memoryExcuse = (check: string, world: StalledWorld, state: FinalSta
   return reasons.length === 0 || reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
 };
 
-/** Null: it is no primary, or would let sentinels change that. */
+/** Returns a reason if the node is a primary whose full memory keeps sentinels from demoting it. */
 const notDemoted = (world: StalledWorld, view: NodeView): Phrase | null =>
   view.role === 'primary' && view.isFull && !promotesWhenFull(versionOf(world, view))
     ? phrase('stall.notDemoted', { node: view.name })

@@ -1,7 +1,7 @@
 /**
- * Why replicas do not follow the primary that sentinels have chosen, and why that primary may take no writes without
- * them. A replica of somebody else is left alone for `failover-timeout`, three minutes by default, and with
- * `min-replicas-to-write` it is missed meanwhile.
+ * Explains why replicas do not replicate from the primary that sentinels chose, and why that primary may then refuse
+ * writes. Sentinels leave another node's replica alone for `failover-timeout` (default: three minutes), during which it
+ * does not count towards `min-replicas-to-write`.
  *
  * Source: sentinelRefreshInstanceInfo in sentinel.c of Redis 7.0.
  */
@@ -17,7 +17,7 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export const missingReplicas = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   const [name, ...others] = watchedNames(state.sentinels);
-  // With several names nobody could say whose replica a node ought to be.
+  // With several monitored primaries, it is unknown which one a node should replicate from.
   if (name === undefined || others.length > 0) return null;
   const place = believedPrimary(state.sentinels, name);
   const primary = place === null ? null : world.find(place);
@@ -35,7 +35,7 @@ export const missingReplicas = (check: string, world: StalledWorld, state: Final
   return isExplained && away.some(({ isAlive }) => isAlive) ? allOf(known, 'list') : null;
 };
 
-/** The same without sentinels, where only a human tells a replica whom to follow: why this primary takes no writes. */
+/** Explains why a primary lacks `min-replicas-to-write` replicas when there are no sentinels to reconfigure them. */
 export const replicasLeftAway = (world: StalledWorld, state: FinalState, primary: NodeView): Phrase | null => {
   const reasons = awayFrom(world, state, primary).map((view) =>
     view.isAlive ? (newerSnapshots(world, view) ?? humanRoles(world, view)) : world.deadForGood(view.process),
@@ -54,7 +54,7 @@ const awayFrom = (world: StalledWorld, { views }: FinalState, primary: NodeView)
 const follows = (world: StalledWorld, view: NodeView, primary: NodeView): boolean =>
   view.primary !== null && world.find(view.primary) === primary;
 
-/** `away`: why so many of the others cannot be its replicas. Null: enough could be. */
+/** Returns a reason if too few nodes remain for `min-replicas-to-write`. `away` has one reason per unavailable node. */
 const tooFew = (
   world: StalledWorld,
   { views }: FinalState,
@@ -67,7 +67,7 @@ const tooFew = (
     : phrase('stall.minReplicas', { node: primary.name, needed, why: allOf(away, 'list') });
 };
 
-/** It follows another node, and the sentinels have not known that for long enough. */
+/** Returns a reason if the replica has another primary, and sentinels still wait for `failover-timeout` to fix that. */
 const leftAlone = (
   { topology, nowMs }: StalledWorld,
   { sentinels }: FinalState,
@@ -82,7 +82,7 @@ const leftAlone = (
     : phrase('stall.leftAlone', { node: view.name, primary: view.primary ?? phrase('found.nobody'), seconds });
 };
 
-/** By its configuration. */
+/** Returns the primary's configured `min-replicas-to-write`. */
 export const neededReplicas = ({ topology }: StalledWorld, primary: NodeView): number => {
   const spec = topology.processes.find(({ name }) => name === primary.name);
   return spec === undefined ? 0 : Number(directiveOf(spec, 'min-replicas-to-write')?.[0] ?? 0);

@@ -1,4 +1,4 @@
-/** Why a server does not start with the files that it has: it would have to be helped. */
+/** Determines why a server cannot start with its current files without manual recovery. */
 import { bytes, readsSnapshot } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import { type Topology, directiveOf } from '../../topology/topology.ts';
@@ -6,10 +6,10 @@ import type { NodeView } from '../views/nodeView.ts';
 import { versionOf } from './versionExcuse.ts';
 
 const SNAPSHOT_FILE = 'dump.rdb';
-/** `REDIS0011`, or `VALKEY080`. */
+/** The length of an RDB file's signature, such as `REDIS0011` or `VALKEY080`. */
 const SIGNATURE_LENGTH = 9;
 
-/** Null: nothing is wrong with them, as far as that can be seen. */
+/** Returns why the server rejects its files, or null if no problem is visible. */
 export const refusedFile = (topology: Topology, view: NodeView): Phrase | null => {
   if (view.hasRefusedFile) return phrase('dead.truncated');
   const { process } = view;

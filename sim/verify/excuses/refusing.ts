@@ -1,11 +1,14 @@
-/** Primaries that answer the writes of probes with an error: what they say is the proof of what they lack. */
+/** Finds the primaries that reject the probes' writes. Their error code is the evidence for the cause. */
 import { keySlot } from '../../../engine/index.ts';
 import type { FinalState } from '../check.ts';
 import { clusterNodeCalled } from '../views/clusterView.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { StalledWorld } from './stalledWorld.ts';
 
-/** Those that answer with `code`; empty where some writes fail for another reason, or nobody knows who answered. */
+/**
+ * Returns the primaries that reply with the error `code`. The list is empty if any write fails for another reason, or
+ * if the replying node is unknown.
+ */
 export const refusing = (
   world: StalledWorld,
   { serving, clusterNodes }: FinalState,

@@ -1,7 +1,7 @@
 /**
- * Why sentinels could not restore service: too few of them are left, all that are left are in TILT, there is no replica
- * to promote, the chosen one refuses for lack of memory, or they have just tried and wait. The primary must also be
- * unable to come back by itself; otherwise there was nothing for sentinels to do.
+ * Proves why sentinels could not restore service: too few remain, the remaining ones are in TILT, no replica can be
+ * promoted, the chosen replica is out of memory, or they are waiting after a recent attempt. The primary must also be
+ * unable to recover automatically, since otherwise no failover was needed.
  *
  * Source: Redis 7.0 sentinel.c, sentinelGetLeader, sentinelSelectSlave and sentinelStartFailoverIfNeeded, for what a
  * failover needs.
@@ -21,8 +21,8 @@ import { versionOf } from './versionExcuse.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
- * Living sentinels can agree without a majority, so `sentinels-agree` is excused only by two primaries with the same
- * configuration epoch.
+ * Returns why a Sentinel deployment's violation of `check` was unavoidable, or null. Running sentinels can agree
+ * without a majority, so a lost primary never justifies a violation of `sentinels-agree`.
  */
 export const sentinelExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   const reset = resetAsLeader(state) ?? failsOverBlindly(world, state);
@@ -37,8 +37,9 @@ export const sentinelExcuse = (check: string, world: StalledWorld, state: FinalS
 };
 
 /**
- * A leader takes the epoch of its failover at the promotion, and the new address only at the end. If it is reset in
- * between, it keeps the old address under the new epoch, and no hello changes that. Source: sentinelResetMaster.
+ * Explains a disagreement after the leader was reset during a failover. It adopts the new epoch at the promotion but
+ * the new address only at the end, so it keeps the old address under the new epoch, and no hello corrects that. Source:
+ * sentinelResetMaster.
  */
 const resetAsLeader = ({ sentinels }: FinalState): Phrase | null => {
   for (const { name: node, watched } of sentinels)
@@ -48,8 +49,8 @@ const resetAsLeader = ({ sentinels }: FinalState): Phrase | null => {
 };
 
 /**
- * A sentinel resolves a name when it adds the node, and keeps the address while something answers there. So it
- * watches the wrong node if the name led there at that moment, and hears nothing of the right one or its replicas.
+ * Explains a node that sentinels lost through a wrong DNS answer. A sentinel resolves a name when it adds the node, and
+ * keeps the address while it responds. It then monitors the wrong node, and misses the right one and its replicas.
  */
 export const misledByName = (
   check: string,
@@ -69,11 +70,11 @@ export const misledByName = (
 };
 
 /**
- * Living sentinels believe in two different primaries with the same configuration epoch, and only a greater epoch would
- * change that. Redis can get there with one leader per epoch: leader A waits for its replicas when it hears of a newer
- * failover back to the primary that A is replacing. The address is the one that A has, so A takes over the epoch only;
- * at failover-timeout it switches to its own choice, under that epoch. Real double votes and double leaders are found
- * by other checks. Source: sentinelProcessHelloMessage, sentinelFailoverDetectEnd.
+ * Explains running sentinels that report two different primaries with the same config epoch, which only a higher epoch
+ * would resolve. Redis can reach this state with one leader per epoch. While leader A waits for its replicas, it learns
+ * of a newer failover back to the primary that it is replacing. A already has that address, so it adopts only the
+ * epoch. At `failover-timeout` it switches to its own choice, under that epoch. Other invariants detect real double
+ * votes and double leaders. Source: sentinelProcessHelloMessage, sentinelFailoverDetectEnd.
  */
 const dividedEpoch = ({ defects }: StalledWorld, { sentinels }: FinalState): Wording | null => {
   const living = sentinels.filter((view) => view.isAlive);
@@ -94,14 +95,14 @@ const dividedEpoch = ({ defects }: StalledWorld, { sentinels }: FinalState): Wor
         secondPrimary: String(other.primary),
         epoch: newest,
       });
-      // Without any failover, it is their configurations that disagree.
+      // Epoch 0 means that no failover happened, so the sentinels' configurations disagree and no defect is involved.
       return newest === 0 ? proof : defects.excuse('dividedEpoch', other.view.process, proof);
     }
   }
   return null;
 };
 
-/** Proves that the primary of a name is gone for good and that nobody could replace it; null: it does not hold. */
+/** Returns proof that a monitored primary is permanently gone and cannot be replaced, or null if there is none. */
 const lostPrimary = (world: StalledWorld, state: FinalState, name: Bytes, few: Wording | null): Wording | null => {
   const place = believedPrimary(state.sentinels, name);
   if (place === null) return null;
@@ -136,7 +137,9 @@ const tooFew = (world: StalledWorld, { sentinels }: FinalState): Phrase | null =
   return tooFewLeft(sentinels, sentinels.length - dead.length, dead, world);
 };
 
-/** An election needs a majority of all known sentinels, and at least the quorum. */
+/**
+ * Returns a reason if too few sentinels can vote. An election needs the quorum and a majority of all known sentinels.
+ */
 const tooFewLeft = (
   sentinels: readonly SentinelView[],
   able: number,
@@ -153,8 +156,8 @@ const tooFewLeft = (
 };
 
 /**
- * A sentinel whose clock is behind its last pings sends none, and finds each new primary down. With a quorum of 1, it
- * leads one failover after another.
+ * Explains endless failovers after a clock went back. A sentinel whose clock is behind its last pings sends no more,
+ * and marks each new primary down. With a quorum of 1, it leads one failover after another.
  */
 const failsOverBlindly = (world: StalledWorld, { sentinels }: FinalState): Phrase | null => {
   const leadsLate = ({ watched }: SentinelView): boolean =>
@@ -172,7 +175,7 @@ const failsOverBlindly = (world: StalledWorld, { sentinels }: FinalState): Phras
 /** A former primary is made a replica within this time of a failover. */
 const RECENT_MS = 20_000;
 
-/** A sentinel does nothing in TILT mode, and none of its timeouts ends while its clock is behind its last pings. */
+/** Returns a reason if too few sentinels can act, counting those in TILT and those whose clock went back as unable. */
 const tilted = (world: StalledWorld, { sentinels }: FinalState): Phrase | null => {
   const idle = (view: SentinelView): Phrase | null =>
     view.isTilted ? phrase('stall.tilt', { node: view.name }) : clockWentBack(world, view);
@@ -209,7 +212,10 @@ const nobodyEligible = (
       });
 };
 
-/** Sentinels choose by priority and data, and so the same replica each time, whatever it answers. */
+/**
+ * Returns a reason if a replica is too full to be promoted. Sentinels select by priority and offset, so they keep
+ * choosing the same replica despite its errors.
+ */
 const tooFull = (world: StalledWorld, { views }: FinalState): Phrase | null => {
   const full = views.find(
     (view) =>
@@ -218,7 +224,7 @@ const tooFull = (world: StalledWorld, { views }: FinalState): Phrase | null => {
   return full === undefined ? null : phrase('stall.full', { node: full.name });
 };
 
-/** Whoever has voted begins no failover for twice the failover-timeout. */
+/** Returns a reason if all sentinels voted recently. A voter starts no failover for twice `failover-timeout`. */
 const triedBefore = ({ topology, nowMs }: StalledWorld, { sentinels }: FinalState, name: Bytes): Phrase | null => {
   const waitsMs = 2 * sentinelTimeoutOf(topology, 'failover-timeout', name);
   const votes = sentinels
@@ -229,7 +235,9 @@ const triedBefore = ({ topology, nowMs }: StalledWorld, { sentinels }: FinalStat
     : phrase('stall.triedBefore', { at: Math.floor(Math.max(...votes)) / 1000, seconds: waitsMs / 1000 });
 };
 
-/** The leader waits for the replica that it has promoted, and meanwhile neither starts a failover nor votes in one. */
+/**
+ * Returns a reason if the leader is still waiting for its promoted replica, and so neither starts a failover nor votes.
+ */
 const stillFailingOver = ({ defects }: StalledWorld, { sentinels }: FinalState, name: Bytes): Wording | null => {
   const place = believedPrimary(sentinels, name);
   const leader = sentinels.find(({ watched }) => {

@@ -1,4 +1,4 @@
-/** Why servers do not agree, or do not serve, at a declared size: their syncs or loads are interrupted every time. */
+/** Explains a failure to recover at a declared dataset size, where every sync or load is interrupted. */
 import { type Wording, allOf } from '../../text/phrase.ts';
 import { loopPhrase } from '../../text/wording.ts';
 import type { FinalState } from '../check.ts';
@@ -6,7 +6,7 @@ import { whyNotInStep } from '../invariants/convergence.ts';
 import { neededReplicas } from './missingReplicas.ts';
 import type { StalledWorld } from './stalledWorld.ts';
 
-/** Null: no server is in a loop, or something else is wrong too. */
+/** Returns the sync or load loops that explain the violation, or null if there are none or something else is wrong. */
 export const sizeExcuse = (check: string, world: StalledWorld, { views, serving }: FinalState): Wording | null => {
   const { loops = [] } = world;
   if (loops.length === 0) return null;

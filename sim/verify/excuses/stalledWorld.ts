@@ -1,4 +1,6 @@
-/** What excuses are computed from: the final state, the plan as it took effect, and the restart policies. */
+/**
+ * The inputs for proving that an outage was unavoidable: the final state, the executed plan and the restart policies.
+ */
 import type { Bytes } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { SyncLoop } from '../../outcome/outcome.ts';
@@ -15,11 +17,9 @@ export interface StalledWorld {
   readonly topology: Topology;
   readonly strikes: readonly StrikeReport[];
   readonly defects: Defects;
-  /** Why the process is dead and stays so until a human starts it; null: it is not. */
+  /** Returns why the process will stay down until it is started manually, or null if it will not. */
   deadForGood(process: SimProcess): Phrase | null;
-  /**
-   * The probes whose writes still fail, and the code of the error that each was answered last; null: it had no answer.
-   */
+  /** Returns the key of each probe whose writes still fail, with its last error code (null if it got no reply). */
   refusals(): readonly { readonly key: Bytes; readonly refusal: string | null }[];
   /** The data nodes that clients with a fixed server connect to. */
   entries(): readonly NodeView[];
@@ -38,9 +38,9 @@ export interface StalledWorld {
 }
 
 /**
- * After a failed sync of its append-only file a server refuses writes and answers PING with MISCONF until a sync
- * succeeds. But it syncs only when there is something to write, and a rewrite does not help, so it can stay like that
- * for ever. Null: it is not in that state.
+ * Returns a reason if the server is stuck after a failed AOF fsync. It refuses writes and replies MISCONF to PING until
+ * an fsync succeeds. But it fsyncs only when there is something to write, and a rewrite does not help, so the state can
+ * be permanent.
  * Source: flushAppendOnlyFile and writeCommandsDeniedByDiskError of Redis 7.0; compared with redis-server 7.0.15 on a
  * failing disk.
  */
@@ -48,8 +48,8 @@ export const refusesAfterFailedSync = ({ name, process, hasFailedSync }: NodeVie
   process.state !== 'running' || !hasFailedSync ? null : phrase('stall.failedSync', { node: name });
 
 /**
- * The node's wall clock was set back by more than the time since then. Delays that the server measures by it, such as
- * the one before a diskless snapshot, do not end until the clock has caught up. Null: it was not.
+ * Returns a reason if the node's wall clock was set back and has not caught up yet. Until then, delays measured on that
+ * clock, such as `repl-diskless-sync-delay`, do not expire.
  */
 export const clockWentBack = (
   { strikes, nowMs }: Pick<StalledWorld, 'strikes' | 'nowMs'>,
@@ -66,7 +66,7 @@ export const clockWentBack = (
   return null;
 };
 
-/** Actions and commands by which a human sets roles. */
+/** The actions that change replication roles manually. `ROLE_COMMANDS` lists the equivalent commands. */
 const ROLE_ACTIONS: readonly string[] = ['promote', 'follow'];
 const ROLE_COMMANDS: readonly string[] = ['REPLICAOF', 'FAILOVER'];
 
@@ -79,7 +79,10 @@ const setsRoles = ({ entry }: StrikeReport): boolean => {
   );
 };
 
-/** The node's role was set by a human, or by its configuration when it last started; null: nobody ever set a role. */
+/**
+ * Attributes the node's role to a manual change, or to its configuration at a restart. Returns null if the plan never
+ * changed a role.
+ */
 export const humanRoles = ({ strikes, topology }: StalledWorld, view: NodeView): Phrase | null => {
   const last = strikes
     .filter((step) => step.resolved !== null && step.refused !== true && setsRoles(step))
@@ -104,13 +107,13 @@ export const humanRoles = ({ strikes, topology }: StalledWorld, view: NodeView):
 const isConfigured = (spec: ProcessSpec, view: NodeView): boolean =>
   (directiveOf(spec, 'replicaof') !== null) === (view.role === 'replica');
 
-/** The last change of DNS that a human made leads clients to this replica. Null: there was none. */
+/** Returns a reason if a manual DNS change directs clients to this replica, or null if the plan made no such change. */
 export const pointedAtReplica = ({ strikes }: StalledWorld, { name }: NodeView): Phrase | null => {
   const last = strikes.findLast(({ entry, resolved }) => entry.do === 'point' && resolved !== null);
   return last === undefined ? null : phrase('stall.pointed', { node: name, at: (last.atMs ?? 0) / 1000 });
 };
 
-/** The node, its primary, that one's primary, and so on; stops at a node that was seen before. */
+/** Returns the node and its chain of upstream primaries, stopping at a cycle. */
 export const lineage = ({ find }: StalledWorld, view: NodeView): readonly NodeView[] => {
   const chain: NodeView[] = [];
   for (
