@@ -52,7 +52,7 @@ export const clusterExcuse = (check: string, world: StalledWorld, state: FinalSt
 const ownersOf = (clusterNodes: readonly ClusterView[]): readonly ClusterView[] => {
   const living = clusterNodes.filter((view) => view.isAlive && view.slotOwners.size > 0);
   const assigned = ({ slotOwners }: ClusterView): number => [...slotOwners.values()].reduce((sum, one) => sum + one, 0);
-  // Prefer the fullest map, since gaps mean a missed claim, and then nodes that import no slots, which may be stale.
+  // Prefer the fullest map, since a gap means a missed claim. Avoid importing nodes, whose maps may be stale.
   const [witness] = living.sort(
     (left, right) => assigned(right) - assigned(left) || left.importing.length - right.importing.length,
   );

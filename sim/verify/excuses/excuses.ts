@@ -213,7 +213,9 @@ const proxyExcuse = (check: string, { proxies = [], deadForGood }: StalledWorld)
     : allOf(dead.filter((why) => why !== null));
 };
 
-/** Explains a late or missing recovery by the Kubernetes operator, which is slow and cannot repair everything. */
+/**
+ * Explains a late or missing recovery by a Kubernetes operator, which works at its own pace and cannot fix everything.
+ */
 const operatorExcuse = (stall: NamedResult, { reconciler }: StalledWorld, state: FinalState): Wording | null =>
   (isLate(stall) ? reconciler?.actedAfter(state.settledFrom) : reconciler?.whyStuck()) ?? null;
 
