@@ -1,44 +1,45 @@
 /**
- * Ballast: data that have a size but no content, so that a simulation can hold gigabytes.
+ * Ballast: placeholder data with a size but no content, so that a simulation can hold gigabytes.
  *
- * A **grain** is one character above 255, which no real socket or file can deliver. Its code says how many bytes it
- * stands for, and whether they are stored data or a batch of writes. A grain is always a whole string value.
+ * A **grain** is one character above 255, which no real socket or file can deliver. Its code encodes how many bytes it
+ * represents, and whether they are stored data or a batch of writes. A grain is always a whole string value.
  *
- * Always holds: parsers and file positions count characters; offsets, buffers, limits and memory count sizes. No slice
+ * Invariant: parsers and file positions count characters; offsets, buffers, limits and memory count sizes. No slice
  * splits a grain, so the sizes of the parts of a string add up to its size.
  */
 import { type Bytes, bytes } from './bytes.ts';
 import type { Ms } from './units.ts';
 
-/** `stored`: part of the dataset. `written`: the writes of a short period. */
+/** The data that a grain (a one-character placeholder) represents: part of the dataset, or a short period's writes. */
 export type GrainKind = 'stored' | 'written';
 
 /**
- * `write` executes write commands. `save` and `load` use a snapshot file, `parse` loads a snapshot from a socket, and
- * `store` copies one from a socket to the disk. `flush` frees a dataset.
+ * The kinds of work whose duration depends on the data size. `write` executes write commands. `save` and `load` use a
+ * snapshot file, `parse` loads a snapshot from a socket, and `store` copies it from a socket to disk. `flush` frees a
+ * dataset.
  */
 export type BallastWork = 'write' | 'save' | 'load' | 'parse' | 'store' | 'flush' | 'fork';
 
-/** What ballast costs on a host that has some. */
+/** A host's cost model for ballast, the placeholder data that has a size but no content. */
 export interface Ballast {
-  /** Blocks the process for this work on so many bytes. */
+  /** Blocks the process for the time that this work takes on `size` bytes. */
   spend(work: BallastWork, size: number): void;
-  /** Begins this work, and returns how long it takes. The process stays free, and the caller waits. */
+  /** Starts this work without blocking the process, and returns how long the caller must wait for it. */
   begin(work: BallastWork, size: number): Ms;
-  /** The number of keys that so many stored bytes stand for. */
+  /** Returns the number of keys that `size` stored bytes represent. */
   keysIn(size: number): number;
-  /** The number of commands that so many written bytes stand for. */
+  /** Returns the number of commands that `size` written bytes represent. */
   writesIn(size: number): number;
 }
 
 const CODE_FIRST = 0x100;
 const GRAIN = /[\u0100-\uffff]/;
-/** A size is a floating-point number with this many values for each doubling, so it is exact to 0.2 %. */
+/** The number of representable grain sizes per doubling, which gives a precision of 0.2 %. */
 const STEPS = 512;
-/** The smallest size that a grain can represent. */
+/** The smallest size that a grain (a one-character placeholder) can represent. */
 export const GRAIN_BYTES_MIN: number = STEPS;
 
-/** The largest grain that is not larger than `size`, which must be from `GRAIN_BYTES_MIN` to 2^50. */
+/** Returns the placeholder character for `size` bytes, rounded down. `size` must be from `GRAIN_BYTES_MIN` to 2^50. */
 export const grainOf = (kind: GrainKind, size: number): Bytes => {
   let [doublings, rest] = [0, size];
   for (; rest >= 2 * STEPS; doublings++) rest /= 2;
@@ -46,7 +47,7 @@ export const grainOf = (kind: GrainKind, size: number): Bytes => {
   return bytes(String.fromCharCode(CODE_FIRST + 2 * number + (kind === 'written' ? 1 : 0)));
 };
 
-/** The size of the grain with this character code; 0 for a byte. */
+/** Returns the size that a placeholder character code represents, or 0 for an ordinary byte. */
 export const grainBytes = (code: number): number => {
   if (code < CODE_FIRST) return 0;
   const number = (code - CODE_FIRST) >> 1;
@@ -55,10 +56,10 @@ export const grainBytes = (code: number): number => {
   return size;
 };
 
-/** The index of the first grain; -1 if there is none. */
+/** Returns the index of the first grain (placeholder character), or -1 if there is none. */
 export const firstGrain = (text: Bytes): number => text.search(GRAIN);
 
-/** The total size of the grains in `text`, or of those of one kind, each counted up to `eachMax`. */
+/** Sums the sizes of the placeholders in `text`, optionally of one kind only. Each counts as at most `eachMax`. */
 export const ballastBytes = (text: Bytes, kind?: GrainKind, eachMax: number = Infinity): number => {
   let total = 0;
   for (let index = firstGrain(text); index >= 0 && index < text.length; index++) {
@@ -69,11 +70,11 @@ export const ballastBytes = (text: Bytes, kind?: GrainKind, eachMax: number = In
   return total;
 };
 
-/** The size of `text`. Without `hasBallast` it is not searched for grains, which keeps other hosts fast. */
+/** Returns the size of `text`, including its placeholders. For speed, they are counted only if `hasBallast` is set. */
 export const sizeOf = (text: Bytes, hasBallast: boolean): number =>
   hasBallast ? text.length + ballastBytes(text) : text.length;
 
-/** The start of `text`, up to its second grain. */
+/** Returns the longest prefix of `text` that contains at most one grain (placeholder character). */
 export const upToOneGrain = (text: Bytes): Bytes => {
   const after = firstGrain(text) + 1;
   const second = after === 0 ? -1 : firstGrain(bytes(text.slice(after)));

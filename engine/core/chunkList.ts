@@ -9,7 +9,7 @@ import { type Bytes, EMPTY, bytes } from './bytes.ts';
 
 /** Number of dropped chunks that may stay in the array before it is compacted. */
 const DROPPED_CHUNKS_MAX = 64;
-/** Small chunks are joined when they have this many bytes together, because most of them keep other strings alive. */
+/** Small chunks are joined once they total this size, because most are slices that keep larger strings in memory. */
 const JOINED_BYTES_MIN = 8192;
 
 /** A byte stream stored as a list of chunks, with a start offset. */
@@ -44,8 +44,8 @@ export class ChunkList {
   }
 
   /**
-   * Appends to a list whose positions count sizes rather than characters. Each grain of ballast is a chunk of its own,
-   * and can be read only as a whole.
+   * Appends a chunk that may contain ballast placeholders, and advances the position by the size that they represent.
+   * Each placeholder becomes a separate chunk, which can only be read whole.
    */
   appendBallast(chunk: Bytes): void {
     let rest = chunk;

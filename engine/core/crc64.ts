@@ -1,6 +1,6 @@
 /**
- * CRC-64/Jones, the checksum of RDB files: reflected polynomial 0xad93d23594c935a9, no initial value, no final xor. It
- * uses two 32-bit lanes, and takes four bytes at a time: each lane has a table of 256 entries for each of them.
+ * CRC-64/Jones, the checksum of RDB files: reflected polynomial 0xad93d23594c935a9, no initial value, no final xor. The
+ * state is two 32-bit lanes. Four bytes are processed at a time, with a 256-entry table per byte and lane.
  */
 import type { Bytes } from './bytes.ts';
 
@@ -42,7 +42,7 @@ const makeTables = (): Tables => {
     lanesLo[byte] = lo;
     lanesHi[byte] = hi;
   }
-  // Each further table is for a byte that has one more behind it.
+  // Table n gives the effect of a byte that is followed by n more bytes (slicing-by-4).
   for (let at = ENTRIES; at < lanesLo.length; at++) {
     const lo = lanesLo[at - ENTRIES] as number;
     const hi = lanesHi[at - ENTRIES] as number;

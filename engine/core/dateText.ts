@@ -12,7 +12,7 @@ const EPOCH_DAYS = 719_468;
 
 const two = (value: number, fill: string): string => String(value).padStart(2, fill);
 
-/** `Mon Nov 23 00:37:05 2026`. `unixMs` is milliseconds since 1970. */
+/** Formats a Unix time in milliseconds as `Mon Nov 23 00:37:05 2026`. */
 export const ctimeText = (unixMs: number): string => {
   const seconds = Math.floor(unixMs / 1000);
   const day = Math.floor(seconds / 86_400);

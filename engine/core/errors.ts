@@ -14,7 +14,7 @@ export class ProtocolError extends Error {
   override readonly name = 'ProtocolError';
 }
 
-/** An invalid configuration line, with the reason as redis-server words it. */
+/** An invalid configuration line, with the error message that redis-server gives for it. */
 export interface WrongLine {
   /**
    * The one-based line number. Lines of an included file are counted within that file. Other lines are counted across
@@ -25,7 +25,7 @@ export interface WrongLine {
   readonly reason: string;
 }
 
-/** The property is not enumerable, so that test runners do not print it below the message. */
+/** Attaches the localisable message as a non-enumerable property, so that test runners do not print it. */
 const setSaid = (error: Error, value: Sentence): Error =>
   Object.defineProperty(error, 'said', { value, writable: true, configurable: true });
 

@@ -1,6 +1,6 @@
 /**
- * A set of byte strings with O(1) random choice and a stateless scan. A small one has no index: that would take more
- * memory than its members.
+ * A set of byte strings with O(1) random selection and a stateless scan. A small set has no index, which would take
+ * more memory than its members.
  *
  * Members are in an array without gaps; when one is removed, the last one takes its place. A scan reads the array from
  * the end to the start. Members only ever move towards the start, so none that the scan has not read yet can be missed.
@@ -8,11 +8,11 @@
  */
 import { type Bytes, detach } from './bytes.ts';
 
-/** Up to this size members are searched one by one. */
+/** The largest set that is searched linearly instead of through an index. */
 const SEARCHED_MAX = 16;
 
 export class IndexedSet {
-  /** Null while the set is small. */
+  /** The index of each member in `list`, or null while the set is small. */
   private places: Map<Bytes, number> | null = null;
   private list: Bytes[] = [];
 
@@ -77,8 +77,8 @@ export class IndexedSet {
 }
 
 /**
- * One step of a scan from the end over any list without gaps. The cursor is 0 at the start, and the returned cursor is
- * 0 at the end. Visits at most `count` items.
+ * Performs one step of a backward scan over a dense list, visiting at most `count` items. A scan starts with cursor 0,
+ * and is complete when the returned cursor is 0.
  */
 export const scanDown = <Item>(
   list: readonly Item[],

@@ -11,7 +11,7 @@ export const INT64_MAX: bigint = 2n ** 63n - 1n;
 const SAFE_DIGITS_MAX = 15;
 const INT64_DIGITS_MAX = 19;
 
-/** The integer that `text` spells in canonical form; null if there is none, or a double cannot hold it exactly. */
+/** Parses an integer in canonical form. Returns null if the text is invalid or not a safe integer. */
 export const parseSafeInteger = (text: Bytes): number | null => {
   const length = text.length;
   const first = text.charCodeAt(0);
@@ -34,7 +34,7 @@ export const parseSafeInteger = (text: Bytes): number | null => {
   return value;
 };
 
-/** The 64-bit integer that `text` spells in canonical form; null if there is none. */
+/** Parses a signed 64-bit integer in canonical form. Returns null if the text is invalid or out of range. */
 export const parseInt64 = (text: Bytes): bigint | null => {
   if (text.length > INT64_DIGITS_MAX + 1 || !/^(?:0|-?[1-9][0-9]*)$/.test(text)) return null;
   const value = BigInt(text);

@@ -15,7 +15,7 @@ export interface LogLine {
 
 const SIGNS: Readonly<Record<LogLevel, string>> = { debug: '.', verbose: '-', notice: '*', warning: '#' };
 
-/** `localMs`: milliseconds since 1970 in the time zone to print. */
+/** Formats a log line. `localMs` is milliseconds since 1970 in the time zone to print. */
 export const logLineText = (pid: number, localMs: number, { role, level, message }: LogLine): string => {
   const [, month, day = '', time, year] = ctimeText(localMs).split(/ +/);
   const millis = String(localMs % 1000).padStart(3, '0');

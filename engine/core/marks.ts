@@ -1,9 +1,10 @@
 /**
- * Marks are states that tests should reach. The engine and the simulated clients put them into notes. A campaign that
- * never reached a mark has not tested the code behind it, and reports that (`sim/explore/coverage.ts`).
+ * Coverage points ("marks") are rare states that tests should reach. The engine and the simulated clients report them
+ * as instrumentation events. A campaign lists the points that it never reached, because their code is untested
+ * (`sim/explore/coverage.ts`).
  *
- * Always holds: every mark is in this table, and is set in at least one place, which runs rarely; `test/tidy.test.ts`
- * compares the table with the sources.
+ * Invariant: every coverage point is in this table, and is reported from at least one rarely executed code path.
+ * `test/tidy.test.ts` compares the table with the sources.
  */
 import type { MarkNote } from './notes.ts';
 
@@ -12,25 +13,25 @@ export type MarkRoom = 'server' | 'replication' | 'persistence' | 'sentinel' | '
 
 /** What the deployment, workload or plan must include for a coverage point to be reachable. */
 export type MarkNeed =
-  /** At least one replica. */
+  /** The deployment has at least one replica. */
   | 'replicas'
-  /** Sentinels. */
+  /** The deployment has sentinels. */
   | 'sentinels'
-  /** A cluster. */
+  /** The deployment is a cluster. */
   | 'cluster'
   /** A cluster whose primaries have replicas. */
   | 'clusterReplicas'
   /** A cluster in which a primary has two replicas or more. */
   | 'clusterSiblings'
-  /** An append-only file. */
+  /** The AOF is enabled. */
   | 'aof'
-  /** An append-only file with appendfsync always. */
+  /** The AOF is enabled with `appendfsync always`. */
   | 'aofAlways'
-  /** An append-only file with aof-load-truncated no. */
+  /** The AOF is enabled with `aof-load-truncated no`. */
   | 'aofWhole'
-  /** Save points. */
+  /** RDB save points are configured. */
   | 'snapshots'
-  /** Anything that is saved to disk. */
+  /** Any form of persistence is enabled. */
   | 'disk'
   /** Snapshots for replicas are written to a file first. */
   | 'disklessOff'
@@ -40,7 +41,7 @@ export type MarkNeed =
   | 'smallOutput'
   /** A backlog that expires during the run. */
   | 'shortBacklogTtl'
-  /** Min-replicas-to-write is not 0. */
+  /** `min-replicas-to-write` is not 0. */
   | 'minReplicas'
   /** `maxmemory` of a data node is not 0. */
   | 'memoryLimit'
@@ -48,9 +49,9 @@ export type MarkNeed =
   | 'waits'
   /** A client uses MULTI. */
   | 'transactions'
-  /** A client waits for keys. */
+  /** A client uses a command that blocks on keys. */
   | 'blocking'
-  /** A client asks for several keys at once. */
+  /** A client sends multi-key requests. */
   | 'multiKey'
   /** The plan pauses clients: CLIENT PAUSE, FAILOVER, CLUSTER FAILOVER. */
   | 'pauses'

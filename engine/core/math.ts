@@ -55,7 +55,7 @@ const smallCosine = (x: number, rest: number): number => {
 };
 
 /**
- * Subtracts quarter turns from `x`. Returns their number, of which only the last two bits matter, and the remainder as
+ * Reduces `x` by multiples of pi/2. Returns the multiple, of which only the last two bits matter, and the remainder as
  * a sum of two numbers.
  */
 const reduced = (x: number): readonly [turns: number, head: number, rest: number] => {
@@ -80,7 +80,7 @@ export const cos = (x: number): number => {
   return quarter === 1 || quarter === 2 ? -value : value;
 };
 
-/** Returns NaN outside of -1 to 1. */
+/** Returns the arc sine, or NaN if `x` is outside the range -1 to 1. */
 export const asin = (x: number): number => {
   const size = Math.abs(x);
   if (size > 1) return NaN;

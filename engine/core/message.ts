@@ -1,6 +1,6 @@
 /**
- * The one type for text that people read, and its one renderer. A message is a code and values; a language is a table
- * of templates by code.
+ * The type and the renderer for all human-readable text. A message is a code with values, and a language is a table of
+ * templates by code.
  *
  * | in a template | becomes |
  * |---|---|
@@ -30,7 +30,7 @@ export type PhraseTable = Readonly<Record<string, string | undefined>>;
 const PLACES = /\{(\w*)(,?)(?::([가-힣]+)|\|([^{}|]*)\|([^{}|]*))?\}/g;
 const THOUSANDS = /(?<=\d)(?=(?:\d{3})+$)/g;
 
-/** Uses the first of `tables` that has the code. A code that none has is its own template: see `said.ts`. */
+/** Renders a message with the first table that has its code. Otherwise the code is the template: see `said.ts`. */
 export const render = (message: Wording, ...tables: readonly PhraseTable[]): string => {
   if (typeof message === 'string') return message;
   const { code, values } = message;
@@ -60,6 +60,6 @@ export const render = (message: Wording, ...tables: readonly PhraseTable[]): str
   return text + template.slice(from);
 };
 
-/** A table whose codes all begin with `prefix` and a dot. */
+/** Returns a copy of the table with `prefix` and a dot prepended to every code. */
 export const prefixed = (prefix: string, table: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
   Object.fromEntries(Object.entries(table).map(([name, template]) => [`${prefix}.${name}`, template]));

@@ -9,7 +9,7 @@ const MASK = 0xffffffffffffffffn;
 const SHIFT = 47n;
 const BLOCK = 8;
 
-/** 64 bits, unsigned. */
+/** Returns the hash as an unsigned 64-bit integer. */
 export const murmur64 = (text: Bytes, seed: bigint): bigint => {
   const { length } = text;
   let hash = seed ^ ((BigInt(length) * MULTIPLIER) & MASK);

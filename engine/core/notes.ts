@@ -1,10 +1,10 @@
 /**
- * Notes: what happens inside the engine and cannot be seen on the network. The engine passes them to `host.note`. The
- * simulator's ledger, checks, marks and timeline read nothing else of the engine. Real hosts ignore them unless a file
- * for notes is configured.
+ * Instrumentation events ("notes") report what happens inside the engine and is not visible on the network. The engine
+ * passes them to `host.note`. They are all that the simulator's ledger, invariants, coverage and timeline read from the
+ * engine. Real hosts ignore them unless a file is configured for them.
  *
- * Every decision has `because`: the causes (numbers of simulated events) of the state that it is based on. The offset
- * of a write is the stream position after its last byte.
+ * Every decision has a `because` field: the IDs of the simulated events that produced the state on which it is based.
+ * The offset of a write is the replication stream position after its last byte.
  */
 import type { Bytes } from './bytes.ts';
 import type { MarkName } from './marks.ts';
@@ -16,12 +16,12 @@ export type Role = 'primary' | 'replica';
 export type HistoryReason =
   | 'start' // a process began with an empty or loaded data set and a fresh ID
   | 'promotion' // a replica became a primary: the ID changes, the data stays
-  | 'newBacklog' // a first replica found no backlog: a new ID for the same data
+  | 'newBacklog' // the first replica found no backlog: the same data gets a new ID
   | 'backlogExpired' // a primary freed its backlog
   | 'full-sync' // the data set was replaced by another node's snapshot
-  | 'emptied' // the data were removed for a snapshot that has not been loaded: `id` stands for no history at all
-  | 'partial-sync' // the same stream goes on, perhaps under a new ID
-  | 'load'; // a snapshot file was read at the start
+  | 'emptied' // the data was flushed for a snapshot that is not loaded yet: `id` denotes no history
+  | 'partial-sync' // the same replication stream continues, possibly under a new ID
+  | 'load'; // a snapshot file was loaded at start-up
 
 /**
  * The node's replication stream is now at (`id`, `offset`). If `parent` is given, the node's data matches that history
@@ -304,7 +304,7 @@ export interface ClusterNote {
   /** For `fail` and `told`, the other nodes that reported the failure. */
   readonly reporters?: readonly Bytes[];
   readonly because: readonly CauseId[];
-  /** Of `fail`: no majority was needed, because another node answers at its address. */
+  /** Set on a `fail` event that needed no majority, because another node now replies at the node's address. */
   readonly isReplaced?: true;
 }
 

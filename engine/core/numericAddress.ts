@@ -5,11 +5,11 @@
  */
 import { type Bytes, bytes } from './bytes.ts';
 
-/** The address in its usual form; null if the text is no address. */
+/** Returns an IP address in canonical form, or null if the text is not an IP address. */
 export const numericAddress = (text: Bytes): Bytes | null => {
   if (USUAL_IPV4.test(text)) return text;
   if (text.includes(':')) return ipv6Of(text);
-  // Most host names begin with a letter, and sentinels compare them for every hello.
+  // Reject hostnames early: most begin with a letter, and sentinels check them for every hello.
   if (text.charCodeAt(0) > DIGIT_LAST) return null;
   const numbers = ipv4Of(text);
   return numbers === null ? null : bytes(numbers.join('.'));
@@ -40,11 +40,11 @@ const ipv4Of = (text: string): readonly number[] | null => {
     rest.unshift(left % 256);
     left = Math.floor(left / 256);
   }
-  // An invalid number is included.
+  // This check also rejects an invalid last number, which is NaN.
   return left === 0 ? [...parts, ...rest] : null;
 };
 
-/** The groups before and after `::`. Without `::` all are before. */
+/** Parses the colon-separated IPv6 groups on one side of `::`. Returns null if a group is invalid. */
 const groupsOf = (text: string): readonly number[] | null => {
   const groups: number[] = [];
   if (text === '') return groups;
@@ -71,7 +71,7 @@ const ipv6Of = (text: string): Bytes | null => {
   return bytes(shown([...before, ...Array.from({ length: missing }, () => 0), ...after]));
 };
 
-/** Leaves out the longest run of at least two zeros, and the first one if there are several. */
+/** Formats an IPv6 address, replacing the first longest run of two or more zero groups with `::`. */
 const shown = (groups: readonly number[]): string => {
   let start = -1;
   let length = 1;

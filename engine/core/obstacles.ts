@@ -1,20 +1,20 @@
 /**
- * Why a program could not do what it tried, where its instrumentation events do not say so. Obstacles serve
- * explanations only. They are not part of the trace, so a new kind changes no trace hash.
+ * Obstacles record why a process could not do what it attempted, when its instrumentation events do not show this. They
+ * are used only in explanations. They are not part of the trace, so a new kind changes no trace hash.
  */
 import type { Bytes } from './bytes.ts';
 
 /** Why a sentinel would not promote a replica. */
 export type Unfitness = 'down' | 'priority' | 'noInfo' | 'oldData';
 
-/** `instance` is the `address:port` of the other server. */
+/** The reason why an action failed. `instance` is the `address:port` of the other server. */
 export type Obstacle =
-  /** A sentinel's transaction that changes a role has failed. `command` is the standard name of the first that failed. */
+  /** A sentinel's role-change transaction failed. `command` is the standard name of the first command that failed. */
   | { readonly kind: 'orderRefused'; readonly instance: Bytes; readonly command: string; readonly error: string }
-  /** A data node has replied to a sentinel's PING with an error that does not count as a sign of life. */
+  /** A data node replied to a sentinel's PING with an error that does not count as a valid reply. */
   | { readonly kind: 'pingRefused'; readonly instance: Bytes; readonly error: string }
   | { readonly kind: 'unfit'; readonly instance: Bytes; readonly reason: Unfitness }
-  /** A cluster's primary has denied a replica its vote. `reason` is that of its log line. */
+  /** A cluster primary denied a replica its vote. `reason` is the reason that it logged. */
   | { readonly kind: 'voteDenied'; readonly instance: Bytes; readonly reason: string }
   /** A server is about to abort, and has logged this line. */
   | { readonly kind: 'crashed'; readonly reason: string }

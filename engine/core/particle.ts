@@ -3,7 +3,7 @@
  * or 여야. Names of nodes are Latin letters and digits, so their last sound is taken as they are read aloud.
  */
 
-/** Behind a consonant, and behind a vowel. */
+/** The two forms of each particle: after a consonant, and after a vowel. */
 const PAIRS: readonly (readonly [string, string])[] = [
   ['은', '는'],
   ['이', '가'],
@@ -19,11 +19,11 @@ type Ending = 'vowel' | 'consonant' | 'ㄹ';
 
 const HANGUL_FIRST = 0xac00;
 const HANGUL_LAST = 0xd7a3;
-/** Syllables that differ only in their last consonant stand together; the first of them has none. */
+/** The size of each Unicode run of Hangul syllables that differ only in their final consonant. The first has none. */
 const FINALS = 28;
 const FINAL_RIEUL = 8;
 
-/** 영 일 이 삼 사 오 육 칠 팔 구. */
+/** The final sound of each digit, read in Korean: 영 일 이 삼 사 오 육 칠 팔 구. */
 const DIGITS: readonly Ending[] = [
   'consonant',
   'ㄹ',
@@ -38,14 +38,14 @@ const DIGITS: readonly Ending[] = [
 ];
 
 /**
- * English as Koreans write it: what closes the last syllable. 파일, 테이블; 존, 머신, 타임, 킹; behind a short vowel 스냅샷, 백업, 앱,
- * 락, 웹.
+ * English endings that Korean transliterates with a final consonant. `LIQUID` ends in ㄹ (파일, 테이블). `CLOSED` ends in a
+ * nasal (존, 머신, 타임, 킹) or in a stop after a short vowel (스냅샷, 백업, 앱, 락, 웹).
  */
 const LIQUID = /le?$/;
 const CLOSED = /(?:[mn]e?|ng|ck|pp|[^aeiou](?:[aeiou]|ou)[ptk]|[^aeiou][aeo]b)$/;
 
 const endingOf = (said: string): Ending => {
-  // 퍼센트.
+  // `%` is read as 퍼센트, which ends in a vowel.
   if (said.endsWith('%')) return 'vowel';
   const word = said.replace(/[^\p{L}\p{N}]+$/u, '').toLowerCase();
   const last = word.slice(-1);
@@ -58,7 +58,7 @@ const endingOf = (said: string): Ending => {
   return LIQUID.test(word) ? 'ㄹ' : CLOSED.test(word) ? 'consonant' : 'vowel';
 };
 
-/** `particle`: either form of one of the pairs; any other stays as it is. */
+/** Returns the form of `particle` that fits after `word`. A particle that is not in `PAIRS` is returned unchanged. */
 export const particleFor = (word: string, particle: string): string => {
   const pair = PAIRS.find((forms) => forms.includes(particle));
   if (pair === undefined) return particle;

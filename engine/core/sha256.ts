@@ -1,8 +1,8 @@
-/** SHA-256, for the password hashes of access rules. Source: FIPS 180-4. */
+/** SHA-256, for ACL password hashes. Source: FIPS 180-4. */
 import type { Bytes } from './bytes.ts';
 import { digestBytes, eachBlock } from './shaBlocks.ts';
 
-/** Fractions of the cube roots of the first 64 primes. */
+/** The round constants: the fractional parts of the cube roots of the first 64 primes. */
 const ROUNDS: readonly number[] = [
   0x428a2f98, 0x71374491, 0xb5c0fbcf, 0xe9b5dba5, 0x3956c25b, 0x59f111f1, 0x923f82a4, 0xab1c5ed5, 0xd807aa98,
   0x12835b01, 0x243185be, 0x550c7dc3, 0x72be5d74, 0x80deb1fe, 0x9bdc06a7, 0xc19bf174, 0xe49b69c1, 0xefbe4786,

@@ -1,7 +1,7 @@
 /**
  * SET, GETEX and other string commands with an expiry. Expiry times are propagated as absolute times, so that replicas
  * that apply them later get the same result.
- * Source: setGenericCommand and getexCommand in t_string.c of Redis 7.0, for behaviour; a Redis 8.8.0 that was asked.
+ * Source: setGenericCommand and getexCommand in t_string.c of Redis 7.0, for behaviour; replies of Redis 8.8.0.
  */
 import { type Bytes, bytes, detach } from '../../core/bytes.ts';
 import { type Entry, NO_EXPIRY } from '../../keyspace/entry.ts';
@@ -32,7 +32,7 @@ const PEXPIREAT = bytes('PEXPIREAT');
 /** The options after SET's value or GETEX's key. */
 interface SetOptions {
   condition: 'nx' | 'xx' | null;
-  /** Besides. */
+  /** The IFEQ, IFNE, IFDEQ or IFDNE condition, which applies in addition to `condition`. */
   comparison: ValueCondition | null;
   returnsOld: boolean;
   keepsTtl: boolean;
@@ -51,7 +51,7 @@ const NO_OPTIONS: Readonly<SetOptions> = {
   expiry: null,
 };
 
-/** Valkey knows IFEQ, and neither NX nor XX besides. */
+/** Which value conditions SET accepts. Valkey has only IFEQ, and does not allow it together with NX or XX. */
 type Comparing = 'redis' | 'valkey' | null;
 
 /** Reads the options from index `from` on. Returns null if one is unknown or conflicts with another. */
@@ -104,7 +104,7 @@ const readFlag = (argument: Bytes, options: SetOptions, command: 'set' | 'getex'
   return true;
 };
 
-/** The duration that Redis 6.2 replicates for a relative expiry; null: the absolute time is replicated. */
+/** Returns the duration that Redis 6.2 replicates for a relative expiry, or null if the absolute time is replicated. */
 const replicatedDuration = (call: Call, form: ExpiryForm | null, when: bigint): Bytes | null =>
   form?.isRelative === true && !call.keyspace.version.behaviour.replicatesAbsoluteExpiry
     ? msText(when - BigInt(call.nowMs))
@@ -161,7 +161,7 @@ const set = (call: Call, argv: readonly Bytes[]): Reply => {
       call.propagate([word, key, value, ...expiryOption(call, options.form, when)]);
   }
   if (!options.returnsOld) return OK;
-  // Replicas need not return the old value. If the whole command is rewritten, GET is left out already.
+  // Propagate without GET, because replicas do not need the old value. A SET with an expiry was handled above.
   if (when === null) call.propagate(argv.filter((argument, index) => index < 3 || !isWord(argument, 'get')));
   return oldValue;
 };
@@ -206,7 +206,7 @@ const getset = (call: Call, argv: readonly Bytes[]): Reply => {
   return old ?? null;
 };
 
-/** The entry for a change, unless it has expired. As for a reader: a writable replica does not delete it then. */
+/** Looks up an unexpired key for writing. As with a read, a writable replica does not delete an expired key. */
 const lookupAsReader = ({ db }: Call, key: Bytes): Entry | undefined => (db.has(key) ? db.lookupWrite(key) : undefined);
 
 const getdel = (call: Call, argv: readonly Bytes[]): Reply => {

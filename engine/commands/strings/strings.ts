@@ -1,5 +1,5 @@
 /**
- * Strings: reading, changing in parts, several at once; with the rows of the whole family.
+ * The string commands for reads, partial updates and multiple keys, and the command table rows of all string commands.
  * Source: t_string.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, EMPTY, bytes, detach } from '../../core/bytes.ts';

@@ -1,7 +1,6 @@
 /**
- * Conditions about the value of a string: IFEQ and IFNE name a value, IFDEQ and IFDNE its digest. SET takes them from
- * Redis 8.8 on, and DELEX, which deletes; in Valkey 9 SET takes IFEQ, and DELIFEQ deletes. Source: a Redis 8.8.0 and a
- * Valkey 9.1.0 that were asked.
+ * Conditions on a string's value: IFEQ and IFNE compare the value, IFDEQ and IFDNE its digest. Redis 8.8 accepts them
+ * in SET and DELEX. Valkey 9 has SET IFEQ and DELIFEQ. Source: replies of Redis 8.8.0 and Valkey 9.1.0.
  */
 import { type Bytes, bytes } from '../../core/bytes.ts';
 import { xxh3 } from '../../core/xxh3.ts';
@@ -36,7 +35,7 @@ export const holdsFor = (value: Bytes, { word, operand }: ValueCondition): boole
   return isEqual === (word === 'ifeq' || word === 'ifdeq');
 };
 
-/** Without a value there is none that is equal. */
+/** Whether a missing key meets the condition. Only the "not equal" conditions match. */
 export const isMetByNothing = ({ word }: ValueCondition): boolean => word === 'ifne' || word === 'ifdne';
 
 const digest: Handler = (call, argv): Reply => {
