@@ -1,4 +1,4 @@
-/** Why a replica never gets the data of its primary: that is of a newer version, whose snapshots it cannot read. */
+/** Explains a replica that can never sync, because its primary runs a newer version whose snapshots it cannot read. */
 import { type VersionName, readsSnapshotsOf } from '../../../engine/index.ts';
 import { type Phrase, type Wording, allOf, phrase } from '../../text/phrase.ts';
 import type { FinalState } from '../check.ts';
@@ -11,10 +11,10 @@ import type { StalledWorld } from './stalledWorld.ts';
 export const versionOf = ({ topology }: Pick<StalledWorld, 'topology'>, { name, process }: NodeView): VersionName =>
   process.version ?? topology.processes.find((spec) => spec.name === name)?.version ?? VERSION_DEFAULT;
 
-/** Null: some node is behind for another reason. */
+/** Returns the version mismatches that explain a violation, or null if some node is behind for another reason. */
 export const versionExcuse = (check: string, world: StalledWorld, state: FinalState): Wording | null => {
   if (check !== 'convergence' && check !== 'one-writable-primary' && check !== SYNCS_CHECK) return null;
-  // While nothing serves, no node is in step, but only replicas without a link still synchronise.
+  // With no serving primary every node is out of sync, but only disconnected replicas keep trying to sync.
   const isBehind = (view: NodeView): boolean =>
     check === SYNCS_CHECK && state.serving.primaries.length === 0
       ? view.role === 'replica' && view.sync !== 'connected'
@@ -23,7 +23,7 @@ export const versionExcuse = (check: string, world: StalledWorld, state: FinalSt
   return reasons.length === 0 || reasons.includes(null) ? null : allOf(reasons.filter((reason) => reason !== null));
 };
 
-/** Null: it can read what its primary sends, or follows nobody. */
+/** Returns a reason if the node is a replica that cannot read its primary's snapshots; otherwise null. */
 export const newerSnapshots = (world: StalledWorld, view: NodeView): Phrase | null => {
   const primary = view.primary === null ? null : world.find(view.primary);
   if (primary === null) return null;

@@ -36,7 +36,7 @@ export interface ComparedAof {
   readonly findings: readonly Finding[];
 }
 
-/** Null: the server has no complete AOF, or kept writing to it. */
+/** Copies a server's data and files. Returns null if it has no complete AOF, or the AOF kept changing. */
 export function* copyAof(view: NodeView, place: Bytes): Script<AofCopy | null> {
   const { process } = view;
   if (process.machine.disk.isDamaged || view.wasReset) return null;

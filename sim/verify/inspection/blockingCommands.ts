@@ -5,7 +5,7 @@ import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 export interface KeyWait {
   readonly type: 'list' | 'zset' | 'stream';
   readonly keys: readonly Bytes[];
-  /** Of a stream read: the ID for each key, and the consumer group. */
+  /** For a stream read, the start ID for each key. */
   readonly ids?: readonly Bytes[];
   readonly group?: Bytes | undefined;
 }
@@ -16,7 +16,7 @@ export interface ReplicaWait {
   readonly needsOwnAof: boolean;
 }
 
-/** A timeout of 0 never passes. */
+/** What a blocked command waits for, and its timeout. A timeout of 0 means no limit. */
 export type Wait = (KeyWait | ReplicaWait) & { readonly timeoutMs: number };
 
 const streamWait = (words: readonly Bytes[]): Wait | null => {
@@ -37,7 +37,7 @@ const streamWait = (words: readonly Bytes[]): Wait | null => {
   return null;
 };
 
-/** Null: it is none of the blocking commands of Redis and Valkey. */
+/** Parses what a command blocks on. Returns null if it is not a blocking command of Redis or Valkey. */
 export const waitOf = ([command, ...words]: readonly Bytes[]): Wait | null => {
   const name = command?.toLowerCase() ?? '';
   const type = name.startsWith('bz') ? 'zset' : 'list';

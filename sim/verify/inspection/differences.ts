@@ -2,7 +2,7 @@
  * Compares a dataset with a copy of it, and reports the differences. Keys and hash fields that are about to expire by
  * either clock are not compared.
  *
- * Always holds: the first statement of a result names an aspect and a type, but no key. It is the failure's class.
+ * Invariant: a result's first statement names the aspect and the type but no key, because failures are grouped by it.
  */
 import { shownToken } from '../../client/history.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
@@ -15,9 +15,9 @@ import type { NodeView } from '../views/nodeView.ts';
 import { CONTENT_ASPECTS, type ContentAspect, type HashField, KNOWN_TYPES } from './readContent.ts';
 import type { Dataset, StoredKey } from './readDataset.ts';
 
-/** A key that expires this soon after a read may have been gone in the other. */
+/** Keys that expire within this time of a read are skipped, since they may be missing from the other read. */
 const EXPIRING_MS = 1000;
-/** A time to live that is replicated as a duration starts later by the delay of the link. */
+/** The expiry tolerance for servers that replicate a TTL as a duration, which the link's latency extends. */
 const RELATIVE_EXPIRY_MS = 100;
 
 type KeyAspect =
@@ -32,7 +32,7 @@ type KeyAspect =
 
 export interface Difference {
   readonly aspect: KeyAspect | 'libraries';
-  /** The key in the original and in the copy, where it exists. */
+  /** The key in the original dataset, if it exists there. `copy` is the same key in the copy. */
   readonly own?: StoredKey | undefined;
   readonly copy?: StoredKey | undefined;
 }
@@ -62,7 +62,7 @@ const fieldAspect = (
 
 const aspectOf = (own: StoredKey | undefined, copy: StoredKey | undefined, tolerance: Tolerance): KeyAspect | null => {
   if ([own, copy].some(tolerance.isExpiring)) return null;
-  // A hash ends with its last field, so an absent key counts as a hash without fields.
+  // A hash is deleted with its last field, so treat an absent key as an empty hash.
   const areHashes = [own, copy].every((stored) => stored === undefined || stored.fields !== undefined);
   const ofFields = areHashes ? fieldAspect(own, copy, tolerance) : null;
   if (own === undefined) return areHashes ? ofFields : 'extra';
@@ -77,7 +77,7 @@ const aspectOf = (own: StoredKey | undefined, copy: StoredKey | undefined, toler
 const replicatesDurations = ({ process: { software } }: NodeView): boolean =>
   software !== null && hasDefect('relativeExpiry', software);
 
-/** `nodes`: the servers that were read. */
+/** Returns the differences between two datasets. `nodes` are the servers that they were read from. */
 export const differencesOf = (
   original: Dataset,
   copied: Dataset,
@@ -116,7 +116,9 @@ export interface Finding {
   readonly defect: DefectName | null;
 }
 
-/** A bug that loses any kind of write shows in many types. Ranking the simplest first gives it fewer groups. */
+/**
+ * Converts a difference to a finding. Simpler types rank first, so a bug that affects many types forms fewer groups.
+ */
 export const findingOf = (
   difference: Difference,
   defect: DefectName | null,
@@ -132,7 +134,7 @@ export const findingOf = (
   return { detail: allOf([first, place]), rank, defect };
 };
 
-/** `processes`: the servers whose known defects can explain a finding. */
+/** Builds the result of a dataset comparison. Known defects of the servers in `processes` can explain a finding. */
 export const comparisonResult = (
   findings: readonly Finding[],
   { keys, what }: { readonly keys: number; readonly what: Phrase },

@@ -1,10 +1,11 @@
 /**
- * Liveness, by what the servers answer at the end:
+ * Liveness invariants that are checked by querying the servers at the end of a run:
  *
  *   members-agree          each member of a cluster lists every running member, with the role that it has
  *   sentinel-lists-agree   each sentinel lists every other running sentinel, and every connected replica, once
  *
- * A difference is a violation only if the servers had time to hear of each other. Nodes that are down are not compared.
+ * A difference is a violation only if the servers had time to discover each other. Nodes that are down are not
+ * compared.
  */
 import { type Bytes, bytes } from '../../../engine/index.ts';
 import { type Script, askAll, textOf } from '../../client/cluster/clusterAdmin.ts';
@@ -21,7 +22,9 @@ export interface ListComparison {
   readonly differences: readonly Phrase[];
 }
 
-/** `views`: the running nodes that no step has tried to remove, or has failed to add. */
+/**
+ * Compares the CLUSTER NODES output of the running nodes in `views`, which must exclude removed and half-added nodes.
+ */
 export function* compareMembers(
   views: readonly NodeView[],
   placeOf: (view: NodeView) => Bytes,
@@ -70,7 +73,7 @@ export function* compareSentinelLists(
         ['SENTINEL', 'SENTINELS', name],
         ['SENTINEL', 'REPLICAS', name],
       ]);
-      // Sentinels hear of replicas and of each other through the primary.
+      // Sentinels discover replicas and each other through the primary, so skip the check if there is none.
       if (lists === null || !lists.every(Array.isArray) || primary?.role !== 'primary') continue;
       compared++;
       const listed = lists
@@ -97,7 +100,7 @@ export function* compareSentinelLists(
   return { compared, differences };
 }
 
-/** `hadTime`: whether the last fault ended long enough ago. */
+/** Builds the result of a list comparison. `hadTime` is whether the last fault ended long enough ago to converge. */
 export const listsAgree = ({ compared, differences }: ListComparison, hadTime: boolean): CheckResult => {
   const [first] = differences;
   if (first === undefined) return comparedAll(compared, phrase('compared.lists'));

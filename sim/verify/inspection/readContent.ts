@@ -1,13 +1,15 @@
 /**
  * How the content of each type is read, in a form that does not depend on its encoding or on the node.
  *
- * Left out, because servers do not replicate them: the times of consumers and deliveries, consumers without pending
- * entries, and the graph of a vector set. DUMP is not used, since equal values can have different dumps.
+ * Consumer and delivery times, consumers without pending entries, and a vector set's graph are ignored, because servers
+ * do not replicate them. DUMP is not used, since equal values can have different dumps.
  */
 import { type Bytes, ErrorReply, type Reply } from '../../../engine/index.ts';
 import { textOf } from '../../client/cluster/clusterAdmin.ts';
 
-/** The aspects of a value. A difference in one often causes differences in later ones. */
+/**
+ * The properties of a value that are compared, in order. A difference in one often causes differences in later ones.
+ */
 export const CONTENT_ASPECTS = [
   'value',
   'insertIndex',
@@ -28,11 +30,11 @@ export type ContentAspect = (typeof CONTENT_ASPECTS)[number];
 
 export interface HashField {
   readonly value: string;
-  /** In Unix ms; -1 if it does not expire. */
+  /** The field's expiry time in Unix ms, or -1 if it does not expire. */
   readonly expiresMs: number;
 }
 
-/** An aspect is undefined if the server does not show it. */
+/** A key's content, by compared property. A property is undefined if the server does not expose it. */
 export interface Content extends Readonly<Partial<Record<ContentAspect, string | undefined>>> {
   readonly fields?: ReadonlyMap<string, HashField>;
 }
@@ -41,7 +43,7 @@ export type Words = readonly (string | number)[];
 
 export interface ContentReader {
   read(key: Bytes): Words;
-  /** Further commands, which may depend on the reply to the first. */
+  /** Returns follow-up commands, which may depend on the reply to the `read` command. */
   details?(key: Bytes, reply: Reply): readonly Words[];
   content(reply: Reply, details: readonly Reply[]): Content;
 }
@@ -51,7 +53,7 @@ const ARRAY_INDEX_MAX = '18446744073709551614';
 export const listOf = (reply: Reply | undefined): readonly Reply[] =>
   Array.isArray(reply) ? (reply as readonly Reply[]) : [];
 
-/** A flat list of names and values. */
+/** Converts a flat reply of alternating names and values to a map. */
 export const fieldsOf = (reply: Reply | undefined): ReadonlyMap<string, Reply> => {
   const list = listOf(reply);
   return new Map(list.flatMap((name, index) => (index % 2 === 0 ? [[textOf(name), list[index + 1] ?? null]] : [])));
@@ -64,7 +66,7 @@ const jsonOf = (value: unknown): string | undefined =>
 
 const asValue = (value: unknown): Content => ({ value: jsonOf(value) });
 
-/** Versions print the same score with different numbers of digits. */
+/** Normalises a sorted set score, which versions print with different numbers of digits. */
 const scoreOf = (score: Reply): Reply => (Number.isFinite(Number(score)) ? Number(score) : score);
 
 const streamContent = (reply: Reply): Content => {
@@ -135,7 +137,7 @@ const READERS: Readonly<Record<string, ContentReader>> = {
   stream: { read: (key) => ['XINFO', 'STREAM', key, 'FULL', 'COUNT', 0], content: streamContent },
 };
 
-/** It needs `enable-debug-command yes`, and covers the value only if the type's module computes a digest. */
+/** The reader for unknown types. It needs `enable-debug-command yes`, and a module that computes a digest. */
 const BY_DIGEST: ContentReader = { read: (key) => ['DEBUG', 'DIGEST-VALUE', key], content: asValue };
 
 /** The types that have a reader, the simplest first. */

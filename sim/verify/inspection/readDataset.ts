@@ -3,17 +3,17 @@ import { type Bytes, ErrorReply, type Reply } from '../../../engine/index.ts';
 import { type Script, askAll, textOf } from '../../client/cluster/clusterAdmin.ts';
 import { type Content, type Words, fieldsOf, listOf, readerOf } from './readContent.ts';
 
-/** What is compared of a key. It has only its name if the server lists it, but does not serve its slot. */
+/** The compared properties of a key. Only its name is known if the server lists it but does not serve its slot. */
 export interface StoredKey extends Content {
   readonly key: Bytes;
   readonly database: number;
   readonly type?: string;
-  /** In Unix ms; -1 if it does not expire. Before Redis 7.0 it is computed from the time to live. */
+  /** The expiry time in Unix ms, or -1 if the key does not expire. Before Redis 7.0 it is computed from the TTL. */
   readonly expiresMs?: number;
 }
 
 export interface Dataset {
-  /** By `database key`. */
+  /** The keys, indexed by the string `<database> <key>`. */
   readonly keys: ReadonlyMap<string, StoredKey>;
   /** The code of all libraries. Undefined before Redis 7.0. */
   readonly libraries: string | undefined;
@@ -47,7 +47,7 @@ function* askGroups(node: Bytes, groups: readonly (readonly Words[])[]): Script<
   return replies === null ? null : groups.map(({ length }) => replies.slice(end, (end += length)));
 }
 
-/** The keys of the selected database. Null: the server did not reply. */
+/** Reads the given keys of the selected database. Returns null if the server did not reply. */
 function* readKeys(node: Bytes, database: number, keys: readonly Bytes[]): Script<readonly StoredKey[] | null> {
   const types = yield* askAll(
     node,
@@ -78,7 +78,7 @@ function* readKeys(node: Bytes, database: number, keys: readonly Bytes[]): Scrip
   return [...stored, ...typed.flatMap(({ key, type }) => (type === '' ? [{ key, database }] : []))];
 }
 
-/** Null: the server did not reply, or refused to list its keys. */
+/** Reads all of a server's data. Returns null if the server did not reply or refused to list its keys. */
 export function* readDataset(node: Bytes): Script<Dataset | null> {
   // Outside a cluster READONLY is an error, and is not needed.
   const [, info] = (yield* askAll(node, [['READONLY'], ['INFO', 'keyspace']])) ?? [];

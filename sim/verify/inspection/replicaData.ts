@@ -1,5 +1,5 @@
 /**
- * Invariant `replica-data-matches`: at the end, a replica that is in step with its primary has the same data.
+ * Invariant `replica-data-matches`: at the end, a replica that is in sync with its primary has the same data.
  *
  * The two are read one after the other, so a difference counts only if a second read shows it too. Not compared:
  * replicas that are writable or evict on their own, and the keys of a slot that the primary is importing, which the
@@ -17,7 +17,7 @@ import { readDataset } from './readDataset.ts';
 
 export const REPLICA_DATA_CHECK = 'replica-data-matches';
 
-/** Between the two reads, for the replication stream to arrive. */
+/** The delay before the second read, which lets the replication stream arrive. */
 const SECOND_READ_MS = 300;
 
 export interface ComparedReplica {
@@ -27,7 +27,7 @@ export interface ComparedReplica {
   readonly differences: readonly Difference[];
 }
 
-/** Null: one of the two could not be read. */
+/** Compares a replica's data with its primary's. Returns null if either could not be read. */
 export function* compareReplica(
   primary: NodeView,
   replica: NodeView,
@@ -61,7 +61,7 @@ const defectOf = ({ primary, replica }: ComparedReplica, { aspect }: Difference)
   return aspect === 'expiry' ? 'relativeExpiry' : null;
 };
 
-/** `nodes`: all data nodes, since data passes through any. */
+/** Builds the result of `replica-data-matches`. `nodes` are all data nodes, since data may have passed through any. */
 export const replicaDataMatches = (
   compared: readonly ComparedReplica[],
   nodes: readonly NodeView[],

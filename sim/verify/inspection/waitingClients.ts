@@ -1,9 +1,10 @@
 /**
  * Invariant `no-stuck-clients`: after recovery, no client still waits for something that has happened.
  *
- * It examines the `commands` clients with a closed loop that a server lists as blocked. A client whose connection has
- * died unnoticed is not the server's fault. A reason counts only if it still holds some seconds later, and the server
- * is not paused. Only the server knows which ID `$` stands for, so such a read is not judged by its stream's entries.
+ * The check examines the closed-loop `commands` clients that a server lists as blocked. A connection that died
+ * unnoticed is not the server's fault. A client counts as stuck only if the reason still holds some seconds later and
+ * the server is not paused. Only the server knows which ID `$` resolved to, so such a read is not compared with the
+ * stream's entries.
  */
 import { type Bytes, ErrorReply, INFO_REPLICATION, keySlot } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -20,7 +21,7 @@ import { hasCompleteAof, readInfo } from './readDataset.ts';
 
 export const STUCK_CHECK = 'no-stuck-clients';
 
-/** Longer than a replica takes to sync its AOF and to acknowledge that. */
+/** How long a client may stay blocked needlessly: longer than a replica takes to fsync its AOF and acknowledge it. */
 const GRACE_MS = 3000;
 const STEP_MS = 50;
 
@@ -33,13 +34,13 @@ export interface WaitingWorld {
   /** The data nodes that are running. */
   readonly nodes: readonly NodeView[];
   readonly hasWritableReplicas: boolean;
-  /** XGROUP SETID can give a group unread entries, and no server wakes its readers for that. */
+  /** Whether the run may use XGROUP SETID, which can give a group unread entries without waking its readers. */
   readonly rewindsGroups: boolean;
   placeOf(view: NodeView): Bytes;
   primaryOf(view: NodeView): NodeView | null;
 }
 
-/** Filled in while the script runs. */
+/** The results of examining the blocked clients, filled in as the script runs. */
 export interface ExaminedClients {
   blocked: number;
   stuck: Wording | null;
@@ -68,7 +69,7 @@ function* blockedOn(
   return connections.flatMap(({ client, field }) => {
     const line = lines.find((one) => one.includes(field)) ?? '';
     const [, database, name] = / flags=\S*b.* db=(\d+) .* cmd=([^ |]+)/.exec(line) ?? [];
-    // Replies may be under way, so the server's word decides which command it is.
+    // Replies may be in flight, so use CLIENT LIST to determine which unanswered command is blocked.
     const [argv, other] = client.open.unanswered.filter(([command]) => command?.toLowerCase() === name?.toLowerCase());
     if (database === undefined || argv === undefined || (other !== undefined && waitOf(argv) !== null)) return [];
     return [{ ...client, view, database, argv }];
@@ -113,7 +114,7 @@ function* keyReason(world: WaitingWorld, { view, database }: Blocked, wait: KeyW
   return null;
 }
 
-/** Whether the server syncs all that it has within a second. */
+/** Whether the server fsyncs all its writes to the AOF within a second. */
 function* syncsAof(place: Bytes, info: ReadonlyMap<string, string>): Script<boolean> {
   if (!hasCompleteAof(info) || info.get('rdb_bgsave_in_progress') !== '0') return false;
   const [setting] = (yield* askAll(place, [['CONFIG', 'GET', 'appendfsync']])) ?? [];
@@ -139,7 +140,7 @@ function* replicaReason(world: WaitingWorld, { view }: Blocked, wait: ReplicaWai
   return phrase(wait.type === 'replicas' ? 'waiting.replicated' : 'waiting.synced', { node: view.name });
 }
 
-/** Why the client should have got its reply, unless the server is paused. */
+/** Returns why the client should no longer be blocked, assuming that the server is not paused, or null. */
 function* reasonOf(world: WaitingWorld, blocked: Blocked): Script<Phrase | null> {
   const { view, argv, open } = blocked;
   const node = view.name;
@@ -158,7 +159,9 @@ function* reasonOf(world: WaitingWorld, blocked: Blocked): Script<Phrase | null>
   return reason ?? (isLate && !machine.clockWasWrong ? phrase('waiting.timedOut', { node }) : null);
 }
 
-/** Every kind of pause holds back PUBLISH, which changes no data. */
+/**
+ * Tests that the server is not paused by sending PUBLISH, which every kind of pause blocks and which changes no data.
+ */
 function* isUnpaused(place: Bytes): Script<boolean> {
   const [receivers] = (yield* askAll(place, [['PUBLISH', 'faultline:inspection', '']])) ?? [];
   return typeof receivers === 'number';
@@ -176,7 +179,7 @@ function* lastingReason(world: WaitingWorld, blocked: Blocked): Script<Phrase | 
   return (yield* blockedOn(world, view, [blocked])).some((one) => one.argv === argv) ? reason : null;
 }
 
-/** It stops at the first client that is stuck. */
+/** Examines the blocked clients of every node, stopping at the first stuck client. */
 export function* examineClients(
   world: WaitingWorld,
   clients: readonly WaitingClient[],

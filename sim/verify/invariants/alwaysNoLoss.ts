@@ -1,6 +1,7 @@
 /**
- * Invariant: with `appendfsync always` an acknowledged write is on the disk, so the next start has it, however the
- * process ended. Not judged while `no-appendfsync-on-rewrite` suspends syncs, nor on a disk that lies or damages data.
+ * Invariant: with `appendfsync always`, an acknowledged write is on disk and survives a restart, however the process
+ * ended. Not checked while `no-appendfsync-on-rewrite` suspends fsync, or on a disk that ignores fsync or corrupts
+ * data.
  */
 import type { Bytes, CauseId, HistoryNote, LoggedNote, Note } from '../../../engine/index.ts';
 import type { History, Operation } from '../../client/history.ts';
@@ -16,7 +17,7 @@ import { observe, observeStart, observeWrite, placeOf } from '../evidence/observ
 interface Owing {
   policy: LoggedNote['policy'];
   isOff: boolean;
-  /** When either of them last changed, in microseconds. */
+  /** When `policy` or `isOff` last changed, in microseconds. */
   changedAt: number;
   syncedId: Bytes;
   syncedOffset: number;
@@ -27,8 +28,8 @@ interface Owing {
 }
 
 /**
- * Whether a node that has just started must have found what it synced: its disk is sound, its directory did not go with
- * a container, no known defect has spoiled its AOF, and this start has read it.
+ * Whether a node that has just started must have recovered everything it fsynced: its disk is healthy, its directory
+ * was not lost with a container, no known defect has corrupted its AOF, and this start loaded the AOF.
  */
 export const keptItsAof = ({ process }: NodeView): boolean =>
   !process.machine.disk.isDamaged &&
@@ -76,7 +77,7 @@ export class AlwaysNoLoss implements Check {
       if (promise === undefined) this.promises.set(view, next);
     } else if (note.kind === 'history' && promise !== undefined) {
       if (note.reason === 'load' || note.reason === 'start') this.started(view, promise, note, cause);
-      // A synchronisation replaces what the node had by the data of its primary.
+      // A full sync replaces the node's data, so its earlier writes need not survive.
       if (note.reason === 'full-sync' || note.reason === 'emptied') promise.owed = null;
     }
   }
@@ -97,7 +98,7 @@ export class AlwaysNoLoss implements Check {
     if (write === undefined || promise === undefined || promise.policy !== 'always' || promise.isOff) return;
     this.compared++;
     if (!this.tree.contains(promise.syncedId, promise.syncedOffset, write.id, write.offset)) {
-      // It may have been executed under the former setting.
+      // The write may have been executed under the previous `appendfsync` setting.
       if (operation.invokedAt < promise.changedAt) return;
       this.violations.add(
         phrase('disk.notSynced', { node: write.executedBy.name, place: `${write.id.slice(0, 8)}:${write.offset}` }),

@@ -1,4 +1,4 @@
-/** Liveness: in the end all living primaries with slots have different configuration epochs. */
+/** Liveness invariant: at the end, all running primaries with slots have distinct config epochs. */
 import { phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, resultOf } from '../check.ts';
 import type { ClusterView } from '../views/clusterView.ts';

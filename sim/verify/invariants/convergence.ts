@@ -1,12 +1,10 @@
-/**
- * Liveness: in the end a primary serves and every living data node follows its primary with the same history and data.
- */
+/** Liveness invariant: at the end a primary is serving, and every running node has its primary's history and data. */
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
 import { type Check, type CheckResult, type FinalState, resultOf } from '../check.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { Serving } from '../views/serving.ts';
 
-/** Why a node does not agree with the one that serves; null: it does. */
+/** Returns how a node differs from the serving primary, or null if it is in sync. */
 const disagreement = (serving: NodeView, view: NodeView): Phrase | null => {
   if (view === serving || !view.isAlive) return null;
   const node = view.name;
@@ -23,7 +21,7 @@ const disagreement = (serving: NodeView, view: NodeView): Phrase | null => {
   return null;
 };
 
-/** Why a node does not agree with its own primary. */
+/** Returns why a node is not in sync with its primary, or null if it is in sync or down. */
 export const whyNotInStep = (serving: Serving, view: NodeView): Phrase | null => {
   const above = serving.above(view);
   if (above !== null) return disagreement(above, view);

@@ -1,9 +1,9 @@
 /**
- * Invariant: a replica of a cluster is elected only with the votes of a majority of the primaries that it knows. Both
- * its own count and the votes that the primaries noted must be enough.
+ * Invariant: a cluster replica is elected only with the votes of a majority of the primaries that it knows. Both its
+ * own count and the votes that the primaries reported must reach that majority.
  *
- * A takeover by hand needs no votes; its `leader` note is marked as forced. Winning the same election
- * again is a known defect: see `electionWins.ts`.
+ * A manual takeover needs no votes, and its `leader` event is marked as forced. Winning the same election twice is a
+ * known defect: see `electionWins.ts`.
  */
 import type { CauseId, LeaderNote, Note } from '../../../engine/index.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
@@ -75,7 +75,7 @@ export class ElectedByMajority implements Check {
     }
   }
 
-  /** The candidate has added a vote to its count. This is only evidence: the verdict does not depend on it. */
+  /** Records that a candidate has counted a vote. This is only evidence, and does not affect the verdict. */
   count(process: SimProcess, voter: string, epoch: number): void {
     const { name, kernel } = process;
     const arrival = observe({ name, process }, phrase('seen.counts', { node: name, voter, epoch }), kernel.cause());

@@ -1,10 +1,12 @@
 /**
- * Invariant: neither a sentinel's current epoch nor the configuration epoch that it has for a primary ever goes back,
- * restarts included, since both are saved before they are used. Redis has two exceptions. The epoch of a new failover
- * is saved with the first vote in it, so a sentinel that dies before its vote forgets the epoch. In TILT it does not
- * vote at all. And a newer configuration with the same primary is saved with whatever comes next. Source:
- * sentinelStartFailover, sentinelVoteLeader and sentinelProcessHelloMessage in sentinel.c of Redis 7.0. What an
- * entrypoint throws away at a start is no fault of the sentinel.
+ * Invariant: a sentinel's current epoch and its config epoch for each primary never decrease, even across restarts,
+ * since both are saved before use. Redis has two exceptions:
+ * - A new failover's epoch is saved only with the first vote in it, so a sentinel that dies before voting forgets the
+ *   epoch. In TILT it does not vote at all.
+ * - A newer configuration with the same primary is saved only with the next change.
+ *
+ * Epochs lost because an entrypoint replaces the configuration file are not violations.
+ * Source: sentinelStartFailover, sentinelVoteLeader and sentinelProcessHelloMessage in sentinel.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type EpochNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -13,7 +15,7 @@ import { DefectViolations, type ExcusableResult, ifSaveUndone } from '../evidenc
 import type { SentinelView } from '../views/sentinelView.ts';
 import { observe } from '../evidence/observations.ts';
 
-/** Sentinels save their configuration before they tell of these. */
+/** The events that a sentinel emits only after saving its configuration. */
 const SAVED: readonly string[] = [
   SENTINEL_EVENT.newEpoch,
   SENTINEL_EVENT.promotedReplica,
@@ -22,14 +24,14 @@ const SAVED: readonly string[] = [
 
 /** The greatest epochs that one sentinel has had. */
 interface Epochs {
-  /** The number of the process's start that they belong to. */
+  /** The process's start count when it had these epochs. */
   start: number;
   current: number;
-  /** The epoch that a restart must find, and the one that was saved before the current epoch. */
+  /** The current epoch that must survive a restart. `savedBefore` is its previous value. */
   saved: number;
   savedBefore: number;
   readonly config: Map<Bytes, number>;
-  /** Those that a restart must find. */
+  /** The config epochs that must survive a restart, by primary name. */
   readonly savedConfig: Map<Bytes, number>;
 }
 
@@ -104,9 +106,7 @@ export class EpochsNeverGoBack implements Check {
     return at > before.at ? [before, { at, node, what: phrase('seen.restarts', { node }) }, after] : [before, after];
   }
 
-  /**
-   * The sentinel's epochs. If it has restarted since, the current epoch is the saved one; with a new file it has none.
-   */
+  /** Returns a sentinel's tracked epochs. A restart resets them to the saved values, or to zero with a new file. */
   private of(view: SentinelView): Epochs {
     const { starts, hasNewConfig } = view.process;
     const last = this.epochs.get(view);

@@ -1,7 +1,8 @@
 /**
- * Invariant: two nodes at the same replication ID and offset have the same data, compared by digest. A node that goes
- * on under a new ID keeps its data. Nodes are not compared that had no memory for a part of the stream, nor what others
- * have under an ID of theirs, nor a node that has just loaded the snapshot of a FLUSHALL or of a node that CLUSTER RESET has emptied.
+ * Invariant: two nodes at the same replication ID and offset have the same data, compared by digest. A node that
+ * continues under a new ID keeps its data. Not compared: nodes that skipped part of the stream for lack of memory, any
+ * data under those nodes' IDs, and a node that has just loaded the snapshot of a FLUSHALL or of a node emptied by
+ * CLUSTER RESET.
  */
 import {
   type Bytes,
@@ -16,7 +17,7 @@ import { type Check, type CheckResult, type Observation, Violations } from '../c
 import type { NodeView } from '../views/nodeView.ts';
 import { observe, placeOf, shortId, streamText } from '../evidence/observations.ts';
 
-/** Digests to keep for each replication ID at least; older ones are forgotten. */
+/** The minimum number of digests to keep per replication ID. Older digests are discarded. */
 const KEPT_PLACES_MIN = 262_144;
 
 const digestText = (lo: number, hi: number): string => shortId(lanesHex({ lo, hi }));
@@ -26,7 +27,7 @@ class Digests {
   private offsets: number[] = [];
   private lo: number[] = [];
   private hi: number[] = [];
-  /** When the leader had each digest. */
+  /** When the primary of this history reached each digest. */
   private times: number[] = [];
   /** The node that writes under this ID. */
   readonly leader: NodeView;
@@ -35,7 +36,7 @@ class Digests {
     this.leader = leader;
   }
 
-  /** If there are several at one offset, the last one counts. */
+  /** Records the digest at an offset, replacing any earlier digest for the same offset. */
   add(offset: number, lo: number, hi: number): void {
     const last = this.offsets.length - 1;
     if (last >= 0 && this.offsets[last] === offset) {
@@ -59,7 +60,7 @@ class Digests {
     this.times = this.times.slice(-KEPT_PLACES_MIN);
   }
 
-  /** The leader's digest at `offset`, which must be known. */
+  /** Returns the primary's digest at `offset` as evidence. That digest must have been recorded. */
   observe(id: Bytes, offset: number): Observation {
     const [index, node] = [this.indexOf(offset), this.leader.name];
     const digest = digestText(this.lo[index] as number, this.hi[index] as number);
@@ -70,13 +71,13 @@ class Digests {
     };
   }
 
-  /** Whether the digest at `offset` is a different one; null: none is known there. */
+  /** Whether the given digest differs from the one recorded at `offset`, or null if none is recorded. */
   differs(offset: number, lo: number, hi: number): boolean | null {
     const index = this.indexOf(offset);
     return this.offsets[index] === offset ? this.lo[index] !== lo || this.hi[index] !== hi : null;
   }
 
-  /** The index of the first offset that is not smaller, or else of the last. */
+  /** Returns the index of the first recorded offset that is at least `offset`, or else the last index. */
   private indexOf(offset: number): number {
     let low = 0;
     let high = this.offsets.length - 1;
@@ -91,17 +92,19 @@ class Digests {
   }
 }
 
-/** The node continues the history of another node, or loaded a snapshot that continues under its own ID. */
+/** Whether the node joins an existing history: by a sync, or by loading a snapshot and keeping its ID. */
 const takesOver = (note: HistoryNote): boolean =>
   note.reason === 'full-sync' || note.reason === 'partial-sync' || note.parent === note.id;
 
 /**
- * Reasons to continue with the same data under a new ID. `load` is not one: a primary leaves out expired keys when it
- * loads a snapshot.
+ * The reasons for a new replication ID that keep the data. `load` is excluded, because a primary drops expired keys
+ * when it loads a snapshot.
  */
 const RENAMES: readonly HistoryNote['reason'][] = ['promotion', 'newBacklog', 'backlogExpired'];
 
-/** CLUSTER RESET promotes a replica and then empties it, which is not replicated. */
+/**
+ * Whether the new history follows a CLUSTER RESET, which promotes a replica and empties it without replicating that.
+ */
 const isReset = ({ reason, digestLo, digestHi }: HistoryNote): boolean =>
   reason !== 'promotion' && digestLo === 0 && digestHi === 0;
 
@@ -110,8 +113,8 @@ export class EqualOffsetEqualData implements Check {
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['stream', 'history', 'moved'];
   /**
-   * In these histories a primary deleted the keys of a slot that it had lost, and its replicas kept them; or it lacks
-   * what it left out as a replica, and they may have it.
+   * The histories whose nodes may legitimately differ. Either the primary deleted a lost slot's keys and its replicas
+   * kept them, or it skipped writes as a replica that the others may have.
    */
   private readonly parted: Set<Bytes> = new Set();
   private readonly histories: Map<Bytes, Digests> = new Map();
@@ -132,7 +135,7 @@ export class EqualOffsetEqualData implements Check {
       if (leads) this.parted.add(note.id);
       return;
     }
-    // A primary leaves out expired keys while it loads, and then replicates their deletions one by one.
+    // A primary drops expired keys while loading, and only afterwards replicates their deletions one by one.
     if (note.kind === 'history' && note.reason === 'load') this.loadedAt.set(view, view.process.kernel.now);
     else if (leads && this.loadedAt.get(view) === view.process.kernel.now && note.kind === 'stream')
       this.histories.delete(note.id);
@@ -191,7 +194,7 @@ export class EqualOffsetEqualData implements Check {
     return [(this.histories.get(id) as Digests).observe(id, offset), observe(view, own, cause)];
   }
 
-  /** Whether the data at this place were different; null: they are not known. */
+  /** Whether the given digest differs from the one recorded at this ID and offset, or null if that is unknown. */
   differs(id: Bytes, offset: number, lo: number, hi: number): boolean | null {
     return this.parted.has(id) ? null : (this.histories.get(id)?.differs(offset, lo, hi) ?? null);
   }

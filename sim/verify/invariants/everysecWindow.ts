@@ -1,12 +1,11 @@
 /**
- * Invariant: with `appendfsync everysec` a power loss takes only writes that were acknowledged within the window before
- * it.
+ * Invariant: with `appendfsync everysec`, a power loss loses only writes acknowledged within a window before it.
  *
- * The window is two seconds and four times the longest sync of that disk. Two seconds: a sync begins at the first of
- * ten ticks in a new second, and may have to wait for one that is running. Four syncs: the one that was running, the
- * one for the write, and two that block the process when a rewrite begins and writes its manifest. Not judged: nodes
- * that were stopped or slowed, machines whose clock was changed, disks that lie. While writes fail, Redis does not sync
- * earlier ones either.
+ * The window is two seconds plus four times the disk's slowest fsync. The two seconds allow for an fsync that starts at
+ * the first of ten ticks in a new second, and may have to wait for a running fsync. The four fsyncs are the running
+ * one, the one for the write, and two that block the process when a rewrite begins and writes its manifest. Not
+ * checked: paused or slowed nodes, machines whose clock was changed, and disks that ignore fsync. While writes fail,
+ * Redis does not fsync earlier writes either.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import type { History, Operation } from '../../client/history.ts';
@@ -22,7 +21,7 @@ const EVERYSEC_WINDOW_MICROS = 2_000_000;
 const SYNCS_IN_WINDOW = 4;
 
 interface Waiting {
-  /** Acknowledged writes that may not be on the disk yet, oldest first, starting at `head`. */
+  /** The acknowledged writes that may not be on disk yet, oldest first. */
   writes: { readonly write: WriteRecord; readonly at: number }[];
   syncedId: Bytes | null;
   syncedOffset: number;

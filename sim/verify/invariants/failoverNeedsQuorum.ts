@@ -1,7 +1,7 @@
 /**
- * Invariant: a sentinel leads a failover only after the quorum agreed that the primary is down, and with votes of a
- * majority of all known sentinels and at least the quorum. Votes are counted as the voters noted them, not only as the
- * leader counts. A failover that an operator forces needs neither, a coordinated one votes alone.
+ * Invariant: a sentinel leads a failover only after a quorum agreed that the primary is down, and with the votes of a
+ * majority of all known sentinels and at least the quorum. Both the leader's count and the voters' reports are checked.
+ * A forced failover needs neither condition, and a coordinated failover needs only the votes.
  */
 import { type Bytes, type CauseId, type LeaderNote, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -11,11 +11,13 @@ import { observe, observeVote, observeWin } from '../evidence/observations.ts';
 
 /** What one sentinel knows of one primary. */
 interface Finding {
-  /** The primary of its first switch since ODOWN. A switch to a name that does not resolve is logged, but fails. */
+  /**
+   * The old primary in the sentinel's first switch since ODOWN. A switch to an unresolvable name is logged but fails.
+   */
   left?: Bytes | null | undefined;
-  /** How many agree that it is down; null: it is not objectively down. */
+  /** The number of sentinels that agree that the primary is down, or null if it is not ODOWN. */
   agreeing: number | null;
-  /** The same at the start of the last failover. */
+  /** The value of `agreeing` when the last failover started. */
   atStart: number | null;
   start?: Observation;
 }

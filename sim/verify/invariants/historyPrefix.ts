@@ -1,6 +1,6 @@
 /**
- * Invariant: what a replica applied is byte for byte what its primary produced under the same replication ID, and a
- * partial resynchronisation continues only from a place that both have in common.
+ * Invariant: a replica applies exactly the bytes that its primary produced under the same replication ID, and a partial
+ * resync continues only from a position in both nodes' history.
  *
  * The last part of each primary's stream is kept, and compared with what replicas apply.
  */
@@ -29,7 +29,7 @@ export class HistoryPrefix implements Check {
   private readonly tree: HistoryTree;
   private readonly hasBallast: boolean;
   private readonly streams: Map<Bytes, ChunkList> = new Map();
-  /** Who began each history, and when. */
+  /** The node that began each replication history, and when, by replication ID. */
   private readonly origins: Map<Bytes, Observation> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
@@ -88,7 +88,7 @@ export class HistoryPrefix implements Check {
       stream = new ChunkList(note.offset - sizeOf(note.chunk, this.hasBallast));
       this.streams.set(note.id, stream);
     }
-    // Ballast takes no memory, so all of it is kept.
+    // Ballast (simulated data volume) takes no real memory, so the stream need not be trimmed.
     if (this.hasBallast) return stream.appendBallast(note.chunk);
     stream.append(note.chunk);
     if (stream.length > KEPT_BYTES_MAX) stream.dropBefore(stream.end - KEPT_BYTES_MAX);
@@ -135,8 +135,8 @@ export class HistoryPrefix implements Check {
   }
 
   /**
-   * The bytes that primaries produced under `id` and its ancestors in a range. Null: they produced none there; `gone`:
-   * they are no longer kept.
+   * Returns a range of the stream produced under `id` and its ancestors. Returns null if the range was never produced,
+   * and `gone` if it is no longer kept.
    */
   private read(id: Bytes, from: number, to: number): Bytes | null | 'gone' {
     if (from === to) return '' as Bytes;

@@ -1,8 +1,8 @@
 /**
- * Invariant: however a process ended, its next start loads an earlier state of the node itself, with the data that it
- * had then. Data are compared for append-only files only, since a primary leaves out expired keys when it loads a
- * snapshot. A snapshot that was received in a full synchronisation counts as the node's own, and so does the volume of its predecessor in a rolling update. Disks that damage files or
- * lie about syncs are not judged.
+ * Invariant: however a process ended, its next start loads one of the node's own earlier states, with the data that it
+ * had then. Data is compared only for AOFs, since a primary drops expired keys when it loads a snapshot. A snapshot
+ * received in a full sync counts as the node's own, as does its predecessor's volume in a rolling update. Disks that
+ * corrupt files or ignore fsync are not checked.
  */
 import type { Bytes, CauseId, HistoryNote, Note } from '../../../engine/index.ts';
 import { bytes } from '../../../engine/index.ts';
@@ -20,9 +20,9 @@ interface Place {
 }
 
 interface NodeHistory {
-  /** How far it got under each replication ID before the present one, and where it came to each. */
+  /** The positions at which the node entered and left each replication history. */
   readonly places: Place[];
-  /** The file that it wrote last is an append-only file. */
+  /** Whether the file that the node wrote last is an AOF rather than a snapshot. */
   hasAof: boolean;
 }
 
@@ -36,9 +36,7 @@ export class LoadsOwnPrefix implements Check {
   private readonly histories: Map<NodeView, NodeHistory> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
-  /**
-   * The first load of wrong data from a damaged disk: from then on the node's ID and offset say nothing about its data.
-   */
+  /** Describes the first load of corrupt data, after which the node's ID and offset no longer identify its data. */
   damagedLoad: Phrase | null = null;
 
   constructor(tree: HistoryTree, data: EqualOffsetEqualData, defects: Defects) {
@@ -101,7 +99,7 @@ export class LoadsOwnPrefix implements Check {
       !view.wasReset &&
       this.data.differs(parent, parentOffset, note.digestLo, note.digestHi) === true
     ) {
-      // The EXEC of a later transaction also applies the half of one that an earlier start has left in the AOF.
+      // A later EXEC also applies the incomplete transaction that an earlier process left in the AOF.
       const isInTransaction = view.process.transactionOpenSince !== null;
       if (isInTransaction && this.defects.excuses('openTransaction', view.process)) return;
       this.violations.add(phrase('disk.otherData', where), cause, [

@@ -1,10 +1,9 @@
 /**
- * Invariant: a primary with `min-replicas-to-write` N executes no client's write while fewer than N replicas are
- * attached to it. A replica is attached from the time when the primary grants it a synchronisation until it drops it.
- * Redis counts only those of them whose last acknowledgement is recent; notes do not tell that, so this check demands
- * less than Redis does.
+ * Invariant: a primary with `min-replicas-to-write` N executes no client write while fewer than N replicas are
+ * attached. A replica is attached from when the primary grants it a sync until the primary drops it. Redis counts only
+ * replicas with a recent ACK. Instrumentation events do not show ACKs, so this check is weaker than Redis's rule.
  *
- * A blocked command is executed later without another look at the limit, so only commands that never block are judged.
+ * An unblocked command runs without a second check of the limit, so only non-blocking commands are checked.
  * Source: processCommand, refreshGoodSlavesCount in Redis 7.0.
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
@@ -27,7 +26,7 @@ export class MinReplicasStopWrites implements Check {
   private readonly violations: Violations = new Violations();
   private compared = 0;
 
-  /** `needed`: the nodes with a `min-replicas-to-write` that does not change during the run. */
+  /** `needed` gives the `min-replicas-to-write` of each node for which it is constant during the run. */
   constructor(needed: ReadonlyMap<NodeView, number>) {
     this.needed = needed;
   }
@@ -38,7 +37,7 @@ export class MinReplicasStopWrites implements Check {
     const attached = this.attached.get(view) ?? 0;
     if (note.kind === 'replica') {
       if (note.event === 'full-sync' || note.event === 'partial-sync') this.attached.set(view, attached + 1);
-      // A replica that waits for its snapshot to begin has not been granted anything yet.
+      // A replica that was still waiting for its snapshot to begin was never counted as attached.
       else if (note.event === 'dropped' && !UNGRANTED.includes(note.detail))
         this.attached.set(view, Math.max(0, attached - 1));
     } else if (

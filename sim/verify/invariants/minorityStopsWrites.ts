@@ -4,10 +4,10 @@
  * waits a whole timeout for the answer. In a one-way partition, gossip that still arrives counts as a pong. It can
  * arrive for one more timeout, until the other nodes have closed their links.
  *
- * Who can reach whom is computed from the state of processes, machines and links. Not judged: primaries that were
- * stopped or slowed, also by their disk, or whose clock was changed. The time begins anew when the primary, or a node that it reaches,
- * starts: a node takes the load of nodes.conf for a pong from every other, and gossips that. Source: clusterCron,
- * clusterLoadConfig and clusterUpdateState in cluster.c of Redis 7.0.
+ * Reachability is computed from the state of processes, machines and links. Not checked: primaries that were paused or
+ * slowed (including by their disk), or whose clock was changed. The timer restarts when the primary or a node that it
+ * reaches starts, because loading nodes.conf counts as a pong from every other node, and the node gossips that. Source:
+ * clusterCron, clusterLoadConfig and clusterUpdateState in cluster.c of Redis 7.0.
  */
 import { type Bytes, type CauseId, type Note, lower } from '../../../engine/index.ts';
 import type { Hindrances } from '../../fault/hindrances.ts';
@@ -19,20 +19,20 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { observeExecution } from '../evidence/observations.ts';
 
 const TICKS_MS = 200;
-/** For packets that were on their way when the links were cut, and for the time that turns take. */
+/** The allowance for packets in flight when the links were cut, and for processing time. */
 const GRACE_MS = 100;
-/** Writes without keys belong to no slot: a node takes them whatever the state of its cluster. */
+/** The write commands without keys. They belong to no slot, so a node accepts them in any cluster state. */
 const WITHOUT_SLOT: readonly string[] = ['function', 'flushall', 'flushdb'];
 
 export interface MinorityParts {
   readonly views: readonly ClusterView[];
   readonly hindrances: Pick<Hindrances, 'changes'>;
   nodeTimeoutMs(view: NodeView): number;
-  /** It was neither stopped nor slowed, and its clock was not changed. */
+  /** Whether the node can be checked: it was neither paused nor slowed, and its clock was not changed. */
   isJudged(view: NodeView): boolean;
-  /** Both run, and can reach each other. */
+  /** Whether both nodes are running and can reach each other. */
   canTalk(left: NodeView, right: NodeView): boolean;
-  /** Packets of `from` reach `to`, but not the other way. */
+  /** Whether packets from `from` reach `to`, but not the reverse. */
   isOneWay?(from: NodeView, to: NodeView): boolean;
   /** The simulated time, in microseconds. */
   now(): number;
@@ -43,14 +43,14 @@ export class MinorityStopsWrites implements Check {
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['write', 'history'];
   private readonly parts: MinorityParts;
-  /** The time since which each primary reaches no majority. */
+  /** When each primary lost contact with the majority. */
   private readonly cutOffSince: Map<NodeView, number> = new Map();
-  /** Those of them that could still hear a node that they could not reach. */
+  /** The primaries in a minority that could still receive packets from a node that they could not reach. */
   private readonly stillHearing: Set<NodeView> = new Set();
-  /** The count of fault changes at the last look. */
+  /** The count of fault changes when reachability was last computed. */
   private seen = 0;
   private judged = 0;
-  /** The latest write after a majority was lost, and the limit for it. */
+  /** The longest time from the loss of a majority to an accepted write, and the limit that applied. */
   private readonly worst = { afterMs: 0, limitMs: 0 };
   private readonly violations: Violations = new Violations();
 
@@ -59,13 +59,13 @@ export class MinorityStopsWrites implements Check {
   }
 
   note(view: NodeView, note: Note, cause: CauseId): void {
-    // A node has started and loaded its data. That is no change of faults, but can restore a majority.
+    // A node that has started and loaded its data can restore a majority without any fault ending.
     if (note.kind === 'history') this.look(true);
     if (note.kind !== 'write' || WITHOUT_SLOT.includes(lower(note.argv[0] as Bytes))) return;
     this.look();
     const since = this.cutOffSince.get(view);
     if (!this.parts.isJudged(view)) return;
-    // Starts are no changes of faults either: another node may be back, or this one may have started into a minority.
+    // Recheck the majority: another node may have restarted, or this node may have started in a minority.
     const own = this.parts.views.find((one) => one.node === view);
     if (own === undefined || this.hasMajority(own)) {
       this.cutOffSince.delete(view);
@@ -105,7 +105,7 @@ export class MinorityStopsWrites implements Check {
     );
   }
 
-  /** Reachability changes only with faults and when processes end or start. */
+  /** Updates which nodes are in a minority. This changes only with faults and when processes start or exit. */
   private look(isForced: boolean = false): void {
     const {
       hindrances: { changes },
