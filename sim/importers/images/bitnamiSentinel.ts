@@ -3,7 +3,7 @@
  * configuration file at the first start only; later starts use the file as the sentinel has left it, and ignore the
  * environment.
  *
- * Always holds: a variable that would change the sentinel, and is not modelled, is an error or a warning; it is never
+ * Invariant: a variable that would change the sentinel, and is not modelled, is an error or a warning; it is never
  * ignored silently. `composeSentinels.ts` compares the settings with those of the data nodes.
  *
  * Source: bitnami/containers, bitnami/redis-sentinel README, "Environment variables", and `libredissentinel.sh`, read
@@ -37,11 +37,11 @@ const PORT = 26_379;
 const QUORUM = '2';
 const DOWN_AFTER_MS = 60_000;
 const FAILOVER_TIMEOUT_MS = 180_000;
-/** The default host to monitor; it counts only if the file has a service of that name. */
+/** The default host to monitor. It is used only if the Compose file has a service with this name. */
 export const PRIMARY_HOST_DEFAULT = 'redis';
-/** The image has no variable for it. */
+/** The sentinel's `parallel-syncs`. It is fixed, because the image has no variable for it. */
 const PARALLEL_SYNCS = 1;
-/** A directive of Redis 7: for how long a restarted primary still counts as down. */
+/** The Redis 7 directive that sets how long a restarted primary still counts as down. */
 const REBOOT_PERIOD_DIRECTIVE = 'master-reboot-down-after-period';
 
 const MS_MAX = 999_999_999;
@@ -139,7 +139,7 @@ export const readBitnamiSentinel = (
   };
 };
 
-/** Characters that Sentinel allows in a name. */
+/** Returns the primary's name, or throws if it has characters that Sentinel does not allow. */
 const checkName = (reader: ComposeReader, placed: Placed): Placed => {
   if (/^[A-Za-z0-9.\-_]{1,63}$/.test(placed.text)) return placed;
   throw reader.errorAt(placed, said`'${placed.text}' is not a valid primary name for Sentinel`);

@@ -18,7 +18,10 @@ import type { Mount } from './mounts.ts';
 import { startedBy } from './officialImage.ts';
 
 export interface BitnamiStart {
-  /** If set, `service` has no entrypoint, and its command is absent or `run.sh` with the server's flags. */
+  /**
+   * Whether the image's setup runs. If so, `service` has no entrypoint, and its command is absent or `run.sh` with the
+   * server's flags.
+   */
   readonly isSetUp: boolean;
   readonly service: ComposeService;
 }
@@ -27,13 +30,16 @@ export interface BitnamiStart {
 const SETUP_FILE = '/.bitnami-setup-ran';
 const SETUP_FLAG = '--configured-by-setup';
 
-/** Whether this command of a server comes from the model of the image's setup. */
+/** Whether a server command was issued by the mock run.sh after the image's setup ran. */
 export const isSetUpBy = (server: readonly string[]): boolean => server[1] === SETUP_FLAG;
 
 const OWN_ENTRYPOINT = /^(?:\/opt\/bitnami\/scripts\/[\w-]+)?\/entrypoint\.sh$/;
 const READ_BY_SETUP = /^(?:REDIS|VALKEY|ALLOW_EMPTY)_/;
 
-/** Throws `ScenarioError` if the command cannot be followed. */
+/**
+ * Interprets the container's command to find out whether the setup runs. Throws `ScenarioError` if it cannot be
+ * interpreted.
+ */
 export const bitnamiStart = (
   reader: ComposeReader,
   given: ComposeService,
@@ -81,7 +87,10 @@ export const bitnamiStart = (
 const scriptsOf = ({ kind, product }: KnownImage): string =>
   `/opt/bitnami/scripts/${product}${kind === 'bitnamiSentinel' ? '-sentinel' : kind === 'bitnamiCluster' ? '-cluster' : ''}`;
 
-/** Models of the image's scripts, and its configuration as it is before the setup. Messages about them cite `at`. */
+/**
+ * Returns mocks of the image's scripts, and its configuration file before setup, as mounts. Messages about them cite
+ * the given location.
+ */
 const imageFiles = (image: KnownImage, { line, key }: Placed): readonly Mount[] => {
   const { kind, product } = image;
   const scripts = scriptsOf(image);

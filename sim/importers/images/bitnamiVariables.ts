@@ -2,7 +2,7 @@
  * Reads the environment of a Bitnami container as the image's scripts do: `REDIS_X` and `VALKEY_X` are the same
  * variable, yes is `yes`, `true` or `1`, and an empty variable counts as missing.
  *
- * Always holds: variables that are not used are listed in one warning for the service.
+ * Invariant: variables that are not used are listed in one warning for the service.
  * Source: bitnami/containers, READMEs of bitnami/redis and bitnami/redis-sentinel, "Environment variables".
  */
 import { utf8 } from '../../../engine/core/bytes.ts';
@@ -20,13 +20,14 @@ import type { KeysOfPrimary } from './containers.ts';
 import { findMounted } from './mounts.ts';
 import { isSecretName } from '../../secrets/secretNames.ts';
 
-/** Variables by name without the prefix. */
+/** A container's variables, keyed by name without the `REDIS_` or `VALKEY_` prefix. */
 export type Variables = ReadonlyMap<string, Placed>;
 
 export const PORT_MAX = 65_535;
 
 /**
- * A variable may be given with both prefixes only if the values are equal. `known` are the names that the caller uses.
+ * Reads the `REDIS_` and `VALKEY_` variables, and warns about any not in `known`. Throws if the two prefixes give
+ * different values.
  */
 export const readVariables = (
   reader: ComposeReader,
@@ -55,7 +56,7 @@ export const readVariables = (
   if (ignored.length > 0) {
     reader.warn(service.line, `${service.path}.environment`, said`not used in this version: ${ignored.join(', ')}`);
   }
-  // Passwords go into directives, whose words are bytes.
+  // Encode passwords as UTF-8, because directive arguments are byte strings.
   return new Map(
     [...withFiles(reader, service, found, read)].map(([name, placed]) => [
       name,
@@ -64,7 +65,7 @@ export const readVariables = (
   );
 };
 
-/** The variable, if it is given and not empty. */
+/** Returns the variable, or null if it is unset or empty. */
 export const given = (variables: Variables, name: string): Placed | null => notEmpty(variables.get(name));
 
 const notEmpty = (placed: Placed | undefined): Placed | null =>
@@ -72,7 +73,7 @@ const notEmpty = (placed: Placed | undefined): Placed | null =>
 
 export const isYes = (placed: Placed | null | undefined): boolean => /^(?:yes|true|1)$/i.test(placed?.text ?? '');
 
-/** True unless it is given and means no. */
+/** Reads a boolean variable that defaults to true when it is unset. */
 export const isYesByDefault = (placed: Placed | undefined): boolean => placed === undefined || isYes(placed);
 
 export const integerOf = (
@@ -83,7 +84,7 @@ export const integerOf = (
   max: number,
 ): number => (placed === null ? otherwise : reader.integer(placed, min, max));
 
-/** `NAME_FILE` names a mounted file with the value of `NAME`, and has precedence. */
+/** Resolves password variables of the form `NAME_FILE`, which name a mounted file whose content overrides `NAME`. */
 const withFiles = (reader: ComposeReader, service: ComposeService, variables: Variables, read: ReadText): Variables => {
   const all = new Map(variables);
   for (const name of variables.keys()) {
@@ -96,7 +97,7 @@ const withFiles = (reader: ComposeReader, service: ComposeService, variables: Va
   return all;
 };
 
-/** Where certificates are does not matter here: see `sim/machine/tls.ts`. */
+/** The image's TLS variables. Certificate paths do not affect the simulation: see `sim/machine/tls.ts`. */
 export const TLS_VARIABLES: readonly string[] = ['', 'SENTINEL_'].flatMap((kind) =>
   [
     'ENABLED',
@@ -115,14 +116,14 @@ export const TLS_VARIABLES: readonly string[] = ['', 'SENTINEL_'].flatMap((kind)
 export const hasTls = ({ environment }: Pick<ComposeService, 'environment'>): boolean =>
   [...environment].some(([name, placed]) => /^(?:REDIS|VALKEY)_(?:SENTINEL_)?TLS_ENABLED$/.test(name) && isYes(placed));
 
-/** The place for a message about a missing variable. */
+/** Returns the key path to cite in a message about a missing variable. */
 export const variableKey = (service: ComposeService, name: string): string => `${service.path}.environment.${name}`;
 
-/** A variable as the service's image spells it. */
+/** Returns a variable's full name in the service's image, such as `REDIS_MASTER_HOST` or `VALKEY_PRIMARY_HOST`. */
 export const spelled = ({ image }: Pick<ComposeService, 'image'>, name: string): string =>
   knownImage(image.text)?.product === 'valkey' ? `VALKEY_${name.replace('MASTER', 'PRIMARY')}` : `REDIS_${name}`;
 
-/** The variables of passwords that the image needs in a container with the variables `names`. */
+/** Returns the password variables that the image requires, given the `names` of the variables that are set. */
 export const neededPasswords = (
   service: Pick<ComposeService, 'image'>,
   names: readonly string[],
@@ -134,14 +135,14 @@ export const neededPasswords = (
   return names.some((name) => /_(?:MASTER|PRIMARY|SENTINEL)_HOST$/.test(name)) ? [own, ofPrimary] : [own];
 };
 
-/** How the image exits without the password in this variable. */
+/** Describes the image's exit when the password `variable` is not set. */
 export const withoutPassword = (variable: string): Exit => ({
   why: said`has neither a password nor ALLOW_EMPTY_PASSWORD=yes, so the image refuses to start`,
   output: `The ${variable} environment variable is empty or not set.`,
   fix: said`set ${variable}`,
 });
 
-/** The variables by which replicas and sentinels of the image get their primary. */
+/** Returns the locations of the variables that give replicas and sentinels their primary's host, port and password. */
 export const primaryKeys = (service: ComposeService): KeysOfPrimary => ({
   host: { line: service.line, key: variableKey(service, 'REDIS_MASTER_HOST') },
   port: { line: service.line, key: variableKey(service, 'REDIS_MASTER_PORT_NUMBER') },
@@ -152,7 +153,7 @@ export const primaryKeys = (service: ComposeService): KeysOfPrimary => ({
 export const commandFlags = ({ command }: ComposeService): Placed | null =>
   command === null ? null : { ...command.at, text: command.words.slice(1).join(' ') };
 
-/** `--name value …` as directives for the engine. */
+/** Parses and validates flags of the form `--name value …` as configuration lines. */
 export const flagLines = (reader: ComposeReader, placed: Placed | null | undefined): readonly ConfLine[] => {
   if (placed === undefined || placed === null) return [];
   const flags = placed.text.split(/\s+/).filter((word) => word !== '');

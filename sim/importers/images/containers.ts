@@ -1,6 +1,6 @@
 /**
- * What a container runs, in the same form for all images: a data node, a sentinel or a cluster node. `bitnamiRedis.ts`,
- * `bitnamiSentinel.ts`, `bitnamiCluster.ts` and `officialImage.ts` make these.
+ * Image-independent descriptions of what a container runs: a data node, a sentinel or a cluster node. They are built by
+ * `bitnamiRedis.ts`, `bitnamiSentinel.ts`, `bitnamiCluster.ts` and `officialImage.ts`.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
 import type { Place, Placed } from '../placed.ts';
@@ -8,46 +8,50 @@ import type { ConfigFileKeeping, Entrypoint, ProcessSpec, DataDirectory } from '
 
 export type Directives = ProcessSpec['directives'];
 
-/** Where the image expects these settings, for messages about missing ones. */
+/** The locations where the image expects the primary's host, port and password, for messages about missing settings. */
 export interface KeysOfPrimary {
   readonly host: Place;
   readonly port: Place;
   readonly password: Place;
 }
 
-/** Why others cannot connect to a node, and where that is said. */
+/** The reason why peers cannot connect to a node, and the location of the setting that causes it. */
 export interface Unreachable {
   readonly at: Placed;
   readonly why: (other: string, host: string) => Sentence;
-  /** Protected mode in spite of a `bind` line, which Redis 6.2 does not apply. */
+  /**
+   * Whether the cause is protected mode despite a `bind` line. Redis 6.2 does not apply protected mode in that case.
+   */
   readonly isSinceRedis7?: boolean;
 }
 
 export interface DataContainer {
   readonly role: 'primary' | 'replica';
   readonly port: number;
-  /** As written; null: it must be inferred. */
+  /** The primary's host as written in the file, or null if it must be inferred. */
   readonly primaryHost: Placed | null;
   readonly primaryPort: Placed | null;
-  /** For a replica that asks sentinels for its primary. */
+  /** The sentinel that a replica queries for its primary at start-up, or null. */
   readonly sentinel: AskedSentinel | null;
   /** The password that clients need, and the one that a replica uses for its primary. */
   readonly password: Placed | null;
   readonly primaryPassword: Placed | null;
-  /** The user with which a replica logs in; null: the default one. */
+  /** The user as which a replica authenticates with its primary, or null for the default user. */
   readonly primaryUser: Placed | null;
   readonly keys: KeysOfPrimary;
   /** Directives besides `replicaof`, in order. */
   readonly directives: Directives;
   readonly configFile: ConfigFileKeeping;
-  /** How long its entrypoint waits for the primary's port at a later start; 0: not at all. */
+  /** How long the entrypoint waits for the primary's port on a restart, or 0 if it does not wait. */
   readonly waitForPrimaryMs: number;
-  /** Why others cannot connect to it, for example since it listens on the loopback only; null: they can. */
+  /** Why peers cannot connect to the node, such as a loopback-only `bind`, or null if they can. */
   readonly unreachable: Unreachable | null;
-  /** The data outlive the container. */
+  /** Whether the data outlives the container. */
   readonly persistentData: boolean;
   readonly dataDirectory?: DataDirectory;
-  /** The same text for containers that write the same data files; null or absent: they are its own. */
+  /**
+   * An identifier that is equal for containers that write the same data files. Null or absent if the files are private.
+   */
   readonly dataFiles?: string | null;
 }
 
@@ -60,12 +64,12 @@ export interface AskedSentinel {
 /** One primary that a sentinel monitors. */
 export interface Watch {
   readonly name: Placed;
-  /** As written; null: it must be inferred. */
+  /** The monitored primary's host as written in the file, or null if it must be inferred. */
   readonly host: Placed | null;
   readonly port: Placed | null;
   readonly quorum: Placed;
   readonly password: Placed | null;
-  /** The user with which it logs in; null: the default one. */
+  /** The user as which the sentinel authenticates with the primary, or null for the default user. */
   readonly user: Placed | null;
 }
 
@@ -75,13 +79,13 @@ export interface SentinelContainer {
   readonly password: Placed | null;
   readonly watches: readonly Watch[];
   readonly resolvesNames: boolean;
-  /** The place of the setting for resolving names. */
+  /** The source location of the `resolve-hostnames` setting. */
   readonly resolvesNamesAt: Place;
   readonly keys: KeysOfPrimary;
   readonly configFile: ConfigFileKeeping;
-  /** The configuration file outlives the container. */
+  /** Whether the configuration file outlives the container. */
   readonly persistentData: boolean;
-  /** Makes its configuration, with its first primary at this place. */
+  /** Builds the sentinel's configuration, with this address for its first monitored primary. */
   configure(primaryHost: string, primaryPort: number): Directives;
 }
 
@@ -90,19 +94,17 @@ export interface ClusterContainer extends Pick<ProcessSpec, 'nodesFileLostAt'>, 
   readonly password: Placed | null;
   readonly directives: Directives;
   readonly configFile: ConfigFileKeeping;
-  /** Null: the image does nothing before the server starts. */
+  /** The steps that the image runs before the server starts, or null if there are none. */
   readonly entrypoint: Entrypoint | null;
-  /**
-   * Only for the node that creates the cluster: the nodes, and the number of replicas per primary. Null for all others.
-   */
+  /** The cluster that this node creates, or null if it is not the creator. */
   readonly creates: ClusterOrder | null;
   readonly persistentData: boolean;
   readonly dataDirectory?: DataDirectory;
 }
 
-/** An order to create a cluster. */
+/** A request to create a cluster: its nodes and the number of replicas per primary. */
 export interface ClusterOrder {
-  /** Names, with or without ports, separated by spaces or commas. */
+  /** The nodes' host names, with or without ports, separated by spaces or commas. */
   readonly nodes: Placed;
   readonly replicas: number;
 }

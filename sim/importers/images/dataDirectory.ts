@@ -15,15 +15,20 @@ import { knownImage } from './images.ts';
 import { groupBy } from '../../groupBy.ts';
 import type { DataDirectory, ProcessSpec } from '../../topology/topology.ts';
 
-/** Where a directory of a container is. */
+/** The storage behind a directory of a container. */
 export interface Storage {
-  /** The mount that has it. */
+  /** The deepest mount that contains the directory, if any. */
   readonly mount: Mount | undefined;
-  /** Whether the image declares a volume there, which Compose passes to the next container. */
+  /**
+   * Whether the image declares a volume for the directory. Compose reuses that volume when it recreates the container.
+   */
   readonly hasOwnVolume: boolean;
 }
 
-/** `contains`: whether a mount at this path has the directory. `declared`: the volumes of the base image. */
+/**
+ * Finds the storage of a directory. `contains` tests whether a mount target contains it; `declared` lists the base
+ * image's volumes.
+ */
 export const storageOf = (
   { mounts, builtVolumes = [] }: ComposeService,
   contains: (target: string) => boolean,
@@ -35,13 +40,16 @@ export const storageOf = (
   hasOwnVolume: [...declared, ...builtVolumes].some(contains),
 });
 
-/** Only Compose passes an anonymous volume to the next container: a swarm's task and a pod get a new one. */
+/**
+ * Whether storage survives recreating the container. Only Compose reuses an anonymous volume; a swarm task or pod gets
+ * a new one.
+ */
 export const outlivesContainer = ({ isTask, isPod }: ComposeService, { mount, hasOwnVolume }: Storage): boolean => {
   if (mount === undefined) return hasOwnVolume && isTask !== true && isPod !== true;
   return !mount.isTemporary && (isTask !== true || mount.volume !== null || mount.hostPath !== null);
 };
 
-/** `outlivesContainer` for the data of a server, with warnings. */
+/** Whether a server's data outlives its container. Also warns about storage that is not modelled accurately. */
 export const keepsData = (reader: ComposeReader, service: ComposeService, storage: Storage): boolean => {
   const { mount } = storage;
   if (mount?.isReadOnly ?? (service.isReadOnly && (service.isPod === true || !storage.hasOwnVolume)))
@@ -58,10 +66,13 @@ export const keepsData = (reader: ComposeReader, service: ComposeService, storag
   return outlivesContainer(service, storage);
 };
 
-/** Where Linux has a tmpfs. Desktops mount disks below two directories of `/run`. */
+/**
+ * Matches host paths that are on a tmpfs in Linux. `/run/media` and `/run/desktop` are excluded, as desktops mount
+ * disks there.
+ */
 const HOST_MEMORY = /^\/(?:dev\/shm|(?:var\/)?run(?!\/(?:media|desktop)\/))(?:\/|$)/;
 
-/** Why a mount may not last as it does in the simulation; null: it does. */
+/** Returns a warning if a mount's real durability may differ from its simulated durability, otherwise null. */
 const doubtAbout = (mount: Mount | undefined): Said | null => {
   if (mount?.isInMemory === true) return IN_MEMORY;
   if (HOST_MEMORY.test(mount?.hostPath ?? ''))
@@ -77,14 +88,17 @@ const doubtAbout = (mount: Mount | undefined): Said | null => {
     : null;
 };
 
-/** Docker restarts the same container, but the kubelet makes a new one. */
+/** Whether a restart loses the directory. Docker restarts the same container, but the kubelet creates a new one. */
 const isLostAtRestart = ({ isPod }: ComposeService, { mount }: Storage): boolean =>
   isPod === true && mount === undefined;
 
 export const bitnamiDataPath = ({ image }: ComposeService): string =>
   `/bitnami/${knownImage(image.text)?.product ?? 'redis'}/data`;
 
-/** How long the data lasts under the entrypoint of a Bitnami image, with warnings. */
+/**
+ * Returns the persistence of a Bitnami container's data directory, and warns about storage that is not modelled
+ * accurately.
+ */
 export const bitnamiData = (
   reader: ComposeReader,
   service: ComposeService,
@@ -97,7 +111,9 @@ export const bitnamiData = (
   }),
 });
 
-/** How long nodes.conf lasts, if it is not stored with the data in `directory`. `declared`: see `storageOf`. */
+/**
+ * Returns when nodes.conf is lost, if it is not stored with the data in `directory`. See `storageOf` for `declared`.
+ */
 export const nodesFileOf = (
   service: ComposeService,
   directives: ProcessSpec['directives'],
@@ -137,14 +153,17 @@ export const IN_MEMORY: Said = omitted(
   said`the data directory is in memory, so a power loss or a restart can empty it; in the simulation, only a new container or pod does`,
 );
 
-/** See `DataContainer.dataFiles`. `names`: whatever else decides the paths of the files. */
+/**
+ * Returns an identifier for detecting shared data files (`DataContainer.dataFiles`). `names` are the settings that
+ * affect their paths.
+ */
 export const dataFilesOf = ({ mount }: Storage, names: readonly string[] = []): string | null => {
   if (mount?.sharedSource === null) return null;
   const source = mount?.sharedSource ?? mount?.volume ?? mount?.hostPath?.replace(/^\.\/|\/$/g, '') ?? null;
   return source === null ? null : JSON.stringify([source, ...names]);
 };
 
-/** `writers`: the data nodes on one host, or in pods. */
+/** Warns if several data nodes write the same files. `writers` are the data nodes on one host, or those in pods. */
 export const warnOfSharedFiles = (
   reader: ComposeReader,
   writers: readonly { readonly service: ComposeService; readonly dataFiles?: string | null }[],

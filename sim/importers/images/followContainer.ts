@@ -1,4 +1,4 @@
-/** Follows the command of a Compose service, or of a pod's container, with its variables and mounted files. */
+/** Interprets the command of a Compose service or a pod's container, with its variables and mounted files. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { prefixed } from '../../shell/programs.ts';
 import type { Container } from '../../shell/shellCommands.ts';
@@ -15,7 +15,7 @@ import { followStart } from '../shell/startScript.ts';
 import { shellOf } from './images.ts';
 import { type Mount, findMounted } from './mounts.ts';
 
-/** What a container has from its image, and the reader of what is mounted. */
+/** The default program and directories of a container's image, and the reader for mounted files. */
 export interface ImageFiles {
   /** The server that the image starts by default. */
   readonly program: string;
@@ -23,7 +23,10 @@ export interface ImageFiles {
   readonly read: ReadText;
 }
 
-/** If a service has its own entrypoint, the image's default command is not used. */
+/**
+ * Returns the container's full command line. If the service sets an entrypoint, the image's default command is not
+ * used.
+ */
 export const commandOf = ({ entrypoint, command }: ComposeService, program: string): readonly string[] =>
   entrypoint === null ? prefixed(command?.words ?? [], program) : [...entrypoint.words, ...(command?.words ?? [])];
 
@@ -38,13 +41,16 @@ const templateOf = (service: ComposeService, program: string): Template => {
 };
 
 /**
- * Whether the host, other Compose services or a Secret that is managed elsewhere may have files in it. Only a pod's own
- * volumes have a `subPath`.
+ * Whether a mount may contain unknown files from the host, another Compose service or an external Secret. Only a pod's
+ * own volumes have a `subPath`.
  */
 const isUnlisted = ({ hostPath, volume, subPath, target }: Mount): boolean =>
   hostPath !== null || (volume !== null && subPath === undefined && target !== '/data');
 
-/** Which line of the script has written a line of a file. `at`: the place of the command. */
+/**
+ * Returns a function that maps a generated configuration line to the script line that wrote it. `at` is the command's
+ * location.
+ */
 export const writerOf =
   (reader: ComposeReader, at: Placed, { writtenAt }: Followed): WrittenBy =>
   (text) => {
@@ -52,12 +58,15 @@ export const writerOf =
     return line === undefined ? undefined : { at: { file: reader.file, ...reader.placed(at) }, line };
   };
 
-/** Reports the constructs that a script has continued without. */
+/** Warns about the constructs in a start script that the interpreter skipped. */
 export const warnOfSkipped = (reader: ComposeReader, at: Placed, { skipped }: Followed): void => {
   for (const { construct, line } of skipped) reader.warnAt(at, omitted('script', skippedProgram(construct, line)));
 };
 
-/** `at`: the place of the command. Throws what `FirstStart.follow` throws, and `ScenarioError`. */
+/**
+ * Interprets a container's start command, located at `at`. Throws `ScenarioError` and the errors of
+ * `FirstStart.follow`.
+ */
 export const followContainer = (
   reader: ComposeReader,
   service: ComposeService,
@@ -84,7 +93,8 @@ export const followContainer = (
     find: (path) => {
       const found = findMounted(reader, mounts, path, read, { ...at, text: path }, true);
       if (found === null) return null;
-      // Empty lines put a text at its line in the deployment's file. A script that reads a single value must not see them.
+      // Inline content is padded with empty lines to preserve its line numbers. Strip them from a single value that a
+      // script may read.
       const text = /^\n+\S+\n?$/.test(found.text) ? found.text.trimStart() : found.text;
       return { file: found.file, key: null, text, isRewritten: found.access !== 'directory' };
     },

@@ -1,8 +1,8 @@
 /**
  * Recognises the known images by name, whatever registry, mirror or digest is around it.
  *
- * Always holds: an unknown image that serves Redis's protocol is an error, since the deployment would behave
- * differently without it. Any other image (an application, an exporter) is left out with a note.
+ * Invariant: an unknown image that serves the Redis protocol is an error, since the deployment would behave differently
+ * without it. Any other image, such as an application or exporter, is ignored with a warning.
  * Source: the documentation of each image; Bitnami's older tags moved to `bitnamilegacy`.
  */
 import type { ImageShell } from '../../topology/startScript.ts';
@@ -12,11 +12,11 @@ type ImageKind = 'bitnami' | 'bitnamiSentinel' | 'bitnamiCluster' | 'official';
 export interface KnownImage {
   readonly kind: ImageKind;
   readonly product: 'redis' | 'valkey';
-  /** Empty: there is none. */
+  /** The image's tag, or '' if it has none. */
   readonly tag: string;
-  /** Redis Stack: its options are in REDIS_ARGS, its configuration in /redis-stack.conf. */
+  /** Set for Redis Stack, which takes its options from REDIS_ARGS and its configuration from /redis-stack.conf. */
   readonly isStack?: true;
-  /** Its path is not that of its maker, so it is only assumed to be a copy. */
+  /** Set if the image is not under its publisher's path, and is only assumed to be a copy. */
   readonly isAssumed?: true;
 }
 
@@ -26,7 +26,7 @@ const KINDS: Readonly<Record<string, ImageKind>> = {
   '-cluster': 'bitnamiCluster',
 };
 
-/** Null: it is none of the known images. */
+/** Identifies a supported image by its name and tag. Returns null for any other image. */
 export const knownImage = (image: string): KnownImage | null => {
   const { name, tag } = splitImage(image);
   const parts = name.split('/');
@@ -38,7 +38,8 @@ export const knownImage = (image: string): KnownImage | null => {
   }
   const last = parts.at(-1) ?? '';
   const owner = parts.at(-2) ?? 'library';
-  // `redis`, `library/redis`, `registry.example:5000/library/redis`, `mirror.example/redis`
+  // Official images appear as `redis`, `library/redis`, `registry.example:5000/library/redis` or
+  // `mirror.example/redis`.
   const isLibrary = owner === 'library' || /[.:]/.test(owner) || owner === 'localhost' || owner === 'docker';
   // The modules of Redis Stack and of Valkey's bundle are not modelled; their servers are the same.
   if (/^redis-stack(?:-server)?$/.test(last))
@@ -59,12 +60,15 @@ export const knownImage = (image: string): KnownImage | null => {
 
 /** A copy of Bitnami's image keeps a tag such as `7.4.1-debian-12-r0`. */
 const BITNAMI_TAG = /-debian-\d+-r\d+$/;
-/** Docker Hub has the official images under these names too. */
+/** Matches the per-architecture namespaces under which Docker Hub also publishes the official images. */
 const ARCHITECTURE = /^(?:amd64|arm(?:32|64)v\d|i386|ppc64le|riscv64|s390x)$/;
-/** Their images have the name of the official one, and another entrypoint. */
+/** Publishers whose images have the official image's name but a different entrypoint. */
 const OTHER_MAKERS: readonly string[] = ['opstree', 'sameersbn', 'ubuntu', 'wodby'];
 
-/** What `/bin/sh` is in an image; undefined: that is not known. Bitnami's newest images are not based on Debian. */
+/**
+ * Returns the shell that provides `/bin/sh` in an image, or undefined if unknown. Bitnami's newest images are not based
+ * on Debian.
+ */
 export const shellOf = (image: string): ImageShell | undefined => {
   const { name, tag } = splitImage(image);
   if (/(?:^|\/)alpine$/.test(name) || tag.includes('alpine')) return 'alpine';
@@ -75,16 +79,18 @@ export const shellOf = (image: string): ImageShell | undefined => {
     : undefined;
 };
 
-/** Redis 8 includes the modules, so Redis Stack ends with this version. */
+/** The last version of Redis Stack. Redis 8 includes its modules. */
 const STACK_LAST = '7.4';
 
-/** Servers that speak Redis's protocol, and words that their images add to the name. */
+/**
+ * Matches the names of Redis-compatible servers. `BESIDE_SERVERS` matches the words that image names often add to them.
+ */
 const SERVERS =
   /^(?:redis|valkey|keydb|dragonfly(?:db)?|kvrocks|garnet|redict|rejson|redisearch|redismod|redisgraph|redistimeseries)\d*$/;
 const BESIDE_SERVERS =
   /^(?:my|own|custom|the|docker|server|sentinel|cluster|stack|ha|master|primary|slave|replica|node|cache|db|store|base|image|alpine|debian|json|search|mod|tls|ssl|prod|dev|test|local|arm64|amd64|v?\d+)?$/;
 
-/** Whether its name says that it serves Redis's protocol. Such a container cannot be left out silently. */
+/** Whether an image's name suggests a Redis-compatible server. Such a container must not be ignored silently. */
 export const isLikeRedis = (image: string): boolean => {
   const words = (splitImage(image).name.split('/').at(-1) ?? '').toLowerCase().split(/[^a-z0-9]+/);
   return (

@@ -1,9 +1,10 @@
 /**
- * The first start of a deployment whose start scripts ask each other. Containers without such a script start first, the
- * others in their order, and sentinels of their own after the data nodes. One that fails or keeps waiting is tried again
- * when the others have started, as its restart policy or its loop would do.
+ * Simulates the first start of a deployment whose start scripts query other containers. Containers without such a
+ * script start first, the others in order, and standalone sentinels after the data nodes. A container that fails or
+ * keeps waiting is retried after the others have started, as its restart policy or wait loop would do.
  *
- * Always holds: a container whose script cannot run again at later starts has the omission `script`.
+ * Invariant: a container whose script cannot be rerun on restarts gets a warning that the script is not modelled
+ * (omission `script`).
  * Source: Kubernetes, "Deployment and Scaling Guarantees" of StatefulSets; compose-spec, "depends_on".
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -24,35 +25,41 @@ import { CannotStartError } from '../cannotStart.ts';
 export interface Member {
   readonly name: string;
   readonly at: Place;
-  /** Its machines: those of a service's replicas, or that of a pod. */
+  /** The member's machines: one per replica of a Compose service, or the pod. */
   readonly machines: readonly MemberMachine[];
   readonly isPod: boolean;
-  /** The members that start before it. */
+  /** The names of the members that start before this member. */
   readonly after: readonly string[];
-  /** The names that it resolves without DNS. */
+  /** The host names that the member resolves without DNS. */
   readonly hosts: readonly ScriptHost[];
-  /** Throws `ScenarioError`. */
+  /** Interprets the member's start-up, and returns what it runs. Throws `ScenarioError`. */
   read(start: FirstStart): ComposeNode | ClusterTool | null;
-  /** Present if the deployment is read without a member whose script cannot be followed. */
+  /**
+   * Called if the member's script cannot be interpreted, so that the import continues without it. If absent, the import
+   * fails.
+   */
   readonly giveUp?: ((error: ScenarioError) => void) | undefined;
 }
 
 export interface MemberMachine {
   readonly name: string;
-  /** Null: it gets one later. */
+  /** The machine's IP address, or null if it is assigned later. */
   readonly address: string | null;
-  /** Its names in DNS. */
+  /** The machine's DNS names. */
   readonly names: readonly string[];
-  /** What stands for its address in directives: a name that only it has. */
+  /** A name unique to this machine, which replaces its address in directives. */
   readonly ownName: string;
 }
 
-/** `first`: others may still come. `again`: all that can start have started. `assumed`: waits are assumed to end. */
+/**
+ * A round of start attempts. In `first`, other containers may still start; in `again`, all that can start have started;
+ * in `assumed`, wait loops are assumed to succeed.
+ */
 type Round = 'first' | 'again' | 'assumed';
 
 type Result = ReturnType<Member['read']>;
 
-/** Addresses for benchmarks (RFC 2544), which no deployment has. */
+/** Returns a temporary address from the benchmarking range (RFC 2544), which no real deployment uses. */
 const provisional = (network: 18 | 19, index: number): string =>
   `198.${network}.${Math.floor(index / 250)}.${(index % 250) + 1}`;
 
@@ -70,7 +77,7 @@ export class Installation {
     this.reader = reader;
   }
 
-  /** Reads a member now, unless its script asks others. */
+  /** Adds a member and reads it immediately, unless its script queries other containers. */
   add(member: Member): void {
     this.members.push(member);
     try {
@@ -81,7 +88,7 @@ export class Installation {
     }
   }
 
-  /** The results of all members, in their order. Throws `ScenarioError`. */
+  /** Starts the postponed members, and returns the results of all members in order. Throws `ScenarioError`. */
   finish(): readonly Result[] {
     const pending = (): readonly Member[] => this.members.filter((member) => !this.results.has(member));
     const isFree = ({ after }: Member): boolean => !pending().some(({ name }) => after.includes(name));
@@ -107,7 +114,7 @@ export class Installation {
     return this.members.map((member) => this.results.get(member) ?? null);
   }
 
-  /** Null: the member has started. */
+  /** Tries to start a member. Returns null on success, otherwise the error. */
   private attempt(member: Member, round: Round): Error | null {
     const neighbours = this.neighboursOf(member, round);
     const start = new FirstStart(round === 'assumed' ? 'assumed' : neighbours);
@@ -117,7 +124,7 @@ export class Installation {
     } catch (error) {
       if (error instanceof Stalled) return error;
       if (!(error instanceof ScenarioError)) throw error;
-      // What a script makes of no reply may be wrong because a file is missing.
+      // The script may have failed only because it queried a server whose file was not passed.
       const outside = start.asksServer ? neighbours.hosts.find(({ kind }) => kind === 'outside') : undefined;
       return outside === undefined || !member.isPod
         ? error
@@ -149,7 +156,7 @@ export class Installation {
           said`all its containers are assumed to start as primaries, like the first; give each one its own service`,
         ),
       );
-    // The importer has added this line for the names that stand for addresses.
+    // The importer replaces looked-up addresses with names, so the sentinel needs `resolve-hostnames`.
     const added =
       looksUp && node.kind === 'sentinel' && !alwaysResolves(node.image)
         ? [['sentinel', 'resolve-hostnames', 'yes']]
@@ -174,7 +181,8 @@ export class Installation {
       this.lookedUp.add(name);
       const found = named(name);
       if (found.length === 0 && !hosts.some((host) => host.name === name)) {
-        // A pod beyond the size of its set, or one that is called by its bare name, does not exist.
+        // Treat two kinds of name as nonexistent: a pod whose ordinal exceeds its set, and a pod's bare name without a
+        // domain.
         const isAbsent =
           name === '' || all.some(({ machine }) => [machine.name, ...machine.names].some((one) => isAlike(one, name)));
         if (isAbsent && !all.some(({ machine }) => machine.name === name)) return [];
@@ -212,7 +220,7 @@ export class Installation {
     return { address, hosts, names, lookUp, serverAt };
   }
 
-  /** Sentinels that have machines of their own are the last to start. */
+  /** Whether `other` is running when `asking` starts. Sentinels on their own machines start last. */
   private isUp(other: Member, asking: Member, round: Round): boolean {
     const isBeside = (one: Member): boolean =>
       one.machines[0]?.name === other.machines[0]?.name && this.results.get(one)?.kind === 'redis';
@@ -259,7 +267,7 @@ export class Installation {
 
 const isAlike = (one: string, other: string): boolean => one.replace(/\d+/g, '0') === other.replace(/\d+/g, '0');
 
-/** The warning for a script that does not run again. */
+/** The warning for a start script that is evaluated only once, and not again on restarts. */
 export const FROZEN: ReturnType<typeof omitted> = omitted(
   'script',
   said`queries other servers at startup, but its handling of the replies is not modelled: every start behaves like the first`,

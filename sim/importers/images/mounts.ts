@@ -1,4 +1,4 @@
-/** Files in a container that are not from its image, and their texts, which a reader gets. */
+/** The files that are mounted into a container, and functions that read their contents. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
@@ -12,26 +12,26 @@ export interface Mount {
   readonly volume: string | null;
   /** A path on the host; null for other mounts. */
   readonly hostPath: string | null;
-  /** The text of a config that is in the file itself. */
+  /** The content of a config that is written inline in the deployment file, or null. */
   readonly content: string | null;
   readonly isReadOnly: boolean;
-  /** Its content is lost with the container. */
+  /** Whether the mount's content is lost with the container. */
   readonly isTemporary: boolean;
-  /** It is a tmpfs, so its content is lost with the power too. */
+  /** Whether the mount is a tmpfs, whose content is also lost in a power failure. */
   readonly isInMemory?: boolean;
-  /** It belongs to the image's file system, so a server can write to it and replace it. */
+  /** Whether the file is part of the image's file system, so that a server can write to it and replace it. */
   readonly isOfImage: boolean;
-  /** It is a file that an init container has written. */
+  /** Set for a file that an init container wrote. */
   readonly isWritten?: true;
-  /** Which line of the init container's script has written each of its lines. */
+  /** Maps each line of the file to the line of the init container's script that wrote it. */
   readonly writer?: WrittenBy;
-  /** The name of the Secret that it comes from, if that is not in the files. */
+  /** The name of the mounted Secret, if that Secret is not in the deployment files. */
   readonly missingSecret?: string;
-  /** Identifies a pod's directory if other pods can mount it too; null: it is the pod's own. */
+  /** An identifier for a directory that other pods can mount too, or null if the directory is private to the pod. */
   readonly sharedSource?: string | null;
-  /** It is an inline CSI volume, whose driver decides how long it lasts. */
+  /** Whether the mount is an inline CSI volume, whose lifetime depends on its driver. */
   readonly isInline?: boolean;
-  /** The directory of a pod's volume that is mounted; missing or empty: all of it. */
+  /** The subdirectory of the pod's volume that is mounted. If missing or empty, the whole volume is mounted. */
   readonly subPath?: string;
   readonly line: number;
   readonly key: string;
@@ -43,15 +43,15 @@ export interface MountedFile {
   readonly text: string;
   readonly writtenBy?: WrittenBy | undefined;
   /**
-   * How it is mounted. A file that is mounted alone cannot be replaced by renaming another one over it, so a server can
-   * rewrite its configuration only in a `directory`.
+   * How the file is mounted. A single-file mount cannot be replaced by a rename, so a server can rewrite its
+   * configuration only in a `directory`.
    */
   readonly access: 'readOnly' | 'file' | 'directory';
 }
 
 /**
- * The file at `path` in a container with these mounts; null: there is none. `place` is for the message if it cannot be
- * read. `isFirst`: the container starts for the first time, so its volumes are empty, and files need not be there.
+ * Returns the mounted file at `path`, or null. `place` is the location to cite if it cannot be read. `isFirst` means
+ * the container's first start, when volumes are empty and files may be missing.
  */
 export const findMounted = (
   reader: ComposeReader,
@@ -76,10 +76,10 @@ export const findMounted = (
       writtenBy: mount.writer,
     };
   if (mount.missingSecret !== undefined) {
-    // One password behaves like another.
+    // Use a placeholder for a password file, since the actual password does not affect the run.
     if (mayNamePassword(path.replace(/.*\//, '')))
       return { file: reader.file, text: ASSUMED_PASSWORDS.ofSecret, access };
-    // A script may only look for a file that need not be there.
+    // The script may only be testing for an optional file, so report it as absent.
     if (isFirst && !isFile && !path.endsWith('.conf')) return null;
     const message = said`${path} comes from the Secret ${mount.missingSecret}, which is not in these files: pass it too`;
     throw new UnreadableFileError(reader.errorAt(place, message).said);
@@ -93,7 +93,7 @@ export const findMounted = (
     place.key.endsWith('PASSWORD_FILE') ||
     mayNamePassword(path.replace(/.*\//, '')) ||
     (isSecret && isFile && !OTHER_SECRET.test(path));
-  // A script looks up the files that it reads. The server's own are no passwords, whatever their names.
+  // Assume a password only for files read by a script or a PASSWORD_FILE variable, not for files that the server reads.
   const isWanted = isFirst || place.key.endsWith('PASSWORD_FILE');
   if (isWanted && isPassword && (file === null ? isSecret : isMissing(file, read))) {
     reader.warnAt(mount, said`${file ?? path} is not in these files; assuming that it holds a password`);
@@ -109,7 +109,7 @@ export const findMounted = (
   return { file, text: readOrRefuse(reader, file, read, { line: mount.line, key: mount.key, text: path }), access };
 };
 
-/** Secrets of Compose whose names say that they hold more than a password. */
+/** Matches the names of Compose secrets that suggest content other than a password. */
 const OTHER_SECRET = /(?:conf|config|acl|users|env|\.sh|pem|crt|cert)$/i;
 
 /** The text of a file; null if it cannot be read. */
@@ -136,7 +136,7 @@ const isMissing = (file: string, read: ReadText): boolean => {
   }
 };
 
-/** The text of a file that the deployment refers to. */
+/** Reads a file that the deployment references. Throws `ScenarioError` at `place` if it cannot be read. */
 export const readOrRefuse = (reader: ComposeReader, file: string, read: ReadText, place: Placed): string => {
   try {
     return read(file);

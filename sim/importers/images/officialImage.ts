@@ -3,7 +3,7 @@
  * file and the options of its command. These images do not use the environment. Neither does a Bitnami image whose
  * command bypasses its setup, so that is read here too.
  *
- * Always holds: the image turns protected mode off, has its data in /data, and does not wait for other containers.
+ * Invariant: the image turns protected mode off, has its data in /data, and does not wait for other containers.
  * /data is an anonymous volume only if the tag names Redis 7.4 or older, whichever version is simulated. Changes that
  * the node makes to its configuration last only if the file is in a mounted directory.
  * Source: docker-library/redis, valkey-io/valkey-container and redis-stack/redis-stack: Dockerfile, entrypoint,
@@ -59,22 +59,24 @@ type ServerContainer =
 
 export type OfficialContainer =
   | (ServerContainer & Pick<Server, 'wrapper'>)
-  /** A container that does something once and ends. Only an order to create a cluster matters. */
+  /** A one-off job that runs and exits. It matters only if it creates a cluster. */
   | { readonly kind: 'tool'; readonly order: ClusterOrder | null };
 
 type Server = Extract<ServerCommand, { readonly kind: 'server' }>;
 
-/** The image's program has protected mode off by default; a configuration file can turn it on again. */
+/** The official image's built-in defaults: protected mode is off, unless a configuration file enables it. */
 const FIRST: Directives = Object.freeze([['protected-mode', 'no']]);
-/** Versions before 6.2 always resolve host names in Sentinel's configuration, and do so only once. */
+/**
+ * Whether the image is older than Redis 6.2. Its sentinel then always resolves configured host names, and only once.
+ */
 export const alwaysResolves = ({ product, tag }: Pick<KnownImage, 'product' | 'tag'>): boolean =>
   /^redis:(?:[2-5]|6\.0)(?:\.|$|-)/.test(`${product}:${tag}`);
-/** Redis 8 and Valkey removed the volume from their images, at tags that are not known. */
+/** Matches images that declare a volume at /data. Redis 8 and Valkey removed it, but from which tags on is unknown. */
 const WITH_VOLUME = /^redis:[2-7](?:\.|$|-)/;
 const PORT = 6379;
 const SENTINEL_PORT = 26_379;
 const DATA_DIRECTORY = '/data';
-/** Of the image, where start scripts put files. */
+/** Directories that exist in the image, and in which start scripts may put files. */
 const DIRECTORIES: readonly string[] = [
   '/',
   '/data',
@@ -93,12 +95,12 @@ const DIRECTORIES: readonly string[] = [
 ];
 const REPLICAS_MAX = 100;
 
-/** What differs between images that only start the server. */
+/** The properties that differ between images that start the server without a setup script. */
 interface Layout {
-  /** The defaults of its build. */
+  /** The directives that the image's server build has by default. */
   readonly first: Directives;
   readonly workingDirectory: string;
-  /** The volumes that it declares. */
+  /** The volumes that the image declares. */
   readonly volumes: readonly string[];
 }
 
@@ -121,7 +123,7 @@ const layoutOf = ({ kind, product, tag, isStack }: KnownImage, service: ComposeS
   };
 };
 
-/** Follows the container's command and scripts up to the server. Throws `ScenarioError`. */
+/** Interprets the container's command and scripts until they start the server. Throws `ScenarioError`. */
 export const startedBy = (
   reader: ComposeReader,
   service: ComposeService,
@@ -227,7 +229,9 @@ const containerOf = (
 export const startsDirectly = ({ entrypoint, command }: ComposeService): boolean =>
   SERVER_PROGRAM.test(prefixed([...(entrypoint?.words ?? []), ...(command?.words ?? [])], 'redis-server')[0] ?? '');
 
-/** Directories that a distribution's package creates, and that its configuration therefore names. The images have none. */
+/**
+ * Matches directories that distribution packages create and name in their redis.conf. They do not exist in the images.
+ */
 const OF_PACKAGES = /^\/(?:var\/(?:lib|log)|etc|opt|srv|usr\/local\/\w+)\/(?:redis|valkey)/;
 
 const checkDirectories = (reader: ComposeReader, service: ComposeService, lines: readonly ConfLine[]): void => {
@@ -244,7 +248,7 @@ const checkDirectories = (reader: ComposeReader, service: ComposeService, lines:
   }
 };
 
-/** What the entrypoint of Redis Stack starts. */
+/** Gives a Redis Stack service without a command the server command that its entrypoint would run. */
 const withStackCommand = (service: ComposeService): ComposeService => {
   const { command, entrypoint, environment, mounts } = service;
   const args = environment.get('REDIS_ARGS');
@@ -263,7 +267,7 @@ const withStackCommand = (service: ComposeService): ComposeService => {
   };
 };
 
-/** Messages about missing settings name the place of the options. */
+/** Returns the command's location for each of the primary's settings, for messages about missing settings. */
 const keysOf = ({ at }: Server): KeysOfPrimary => ({ host: at, port: at, password: at });
 
 interface Configuration {
@@ -281,7 +285,7 @@ const configurationOf = (
   const { at, configPath, written, writtenBy, options } = command;
   const findIncluded: FindIncluded = (included) => {
     const path = besideFile(`${DATA_DIRECTORY}/`, included);
-    // A copy of a mounted file has the empty lines that give it its place in the deployment's file.
+    // A copy of an inline file starts with the empty lines that preserve its line numbers, so strip them.
     const text = written.get(path)?.text.replace(/^\n+/, '');
     return text === undefined ? findMounted(reader, service.mounts, path, read, at) : { file: path, text, writtenBy };
   };
@@ -400,7 +404,7 @@ const warnOfVariables = (reader: ComposeReader, service: ComposeService, command
   );
 };
 
-/** `redis-cli --cluster create host:port … --cluster-replicas N`; null: it is something else. */
+/** Parses `redis-cli --cluster create host:port … --cluster-replicas N`. Returns null for any other command. */
 const clusterOrder = (reader: ComposeReader, at: Placed, words: readonly string[]): ClusterOrder | null => {
   const create = words.findIndex((word, index) => word === 'create' && words[index - 1] === '--cluster');
   if (create < 0) return null;

@@ -1,7 +1,7 @@
 /**
- * Whether a proxy that is not modelled may stand between clients and Redis.
+ * Detects whether a proxy that is not modelled may sit between clients and Redis.
  *
- * Always holds: a proxy whose configuration is known, and has nothing but HTTP, does not.
+ * Invariant: a proxy whose configuration is known and covers only HTTP is not treated as a Redis proxy.
  * Source: the documentation of nginx ("ngx_stream_core_module"), Traefik ("TCP routers") and Envoy ("Network filters").
  */
 import { type YamlValue, entryAt, wordsIn } from '../yamlTree.ts';
@@ -9,9 +9,9 @@ import { type YamlValue, entryAt, wordsIn } from '../yamlTree.ts';
 const OF_REDIS = /twemproxy|nutcracker|predixy|codis|camellia/;
 const GENERAL = /haproxy|envoy|nginx|traefik/;
 const REDIS = /redis|valkey|sentinel|6379|\bstream/i;
-/** What makes one of them forward plain TCP. */
+/** Matches configuration that makes nginx, Traefik, Envoy or HAProxy forward plain TCP. */
 const FORWARDS_TCP = /\bstream\s*\{|^\s*\[?tcp[:.\]]|\btraefik\.tcp\.|\b(?:tcp|redis)_proxy\b|\bmode\s+tcp\b|6379\b/m;
-/** The keys of a container that say where it listens. */
+/** The keys of a container definition that may show which ports it listens on. */
 const LISTENING: readonly string[] = ['image', 'ports', 'expose', 'command', 'entrypoint', 'args'];
 
 /** Whether a mount at this path may configure more than HTTP. nginx includes its directories of sites within `http`. */
@@ -21,8 +21,8 @@ export const mayConfigureProxy = (target: string): boolean =>
   );
 
 /**
- * `definition`: what the deployment file has for the container. `configurations`: the texts that may configure it, with
- * null for one that cannot be read.
+ * Whether a container may be a proxy in front of Redis. `definition` is its entry in the deployment file.
+ * `configurations` returns its possible configuration files, with null for an unreadable file.
  */
 export const mayProxyRedis = (
   image: string,
@@ -36,7 +36,7 @@ export const mayProxyRedis = (
   const texts = configurations();
   if (texts.some((text) => FORWARDS_TCP.test(text?.replace(/^\s*#.*/gm, '') ?? ''))) return true;
   if (!/nginx|traefik/.test(name)) return texts.length === 0 || texts.includes(null);
-  // Web servers mostly serve something else. An image of another name may have its configuration built in.
+  // nginx and Traefik rarely proxy Redis, but a custom image may have an unknown configuration built in.
   const isKnown = !texts.includes(null) && /^(?:nginx(?:-unprivileged)?|traefik)$/.test(name);
   return !isKnown && REDIS.test(wordsIn(definition, 'networks'));
 };

@@ -1,7 +1,7 @@
 /**
- * Takes a container's command in the official image apart: the program, the configuration file, and the options.
+ * Parses the command of an official image's container into the program, the configuration file and the options.
  *
- * Always holds: a command that cannot be understood is an error; it is never replaced by the image's default.
+ * Invariant: a command that cannot be understood is an error; it is never replaced by the image's default.
  * Source: docker-library/redis and valkey-io/valkey-container, `docker-entrypoint.sh`, read for their behaviour.
  */
 import { Config, bytes } from '../../../engine/index.ts';
@@ -28,13 +28,13 @@ export type ServerCommand =
       readonly kind: 'server';
       readonly at: Placed;
       readonly isSentinel: boolean;
-      /** Its path in the container; null: there is none. */
+      /** The path of the configuration file in the container, or null if there is none. */
       readonly configPath: string | null;
       readonly options: readonly ConfLine[];
       /** Files that a start script has made, by path. */
       readonly written: ReadonlyMap<string, StartFile>;
       readonly writtenBy: WrittenBy;
-      /** Names stand in it for addresses that a start script looks up. */
+      /** Whether a start script looks up addresses, which the configuration then holds as host names. */
       readonly looksUp: boolean;
       /** The server's command, and the variables that a start script has set. */
       readonly words: readonly string[];
@@ -42,13 +42,16 @@ export type ServerCommand =
       readonly scripts: Followed['scripts'];
       readonly wrapper: Wrapper | null;
     }
-  /** `redis-cli`, which does something once and ends. */
+  /** A one-off `redis-cli` command. */
   | { readonly kind: 'tool'; readonly at: Placed; readonly words: readonly string[] };
 
 /** A script that only calls redis-cli, and starts no server. */
 const CLIENT_ONLY = /^(?!.*(?:redis|valkey)-(?:server|sentinel)).*(?:redis|valkey)-cli/s;
 
-/** Throws `ScenarioError` if the input is invalid. */
+/**
+ * Interprets a container's command, and returns the server or tool that it starts. Throws `ScenarioError` if it is
+ * invalid.
+ */
 export const readServerCommand = (reader: ComposeReader, service: ComposeService, image: ImageFiles): ServerCommand => {
   const { entrypoint, command } = service;
   const at = (command ?? entrypoint)?.at ?? { line: service.line, key: `${service.path}.command`, text: '' };
@@ -129,7 +132,10 @@ const readArguments = (reader: ComposeReader, service: ComposeService, { at, wor
   return given;
 };
 
-/** Refuses what the server cannot split, and warns of an option that it takes for a value. */
+/**
+ * Rejects arguments that the server cannot parse, and warns if the server would take an option as another option's
+ * value.
+ */
 export const checkArguments = (reader: ComposeReader, at: Placed, given: ServerArguments): void => {
   if (given.hasOpenQuote)
     throw reader.cannotStart(at, {
@@ -139,7 +145,7 @@ export const checkArguments = (reader: ComposeReader, at: Placed, given: ServerA
     });
   const config = new Config();
   const isSetting = (name: string): boolean => config.presentText(bytes(name)) !== null;
-  // The option that is taken is not named, since it may now be a password.
+  // The warning does not name the consumed option, because it may have become the password.
   for (const [name = '', value = ''] of given.options)
     if (isSetting(name) && value.startsWith('--') && isSetting(value.slice(2).replace(/ .*/s, '')))
       reader.warnAt(

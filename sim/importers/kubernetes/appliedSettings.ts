@@ -16,7 +16,7 @@ import { confLinesOf } from './operatorPods.ts';
 const pathIn = ({ kind }: Manifest): readonly string[] =>
   kind === 'RedisFailover' ? ['spec', 'redis', 'customConfig'] : ['spec', 'redisConfig', 'dynamicConfig'];
 
-/** Directives in a list of texts, each `name value`. */
+/** Parses the list at `path`, whose items are strings of the form `name value`, into directives. */
 const linesIn = (objects: Objects, manifest: Manifest, path: readonly string[]): readonly (readonly string[])[] =>
   itemsAt(manifest.tree, ...path).flatMap((item) => {
     const at = { ...placeIn(manifest, ...path), line: item.line };
@@ -24,7 +24,10 @@ const linesIn = (objects: Objects, manifest: Manifest, path: readonly string[]):
     return confLinesOf(objects, String(item.value ?? ''), at);
   });
 
-/** As lines of a file with the same effect. There, `save` adds to the earlier ones; CONFIG SET replaces them. */
+/**
+ * Converts the operator's CONFIG SET calls to equivalent directives. `save` is reset first, as it accumulates in a
+ * file.
+ */
 export const appliedLines = (objects: Objects, manifest: Manifest): ProcessSpec['directives'] =>
   linesIn(objects, manifest, pathIn(manifest)).flatMap((words) =>
     words[0] === 'save' && words[1] !== '' ? [['save', ''], words] : [words],

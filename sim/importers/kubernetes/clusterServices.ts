@@ -1,5 +1,5 @@
 /**
- * The Services with a cluster IP, as start scripts find them: by name, and in variables.
+ * The Services with a cluster IP, as start scripts discover them: through DNS and environment variables.
  *
  * Source: Kubernetes, "Service: Discovering services".
  */
@@ -18,7 +18,7 @@ const servicesOf = ({ manifests }: Objects): readonly (readonly [Manifest, addre
     .slice(0, SERVICES_MAX)
     .map((service, index) => [service, `10.96.0.${index + 2}`]);
 
-/** Those that lead to pods of these workloads. */
+/** Returns the host entries of the Services that select pods of these workloads. */
 export const serviceHosts = (objects: Objects, workloads: readonly Workload[]): readonly ScriptHost[] =>
   servicesOf(objects).flatMap(([{ name, tree }, address]) => {
     const workload = workloads.find(({ labels }) => isSelected(entryAt(tree, 'spec', 'selector')?.value, labels));
@@ -46,8 +46,8 @@ export const serviceHosts = (objects: Objects, workloads: readonly Workload[]): 
   });
 
 /**
- * Those that select one pod by its name. Their addresses never change, so the pod's address stands for them, and the pod
- * keeps it.
+ * Returns the host entries of Services that select this pod by name. A Service's address never changes, so it is
+ * modelled as a fixed pod address.
  */
 export const podServiceHosts = (
   objects: Objects,
@@ -60,7 +60,7 @@ export const podServiceHosts = (
     return isOwn ? withDomains(name, objects.namespace).map((host) => ({ name: host, address, kind: 'fixed' })) : [];
   });
 
-/** `NAME_SERVICE_HOST` and `NAME_SERVICE_PORT`. */
+/** Returns the variables `NAME_SERVICE_HOST` and `NAME_SERVICE_PORT` that Kubernetes sets for each Service. */
 export const serviceVariables = (objects: Objects, { pod }: Workload): ReadonlyMap<string, string> =>
   new Map(
     (textAt(pod, 'enableServiceLinks') === 'false' ? [] : servicesOf(objects)).flatMap(([{ name, tree }, address]) => {

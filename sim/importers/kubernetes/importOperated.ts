@@ -1,4 +1,4 @@
-/** Custom resources of operators for Redis, as these deploy them. */
+/** Imports the custom resources of Redis operators, as the pods that the operators would deploy. */
 import { said } from '../../../engine/core/said.ts';
 import { knownImage } from '../images/images.ts';
 import { withOperatedPods } from '../../topology/kubeOperator.ts';
@@ -19,7 +19,7 @@ import { redisReplication } from './redisReplication.ts';
 
 const SPOTAHOME = 'databases.spotahome.com';
 const OPSTREE = 'redis.redis.opstreelabs.in';
-/** Groups of Kubernetes itself, and of what stands beside a Redis. */
+/** Matches API groups that are not Redis operators: those of Kubernetes itself, Prometheus, Flux and Argo. */
 const NOT_OPERATED = /^(?:|apps|batch|policy|.*\.k8s\.io|monitoring\.coreos\.com|.*\.fluxcd\.io|argoproj\.io)$/;
 
 const NOT_ITS_IMAGE = omitted(
@@ -27,7 +27,7 @@ const NOT_ITS_IMAGE = omitted(
   said`is not the operator's own image, and is simulated as if it were; without the feature gate GenerateConfigInInitContainer it ignores the operator's settings, such as the AOF and the password`,
 );
 
-/** Null: no resource is one. Throws `ScenarioError`. */
+/** Imports an operator's custom resource. Returns null if the manifests contain none. Throws `ScenarioError`. */
 export const importOperated = (objects: Objects, versions: ImageVersions): Topology | null => {
   const { manifests, reader } = objects;
   const resources = manifests.filter(

@@ -1,8 +1,8 @@
 /**
  * Imports the pods of manifests: StatefulSets and Deployments with their ConfigMaps, Secrets and Services.
  *
- * Always holds: each pod is a machine with its own name; its first start is that of a new deployment. What an init
- * container makes it makes anew with the pod, and what a start script makes with each container.
+ * Invariant: each pod is a machine with the pod's name, and its first start is that of a new deployment. An init
+ * container's output is regenerated for each new pod, and a start script's output for each new container.
  */
 import { claimsOf } from './podMounts.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -47,12 +47,12 @@ interface PodNode {
   readonly workload: Workload;
   readonly pod: Pod;
   readonly isFromInit: boolean;
-  /** Start scripts find its pod at the cluster IP of a Service of its own. */
+  /** Whether the pod has a stable address, because start scripts reach it through the cluster IP of its own Service. */
   readonly keepsAddress: boolean;
   readonly container: YamlMap;
 }
 
-/** Throws `ScenarioError`, also if no pod runs Redis. */
+/** Builds a topology from the manifests' workloads. Throws `ScenarioError` if they are invalid or no pod runs Redis. */
 export const importPods = (
   objects: Objects,
   read: ReadText,
@@ -108,7 +108,7 @@ export const importPods = (
   };
 };
 
-/** So many containers have a line each; of more there is one for all. */
+/** The maximum number of ignored images that get separate warnings. Above it, one warning lists them all. */
 const TOLD_MAX = 3;
 
 const tellOthers = (reader: ComposeReader, workloads: readonly Workload[], applications: readonly string[]): void => {
@@ -151,7 +151,7 @@ interface ReadPods {
 
 const readPods = (objects: Objects, workloads: readonly Workload[], read: ReadText): ReadPods => {
   const installation = new Installation(objects.reader);
-  // Scripts run after all pods have been added.
+  // All members share this list. It is complete by the time scripts run, which is after all pods have been added.
   const hosts = [...serviceHosts(objects, workloads)];
   const servers: { readonly given: Omit<PodContainer, 'written'>; isFromInit: boolean }[] = [];
   let pods = 0;
@@ -203,7 +203,7 @@ const NO_SERVICE = omitted(
   said`no Service in these files selects these pods, so simulated clients do not wait for their readiness; pass the Service too`,
 );
 
-/** What only pods have. */
+/** Adds the Kubernetes-specific settings to a process: restart delays, probes, preStop hook and Services. */
 const ofPod = (reader: ComposeReader, process: ProcessSpec, own: PodNode, all: readonly PodNode[]): ProcessSpec => {
   const { isFromInit, pod, container, node } = own;
   const probes = probesOf(reader, container);
