@@ -96,7 +96,7 @@ export interface HostTls {
    * on success, or the error.
    */
   configure(settings: TlsSettings): string | null;
-  /** Like `Host.listen`. */
+  /** Like `Host.listen`, for TLS connections. */
   listen(
     address: Bytes,
     port: number,
@@ -142,7 +142,7 @@ export interface File {
   sync(done: (error: FileError | null) => void): void;
   truncate(size: number): void;
   size(): number;
-  /** The size of the ballast in the file, which `size` does not include. */
+  /** Returns the size that the file's placeholder data (ballast) represents, which `size` does not include. */
   ballastBytes?(): number;
   read(from: number, length: number): Bytes;
   close(): void;
@@ -172,7 +172,7 @@ export type ChildTarget = ChildManner &
         readonly kind: 'file';
         readonly temporaryPath: Bytes;
         readonly path: Bytes;
-        /** The rename need not be durable when the child ends. */
+        /** Whether to skip the directory fsync, so that the rename may not be durable when the child exits. */
         readonly skipsDirectorySync?: boolean;
       }
     | { readonly kind: 'pipe'; onChunk(chunk: Bytes): void }
@@ -285,7 +285,7 @@ export interface Host {
   ): { cancel(): void };
   /** TLS support, or `null` if this host has none, as in the simulation. */
   readonly tls: HostTls | null;
-  /** Present only in a simulation with a declared dataset size. */
+  /** The cost model for placeholder data. Present only in a simulation with a declared dataset size. */
   readonly ballast?: Ballast | undefined;
   readonly files: Files;
   readonly scripts: Scripts;
@@ -302,7 +302,9 @@ export interface Host {
   note(note: Note): void;
   /** Receives the reasons why the program could not do something, for explanations. */
   obstacle?(obstacle: Obstacle): void;
-  /** Receives each vote that a cluster node counts, with the epoch of its message. Unlike a note, it is not in the trace. */
+  /**
+   * Called for each vote that a cluster node counts, with the epoch of its message. It is not recorded in the trace.
+   */
   voteCounted?(voter: Bytes, epoch: number): void;
   /** Returns the simulated event being handled, for use in `because`. Returns `NO_CAUSE` on real hosts. */
   cause(): CauseId;

@@ -1,5 +1,5 @@
 /**
- * What SHA-1 and SHA-256 have in common: padding and splitting the text into blocks of 16 words, and the bytes of the
+ * The code shared by SHA-1 and SHA-256: padding the text, splitting it into blocks of 16 words, and encoding the
  * digest. Source: FIPS 180-4.
  */
 import type { Bytes } from './bytes.ts';
@@ -9,7 +9,7 @@ const BLOCK_WORDS = 16;
 /** Bytes at the end of the last block that hold the length in bits. */
 const LENGTH_BYTES = 8;
 
-/** Calls `mix` for each block, whose 16 words are then at the start of `words`. */
+/** Loads each block of the padded text into the first 16 elements of `words`, and calls `mix`. */
 export const eachBlock = (text: Bytes, words: Int32Array, mix: () => void): void => {
   const blocks = Math.floor((text.length + LENGTH_BYTES) / BLOCK_BYTES) + 1;
   for (let block = 0; block < blocks; block++) {
@@ -26,7 +26,7 @@ export const eachBlock = (text: Bytes, words: Int32Array, mix: () => void): void
   }
 };
 
-/** The byte at an index: first the text, then one set bit, then zeros. */
+/** Returns a byte of the padded text: the text itself, then 0x80, then zeros. */
 const byteAt = (text: Bytes, at: number): number => {
   if (at < text.length) return text.charCodeAt(at);
   return at === text.length ? 0x80 : 0;

@@ -1,7 +1,7 @@
 /** The legal transitions of a state machine. Each machine changes its state in one function, which asserts them. */
 import { InvariantError } from './errors.ts';
 
-/** For each state, those that may follow it. */
+/** Maps each state to the states that may follow it. */
 export type Transitions<State extends string> = Readonly<Record<State, readonly NoInfer<State>[]>>;
 
 /** Throws `InvariantError` unless `to` may follow `from`. */

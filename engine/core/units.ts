@@ -1,7 +1,6 @@
 /**
- * Units: their types, the factors between them, and seconds as text. The types let the compiler find milliseconds that
- * are passed as microseconds. Their values are integers that a double holds exactly; at run time they are plain
- * numbers.
+ * Branded types for units, conversion factors, and formatting as seconds. The types let the compiler catch mistakes
+ * such as milliseconds passed as microseconds. At run time their values are plain numbers that hold safe integers.
  */
 declare const unit: unique symbol;
 type Unit<Name extends string> = number & { readonly [unit]: Name };
@@ -56,7 +55,7 @@ export const BYTES_PER_MIB = 1_048_576;
 /** The factor from a fraction to a percentage. */
 export const PER_CENT = 100;
 
-/** The number of seconds, without a unit: `msAsSeconds(5500, 1)` is `5.5`. */
+/** Formats milliseconds as seconds, without a unit: `msAsSeconds(5500, 1)` is `5.5`. */
 export const msAsSeconds = (value: number, decimals: number): string => (value / MS_PER_SECOND).toFixed(decimals);
 /** Like `msAsSeconds`, for microseconds. */
 export const microsAsSeconds = (value: number, decimals: number): string =>

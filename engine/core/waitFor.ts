@@ -1,7 +1,10 @@
-/** Waiting for long work on ballast, during which a real server would show signs of life. */
+/**
+ * Waits for slow simulated work on a large dataset, with the periodic callbacks in which a real server would show that
+ * it is alive.
+ */
 import { MS_PER_SECOND, type Ms, ms } from './units.ts';
 
-/** Calls `progress` every second, and `done` after `totalMs`; immediately if that is 0. */
+/** Calls `progress` every second, and `done` after `totalMs`. If `totalMs` is 0, calls `done` synchronously. */
 export const waitFor = (
   host: { setTimer(delayMs: Ms, callback: () => void): unknown },
   totalMs: number,

@@ -1,6 +1,6 @@
 /**
- * XXH3 with 64 bits and no seed (Yann Collet, BSD), reading bytes in little-endian order: what DIGEST answers, so that
- * a client can compare a value with one that it has. Short texts have formulas of their own; a long one goes through
+ * The unseeded 64-bit XXH3 hash (Yann Collet, BSD), reading bytes in little-endian order. DIGEST returns it, so that a
+ * client can compare a stored value with its own copy. Short inputs use special formulas; long inputs are processed in
  * eight lanes, 64 bytes at a time.
  */
 import type { Bytes } from './bytes.ts';
@@ -18,7 +18,7 @@ const PRIME_64_5 = 0x27d4eb2f165667c5n;
 const MIX_1 = 0x165667919e3779f9n;
 const MIX_2 = 0x9fb21c651e98df25n;
 
-/** The bytes that each part of a text is mixed with. */
+/** XXH3's default secret, which is mixed with each part of the input. */
 const SECRET: readonly number[] =
   (
     'b8fe6c3923a44bbe7c01812cf721ad1cded46de9839097db7240a4a4b7b3671fcb79e64eccc0e578825ad07dccff7221b8084674f743248ee03590e6813a264c' +
@@ -50,7 +50,7 @@ const swap = (value: bigint): bigint => {
   return out;
 };
 
-/** The product of 128 bits, its halves combined. */
+/** Multiplies two 64-bit values, and returns the XOR of the two halves of the 128-bit product. */
 const fold = (left: bigint, right: bigint): bigint => {
   const product = left * right;
   return (product & MASK) ^ (product >> 64n);
@@ -96,7 +96,7 @@ const upTo240 = (text: Bytes): bigint => {
   const { length } = text;
   let sum = BigInt(length) * PRIME_64_1;
   if (length <= 128) {
-    // From both ends to the middle.
+    // Mix pairs of 16-byte blocks, taken from both ends of the input.
     for (let pair = Math.floor((length - 1) / 32); pair >= 0; pair--)
       sum += mix16(text, pair * 16, pair * 32) + mix16(text, length - (pair + 1) * 16, pair * 32 + 16);
     return finish(sum & MASK);
@@ -123,7 +123,7 @@ const addStripe = (lanes: bigint[], text: Bytes, at: number, secretAt: number): 
 const long = (text: Bytes): bigint => {
   const { length } = text;
   const lanes = [PRIME_32_3, PRIME_64_1, PRIME_64_2, PRIME_64_3, PRIME_64_4, PRIME_32_2, PRIME_64_5, PRIME_32_1];
-  // The last stripe ends with the text, and may overlap the one before.
+  // The last stripe is aligned with the end of the text, and may overlap the previous stripe.
   const stripes = Math.floor((length - 1) / STRIPE);
   for (let stripe = 0; stripe < stripes; stripe++) {
     const place = stripe % STRIPES_PER_BLOCK;
@@ -142,6 +142,6 @@ const long = (text: Bytes): bigint => {
   return finish(sum & MASK);
 };
 
-/** 64 bits, unsigned. */
+/** Returns the hash as an unsigned 64-bit integer. */
 export const xxh3 = (text: Bytes): bigint =>
   text.length <= 16 ? upTo16(text) : text.length <= 240 ? upTo240(text) : long(text);

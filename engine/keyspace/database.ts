@@ -1,10 +1,10 @@
 /**
  * One numbered database: keys, values, expiry.
  *
- * Always holds: `preserve` is called before every change of an entry, so that an open snapshot keeps the old value, and
+ * Invariant: `preserve` is called before every change of an entry, so that an open snapshot keeps the old value, and
  * `changed` after it, for the digest and WATCH. `lookupWrite`, `put`, `remove` and `setExpiry` call `preserve`;
- * handlers that change a collection in place call `changed`. Notifications, client-side caching and `maxmemory` hear of
- * changes only while somebody wants them, so they cost nothing else.
+ * handlers that change a collection in place call `changed`. The hooks for notifications, client-side caching and
+ * `maxmemory` are set only while those features are in use, so they cost nothing otherwise.
  * Source: lookupKey, dbAdd, dbAddRDBLoad, dbOverwrite, setExpire and expireIfNeeded in db.c of Redis 7.0.
  */
 import { type Bytes, detach } from '../core/bytes.ts';
@@ -48,7 +48,7 @@ export class Database {
     return this.index.items.length;
   }
 
-  /** Number of keys without those of a running atomic slot import. */
+  /** The number of keys, excluding the keys of a running atomic slot import. */
   get visibleSize(): number {
     const { importedSlots } = this.keyspace;
     return this.size - (importedSlots === null ? 0 : (this.slots?.countIn(importedSlots) ?? 0));
@@ -132,7 +132,7 @@ export class Database {
       known.value = value;
       known.form = 'plain';
       if (typeof value !== 'string') this.watchFields(known.key, value);
-      // The frequency of access is kept, the time of the last access is not.
+      // Overwriting a key keeps its LFU counter, but resets its last access time.
       if (this.keyspace.lfu === null) known.accessedMs = this.keyspace.nowMs;
       if (!keepExpiry && known.expireAtMs !== NO_EXPIRY) this.setExpiry(known, NO_EXPIRY);
       this.changed(known);
@@ -258,7 +258,7 @@ export class Database {
     return new Entry(detach(key), value, this.keyspace.generation, this.keyspace.access(null));
   }
 
-  /** Fills the gap with the last entry. */
+  /** Removes an entry from the `expiring` list by moving the last entry into its position. */
   private removeExpiring(place: number): void {
     const last = this.expiring.pop() as Entry;
     if (place === this.expiring.length) return;

@@ -1,8 +1,8 @@
 /**
  * A key with its value. Change `value` only through the database.
  *
- * Small collections of a snapshot are kept as they came until somebody asks for the value: most keys of a large data
- * set are not asked for soon, and so it is loaded in less time and needs less memory.
+ * Small collections loaded from a snapshot stay in their packed form until the value is first accessed. Most keys of a
+ * large dataset are not accessed soon, so this saves loading time and memory.
  */
 import type { Bytes } from '../core/bytes.ts';
 import type { Collection, Value } from './value.ts';

@@ -1,7 +1,6 @@
 /**
- * Fields of hashes that have expired. The primary removes them, when a command comes to the hash or in the cycle that
- * deletes expired keys, and passes that on as HDEL. Others hide them until they hear of it. A hash without fields is
- * removed.
+ * Expiry of hash fields. A primary deletes expired fields on access or in the active expiry cycle, and propagates HDEL.
+ * Replicas hide them until the HDEL arrives. A hash with no fields left is deleted.
  * Source: t_hash.c of Redis 7.4 (hashTypeActiveExpire, propagateHashFieldDeletion), for behaviour.
  */
 import type { Bytes } from '../core/bytes.ts';
@@ -9,10 +8,10 @@ import type { Database } from './database.ts';
 import { HashValue } from './hashValue.ts';
 import type { Keyspace } from './keyspace.ts';
 
-/** In one round of the cycle at most so many hashes of a database are looked at. */
+/** The maximum number of hashes per database that one round of active expiry checks. */
 const HASHES_PER_ROUND = 1000;
 
-/** Removes them from the hash at `key`, if it has any. */
+/** Deletes any expired fields from the hash at `key`. */
 export const removeExpiredFields = (keyspace: Keyspace, database: Database, key: Bytes): void => {
   const { isChanged } = keyspace;
   const entry = database.lookupWrite(key);
@@ -29,18 +28,20 @@ export const removeExpiredFields = (keyspace: Keyspace, database: Database, key:
     }
     keyspace.fieldsExpired(database, key, expired);
   }
-  // As with keys, the deletion is complete in itself.
+  // As with expired keys, the deletion is self-contained and does not count as a change by the current command.
   keyspace.isChanged = isChanged;
 };
 
-/** What readers see where nothing may be removed; undefined: nothing is left. */
+/**
+ * Returns a copy of the hash without its expired fields, or undefined if none remain. For nodes that may not delete.
+ */
 export const withoutExpiredFields = (hash: Readonly<HashValue>, nowMs: number): HashValue | undefined => {
   const rest = hash.copy();
   for (const field of rest.expired(nowMs)) rest.delete(field);
   return rest.size === 0 ? undefined : rest;
 };
 
-/** A round over the hashes whose fields expire; the next one begins with others. */
+/** Runs one round of active expiry for hash fields. The next round continues with the hashes not checked yet. */
 export const expireFields = (keyspace: Keyspace): void => {
   for (const database of keyspace.databases) {
     const { fieldExpiring } = database;

@@ -1,9 +1,8 @@
 /**
- * A hash. As a `listpack` it is two plain lists in the order in which fields were added, and searched one by one. As a
- * `hashtable` it also has an index, and its order means nothing. In both cases the lists have no gaps, for random
- * choice and the downward scan of `core/indexedSet.ts`. It never becomes a `listpack` again. From Redis 7.4 on fields
- * can expire: those that have are still here until somebody removes them (`fieldExpiry.ts`). Source: t_hash.c of Redis
- * 7.0 and 7.4, for behaviour.
+ * A hash value. As a `listpack` it is two arrays in insertion order, searched linearly. As a `hashtable` it also has an
+ * index, its order is arbitrary, and it never converts back. The arrays are dense, for random selection and the
+ * backward scan of `core/indexedSet.ts`. Since Redis 7.4 fields can expire; expired fields remain until
+ * `fieldExpiry.ts` deletes them. Source: t_hash.c of Redis 7.0 and 7.4, for behaviour.
  */
 import { type Bytes, detach } from '../core/bytes.ts';
 import { mix32 } from '../core/hash.ts';

@@ -13,7 +13,7 @@ interface Place {
 
 export class IdMap<Item extends { readonly id: StreamId }> {
   size = 0;
-  /** No chunk is empty. */
+  /** The items in ID order, split into non-empty chunks. */
   private chunks: Item[][] = [];
 
   get(id: StreamId): Item | undefined {

@@ -12,13 +12,15 @@ export type EventClass = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 'x' | 'e' | 't' | '
 
 export type KeyEventListener = (databaseId: number, kind: EventClass, event: string, key: Bytes) => void;
 
-/** The classes that `A` includes. */
+/** The notification classes that the letter `A` includes. */
 const ALL_CLASSES = 'g$lshzxetd';
-/** The order in CONFIG GET. */
+/** The order in which CONFIG GET lists the notification classes. */
 const SHOWN = `${ALL_CLASSES}n`;
 const BEHIND = 'KEm';
 
-/** The directive's letters in Redis's order, with `A` if possible; null if one is invalid. */
+/**
+ * Normalises a `notify-keyspace-events` value to Redis's order, using `A` if possible. Returns null if it is invalid.
+ */
 export const readEventClasses = (text: Bytes): Bytes | null => {
   const letters = new Set([...text].flatMap((letter) => (letter === 'A' ? [...ALL_CLASSES] : [letter])));
   for (const letter of letters) if (!SHOWN.includes(letter) && !BEHIND.includes(letter)) return null;
@@ -27,10 +29,10 @@ export const readEventClasses = (text: Bytes): Bytes | null => {
   return bytes(front + [...BEHIND].filter(has).join(''));
 };
 
-/** The format of CONFIG GET, which leaves out `n` after `A`. */
+/** Formats the notification classes for CONFIG GET, which omits `n` after `A`. */
 export const shownEventClasses = (classes: Bytes): Bytes => bytes(classes.replace('An', 'A'));
 
-/** Creates the listener for these classes; null: none is enabled. `publish` sends a message to a channel. */
+/** Creates the listener that publishes notifications of these classes. Returns null if neither `K` nor `E` is set. */
 export const keyEventListener = (
   classes: Bytes,
   publish: (channel: Bytes, message: Bytes) => void,

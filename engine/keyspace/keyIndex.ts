@@ -3,7 +3,7 @@
  * random choice use the same list. Filling it with a million keys takes less than half the time of a `Map` (measured),
  * because it gives the garbage collector no pointers to follow.
  *
- * Always holds: an entry's `place` is its index in `items` and in `hashes`; at most half of the table is filled, so
+ * Invariant: an entry's `place` is its index in `items` and in `hashes`; at most half of the table is filled, so
  * that every search ends. Removing an entry moves the last one to its place and closes the gap in the table. The hash
  * is not secret, so keys that were chosen to collide make searches slow.
  */
@@ -24,9 +24,9 @@ const SLOTS_PER_ENTRY_MAX = 16;
 
 export class KeyIndex<Item extends Placed> {
   private readonly list: Item[] = [];
-  /** For each slot: `place` of its entry plus one; 0: empty. */
+  /** The hash table. Each slot holds its entry's list index plus one, or 0 if the slot is empty. */
   private slots: Int32Array = new Int32Array(SLOTS_MIN);
-  /** Hash of each entry, by `place`. */
+  /** The hash of each entry, by list index. */
   private hashes: Int32Array = new Int32Array(SLOTS_MIN >> 1);
 
   /** All entries, in no particular order. */

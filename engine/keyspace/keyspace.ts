@@ -94,9 +94,9 @@ export class Keyspace {
   importedSlots: ImportedSlots | null = null;
   /** Receives keyspace notifications. `null` if they are disabled. */
   keyEvents: KeyEventListener | null = null;
-  /** The estimated memory usage of all keys. Tracked only with a memory limit or ballast, otherwise `null`. */
+  /** The estimated memory usage of all keys. Null unless there is a memory limit or a simulated dataset size. */
   ledger: MemoryLedger | null = null;
-  /** Set by `holdBallast`. */
+  /** The host's cost model for placeholder data, if any. Set by `holdBallast`. */
   ballast: Ballast | undefined = undefined;
   /** Encodes accesses under an LFU policy. If `null`, the last access time is stored instead. */
   lfu: Lfu | null = null;
@@ -164,18 +164,18 @@ export class Keyspace {
     return size;
   }
 
-  /** Prepares an empty keyspace for the ballast of its host, if that has any. */
+  /** Prepares an empty keyspace to hold placeholder data (ballast), if the host simulates a dataset size. */
   holdBallast(ballast: Ballast | undefined): void {
     this.ballast = ballast;
     if (ballast !== undefined) this.ledger = new MemoryLedger();
   }
 
-  /** The size of the dataset if it is made of ballast; otherwise 0. */
+  /** The size of the dataset if it consists of placeholder data (ballast), otherwise 0. */
   get ballastBytes(): number {
     return this.ballast === undefined ? 0 : (this.ledger?.total ?? 0);
   }
 
-  /** The number of keys that ballast stands for in a database. All of it is in the first one. */
+  /** Returns the number of keys that placeholder data represents in a database. All of it is in database 0. */
   ballastKeys({ id }: Database): number {
     return id === 0 ? (this.ballast?.keysIn(this.ballastBytes) ?? 0) : 0;
   }
@@ -232,8 +232,8 @@ export class Keyspace {
   }
 
   /**
-   * Replaces the databases with those of `twin`. All keys in both count as changed for WATCH. `twin` must not be used
-   * afterwards.
+   * Replaces the databases with those of `twin`, a keyspace from `emptyTwin`, which must not be used afterwards. All
+   * keys in both count as changed for WATCH.
    */
   takeOver(twin: Keyspace): void {
     assert(twin.databaseList.length === this.databaseList.length, 'a twin must have the same number of databases');

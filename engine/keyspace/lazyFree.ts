@@ -1,6 +1,6 @@
 /**
- * Which values redis-server frees in a thread of its own: those with many allocations. We free nothing ourselves, but
- * INFO counts them.
+ * Decides which values Redis would free in a background thread: values with many allocations. The engine only counts
+ * them, for INFO.
  * Source: lazyfreeGetFreeEffort and freeObjAsync in lazyfree.c of Redis 7.0.
  */
 import { HashValue } from './hashValue.ts';

@@ -7,7 +7,7 @@
 import type { Random } from '../core/random.ts';
 import { MS_PER_MINUTE } from '../core/units.ts';
 
-/** Initial value, so that new keys are not evicted first. */
+/** The initial counter of a new key. It is above zero, so that new keys are not evicted first. */
 const FREQUENCY_OF_NEW = 5;
 const FREQUENCY_MAX = 255;
 const MINUTES = 65_536;
@@ -42,7 +42,7 @@ export class Lfu {
     return Math.max(0, counter - Math.floor(elapsed / this.decayMinutes));
   }
 
-  /** Counts an access. */
+  /** Records an access, and returns the new packed counter and time. */
   touched(access: number, nowMs: number): number {
     const counter = this.frequency(access, nowMs);
     if (counter >= FREQUENCY_MAX) return this.packed(FREQUENCY_MAX, nowMs);

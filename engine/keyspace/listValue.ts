@@ -13,7 +13,7 @@ import { RunningDigest, laneHi, laneLo } from './runningDigest.ts';
 const CHUNK_MAX = 128;
 
 const BASE = 0x9e3779b1;
-/** BASE x BASE_INVERSE = 1 modulo 2^32. */
+/** The multiplicative inverse of `BASE`, modulo 2^32. */
 const BASE_INVERSE = 0xe8b2f51;
 
 /** BASE to the power of `exponent`, modulo 2^32. */
@@ -38,7 +38,7 @@ interface Position {
 export class ListValue extends RunningDigest {
   readonly encoding = 'quicklist' as const;
   private count = 0;
-  /** No chunk is empty, and each has at most CHUNK_MAX elements. */
+  /** The elements, split into non-empty chunks of at most `CHUNK_MAX` elements. */
   private chunks: Bytes[][] = [];
   /** BASE to the power of the length; valid while the digest is kept. */
   private power = 1;
@@ -48,7 +48,7 @@ export class ListValue extends RunningDigest {
   }
 
   pushRight(element: Bytes): void {
-    // Reading an array at -1 is slow.
+    // Check the length first, because reading index -1 of an array is slow.
     const last = this.chunks.length === 0 ? undefined : this.chunks[this.chunks.length - 1];
     if (last === undefined || last.length >= CHUNK_MAX) this.chunks.push([detach(element)]);
     else last.push(detach(element));

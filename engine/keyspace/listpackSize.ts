@@ -6,7 +6,7 @@
 import type { Bytes } from '../core/bytes.ts';
 import { parseInt64 } from '../core/integers.ts';
 
-/** Header and end mark. */
+/** The size of a listpack's header and end marker. */
 export const LISTPACK_FRAME_BYTES = 7;
 
 const INTEGER_TEXT_MAX = 20;
@@ -14,7 +14,7 @@ const MINUS = 45;
 const ZERO = 48;
 const NINE = 57;
 
-/** Size of an element with its length at the end, which allows reading backwards. */
+/** Adds the size of an element's trailing length field, which lets a listpack be read backwards. */
 const withBackLength = (body: number): number => {
   if (body <= 127) return body + 1;
   if (body < 16383) return body + 2;
@@ -37,7 +37,7 @@ const stringBody = (length: number): number => {
 
 export const listpackIntegerBytes = (value: number | bigint): number => withBackLength(integerBody(value));
 
-/** A text that spells an integer is stored as one. */
+/** Returns the size of a string in a listpack. A string that represents an integer is stored as an integer. */
 export const listpackTextBytes = (text: Bytes): number => {
   const first = text.charCodeAt(0);
   if (text.length <= INTEGER_TEXT_MAX && (first === MINUS || (first >= ZERO && first <= NINE))) {

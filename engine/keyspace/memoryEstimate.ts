@@ -1,10 +1,9 @@
 /**
- * Estimates how much memory a key would need in redis-server, because a JavaScript heap does not show it. It uses the
- * sizes of Redis's structures and its allocator, so that MEMORY USAGE and `maxmemory` are comparable. For strings,
- * small collections and sets the result is exact. The towers of skiplists are random in Redis, and count with their
- * average.
+ * Estimates how much memory a key would use in Redis, which the JavaScript heap does not reveal. It uses the sizes of
+ * Redis's structures and allocator, so that MEMORY USAGE and `maxmemory` are comparable. The result is exact for
+ * strings, small collections and sets. Skiplist node heights are random in Redis, so their average is used.
  *
- * Always holds: equal entries have equal estimates; at most `samples` elements are examined (0: all).
+ * Invariant: equal entries have equal estimates. At most `samples` elements are examined, or all if `samples` is 0.
  * Source: objectComputeSize in object.c of Redis 7.0, and jemalloc's size classes.
  */
 import { grainBytes } from '../core/ballast.ts';
@@ -31,7 +30,7 @@ const QUICKLIST_NODE_BYTES = 40;
 const QUICKLIST_NODE_CONTENT_BYTES = 8192;
 const INTSET_HEADER_BYTES = 8;
 const SORTED_SET_BYTES = 16 + 32 + DICT_BYTES + 640;
-/** A node with its average tower: each further level exists in one of four nodes. */
+/** The size of a skiplist node of average height. Each additional level occurs in one node out of four. */
 const SKIPLIST_NODE_BYTES = 53;
 const LISTPACK_HEADER_BYTES = 7;
 const SHORT_TEXT_MAX = 31;
@@ -56,7 +55,7 @@ const stringBytes = (value: Bytes): number => {
   return OBJECT_BYTES + textBytes(Math.max(value.length, SHORT_TEXT_MAX + 1));
 };
 
-/** An element of a listpack, with its length at the end. */
+/** Returns the size of a listpack element, including its trailing length field. */
 const packedBytes = (element: Bytes): number => {
   const number = element.length <= 20 ? parseInt64(element) : null;
   if (number !== null) {
@@ -71,14 +70,14 @@ const packedBytes = (element: Bytes): number => {
   return length + (length < 64 ? 2 : length < 4096 ? 4 : 10);
 };
 
-/** Estimates the sum over all elements from the first `samples` ones. */
+/** Extrapolates the total size of `size` elements from the sample `items`. */
 const sampled = <Item>(items: readonly Item[], size: number, weigh: (item: Item) => number): number => {
   let sum = 0;
   for (const item of items) sum += weigh(item);
   return items.length === 0 ? 0 : Math.floor((sum / items.length) * size);
 };
 
-/** The buckets of a hash table: the next power of two. */
+/** Returns the size of a hash table's bucket array, whose length is rounded up to a power of two. */
 const tableBytes = (size: number): number => {
   let slots = 4;
   while (slots < size) slots *= 2;
@@ -87,7 +86,7 @@ const tableBytes = (size: number): number => {
 
 const nodesFor = (packed: number): number => Math.max(1, Math.ceil(packed / QUICKLIST_NODE_CONTENT_BYTES));
 
-/** About how many nodes a list has. */
+/** Estimates the number of quicklist nodes in a list. */
 export const listNodes = (list: ListValue): number =>
   nodesFor(sampled(list.slice(0, Math.min(SAMPLES_DEFAULT, list.size)), list.size, packedBytes));
 

@@ -1,8 +1,8 @@
 /**
- * The sum of all keys' estimates of `memoryEstimate.ts`, updated at every change while `maxmemory` is set or there
- * is ballast.
+ * The running total of the keys' estimated memory usage (see `memoryEstimate.ts`). It is updated at every change while
+ * `maxmemory` is set or a dataset size is simulated.
  *
- * Always holds: `total` is the sum of the estimates that the keys had when they last changed.
+ * Invariant: `total` is the sum of the estimates that the keys had when they last changed.
  */
 import type { Entry } from './entry.ts';
 import { entryBytes } from './memoryEstimate.ts';

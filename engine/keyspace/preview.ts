@@ -1,4 +1,7 @@
-/** A bounded look at a keyspace, for pictures. It changes nothing: no key expires, is unpacked or counts as accessed. */
+/**
+ * A size-limited preview of a keyspace, for display. It has no side effects: no key expires, is unpacked or counts as
+ * accessed.
+ */
 import type { Bytes } from '../core/bytes.ts';
 import { type Entry, Packed } from './entry.ts';
 import { HashValue } from './hashValue.ts';
@@ -13,15 +16,15 @@ export interface KeyPreview {
   readonly database: number;
   readonly key: Bytes;
   readonly type: TypeName;
-  /** The bytes of a string, or the elements of a collection. */
+  /** The length of a string in bytes, or the number of elements in a collection. */
   readonly size: number;
   /** The beginning of a string, or the elements of a small collection. Empty for a larger one. */
   readonly items: readonly Bytes[];
 }
 
-/** Some keys of a server. */
+/** A sample of a server's keys. */
 export interface DataPreview {
-  /** All keys, also those that are not listed. */
+  /** The total number of keys, including keys that are not listed. */
   readonly count: number;
   readonly keys: readonly KeyPreview[];
 }
