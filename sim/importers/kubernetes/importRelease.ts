@@ -1,4 +1,4 @@
-/** The Redis among the releases of some manifests, as the importers of its chart read it. */
+/** Finds the Helm release that installs Redis among the manifests, and imports it with its chart's importer. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { importChart } from '../helm/helm.ts';
 import { type Chart, chartOfRelease } from '../helm/helmChart.ts';
@@ -15,13 +15,13 @@ import type { Topology } from '../../topology/topology.ts';
 import { type Manifest, placeIn, refuse } from './manifests.ts';
 import { type Release, releasesIn } from './release.ts';
 
-/** Makers of charts for Redis that are not read, by a part of their repositories' addresses. */
+/** Publishers of unsupported Redis charts, each with a pattern for its repository URL. */
 const OTHERS: readonly (readonly [RegExp, string])[] = [
   [/groundhog2k/i, 'groundhog2k'],
   [/ot-container-kit|opstree/i, 'OT-CONTAINER-KIT'],
   [/enapter/i, 'Enapter'],
 ];
-/** Servers that speak Redis's protocol and behave otherwise. */
+/** Matches servers that speak the Redis protocol but behave differently. */
 const OTHER_SERVERS = /^(?:keydb|dragonfly|kvrocks|garnet)/i;
 
 export interface FoundRelease {
@@ -29,7 +29,7 @@ export interface FoundRelease {
   readonly chart: Chart;
 }
 
-/** The first one with a Redis; null: there is none. Throws `ScenarioError`. */
+/** Returns the first Helm release that installs Redis, or null if there is none. Throws `ScenarioError`. */
 export const findRelease = (
   manifests: readonly Manifest[],
   beside: FilesBeside,
@@ -46,7 +46,10 @@ const withRedis = (releases: readonly Release[], wanted?: string): readonly Foun
     return chart === null ? [] : [{ release, chart }];
   });
 
-/** `warnings`: what is to be said already. Throws `ScenarioError`, also if no release has a Redis. */
+/**
+ * Imports the release that installs Redis, keeping the earlier `warnings`. Throws `ScenarioError` unless there is
+ * exactly one.
+ */
 export const importRelease = (
   releases: readonly Release[],
   warnings: readonly Sentence[],
@@ -82,7 +85,7 @@ export const importRelease = (
           ),
         ];
   const topology = importChart(first.chart, [...warnings, ...left, ...patched], versions);
-  // The chart has accounted for its values.
+  // The chart importer has already reported unread values, so do not report them again.
   for (const { tree } of first.release.values) markRead(tree);
   markRead(entryAt(manifest.tree, 'spec', 'postRenderers')?.value);
   const unread = new Warnings();

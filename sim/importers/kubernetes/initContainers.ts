@@ -1,8 +1,8 @@
 /**
- * What a pod's init containers leave in its volumes, before its servers start: mostly a configuration, made of a
- * ConfigMap and of what their scripts find out.
+ * Runs a pod's init containers to find the files that they leave in its volumes. Usually this is a configuration built
+ * from a ConfigMap and from what their scripts discover.
  *
- * Source: Kubernetes, "Init Containers": one after another, whenever the pod is made.
+ * Source: Kubernetes, "Init Containers". They run one after another whenever the pod is created.
  */
 import { said } from '../../../engine/core/said.ts';
 import { knownImage } from '../images/images.ts';
@@ -17,7 +17,10 @@ import { type PodContainer, serviceOf } from './podContainer.ts';
 import type { Written, WrittenFile } from './podMounts.ts';
 import { omitted } from '../omitted.ts';
 
-/** Adds to `written`. `servers`: the containers of the pod that run Redis. Throws `ScenarioError`. */
+/**
+ * Runs the init containers, and adds their files to `pod.written`. `servers` are the pod's Redis containers. Throws
+ * `ScenarioError`.
+ */
 export const runInitContainers = (
   pod: Omit<PodContainer, 'container'>,
   servers: readonly YamlMap[],
@@ -30,13 +33,13 @@ export const runInitContainers = (
     if (container.kind !== 'map') continue;
     if (itemsAt(container, 'volumeMounts').some((mount) => needed.has(textAt(mount, 'name'))))
       run({ ...pod, container }, read);
-    // Any other reaches the servers only by making them wait.
+    // An init container that shares no volume with the servers can affect them only by delaying their start.
     else if (textAt(container, 'restartPolicy') !== 'Always' && mayWait({ ...pod, container }))
       runWaiting({ ...pod, container }, read);
   }
 };
 
-/** Whether its command, or a script in a ConfigMap that it names, asks others. */
+/** Whether a container's command, or a ConfigMap script that it names, queries other hosts. */
 const mayWait = ({ objects, workload, container }: PodContainer): boolean => {
   const command = commandOf(container);
   const scripts = itemsAt(workload.pod, 'volumes')
@@ -104,10 +107,10 @@ const run = (pod: PodContainer, read: ReadText): void => {
   }
 };
 
-/** Directories of the images in which scripts work. */
+/** Matches the standard directories that are assumed to exist in an init container's image. */
 const DIRECTORY = /^\/(?:|data|etc|home|opt|root|run|tmp|usr|var)(?:\/(?:local|lib|log|run|bin|etc))*$/;
 
-/** Only what is on a volume outlives its container. */
+/** Records a file that an init container wrote, if it is on a volume. Other files are lost with the container. */
 const keep = (container: YamlMap, path: string, file: WrittenFile, written: Written): void => {
   const mount = itemsAt(container, 'volumeMounts')
     .map((item) => ({

@@ -1,7 +1,7 @@
 /**
- * What manifests say of a user's own program: the variables, the number and the zone of the pods of its Deployment.
+ * Reads a user's application from manifests: the variables, replica count and zone of its Deployment's pods.
  *
- * Source: Kubernetes, "Deployments"; a pod whose container ends starts it again.
+ * Source: Kubernetes, "Deployments". A container that exits is restarted.
  */
 import { said } from '../../../engine/core/said.ts';
 import { type DeployedApplication, noService } from '../application.ts';
@@ -16,7 +16,8 @@ import { pathOf } from './podContainer.ts';
 import { podsOf, workloadOf } from './workloads.ts';
 
 /**
- * `service`: the name of the Deployment, or of one of its containers. Throws `ScenarioError`, also if there is none.
+ * Reads the application whose Deployment or container is named `service`. Throws `ScenarioError` if it is invalid or
+ * missing.
  */
 export const kubernetesApplication = (
   files: readonly DeploymentFile[],

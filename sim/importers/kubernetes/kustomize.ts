@@ -1,6 +1,6 @@
 /**
- * What a `kustomization.yaml` puts together: its resources and components, and the ConfigMaps and Secrets that it makes
- * of files and literals. `kustomizeChanges.ts` has what it changes in them.
+ * Builds a `kustomization.yaml`: its resources and components, and the ConfigMaps and Secrets that it generates from
+ * files and literals. Its transformations are in `kustomizeChanges.ts`.
  *
  * Source: Kubernetes, "Declarative Management of Kubernetes Objects Using Kustomize".
  */
@@ -29,7 +29,7 @@ export interface Kustomized {
   readonly manifests: readonly Manifest[];
 }
 
-/** The manifests of files, of which some may be kustomizations. Each file is read once. Throws `ScenarioError`. */
+/** Reads the manifests in the files, expanding any kustomizations. Each file is read once. Throws `ScenarioError`. */
 export const kustomized = (
   given: readonly DeploymentFile[],
   read: ReadText,
@@ -38,7 +38,7 @@ export const kustomized = (
   const files = new Map(given.map((one) => [one.file, one]));
   const built = new Set<string>();
   const checks: ((all: readonly Manifest[]) => void)[] = [];
-  /** `inherited`: the manifests that a component changes. */
+  /** Builds the manifests of one file. For a Kustomize component, `inherited` holds the manifests that it modifies. */
   const build = (one: DeploymentFile, inherited: readonly Manifest[] = []): readonly Manifest[] => {
     if (built.has(one.file)) return inherited;
     built.add(one.file);
@@ -86,7 +86,7 @@ export const kustomized = (
   return { files: [...files.values()], manifests };
 };
 
-/** A file, or a directory with a kustomization of its own. */
+/** Reads a resource of a kustomization: a file, or the kustomization in a directory. */
 const resource = (at: Placed & { readonly file: string }, read: ReadText): DeploymentFile => {
   const path = besideFile(at.file, at.text).replace(/\/+$/, '');
   const paths = /\.(?:ya?ml|json)$/i.test(path)
@@ -106,7 +106,7 @@ interface Generated {
   readonly file: string;
   readonly key: string;
   readonly text: string;
-  /** The line before the text. */
+  /** The number of the source line just before the text starts. */
   readonly line: number;
 }
 
@@ -151,7 +151,10 @@ const resourceText = (
   }
 };
 
-/** With one text; several of the same name are one object. */
+/**
+ * Creates a ConfigMap or Secret manifest with a single key. Manifests with the same name are later treated as one
+ * object.
+ */
 const holder = (kind: string, name: string, file: string, key: string, text: string, line: number): Manifest => {
   const mapOf = (name: string, value: YamlValue): YamlMap => ({
     kind: 'map',

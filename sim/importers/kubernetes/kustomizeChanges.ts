@@ -2,7 +2,7 @@
  * What a `kustomization.yaml` changes in its manifests. `images`, `replicas` and `namespace` are applied. Patches and
  * other transformers are not.
  *
- * Always holds: a change that is not applied and may reach Redis is an error, which names the command that applies it.
+ * Invariant: a change that is not applied and may reach Redis is an error, which names the command that applies it.
  * Source: Kustomize, "The Kustomization File".
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -20,7 +20,7 @@ import { isSelected, labelsIn } from './workloads.ts';
 export interface Kustomization {
   readonly file: string;
   readonly tree: YamlValue;
-  /** Those that it may change. */
+  /** The manifests that the kustomization may modify. */
   readonly manifests: readonly Manifest[];
 }
 
@@ -79,10 +79,10 @@ const renamed = (image: string, change: YamlValue): string => {
   return `${textAt(change, 'newName') || name}${wanted || version}`;
 };
 
-/** What a change selects. An empty field matches everything. */
+/** The selector of a Kustomize patch or transformer. An empty field matches everything. */
 interface Target {
   readonly kind: string;
-  /** A regular expression. */
+  /** A regular expression for the object's name. */
   readonly name: string;
   readonly labels: string;
 }
@@ -98,8 +98,8 @@ const WITH_TARGETS: readonly string[] = [
 const REDIS = /redis|valkey/i;
 
 /**
- * Throws `ScenarioError` for a change that is not applied and reaches Redis, and warns of the others. `all`: the
- * manifests of the whole deployment. `top`: the file that the user has passed.
+ * Throws `ScenarioError` for an unapplied patch that affects Redis, and warns about other unapplied patches. `all`
+ * holds all manifests of the deployment, and `top` is the file that the user passed.
  */
 export const checkPatches = (
   { file, tree, manifests }: Kustomization,
@@ -149,7 +149,10 @@ const selected = (value: YamlValue | undefined): Target => ({
   labels: textAt(value, 'labelSelector'),
 });
 
-/** An item has its target, or is a text or file whose documents have or are theirs. What is unclear selects all. */
+/**
+ * Returns a patch's targets, from its `target` field or from the documents in its text or file. If they are unclear, it
+ * targets everything.
+ */
 const targetsOf = (file: string, key: string, item: YamlValue, read: ReadText): readonly Target[] => {
   const stated = (value: YamlValue): readonly Target[] => {
     if (value.kind === 'list') return value.items.flatMap(stated);
@@ -183,7 +186,10 @@ const isTarget = ({ kind, name, tree }: Manifest, target: Target): boolean => {
   return fits(kind, target.kind) && fits(name, target.name) && !isExcluded;
 };
 
-/** Only the plain start of a pattern is compared: patterns from files are not run. */
+/**
+ * Whether `text` may match `pattern`. Only the literal prefix is compared, since regular expressions from files are
+ * never executed.
+ */
 const fits = (text: string, pattern: string): boolean =>
   /^[\w-]+$/.test(pattern)
     ? text === pattern
@@ -198,7 +204,7 @@ const mentions = (value: YamlValue, test: (text: string) => boolean): boolean =>
 
 const RELEASES: readonly string[] = ['HelmRelease', 'Application', 'ApplicationSet', 'HelmChart'];
 
-/** Whether it runs or installs Redis, or a proxy in front of it. */
+/** Whether a manifest runs or installs Redis, or a proxy in front of Redis. */
 const hasRedis = ({ kind, tree }: Manifest): boolean => {
   if (RELEASES.includes(kind)) return mentions(tree, (text) => /^(?:\S*\/)?(?:redis|valkey)(?:-[\w-]+)?$/i.test(text));
   const containers = [
@@ -214,7 +220,10 @@ const hasRedis = ({ kind, tree }: Manifest): boolean => {
   );
 };
 
-/** The objects that have Redis, those that they refer to by name, and those that select their pods. */
+/**
+ * Returns the IDs of the objects that run Redis, the objects that they reference by name, and those that select their
+ * pods.
+ */
 const redisObjects = (manifests: readonly Manifest[]): ReadonlySet<string> => {
   const owners = manifests.filter(hasRedis);
   const isUsed = ({ kind, name, tree }: Manifest): boolean =>

@@ -1,6 +1,6 @@
 /**
- * Manifests of Kubernetes: the objects in one or several files, each with its kind and name. A file may have many
- * documents, and a `List` stands for its items.
+ * Reads the Kubernetes objects in one or more files, each with its kind and name. A file may have many documents, and a
+ * `List` is expanded to its items.
  *
  * Source: Kubernetes, "Objects in Kubernetes" and "kubectl apply"; YAML 1.2, "Documents".
  */
@@ -13,16 +13,16 @@ import { RENDER_IT } from '../helm/renderCommand.ts';
 
 export interface Manifest {
   readonly file: string;
-  /** The part of `apiVersion` before the slash; '' for the core. */
+  /** The API group: the part of `apiVersion` before the slash, or '' for the core group. */
   readonly group: string;
   readonly kind: string;
   readonly name: string;
-  /** '' if the manifest has none. */
+  /** The object's namespace, or '' if the manifest specifies none. */
   readonly namespace: string;
   readonly tree: YamlMap;
 }
 
-/** Whether the top of a document says what an object of Kubernetes must. */
+/** Whether a file contains a Kubernetes object, with top-level `apiVersion` and `kind` keys. */
 export const isManifest = ({ text }: DeploymentFile): boolean => {
   if (!/^\s*(?:#[^\n]*\n\s*)*\{/.test(text))
     return ['apiVersion', 'kind'].every((key) => new RegExp(`^\\uFEFF?["']?${key}["']?[ \\t]*:`, 'm').test(text));
@@ -32,7 +32,7 @@ export const isManifest = ({ text }: DeploymentFile): boolean => {
 const isObject = (value: YamlValue): value is YamlMap =>
   value.kind === 'map' && value.entries.has('apiVersion') && value.entries.has('kind');
 
-/** Throws `ScenarioError` if the input is invalid. */
+/** Parses the Kubernetes objects in the files. Throws `ScenarioError` if the input is invalid. */
 export const readManifests = (files: readonly DeploymentFile[]): readonly Manifest[] =>
   files
     .filter(isManifest)
@@ -68,7 +68,9 @@ const objectsIn = (document: YamlValue, file: string): readonly Manifest[] => {
   ];
 };
 
-/** Where a manifest says something, or would say it. */
+/**
+ * Returns the source location of the value at `path` in a manifest, or of its nearest parent if the value is missing.
+ */
 export const placeIn = ({ file, tree }: Manifest, ...path: readonly string[]): Placed & { readonly file: string } => {
   const known = path
     .map((_, length) => entryAt(tree, ...path.slice(0, length + 1)))

@@ -1,8 +1,8 @@
 /**
- * What pods take from other objects beside them: texts of ConfigMaps and Secrets, and the namespace.
+ * Looks up the data that pods take from other Kubernetes objects: ConfigMap and Secret values, and the namespace.
  *
- * Always holds: a ConfigMap that is missing is an error, since its pods would not start. Secrets are often kept
- * elsewhere: a password of one is assumed, and any other value is unknown.
+ * Invariant: a missing ConfigMap is an error, since its pods would not start. Secrets are often stored elsewhere, so a
+ * missing Secret's password gets a placeholder and its other values are unknown.
  * Source: Kubernetes, "ConfigMaps", "Secrets" and "DNS for Services and Pods".
  */
 import { said } from '../../../engine/core/said.ts';
@@ -29,7 +29,7 @@ export type HolderKind = 'ConfigMap' | 'Secret';
 
 export interface HeldText {
   readonly text: string;
-  /** The line of its key. */
+  /** The source line of the value's key. */
   readonly line: number;
 }
 
@@ -38,7 +38,7 @@ export class Objects {
   readonly manifests: readonly Manifest[];
   readonly namespace: string;
 
-  /** `texts`: those of the files, which may name a namespace that no manifest has. */
+  /** `texts` are the contents of the files. Their DNS names may reveal the namespace if no manifest sets it. */
   constructor(reader: ComposeReader, manifests: readonly Manifest[], texts: readonly string[]) {
     this.reader = reader;
     this.manifests = manifests;
@@ -49,7 +49,7 @@ export class Objects {
       'default';
   }
 
-  /** All texts of a ConfigMap or Secret by their keys; null: it is not in these files. */
+  /** Returns all values of a ConfigMap or Secret by key, or null if the object is not in the files. */
   textsOf(kind: HolderKind, name: string): ReadonlyMap<string, HeldText> | null {
     const holders = this.manifests.filter((one) => one.kind === kind && one.name === name);
     if (holders.length === 0) return null;
@@ -73,7 +73,7 @@ export class Objects {
     );
   }
 
-  /** The text of one key; null: it is missing and need not be there. */
+  /** Returns the value of one key of a ConfigMap or Secret, or null if it is missing and optional. */
   text(kind: HolderKind, name: string, key: string, at: Placed, isOptional: boolean): string | MissingSecret | null {
     const texts = this.textsOf(kind, name);
     const found = texts?.get(key);
@@ -84,15 +84,17 @@ export class Objects {
     return new MissingSecret(name);
   }
 
-  /** One password behaves like another. */
+  /**
+   * Warns, and returns a placeholder for the password in a missing Secret. The actual password does not affect the run.
+   */
   assumedPassword({ name }: MissingSecret, at: Placed): string {
     this.reader.warnAt(at, routine(said`Secret ${name} is not in these files; assuming that it has a password`));
     return ASSUMED_PASSWORDS.ofSecret;
   }
 
   /**
-   * A text as the value of a variable or a setting. `echo word | base64` adds a newline to a Secret, which no
-   * configuration file can hold.
+   * Returns a stored value for use in a variable or setting. Strips, with a warning, the newline that `echo word |
+   * base64` adds to a Secret, since no configuration file can hold it.
    */
   valueOf(kind: HolderKind, name: string, key: string, { text, line }: HeldText): string {
     const value = /^[^\r\n]*(?=[\r\n]+$)/.exec(text)?.[0];
@@ -117,7 +119,7 @@ export class Objects {
   }
 }
 
-/** Those of some files. Throws `ScenarioError`. */
+/** Creates the `Objects` lookup for the manifests in `files`. Throws `ScenarioError`. */
 export const objectsOf = (
   files: readonly DeploymentFile[],
   read: ReadText,

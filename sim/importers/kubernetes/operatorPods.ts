@@ -1,6 +1,6 @@
 /**
- * What the pods of all operators have in common: names, addresses, places, passwords and configuration, as a custom
- * resource says them.
+ * Reads the pod settings common to all operators from a custom resource: names, addresses, placement, passwords and
+ * configuration.
  */
 import { said } from '../../../engine/core/said.ts';
 import { FILE_LINES } from '../compose/composeReader.ts';
@@ -24,10 +24,10 @@ import { type Pod, type Workload, checkName, labelsIn, podsOf } from './workload
 export type Operated = Pick<Topology, 'machines' | 'processes' | 'cluster' | 'operator'>;
 
 const IN_A_ROW_MAX = 10_000;
-/** Passwords come from Secrets, so a server that restarts has them. */
+/** Password directives. They come from Secrets, so a restarted server has them without the operator's help. */
 const OF_SECRETS: readonly string[] = ['requirepass', 'masterauth'];
 
-/** `lines`: the settings that it applies to running servers. */
+/** Builds an operator's specification. `lines` are the settings that it applies to running servers. */
 export const operatorOf = (
   resource: KubeOperator['resource'],
   lines: ProcessSpec['directives'],
@@ -56,7 +56,10 @@ export const withService = (
   );
 };
 
-/** The probes of OT-CONTAINER-KIT's pods at that path. One without a handler sets only the timing of the usual one. */
+/**
+ * Reads the probes of OT-CONTAINER-KIT's pods at `path`. A probe without a handler only changes the default probe's
+ * timing.
+ */
 export const pongProbes = (
   objects: Objects,
   manifest: Manifest,
@@ -74,7 +77,7 @@ export const pongProbes = (
 };
 
 const timedProbe = (objects: Objects, manifest: Manifest, path: readonly string[]): HealthProbe => {
-  // As in Kubernetes, 0 stands for the default.
+  // As in Kubernetes, 0 means the default.
   const given = (key: string, max: number): number => integerIn(objects, manifest, [...path, key], 0, 0, max);
   return {
     asks: PONG_PROBE.asks,
@@ -96,21 +99,21 @@ export interface OperatedSet {
 export interface SetOrder {
   readonly manifest: Manifest;
   readonly name: string;
-  /** The headless service that gives them their names. */
+  /** The headless Service that gives the pods their DNS names. */
   readonly service: string;
   readonly replicas: number;
-  /** Where the resource describes these pods. */
+  /** The path of the pods' settings in the custom resource. */
   readonly path: readonly string[];
   readonly labels: Readonly<Record<string, string>>;
-  /** The operator wishes for a node of its own for each pod, if the resource says nothing. */
+  /** Whether the operator prefers a separate node for each pod when the resource sets no affinity. */
   readonly isPreferredApart: boolean;
-  /** How many may be away while nodes are drained, by the operator's own budget; null: it makes none. */
+  /** The maximum number of unavailable pods under the operator's own disruption budget, or null if it creates none. */
   readonly awayMax: number | null;
-  /** How its pods are replaced. Default: as a StatefulSet with the strategy in `kubernetesConfig`. */
+  /** How the set's pods are replaced. Default: as a StatefulSet with the strategy in `kubernetesConfig`. */
   readonly controller?: ReturnType<typeof readUpdate>;
 }
 
-/** `first`: the number of pods before these. */
+/** Builds a set of operator-managed pods and their machines. `first` is the number of pods in earlier sets. */
 export const setOf = (
   objects: Objects,
   { manifest, name, service, replicas, path, labels, isPreferredApart, awayMax, controller }: SetOrder,
@@ -154,7 +157,7 @@ export const setOf = (
   };
 };
 
-/** What a process of such a pod always is. */
+/** Returns the settings common to every process in an operator-managed pod. */
 export const processIn = (
   pod: Pod,
   manifest: Manifest,
@@ -182,7 +185,10 @@ export const integerIn = (
     max,
   );
 
-/** A secret and its key, as `{name, key}` at that path; null: there is none. */
+/**
+ * Reads the password from the Secret referenced at `path`, by name or as `{name, key}`. Returns null if there is no
+ * reference.
+ */
 export const passwordIn = (
   objects: Objects,
   manifest: Manifest,
@@ -201,14 +207,14 @@ export const passwordIn = (
   return password;
 };
 
-/** Directives in a text; its first line is that of its key. */
+/** Parses and validates the directives in `text`, numbering its lines from the line of its key. */
 export const confLinesOf = ({ reader }: Objects, text: string, given: Placed): readonly (readonly string[])[] => {
   const at = reader.placed(given);
   const lines = readConf(movedToLine(text, at.line % FILE_LINES), at.file ?? reader.file, () => 'unknown', at.key);
   return checkLines(lines, 'redis', reader.file, (warning) => reader.note(warning)).map(({ words }) => words);
 };
 
-/** Refuses what would change the deployment, and is not modelled. */
+/** Throws if the resource sets any of `paths`, which would change the deployment in ways that are not modelled. */
 export const refuseGiven = ({ reader }: Objects, manifest: Manifest, paths: readonly (readonly string[])[]): void => {
   const found = paths.find((path) => entryAt(manifest.tree, ...path) !== null);
   if (found !== undefined)

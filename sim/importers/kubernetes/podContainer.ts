@@ -1,5 +1,6 @@
 /**
- * A container of a pod as the images' readers take it: with its command, variables and files, on the pod's machine.
+ * Converts a pod's container to the `ComposeService` form that the image importers take, with its command, variables
+ * and files.
  *
  * Source: Kubernetes, "Define a Command and Arguments for a Container" and "Pods": containers of a pod share its
  * network.
@@ -22,7 +23,7 @@ export interface PodContainer {
   readonly workload: Workload;
   readonly pod: Pod;
   readonly container: YamlMap;
-  /** The name of the container in whose place in the network it is; null: its own. */
+  /** The name of the container whose network this container shares, or null for the pod's first server. */
   readonly beside: string | null;
   readonly zone: string;
   readonly written: Written;
@@ -33,7 +34,7 @@ export interface PodContainer {
 /** The path of a container in messages. */
 export const pathOf = (container: YamlMap): string => `containers.${textAt(container, 'name')}`;
 
-/** Throws `ScenarioError` if the input is invalid. */
+/** Describes a pod's container as a `ComposeService`. Throws `ScenarioError` if the input is invalid. */
 export const serviceOf = (given: PodContainer): ComposeService => {
   const { objects, workload, pod, container, beside, zone, written, firstStart, isInit } = given;
   const { reader } = objects;
@@ -82,7 +83,7 @@ export const serviceOf = (given: PodContainer): ComposeService => {
   };
 };
 
-/** Any pod of the same set. */
+/** Returns a template for any pod of the same set, with placeholders for the ordinal and address. */
 const anyPod = (pod: Pod, { name: set }: Workload): Pod => {
   const name = pod.name === set ? set : `${set}-${OWN_INDEX}`;
   return { ...pod, name, fullName: name + pod.fullName.slice(pod.name.length), address: OWN_ADDRESS };
@@ -100,7 +101,7 @@ const imageOf = ({ reader }: Objects, container: YamlMap, path: string): Placed 
     text: textAt(container, 'image'),
   });
 
-/** Null: the image's own. */
+/** Reads a container's `command` or `args` with `$(NAME)` expanded. Returns null if the image's default applies. */
 const wordsAt = (
   { reader }: Objects,
   container: YamlMap,

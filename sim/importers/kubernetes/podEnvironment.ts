@@ -17,7 +17,7 @@ import { OWN_INDEX } from '../../topology/startScript.ts';
 
 export type Environment = ReadonlyMap<string, Placed>;
 
-/** `path`: that of the container in messages. */
+/** Reads a container's variables from `envFrom` and `env`. `path` identifies the container in messages. */
 export const environmentOf = (objects: Objects, container: YamlMap, path: string, pod: Pod): Environment => {
   const found = new Map<string, Placed>();
   const put = (name: string, line: number, text: string): void => {
@@ -58,7 +58,7 @@ export const environmentOf = (objects: Objects, container: YamlMap, path: string
   return found;
 };
 
-/** The variables with the name of a password that the container's command, a script beside it, or its image may read. */
+/** Returns the password variables that the container's command, a ConfigMap script or the image may read. */
 const passwordVariables = (objects: Objects, container: YamlMap): readonly string[] => {
   const scripts = objects.manifests
     .filter(({ kind }) => kind === 'ConfigMap')
@@ -72,13 +72,13 @@ const passwordVariables = (objects: Objects, container: YamlMap): readonly strin
   return [...new Set([...used.filter(mayNamePassword), ...ofImage])];
 };
 
-/** `$(NAME)` stands for a variable that is known already, `$$(NAME)` for itself. */
+/** Expands `$(NAME)` for variables that are already defined. `$$(NAME)` is an escape for a literal `$(NAME)`. */
 export const expanded = (text: string, variables: Environment): string =>
   text.replace(/\$(\$)?\(([\w.-]+)\)/g, (whole, escaped: string | undefined, name: string) =>
     escaped === undefined ? (variables.get(name)?.text ?? whole) : whole.slice(1),
   );
 
-/** Null: its value is not known. */
+/** Resolves a variable's `valueFrom`. Returns null if the value is unknown. */
 const referred = (objects: Objects, item: YamlValue, key: string, pod: Pod): string | null => {
   const at = { line: item.line, key, text: '' };
   for (const [field, kind] of [
@@ -100,7 +100,7 @@ const referred = (objects: Objects, item: YamlValue, key: string, pod: Pod): str
   return podField(objects, textAt(item, 'valueFrom', 'fieldRef', 'fieldPath'), at, pod);
 };
 
-/** A field of the downward API. Null, with a warning: it is not known. */
+/** Resolves a field of the downward API. Warns and returns null if its value is unknown. */
 export const podField = (objects: Objects, field: string, at: Placed, pod: Pod): string | null => {
   const fields: Readonly<Record<string, string>> = {
     "metadata.labels['apps.kubernetes.io/pod-index']": new RegExp(`-(\\d+|${OWN_INDEX})$`).exec(pod.name)?.[1] ?? '0',

@@ -1,5 +1,5 @@
 /**
- * How the platform looks after a pod's container, and how it ends it: probes, preStop hooks and the grace period.
+ * Reads the probes, preStop hook and termination grace period of a pod's container.
  *
  * Source: Kubernetes, "Pod Lifecycle".
  */

@@ -7,7 +7,7 @@ import { checkMemory, quantityBytes } from '../../topology/memorySizes.ts';
 import type { ProcessSpec } from '../../topology/topology.ts';
 import { type YamlValue, entryAt, textAt } from '../yamlTree.ts';
 
-/** `path`: that of `resources` in the tree. */
+/** Reads a container's memory limit. `path` is the path of its `resources` in `tree`. */
 export const memoryMaxOf = (
   reader: ComposeReader,
   tree: YamlValue,

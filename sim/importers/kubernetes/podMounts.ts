@@ -1,6 +1,6 @@
 /**
- * Files in a pod's container that are not from its image: ConfigMaps, Secrets, and volumes with what containers before
- * it have left there.
+ * Reads the files mounted into a pod's container: ConfigMaps, Secrets, and volumes with the files that init containers
+ * left there.
  *
  * Source: Kubernetes, "Volumes", "Projected Volumes" and "Persistent Volumes".
  */
@@ -15,7 +15,7 @@ import { podField } from './podEnvironment.ts';
 import type { Pod, Workload } from './workloads.ts';
 import type { UpdatedSet } from '../podUpdate.ts';
 
-/** What init containers have written, by volume and by the path in it. */
+/** The files that init containers have written, by volume name and path within the volume. */
 export type Written = Map<string, Map<string, WrittenFile>>;
 
 export interface WrittenFile {
@@ -32,7 +32,7 @@ const NONE = {
   isOfImage: false,
 } as const;
 
-/** `path`: that of the container in messages. Throws `ScenarioError`. */
+/** Reads a container's `volumeMounts`. `path` identifies the container in messages. Throws `ScenarioError`. */
 export const mountsOf = (
   objects: Objects,
   workload: Workload,
@@ -72,7 +72,7 @@ export const mountsOf = (
           key: at.key,
         }),
       );
-    // It outlives the container, but with the pod a temporary one ends.
+    // A volume outlives the container, but a temporary volume is deleted with the pod.
     const whole: Mount = {
       ...NONE,
       target,
@@ -104,11 +104,11 @@ export const mountsOf = (
   return [...new Map(mounts.map((mount) => [mount.target, mount])).values()];
 };
 
-/** A claim template takes precedence over a volume of the same name. */
+/** Returns the pod's volume called `name`, or undefined if a claim template of that name overrides it. */
 const volumeOf = ({ claims, pod }: Workload, name: string): YamlValue | undefined =>
   claims.includes(name) ? undefined : itemsAt(pod, 'volumes').find((one) => textAt(one, 'name') === name);
 
-/** The kinds of volumes that exist outside a pod, with the fields that name one. */
+/** The kinds of volumes that exist outside a pod, each with the fields that identify a volume. */
 const SHARED_VOLUMES: Readonly<Record<string, readonly string[]>> = {
   persistentVolumeClaim: ['claimName'],
   nfs: ['server', 'path'],
@@ -118,7 +118,9 @@ const SHARED_VOLUMES: Readonly<Record<string, readonly string[]>> = {
   gcePersistentDisk: ['pdName'],
 };
 
-/** See `Mount.sharedSource`. `mount`: an item of `volumeMounts`. */
+/**
+ * Returns an identifier for the directory behind a `volumeMounts` item if other pods can mount it too, otherwise null.
+ */
 export const sharedSourceOf = (workload: Workload, mount: YamlValue): string | null => {
   const volume = volumeOf(workload, textAt(mount, 'name'));
   const [kind, fields = []] = Object.entries(SHARED_VOLUMES).find(([key]) => entryAt(volume, key) !== null) ?? [];
@@ -133,12 +135,15 @@ const missingSecretOf = (objects: Objects, volume: YamlValue): string | undefine
     ...itemsAt(volume, 'projected', 'sources').map((one) => textAt(one, 'secret', 'name')),
   ].find((name) => name !== '' && objects.textsOf('Secret', name) === null);
 
-/** The kinds of volumes that end with their pod. */
+/** The kinds of volumes that are deleted with their pod. */
 export const POD_VOLUMES: readonly string[] = ['emptyDir', 'ephemeral', 'csi'];
 
 const isOfPod = (volume: YamlValue): boolean => POD_VOLUMES.some((kind) => entryAt(volume, kind) !== null);
 
-/** With `subPath` one file of the volume, or one directory, stands at the target. */
+/**
+ * Maps a volume's file to its path in the container. With `subPath`, only that file or directory is mounted at
+ * `target`.
+ */
 const fileAt = (target: string, subPath: string, file: string, mount: Mount): readonly Mount[] => {
   if (subPath === '') return [{ ...mount, target: `${target}/${file}` }];
   if (file === subPath) return [mount];
@@ -150,7 +155,7 @@ interface HeldFile {
   readonly line: number;
 }
 
-/** The files of a ConfigMap, a Secret or the downward API, by their paths; null: the volume is none. */
+/** Returns the files of a ConfigMap, Secret or downward API volume by path, or null for other kinds of volume. */
 const heldTexts = (objects: Objects, volume: YamlValue, at: Placed, pod: Pod): ReadonlyMap<string, HeldFile> | null => {
   const parts = [volume, ...itemsAt(volume, 'projected', 'sources')];
   const fields = parts
@@ -176,7 +181,7 @@ const heldTexts = (objects: Objects, volume: YamlValue, at: Placed, pod: Pod): R
         throw objects.missing(name, at);
       const items = itemsAt(reference, 'items');
       if (texts === null) {
-        // Only the paths that are named are known.
+        // The object is not in the files, so only the paths listed in `items` are known.
         return items.map((item) => {
           const key = textAt(item, 'key');
           const held = objects.text(kind, name, key, at, false) ?? '';
@@ -203,7 +208,10 @@ const HOLDERS: readonly { readonly field: string; readonly named: string; readon
   { field: 'secret', named: 'secretName', kind: 'Secret' },
 ];
 
-/** What the files say of the pod's claims. One that is not among them is taken for `ReadWriteOnce`. */
+/**
+ * Returns the storage class of a pod's claims, and whether they are shareable. A claim not in the files is assumed
+ * `ReadWriteOnce`.
+ */
 export const claimsOf = (
   { manifests }: Objects,
   { pod }: Workload,

@@ -1,6 +1,6 @@
 /**
- * Where the scheduler may put the pods of a set: their zones, whether two of them may share a node, and how many may be
- * away at once.
+ * Reads the scheduling constraints of a set of pods: their zones, whether two may share a node, and how many may be
+ * unavailable together.
  *
  * Source: Kubernetes, "Assigning Pods to Nodes", "Pod Topology Spread Constraints" and "Specifying a Disruption Budget
  * for your Application" (percentages are rounded up).
@@ -19,12 +19,12 @@ import { graceOf } from './podHealth.ts';
 import { toleranceOf } from './podTolerations.ts';
 import { type Workload, isSelected } from './workloads.ts';
 
-/** Manifests do not tell how many zones there are; most regions have three. */
+/** The assumed zones. Manifests do not specify how many there are, and most regions have three. */
 const ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
 const ZONE_LABEL = /(?:^|\/)zone$/;
 const NODE_LABEL = /(?:^|\/)hostname$/;
 
-/** By the index of a pod in its set. */
+/** Returns a function that gives a pod's zone by its index in the set. */
 export const zonesOf = (reader: ComposeReader, { pod }: Workload): ((index: number) => string) => {
   const selector = entryAt(pod, 'nodeSelector')?.value;
   const fixed =
@@ -41,8 +41,8 @@ export const hostOfPods = ({ pod }: Pick<Workload, 'pod'>): Pick<MachineSpec, 'h
   pinnedHost((key) => entryAt(pod, key)?.value);
 
 /**
- * Says where two pods of the set may share a node, and so its power. `isPreferred`: somebody wishes for them that they
- * do not.
+ * Warns if two pods of a set may share a node, and so fail together. `isPreferred` means that their operator adds a
+ * soft anti-affinity.
  */
 export const warnOfSharing = (
   reader: ComposeReader,
@@ -62,14 +62,17 @@ export const warnOfSharing = (
   );
 };
 
-/** What keeps two pods of the set off one node. */
+/** Returns the anti-affinity terms and spread constraints that keep the set's pods on separate nodes. */
 const apartBy = ({ pod, labels }: Pick<Workload, 'pod' | 'labels'>): readonly Term[] =>
   termsOf(pod).filter(
     ({ term }) =>
       NODE_LABEL.test(textAt(term, 'topologyKey')) && isSelected(entryAt(term, 'labelSelector')?.value, labels),
   );
 
-/** What a pod has of its set. `otherwise`: what its operator sees to, if the manifests say nothing. */
+/**
+ * Returns the settings that a pod inherits from its set. `otherwise` holds the operator's defaults for what the
+ * manifests omit.
+ */
 export const memberOf = (
   { reader, manifests }: Objects,
   workload: Workload,
@@ -89,7 +92,7 @@ export const memberOf = (
 interface Term {
   readonly term: YamlValue;
   readonly key: string;
-  /** A pod that cannot have it is not started. */
+  /** Whether the constraint is hard, so that a pod that cannot satisfy it is not scheduled. */
   readonly isRequired: boolean;
 }
 
@@ -110,7 +113,7 @@ const termsOf = (pod: YamlMap): readonly Term[] => {
   ];
 };
 
-/** How many pods of the set may be away while nodes are drained; null: no budget says it. */
+/** Returns how many pods of the set may be unavailable while nodes are drained, or null without a disruption budget. */
 const awayMaxOf = (manifests: readonly Manifest[], { labels, replicas }: Workload): number | null => {
   const budget = manifests.find(
     ({ kind, tree }) => kind === 'PodDisruptionBudget' && isSelected(entryAt(tree, 'spec', 'selector')?.value, labels),

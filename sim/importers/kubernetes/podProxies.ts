@@ -33,7 +33,10 @@ import { type Workload, podsOf, workloadOf } from './workloads.ts';
 import { isAddress } from '../../topology/addresses.ts';
 import { serversAt } from '../../topology/proxies.ts';
 
-/** The simulation has no cluster IPs. A proxy follows the pod behind one by resolving its name often. */
+/**
+ * The name of a resolver that emulates cluster IPs, which are not simulated: the proxy tracks the pod by resolving its
+ * name often.
+ */
 const CLUSTER_IP = 'cluster-ip';
 const FOLLOWING: readonly (readonly string[])[] = [
   ['resolvers', CLUSTER_IP],
@@ -41,7 +44,7 @@ const FOLLOWING: readonly (readonly string[])[] = [
   ['hold', 'nx', '0'],
 ];
 
-/** The servers with the proxies that the manifests have beside them. `objects`: with a reader that has no warnings yet. */
+/** Adds the manifests' HAProxy pods to a topology. The reader in `objects` must have no warnings yet. */
 export const withPodProxies = (
   servers: Topology,
   objects: Objects,
@@ -49,7 +52,7 @@ export const withPodProxies = (
   applications: readonly string[],
 ): Topology => {
   const { reader, manifests } = objects;
-  // A chart's own proxies are there already.
+  // Skip the proxies that a chart importer has already added.
   const ofChart = servers.machines.filter(({ name }) => servers.proxies?.some(({ machine }) => machine === name));
   const known = new Set([...applications, ...ofChart.map(({ pod }) => pod?.set)]);
   const groups = manifests.flatMap((manifest) => {
@@ -70,7 +73,7 @@ export const withPodProxies = (
   return withWarnings({ ...servers, ...deployed }, reader.warnings);
 };
 
-/** Null: the workload has no pods. */
+/** Describes a workload's HAProxy container as a group of proxies. Returns null if the workload has no pods. */
 const groupOf = (
   objects: Objects,
   workload: Workload,

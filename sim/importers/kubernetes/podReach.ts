@@ -1,8 +1,8 @@
 /**
- * Whether the primaries that pods name can be found by these names.
+ * Checks that the host names which pods use for their primary can be resolved.
  *
- * Source: Kubernetes, "DNS for Services and Pods": a pod has a name only below its headless service, and a service
- * leads to any of its pods.
+ * Source: Kubernetes, "DNS for Services and Pods". A pod has a DNS name only under its headless Service, and a Service
+ * resolves to any of its pods.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { ComposeNode } from '../compose/composeNode.ts';
@@ -10,7 +10,10 @@ import type { ComposeReader } from '../compose/composeReader.ts';
 import type { Placed } from '../placed.ts';
 import type { Pod } from './workloads.ts';
 
-/** Throws `ScenarioError` if the input is invalid. */
+/**
+ * Throws `ScenarioError` if a primary's host name resolves to several pods, or is a bare pod name that DNS cannot
+ * resolve.
+ */
 export const checkNamed = (reader: ComposeReader, nodes: readonly ComposeNode[], pods: readonly Pod[]): void => {
   for (const host of nodes.flatMap(hostsOf)) {
     const named = pods.filter(
@@ -33,7 +36,7 @@ export const checkNamed = (reader: ComposeReader, nodes: readonly ComposeNode[],
   }
 };
 
-/** Whom it names as its primary, or those that it watches. */
+/** Returns the host of a replica's primary, or the hosts that a sentinel monitors. */
 const hostsOf = (node: ComposeNode): readonly Placed[] => {
   if (node.kind === 'cluster') return [];
   const hosts = node.kind === 'redis' ? [node.redis.primaryHost] : node.sentinel.watches.map(({ host }) => host);

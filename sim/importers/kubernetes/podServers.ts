@@ -2,7 +2,7 @@
 import { isLikeRedis, knownImage } from '../images/images.ts';
 import { type YamlMap, type YamlValue, itemsAt, textAt } from '../yamlTree.ts';
 
-/** Data nodes first, since sentinels ask for them. */
+/** Returns a pod's Redis containers. Data nodes come first, because sentinels query them. */
 export const serversIn = (pod: YamlValue | undefined): readonly YamlMap[] => {
   const servers = itemsAt(pod, 'containers')
     .filter((container) => container.kind === 'map')
@@ -10,7 +10,7 @@ export const serversIn = (pod: YamlValue | undefined): readonly YamlMap[] => {
   return [...servers.filter((one) => !isSentinel(one)), ...servers.filter(isSentinel)];
 };
 
-/** Its command and arguments in one text. */
+/** Returns a container's `command` and `args` joined into one string. */
 export const commandOf = (container: YamlMap): string =>
   [...itemsAt(container, 'command'), ...itemsAt(container, 'args')]
     .map((word) => (word.kind === 'scalar' ? String(word.value) : ''))
@@ -19,7 +19,9 @@ export const commandOf = (container: YamlMap): string =>
 export const isSentinel = (container: YamlMap): boolean =>
   /sentinel/i.test([textAt(container, 'name'), textAt(container, 'image'), commandOf(container)].join(' '));
 
-/** People keep a container with redis-cli at hand, which only sleeps. */
+/**
+ * Whether a container runs a Redis server. Excludes containers that only sleep, which users keep around for redis-cli.
+ */
 export const runsRedis = (container: YamlMap): boolean => {
   const image = textAt(container, 'image');
   const isAsleep = /^(?:\S*sh -c )?(?:sleep|tail|while)\b(?!.*(?:redis|valkey)-(?:server|sentinel))/s.test(

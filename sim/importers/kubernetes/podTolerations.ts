@@ -1,5 +1,5 @@
 /**
- * How long a pod stays on a node that the control plane has lost.
+ * Reads how long a pod stays bound to a node that is unreachable from the control plane.
  *
  * Source: Kubernetes, "Taints and Tolerations": a toleration without seconds holds for ever, and the default of 300 s is
  * added only to pods that have none for the taint.
@@ -12,7 +12,7 @@ import { type YamlMap, itemsAt, textAt } from '../yamlTree.ts';
 
 const TAINT = 'node.kubernetes.io/unreachable';
 
-/** No field if the pod has the default. */
+/** Reads the pod's toleration of an unreachable node as `toleratesMs`. The field is omitted if the default applies. */
 export const toleranceOf = (reader: ComposeReader, pod: YamlMap): Pick<Pod, 'toleratesMs'> => {
   const toleration = itemsAt(pod, 'tolerations').find(
     (item) =>

@@ -1,7 +1,7 @@
 /**
  * A `RedisCluster` of OT-CONTAINER-KIT's redis-operator: leaders and followers in a StatefulSet each.
  *
- * Always holds: the operator creates the cluster of the leaders, and gives the followers to them in turn.
+ * Invariant: the operator creates the cluster from the leaders, and assigns the followers to them round-robin.
  * Source: OT-CONTAINER-KIT/redis-operator, `rediscluster_types.go`, `k8sutils/redis.go` and `bootstrap/redis`, and
  * `entrypoint.sh` of its image, read for their behaviour.
  */

@@ -1,12 +1,12 @@
 /**
- * A `RedisFailover` of spotahome's redis-operator: data nodes in a StatefulSet, sentinels in a Deployment, all by their
- * addresses.
+ * Models a `RedisFailover` of spotahome's redis-operator: data nodes in a StatefulSet and sentinels in a Deployment,
+ * all addressed by IP.
  *
- * Always holds: the directives are those of a deployment that the operator has set up. `sim/operators` has how a server
- * starts again, and what the operator does then.
+ * Invariant: the directives describe a deployment that the operator has already set up. `sim/operators` models server
+ * restarts and the operator's response.
  * Source: spotahome/redis-operator, `generator.go`, `checker.go`, `heal.go`, `client.go` and `defaults.go`, read for
- * their behaviour. The operator watches by SENTINEL MONITOR, which forgets what the file said: what the resource does
- * not set has Sentinel's own defaults.
+ * their behaviour. The operator uses SENTINEL MONITOR, which discards the file's settings, so options that the resource
+ * omits have Sentinel's defaults.
  */
 import { said } from '../../../engine/core/said.ts';
 import {
@@ -41,7 +41,7 @@ import { omitted } from '../omitted.ts';
 const PODS_MAX = 100;
 const PORT_MAX = 65_535;
 const PRIMARY_NAME = 'mymaster';
-/** What the operator sets if the resource gives the sentinels no configuration, and no more once it gives any. */
+/** The operator's default sentinel settings. They apply only if the resource has no sentinel `customConfig` at all. */
 export const SENTINEL_CONFIG: readonly string[] = ['down-after-milliseconds 5000', 'failover-timeout 10000'];
 const CUSTOM_PROBES = {
   startup: 'customStartupProbe',
@@ -129,7 +129,7 @@ export const redisFailover = (objects: Objects, manifest: Manifest): Operated =>
 const deploymentOf = ({ reader }: Objects, manifest: Manifest, replicas: number): ReturnType<typeof readUpdate> =>
   readUpdate(fieldsOf(reader, manifest), { kind: 'Deployment', replicas, type: 'none', options: null, minReady: null });
 
-/** The probes of the operator, with those that the resource puts in their place. */
+/** Returns the operator's default probes, replaced by the resource's custom probes where it has them. */
 const customProbes = ({ reader }: Objects, manifest: Manifest, part: ProcessKind): Pick<ProcessSpec, 'probes'> => {
   const usual: HealthProbes = failoverProbes(part, PRIMARY_NAME);
   const probes = Object.entries(CUSTOM_PROBES).flatMap(([kind, key]) => {
@@ -140,7 +140,7 @@ const customProbes = ({ reader }: Objects, manifest: Manifest, part: ProcessKind
   return { probes: Object.fromEntries(probes) };
 };
 
-/** A script of the user's own takes the place of the operator's hook. */
+/** Returns an empty preStop hook, with a warning, if a custom shutdown script replaces the operator's hook. */
 const customHook = ({ reader }: Objects, manifest: Manifest): Pick<ProcessSpec, 'preStop'> => {
   const path = ['spec', 'redis', 'shutdownConfigMap'];
   if (textAt(manifest.tree, ...path) === '') return {};
