@@ -1,10 +1,12 @@
 /**
- * Compares the ledger with the final read: each set must hold exactly the surviving writes, each register the last of
- * them. A difference means that our model of histories is wrong, or that the engine lost data without a note.
+ * Compares the ledger with the final read: each set must hold exactly the surviving writes, and each register the last
+ * of them. A difference means that the ledger's model of replication is wrong, or that the engine lost data without an
+ * instrumentation event.
  *
- * A request that its client gave up on may still be in the network, and be executed after the final read was sent: such
- * a write may be there or not, as may one that a writable replica has taken (`isLocal`). For keys that the ledger does not follow (`others`) the check is only that somebody
- * wrote what they hold. Keys whose values the plan has changed (`isChanged`) are not compared.
+ * A request that timed out may still be in flight, and be executed after the final read was sent. Such a write may be
+ * present or absent, as may a write accepted by a writable replica (`isLocal`). For keys that the ledger does not track
+ * (`others`), the check is only that some client wrote their values. Keys that the plan changed (`isChanged`) are not
+ * compared.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { type History, type Operation, shownToken } from '../../client/history.ts';

@@ -1,9 +1,11 @@
 /**
- * Invariant: a slot stays with the node that claimed it with the greatest configuration epoch. In the end no living
- * node has an owner for it whose epoch is smaller than that. Exceptions: a node ignores all claims for a slot that it
- * imports; a claim may never have reached it, if the claimant is dead; an operator may take a slot from its claimant, or assign it without a migration; a
- * node that was removed from the cluster neither makes nor hears claims; and a replica that reused its votes to replace a
- * dead primary keeps the slots with its outdated epoch (`electionWins.ts`).
+ * Invariant: a slot stays with the node that claimed it with the highest config epoch. At the end, no running node maps
+ * it to an owner with a lower epoch. Exceptions:
+ * - a node ignores all claims for a slot that it is importing;
+ * - a dead node's claim may never have reached the others;
+ * - an operator may take a slot from its claimant, or assign it without a migration;
+ * - a node removed from the cluster neither sends nor receives claims;
+ * - a replica that reused its votes to replace a dead primary keeps an outdated epoch (`electionWins.ts`).
  *
  * Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
  */
@@ -19,7 +21,7 @@ interface Claim {
   readonly epoch: number;
   readonly event: CauseId;
   readonly at: number;
-  /** The nodes that have accepted it. */
+  /** The nodes that have accepted the claim. */
   readonly accepted: Set<NodeView>;
 }
 
@@ -28,7 +30,7 @@ export class NewestClaimStays implements Check {
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['slots'];
   private readonly views: readonly ClusterView[];
-  /** By slot: the claim with the greatest epoch. */
+  /** The claim with the highest epoch for each slot. */
   private readonly claims: (Claim | undefined)[] = new Array<Claim | undefined>(SLOTS).fill(undefined);
 
   private readonly forced: ReadonlySet<number>;
@@ -59,7 +61,9 @@ export class NewestClaimStays implements Check {
     for (const slot of note.slots) if (note.configEpoch > (this.claims[slot]?.epoch ?? 0)) this.claims[slot] = claim;
   }
 
-  /** A claim that nobody has heard may not have reached the disk. If it has, the next start repeats it. */
+  /**
+   * Drops a dead node's claims that no other node accepted. They may be unsaved; if saved, its restart repeats them.
+   */
   ended(node: NodeView): void {
     for (const [slot, claim] of this.claims.entries())
       if (claim?.view.node === node && claim.accepted.size === 0) this.claims[slot] = undefined;
@@ -71,7 +75,7 @@ export class NewestClaimStays implements Check {
     for (const view of this.views.filter((one) => one.isAlive && !one.isOutside)) {
       compared++;
       const { importing } = view;
-      // Neighbouring slots mostly have one owner, so the last answer is reused.
+      // Adjacent slots usually have the same owner, so cache the last lookup.
       let id: Bytes | null = null;
       let owner: ClusterView | null = null;
       for (let slot = 0; slot < SLOTS; slot++) {

@@ -1,8 +1,8 @@
 /**
- * Invariant: in each epoch at most one sentinel is elected to lead a failover of a primary. Not judged are failovers
- * that an operator forces, which need no election, and three cases in which Redis does elect two: a sentinel that does
- * not know all others needs a majority of fewer, one whose current epoch has moved on counts votes of another epoch,
- * and one whose entrypoint has thrown its votes away gives them again.
+ * Invariant: in each epoch, at most one sentinel is elected to lead a primary's failover. Forced failovers need no
+ * election and are not checked. Nor are three cases in which Redis does elect two leaders: a sentinel that does not
+ * know all the others needs a smaller majority; a sentinel whose current epoch has advanced counts votes from another
+ * epoch; and a sentinel whose entrypoint discarded its saved votes can vote again.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -15,7 +15,7 @@ export class OneLeaderPerEpoch implements Check {
   readonly isSafety = true;
   private readonly sentinels: readonly SentinelView[];
   private readonly leaders: Map<Bytes, Map<number, Observation>> = new Map();
-  /** How many configuration files all sentinels together have had. */
+  /** The total number of configuration files that the sentinels have had. A new file discards saved votes. */
   private files = 0;
   private readonly violations: Violations = new Violations();
   private compared = 0;

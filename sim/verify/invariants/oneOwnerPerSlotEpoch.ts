@@ -1,10 +1,11 @@
 /**
- * Invariant: in one configuration epoch one node at most claims a slot for itself. What others hold of it does not
- * count: a node that slept reads gossip of several epochs at once, and may tie old slots to a new epoch until it has
- * read to the end. Epoch 0 does not count either: it was neither won in an election nor set. Slots that an operator has
- * moved do not count: both ends of a move may take the same epoch, since nobody votes on that. Nor does the
- * epoch in which a node takes moved slots: its own replica may be elected in the same one. For the same reason, two
- * nodes may meet in an epoch that one has just created for itself, if the other did so too or was elected.
+ * Invariant: in each config epoch, at most one node claims a slot for itself. Not counted:
+ * - Other nodes' slot maps. A node that was paused reads gossip from several epochs, and may briefly associate old
+ *   slots with a new epoch.
+ * - Epoch 0, which was neither won in an election nor set.
+ * - Migrated slots. Both ends of a migration may take the same epoch, since there is no vote.
+ * - The epoch in which a node takes migrated slots. Its own replica may be elected in the same epoch.
+ * - An epoch that one node created for itself, if the other node also created it or was elected in it.
  */
 import { type Bytes, type CauseId, type Note, SLOTS, type SlotsNote } from '../../../engine/index.ts';
 import { type Phrase, phrase } from '../../text/phrase.ts';
@@ -26,20 +27,22 @@ export class OneOwnerPerSlotEpoch implements Check {
   private readonly views: readonly ClusterView[];
   /** The first claim, by epoch and then by slot. */
   private readonly owners: Map<number, (Claim | undefined)[]> = new Map();
-  /** By node ID: the epoch in which all slots of the node were claimed, and by nobody else before. */
+  /** For each node ID, the epoch in which it has claimed all its slots without a conflict. */
   private readonly settled: Map<Bytes, number> = new Map();
-  /** Who claimed each slot last. */
+  /** The ID of the node that last claimed each slot. */
   private readonly holders: (Bytes | undefined)[] = new Array<Bytes | undefined>(SLOTS).fill(undefined);
   private readonly moved: Set<number> = new Set();
-  /** The node ID and epoch of each takeover of slots: by a move, and otherwise. */
+  /** The node ID and epoch of each takeover of slots by migration. `voted` has all other takeovers. */
   private readonly unvoted: Set<string> = new Set();
   private readonly voted: Set<string> = new Set();
-  /** The node ID and epoch of each epoch that a node created for itself without a vote, and of each election won. */
+  /** The node ID and epoch of each epoch that a node created without a vote. `elected` has the elections won. */
   private readonly created: Set<string> = new Set();
   private readonly elected: Set<string> = new Set();
-  /** By node ID. */
+  /** The current epoch of each node, by node ID. */
   private readonly currentEpochs: Map<Bytes, number> = new Map();
-  /** Judged at the end, because a node reports a new epoch before the slots that it took it for. */
+  /**
+   * The conflicting claims. They are judged at the end, because a node reports a new epoch before the slots it took.
+   */
   private readonly disputes: {
     readonly claims: readonly string[];
     readonly detail: Phrase;
@@ -65,7 +68,7 @@ export class OneOwnerPerSlotEpoch implements Check {
       this.taken(view.id, note);
       const isUndisputed = this.claimed(view, note.slots, note.configEpoch, cause);
       if (!isUndisputed || settled.get(view.id) !== note.configEpoch) settled.delete(view.id);
-      // With another epoch it claims anew what it has.
+      // With a new config epoch, the node claims all its slots again.
     } else if (note.kind === 'epoch' && note.config !== 0 && view.ownsSlots) {
       if (settled.get(view.id) === note.config) this.compared++;
       else if (this.claimed(view, slotsOf(view), note.config, cause)) settled.set(view.id, note.config);
@@ -83,7 +86,7 @@ export class OneOwnerPerSlotEpoch implements Check {
     }
   }
 
-  /** False: another node has claimed one of them in this epoch. */
+  /** Records a claim to slots. Returns false for epoch 0, or if another node claimed any of them in this epoch. */
   private claimed({ name, id, node }: ClusterView, slots: readonly number[], epoch: number, cause: CauseId): boolean {
     if (id === null || epoch === 0) return false;
     const owners = this.owners.get(epoch) ?? new Array<Claim | undefined>(SLOTS).fill(undefined);

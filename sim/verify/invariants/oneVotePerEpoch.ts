@@ -1,7 +1,7 @@
 /**
- * Invariant: a sentinel votes once in each epoch for each primary, restarts included: the vote is saved before it is
- * sent. A primary that was removed and is monitored again counts as a new one, as does a sentinel whose entrypoint has
- * thrown its votes away.
+ * Invariant: a sentinel votes once per epoch for each primary, even across restarts, because the vote is saved before
+ * it is sent. Tracking restarts if a primary is removed and monitored again, or if the sentinel's entrypoint discards
+ * its saved votes.
  */
 import { type Bytes, type CauseId, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -19,7 +19,7 @@ export class OneVotePerEpoch implements Check {
   readonly name = 'one-vote-per-epoch';
   readonly isSafety = true;
   private readonly votes: Map<SentinelView, Map<Bytes, Map<number, Vote>>> = new Map();
-  /** Which configuration file of the sentinel they are in. */
+  /** The generation of each sentinel's configuration file that its recorded votes belong to. */
   private readonly files: Map<SentinelView, number> = new Map();
   private readonly violations: DefectViolations = new DefectViolations('renameNotSynced');
   private compared = 0;

@@ -1,7 +1,7 @@
 /**
- * Liveness: in the end exactly one data node of each monitored name is a primary, the sentinels believe in it, and all
- * other living nodes follow it. This must be so within a limit after settling began, or by the end of the run if that
- * is sooner.
+ * Liveness invariant: at the end, each monitored name has exactly one primary, the sentinels report it, and all other
+ * running nodes replicate from it. This must hold within a time limit from the start of the recovery phase, or by the
+ * end of the run if that is sooner.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
@@ -12,16 +12,16 @@ import { type SentinelView, believedPrimary } from '../views/sentinelView.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
- * The limit is for correcting a known wrong state, not for a new failover, which may start up to two failover-timeouts
- * (3 minutes each) after the last one. It is the sum of the longest steps: 15 s until a dead connection is opened
- * again, 10 s until the next INFO, 8 s in which a wrong primary is left alone, then the synchronisation.
+ * The time that sentinels may take to correct wrong roles: 15 s to reopen a dead connection, 10 s until the next INFO,
+ * 8 s before a stale primary is demoted, and then the sync. It does not cover a new failover, which may start up to
+ * twice `failover-timeout` (3 minutes each) after the last.
  */
 export const RIGHT_MS_MAX = 60_000;
 
 export interface PrimaryParts {
   readonly nodes: NamedNodes;
   readonly find: FindNode;
-  /** Sorted by name. */
+  /** The data nodes, sorted by name. */
   readonly views: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
   /** The simulated time, in microseconds. */
@@ -37,7 +37,7 @@ export class OneWritablePrimary implements Check {
   private readonly views: readonly NodeView[];
   private readonly sentinels: readonly SentinelView[];
   private readonly now: () => number;
-  /** For each name: since when its nodes are right; null while they are wrong. */
+  /** For each monitored name, the time since which its nodes' roles have been correct, or null while they are wrong. */
   private readonly rightSince: Map<Bytes, number | null> = new Map();
 
   constructor({ nodes, find, views, sentinels, now }: PrimaryParts) {
@@ -88,7 +88,7 @@ export class OneWritablePrimary implements Check {
     }
   }
 
-  /** What is wrong with the nodes of a name now; null: nothing. */
+  /** Returns what is currently wrong with the roles of a monitored name's nodes, or null if nothing is. */
   private problem(name: Bytes): Phrase | null {
     const members = this.views.filter((view) => view.isAlive && this.nodes.has(name, view));
     const primaries = members.filter((view) => view.role === 'primary');

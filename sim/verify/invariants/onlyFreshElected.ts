@@ -16,7 +16,7 @@ import { observe } from '../evidence/observations.ts';
 const ROUNDING_MS = 1000;
 
 export interface FreshnessParts {
-  /** The age limit of each node's data in virtual ms; nodes with a factor of 0 have none, and are not in it. */
+  /** The maximum data age of each node, in simulated ms. Nodes with a validity factor of 0 have no entry. */
   readonly limitMs: ReadonlyMap<NodeView, number>;
   /** The simulated time, in microseconds. */
   now(): number;
@@ -27,7 +27,7 @@ export class OnlyFreshElected implements Check {
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['cluster', 'sync', 'history'];
   private readonly parts: FreshnessParts;
-  /** When each node's link went down; nodes whose link is up, or that have just started, are not in it. */
+  /** When each node's replication link went down, or when it started unconnected. Connected nodes have no entry. */
   private readonly downSince: Map<NodeView, number> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;

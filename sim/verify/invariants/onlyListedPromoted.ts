@@ -1,6 +1,6 @@
 /**
- * Invariant: sentinels promote only replicas that a primary of the name has listed: those that synchronised with it
- * directly, and replaced primaries. Sentinels cannot know a replica of a replica that no primary ever listed.
+ * Invariant: sentinels promote only nodes that they can know of: direct replicas of a monitored primary, and former
+ * primaries. A chained replica that no primary ever listed is unknown to them.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';

@@ -19,18 +19,19 @@ import type { NodeView } from '../views/nodeView.ts';
 export const IN_TIME_CHECK = 'recovers-in-time';
 export const SYNCS_CHECK = 'syncs-end';
 
-/** For restart delays and retransmissions. It is also the length of a sentinel's TILT mode. */
+/** The recovery time allowed for restart delays and retransmissions. It is also the length of Sentinel's TILT mode. */
 const REPAIR_MS = 30_000;
 const SYNC_MS = 15_000;
 const REPL_TIMEOUT_SECONDS_DEFAULT = 60;
 /** Sentinels ask for INFO at this interval. */
 const INFO_MS = 10_000;
-/** One election may fail. */
+/** The number of elections that the recovery deadline allows for, since the first may fail. */
 const ELECTIONS = 2;
 
 /**
- * How long a deployment may take to recover. A replica gives up a dead link after repl-timeout. A sentinel tries again after two failover-timeouts. A cluster detects a
- * failure within two node timeouts, and repeats an election after four, or 4 s.
+ * Returns how long a deployment may take to recover. A replica drops a dead link after `repl-timeout`. A sentinel
+ * retries after twice `failover-timeout`. A cluster detects a failure within two node timeouts, and retries an election
+ * after four node timeouts (at least 4 s).
  */
 export const recoveryMsOf = (topology: Topology): number => {
   const sentinelsMs = sentinelServices(topology).map(
@@ -82,7 +83,7 @@ export class SyncsEnd implements Check {
   readonly isSafety = false;
   readonly hears: readonly Note['kind'][] = ['sync'];
   private readonly boundMs: number;
-  /** When each replica began a transfer or continued its stream, in microseconds. */
+  /** When each replica began a full sync or completed a partial resync, in microseconds. */
   private readonly syncs: Map<NodeView, number[]> = new Map();
   private readonly transferring: Set<NodeView> = new Set();
 

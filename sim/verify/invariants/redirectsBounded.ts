@@ -1,6 +1,6 @@
 /**
- * Invariant: a cluster's client reaches the right node after few redirections in a row. More would mean that nodes send
- * clients to each other. Redirections are counted anew when the client waited before it asked again.
+ * Invariant: a cluster client reaches the right node within a few consecutive redirections. More would indicate a
+ * redirection loop. The count restarts when the client waits before retrying.
  */
 import type { CauseId, RedirectNote } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';

@@ -1,7 +1,6 @@
 /**
- * Liveness: in the end all living sentinels name the same address for each primary: the one with the newest
- * configuration that any of them has. Sentinels that were cut off, stopped or started so late that they could not have
- * heard of it are not judged.
+ * Liveness invariant: at the end, all running sentinels report the same address for each primary, that of the newest
+ * configuration. Sentinels that were partitioned, paused or started too recently to learn of it are not checked.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
 import { type Phrase, allOf, phrase } from '../../text/phrase.ts';
@@ -10,8 +9,8 @@ import { type SentinelView, believedPrimary, watchedNames } from '../views/senti
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 /**
- * The time that a sentinel may need to hear of a change: 15 s until it opens a dead connection again, 1 s until it may
- * try, 2 s until the next hello, and the same for the other side.
+ * The time that a sentinel may need to learn of a change: 15 s to drop a dead connection, 1 s until it reconnects and 2
+ * s until the next hello, and the same again for the other sentinel.
  */
 export const NEWS_MS_MAX = 40_000;
 
@@ -20,10 +19,10 @@ export class SentinelsAgree implements Check {
   readonly isSafety = false;
   private readonly now: () => number;
   private readonly lastHindered: (view: SentinelView) => number | null;
-  /** When each sentinel was first heard of since its last start. */
+  /** The time of each sentinel's first instrumentation event since its last start. */
   private readonly upSince: Map<SentinelView, { readonly start: number; readonly at: number }> = new Map();
 
-  /** `lastHindered`: when a fault last affected a sentinel, in virtual microseconds; null: never. */
+  /** `lastHindered` returns when a fault last affected a sentinel, in simulated microseconds, or null if none did. */
   constructor(now: () => number, lastHindered: (view: SentinelView) => number | null) {
     this.now = now;
     this.lastHindered = lastHindered;

@@ -1,10 +1,12 @@
 /**
- * Invariant: while a node runs, the configuration epoch of a slot's owner on its map never goes back. Exceptions: an
- * operator may set any owner (SETSLOT and the like ignore epochs), a slot without an owner may get any, as may one that was assigned without a migration (`forcedSlots.ts`), and a replica
- * that wins an election again takes the slots with the epoch of that election (`electionWins.ts`).
+ * Invariant: while a node runs, the config epoch of each slot's owner in its slot map never decreases. Exceptions: an
+ * operator may set any owner (SETSLOT and similar commands ignore epochs); an unowned slot may get any owner, as may a
+ * slot assigned without a migration (`forcedSlots.ts`); and a replica that wins the same election again takes the slots
+ * with that election's epoch (`electionWins.ts`).
  *
- * Notes tell the owner's epoch at the time of the change; it may have grown since. So the compared value is a lower
- * bound, and a reported violation is certain. Source: clusterUpdateSlotsConfigWith in cluster.c of Redis 7.0.
+ * Instrumentation events give the owner's epoch at the time of the change, and it may have grown since. The compared
+ * value is thus a lower bound, so a reported violation is certain. Source: clusterUpdateSlotsConfigWith in cluster.c of
+ * Redis 7.0.
  */
 import { type Bytes, type CauseId, type Note, SLOTS } from '../../../engine/index.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -13,7 +15,7 @@ import { ElectionWins } from '../views/electionWins.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import { shortId } from '../evidence/observations.ts';
 
-/** When a node gave slots an owner. */
+/** An assignment of slots to an owner in one node's slot map. */
 interface Assignment {
   readonly owner: Bytes;
   readonly epoch: number;
@@ -25,10 +27,10 @@ export class SlotEpochsNeverGoBack implements Check {
   readonly name = 'slot-epochs-never-go-back';
   readonly isSafety = true;
   readonly hears: readonly Note['kind'][] = ['slots', 'leader'];
-  /** Of each living node: the owner of each slot. */
+  /** The slot map of each running node. */
   private readonly maps: Map<NodeView, (Assignment | null)[]> = new Map();
   private readonly wins: ElectionWins = new ElectionWins();
-  /** The nodes that have just won again and are about to take the slots, with their IDs. */
+  /** The nodes that have just won the same election again and are about to take the slots, with their IDs. */
   private readonly repeating: Map<NodeView, Bytes> = new Map();
   private readonly violations: Violations = new Violations();
   private readonly forced: ReadonlySet<number>;
@@ -73,7 +75,7 @@ export class SlotEpochsNeverGoBack implements Check {
     );
   }
 
-  /** A restarted node reads nodes.conf, which may be older than what it knew. */
+  /** Forgets a dead node's slot map, because its restart loads nodes.conf, which may be older. */
   ended(view: NodeView): void {
     this.maps.delete(view);
     this.repeating.delete(view);

@@ -1,6 +1,6 @@
 /**
- * Liveness: in the end all living nodes have the same slot map, every slot has an owner, and each owner is alive and
- * agrees that it is a primary with that slot.
+ * Liveness invariant: at the end, all running nodes have the same slot map, every slot has an owner, and each owner is
+ * running and reports itself as the primary of that slot.
  */
 import { SLOTS } from '../../../engine/index.ts';
 import { type Wording, phrase } from '../../text/phrase.ts';

@@ -1,8 +1,8 @@
 /**
- * Invariant: when WAIT answers N, at least N other nodes have had the write. A replica reports what it has applied by
- * REPLCONF ACK; a greater answer would count a replica that never did.
+ * Invariant: when WAIT returns N, at least N other nodes have had the write. Replicas report what they have applied
+ * with REPLCONF ACK, so a higher reply would count a replica that never acknowledged it.
  *
- * Nodes that had the write and lost it later still count: WAIT speaks about the past.
+ * Nodes that had the write and later lost it still count, because WAIT makes no promise about the future.
  */
 import type { History, Operation } from '../../client/history.ts';
 import { allOf, phrase } from '../../text/phrase.ts';
@@ -34,7 +34,7 @@ export class WaitCountsReplicas implements Check {
 
   private waited(operation: Operation): void {
     const answered = operation.acknowledgedBy ?? 0;
-    // WAIT waits for the connection's last write, and a failed request was none.
+    // WAIT refers to the connection's last write, and a failed request wrote nothing.
     const write = operation.outcome === 'ok' ? this.ledger.write(operation) : undefined;
     if (write === undefined || answered === 0) return;
     this.compared++;

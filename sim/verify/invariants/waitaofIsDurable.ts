@@ -2,8 +2,8 @@
  * Invariant: a write for which WAITAOF has counted a node is in that node's data after its next start, however the
  * process ended. The reply does not name replicas, so they are judged only if it counts all that have the write.
  *
- * Not judged: a node that has since synchronised, stopped its AOF or lost its directory, and a disk that lies or damages
- * data.
+ * Not checked: a node that has since done a full sync, disabled its AOF or lost its directory, and a disk that ignores
+ * fsync or corrupts data.
  */
 import type { CauseId, Note } from '../../../engine/index.ts';
 import type { History, Operation } from '../../client/history.ts';
@@ -21,7 +21,7 @@ export class WaitaofIsDurable implements Check {
   readonly hears: readonly Note['kind'][] = ['logged', 'history'];
   private readonly ledger: Ledger;
   private readonly tree: HistoryTree;
-  /** The last write that each node was counted for. */
+  /** The last write for which WAITAOF counted each node. */
   private readonly owed: Map<NodeView, { readonly write: WriteRecord; readonly wait: Observation }> = new Map();
   private readonly violations: Violations = new Violations();
   private compared = 0;
@@ -66,7 +66,7 @@ export class WaitaofIsDurable implements Check {
         this.owed.set(view, { write, wait: observe(view, phrase('seen.waitedAof', { node: view.name })) });
   }
 
-  /** A replica that was counted may have ended before the reply arrived. */
+  /** Whether a counted replica may have exited before the reply arrived. */
   private mayHaveLeft({ executedIn }: WriteRecord): boolean {
     return this.ledger.positions.lastChange > executedIn;
   }

@@ -1,6 +1,6 @@
 /**
  * The final read of a cluster: one client reads every key that the workload wrote from the node that serves its slot,
- * following redirections. A key that nobody serves stays without an answer; the others count all the same.
+ * following redirections. Keys that no node serves get no result, but the other keys still count.
  */
 import { ErrorReply, type Host, type Reply, ms } from '../../../engine/index.ts';
 import { ClusterClient } from '../../client/cluster/clusterClient.ts';
@@ -17,10 +17,10 @@ import {
 
 const CONNECT_TIMEOUT_MS = 1000;
 const RETRY_MS = 500;
-/** After so many rounds without an answer a key counts as not served. */
+/** The number of failed read attempts after which a key counts as not served. */
 const ROUNDS_MAX = 5;
 
-/** The final read of any deployment, by the way that its clients take. */
+/** Returns the final read's client program, for a cluster or a single primary as the locator specifies. */
 export const lastReader = (
   way: Locator,
   keys: readonly WantedKey[],
@@ -48,10 +48,10 @@ const clusterFinalReader =
       },
     });
     const read = (wanted: readonly WantedKey[], round: number): void => {
-      // Writes that are executed between two rounds may be read or not.
+      // Keep the first round's time, since writes executed between rounds may or may not be read.
       if (round === 1) result.askedAt = now();
       const missing: WantedKey[] = [];
-      // One for each reply, and one until all are sent.
+      // Count each pending reply, plus one that is released when all requests have been sent.
       let open = wanted.length + 1;
       const answered = (): void => {
         if (--open > 0) return;
@@ -75,8 +75,8 @@ const clusterFinalReader =
   };
 
 /**
- * Whoever answers serves the key: the owner of its slot, or during a move the node that ASK named. False: it was no
- * answer.
+ * Records a key's value and the node that served it: the slot's owner, or the ASK target during a migration. Returns
+ * false if the reply is missing or an error.
  */
 const take = (client: ClusterClient, result: FinalReadResult, want: WantedKey, reply: Reply | undefined): boolean => {
   if (reply === undefined) return false;

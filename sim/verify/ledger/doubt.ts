@@ -1,13 +1,13 @@
 /**
- * Which explanations of losses a violated check makes worthless. An explanation takes for granted what some check
- * confirms; once that check is violated, losses that were explained that way count as bugs.
+ * Determines which explanations of lost writes a violated invariant invalidates. Each explanation assumes something
+ * that an invariant verifies. Once that invariant is violated, the losses explained that way count as bugs.
  *
  *   positions    which data a node has at a replication ID and offset    all steps since the violation
  *   promotions   who may be promoted, and who owns a slot                losses by a replaced primary, since the violation
  *   acceptance   when a primary must refuse writes                       writes that should have been refused
  *   waits        what an answer to WAIT promises                         writes that WAIT had acknowledged, since the violation
  *
- * Always holds: checks of the user's own change no explanation.
+ * Invariant: custom checks never invalidate an explanation.
  */
 import { isWaited } from '../../client/history.ts';
 import { phrase } from '../../text/phrase.ts';
@@ -44,7 +44,9 @@ const ABOUT: Readonly<Record<string, About>> = {
   'wait-counts-replicas': 'waits',
 };
 
-/** What the violated checks put in doubt. A violation without an event concerns the whole run. */
+/**
+ * Returns the assumptions that the violated invariants disprove. A violation without an event affects the whole run.
+ */
 export const doubtsOf = (results: readonly (CheckResult & { readonly name: string })[]): readonly Doubt[] =>
   results.flatMap(({ name, verdict, event = 0, events = NO_EVENTS }) => {
     const about = ABOUT[name];
@@ -53,7 +55,7 @@ export const doubtsOf = (results: readonly (CheckResult & { readonly name: strin
 
 const NO_EVENTS: ReadonlySet<number> = new Set();
 
-/** The explanation, or a bug if it depends on something that is in doubt. */
+/** Returns the loss's explanation, reclassified as a bug if it relies on a disproved assumption. */
 export const doubted = (explanation: Explanation, write: WriteRecord, doubts: readonly Doubt[]): Explanation => {
   if (!explanation.permitted) return explanation;
   const doubt = doubts.find((one) => restsOn(one, explanation, write));

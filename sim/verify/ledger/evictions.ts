@@ -1,6 +1,6 @@
 /**
- * Keys that primaries deleted because their memory was full. A deletion has its place in the stream like a write, so
- * whoever has that place in its history does not have what the key held before.
+ * Tracks the keys that primaries evicted under `maxmemory`. An eviction has an offset in the replication stream like a
+ * write, so any node whose history includes that offset has lost the key's earlier contents.
  */
 import type { Bytes, CauseId, EvictedNote, Micros } from '../../../engine/index.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
@@ -19,11 +19,9 @@ export interface Eviction extends Place {
 
 export class Evictions {
   private readonly tree: HistoryTree;
-  /** By key and replication ID, in the order of their offsets. */
+  /** The evictions by key and then by replication ID, in offset order. */
   private readonly byKey: Map<Bytes, Map<Bytes, Eviction[]>> = new Map();
-  /**
-   * Keys that were evicted when the run was over, by the memory that the last read itself took; null: it has not begun.
-   */
+  /** The keys evicted during the final read, because of the memory that it uses. Null until that read begins. */
   private duringLastRead: Set<Bytes> | null = null;
 
   constructor(tree: HistoryTree) {
@@ -43,13 +41,13 @@ export class Evictions {
     return this.duringLastRead ?? new Set();
   }
 
-  /** From now on evictions count as no loss: nobody can tell whether the key was read before. */
+  /** Marks the start of the final read. Later evictions are not losses, as the key may already have been read. */
   lastReadBegins(): void {
     this.duringLastRead = new Set();
   }
 
   note(node: NodeView, { id, offset, database, key, role }: EvictedNote, event: CauseId, at: Micros): void {
-    // The workload writes to the first one. What a replica deletes, it alone lacks: `NodeView.leftOut`.
+    // The workload writes only to database 0. A replica's evictions affect only itself: see `NodeView.leftOut`.
     if (database !== 0 || role === 'replica') return;
     if (this.duringLastRead !== null) {
       this.duringLastRead.add(key);
@@ -64,8 +62,8 @@ export class Evictions {
   }
 
   /**
-   * The first eviction of the key behind `since` in a history that has come to (`id`, `offset`), and contains `since`;
-   * null: there was none.
+   * Returns the key's first eviction after `since` in the history up to (`id`, `offset`), or null if there is none.
+   * That history must contain `since`.
    */
   first(key: Bytes, since: Place, { id, offset }: Place): Eviction | null {
     const histories = this.byKey.get(key);
@@ -75,14 +73,14 @@ export class Evictions {
       const known = histories.get(part.id);
       if (known === undefined) continue;
       const eviction = known[firstBehind(known, part.after)];
-      // The parts come newest first.
+      // The history's segments come newest first, so the last match is the earliest eviction.
       if (eviction !== undefined && eviction.offset <= part.upTo) first = eviction;
     }
     return first;
   }
 }
 
-/** The index of the first one behind that offset, by halving. */
+/** Returns the index of the first eviction after `offset`, by binary search. */
 const firstBehind = (evictions: readonly Eviction[], offset: number): number => {
   let low = 0;
   let high = evictions.length;

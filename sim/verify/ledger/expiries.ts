@@ -1,7 +1,7 @@
 /**
- * When the keys of writes expire, by the commands that were executed. A key that has expired cannot be lost.
+ * Tracks when written keys expire, from the executed commands. A write to a key that has expired is not a loss.
  *
- * Always holds: if the commands leave it open whether a key still has its time to live, it has none.
+ * Invariant: if the commands do not show whether a key still has its TTL, it is assumed to have none.
  * Source: Redis, "EXPIRE": a command that changes a value keeps the timeout, and one that replaces it does not.
  */
 import type { Bytes, WriteNote } from '../../../engine/index.ts';
@@ -10,18 +10,18 @@ import type { Operation } from '../../client/history.ts';
 import type { HistoryTree } from '../views/historyTree.ts';
 import type { NodeView } from '../views/nodeView.ts';
 
-/** One existence of a key. */
+/** One lifetime of a key, from its creation until it expires or is replaced. */
 interface Life {
-  /** In simulated microseconds. */
+  /** The expiry time, in simulated microseconds. */
   expiresAt: number;
-  /** The place of its last write. */
+  /** The replication ID of the key's last write, which is at `offset`. */
   id: Bytes;
   offset: number;
-  /** A removal may have left the key empty, and so deleted it with its time to live. */
+  /** Whether a removal may have emptied the key, which deletes it together with its TTL. */
   mayBeGone: boolean;
 }
 
-/** Commands on one key. A real server's are seen as clients sent them, and the engine's as they are replicated. */
+/** Write commands, grouped by their effect on a TTL. Real servers report them as sent, and the engine as replicated. */
 const REPLACING = /^(?:set|p?setex|setnx|getset)$/;
 const TIMING = /^(?:p?expire(?:at)?|getex)$/;
 const ADDING =
@@ -38,7 +38,7 @@ const UNITS: ReadonlyMap<string, string> = new Map([
   ['pexpireat', 'pxat'],
 ]);
 
-/** In lower case. */
+/** Returns a command's expiry options in lower case, in the form that SET uses. */
 const optionsOf = (name: string, argv: readonly string[]): readonly string[] => {
   const unit = UNITS.get(name);
   const rest = argv.slice(name === 'set' ? 3 : 2, name === 'set' || TIMING.test(name) ? undefined : 3);
@@ -46,7 +46,7 @@ const optionsOf = (name: string, argv: readonly string[]): readonly string[] => 
   return [...(unit === undefined ? [] : [unit]), ...rest.map((word) => word.toLowerCase())];
 };
 
-/** Infinity: the options set no time. */
+/** Returns the simulated time at which the options make a key expire, or Infinity if they set no TTL. */
 const expiryOf = (options: readonly string[], { process }: NodeView, now: number): number => {
   const index = options.findIndex((word) => /^[ep]x(?:at)?$/.test(word));
   const unit = options[index];
@@ -58,21 +58,21 @@ const expiryOf = (options: readonly string[], { process }: NodeView, now: number
 
 export class Expiries {
   private readonly tree: HistoryTree;
-  /** By database and key: its latest life in each history. */
+  /** The latest lifetime of each key in each replication history, keyed by database and key. */
   private readonly keys: Map<string, readonly Life[]> = new Map();
-  /** Null: it has written something whose end is not known. */
+  /** The key lifetimes that each operation wrote to, or null if it used a command with an unknown effect on expiry. */
   private readonly written: Map<Operation, Life[] | null> = new Map();
 
   constructor(tree: HistoryTree) {
     this.tree = tree;
   }
 
-  /** When the last of the keys that it wrote expires; Infinity if one does not. */
+  /** Returns when the last key that the operation wrote expires, or Infinity if any of them does not. */
   of(operation: Operation): number {
     return this.written.get(operation)?.reduce((last, { expiresAt }) => Math.max(last, expiresAt), 0) ?? Infinity;
   }
 
-  /** `operation`: null for a command of the plan. */
+  /** Updates the expiry times for an executed write. `operation` is null for a command from the plan. */
   note(view: NodeView, note: WriteNote, operation: Operation | null, now: number): void {
     const name = note.argv[0]?.toLowerCase() ?? '';
     const isKnown = [REPLACING, TIMING, ADDING, REMOVING].some((names) => names.test(name));
@@ -102,7 +102,7 @@ export class Expiries {
     const last = lives.findLast((one) => this.tree.contains(id, offset, one.id, one.offset));
     const replaces = REPLACING.test(name) && !options.includes('keepttl');
     const removes = REMOVING.test(name);
-    // A replaced value would have expired at its own time. If it had none, it ends with its successor.
+    // A replaced value keeps its own expiry time. If it had none, it takes that of its replacement.
     const continues = last !== undefined && (replaces ? last.expiresAt === Infinity : removes || now < last.expiresAt);
     const life = continues ? last : { expiresAt: Infinity, id, offset, mayBeGone: false };
     if (!continues) this.keys.set(key, [...lives.filter((one) => one !== last), life]);
@@ -115,7 +115,7 @@ export class Expiries {
     return Object.assign(life, { id, offset });
   }
 
-  /** Any other command may have removed the time to live of the keys that it names. */
+  /** Handles an unrecognised command by assuming that it removed the TTL of every key that it names. */
   private forget(name: string, { database, argv }: WriteNote, now: number): void {
     if (/^(?:flush|swapdb)/.test(name)) this.keys.clear();
     for (const word of argv.slice(1))

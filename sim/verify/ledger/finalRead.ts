@@ -1,6 +1,6 @@
 /**
- * The final read: after settling one client reads everything that the workload wrote, through the network. It also
- * finds out who serves: the node that clients are led to, if it is a primary.
+ * The final read: after the recovery phase, one client reads everything that the workload wrote, over the network. It
+ * also identifies the serving node: the node that clients are directed to, if it is a primary.
  */
 import {
   type Bytes,
@@ -18,7 +18,7 @@ import type { Locator } from '../../scenario.ts';
 
 const CONNECT_TIMEOUT_MS = 1000;
 const RETRY_MS = 100;
-/** Why a connection is closed after error answers. The errors tell more, so they are what is reported. */
+/** The close reason after error replies. It is not reported, because the errors themselves are more informative. */
 const PARTIAL = 'not all was answered';
 
 export interface FinalReadResult {
@@ -42,9 +42,9 @@ export interface WantedKey {
   readonly key: Bytes;
   readonly isSet: boolean;
   readonly isList?: boolean;
-  /** What it holds is nobody's business: who serves it is to be found out. */
+  /** Whether only the node that serves the key is needed, not its value. */
   readonly isPlaceOnly?: boolean;
-  /** Its reply is awaited before the next request: a real server counts pending replies as memory, and may evict for them. */
+  /** Whether to await this key's reply before the next request. Pending replies can make a real server evict keys. */
   readonly isAlone?: boolean;
 }
 
@@ -80,11 +80,11 @@ export const newFinalRead = (): FinalReadResult => ({
   refusal: null,
 });
 
-/** A program for the Host that reads each of `keys` once. It tries again until it has all answers. */
+/** Returns a client program that reads each of `keys`, and retries until it has all their values. */
 export const finalReader =
   (locator: Locator, keys: readonly WantedKey[], result: FinalReadResult, now: () => number) =>
   (host: Host): void => {
-    // An ACL may forbid ROLE. HELLO tells the role to any user.
+    // An ACL may forbid ROLE. The fallback is HELLO, which reports the role to any user.
     let mayAskRole = true;
     const read = (): void => {
       let isWhole = true;
@@ -123,14 +123,11 @@ export const finalReader =
     client.open();
   };
 
-/**
- * A server that is loading its data replies with errors. WRONGTYPE is an answer: the key no longer holds what was
- * written.
- */
+/** Whether a reply is a usable result, unlike LOADING errors. WRONGTYPE counts: the key has lost what was written. */
 export const isAnswer = (reply: Reply | undefined): boolean =>
   reply !== undefined && (!(reply instanceof ErrorReply) || reply.text.startsWith('WRONGTYPE'));
 
-/** The answer in the form that results have. */
+/** Converts a reply to the value format of `FinalReadResult`. */
 export const valueOf = (
   reply: Reply,
   { isList = false }: WantedKey,

@@ -1,18 +1,18 @@
 /**
- * Keys that MIGRATE moves between the histories of two shards. MIGRATE reads the key at some offset of the source; the
- * RESTORE at the target brings everything that the source's history held of the key up to there; the DEL ends the key
- * at the source.
+ * Tracks keys that MIGRATE moves between the replication histories of two shards. MIGRATE reads the key at some offset
+ * on the source, the RESTORE gives the target all writes to the key up to that offset, and the DEL removes the key from
+ * the source.
  *
- * So what a node holds of a key is decided by the last of these events (an edge) in its history. After a RESTORE: what
- * the source held, and later writes. After a DEL: later writes only. Only IDs and offsets count, so promotions,
- * restarts and resynchronisations during a move make no difference, nor does a RESTORE that is executed twice.
+ * The last of these events (an edge) in a node's history determines its copy of the key. After a RESTORE it has the
+ * source's data plus later writes; after a DEL, only later writes. Only IDs and offsets matter, so promotions, restarts
+ * and resyncs during a migration make no difference, nor does a repeated RESTORE.
  *
  * In an atomic slot migration every command that the target imports is such a RESTORE: it brings the key as the source
  * had it after that command.
  *
- * Keys that were evicted are gone from there on, too: `evictions.ts`.
+ * An eviction also removes a key's earlier writes: see `evictions.ts`.
  *
- * Always holds: a key that was never moved has no edges, and costs one look-up in an empty map.
+ * Invariant: a key that was never moved has no edges, and costs one look-up in an empty map.
  */
 import type { Bytes, CauseId, HistoryNote, Micros, MovedNote, WriteNote } from '../../../engine/index.ts';
 import { lower } from '../../../engine/index.ts';
@@ -23,34 +23,34 @@ import type { Evictions } from './evictions.ts';
 
 interface Place {
   readonly id: Bytes;
-  /** The end of the write or edge, or the node's offset. */
+  /** The offset at the end of the write or migration event, or a node's current offset. */
   readonly offset: number;
-  /** Only of dropped keys, which may take no room in the stream: the histories of nodes that kept them. */
+  /** For keys dropped with a lost slot, the replication IDs of nodes that kept them. The drop may not be replicated. */
   readonly spares?: readonly Bytes[];
 }
 
-/** A key as one MIGRATE read it. */
+/** The version of a key that one MIGRATE read from the source. */
 export interface Sending extends Place {
   readonly by: NodeView;
   readonly checksum: Bytes;
 }
 
-/** A place in a history where everything that it holds of a key changes. */
+/** A point in a replication history at which a key's whole content is replaced or removed. */
 export interface KeyEdge extends Place {
   /** `arrived`: a RESTORE; `left`: the DEL of MIGRATE; `dropped`: deleted because the slot belongs to another node. */
   readonly kind: 'arrived' | 'left' | 'dropped';
   readonly node: NodeView;
   readonly event: CauseId;
   readonly at: Micros;
-  /** The MIGRATE that the key came with or left by; null: nobody sent it, or nobody took it. */
+  /** The MIGRATE that brought or removed the key, or null if no matching MIGRATE is known. */
   readonly sending: Sending | null;
-  /** Only if it arrived: RESTORE was told to replace what was there. */
+  /** For an arrival, whether RESTORE had the REPLACE option. */
   readonly replaces: boolean;
-  /** Only if it arrived: the nodes that held it when the source deleted the key. */
+  /** For an arrival, the nodes that held the key when the source deleted it. */
   holders: readonly NodeView[];
 }
 
-/** A write to a key, at the place where it was executed or restored. */
+/** A write to a key, with the replication position at which it was executed or restored. */
 export interface KeyedPlace extends Place {
   readonly operation: { readonly key: Bytes };
 }
@@ -61,10 +61,10 @@ export interface Way {
   readonly id: Bytes;
 }
 
-/** The checksum at the end of a DUMP payload. */
+/** The length of the checksum at the end of a DUMP payload. */
 const CHECKSUM_BYTES = 8;
 const PAYLOAD_AT = 3;
-/** Moves to follow a key through at most. */
+/** The maximum number of migrations through which a key is traced. */
 const MOVES_MAX = 10_000;
 
 const NO_EDGES: readonly KeyEdge[] = [];
@@ -83,17 +83,17 @@ export class KeyMoves {
     this.evictions = evictions;
   }
 
-  /** How often a source deleted a key that it had sent. */
+  /** The number of completed key migrations, counted when the source deletes the key. */
   get moved(): number {
     return this.movedCount;
   }
 
-  /** The edges of this key, in the order of their events. */
+  /** Returns the arrivals and removals of a key, in the order they happened. */
   edgesOf(key: Bytes): readonly KeyEdge[] {
     return this.edges.get(key) ?? NO_EDGES;
   }
 
-  /** `views`: the nodes that may hold what arrived. */
+  /** Records a stage of a key migration. `views` are the nodes that may hold the migrated keys. */
   note(node: NodeView, note: MovedNote, event: CauseId, at: Micros, views: readonly NodeView[]): void {
     const { stage, id, offset } = note;
     const spares = (stage === 'dropped' ? views : []).flatMap((view) =>
@@ -135,14 +135,16 @@ export class KeyMoves {
     }
   }
 
-  /** A node that was not told of dropped keys takes them into each history of its own, until its data are replaced. */
+  /**
+   * Called when a node begins a history. It keeps keys whose deletion was not replicated, until its data is replaced.
+   */
   historyBegan(node: NodeView, { reason, id, parent }: HistoryNote): void {
     for (const { keepers, spares } of this.untold)
       if (reason === 'full-sync' || reason === 'emptied') keepers.delete(node);
       else if (reason !== 'partial-sync' && parent !== id && keepers.has(node)) spares.push(id);
   }
 
-  /** A RESTORE was executed. */
+  /** Records a key's arrival when a node executes RESTORE. */
   restored(node: NodeView, { id, offset, argv }: WriteNote, event: CauseId, at: Micros): void {
     const key = argv[1] as Bytes;
     const replaces = argv.slice(PAYLOAD_AT + 1).some((word) => lower(word) === 'replace');
@@ -163,7 +165,7 @@ export class KeyMoves {
       : this.way(id, offset, write) !== null;
   }
 
-  /** How a node at (`id`, `offset`) got this write; null: it does not have it. */
+  /** Returns how a node at (`id`, `offset`) got this write, or null if it does not have it. */
   way(id: Bytes, offset: number, write: KeyedPlace): Way | null {
     const { key } = write.operation;
     const edges = this.edgesOf(key);
@@ -185,7 +187,7 @@ export class KeyMoves {
     return null;
   }
 
-  /** The edge that removed this write from a history that contains one of `places`; null: none did. */
+  /** Returns the migration event that removed this write from the history of any of the given positions, or null. */
   endOf(write: KeyedPlace, places: readonly Place[]): KeyEdge | null {
     return (
       this.edgesOf(write.operation.key).findLast(
@@ -197,7 +199,7 @@ export class KeyMoves {
     );
   }
 
-  /** Whether the history up to there contains the write or a RESTORE that brought it, even if it was deleted later. */
+  /** Whether the history up to (`id`, `offset`) contains the write or a RESTORE of it, even if it was later deleted. */
   passes(id: Bytes, offset: number, write: KeyedPlace): boolean {
     return this.follows(id, offset, write) || this.arrivalsOf(write).some((edge) => this.follows(id, offset, edge));
   }
@@ -209,7 +211,10 @@ export class KeyMoves {
     );
   }
 
-  /** The stream does not hold the deletion of a lost slot's keys, so there may be no place between it and the write. */
+  /**
+   * Whether `edge` is the first event after the write and drops its slot. Such a deletion is not in the replication
+   * stream, so it may have the same offset as the write.
+   */
   private dropsFirst(edge: KeyEdge, write: KeyedPlace): boolean {
     const first = this.edgesOf(write.operation.key).find(
       (one) => this.follows(edge.id, edge.offset, one) && this.isBehind(one, write),
@@ -217,7 +222,7 @@ export class KeyMoves {
     return edge.kind === 'dropped' && first === edge;
   }
 
-  /** The last edge of a key in the history up to that place. */
+  /** Returns a key's last arrival or removal in the history up to the given position. */
   private lastEdge({ id, offset }: Place, edges: readonly KeyEdge[]): KeyEdge | null {
     let last: KeyEdge | null = null;
     for (const edge of edges) {
@@ -226,7 +231,7 @@ export class KeyMoves {
     return last;
   }
 
-  /** Whether the write was there before the edge; what the edge itself brought was not. */
+  /** Whether `edge` comes after the write at this position. It does not if the edge itself brought the write. */
   private isBehind(edge: KeyEdge, { id, offset }: Place): boolean {
     return (
       (edge.id !== id || edge.offset !== offset || edge.kind === 'dropped') &&

@@ -1,6 +1,6 @@
 /**
- * Check `no-key-lost-or-doubled`: after settling the owner of a slot has all its keys, and no other primary has any of
- * them, unless the slot is still open there. The nodes themselves are asked, over the network, if anything was moved.
+ * Invariant `no-key-lost-or-doubled`: after recovery, a slot's owner has all its keys, and no other primary has any
+ * unless it is still migrating or importing the slot. If anything was moved, the nodes are queried over the network.
  */
 import type { Bytes } from '../../../engine/index.ts';
 import { keySlot } from '../../../engine/index.ts';
@@ -13,7 +13,7 @@ import type { WriteRecord } from './ledger.ts';
 import type { NodeView } from '../views/nodeView.ts';
 import type { Serving } from '../views/serving.ts';
 
-/** The keys and slots that one primary has by its own answer. */
+/** The keys and slots that one primary reports. */
 export interface HeldKeys {
   readonly keys: ReadonlySet<Bytes>;
   readonly slots: ReadonlySet<number>;
@@ -21,7 +21,7 @@ export interface HeldKeys {
 }
 
 export interface Inventory {
-  /** By primary; those that do not answer are left out. */
+  /** The keys and slots of each primary that replied. */
   readonly held: Map<NodeView, HeldKeys>;
   done: boolean;
 }
@@ -56,7 +56,10 @@ export const inventoryTask = (
   },
 });
 
-/** `moved`: the number of keys that were moved. `surviving`: what each key holds by the ledger. */
+/**
+ * Checks that every key is on its slot's owner. `surviving` are the ledger's surviving writes, and `moved` is the
+ * number of migrated keys.
+ */
 export const keysInPlace = (
   { held, done }: Inventory,
   surviving: readonly WriteRecord[],
