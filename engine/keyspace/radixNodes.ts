@@ -17,7 +17,7 @@ const commonLength = (left: Bytes, right: Bytes): number => {
   return length;
 };
 
-/** The keys must be different, sorted, and of the same length. */
+/** Returns the number of radix tree nodes for these keys, which must be distinct, sorted and of equal length. */
 export const radixNodes = (keys: readonly Bytes[]): number => {
   if (keys.length === 0) return 1;
   let nodes = 0;
@@ -25,7 +25,7 @@ export const radixNodes = (keys: readonly Bytes[]): number => {
   for (let part = parts.pop(); part !== undefined; part = parts.pop()) {
     const { from, to, depth } = part;
     const shared = commonLength(keys[from] as Bytes, keys[to - 1] as Bytes);
-    // The further bytes that they have in common are one node, and the branch or end after them is another.
+    // Any further common prefix takes one compressed node, and the branch or leaf after it takes another.
     nodes += shared > depth ? 2 : 1;
     if (to - from === 1) continue;
     for (let start = from; start < to;) {

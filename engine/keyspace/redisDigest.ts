@@ -17,10 +17,10 @@ import type { Value } from './value.ts';
 
 const ZEROS: Bytes = bytes('\0'.repeat(20));
 const EXPIRE_MARK: Bytes = bytes('!!expire!!');
-/** Valkey does not count whether fields expire. */
+/** Mixed into the digest of a hash field that has an expiry. Valkey omits this. */
 const FIELD_EXPIRE_MARK: Bytes = bytes('!!hexpire!!');
 
-/** Adds an item of an unordered collection. */
+/** XORs an item's hash into the digest, so that the order of items does not matter. */
 const exclusive = (digest: Bytes, text: Bytes): Bytes => {
   const other = sha1(text);
   let out = '';
@@ -30,13 +30,13 @@ const exclusive = (digest: Bytes, text: Bytes): Bytes => {
   return out as Bytes;
 };
 
-/** Adds an item whose position matters. */
+/** Mixes an item into the digest, so that the order of items matters. */
 const mixed = (digest: Bytes, text: Bytes): Bytes => sha1(exclusive(digest, text));
 
 const integer = (value: number): Bytes =>
   bytes(String.fromCharCode(value >>> 24, (value >>> 16) & 0xff, (value >>> 8) & 0xff, value & 0xff));
 
-/** Redis's type numbers. */
+/** Returns Redis's object type number for a value. */
 const typeNumber = (value: Value): number => {
   if (typeof value === 'string') return 0;
   if (value instanceof ListValue) return 1;
@@ -81,7 +81,7 @@ const withEntry = (start: Bytes, entry: Readonly<Entry>, version: Version): Byte
   return entry.expireAtMs === NO_EXPIRY ? digest : exclusive(digest, EXPIRE_MARK);
 };
 
-/** 40 hex digits for all databases: DEBUG DIGEST. All zeros for an empty node. */
+/** Returns the DEBUG DIGEST of all databases as 40 hex digits. It is all zeros for an empty node. */
 export const redisDigest = (keyspace: Keyspace): Bytes => {
   let digest = ZEROS;
   for (const database of keyspace.databases) {
@@ -93,6 +93,6 @@ export const redisDigest = (keyspace: Keyspace): Bytes => {
   return toHex(digest);
 };
 
-/** 40 hex digits for one key: DEBUG DIGEST-VALUE. All zeros if the key does not exist. */
+/** Returns the DEBUG DIGEST-VALUE of one key as 40 hex digits. It is all zeros if the key does not exist. */
 export const redisValueDigest = (entry: Readonly<Entry> | undefined, version: Version = OWN_VERSION): Bytes =>
   toHex(entry === undefined ? ZEROS : withEntry(ZEROS, entry, version));

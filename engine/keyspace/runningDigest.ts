@@ -1,6 +1,6 @@
 /**
- * The digest of a collection, in two lanes. It is computed when it is first needed. From then on every change updates
- * it, so that the digest of a data set costs only as much as its changes.
+ * The digest of a collection, as two 32-bit lanes. It is computed on first use and then updated incrementally, so that
+ * the cost of a dataset's digest is proportional to its changes.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { hashText } from '../core/hash.ts';
@@ -13,10 +13,10 @@ export const laneLo = (text: Bytes): number => hashText(text, LANE_LO);
 export const laneHi = (text: Bytes): number => hashText(text, LANE_HI);
 
 export abstract class RunningDigest {
-  /** Valid only if `isKept`. */
+  /** The two 32-bit halves of the digest. Valid only while `isKept` is true. */
   protected lo = 0;
   protected hi = 0;
-  /** False until the digest is first needed, and after a change for which recomputing is cheaper than updating. */
+  /** Whether the digest is up to date. False until first use, and after a change for which recomputing is cheaper. */
   protected isKept = false;
 
   get digestLo(): number {

@@ -3,8 +3,8 @@
  * finding the member at a rank, inserting and removing take O(log n) steps. Its shape depends only on the order of
  * changes.
  *
- * Always holds: everything in a child is greater than or equal to its entry in `lows`, everything in earlier children
- * is smaller. That entry may have been removed as a member. Empty leaves are removed; leaves are never merged.
+ * Invariant: every item in a child is at least the child's bound in `lows`, and every item in earlier children is
+ * smaller. A bound may be a member that has since been removed. Empty leaves are removed; leaves are never merged.
  */
 import { type Bytes, compare } from '../core/bytes.ts';
 
@@ -52,7 +52,7 @@ export class ScoreTree {
     };
   }
 
-  /** Returns false if there is no such member. */
+  /** Removes a member. Returns false if it is not in the tree. */
   delete(item: Scored): boolean {
     if (!deleteFrom(this.root, item)) return false;
     this.count--;
@@ -61,7 +61,7 @@ export class ScoreTree {
     return true;
   }
 
-  /** Number of members for which `isBefore` is true. These must be the first ones in the order. */
+  /** Counts the members for which `isBefore` is true. They must form a prefix of the sorted order. */
   countBefore(isBefore: (item: Scored) => boolean): number {
     let node = this.root;
     let before = 0;
@@ -73,7 +73,7 @@ export class ScoreTree {
     return before + partition(node, 0, isBefore);
   }
 
-  /** Number of members before this one. */
+  /** Returns the number of members that sort before `item`. */
   rank(item: Scored): number {
     return this.countBefore((other) => compareScored(other, item) < 0);
   }
@@ -97,12 +97,12 @@ export class ScoreTree {
     return out;
   }
 
-  /** Searches one by one; only for small trees, which have no index. */
+  /** Finds a member by linear search. Used only for small sets, which have no index. */
   find(member: Bytes): Scored | undefined {
     return findIn(this.root, member);
   }
 
-  /** Leaves of larger trees are full for the most part. */
+  /** Releases the spare capacity of a single-leaf tree. The leaves of larger trees are mostly full. */
   trim(): void {
     if (Array.isArray(this.root)) this.root = this.root.slice();
   }
@@ -124,7 +124,7 @@ const firstOf = (node: Node): Scored => {
   return first[0] as Scored;
 };
 
-/** First index from `low` on for whose item `isBefore` is false. */
+/** Returns the first index at or after `low` for which `isBefore` is false, by binary search. */
 const partition = (items: readonly Scored[], low: number, isBefore: (item: Scored) => boolean): number => {
   let from = low;
   let to = items.length;
@@ -140,7 +140,7 @@ const partition = (items: readonly Scored[], low: number, isBefore: (item: Score
 const childFor = (branch: Branch, isBefore: (item: Scored) => boolean): number =>
   partition(branch.lows, 1, isBefore) - 1;
 
-/** Returns the right part if the node had to be split, else null. */
+/** Inserts an item into a subtree. Returns the new right sibling if the node was split, otherwise null. */
 const insertInto = (node: Node, item: Scored): Node | null => {
   if (Array.isArray(node)) {
     const place =
@@ -150,7 +150,7 @@ const insertInto = (node: Node, item: Scored): Node | null => {
     if (place === node.length) node.push(item);
     else node.splice(place, 0, item);
     if (node.length <= LEAF_MAX) return null;
-    // Members that arrive in order fill their leaves completely.
+    // Split at the edge for a new first or last item, so that members inserted in order fill their leaves.
     if (place === LEAF_MAX) return node.splice(LEAF_MAX);
     return node.splice(place === 0 ? 1 : LEAF_MAX >> 1);
   }

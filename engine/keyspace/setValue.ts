@@ -1,5 +1,6 @@
 /**
- * A set. It is an `intset` while it is small and all members are 64-bit integers, and never becomes one again.
+ * A set value. It is an `intset` while it is small and all members are 64-bit integers. It never converts back from a
+ * `hashtable`.
  * Source: t_set.c of Redis 7.0, for behaviour.
  */
 import { type Bytes, compare } from '../core/bytes.ts';

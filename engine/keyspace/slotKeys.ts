@@ -1,8 +1,8 @@
 /**
- * The keys of each hash slot, for CLUSTER COUNTKEYSINSLOT and GETKEYSINSLOT, and for deleting the keys of a slot.
- * Databases have it only if the keyspace has `slotOf`.
+ * An index of the keys in each hash slot, for CLUSTER COUNTKEYSINSLOT and GETKEYSINSLOT, and for deleting a slot's
+ * keys. It exists only in cluster mode, when the keyspace has `slotOf`.
  *
- * Always holds: the keys of a slot are ordered by the time when they were added, newest first; replacing a value does
+ * Invariant: the keys of a slot are ordered by the time when they were added, newest first; replacing a value does
  * not change that.
  * Source: slotToKeyAddEntry and similar functions in cluster.c of Redis 7.0.
  */

@@ -78,10 +78,7 @@ export class Snapshot {
   }
 }
 
-/**
- * The data set as it is now, for whoever reads all of it before anything else happens. A snapshot may be open beside
- * it.
- */
+/** A snapshot without copy-on-write, to be read in full before any change. It can coexist with an open snapshot. */
 export class StillSnapshot extends Snapshot {
   override *items(id: number): Generator<SnapshotItem, void> {
     for (const { key, stored: value, expireAtMs } of (this.databases[id] as Database).entries()) {

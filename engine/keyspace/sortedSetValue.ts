@@ -11,7 +11,7 @@ import { RunningDigest, laneHi, laneLo } from './runningDigest.ts';
 import { ScoreTree, type Scored } from './scoreTree.ts';
 import type { EncodingLimits } from './value.ts';
 
-/** A new score means a new `item`, but the place in the list stays the same. */
+/** A member's index entry. A score change replaces `item`, but keeps the position in the `dense` list. */
 interface Slot {
   item: Scored;
   place: number;
@@ -138,7 +138,7 @@ export class SortedSetValue extends RunningDigest {
     for (const item of this.tree.slice(0, this.tree.size)) this.weigh(item, 1);
   }
 
-  /** A listpack stores -0 as the integer 0. */
+  /** Returns the score as the current encoding stores it: a listpack turns -0 into 0. */
   private stored(score: number): number {
     return this.index === null ? score + 0 : score;
   }

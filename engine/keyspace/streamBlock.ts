@@ -1,8 +1,8 @@
 /**
- * A node of a stream: consecutive entries. It has the ID and the field names of the first. In Redis it is a listpack.
- * Trimming and snapshots depend on which entries are in the same node, so its size in bytes is tracked.
+ * A stream node: a block of consecutive entries, with the ID and field names of its first entry. In Redis it is a
+ * listpack. Its size in bytes is tracked, because trimming and snapshots depend on which entries share a node.
  *
- * Always holds: entries are ordered by ID, and deleted ones stay in the list; an entry is never changed, only replaced,
+ * Invariant: entries are ordered by ID, and deleted ones stay in the list; an entry is never changed, only replaced,
  * so that copies can share it. If the listpack would mark an entry with "same fields", its `fields` is the block's own
  * list. Source: streamAppendItem in t_stream.c of Redis 7.0, for behaviour.
  */
@@ -18,7 +18,7 @@ export interface StreamEntry {
   readonly isDeleted: boolean;
 }
 
-/** The flags and the two parts of the ID. */
+/** The number of listpack elements that start every entry: its flags and the two parts of its ID. */
 const ENTRY_FIXED_PARTS = 3;
 
 const textsBytes = (texts: readonly Bytes[]): number => {
@@ -27,7 +27,7 @@ const textsBytes = (texts: readonly Bytes[]): number => {
   return sum;
 };
 
-/** Number of listpack elements of an entry, without the last one, which contains this number. */
+/** Returns the number of listpack elements in an entry, excluding the trailing element that stores this count. */
 export const entryParts = (fields: number, hasOwnFields: boolean): number =>
   ENTRY_FIXED_PARTS + fields + (hasOwnFields ? fields + 1 : 0);
 

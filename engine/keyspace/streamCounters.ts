@@ -1,7 +1,7 @@
 /**
- * How many entries of a stream precede an ID, if that is known. Needed for a group's counter and its lag. Source:
- * t_stream.c of Redis 7.0 (streamRangeHasTombstones, streamEstimateDistanceFromFirstEverEntry, streamReplyWithCGLag)
- * and of 7.2, for behaviour.
+ * Computes how many entries of a stream precede an ID, if that can be known, for a group's `entries-read` and `lag`.
+ * Source: t_stream.c of Redis 7.0 (streamRangeHasTombstones, streamEstimateDistanceFromFirstEverEntry,
+ * streamReplyWithCGLag) and of 7.2, for behaviour.
  */
 import { ENTRIES_READ_UNKNOWN, type StreamGroup } from './streamGroup.ts';
 import { type StreamId, type Wide, compareIds, difference, isZeroId, plusSigned } from './streamId.ts';
@@ -15,9 +15,7 @@ const hasTombstonesFrom = (stream: Readonly<StreamValue>, start: StreamId): bool
   return compareIds(start, maxDeletedId) <= 0;
 };
 
-/**
- * Number of entries up to an ID, of all that were ever added; `ENTRIES_READ_UNKNOWN` if deletions make it uncertain.
- */
+/** Returns how many entries were ever added up to an ID, or `ENTRIES_READ_UNKNOWN` if that cannot be determined. */
 export const entriesUpTo = (stream: Readonly<StreamValue>, id: StreamId): Wide => {
   const { entriesAdded, size, firstId, lastId, maxDeletedId } = stream;
   if (entriesAdded === 0) return 0;
@@ -48,7 +46,7 @@ export const lagOf = (
   return read === ENTRIES_READ_UNKNOWN ? null : difference(read, stream.entriesAdded);
 };
 
-/** The group has read an entry: updates its last ID and its counter. */
+/** Updates a group's last ID and `entries-read` counter after it has read an entry. */
 export const advance = (stream: Readonly<StreamValue>, group: StreamGroup, id: StreamId): void => {
   if (group.entriesRead !== ENTRIES_READ_UNKNOWN && !hasTombstonesFrom(stream, id)) {
     group.entriesRead = plusSigned(group.entriesRead, 1);

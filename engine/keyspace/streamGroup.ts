@@ -1,9 +1,9 @@
 /**
  * A consumer group of a stream: its last read ID, its consumers, and their pending entries.
  *
- * Always holds: a pending entry is in the group's list and in the list of its consumer. It has no consumer after XNACK
- * (Redis 8.8), until somebody claims it. The digest leaves out what a replica cannot know, as it is told of deliveries
- * as claims: their times and numbers, consumers without pending entries, and the counter of read entries.
+ * Invariant: a pending entry is in the group's list and in its consumer's list. After XNACK (Redis 8.8) it has no
+ * consumer until it is claimed. Deliveries are replicated as claims, so the digest omits state that may differ on a
+ * replica: delivery times and counts, consumers without pending entries, and `entries-read`.
  * Source: t_stream.c of Redis 7.0 (streamCG, streamConsumer, streamNACK), for behaviour.
  */
 import { type Bytes, EMPTY, compare, detach } from '../core/bytes.ts';
@@ -13,7 +13,7 @@ import { IdMap } from './idMap.ts';
 import { RunningDigest, laneHi, laneLo } from './runningDigest.ts';
 import { ID_MIN, type StreamId, type Wide, rawId } from './streamId.ts';
 
-/** The number of read entries is unknown. */
+/** The value of a group's `entriesRead` when the count is unknown. */
 export const ENTRIES_READ_UNKNOWN = -1;
 
 export const NEVER_ACTIVE = -1;
@@ -34,14 +34,14 @@ export interface PendingEntry {
   /** The delivery time in wall-clock ms, or 0 if the entry was released back to the group. */
   deliveredMs: number;
   deliveries: Wide;
-  /** Orders deliveries within the same millisecond. */
+  /** A sequence number that orders deliveries within the same millisecond. */
   turn: number;
 }
 
 /** When an entry was delivered, and how many times. */
 export type Delivery = Pick<PendingEntry, 'deliveredMs' | 'deliveries'>;
 
-/** Sorted by name, as in Redis. */
+/** Returns groups or consumers sorted by name, as Redis lists them. */
 export const inNameOrder = <Named extends { readonly name: Bytes }>(named: ReadonlyMap<Bytes, Named>): Named[] =>
   [...named.values()].sort((left, right) => compare(left.name, right.name));
 

@@ -1,14 +1,14 @@
 /**
  * The ID of a stream entry: milliseconds and a sequence number, both unsigned 64-bit integers.
  *
- * Always holds: a `Wide` is a number if a double holds it exactly, else a bigint. So `===` compares values, and
+ * Invariant: a `Wide` is a number if a double holds it exactly, else a bigint. So `===` compares values, and
  * ordinary IDs need no bigint. Source: t_stream.c of Redis 7.0 (streamCompareID, streamIncrID, streamEncodeID), for
  * behaviour.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { narrow } from '../core/integers.ts';
 
-/** A 64-bit integer; see `narrow`. */
+/** A 64-bit integer: a number if a double holds it exactly, otherwise a bigint. See `narrow`. */
 export type Wide = number | bigint;
 
 export interface StreamId {
@@ -26,7 +26,7 @@ const WORD = 0x100000000;
 
 const isSmall = (value: Wide): value is number => typeof value === 'number';
 
-/** Returns a negative number, zero, or a positive number. */
+/** Compares two stream IDs. Returns a negative number, zero, or a positive number. */
 export const compareIds = (left: StreamId, right: StreamId): number => {
   if (left.ms !== right.ms) return left.ms < right.ms ? -1 : 1;
   if (left.seq === right.seq) return 0;
@@ -51,19 +51,19 @@ export const plusSigned = (value: Wide, addend: Wide): Wide => {
 export const difference = (from: Wide, to: Wide): Wide =>
   isSmall(from) && isSmall(to) ? to - from : narrow(BigInt.asIntN(64, BigInt(to) - BigInt(from)));
 
-/** The next ID; null after the last. */
+/** Returns the next possible ID, or null if this is the largest ID. */
 export const idAfter = ({ ms, seq }: StreamId): StreamId | null => {
   if (seq !== WIDE_MAX) return { ms, seq: plusUnsigned(seq, 1) };
   return ms === WIDE_MAX ? null : { ms: plusUnsigned(ms, 1), seq: 0 };
 };
 
-/** The previous ID; null before the first. */
+/** Returns the previous possible ID, or null if this is 0-0. */
 export const idBefore = ({ ms, seq }: StreamId): StreamId | null => {
   if (seq !== 0) return { ms, seq: plusUnsigned(seq, -1) };
   return ms === 0 ? null : { ms: plusUnsigned(ms, -1), seq: WIDE_MAX };
 };
 
-/** The text that clients see. */
+/** Formats an ID as `ms-seq`. */
 export const idText = ({ ms, seq }: StreamId): Bytes => bytes(`${ms}-${seq}`);
 
 const rawWord = (value: number): string =>
@@ -74,7 +74,7 @@ const rawWide = (value: Wide): string =>
     ? rawWord(Math.floor(value / WORD)) + rawWord(value % WORD)
     : rawWord(Number(value >> 32n)) + rawWord(Number(value & 0xffffffffn));
 
-/** Sixteen bytes, highest first, so that they sort like the IDs. */
+/** Encodes an ID as 16 big-endian bytes, which sort in the same order as the IDs. */
 export const rawId = ({ ms, seq }: StreamId): Bytes => bytes(rawWide(ms) + rawWide(seq));
 
 const readWord = (raw: Bytes, at: number): number =>

@@ -11,7 +11,7 @@ const STREAM_BYTES = 120;
 const GROUP_BYTES = 48;
 const CONSUMER_BYTES = 32;
 const PENDING_BYTES = 24;
-/** A node, with Redis's estimate for its pointers. */
+/** The size of a radix tree node, including Redis's estimate for its pointers. */
 const RADIX_NODE_BYTES = 4 + 30 * 8;
 
 const radixBytes = (keys: number): number => keys * RAW_ID_BYTES + (keys + 1) * RADIX_NODE_BYTES;
@@ -25,7 +25,7 @@ const groupBytes = ({ pending, consumers }: StreamGroup): number => {
   return sum;
 };
 
-/** `samples`: number of blocks whose sizes are used. The others count with the average, except the last block. */
+/** Estimates a stream's memory usage. Measures the last block, and extrapolates the rest from the first `samples`. */
 export const streamBytes = ({ blocks, groups }: Readonly<StreamValue>, samples: number): number => {
   let sum = STREAM_BYTES + radixBytes(blocks.length);
   const sampled = blocks.slice(0, -1).slice(0, samples);

@@ -1,9 +1,9 @@
 /**
- * What a stream remembers of its producers: with which of their own IDs they have added an entry, so that an XADD that
- * is sent again adds nothing (Redis 8.8). An ID is forgotten when its entry is older than `durationSeconds`, or when
- * its producer has `idsMax` newer ones.
+ * Tracks the idempotent IDs with which each producer has added stream entries, so that a retried XADD adds nothing
+ * (Redis 8.8). An ID is dropped when its entry is older than `durationSeconds`, or when its producer has `idsMax` newer
+ * IDs.
  *
- * Source: a Redis 8.8.0 that was asked.
+ * Source: replies of Redis 8.8.0.
  */
 import { type Bytes, detach } from '../core/bytes.ts';
 import type { StreamId, Wide } from './streamId.ts';

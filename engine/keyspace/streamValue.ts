@@ -1,7 +1,7 @@
 /**
  * A stream: its entries in blocks, and its consumer groups. It is the only collection that may be empty.
  *
- * Always holds: blocks are ordered by ID; every block has entries, though all may be deleted; `firstId` is the ID of
+ * Invariant: blocks are ordered by ID; every block has entries, though all may be deleted; `firstId` is the ID of
  * the first entry that is not deleted (0-0 in an empty stream).
  * Source: t_stream.c of Redis 7.0 (streamAppendItem, streamTrim, streamIteratorGetID, streamDeleteItem), for behaviour.
  */
@@ -14,7 +14,7 @@ import { ID_MAX, ID_MIN, type StreamId, type Wide, compareIds, plusSigned, rawId
 import type { StreamProducers } from './streamProducers.ts';
 import type { EncodingLimits } from './value.ts';
 
-/** Largest size of a block, whatever the directive says. */
+/** The maximum size of a block, regardless of `stream-node-max-bytes`. */
 export const BLOCK_BYTES_MAX: number = 1 << 30;
 
 /** What trimming keeps: a number of entries, or the entries from an ID onwards. */

@@ -52,7 +52,7 @@ export const ENCODING_LIMITS_DEFAULT: Readonly<EncodingLimits> = {
   hllSparseMaxBytes: 3000,
 };
 
-/** An independent copy; a string is immutable. */
+/** Returns an independent copy of a value. Strings are immutable, so they are not copied. */
 export const copyValue = (value: Value): Value => (typeof value === 'string' ? value : value.copy());
 
 export const valueDigestLo = (value: Value): number => (typeof value === 'string' ? laneLo(value) : value.digestLo);

@@ -1,15 +1,13 @@
 /**
- * Accepted connections that all read into one buffer. Usually Node makes a buffer of 64 KB for every piece that
- * arrives, and takes it through a stream; that is a fifth of the server's time for a short request (measured). It
- * spares both with `onread`, but offers that only to sockets that are made by hand. So one is made here, which takes
- * over the handle of the accepted one.
+ * Makes all accepted connections read into one shared buffer. By default, Node.js allocates 64 KB for every read and
+ * passes it through a stream, which was measured at a fifth of the time of a short request. The `onread` option avoids
+ * both, but only for manually created sockets, so a new socket takes over the accepted socket's handle.
  *
- * Always holds: what a `data` event brings is overwritten by the next one, so listeners must convert or copy it at
- * once.
+ * Invariant: the next `data` event overwrites the buffer, so listeners must convert or copy the data immediately.
  */
 import { type ConnectOpts, Socket, type SocketConstructorOpts } from 'node:net';
 
-/** Both are what Node's own modules pass connections on with. */
+/** The private socket field, and below it the option, that Node.js uses internally to transfer a connection. */
 interface HandleOwner {
   _handle: unknown;
 }
@@ -20,10 +18,13 @@ interface HandleOption {
 const RECEIVED_BYTES_MAX = 64 * 1024;
 const received = Buffer.allocUnsafeSlow(RECEIVED_BYTES_MAX);
 
-/** `accepted` comes from a server with `pauseOnConnect`, so nothing was read from it. It must not be used any more. */
+/**
+ * Returns a socket that reads into the shared buffer. `accepted` must come from a server with `pauseOnConnect`, so that
+ * nothing has been read yet, and must not be used afterwards.
+ */
 export const intoOneBuffer = (accepted: Socket): Socket => {
   const owner = accepted as unknown as HandleOwner;
-  // A Node that keeps it elsewhere: slower, but the same.
+  // If this version of Node.js has no `_handle`, fall back to the slower ordinary socket.
   if (typeof owner._handle !== 'object' || owner._handle === null) return accepted.resume();
   const options: SocketConstructorOpts & ConnectOpts & HandleOption = {
     handle: owner._handle,

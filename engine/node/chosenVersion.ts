@@ -1,11 +1,11 @@
-/** The version of Redis or Valkey that the process is, as FAULTLINE_VERSION says. */
+/** Reads the Redis or Valkey version to emulate from FAULTLINE_VERSION. */
 import { ConfigError } from '../core/errors.ts';
 import { said } from '../core/said.ts';
 import { VERSION_NAMES, type VersionName } from '../versions.ts';
 
 const VARIABLE = 'FAULTLINE_VERSION';
 
-/** Undefined: nobody said. Throws `ConfigError` for a version that there is not. */
+/** Returns the selected version, or undefined if the variable is unset. Throws `ConfigError` for an unknown version. */
 export const chosenVersion = (): VersionName | undefined => {
   const word = process.env[VARIABLE];
   if (word === undefined || word === '') return undefined;

@@ -2,7 +2,7 @@
  * Parses the arguments of `faultline server` like those of redis-server: optionally a configuration file, then any
  * number of `--directive value …`; `-` at the start or end means more configuration on standard input.
  *
- * Always holds: the options are returned as configuration text, one directive per line, and are checked like any other.
+ * Invariant: the options are returned as configuration text, one directive per line, and are checked like any other.
  * Source: server.c main of Redis 7.0, read for its behaviour.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -21,7 +21,7 @@ export interface StartCommand {
 
 export type CommandLine = StartCommand | { readonly kind: 'version' } | { readonly kind: 'help' };
 
-/** `argv`: the arguments after the word `server`. `isSentinel`: the program was started as redis-sentinel. */
+/** Parses the arguments after `faultline server`. `isSentinel` means that the program was started as redis-sentinel. */
 export const parseCommandLine = (argv: readonly string[], isSentinel = false): CommandLine => {
   const [first] = argv;
   if (first === '-v' || first === '--version') return { kind: 'version' };
@@ -46,7 +46,7 @@ export const parseCommandLine = (argv: readonly string[], isSentinel = false): C
   };
 };
 
-/** Left of what an option or an example is for. */
+/** The widths of the left column in the help text, for options and for examples. */
 const OPTION_WIDTH = 24;
 const EXAMPLE_WIDTH = 56;
 
@@ -78,7 +78,7 @@ const EXAMPLES: readonly (readonly [string, Sentence])[] = [
   ['faultline server redis.conf --loglevel verbose -', said`Read more directives from standard input`],
 ];
 
-/** `word` puts a sentence into the language that is spoken. */
+/** Returns the help text. `word` translates each message into the user's language. */
 export const helpText = (
   word: (said: Sentence) => string = String,
 ): string => `${word(said`Usage:`)} faultline server [CONF] [--directive value …] [-]

@@ -2,7 +2,7 @@
  * Reads the configuration of a server: the file, then standard input, then the command line; later directives win, as
  * in Redis. `include` is replaced by the directives of its files. At `dir` the process changes its working directory.
  *
- * Always holds: the result contains no `include`; if a file cannot be read, an `UnreadableFile` error names it.
+ * Invariant: the result contains no `include`; if a file cannot be read, an `UnreadableFile` error names it.
  * Source: config.c loadServerConfig of Redis 7.0, read for its behaviour.
  */
 import { readFileSync, readdirSync } from 'node:fs';
@@ -13,12 +13,15 @@ import { type Directive, directiveError, parseConfigText } from '../server/confi
 import type { StartCommand } from './commandLine.ts';
 import { systemReason } from './nodeErrors.ts';
 
-/** Stops files that include themselves. */
+/** The maximum nesting depth of `include`, which stops files that include themselves. */
 const INCLUDE_DEPTH_MAX = 16;
 
 const STDIN = 0;
 
-/** Redis logs this error, but prints all other errors in a configuration on standard error. */
+/**
+ * Thrown if a configuration file cannot be read. Redis logs this error, but prints other configuration errors on
+ * standard error.
+ */
 export class UnreadableFile extends ConfigError {}
 
 export interface Configuration {
@@ -40,7 +43,7 @@ export const readConfiguration = (command: StartCommand): Configuration => {
   }
   const standardInput = command.fromStandardInput ? bytes(readFileSync(STDIN, 'latin1')) : EMPTY;
   take(standardInput, 'standard input');
-  // The options begin on a new line.
+  // The command-line options count as starting on a new line.
   linesBefore++;
   take(command.options, 'the command line');
   return { directives, standardInput };
@@ -52,7 +55,7 @@ const expand = (directives: readonly Directive[], depth: number): Directive[] =>
     return directive.name === 'include' ? included(directive, depth) : [directive];
   });
 
-/** Relative paths in later lines refer to this directory. The engine checks the number of values. */
+/** Applies a `dir` directive, so that later relative paths resolve against it. The engine checks the argument count. */
 const enter = (directive: Directive): void => {
   const [path, ...others] = directive.values;
   if (path === undefined || others.length > 0) return;
@@ -74,7 +77,9 @@ const included = (directive: Directive, depth: number): Directive[] => {
   );
 };
 
-/** Wildcards are allowed in the last part of a path. A pattern may match nothing, but a plain path must exist. */
+/**
+ * Expands wildcards in the last part of an `include` path. A pattern may match nothing, but a plain path must exist.
+ */
 const matchingFiles = (spelled: string): readonly string[] => {
   const path = resolve(spelled);
   const name = basename(path);
@@ -92,7 +97,7 @@ const matchingFiles = (spelled: string): readonly string[] => {
     .map((match) => join(dirname(path), match));
 };
 
-/** Like glob(7): `*`, `?` and `[…]`. A leading dot must be written out. */
+/** Converts a glob(7) pattern with `*`, `?` and `[…]` to a regular expression. Wildcards do not match a leading dot. */
 const wildcard = (name: string): RegExp => {
   const source = name.replace(/\[!?[^\]]+\]|[\s\S]/g, (part) => {
     if (part === '*') return '[^/]*';
@@ -103,7 +108,7 @@ const wildcard = (name: string): RegExp => {
   return new RegExp(`^${/^[*?[]/.test(name) ? '(?!\\.)' : ''}${source}$`);
 };
 
-/** `spelled`: the name of the file for error messages. */
+/** Reads a configuration file. `spelled` is the name to show in error messages. */
 const readText = (file: string, spelled: string): Bytes => {
   try {
     return bytes(readFileSync(file, 'latin1'));
@@ -112,5 +117,5 @@ const readText = (file: string, spelled: string): Bytes => {
   }
 };
 
-/** Node expects file names in UTF-8; the configuration contains their bytes. */
+/** Decodes the raw bytes of a configured path as UTF-8, which Node.js expects for file names. */
 const asText = (path: Bytes): string => Buffer.from(path, 'latin1').toString();

@@ -1,7 +1,7 @@
 /**
- * `daemonize`: the server continues as a background process in a session of its own, without a terminal. Node cannot
- * fork, so the program is started again with the same arguments and gets the same standard input. Unlike in
- * redis-server, the new process has its own ID from the start.
+ * `daemonize`: the server continues as a background process in a new session, without a terminal. Node.js cannot fork,
+ * so the program is spawned again with the same arguments and standard input. Unlike in redis-server, the new process
+ * has its own PID from the start.
  * Source: daemonize in server.c of Redis 7.0, for behaviour.
  */
 import { spawn } from 'node:child_process';
@@ -12,7 +12,7 @@ const DAEMON = 'FAULTLINE_DAEMON';
 
 export const isDaemon = (): boolean => process.env[DAEMON] === '1';
 
-/** Starts the background process. This process exits with status 0 when the other one has its standard input. */
+/** Spawns the background process. This process exits with status 0 once it has passed on the standard input. */
 export const becomeDaemon = (workingDirectory: string, standardInput: Bytes): void => {
   const child = spawn(process.execPath, [...process.execArgv, ...process.argv.slice(1)], {
     cwd: workingDirectory,
@@ -25,7 +25,7 @@ export const becomeDaemon = (workingDirectory: string, standardInput: Bytes): vo
   child.unref();
 };
 
-/** Removes the variable, so that child processes are not taken for the background process. */
+/** Unsets FAULTLINE_DAEMON, so that child processes are not mistaken for the background process. */
 export const forgetDaemon = (): void => {
   delete process.env[DAEMON];
 };

@@ -1,10 +1,10 @@
 /**
- * In redis-server a child process inherits the open connections, so the peers of connections that the parent closes
- * notice it only when the child has ended. Our child inherits nothing, so closing waits for its end instead.
+ * In redis-server a forked child inherits the open connections, so a peer sees a close only after the child exits. The
+ * engine's child inherits nothing, so this class delays the close until the child exits.
  */
 export class HeldConnections {
   private made = 0;
-  /** Connections with smaller numbers are held; 0: there is no child that holds any. */
+  /** The child holds the connections with numbers below this value. It is 0 if no child holds connections. */
   private heldBefore = 0;
   private waiting: (() => void)[] = [];
 

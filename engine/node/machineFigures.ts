@@ -1,4 +1,4 @@
-/** Figures about the process and its machine for INFO. */
+/** Process and machine metrics for INFO. */
 import { machine, release, totalmem, type } from 'node:os';
 import type { MachineFigures } from '../index.ts';
 

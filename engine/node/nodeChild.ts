@@ -1,7 +1,7 @@
 /**
  * The snapshot child on a real host: a real process that gets the engine's data through a pipe.
  *
- * Always holds: each pass of the event loop reads at most one slice of the snapshot, so that clients are served in
+ * Invariant: each pass of the event loop reads at most one slice of the snapshot, so that clients are served in
  * between; nothing is read while the pipe is full; `done` is called exactly once, at the end; however the process ends,
  * even by a signal from outside, everything but a complete snapshot is reported as a failure.
  */
@@ -14,13 +14,13 @@ import { builtProgram } from './packageRoot.ts';
 import { LAST_FRAME, encodeFrame } from './snapshotFrames.ts';
 import type { Turn } from './turn.ts';
 
-/** A slice ends after this many bytes, or after a number of chunks. */
+/** The maximum bytes and chunks of a snapshot that are read in one pass of the event loop. */
 const SLICE_BYTES = 64 * 1024;
 const SLICE_CHUNKS = 512;
 /** How much of the child's error output is kept. */
 const COMPLAINT_CHARACTERS_MAX = 512;
 
-/** The built program, even if this file runs from source. */
+/** The path of the child's built program, which is used even when this file runs from source. */
 const PROGRAM: string = builtProgram('snapshotChild');
 
 export class NodeChild implements Child {
@@ -30,13 +30,13 @@ export class NodeChild implements Child {
   private readonly chunks: Iterator<Bytes, void>;
   private readonly done: (result: ChildResult) => void;
   private readonly gapMicros: number;
-  /** Timers have a resolution of a millisecond, so several chunks are sent together if gaps are shorter. */
+  /** The chunks sent per slice. Timers have a resolution of 1 ms, so shorter gaps are met by batching chunks. */
   private readonly chunksAtOnce: number;
   private finished = false;
   private fedAll = false;
   private complaint = '';
 
-  /** `directory`: relative paths of the target refer to it. */
+  /** Spawns the child. The target's relative paths are resolved against `directory`. */
   constructor(
     turn: Turn,
     directory: string,
@@ -59,7 +59,7 @@ export class NodeChild implements Child {
     this.pid = child.pid ?? 0;
     child.on('error', (error) => this.finish({ ok: false, reason: error.message }));
     child.on('exit', (status, signal) => this.ended(status, signal));
-    // Ignored: writing fails if the child has ended, and its exit status says why.
+    // Ignore write errors: they occur if the child has exited, and its exit status gives the reason.
     child.stdin.on('error', () => {});
     child.stdin.on('drain', () => this.feedLater());
     child.stderr.setEncoding('latin1');
@@ -81,10 +81,7 @@ export class NodeChild implements Child {
     this.process.kill('SIGKILL');
   }
 
-  /**
-   * The output waits in the pipe. When that is full, the child stops reading its input, and then the snapshot is not
-   * read any further.
-   */
+  /** Stops reading the child's output. Once the pipe is full, back-pressure also stops the reading of the snapshot. */
   pause(): void {
     this.process.stdout?.pause();
   }
@@ -109,7 +106,7 @@ export class NodeChild implements Child {
     else if (room) this.feedLater();
   }
 
-  /** Reads the next part of the snapshot. This runs code of the program, so it must be in a turn. */
+  /** Reads the next slice of the snapshot. This runs engine code, so it must happen within a host turn. */
   private nextSlice(): string {
     const parts: Bytes[] = [];
     let length = 0;
@@ -126,10 +123,10 @@ export class NodeChild implements Child {
     return parts.join('');
   }
 
-  /** A signal is reported at once. A status is reported only after the child's error output has been read. */
+  /** Handles the child's exit. A signal is reported immediately, an exit status only after stderr has been read. */
   private ended(status: number | null, signal: NodeJS.Signals | null): void {
     if (signal !== null) this.finish({ ok: false, reason: `terminated by signal ${constants.signals[signal]}` });
-    // A paused output would prevent the event `close`.
+    // A paused stdout would prevent the `close` event.
     else if (status !== 0) this.process.stdout?.destroy();
   }
 

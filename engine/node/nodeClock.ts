@@ -1,25 +1,22 @@
 /**
- * The two clocks of a real machine. For microseconds, the wall clock's milliseconds are refined by the monotonic clock.
+ * The wall clock and the monotonic clock of a real machine. The monotonic clock supplies the wall clock's microseconds.
  *
- * Always holds: `wallMicros` and `Date.now()` give the same millisecond at the same time, even after the clock jumped.
+ * Invariant: `wallMicros` and `Date.now()` give the same millisecond at the same time, even after the clock jumped.
  */
 import { performance } from 'node:perf_hooks';
 import { type Micros, type UnixMs, micros, unixMs } from '../core/units.ts';
 
-/** If the refined clock differs by more than this (drift, a jump), it is set again. */
+/** How far the microsecond estimate may differ from `Date.now()`, by drift or a jump, before it is reset. */
 const STRAY_MICROS_MAX = 5000;
-/**
- * Commands that begin within this time have the same wall clock, since asking it takes as long as a tenth of a short
- * command (measured).
- */
+/** How long a wall-clock reading is reused. One reading was measured at a tenth of the time of a short command. */
 const SAME_MICROS = 100;
 
 export class NodeClock {
   private offsetMicros = 0;
-  /** When `wallMsAt` last asked the wall clock, and what that said. */
+  /** When `wallMsAt` last read the wall clock, and the value that it read. */
   private askedMicros = -Infinity;
   private askedMs: UnixMs = unixMs(0);
-  /** What `monotonicMicros` said last; null: not in this turn. */
+  /** The last result of `monotonicMicros`, or null if it has not been called in this turn. */
   private last: Micros | null = null;
 
   wallMs(): UnixMs {
@@ -44,8 +41,8 @@ export class NodeClock {
   }
 
   /**
-   * Asking for the time takes as long as a twentieth of a short command (measured). The time of a pipelined command
-   * includes reading it, therefore.
+   * Returns the last monotonic time read in this turn, because a new reading was measured at a twentieth of the time of
+   * a short command. A pipelined command's duration therefore includes parsing it.
    */
   turnMicros(): Micros {
     return this.last ?? this.monotonicMicros();

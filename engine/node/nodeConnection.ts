@@ -1,10 +1,10 @@
 /**
  * One end of a real TCP connection. It converts between byte strings and latin1.
  *
- * Always holds: everything that a turn writes is sent in one write at the end of the turn; no callback is called after
- * `close`, `reset` or `onClose`; the end of a connection is reported in a turn of its own, so that answers to the last
- * requests are still sent. Measured: joining the turn's chunks to one latin1 string is 40 % faster than corked writes,
- * and slightly faster than buffers.
+ * Invariant: all output of a turn is sent in one write at the end of the turn; no callback is called after `close`,
+ * `reset` or `onClose`; a disconnect is reported in a separate turn, so that replies to the last requests are still
+ * sent. Joining the turn's chunks into one latin1 string measured 40 % faster than corked writes, and slightly faster
+ * than buffers.
  */
 import type { Socket } from 'node:net';
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -15,12 +15,12 @@ import type { Flushable, Turn } from './turn.ts';
 
 /** When this many bytes are unsent, `write` returns false. About the size of a kernel's send buffer. */
 const UNSENT_BYTES_MAX = 256 * 1024;
-/** If a peer accepts no data for this long, the connection is given up, as a kernel does. */
+/** How long a closing connection waits for its peer to accept data before it is destroyed, as a kernel would do. */
 const SILENT_MS_MAX = 60_000;
 /** Largest single write, because V8 limits strings to 512 MiB. */
 const JOINED_BYTES_MAX = 16 * 1024 * 1024;
 
-/** `closing`: will be flushed and closed at the end of the turn. `closed`: not used by the program any more. */
+/** A `closing` connection is flushed and closed at the end of the turn. A `closed` connection is no longer in use. */
 type State = 'open' | 'closing' | 'closed';
 
 export class NodeConnection implements Connection, Flushable {
@@ -38,12 +38,12 @@ export class NodeConnection implements Connection, Flushable {
   private chunks: Bytes[] = [];
   private queuedBytes = 0;
   private flushPending = false;
-  /** `write` has returned false, so `onWritable` must be called later. */
+  /** Whether `write` has returned false, so that `onWritable` must be called later. */
   private full = false;
 
   /**
-   * `socket` must be connected, and created with `allowHalfOpen`, so that Node does not close it by itself. `unixPath`:
-   * path of the unix socket that accepted it.
+   * `socket` must be connected, and created with `allowHalfOpen` so that Node.js does not close it automatically.
+   * `unixPath` is the path of the Unix socket that accepted it, if any.
    */
   constructor(
     socket: Socket,
@@ -102,7 +102,7 @@ export class NodeConnection implements Connection, Flushable {
     if (this.state === 'closed') return;
     this.state = 'closed';
     this.dropQueue();
-    // Other sockets cannot be reset.
+    // Only plain TCP sockets can be reset.
     if (this.kind !== 'tcp') this.socket.destroy();
     else this.socket.resetAndDestroy();
   }
@@ -121,10 +121,10 @@ export class NodeConnection implements Connection, Flushable {
     this.sendQueue();
     if (this.state === 'closing') {
       this.state = 'closed';
-      // Data that arrive meanwhile stay in the kernel, which then resets the connection.
+      // While the close is delayed, incoming data stays unread in the kernel, so that the close sends a reset.
       if (!this.held.close(this.number, () => this.end())) this.socket.pause();
     } else if (this.full && !this.socket.writableNeedDrain) {
-      // The socket was emptied before this, so there will be no `drain` event.
+      // The socket has already drained, so there will be no `drain` event.
       setImmediate(() => this.writable());
     }
   }
@@ -168,7 +168,7 @@ export class NodeConnection implements Connection, Flushable {
     this.handlers?.onWritable();
   }
 
-  /** The peer or the network has ended the connection. As in Redis, the descriptor is closed at once. */
+  /** Called when the peer or the network ends the connection. As in Redis, the descriptor is closed immediately. */
   private gone(error: NetError | null): void {
     if (this.state === 'closed') return;
     const told = this.state === 'open';
