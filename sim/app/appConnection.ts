@@ -1,4 +1,4 @@
-/** One connection of an application: pairs its commands with their replies, and sets apart what Pub/Sub delivers. */
+/** Observes one connection of an application: pairs its commands with their replies, and separates Pub/Sub messages. */
 import {
   type Bytes,
   type Connection,
@@ -16,42 +16,42 @@ const CONFIRMATION = /^([ps]?)(un)?subscribe$/;
 const MESSAGE = /^([ps]?)message$/;
 
 export class AppConnectionTraffic {
-  /** Whether it leads to a data node, not to a sentinel. */
+  /** Whether the connection leads to a data node rather than a sentinel. */
   readonly isData: boolean;
-  /** The name of that node; null if it is not known. */
+  /** The name of the data node at the other end, or null if it is unknown. */
   server: string | null = null;
-  /** The proxy through which it leads there; null if there is none. */
+  /** The name of the proxy that relays the connection, or null if it is direct. */
   proxy: string | null = null;
-  /** Null once it is open. */
+  /** When the connection attempt began, or null once the connection is open. */
   connectingSince: number | null = null;
   openedAt = 0;
-  /** False once its process has ended. */
+  /** Whether the application can still be waiting for replies. False once its process has exited. */
   isAwaited = true;
   lostAt: number | null = null;
-  /** When it broke, or the first command that it did not carry was due. */
+  /** When the connection broke, or when its first unanswered command was due to run. */
   failedAt: number | null = null;
-  /** When it last carried a command of the application, and the time before that one. */
+  /** The last two distinct times at which the connection carried a new command of the application. */
   usedAt: readonly [last: number, before: number] = [0, 0];
-  /** Its subscriptions at a data node, by their kind and channel. */
+  /** The connection's subscriptions at a data node, keyed by kind and channel. */
   readonly subscriptions: Map<string, Subscription> = new Map();
   private readonly traffic: AppTraffic;
   private readonly requests = new RequestDecoder();
   private readonly replies = new ReplyDecoder();
   /**
-   * Those that were not answered, by their numbers, from 1. They outlive the connection: a server may execute them
-   * late.
+   * The commands without a reply, by request number from 1. They outlive the connection, because a server may execute
+   * them late.
    */
   private readonly unanswered = new Map<number, Sent>();
   private sent = 0;
   private answered = 0;
-  /** The number of the last blocking command. */
+  /** The request number of the last blocking command. */
   private lastBlocking = 0;
   /** The commands since MULTI; null outside a transaction. */
   private queued: Sent[] | null = null;
-  /** The confirmations that the oldest command still waits for; 0 before its first. */
+  /** The number of (un)subscribe confirmations that the oldest command still expects, or 0 before the first arrives. */
   private confirmationsDue = 0;
   private isLeft = false;
-  /** False once it carries something else than RESP replies, or has ended. */
+  /** Whether replies can still be paired with commands. False once the connection ends or carries other traffic. */
   private isPaired = true;
 
   constructor(traffic: AppTraffic, isData: boolean) {
@@ -65,12 +65,12 @@ export class AppConnectionTraffic {
     this.connectingSince = null;
   }
 
-  /** The request with this number, unless it was answered. */
+  /** Returns the request with this number, or null if it already has a reply. */
   request(number: number): Sent | null {
     return this.unanswered.get(number) ?? null;
   }
 
-  /** The application's own commands that still wait for a reply. */
+  /** Returns the application's commands that still await a reply, excluding its client library's housekeeping. */
   pending(): readonly Sent[] {
     return this.isPaired && this.isAwaited
       ? [...this.unanswered.values()].filter(({ text, isOver }) => text !== '' && !isOver)
@@ -113,12 +113,12 @@ export class AppConnectionTraffic {
     });
   }
 
-  /** The application has said that it is done with it. */
+  /** Records that the application has finished with the connection, by sending QUIT or shutting down its side. */
   left(): void {
     this.isLeft = true;
   }
 
-  /** `isLost`: it was not the application that ended it. */
+  /** Called when the connection ends. `isLost` is set if the server or the network ended it, not the application. */
   ended(isLost: boolean): void {
     const isBroken = isLost && !this.isLeft;
     if (this.connectingSince !== null) this.traffic.health.unopened(this, isLost);
@@ -131,7 +131,7 @@ export class AppConnectionTraffic {
     this.isPaired = false;
   }
 
-  /** It is now the turn of the commands up to the next blocking one. */
+  /** Called after a blocking command's reply. Marks the commands behind it as runnable, up to the next blocking one. */
   private unblock(): void {
     for (const sent of this.unanswered.values()) {
       this.traffic.unblocked(sent);
@@ -139,7 +139,7 @@ export class AppConnectionTraffic {
     }
   }
 
-  /** Handles the frames of Pub/Sub. Returns whether the frame completes the reply to `sent`. */
+  /** Handles Pub/Sub messages and confirmations. Returns whether the frame completes the reply to `sent`. */
   private isReply(reply: Reply, sent: Sent | undefined): boolean {
     const isPush = reply instanceof PushReply;
     const mayBePubSub = isPush || this.subscriptions.size > 0 || CONFIRMATION.test(sent?.name ?? '');
@@ -173,7 +173,7 @@ export class AppConnectionTraffic {
       decode();
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
-      // Another protocol: nothing is known of it.
+      // The traffic is not RESP, so stop interpreting this connection.
       this.isPaired = false;
       this.unanswered.clear();
     }

@@ -1,4 +1,4 @@
-/** When one application was served and when it was not, from what became of its commands and connections. */
+/** Tracks when one application was served and when it was not, from the results of its commands and connections. */
 import type { Bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { Outage } from '../client/probe.ts';
@@ -12,59 +12,66 @@ import { type Wait, Waits } from './waits.ts';
 import type { Work } from './work.ts';
 import { Works } from './works.ts';
 
-/** A server that is fully available gives these too. */
+/** Matches errors that a fully available server also returns, and that therefore do not indicate an outage. */
 const ORDINARY_ERROR = /^(?:NOSCRIPT|BUSYGROUP|BUSYKEY|WRONGTYPE) /;
-/** People and test suites provoke errors on purpose, so for an outside client only these are downtime. */
+/**
+ * Matches the only errors that count as downtime for an external client, since users and tests cause others on purpose.
+ */
 const UNAVAILABLE = /^(?:BUSY|CLUSTERDOWN|LOADING|MASTERDOWN|MISCONF|NOREPLICAS|OOM|READONLY|TRYAGAIN) /;
 
-/** A command that the application gives up sooner was merely under way, as when it exits. */
+/** A command that the application abandons within this time, as on exit, was merely in flight and has not failed. */
 const UNDER_WAY_MICROS = 20_000;
 
-/** Commands that do the work of a blocking one without waiting. */
+/** Matches commands that consume from a list, sorted set or stream, and so can replace a blocking command. */
 const TAKING = /pop|lmove|^xread/;
 
-/** When an application was served. Times are virtual ms; null: never. */
+/** The record of when an application was served. Times are in simulated ms, and null means never. */
 export interface AppActivity {
   readonly outage: Outage;
-  /** Periods in which a blocking command was overdue or a shard was lost, whatever its other connections did; microseconds. */
+  /**
+   * The periods, in microseconds, in which a blocking command was overdue or a shard was lost, even if other
+   * connections worked.
+   */
   readonly late: readonly (readonly [from: number, to: number])[];
-  /** Since when it waited for each sentinel that did not reply in time. */
+  /** The start times of the application's waits for sentinels that did not reply in time. */
   readonly unheardMs: readonly number[];
-  /** Its calls and its commands, each by their name. */
+  /** The successes and failures of the application's library calls and commands, grouped by name. */
   readonly works: readonly Work[];
-  /** The same for its commands alone. */
+  /** The successes and failures of the commands on the wire, grouped by name, without library calls. */
   readonly commands: readonly Work[];
   readonly connects: Pick<Connects, 'work' | 'unreached'>;
-  /** Whether its client library shows that the application still waits for what this wait was for. */
+  /**
+   * Returns whether the client library shows that the application still wants this subscription or blocking command.
+   */
   readonly isWanted: (wait: Wait) => boolean;
   readonly waits: readonly Wait[];
   readonly sources: Waits['sources'];
   readonly failures: readonly Failure[];
-  /** From the loss of a server while it wanted nothing, to its next visible attempt; microseconds. */
+  /** The periods, in microseconds, from losing a server while idle to the application's next observed attempt. */
   readonly silences: readonly (readonly [from: number, to: number])[];
-  /** Of its own commands that succeeded; those of its client library do not count. */
+  /** When a command of the application first succeeded. Its client library's housekeeping does not count. */
   readonly firstServedMs: number | null;
-  /** For each server: from its first WAIT or WAITAOF to the first that counted enough replicas. */
+  /** For each server, the period from the first WAIT or WAITAOF sent to the first that counted enough replicas. */
   readonly firstWaits: readonly { readonly fromMs: number; readonly toMs: number | null }[];
   readonly lastServedMs: number | null;
-  /** Whether the last of them waited for over a second. */
+  /** Whether the last successful command waited over a second for its reply. */
   readonly isLastLate: boolean;
   /** When a command last failed, or a connection broke. */
   readonly lastFailedMs: number | null;
-  /** When it made the oldest call or command that is still unanswered and does not block by design. */
+  /** When the application made its oldest non-blocking call or command that still has no reply. */
   readonly waitingSinceMs: number | null;
-  /** Since when it has wanted nothing of Redis; null if it waits for a result, or if its process has crashed. */
+  /** When the application became idle, or null if it is waiting for a result or has crashed. */
   readonly idleSinceMs: number | null;
-  /** It has subscribed to something, or waits in a blocking command. */
+  /** Whether the application has subscribed to anything, or is waiting in a blocking command. */
   readonly isListening: boolean;
-  /** The data node of its last successful command. */
+  /** The data node that served the application's last successful command. */
   readonly lastNode?: string | null;
-  /** A shard that it has lost and not used since. */
+  /** The oldest loss of a shard that the client has not used successfully since. */
   readonly gap?: Gap | undefined;
   readonly endedGaps: Readonly<ShardGaps['ended']>;
 }
 
-/** Since when the oldest of these commands has been due, unless it blocks by design; infinite if none is. */
+/** Returns when the oldest pending non-blocking command became due, or `Infinity` if there is none. */
 export const waitingSince = (pending: readonly Sent[]): number =>
   pending.reduce((since, { isBlocking, turnAt }) => (isBlocking ? since : Math.min(since, turnAt)), Infinity);
 
@@ -77,24 +84,24 @@ export class AppHealth {
   readonly failures: Failures = new Failures();
   private readonly connects: Connects;
   private readonly unheardMs: number[] = [];
-  /** How many of its clients want each channel, as far as their library shows that. */
+  /** The number of the application's clients that want each channel, as far as the client library reports it. */
   private readonly channels = new Map<string, number>();
   private readonly late: [from: number, to: number][] = [];
-  /** No command has failed, but a connection broke, and there is no other yet. */
+  /** Whether a connection has broken or failed to open without a replacement yet, even if no command has failed. */
   private isBroken = false;
   private isOfCluster = false;
-  /** The server or proxy of its last successful command, unless it has lost that since. */
+  /** The server or proxy of the last successful command, or null if it has since become unreachable. */
   private lastServer: string | null = null;
   private lastNode: string | null = null;
   private readonly writtenTo = new Set<string>();
-  /** When the last good answer came. */
+  /** When the last successful reply arrived. */
   private workedAt = 0;
   private readonly firstWaits: Map<string | null, AppActivity['firstWaits'][number]> = new Map();
   private firstServedAt: number | null = null;
   private lastServedAt: number | null = null;
   private isLastLate = false;
   private lastFailedAt: number | null = null;
-  /** When one of its own commands last ended. */
+  /** When a command of the application last got a reply or lost its connection. */
   lastOverAt = 0;
 
   constructor(place: AppPlace) {
@@ -104,17 +111,17 @@ export class AppHealth {
     this.connects = new Connects(place);
   }
 
-  /** `pending`: its own commands that still wait for a reply. */
+  /** Summarises the application's activity so far. `pending` lists its commands that still await a reply. */
   activity(pending: readonly Sent[]): AppActivity {
     const inMs = (time: number | null): number | null => (time === null ? null : time / MICROS_PER_MS);
     const { calls } = this.place;
     const { awaited } = calls;
     const oldest = Math.min(waitingSince(pending), awaited.find((call) => !call.isBlocking)?.atMicros ?? Infinity);
-    // What is pending then blocks by design.
+    // The application counts as idle if all it waits for is blocking commands that it has already sent.
     const isIdle = oldest === Infinity && awaited.length <= pending.length;
     const isUnsent =
       awaited.filter((call) => call.isBlocking).length > pending.filter((sent) => sent.isBlocking).length;
-    // A blocking command that was not refused has succeeded, although it has no reply yet.
+    // A blocking command that was not rejected counts as a success, although it has no reply yet.
     const resumed = new Set(pending.flatMap((sent) => (sent.isBlocking ? [this.works.named(sent)] : [])));
     return {
       outage: this.outage,
@@ -149,7 +156,7 @@ export class AppHealth {
   }
 
   connecting(connection: AppConnectionTraffic, address: Bytes): void {
-    // The library of a cluster also connects to nodes that the application does not need.
+    // A cluster client library also connects to nodes that the application does not need.
     if (connection.isData && !(this.isOfCluster && this.place.calls.areSeen))
       this.connects.began(connection, address, this.isOfCluster);
   }
@@ -159,19 +166,21 @@ export class AppHealth {
     this.connects.ended(connection, 'opened');
   }
 
-  /** An attempt to connect has failed, or was given up. */
+  /** Called when a connection attempt fails or is cancelled. */
   unopened(connection: AppConnectionTraffic, isRefused: boolean): void {
     const sinceMicros = connection.connectingSince ?? 0;
     const hasFailed = isRefused || this.place.now() - sinceMicros > LATE_MICROS;
     if (hasFailed && !connection.isData) this.unheard(sinceMicros);
     const isNeeded = this.connects.ended(connection, hasFailed ? 'failed' : 'cancelled');
-    // Where calls are seen, they show whether the application needed any other server.
+    // If library calls are observed, they show whether a failure to reach a non-primary affected the application.
     if (!isNeeded && !(hasFailed && connection.isData && !this.place.calls.areSeen)) return;
     this.isBroken = true;
     this.fails(sinceMicros, null, connection.server);
   }
 
-  /** One of its clients begins or ceases to want a channel. That leaves no trace on the wire if it has no connection. */
+  /**
+   * Records a library call that subscribes or unsubscribes. Without a connection, it would not be visible on the wire.
+   */
   wants(channel: Bytes, isWanted: boolean): void {
     const { name, uses, now } = this.place;
     const count = (this.channels.get(channel) ?? 0) + (isWanted ? 1 : -1);
@@ -181,7 +190,7 @@ export class AppHealth {
     if (left !== undefined) this.waits.leave(left);
   }
 
-  /** `isFinished`: its process has exited with status 0. */
+  /** Called when the application's process exits. `isFinished` is set if the exit status was 0. */
   exited(isFinished: boolean): void {
     this.channels.clear();
     this.connects.exited();
@@ -190,11 +199,13 @@ export class AppHealth {
     this.fails(this.place.now(), null, null);
   }
 
-  /** A command of its client library has been answered. `isFound`: by a data node, and without an error. */
+  /**
+   * Called on the reply to a client library's housekeeping command. `isFound` is set for a success from a data node.
+   */
   greeted(name: string, isFound: boolean): void {
-    // In a cluster any node answers, whoever has the slots that the application wants.
+    // In a cluster any node replies, which does not show that the slots the application needs are served.
     if (name === 'cluster') this.isOfCluster = true;
-    // Elsewhere a library that has found a data node again would serve the application, even if that wants nothing now.
+    // Outside a cluster, the outage ends when the library reaches a data node again, even if the application is idle.
     if (this.isBroken && isFound && !this.isOfCluster) this.recovers(this.place.now());
   }
 
@@ -210,7 +221,7 @@ export class AppHealth {
       this.works.failed(sent, isBlocking ? this.place.now() : sentAt, error);
   }
 
-  /** Call it when a command is sent, and again with the last value of its reply. */
+  /** Tracks the first WAIT or WAITAOF on each server. Called on sending, and again with the reply's replica count. */
   awaitsReplicas({ name, argv, sentAt, connection: { server } }: Sent, counted?: unknown): void {
     if (name !== 'wait' && name !== 'waitaof') return;
     const { fromMs, toMs } = this.firstWaits.get(server) ?? { fromMs: sentAt / MICROS_PER_MS, toMs: null };
@@ -238,7 +249,7 @@ export class AppHealth {
     this.firstServedAt ??= this.place.now();
   }
 
-  /** No reply to this command will reach the application. */
+  /** Called when no reply to this command can reach the application any more. */
   abandoned(sent: Sent, isBroken: boolean): void {
     const { connection, turnAt } = sent;
     const { now, gaps } = this.place;
@@ -252,13 +263,13 @@ export class AppHealth {
     gaps?.lost(connection.server ?? '', sinceMicros);
   }
 
-  /** A sentinel has not replied in time. */
+  /** Records that a sentinel did not reply in time. */
   unheard(sinceMicros: number): void {
     const sinceMs = sinceMicros / MICROS_PER_MS;
     if (sinceMs - (this.unheardMs.at(-1) ?? -Infinity) > LATE_MICROS / MICROS_PER_MS) this.unheardMs.push(sinceMs);
   }
 
-  /** A connection to a data node broke: what the application wants from now on has to wait. */
+  /** Called when a connection to a data node breaks. Starts an outage, because any new request would have to wait. */
   broke(connection: AppConnectionTraffic): void {
     const { server } = connection;
     connection.lostAt ??= this.place.now();
@@ -269,8 +280,8 @@ export class AppHealth {
   }
 
   /**
-   * For a client whose refused attempts to connect cannot be seen: an outage begins when a server that it uses becomes
-   * unreachable, even if it has no connection at that time.
+   * Starts an outage if a server that the client uses has become unreachable, even while it has no connection. This is
+   * for external clients, whose refused connection attempts cannot be observed.
    */
   lookAtServers(isReachable: (server: string) => boolean): void {
     const { gaps, now } = this.place;
@@ -280,14 +291,14 @@ export class AppHealth {
     this.lastServer = null;
   }
 
-  /** `server`: the one that the application chose; null if a proxy did. */
+  /** Returns whether an error reply counts as downtime. `server` is null if a proxy, not the application, chose it. */
   private isFailure(error: string, server: string | null): boolean {
     if (this.place.gaps === null) return !ORDINARY_ERROR.test(error);
-    // A write to a replica that was never its primary is the client's own choice.
+    // READONLY from a server that the client never wrote to is not downtime: the client chose to write to a replica.
     return UNAVAILABLE.test(error) && (!error.startsWith('READONLY') || server === null || this.writtenTo.has(server));
   }
 
-  /** The wait of a command ends now. A blocking one is due at its timeout. Returns whether it is late. */
+  /** Records a failure and returns true if a command's wait ends late. A blocking command is due at its timeout. */
   private noteIfLate(sent: Sent): boolean {
     const { name, argv, turnAt, isBlocking: blocks } = sent;
     const sinceMicros = turnAt + (blocks ? blockMicrosOf(name, argv) : 0);
@@ -299,7 +310,7 @@ export class AppHealth {
     return true;
   }
 
-  /** `sent` is null if the application lost a server without an attempt having failed. */
+  /** Records a failure and starts an outage. `sent` is null if a server was lost without any command failing. */
   private fails(sinceMicros: number, sent: Sent | null, server: string | null, error: string | null = null): void {
     if (sent !== null || !this.outage.isOpen) this.failures.add(sinceMicros, sent, server, error);
     this.lastFailedAt = this.place.now();

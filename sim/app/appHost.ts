@@ -1,13 +1,13 @@
 /**
- * What an application can do to the world: a small part of the Host. It has no other way, so whatever it does can be
- * seen here, put on a tape, and played back without it.
+ * The subset of the Host that an application may use. It is the application's only access to the simulation, so
+ * everything it does can be observed, recorded and replayed without it.
  */
 import type { Bytes, Connection, ConnectionHandlers, Host, Ms, NetError } from '../../engine/index.ts';
 
-/** `part`: a command of a transaction, whose result the application gets with that of the `whole`. */
+/** A library call's role. A `part` is a command in a transaction, whose result arrives with that of the `whole`. */
 export type CallRole = 'whole' | 'part';
 
-/** Invoke it with `null` on a reply, or with the error. */
+/** The handle of an observed client library call. Invoke it with `null` on a reply, or with the error message. */
 export interface WatchedCall {
   (error: string | null): void;
   /** Announces that the library is about to send this command of the call again. */
@@ -45,7 +45,7 @@ export interface AppHost extends Pick<
 
 type Ends = Pick<Connection, 'localAddress' | 'localPort' | 'remoteAddress' | 'remotePort'>;
 
-/** For a connection that stands in the place of this one. */
+/** Returns a connection's addresses and ports, for building a wrapper around it. */
 export const endsOf = ({ localAddress, localPort, remoteAddress, remotePort }: Connection): Ends => ({
   localAddress,
   localPort,

@@ -1,8 +1,8 @@
 /**
- * The lines of an application's output that a report keeps: the first ones, those around each change that the plan
- * makes, and the last ones.
+ * Selects the lines of an application's output that a report keeps: the first lines, those around the start and end of
+ * each plan step, and the last lines.
  *
- * Always holds: their number is bounded; they are in order; kept and skipped lines add up to all lines.
+ * Invariant: the kept lines are bounded in number and in order. Kept and skipped lines add up to all lines.
  */
 import type { AppLine } from '../report.ts';
 
@@ -10,7 +10,7 @@ const FIRST_LINES = 1000;
 const LAST_LINES = 200;
 const LINES_BEFORE_CHANGE = 20;
 const LINES_AFTER_CHANGE = 50;
-/** Later changes keep no lines of their own. */
+/** The maximum number of plan step starts and ends around which output lines are kept. */
 const CHANGES_MAX = 100;
 
 interface Numbered extends AppLine {
@@ -28,7 +28,7 @@ export class AppOutput {
   private changedAt = 0;
   private changes = 0;
 
-  /** `changedAt`: when a step of the plan last began or ended. */
+  /** Adds a line of output. `changedAt` is when a plan step last began or ended. */
   add(line: AppLine, changedAt: number = 0): void {
     if (changedAt !== this.changedAt) this.changed(changedAt);
     const numbered = { ...line, index: this.count++ };

@@ -1,4 +1,4 @@
-/** What the report of a run says of each application. */
+/** The types of the per-application section of a run's report. */
 import type { Downtime, Measurement, Statement } from '../outcome/outcome.ts';
 
 /** An application's Redis traffic, as observed on its connections. */
@@ -54,11 +54,11 @@ export interface AppJobsReport {
   readonly unacknowledged?: number;
 }
 
-/** An application's part in streams that are read by consumer groups. An entry counts once in each group. */
+/** An application's use of streams that are read by consumer groups. An entry counts once in each group. */
 export interface AppStreamsReport {
   /** Number of entries that the application added and that were acknowledged. */
   readonly added: number;
-  /** Number of those that no consumer received. `lost` counts those of them that are no longer in the stream. */
+  /** Number of added entries that no consumer received. `lost` counts those that are also no longer in the stream. */
   readonly neverProcessed: number;
   readonly lost: number;
   /** Number of entries that the application received. `processedTwice` counts those that the group had received before. */
@@ -73,42 +73,45 @@ export interface AppMessagesReport {
   /** Number of acknowledged PUBLISH and SPUBLISH calls. */
   readonly published: number;
   readonly received: number;
-  /** Number of messages that applications published to its subscriptions and that did not arrive. */
+  /** Number of messages that applications published to this application's subscriptions and that did not arrive. */
   readonly missed: number;
-  /** Present if it subscribes to messages of a server or a script, such as keyspace notifications, which `missed` leaves out. */
+  /**
+   * Present if servers or scripts may publish messages for the application, such as keyspace notifications. `missed`
+   * does not count those messages.
+   */
   readonly isMissedUnmeasured?: true;
-  /** Number of its subscriptions that have no working connection at the end of the run. */
+  /** Number of the application's subscriptions that have no working connection at the end of the run. */
   readonly disconnected: number;
 }
 
 /** An application's locks. */
 export interface AppLocksReport {
   readonly acquired: number;
-  /** Number of locks that it was granted while another holder had neither released them nor let them expire. */
+  /** Number of locks granted to the application while another holder had neither released them nor let them expire. */
   readonly conflicts: number;
-  /** Total time during which such a lock had two holders. */
+  /** Total time during which the locks counted in `conflicts` had two holders. */
   readonly conflictMs: number;
   /**
-   * Present if the two numbers above are only upper bounds, with their lower bounds. The release of a lock never
-   * appeared, so it is not known when its holder stopped using it.
+   * Lower bounds for `conflicts` and `conflictMs`, present if those are only upper bounds. That happens when a lock's
+   * release was never observed, so it is unknown when its holder stopped using it.
    */
   readonly atLeast?: { readonly conflicts: number; readonly conflictMs: number };
 }
 
-/** What happened on the connection with which an outage of an application began. */
+/** The command and server with which an outage of an application began. */
 export interface OutageSource {
   /** When the outage began. */
   readonly fromMs: number;
-  /** A command with its first key, or `null` if the connection was idle. */
+  /** The name and first key of the command that failed, or `null` if the connection was idle. */
   readonly command: string | null;
   readonly server: string;
-  /** The error with which that server refused attempts for most of the outage. Absent if it did not. */
+  /** The error with which the server rejected attempts for most of the outage, if any. */
   readonly error?: string;
 }
 
 /** A piece of work that was declared with `--progress`, or whose results the application reported itself. */
 export interface AppProgress {
-  /** Its pattern or name. */
+  /** The `--progress` pattern, or the name under which the application reported the work. */
   readonly work: string;
   readonly successes: number;
   readonly downtime: Measurement<Downtime>;
@@ -116,10 +119,10 @@ export interface AppProgress {
 
 /** Exits of an application with the same status and error. */
 export interface AppCrash {
-  /** When the first happened. */
+  /** When the first of these exits happened. */
   readonly atMs: number;
   readonly status: number;
-  /** The error that it printed last, or `null` if it printed none. */
+  /** The last error that the application printed before it exited, or `null` if there was none. */
   readonly error: string | null;
   readonly count: number;
 }
@@ -131,26 +134,34 @@ export interface AppReport extends AppTrafficReport {
   readonly isOutside?: true;
   /** Number of times the process was started. */
   readonly starts: number;
-  /** Present if its downtime was not measured, as when it stopped sending commands. The outcome gives the reason. */
+  /**
+   * Present if the application's downtime was not measured, as when it stopped sending commands. The run's outcome
+   * gives the reason.
+   */
   readonly isOutageUnmeasured?: true;
-  /** Present if its last outage never ended. `outageMs` is then only what was left of the run. */
+  /** Present if the application's last outage never ended. `outageMs` then counts it only until the end of the run. */
   readonly isOutageEndless?: true;
-  /** The declared work that this instance attempted. If there is any, it alone decides the downtime. */
+  /**
+   * The work declared with `--progress`, or self-reported, that this instance attempted. If there is any, it alone
+   * determines the downtime.
+   */
   readonly progress?: readonly AppProgress[];
   /** Present if the declared work has recovered, but something else that the application does has not, or may not have. */
   readonly otherWork?: Statement;
-  /** Without declared work: patterns for `--progress` that fit its most frequent commands. */
+  /**
+   * Suggested `--progress` patterns for the application's most frequent commands. Present only if no work was declared.
+   */
   readonly suggestedProgress?: readonly string[];
-  /** Its exits with a status other than 0. Absent if there were none. */
+  /** The application's exits with a non-zero status. Absent if there were none. */
   readonly crashes?: readonly AppCrash[];
-  /** With a managed service: its downtime while the endpoint led to a working primary. Absent if that was not measured. */
+  /** The application's downtime while a managed service's endpoint led to a working primary. Absent if not measured. */
   readonly beyondDelayMs?: number;
   /**
-   * What began the application's longest outage: a command with its first key, and the server of that connection. The
-   * command is `null` if the connection was idle. Absent if that is not known.
+   * The command (name and first key) and server with which the application's longest outage began. The command is
+   * `null` if the connection was idle. Absent if unknown.
    */
   readonly outageSource?: { readonly command: string | null; readonly server: string };
-  /** The same for its twenty longest outages, as far as it is known. */
+  /** The command and server with which each of the application's twenty longest outages began, where known. */
   readonly outageSources?: readonly OutageSource[];
   /** Number of acknowledged write commands of any kind, and how many of them were lost by the end of the run. */
   readonly writes?: { readonly acknowledged: number; readonly lost: number };
@@ -163,9 +174,12 @@ export interface AppReport extends AppTrafficReport {
   readonly calls?: AppCallsReport;
   /** Present only if the application enqueued or dequeued jobs. */
   readonly jobs?: AppJobsReport;
-  /** The application's queues whose jobs could not be followed, and that `jobs` leaves out. Absent if there are none. */
+  /** The application's queues whose jobs could not be tracked, and that `jobs` omits. Absent if there are none. */
   readonly unmeasuredQueues?: readonly string[];
-  /** Each is present only if the application uses consumer groups, Pub/Sub or locks. */
+  /**
+   * `streams`, `messages` and `locks` are present only if the application uses consumer groups, Pub/Sub and locks
+   * respectively.
+   */
   readonly streams?: AppStreamsReport;
   readonly messages?: AppMessagesReport;
   readonly locks?: AppLocksReport;

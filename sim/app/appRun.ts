@@ -1,7 +1,4 @@
-/**
- * One instance of an application in a run: its starts, what its connections showed, what it printed, and what became of
- * its writes.
- */
+/** One application instance in a run: its starts, its observed traffic, its output and the outcome of its writes. */
 import { type Host, type Bytes } from '../../engine/index.ts';
 import type { Recorder } from '../client/work/work.ts';
 import type { AppWorkload } from '../run/own.ts';
@@ -28,21 +25,21 @@ import type { Skip } from './outside/arrivals.ts';
 import { OutsideClient } from './outside/outsideClient.ts';
 import { ShardGaps, type Shards } from './outside/shardGaps.ts';
 
-/** What an application says when its tape does not go on. */
+/** The line added to an application's output when the run diverges from its recording. */
 const TAPE_OVER =
   '[from here on the world is another than when this was recorded, and the program is not here to react]';
 
-/** What applications of one run have in common. */
+/** The state and services that all applications of a run share. */
 export interface AppWorld {
-  /** `address:port` of each. */
+  /** The `address:port` of each sentinel. */
   readonly sentinels: ReadonlySet<string>;
   readonly uses: Uses;
-  /** The name of the data node at an address; null if there is none. */
+  /** Returns the name of the data node at an `address:port`, or null if there is none. */
   readonly serverAt: (place: Bytes) => string | null;
   readonly shards: Shards;
-  /** Whether writes belong on this data node, even if it is down: no other has taken its place. */
+  /** Returns whether a data node is the current primary. A primary that is down counts until another replaces it. */
   readonly isPrimary: (server: string) => boolean;
-  /** Null unless they are to be recorded. */
+  /** The store for the applications' recordings, or null if they are not recorded. */
   readonly tapes: Tapes | null;
   readonly secrets: ClientSecrets;
   /** When a step of the plan last began or ended. */
@@ -51,26 +48,28 @@ export interface AppWorld {
   readonly onLine: (line: AppLine) => void;
 }
 
-/** What the ledger says at the end. */
+/** The results of the write ledger at the end of a run, as needed for an application's report. */
 export interface Outcome extends Fates {
   readonly ledger: LedgerReport;
-  /** Whether a wait that has not ended is on a connection that nothing reaches any more. */
+  /** Returns whether a blocking command or subscription is still waiting on a connection that nothing can reach. */
   isStalled(wait: Wait): boolean;
 }
 
 export type AppDowntime = Pick<AppReport, 'outageMs'> & Partial<AppReport>;
 
-/** Only so many shapes of commands are considered for suggestions. */
+/** The maximum number of command patterns that are considered for `--progress` suggestions. */
 const SHAPES_MAX = 20;
 
-/** A process that a signal has ended exits with a status above this. */
+/** An exit status above this value means that a signal terminated the process. */
 const SIGNALLED = 128;
 
 export class AppRun {
-  /** It stands for a client outside the simulation, whose refused connections and whose calls cannot be seen. */
+  /**
+   * Whether this is a client outside the simulation, whose refused connections and library calls cannot be observed.
+   */
   readonly isOutside: boolean;
   readonly crashes: Crashes = new Crashes();
-  /** When its process ended; null while it runs. */
+  /** When the application's process exited, or null while it runs. */
   exitedMs: number | null = null;
   private readonly app: AppWorkload | AppTape | OutsideClient;
   private readonly recorder: Recorder;
@@ -82,13 +81,13 @@ export class AppRun {
   private readonly output = new AppOutput();
   private readonly world: AppWorld;
   private starts = 0;
-  /** Of its process: it runs, it has exited with status 0, or it has ended otherwise. */
+  /** The state of the process: `finished` after exit status 0, and `crashed` after any other termination. */
   private state: 'running' | 'finished' | 'crashed' = 'running';
   private host: Host | null = null;
   private readonly tape: TapeRecorder | null;
   private silentFromMs: number | null = null;
 
-  /** `app`: itself, or its tape. */
+  /** `app` is a live application, a recording of one, or an external client. */
   constructor(app: AppWorkload | AppTape | OutsideClient, recorder: Recorder, world: AppWorld) {
     const { sentinels, uses, serverAt, tapes, secrets } = world;
     this.world = world;
@@ -115,7 +114,7 @@ export class AppRun {
     });
   }
 
-  /** The program of its process. `onTerminate` takes what hears SIGTERM. */
+  /** The entry point of the application's process. `onTerminate` registers its SIGTERM handler. */
   start(host: Host, onTerminate: AppHost['onTerminate']): void {
     this.starts++;
     this.state = 'running';
@@ -136,7 +135,7 @@ export class AppRun {
     else this.tape.start(watched, (taped) => this.begin(taped));
   }
 
-  /** Its process has ended. */
+  /** Called when the application's process has exited. */
   exited(): void {
     if (this.state === 'running') this.state = 'crashed';
     this.exitedMs = this.recorder.now() / MICROS_PER_MS;
@@ -150,29 +149,29 @@ export class AppRun {
     return this.app.name;
   }
 
-  /** The number of its commands, without those of its client library. */
+  /** The number of commands that the application sent, excluding its client library's housekeeping. */
   get commands(): number {
     return this.traffic.commands;
   }
 
-  /** Their names, in lower case. */
+  /** The lower-case names of the commands that the application sent. */
   get commandNames(): ReadonlySet<string> {
     return this.traffic.commandNames;
   }
 
-  /** It has sent a command of its own, subscribed, or reported work. */
+  /** Whether the application has sent a command other than library housekeeping, subscribed, or reported work. */
   get hasAsked(): boolean {
     return (
       this.traffic.commands > 0 || this.traffic.health.hasSubscribed || this.declared.some(({ isMatched }) => isMatched)
     );
   }
 
-  /** A console connects only in order to send a command. */
+  /** Whether an unscripted external client has connected. A console does so only in order to send a command. */
   get hasConnected(): boolean {
     return this.hasHiddenAttempts && (this.app as OutsideClient).connections > 0;
   }
 
-  /** The work of `--progress`, and that whose results it reports itself. */
+  /** The work declared with `--progress`, and the work whose results the client reports itself. */
   get declared(): readonly DeclaredWork[] {
     return [
       ...this.traffic.health.works.declared.keys(),
@@ -184,12 +183,14 @@ export class AppRun {
     return this.traffic.health.works;
   }
 
-  /** Patterns that fit its most frequent commands. */
+  /** The `--progress` patterns that match the application's most frequent commands. */
   get patterns(): readonly string[] {
     return this.works.shapes.slice(0, SHAPES_MAX).flatMap((work) => this.works.patternFor(work) ?? []);
   }
 
-  /** When it sent the oldest command of this work that is still unanswered and does not block by design. */
+  /**
+   * Returns since when the oldest non-blocking command of this work has awaited a reply, or `Infinity` if none does.
+   */
   waitingSinceMs(work: DeclaredWork): number {
     const { traffic } = this;
     return (
@@ -198,32 +199,35 @@ export class AppRun {
     );
   }
 
-  /** Whether the operating system refuses its connections unseen. A scripted client makes all within the simulation. */
+  /**
+   * Whether the real operating system can refuse the client's connections unobserved. A scripted client connects
+   * entirely within the simulation.
+   */
   private get hasHiddenAttempts(): boolean {
     return this.app instanceof OutsideClient && !this.app.isScripted;
   }
 
-  /** Since when an outside client has had no connection; otherwise infinite. */
+  /** When an external client's last connection ended. `Infinity` while it has one, and for other applications. */
   get leftMs(): number {
     return this.app instanceof OutsideClient ? this.app.leftMicros / MICROS_PER_MS : Infinity;
   }
 
-  /** The simulated time that passed at full speed, and so did not pass for an outside client. */
+  /** The periods of simulated time that were fast-forwarded, and so did not pass for an external client. */
   get skipped(): readonly Skip[] {
     return this.app instanceof OutsideClient ? this.app.skipped : [];
   }
 
-  /** See `AppHealth.lookAtServers`. */
+  /** Starts an outage if an external client's server is unreachable. See `AppHealth.lookAtServers`. */
   lookAtServers(isReachable: (server: string) => boolean): void {
     if (this.hasHiddenAttempts) this.traffic.health.lookAtServers(isReachable);
   }
 
-  /** Stops looking at its connections. */
+  /** Stops observing the application's connections. */
   untrack(): void {
     this.traffic.isTracking = false;
   }
 
-  /** It was played from a recording that no longer fits the run. */
+  /** Whether the application was replayed from a recording from which the run has diverged. */
   get isRecordingOver(): boolean {
     return this.silentFromMs !== null;
   }
@@ -232,7 +236,7 @@ export class AppRun {
     return lastErrorOf(this.output.report().output);
   }
 
-  /** Its process has ended otherwise than with status 0, and does not run again. */
+  /** Whether the process was killed or exited with a non-zero status, and has not restarted. */
   get hasCrashed(): boolean {
     return this.state === 'crashed';
   }
@@ -276,7 +280,7 @@ export class AppRun {
       this.silentFromMs ??= this.recorder.now() / MICROS_PER_MS;
       host.say(TAPE_OVER);
     };
-    // The arrivals of an outside client are redacted before they are recorded.
+    // An external client needs no redacting Host, because its input is redacted before it is recorded.
     if (app instanceof OutsideClient) app.start(host, strayed);
     else if ('start' in app) app.start(redactingHost(host, this.secrets));
     else new TapePlayer(host, app.starts[this.starts - 1] ?? [], strayed).start();

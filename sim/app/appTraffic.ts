@@ -1,12 +1,11 @@
 /**
- * What one process of an application did with Redis, as its connections show it: which commands were answered, and how;
- * what had no answer when its connection ended; and what was then sent once more, although it
- * may have been executed.
+ * Observes one application's Redis traffic: the replies to its commands, the commands left without a reply when a
+ * connection ended, and the retries of commands that may already have been executed.
  *
- * What a node executes of it as a write becomes an operation of the history, so the ledger follows it whatever it
- * writes: nodes note the connection and the number of the request.
+ * Each command that a node executes as a write becomes an operation in the history, so the write ledger tracks it
+ * whatever it writes. The node's instrumentation event identifies the connection and the request number.
  *
- * Always holds: commands by which a client library introduces itself or looks around are not counted.
+ * Invariant: a client library's handshake and discovery commands are not counted.
  */
 import {
   type Bytes,
@@ -45,38 +44,40 @@ import type { Wait } from './waits.ts';
 import type { ShardGaps } from './outside/shardGaps.ts';
 
 const REDIRECTION = /^(?:MOVED|ASK) \d/;
-/** A command on a connection. */
+/** A command that an application has sent on a connection. */
 export interface Sent extends Command {
   readonly connection: AppConnectionTraffic;
-  /** That of its script; null if it runs none. */
+  /** The SHA-1 of the command's script, or null if it runs no script. */
   readonly hash: string | null;
-  /** The whole command, by which a retry is recognised; '' for housekeeping. */
+  /** The full text of the command, used to recognise retries. Empty for a client library's housekeeping. */
   readonly text: string;
-  /** Of an EXEC, the commands of its transaction; `queued` for those, and for MULTI. */
+  /** For EXEC, the commands of its transaction. `queued` for MULTI and the commands inside it. Otherwise empty. */
   readonly transaction: readonly Sent[] | 'queued';
-  /** Null unless its library has announced it. */
+  /** The library call that sent the command, or null if the client library did not report it. */
   readonly call: Call | null;
   readonly isRetry: boolean;
   readonly isBlocking: boolean;
-  /** From when its server can work on it: infinite while a blocking command is ahead of it on its connection. */
+  /**
+   * When the server could start on the command. `Infinity` while a blocking command is ahead of it on the connection.
+   */
   turnAt: number;
-  /** Made when a node has executed it as a write. */
+  /** The command's operation in the history, or null until a node has executed it as a write. */
   operation: Operation | null;
-  /** It was answered, or its connection has ended. */
+  /** Whether the command has a reply, or its connection has ended. */
   isOver: boolean;
 }
 
-/** The process that it belongs to, and the run. */
+/** The application's name and the run's services, as needed to observe the application's traffic. */
 export interface AppPlace {
   readonly name: string;
   readonly history: History;
   readonly uses: Uses;
   readonly calls: AppCalls;
-  /** The name of the data node at an address; null if there is none. */
+  /** Returns the name of the data node at an `address:port`, or null if there is none. */
   serverAt(place: Bytes): string | null;
   isPrimary(server: string): boolean;
   readonly progress: readonly string[];
-  /** Null unless it is an outside client. */
+  /** Tracks the shards that an external client has lost. Null for applications inside the simulation. */
   readonly gaps: ShardGaps | null;
   now(): number;
   cause(): CauseId;
@@ -88,11 +89,11 @@ export class AppTraffic implements Requests {
   readonly commandNames: Set<string> = new Set();
   readonly scripts: Scripts;
   readonly health: AppHealth;
-  /** The server of each write that a retry can confirm. */
+  /** The server that executed each idempotent write, so that a retry on the same server can confirm the write. */
   private readonly executedOn: WeakMap<Operation, string | null> = new WeakMap();
   private readonly place: AppPlace;
   private readonly errors = new ErrorCounts();
-  /** By the local port. */
+  /** The application's connections, by local port. */
   private readonly connections = new Map<number, AppConnectionTraffic>();
   private readonly retries: Retries;
   private writes = 0;
@@ -106,7 +107,7 @@ export class AppTraffic implements Requests {
     this.health = new AppHealth(place);
   }
 
-  /** `isData`: it leads to a data node, not to a sentinel. */
+  /** Starts observing a connection attempt. `isData` is set if it leads to a data node rather than a sentinel. */
   open(address: Bytes, isData: boolean): AppConnectionTraffic {
     const connection = new AppConnectionTraffic(this, isData);
     Object.assign(connection, { connectingSince: this.place.now(), server: this.place.serverAt(address) });
@@ -127,7 +128,7 @@ export class AppTraffic implements Requests {
     if (connection !== undefined) Object.assign(connection, { proxy, server });
   }
 
-  /** The process has ended, and its connections with it. `isFinished`: it has exited with status 0. */
+  /** Called when the process exits, which ends its connections. `isFinished` is set if the exit status was 0. */
   exited(isFinished: boolean): void {
     for (const connection of this.connections.values()) {
       for (const sent of connection.pending()) this.health.abandoned(sent, false);
@@ -140,7 +141,7 @@ export class AppTraffic implements Requests {
 
   executed(port: number, request: number, argv: readonly Bytes[], cause: CauseId): Operation | null {
     const sent = this.connections.get(port)?.request(request) ?? null;
-    // The ledger follows the keys that MIGRATE moves; it writes nothing of its own.
+    // MIGRATE is not counted as a write: the write ledger already tracks the keys that it moves.
     if (sent === null || sent.text === '' || sent.name === 'migrate') return null;
     if (isExpiry(nameOf(argv), sent.transaction === 'queued' ? [sent] : [sent, ...sent.transaction])) return null;
     const { name, history, uses, now } = this.place;
@@ -149,19 +150,19 @@ export class AppTraffic implements Requests {
       sent.operation = history.invokeCommand(name, keyOf(argv), what, micros(sent.sentAt), cause);
       sent.intent.operations.push(sent.operation);
       if (IDEMPOTENT.test(sent.name)) this.executedOn.set(sent.operation, sent.connection.server);
-      // A server that was paused executes what its kernel kept, and nobody waits for the reply any more.
+      // A paused server may later execute a request from its socket buffer, after the client has stopped waiting.
       if (sent.isOver) history.complete(sent.operation, 'unknown', micros(now()), cause);
     }
     uses.executed(sourceOf(sent, argv), argv, sent.operation);
     return sent.operation;
   }
 
-  /** The number of additional executions of retried commands that are in the data; null if that is not known. */
+  /** Returns how many duplicate executions of retried commands survive in the data, or null if that is unknown. */
   executedTwice(survives: (operation: Operation) => boolean): number | null {
     return this.retries.executedTwice(survives);
   }
 
-  /** The present wait of a subscription, or else its last one. */
+  /** Returns the current period of a subscription, or else its most recent period. */
   waitOf(subscription: Subscription): Wait | undefined {
     return this.health.waits.of(subscription);
   }
@@ -176,7 +177,7 @@ export class AppTraffic implements Requests {
     };
   }
 
-  /** Its own commands that still wait for a reply. */
+  /** Returns the application's commands that still await a reply, excluding its client library's housekeeping. */
   pending(): readonly Sent[] {
     return [...this.connections.values()].flatMap((connection) => connection.pending());
   }
@@ -232,7 +233,7 @@ export class AppTraffic implements Requests {
     return sent;
   }
 
-  /** The blocking command ahead of this one has been answered. */
+  /** Called when the blocking command ahead of `sent` gets its reply, so that the server can start on `sent`. */
   unblocked(sent: Sent): void {
     sent.turnAt = this.place.now();
   }
@@ -250,7 +251,7 @@ export class AppTraffic implements Requests {
     this.health.waits.end(sent, error === null ? 'answered' : 'interrupted');
     if (error !== null && sent.isRetry) this.retries.orphaned(text, sent);
     if (error !== null && REDIRECTION.test(error)) {
-      // The library asks the right node then, and that is the same command.
+      // The library resends a redirected command to the right node, so do not count it twice.
       this.commands--;
       this.retries.redirected(text);
       return;
@@ -263,7 +264,7 @@ export class AppTraffic implements Requests {
       health.refused(sent, error);
       return;
     }
-    // A server that will refuse the EXEC still queues its commands.
+    // QUEUED is not a success, because a server that will reject the EXEC still queues its commands.
     if (sent.transaction === 'queued') return;
     health.served(sent);
     health.awaitsReplicas(sent, itemsOf(reply).at(-1) ?? reply);
@@ -282,7 +283,7 @@ export class AppTraffic implements Requests {
     }
   }
 
-  /** `isBroken`: it was not the application that ended the connection. */
+  /** Called when a command's connection ends before its reply. `isBroken` is set unless the application closed it. */
   lost(sent: Sent, { isData }: AppConnectionTraffic, isBroken: boolean): void {
     this.over(sent, 'unknown');
     if (!isData && !isListening(sent.name) && sent.name !== 'quit') this.health.unheard(sent.sentAt);
@@ -305,21 +306,23 @@ export class AppTraffic implements Requests {
     this.place.uses.messages.received(subscription, channel, payload);
   }
 
-  /** `isAsked`: false if the server ended it, as it does when the slot of a shard channel moves. */
+  /**
+   * Called when a subscription ends. `isAsked` is false if the server ended it, as when a shard channel's slot moves.
+   */
   unsubscribed(subscription: Subscription, isAsked: boolean): void {
     this.disconnected(subscription, !isAsked);
-    // A later subscription to the channel is another one.
+    // After a requested unsubscribe, a later subscription to the channel is new rather than a reconnection.
     subscription.isConnected = isAsked;
   }
 
-  /** A library also closes a connection in order to subscribe elsewhere. */
+  /** Called when a subscription's connection ends, which a library may also cause in order to subscribe elsewhere. */
   disconnected(subscription: Subscription, isBroken: boolean): void {
     subscription.isConnected = false;
     if (!isBroken) subscription.untilAt = this.place.now();
     this.health.waits.end(subscription, isBroken ? 'interrupted' : 'answered');
   }
 
-  /** A retry that changes nothing acknowledges what its earlier attempt wrote on the same server. */
+  /** If a successful retry wrote nothing, marks the write of its earlier attempt on the same server as acknowledged. */
   private confirmEarlier({ operation, intent, connection }: Sent): void {
     const earlier = intent.operations.at(-1);
     if (operation !== null || earlier?.outcome !== 'unknown') return;
@@ -335,7 +338,10 @@ export class AppTraffic implements Requests {
   }
 }
 
-/** What caused an effect: of an EXEC, the first of its commands that names the key, with the intent of the EXEC. */
+/**
+ * Returns the command that caused a replicated write. For EXEC, this is the first queued command that names the key, or
+ * else the first script, with the EXEC's `intent`.
+ */
 const sourceOf = (sent: Sent, effect: readonly Bytes[]): Command => {
   if (sent.transaction === 'queued' || sent.transaction.length === 0) return sent;
   const key = keyOf(effect);
@@ -344,10 +350,10 @@ const sourceOf = (sent: Sent, effect: readonly Bytes[]): Command => {
   return { ...(queued ?? sent), intent: sent.intent };
 };
 
-/** What a blocking command waits for, without the timeouts and IDs that change from call to call. */
+/** Identifies what a blocking command waits for: its text without the timeouts and IDs that vary between calls. */
 const subjectOf = ({ argv }: Sent): string => argv.filter((word) => !/^[\d.$>-]+$/.test(word)).join(' ');
 
-/** Of most write commands it is the first argument. */
+/** Returns the key of a write command, which is usually its first argument. */
 const keyOf = (argv: readonly Bytes[]): Bytes =>
   (KEY_IS_SECOND.has(lower(argv[0] as Bytes)) ? argv[2] : argv[1]) ?? (argv[0] as Bytes);
 
@@ -358,11 +364,11 @@ const KEY_IS_SECOND: ReadonlySet<string> = new Set(['bitop', 'xgroup']);
 
 const WORD_LENGTH_MAX = 64 * 1024;
 
-/** A large value is not copied: its beginning, length and hash stand for it. */
+/** Shortens a large argument to its beginning, length and hash, to avoid copying it. */
 const abridged = (word: string): string =>
   word.length <= WORD_LENGTH_MAX ? word : `${word.slice(0, 100)}... (${word.length} bytes, ${hashText(word, 0) >>> 0})`;
 
-/** A script and a transaction are told by the first thing that they wrote. */
+/** Describes a write for the history. A script or transaction is described by its first write. */
 const describe = (name: string, argv: readonly Bytes[]): string => {
   const [written = '', ...rest] = argv;
   const text = [written.toLowerCase(), ...rest.map(abridged)].join(' ').replaceAll(/[^\x20-\x7e]+/g, '.');

@@ -1,6 +1,7 @@
 /**
- * The error of an application that cannot run in the simulation, or that the watchdog has stopped. It says nothing
- * about the deployment, so no search may count it as a failed run: whoever catches the errors of runs passes it on.
+ * The error of an application that cannot run in the simulation, or that the watchdog has stopped. It is not a failure
+ * of the deployment, so a search must not count it as a failed run. Code that catches the errors of runs must rethrow
+ * it.
  */
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { Said, type Sentence } from '../../engine/core/said.ts';
@@ -9,7 +10,7 @@ export class ApplicationError extends ScenarioError {
   /** Identifies the error after it has crossed to another thread, which drops its class. */
   readonly isOfApplication: boolean = true;
 
-  /** `frames`: the lines of the application's stack. */
+  /** `frames` holds the lines of the application's stack trace. */
   constructor(message: Sentence, frames: readonly string[] = []) {
     super(message);
     this.stack = [`${this.name}: ${this.message}`, ...frames].join('\n');

@@ -2,7 +2,7 @@
  * Translates between the user's code, which knows real passwords, and a run, which has only placeholders. One instance
  * serves all applications and custom workloads of a run, so a password has the same placeholder for all of them.
  *
- * Always holds: a password that the deployment does not have gets a placeholder that no server accepts. The exception
+ * Invariant: a password that the deployment does not have gets a placeholder that no server accepts. The exception
  * is a scenario from a saved run, whose real passwords are unknown: there the first password sent to a server is
  * assumed to be that server's.
  */
@@ -20,7 +20,7 @@ export interface Peer {
   readonly remotePort: number;
 }
 
-/** Passwords that are searched for in text. An application may invent any number. */
+/** The maximum number of passwords that the redactor searches for, since an application could generate any number. */
 const SEARCHED_MAX = 64;
 const STORED = /\[redacted-(\d+)\]/g;
 
@@ -43,8 +43,8 @@ export class ClientSecrets {
   }
 
   /**
-   * The command as it enters the run. `inData`: also replace distinctive secrets in other arguments; `restored`
-   * reverses that.
+   * Replaces a command's passwords with placeholders. With `inData`, also replaces distinctive secrets in other
+   * arguments, which `restored` reverses.
    */
   command(argv: readonly Bytes[], peer: Peer, inData: boolean): readonly Bytes[] {
     const mapped = mapCommand(argv, (password, user) => this.placeholderFor(password, peer, user));
@@ -53,7 +53,7 @@ export class ClientSecrets {
     ) as readonly Bytes[];
   }
 
-  /** Data from a server, as the application wrote it. */
+  /** Replaces the placeholders in data from a server with the secrets that the application originally wrote. */
   restored(data: string): Bytes {
     return bytes(
       this.stored.length === 0
@@ -74,7 +74,7 @@ export class ClientSecrets {
     const found = placeholders.find(password);
     if (found !== password && placeholders.real.size < SEARCHED_MAX) this.redactor.add(password);
     if (found !== null) return found;
-    // A generated test gives a wrong password as a placeholder that the topology does not have.
+    // A generated test represents a wrong password by a placeholder that the topology does not have.
     const wanted = user === undefined || isPlaceholder(password) ? null : this.wantedBy(peer, user);
     return wanted !== null && isPlaceholder(wanted) && !placeholders.real.has(wanted)
       ? placeholders.bind(wanted, password)
@@ -85,7 +85,7 @@ export class ClientSecrets {
     const { machines, processes } = this.topology;
     const atPort = processes.filter(({ port }) => port === remotePort);
     const proxy = this.topology.proxies?.[0];
-    // A machine may have got another address since the start.
+    // Fall back to matching by port, because a machine's address may have changed since the start.
     const server =
       atPort.find(({ machine }) =>
         machines.some(({ name, address }) => name === machine && address === remoteAddress),

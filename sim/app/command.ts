@@ -1,10 +1,10 @@
-/** A command of an application, as seen on its connection, and what those who follow such commands have in common. */
+/** Describes an application's command as observed on its connection, with helpers for the trackers of such commands. */
 import { type Bytes, MapReply, type Reply } from '../../engine/index.ts';
 import type { Operation } from '../client/history.ts';
 
-/** What the application asked for once. Its client library may send it several times. */
+/** One logical request of the application, which its client library may send several times. */
 export interface Intent {
-  /** Whether the application got a reply that is no error to any attempt. */
+  /** Whether the application got a non-error reply to any attempt. */
   isAcknowledged: boolean;
   /** The attempts that a node executed as a write. */
   readonly operations: Operation[];
@@ -13,53 +13,54 @@ export interface Intent {
 export interface Command {
   /** The name of the application instance. */
   readonly by: string;
-  /** In lower case. */
+  /** The command name, in lower case. */
   readonly name: string;
   readonly argv: readonly Bytes[];
-  /** When the application called its library, as far as that is known, and when the command was sent; microseconds. */
+  /** When the application called its client library, in microseconds. Equals `sentAt` if that is unknown. */
   readonly askedAt: number;
   readonly sentAt: number;
-  /** Whether its call was observed. Otherwise it may have waited unseen for a connection. */
+  /** Whether the library call was observed. If not, the command may have waited unobserved for a connection. */
   readonly isAskSeen: boolean;
   readonly connection: {
-    /** The data node that it leads to; null if that is not known. */
+    /** The data node at the other end of the connection, or null if it is unknown. */
     readonly server: string | null;
     readonly openedAt: number;
-    /** Since when it served nothing, if it broke or was closed without its replies. */
+    /** When the connection stopped serving, if it broke or was closed with replies outstanding. */
     readonly lostAt: number | null;
   };
-  /** The source of its script; null if it runs none, or if the source was never sent. */
+  /** The source of the command's script, or null if it runs no script or the source was never sent. */
   readonly script: Bytes | null;
   readonly intent: Intent;
 }
 
-/** What the ledger knows at the end of a run. */
+/** The outcome of each write, as determined by the write ledger at the end of a run. */
 export interface Fates {
-  /** Whether the write is in the data that is served. */
+  /** Returns whether the write is in the data that is served at the end of the run. */
   survives(operation: Operation): boolean;
   /** Whether the node that executed `later` had the write `earlier`. */
   precedes(earlier: Operation, later: Operation): boolean;
-  /** The end of the run, or of its outside clients, in microseconds. */
+  /** When the run ended, or when its external clients stopped, in microseconds. */
   readonly endAt: number;
 }
 
-/** Follows one use of Redis across all applications of a run. */
+/** Tracks one way of using Redis, such as locks or a queue, across all applications of a run. */
 export interface Follower {
-  /** Also called for each command of a transaction. */
+  /** Called when an application sends a command, including each command of a transaction. */
   sent?(command: Command): void;
-  /** A node wrote `effect` to its replication stream. A script or an EXEC has any number of effects. */
+  /** Called when a node writes `effect` to its replication stream. A script or EXEC can have any number of effects. */
   executed?(command: Command, effect: readonly Bytes[], operation: Operation): void;
   /**
-   * A reply that is no error arrived. Each command of a transaction gets its own part of the reply, with the operation
-   * of the EXEC.
+   * Called on a non-error reply. Each command of a transaction gets its own part of the reply, and EXEC's operation.
    */
   answered?(command: Command, reply: Reply, operation: Operation | null, now: number): void;
 }
 
-/** What was acknowledged this shortly before the end of a run may still be on its way. */
+/**
+ * A job or message sent within this time of the end of a run may still be in flight, so it does not count as missed.
+ */
 export const IN_FLIGHT_MICROS = 1_000_000;
 
-/** The elements of an array, or the keys and values of a map; none of any other reply. */
+/** Returns the elements of an array reply, the keys and values of a map reply, or nothing for other replies. */
 export const itemsOf = (reply: Reply | undefined): readonly Reply[] =>
   reply instanceof MapReply ? reply.entries.flat() : Array.isArray(reply) ? (reply as readonly Reply[]) : [];
 
@@ -67,17 +68,20 @@ export const itemsOf = (reply: Reply | undefined): readonly Reply[] =>
 export const textsIn = (reply: Reply): readonly Bytes[] =>
   typeof reply === 'string' ? [reply] : itemsOf(reply).flatMap(textsIn);
 
-/** Whether it runs a script or a function. */
+/** Returns whether the command runs a script or a function. */
 export const isScript = ({ name }: Command): boolean => /^(?:eval|fcall)/.test(name);
 
 export const nameOf = (argv: readonly Bytes[]): string => (argv[0] ?? '').toLowerCase();
 
-/** Gives the n-th thing that an intent creates the same record in each of its executions. */
+/**
+ * Deduplicates the items, such as jobs, that a retried request creates: the n-th item of each execution shares one
+ * record.
+ */
 export class Creations<Thing> {
   private readonly things: Map<Intent, Thing[]> = new Map();
   private readonly counts: Map<Operation, number> = new Map();
 
-  /** The record of the next thing that `operation` creates. */
+  /** Returns the record of the next item that `operation` creates, calling `create` if no other execution made it. */
   next(intent: Intent, operation: Operation, create: () => Thing): Thing {
     const ordinal = this.counts.get(operation) ?? 0;
     const things = this.things.get(intent) ?? [];

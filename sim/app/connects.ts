@@ -1,23 +1,26 @@
-/** An application's attempts to connect to data nodes. No command shows those that never open. */
+/** Tracks an application's attempts to connect to data nodes, since failed attempts show up in no command. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { LATE_MICROS } from './appCommands.ts';
 import type { AppConnectionTraffic } from './appConnection.ts';
 import type { AppPlace } from './appTraffic.ts';
 import { Work } from './work.ts';
 
-/** Failed attempts at one server. Times are in simulated microseconds. */
+/** A series of failed connection attempts to one server. Times are in simulated microseconds. */
 interface Unreached {
   readonly sinceAt: number;
   readonly lastAt: number;
-  /** The time between the last two; 0 after the first. */
+  /** The interval between the last two failed attempts, or 0 after the first. */
   readonly stepMicros: number;
 }
 
 export class Connects {
-  /** Only attempts at a primary are failures: a library may try replicas and former primaries in the background. */
+  /**
+   * The successes and failures of connection attempts. Only attempts to reach a primary can count as failures, because
+   * a library may try replicas and former primaries in the background.
+   */
   readonly work: Work = new Work('CONNECT');
   private readonly place: Pick<AppPlace, 'now' | 'isPrimary'>;
-  /** Those that are under way. `name`: that of the server, or else its address. */
+  /** The connection attempts in progress. `name` is the server's name, or else its address. */
   private readonly pending: Map<AppConnectionTraffic, { readonly name: string; readonly isOfCluster: boolean }> =
     new Map();
   private readonly failing: Map<string, Unreached> = new Map();
@@ -26,7 +29,7 @@ export class Connects {
     this.place = place;
   }
 
-  /** A server that it has been unable to reach for over a second, and is still trying to. */
+  /** A server that the application has been trying in vain to reach for over a second, or null if there is none. */
   get unreached(): { readonly server: string; readonly atMs: number } | null {
     const now = this.place.now();
     const waiting = [...this.pending].flatMap(([{ connectingSince }, { name, isOfCluster }]) =>
@@ -44,7 +47,7 @@ export class Connects {
     this.pending.set(connection, { name: connection.server ?? address, isOfCluster });
   }
 
-  /** Returns whether the application has failed to reach a primary. */
+  /** Records the end of a connection attempt. Returns whether the application failed to reach a primary. */
   ended(connection: AppConnectionTraffic, how: 'opened' | 'failed' | 'cancelled'): boolean {
     const { name = '', isOfCluster = false } = this.pending.get(connection) ?? {};
     if (!this.pending.delete(connection) || how === 'cancelled') return false;

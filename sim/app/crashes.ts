@@ -1,14 +1,14 @@
 /** The crashes and failed assertions of an application, as its exit statuses and its output show them. */
 import type { AppCrash, AppLine } from '../report.ts';
 
-/** Characters of a line that a report quotes. */
+/** The maximum number of characters that a report quotes from a line of output. */
 const QUOTED_MAX = 200;
-/** Further errors are counted with the last one, without their text. */
+/** The maximum number of distinct crash errors. Further errors are grouped by exit status, without their text. */
 const KINDS_MAX = 20;
-/** An error that was printed earlier than this before an exit may have nothing to do with it. */
+/** An error is attributed to an exit only if it was printed at most this long before. */
 const RELATED_MS = 1000;
 
-/** As `node:assert`, Chai, Jest and `console.assert` print a failure. */
+/** Matches an assertion failure as printed by `node:assert`, Chai, Jest and `console.assert`. */
 const ASSERTION = /(?:Jest)?AssertionError(?: \[\w+\])?: .*|^Assertion failed.*/;
 
 const isFrame = (line: string): boolean => /^\s+at /.test(line);
@@ -21,7 +21,7 @@ export const lastErrorOf = (output: readonly AppLine[]): string | null => {
 
 export class Crashes {
   readonly timesMs: number[] = [];
-  /** The first assertion that failed, whether or not the application went on. */
+  /** The first assertion that failed, whether or not the application kept running. */
   assertion: AppLine | null = null;
   private readonly kinds: Map<string, AppCrash> = new Map();
   private error: AppLine | null = null;
@@ -37,7 +37,7 @@ export class Crashes {
       this.error = { atMs, text: text.replace(/^Uncaught (?:\(in a promise\) )?/, '').slice(0, QUOTED_MAX) };
   }
 
-  /** The process has exited with a status other than 0. Crashes that differ only in numbers are of one kind. */
+  /** Records an exit with a non-zero status. Crashes whose errors differ only in numbers are grouped together. */
   exited(atMs: number, status: number): void {
     const isRelated = this.error !== null && atMs - this.error.atMs <= RELATED_MS;
     const keyOf = (error: string | null): string => `${status} ${error?.replaceAll(/\d+/g, '') ?? ''}`;

@@ -1,34 +1,34 @@
-/** What began each outage of an application, and how long it then made no attempt. */
+/** Records the failure that began each outage of an application, and how long it then went without an attempt. */
 import { LATE_MICROS } from './appCommands.ts';
 import type { Command } from './command.ts';
 
 export interface Failure {
   readonly atMicros: number;
-  /** Its name and first key; null if the application lost a server while it wanted nothing. */
+  /** The failed command's name and first key, or null if the application lost a server while idle. */
   readonly command: string | null;
   readonly server: string;
-  /** With which the server refused it. */
+  /** The error with which the server rejected the command. */
   readonly error?: string;
 }
 
 const KEY_LENGTH_MAX = 60;
 const ERROR_LENGTH_MAX = 120;
 
-/** A command by its name and key, without its values. */
+/** Formats a command as its name and key, without its values. */
 export const commandText = (name: string, key: string = ''): string =>
   `${name.toUpperCase()} ${key.slice(0, KEY_LENGTH_MAX).replaceAll(/[^\x20-\x7e]+/g, '.')}`.trim();
 
-/** Their first argument is a script, an option or a count. */
+/** Matches commands whose first argument is a script, an option or a count rather than a key. */
 const KEYLESS = /^(?:eval|fcall|xread|wait|config|debug|acl|migrate)|mpop$/;
 
 export class Failures {
-  /** At most one per second. */
+  /** The recorded failures, at most one per second. */
   readonly all: Failure[] = [];
   readonly silences: [from: number, to: number][] = [];
   private silentSince: number | null = null;
 
   add(atMicros: number, command: Command | null, server: string | null, error: string | null = null): void {
-    // A command that was under way is evidence, even if its failure is seen only later.
+    // A command in flight proves that the application was not idle, even if its failure is observed only later.
     this.silentSince = command === null ? (this.silentSince ?? atMicros) : null;
     const last = this.all.at(-1);
     const isRepeated = last !== undefined && Math.abs(atMicros - last.atMicros) < LATE_MICROS;
@@ -43,7 +43,7 @@ export class Failures {
     });
   }
 
-  /** The application has connected to something, or sent something. */
+  /** Called when the application connects or sends anything, which ends a period without attempts. */
   attempted(nowMicros: number): void {
     if (this.silentSince !== null && nowMicros - this.silentSince > LATE_MICROS)
       this.silences.push([this.silentSince, nowMicros]);

@@ -1,6 +1,6 @@
 /**
- * What a client outside the simulation did, as a list of arrivals. Arrivals are its only way in, so the list reproduces
- * the run without the client.
+ * Records the socket operations of a client outside the simulation as a list of arrivals. They are its only input to
+ * the run, so the list reproduces the run without the client.
  */
 import { type Bytes, isBytes } from '../../../engine/core/bytes.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -11,43 +11,43 @@ import { readAs } from '../../schema/readField.ts';
 import { ANYTHING, count, listOf, record } from '../../schema/stored.ts';
 import { PROGRESS } from '../progress.ts';
 
-/** Something that an outside client does to one of its connections, which are numbered from 0. */
+/** A socket operation of an external client on one of its connections, which are numbered from 0. */
 export type Arrival =
   | readonly [atMicros: number, what: 'connect', connection: number, host: Bytes, port: number]
   | readonly [atMicros: number, what: 'write', connection: number, chunk: Bytes]
   | readonly [atMicros: number, what: 'keepAlive', connection: number, idleMs: number]
   | readonly [atMicros: number, what: 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number];
 
-/** Simulated time that passed at full speed, while the client's own clock hardly moved. */
+/** A period of simulated time that was fast-forwarded, while the external client's own clock hardly moved. */
 export type Skip = readonly [fromMicros: number, toMicros: number];
 
-/** How an attempt at a piece of work has ended; `finished` if there will be no further one. */
+/** The results that a client can report for an attempt at its work. `finished` means that no attempt follows. */
 export const WORK_RESULTS = ['ok', 'failed', 'finished'] as const;
 
-/** What the client itself reports of its work. */
+/** The result of one attempt at a piece of work, as reported by the client itself. */
 export type WorkResult = readonly [atMicros: number, work: string, result: (typeof WORK_RESULTS)[number]];
 
 /** A client outside the simulation, such as a test in another language or a console. It has a machine of its own. */
 export interface OutsideSpec {
   readonly name: string;
   readonly zone: string;
-  /** In chronological order. */
+  /** The client's socket operations, in chronological order. */
   readonly arrivals: readonly Arrival[];
   /**
    * For each arrival, a hash of everything that the client had received by then. A replay in which it receives something
    * else stops there. Without this list, all arrivals happen whatever the replies are.
    */
   readonly heard?: readonly number[];
-  /** It does not count as the client's downtime. */
+  /** The fast-forwarded periods, which do not count as the client's downtime. */
   readonly skipped?: readonly Skip[];
   /** The patterns of `--progress`. */
   readonly progress?: readonly string[];
-  /** In chronological order. */
+  /** The work results that the client reported, in chronological order. */
   readonly results?: readonly WorkResult[];
 }
 
 export const OUTSIDE_CLIENTS_MAX = 16;
-/** Of one client. */
+/** The maximum number of recorded socket operations of one external client. */
 export const ARRIVALS_MAX = 0x40_0000;
 const PORT_MAX = 65_535;
 
@@ -64,7 +64,7 @@ const isArrival = (value: unknown): value is Arrival => {
   return rest.length === 0 && ['close', 'shutdown', 'reset', 'pause', 'resume'].includes(String(what));
 };
 
-/** Stops at the first wrong one: there may be millions. */
+/** Validates a client's recorded socket operations. Stops at the first invalid one, because there may be millions. */
 const readArrivals = (value: unknown, path: string): readonly Arrival[] => {
   let lastAt = 0;
   return readAs<unknown[]>(listOf(ANYTHING, ARRIVALS_MAX), value, path).map((arrival, index) => {

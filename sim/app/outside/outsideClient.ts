@@ -1,8 +1,8 @@
 /**
- * The process through which an outside client takes part in a run. It performs each arrival on a simulated connection,
- * and passes the replies to whoever listens.
+ * The simulated process that represents an external client in a run. It performs each of the client's socket operations
+ * (arrivals) on a simulated connection, and passes the replies to listeners.
  *
- * Always holds: an arrival happens after the plan's steps and before all other events of its microsecond, whether it
+ * Invariant: an arrival happens after the plan's steps and before all other events of its microsecond, whether it
  * came during the run or from a recording. Listeners cannot affect the run.
  */
 import {
@@ -26,15 +26,15 @@ import { PATTERNS_MAX } from '../progress.ts';
 import { DeclaredWork } from '../works.ts';
 import { ARRIVALS_MAX, type Arrival, type OutsideSpec, type Skip, type WorkResult } from './arrivals.ts';
 
-/** The outer end of a connection. */
+/** Receives the events of a simulated connection on behalf of the external client. */
 export interface OutsideListener extends ConnectionHandlers {
-  /** If the connection cannot be opened, `onClose` is called instead. */
+  /** Called when the connection has opened. If it cannot be opened, `onClose` is called instead. */
   onOpened(connection: Connection): void;
-  /** A chunk of this length was passed on. `hasRoom` is false until the next `onWritable`. */
+  /** Called when a chunk has been written. If `hasRoom` is false, the buffer is full until the next `onWritable`. */
   onWritten(length: number, hasRoom: boolean): void;
 }
 
-/** Between the steps of one skip, the real clock advances the run a little. */
+/** Fast-forwarded periods closer than this are merged, because real time advances the run a little between them. */
 const SKIP_GAP_MICROS = 100_000;
 
 interface Link {
@@ -45,19 +45,19 @@ interface Link {
 export class OutsideClient {
   readonly name: string;
   readonly zone: string;
-  /** By the number of the connection. */
+  /** The listener of each connection, by connection number. */
   readonly listeners: Map<number, OutsideListener> = new Map();
   readonly skipped: Skip[];
   readonly progress: readonly string[];
-  /** The work whose results it reports itself, by its name. */
+  /** The work whose results the client reports itself, by name. */
   readonly works: Map<string, DeclaredWork> = new Map();
-  /** The numbers of connections and of arrivals so far. */
+  /** The number of connections so far. `arrived` counts the socket operations. */
   connections = 0;
   arrived = 0;
   private readonly spec: OutsideSpec;
   private readonly place: number;
   private readonly links: Map<number, Link> = new Map();
-  /** Null once the recording was given up. */
+  /** The recording of the client's activity, or null after `forget` has discarded it. */
   private recorded: { readonly arrivals: Arrival[]; readonly heard: number[]; readonly results: WorkResult[] } | null =
     { arrivals: [], heard: [], results: [] };
   private process: SimProcess | null = null;
@@ -68,7 +68,7 @@ export class OutsideClient {
   private lastAt = 0;
   private unlinkedAt = 0;
 
-  /** `place`: its index among the outside clients. */
+  /** `place` is this client's index among the external clients. */
   constructor(spec: OutsideSpec, place: number) {
     this.name = spec.name;
     this.zone = spec.zone;
@@ -79,24 +79,24 @@ export class OutsideClient {
     for (const result of spec.results ?? []) this.reported(result);
   }
 
-  /** Gives it its process, before the run starts. */
+  /** Attaches the client's process and schedules its recorded socket operations. Called before the run starts. */
   enter(process: SimProcess): void {
     this.process = process;
     for (const arrival of this.spec.arrivals) this.arrive(arrival);
   }
 
-  /** The program of its process. `strayed` is called if it receives something else than its recording did. */
+  /** The entry point of the client's process. `strayed` is called if the replies differ from those in its recording. */
   start(host: AppHost, strayed: () => void): void {
     this.host = host;
     this.strayed = strayed;
   }
 
-  /** The earliest time of a further arrival. */
+  /** The earliest time at which another socket operation can be scheduled. */
   get nextMicros(): number {
     return Math.max(this.lastAt, this.running.kernel.now) + 1;
   }
 
-  /** When its last connection ended; infinite while it has one. */
+  /** When the client's last connection ended, or `Infinity` while it has one. */
   get leftMicros(): number {
     return this.links.size > 0 ? Infinity : this.unlinkedAt;
   }
@@ -109,7 +109,7 @@ export class OutsideClient {
     return this.process as SimProcess;
   }
 
-  /** Schedules an arrival, which must be later than the current time and no earlier than the previous one. */
+  /** Schedules a socket operation, which must be later than the current time and no earlier than the previous one. */
   arrive(arrival: Arrival): void {
     const { running } = this;
     const index = this.arrived++;
@@ -122,11 +122,11 @@ export class OutsideClient {
     });
     const ordinal = (this.place + 1) * ARRIVALS_MAX + (index % ARRIVALS_MAX);
     running.kernel.schedulePlan(event, micros(arrival[0]), ordinal);
-    // It has no cause within the run, even if a listener has made it during an event.
+    // External input has no cause within the run, even if a listener submitted it during an event.
     event.parent = NO_CAUSE;
   }
 
-  /** Throws `ScenarioError` if it names too many pieces of work. */
+  /** Records a work result from the client. Throws `ScenarioError` if the client uses too many work names. */
   reported(result: WorkResult): void {
     const [atMicros, name, how] = result;
     if (this.recorded === null) return;
@@ -141,13 +141,13 @@ export class OutsideClient {
     this.recorded.results.push(result);
   }
 
-  /** Adjacent periods are joined. */
+  /** Records a fast-forwarded period, merging it with the previous period if they are adjacent. */
   skip([from, to]: Skip): void {
     const isJoined = from - (this.skipped.at(-1)?.[1] ?? -Infinity) < SKIP_GAP_MICROS;
     this.skipped.push([(isJoined ? this.skipped.pop()?.[0] : undefined) ?? from, to]);
   }
 
-  /** What it has done so far; null after `forget`. */
+  /** Returns the recording of the client's activity so far, or null after `forget`. */
   recording(): OutsideSpec | null {
     const { recorded, name, zone, spec } = this;
     if (recorded === null) return null;
@@ -158,7 +158,7 @@ export class OutsideClient {
     return { name, zone, arrivals: [...recorded.arrivals], ...heard, ...skipped, ...progress, ...results };
   }
 
-  /** The recorded arrivals after this time, at most `count`. */
+  /** Returns up to `count` recorded socket operations after the given time. */
   arrivalsAfter(atMicros: number, count: number): readonly Arrival[] {
     const arrivals = this.recorded?.arrivals ?? [];
     const first = arrivals.findLastIndex(([at]) => at <= atMicros) + 1;
@@ -170,7 +170,7 @@ export class OutsideClient {
     this.recorded = null;
   }
 
-  /** Closes its connections, because the recovery phase begins. */
+  /** Closes the client's connections when the recovery phase begins. */
   leave(): void {
     this.running.submit(() => {
       for (const number of [...this.links.keys()]) this.drop(number, 'close');
@@ -178,7 +178,7 @@ export class OutsideClient {
     });
   }
 
-  /** Its process has ended. */
+  /** Called when the client's process has exited. Resets its connections. */
   exited(): void {
     for (const number of this.links.keys()) this.unlink(number);
     for (const number of [...this.listeners.keys()]) this.ended(number, 'reset');

@@ -4,10 +4,14 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { Arrival, OutsideSpec } from './arrivals.ts';
 import type { Topology } from '../../topology/topology.ts';
 
-/** The words of `line` are separated by spaces. It is sent `times` times in one pipeline; by default once. */
+/**
+ * A scheduled command. `line` holds space-separated arguments, and is sent `times` times (default 1) in one pipeline.
+ */
 export type ScriptedCommand = readonly [ms: number, server: string, line: string, times?: number];
 
-/** It connects to each of its servers `leadMs` before the first command for it, and never again. */
+/**
+ * Builds a scripted client. It connects to each server `leadMs` before its first command there, and never reconnects.
+ */
 export const scriptedClient = (
   name: string,
   { machines, processes }: Topology,

@@ -1,17 +1,18 @@
 /**
- * The periods in which an outside client had lost one shard of a cluster. The operating system refuses its attempts to
- * reconnect, so the simulation never sees them, and replies from the other shards would hide the outage.
+ * Tracks the periods (gaps) in which an external client had lost one shard of a cluster. The real operating system
+ * refuses its attempts to reconnect, so the simulation never sees them, and replies from the other shards would hide
+ * the outage.
  *
- * A gap lasts from the loss of a primary to the client's next successful command on that primary's slots. That the
- * client has not used the primary before does not show that it is not trying to.
+ * A gap lasts from the loss of a primary to the client's next successful command on that primary's slots. This includes
+ * primaries that the client has not used yet, because it may be trying to.
  */
 
-/** Who serves which slots now. */
+/** The current assignment of hash slots to nodes. */
 export interface Shards {
-  /** A slot that this node serves; null if it serves none. */
+  /** Returns one slot that the node serves, or null if it serves none. */
   slotOf(server: string): number | null;
   ownerOf(slot: number): string | null;
-  /** Empty outside a cluster. */
+  /** Returns the names of the cluster's nodes, or none if the deployment is not a cluster. */
   nodes(): readonly string[];
 }
 
@@ -23,7 +24,7 @@ export interface Gap {
 export class ShardGaps {
   readonly ended: (Gap & { readonly toMicros: number })[] = [];
   private readonly shards: Shards;
-  /** For each primary that has served the client, a slot that stands for its shard. */
+  /** For each primary that has served the client, one slot that identifies its shard. */
   private readonly slots: Map<string, number> = new Map();
   private readonly gaps: Map<number, Gap> = new Map();
 
@@ -31,12 +32,12 @@ export class ShardGaps {
     this.shards = shards;
   }
 
-  /** The oldest gap that has not ended. */
+  /** The oldest shard outage that has not ended. */
   get open(): Gap | undefined {
     return this.gaps.values().next().value;
   }
 
-  /** The nodes that it uses, or may be trying to. */
+  /** The nodes that the client uses or may be trying to reach. */
   get servers(): readonly string[] {
     return this.slots.size > 0 ? this.shards.nodes() : [];
   }
@@ -49,7 +50,7 @@ export class ShardGaps {
     this.slots.delete(server);
   }
 
-  /** Returns the gaps that end with this reply. */
+  /** Records a successful reply from a server, and returns the shard outages that it ends. */
   served(server: string, toMicros: number): readonly Gap[] {
     const slot = this.slots.has(server) ? null : this.shards.slotOf(server);
     if (slot !== null) this.slots.set(server, slot);
