@@ -10,9 +10,9 @@ export const PATTERNS_MAX = 32;
 const LENGTH_MAX = 200;
 
 export interface Pattern {
-  /** In lower case, and the same for both ways of running a script or of subscribing. */
+  /** The lower-case command name. EVALSHA is normalised to `eval`, and PSUBSCRIBE and SSUBSCRIBE to `subscribe`. */
   readonly name: string;
-  /** Null: any key, or none. */
+  /** The glob for a key or channel, or null to match the command with any keys or none. */
   readonly glob: Bytes | null;
 }
 
@@ -25,7 +25,7 @@ export const patternOf = (text: string): Pattern => {
   return { name, glob: glob === undefined ? null : utf8(glob) };
 };
 
-/** Null if the text is a valid pattern. */
+/** Returns why the text is not a valid `--progress` pattern, or null if it is valid. */
 export const patternProblem = (text: string): Said | null => {
   const { name } = patternOf(text);
   if (name === '' || text.length > LENGTH_MAX || /\p{Cc}/u.test(text))
@@ -35,7 +35,7 @@ export const patternProblem = (text: string): Said | null => {
   return factOf(name).categories.length === 0 ? said`${name.toUpperCase()} is not a Redis command` : null;
 };
 
-/** Returns them without repetitions. Throws `ScenarioError` that begins with `place`. */
+/** Validates patterns and returns them without duplicates. Throws a `ScenarioError` prefixed with `place`. */
 export const checkedPatterns = (texts: readonly string[], place: string): readonly string[] => {
   for (const text of texts) {
     const problem = patternProblem(text);
@@ -50,18 +50,20 @@ export const PROGRESS: Field = made('', (value, path) =>
   checkedPatterns(readAs<string[]>(listOf(FREE_TEXT, PATTERNS_MAX), value, path), path),
 );
 
-/** The first of a command's keys that fits the pattern; '' if any command of that name fits, and it has no key. */
+/**
+ * Returns the command's first key that matches the pattern, '' for a match without a key, or undefined for no match.
+ */
 export const matchedKey = ({ name, glob }: Pattern, command: string, keys: readonly Bytes[]): Bytes | undefined => {
   if (command !== name) return undefined;
   return glob === null ? (keys[0] ?? ('' as Bytes)) : keys.find((key) => globMatch(glob, key));
 };
 
-/** IDs, random tokens, numbers, and whatever a pattern cannot contain. */
+/** Matches the parts of a key to replace with `*`: IDs, random tokens, numbers and characters invalid in a pattern. */
 const VARYING =
   /(?:[\da-f-]{8,}|(?<=:)(?:[^:\d]*\d|(?=[^:]{16})(?:[^:A-Z]*[A-Z]){5})[^:]*|\d+|[^\x21-\x7e]|[*?[\]\\'"])+/g;
 const SHAPE_LENGTH_MAX = 60;
 
-/** A pattern for this command and those like it: `SET order:*` for `SET order:17`. */
+/** Generalises a command to a `--progress` pattern: `SET order:17` becomes `SET order:*`. */
 export const patternLike = (name: string, key: string | undefined): string => {
   if (key === undefined) return name.toUpperCase();
   const shape = key.length > SHAPE_LENGTH_MAX ? `${key.slice(0, SHAPE_LENGTH_MAX)}*` : key;

@@ -1,6 +1,5 @@
 /**
- * The tape of an application, as a saved run has it. It may come from anybody, so each call is checked before it is
- * made.
+ * Reads an application's recording from a saved run. The file is untrusted, so each call is validated before replay.
  */
 import { isBytes } from '../../engine/core/bytes.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
@@ -20,7 +19,7 @@ const NUMBER_MAX = 0xffff_ffff;
 
 type Kind = 'number' | 'bytes' | 'text';
 
-/** The arguments of each call. */
+/** The argument types of each kind of recorded call. */
 const CALLS: Readonly<Record<TapedCall[0], readonly Kind[]>> = {
   timer: ['number'],
   clear: ['number'],
@@ -50,7 +49,10 @@ const CALLS: Readonly<Record<TapedCall[0], readonly Kind[]>> = {
 const TURNS = listOf(ANYTHING, TURNS_MAX);
 const TURN = listOf(ANYTHING, CALLS_MAX);
 
-/** Reading a start stops at its first wrong turn: there may be millions. */
+/**
+ * The schema of an application's recording. Validation of each process start stops at its first invalid turn, because
+ * there may be millions.
+ */
 export const TAPE: Field = record(
   {
     name: name(''),

@@ -1,9 +1,7 @@
 /**
- * The boundary between the user's code and a run: no secret passes it, so none can reach a recording, a trace or a
- * report.
+ * Redacts secrets at the boundary between the user's code and a run, so that none reaches a recording, trace or report.
  *
- * Always holds: requests without a secret are written in the chunks in which they were given, so they cause the same
- * events as without this.
+ * Invariant: requests without a secret keep their original chunks, so they cause the same events as without redaction.
  */
 import { type Bytes, type Connection, type Host, bytes } from '../../engine/index.ts';
 import { withoutAnsi } from '../text/withoutAnsi.ts';
@@ -11,13 +9,13 @@ import { type AppHost, endsOf } from './appHost.ts';
 import type { ClientSecrets } from './clientSecrets.ts';
 import { requestRewriter } from './requestRewriter.ts';
 
-/** The Host of an application. */
+/** Wraps an application's Host so that secrets are redacted from its requests and output. */
 export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost => {
   const { redactor } = secrets;
   return {
     ...host,
     say: (line) => host.say(redactedLine(line, secrets)),
-    // A URL that was parsed wrongly may have its password taken for the host name.
+    // If a URL was parsed wrongly, its password may have been mistaken for the hostname.
     resolve: (name, done) => host.resolve(bytes(redactor.everywhere(name, () => 'redacted')), done),
     call: (command, role) => {
       const call = host.call(command, role);
@@ -47,8 +45,8 @@ export const redactingHost = (host: AppHost, secrets: ClientSecrets): AppHost =>
 };
 
 /**
- * Colour codes can hide a secret from the redactor, and reports remove them. Such a line is redacted without its codes.
- * It keeps its length, which enters the trace hash.
+ * Redacts a line of output. If colour codes, which reports strip, hide a secret, the line is redacted without them. It
+ * then keeps its length, which is part of the trace hash.
  */
 const redactedLine = (line: string, { redactor }: ClientSecrets): string => {
   const text = redactor.text(line);
@@ -57,7 +55,7 @@ const redactedLine = (line: string, { redactor }: ClientSecrets): string => {
   return redacted === plain ? text : redacted.padEnd(text.length).slice(0, text.length);
 };
 
-/** The Host of a custom workload, which may log in with the real password. */
+/** Wraps a custom workload's Host so that the real passwords it sends are replaced with placeholders. */
 export const translatingHost = (host: Host, secrets: ClientSecrets): Host => {
   const connect: Host['connect'] = (address, port, options, handlers, opened) =>
     host.connect(address, port, options, handlers, (result) =>
@@ -66,7 +64,10 @@ export const translatingHost = (host: Host, secrets: ClientSecrets): Host => {
   return Object.assign(Object.create(host) as Host, { connect });
 };
 
-/** `inData`: also redact distinctive secrets in keys and values. */
+/**
+ * Wraps a connection to redact passwords in requests. With `inData`, also redacts distinctive secrets in keys and
+ * values.
+ */
 export const redactingConnection = (connection: Connection, secrets: ClientSecrets, inData: boolean): Connection => {
   const chunksFor = requestRewriter(
     (argv) => secrets.command(argv, connection, inData),
@@ -90,8 +91,8 @@ export const redactingConnection = (connection: Connection, secrets: ClientSecre
 const CRLF = '\r\n';
 
 /**
- * Passes replies on with the secrets that the application stored. A bulk string is passed on when it is complete, since
- * its length may change.
+ * Wraps `onData` to restore, in replies, the secrets that the application stored. A bulk string is buffered until it is
+ * complete, because its length may change.
  */
 export const restoring = (onData: (chunk: Bytes) => void, secrets: ClientSecrets): ((chunk: Bytes) => void) => {
   let input = '';

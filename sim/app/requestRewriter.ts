@@ -1,4 +1,4 @@
-/** Changes the requests in a stream of bytes. Unchanged requests keep the chunks in which they were given. */
+/** Rewrites the RESP requests in a byte stream. Unchanged requests keep their original chunks. */
 import { type Bytes, ProtocolError, RequestDecoder, bytes, encodeCommand } from '../../engine/index.ts';
 
 /**
@@ -37,7 +37,7 @@ export const requestRewriter = (
       if (!(error instanceof ProtocolError)) throw error;
       decoder = null;
     }
-    // Not RESP: the server will refuse it.
+    // The input is not RESP, so the server will reject it.
     return [bytes(rewriteOther(held.splice(0).join('')))];
   };
 };

@@ -1,8 +1,8 @@
 /**
- * Tells a command that is sent again from a new one with the same text.
+ * Distinguishes a retried command from a new command with the same text.
  *
- * A known client library announces each retry. Of any other library, a command is a retry if it equals one that got no
- * reply, and the application never sends that text otherwise. If it does, nobody can tell.
+ * A known client library announces each retry. With any other library, a command is a retry if it equals one that got
+ * no reply, and the application never otherwise repeats that text. If it does repeat it, the answer is unknown.
  */
 import { bytes, toHex } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
@@ -10,7 +10,7 @@ import type { Operation } from '../client/history.ts';
 import type { AppCalls } from './appCalls.ts';
 import { type Intent, append } from './command.ts';
 
-/** Longer texts are remembered by their hash. */
+/** The longest command text that is stored in full. Longer texts are stored as a hash. */
 const TEXT_LENGTH_MAX = 200;
 
 /** An attempt that got no reply. */
@@ -20,21 +20,21 @@ interface Orphan {
 }
 
 export class Retries {
-  /** The number of commands that were sent again. */
+  /** The number of commands that were retried. */
   count = 0;
   private readonly calls: AppCalls;
-  /** By their text, oldest first. */
+  /** The attempts that got no reply, by command text, oldest first. */
   private readonly orphans: Map<string, Orphan[]> = new Map();
-  /** Texts from unknown libraries, and whether the application itself repeats them. */
+  /** For each command text from an unknown client library, whether the application itself repeats it. */
   private readonly isRepeated: Map<string, boolean> = new Map();
-  /** What was retried, or may have been; with its text if no library announced the retry. */
+  /** The requests that were or may have been retried. The value is the command text, or null for an announced retry. */
   private readonly retried: Map<Intent, string | null> = new Map();
 
   constructor(calls: AppCalls) {
     this.calls = calls;
   }
 
-  /** Returns the intent that a command repeats, or null if it is new. `name`: unified. */
+  /** Returns the request that a command retries, or null if the command is new. `name` comes from `unifiedName`. */
   repeated(name: string, text: string): Intent | null {
     const isAnnounced = this.calls.announces(name);
     if (isAnnounced && this.calls.retries.size === 0) return null;
@@ -48,17 +48,17 @@ export class Retries {
     return orphan.intent;
   }
 
-  /** A command got no reply, or it was a retry and has been refused. */
+  /** Records an attempt that may be retried: it got no reply, or it was itself a retry and was rejected. */
   orphaned(text: string, orphan: Orphan): void {
     append(this.orphans, keyOf(text), orphan);
   }
 
-  /** A command was redirected, and its library sends it to another node. */
+  /** Called on a redirection, so that resending the command to another node does not count as a repetition. */
   redirected(text: string): void {
     if (this.isRepeated.get(keyOf(text)) === false) this.isRepeated.delete(keyOf(text));
   }
 
-  /** The number of additional executions that are in the data; null if that is not known. */
+  /** Returns how many duplicate executions survive in the data, or null if that is unknown. */
   executedTwice(survives: (operation: Operation) => boolean): number | null {
     const all = [...this.retried].map(([{ operations }, key]) => ({
       executions: operations.filter(survives).length,
@@ -72,7 +72,7 @@ export class Retries {
   private announced(name: string, orphans: readonly Orphan[]): number {
     for (const retry of this.calls.retries) {
       if (retry.name !== name) continue;
-      // The earliest that fits, so that a later call keeps the only one that fits it.
+      // Match the earliest eligible attempt, so that a later call is not deprived of its only match.
       const index = orphans.reduce(
         (best, { sentAt }, at) => (sentAt >= retry.sinceAt && sentAt < (orphans[best]?.sentAt ?? Infinity) ? at : best),
         -1,

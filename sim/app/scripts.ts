@@ -1,31 +1,33 @@
-/** The scripts of one application: their hashes, and those that a server lacks and the application does not send again. */
+/** Tracks one application's Lua scripts: their hashes, and those that got NOSCRIPT and were not sent again. */
 import { toHex } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
 import type { Bytes } from '../../engine/index.ts';
 import { LATE_MICROS, isScriptLoad } from './appCommands.ts';
 import type { Command } from './command.ts';
 
-/** A script that is run this soon after its SCRIPT LOAD was answered has waited for that. */
+/** A script call this soon after the reply to its SCRIPT LOAD is assumed to have waited for the load. */
 const FOLLOWS_MICROS = 100_000;
-/** The number of refused commands, and of loads, that are remembered. */
+/** The maximum number of NOSCRIPT failures, and of SCRIPT LOADs, that are remembered. */
 const PRELUDES_MAX = 1000;
 
 export class Scripts {
-  /** By their text: when the commands that got NOSCRIPT were asked for. */
+  /** When the application requested each command that got NOSCRIPT, by command text. */
   private readonly refusedAsks: Map<string, number> = new Map();
-  /** The SCRIPT LOADs that were answered last, and that no command has followed. */
+  /** The recently completed SCRIPT LOADs whose script has not been called yet. */
   private loads: { readonly hash: string | undefined; readonly askedAt: number; readonly answeredAt: number }[] = [];
   private readonly sources: Map<string, Bytes>;
   private readonly hashes: Map<Bytes, string> = new Map();
-  /** By hash: the NOSCRIPT replies since the application last sent the source. */
+  /** For each script hash, the NOSCRIPT replies since the application last sent the source. */
   private readonly missing: Map<string, { readonly sinceMicros: number; count: number }> = new Map();
 
-  /** `sources`: by hash, for all applications of the run. One may run a script that another has loaded. */
+  /** `sources` maps hashes to scripts. All applications share it, because one may run a script that another loaded. */
   constructor(sources: Map<string, Bytes>) {
     this.sources = sources;
   }
 
-  /** The hash of the script that a command runs; null if it runs none. Learns the sources that are sent. */
+  /**
+   * Returns the hash of the script that a command runs, or null if it runs none. Also records any source it contains.
+   */
   hashOf(name: string, argv: readonly Bytes[]): string | null {
     if (name.startsWith('evalsha')) return (argv[1] ?? '').toLowerCase();
     const isLoad = isScriptLoad(name, argv);
@@ -42,7 +44,9 @@ export class Scripts {
     return hash === null ? null : (this.sources.get(hash) ?? null);
   }
 
-  /** A SCRIPT LOAD was answered, or the command with this text got NOSCRIPT: the call behind it continues. */
+  /**
+   * Records a SCRIPT LOAD reply or a NOSCRIPT error, after which the same library call continues with another command.
+   */
   continues({ name, argv, text, askedAt }: Command & { readonly text: string }, nowMicros: number): void {
     if (isScriptLoad(name, argv)) {
       const load = { hash: this.hashes.get(argv[2] as Bytes), askedAt, answeredAt: nowMicros };
@@ -50,7 +54,7 @@ export class Scripts {
     } else if (this.refusedAsks.size < PRELUDES_MAX) this.refusedAsks.set(text, askedAt);
   }
 
-  /** When the call began that this command continues; infinite if it continues none. */
+  /** Returns when the library call began, if this command follows its SCRIPT LOAD or NOSCRIPT. Otherwise `Infinity`. */
   begunAt(hash: string, text: string, nowMicros: number): number {
     const refusedAt = this.refusedAsks.get(text) ?? Infinity;
     this.refusedAsks.delete(text);
@@ -60,7 +64,9 @@ export class Scripts {
     return Math.min(refusedAt, load?.askedAt ?? Infinity);
   }
 
-  /** A server has replied NOSCRIPT to this EVALSHA. Returns since when the application has failed to send the source, if that is long. */
+  /**
+   * Records a NOSCRIPT reply. Returns since when the source has been missing if that is over a second, or else null.
+   */
   refused(argv: readonly Bytes[], nowMicros: number): number | null {
     const hash = (argv[1] ?? '').toLowerCase();
     const missing = this.missing.get(hash) ?? { sinceMicros: nowMicros, count: 0 };
@@ -69,7 +75,7 @@ export class Scripts {
     return nowMicros - missing.sinceMicros > LATE_MICROS ? missing.sinceMicros : null;
   }
 
-  /** The NOSCRIPT replies that the application never answered with the source. */
+  /** Counts the NOSCRIPT replies after which the application never sent the script's source. */
   unanswered(nowMicros: number): number {
     return [...this.missing.values()]
       .filter(({ sinceMicros }) => nowMicros - sinceMicros > LATE_MICROS)

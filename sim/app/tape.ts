@@ -1,9 +1,9 @@
 /**
- * What an application did to the world, so that the run can be made again without it: every call on its Host, by start
- * and turn. A turn is what it did when the world called it once, and begins with a hash of what it was told, clocks
- * included.
+ * The recording of an application, which lets a run be replayed without it: every call on its Host, grouped by process
+ * start and turn. A turn holds the calls made during one callback, preceded by a hash of that callback's input and the
+ * clocks.
  *
- * Reading clocks and drawing random bytes change nothing for others, so they are not on it.
+ * Clock reads and random bytes do not affect the simulation, so they are not recorded.
  */
 import type { Bytes, NetError } from '../../engine/index.ts';
 import { hashText, mix32 } from '../../engine/core/hash.ts';
@@ -20,12 +20,12 @@ export type TapedCall =
   | readonly ['write', connection: number, chunk: Bytes]
   | readonly ['cancel' | 'close' | 'shutdown' | 'reset' | 'pause' | 'resume', connection: number]
   | readonly ['say', line: string]
-  /** `whole` and `part` are calls with that role. */
+  /** A client library call. `whole` and `part` are calls with that `CallRole`. */
   | readonly ['call' | 'whole' | 'part', command: string]
   | readonly ['retried', call: number, command: string]
   | readonly ['written' | 'dropped', call: number]
   | readonly ['subscribes' | 'unsubscribes', channel: Bytes]
-  /** `error`: '' for an answer. */
+  /** The result of a library call. `error` is '' if it succeeded. */
   | readonly ['settled', call: number, error: string]
   | readonly ['exit', status: number];
 
@@ -40,7 +40,7 @@ export interface AppTape {
   readonly starts: readonly (readonly TapedTurn[])[];
 }
 
-/** Why the world calls an application. */
+/** The kinds of callback through which the simulation invokes an application. */
 export type Occasion = 'start' | 'timer' | 'resolved' | 'opened' | 'data' | 'writable' | 'closed' | 'terminate';
 
 const OCCASIONS: readonly Occasion[] = [
@@ -53,15 +53,18 @@ const OCCASIONS: readonly Occasion[] = [
   'closed',
   'terminate',
 ];
-/** Saved tapes have hashes with this number. Only what has no number of its own may stand behind so many occasions. */
+/**
+ * The multiplier for timer, lookup and connection numbers in the input hash. Saved recordings depend on it, so only
+ * callback kinds without a number may follow the first seven in `OCCASIONS`.
+ */
 const NUMBERED = 7;
 
-/** A hash of what the application is told: `number` is that of the timer, look-up or connection. */
+/** Hashes the input of one callback and the current time. `number` identifies the timer, DNS lookup or connection. */
 export const heard = (host: AppHost, occasion: Occasion, number: number, text: string): number =>
   hashText(
     text,
     mix32(number * NUMBERED + OCCASIONS.indexOf(occasion)) ^ mix32(host.monotonicMicros()) ^ mix32(host.wallMs()),
   ) >>> 0;
 
-/** How a connection ended, as text. */
+/** Returns the error with which a connection ended, or '' for a clean close. */
 export const problemText = (problem: NetError | null): string => problem ?? '';

@@ -1,7 +1,7 @@
 /**
- * Plays one start of an application from its tape. As long as the world tells it what it told the application, it does
- * what that did. When it hears something else, as behind a change of the plan, nobody knows what the application would
- * have done: from then on it is silent.
+ * Replays one process start of an application from its recording. It repeats the recorded calls while its input matches
+ * the recorded input. After a mismatch, such as from a changed plan, the application's reaction is unknown, so the
+ * player stops.
  */
 import { type Connection, type Timer, ms } from '../../engine/index.ts';
 import { type AppHost, type WatchedCall } from './appHost.ts';
@@ -19,7 +19,7 @@ export class TapePlayer {
   private asked = 0;
   private isSilent = false;
 
-  /** `strayed` is called once, when it hears something else. */
+  /** `strayed` is called once, when the input first differs from the recording. */
   constructor(host: AppHost, turns: readonly TapedTurn[], strayed: () => void) {
     this.host = host;
     this.turns = turns;

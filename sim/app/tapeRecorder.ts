@@ -1,6 +1,6 @@
 /**
- * Puts on a tape what an application does. Held against an earlier tape, it finds the first call that is not the same:
- * that is where a program depends on more than the world.
+ * Records an application's Host calls. Given an earlier recording, it also finds the first call that differs, which
+ * shows where the application depends on something outside the simulation.
  */
 import type { Connection, Timer } from '../../engine/index.ts';
 import type { AppWorkload } from '../run/own.ts';
@@ -80,7 +80,7 @@ export class TapeRecorder {
   }
 }
 
-/** The stack is long: client libraries stand between the application and its connection. */
+/** Captures a deep stack trace, because client library frames lie between the application and its connection. */
 const placeOf = (): Error => {
   const errors = Error as { stackTraceLimit?: number };
   const { stackTraceLimit = 10 } = errors;
@@ -98,7 +98,10 @@ class RecordedStart {
   private readonly real: AppHost;
   private readonly turns: TapedTurn[];
   private readonly compare: Compare | null;
-  /** Null between turns: what is done then comes from outside of the world, and is not on the tape. */
+  /**
+   * The current callback's input hash and calls. Null between callbacks, when calls come from outside the simulation
+   * and are not recorded.
+   */
   private calls: [number, ...TapedCall[]] | null = null;
   private readonly timers = new Map<Timer, number>();
   private armed = 0;

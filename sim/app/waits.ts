@@ -1,33 +1,33 @@
 /**
- * The periods in which an application waited for others: in a blocking command, or subscribed. No reply is due then, so
- * whether it was served follows from what happened to its server, and from when it could wait again.
+ * Tracks the periods in which an application was in a blocking command or subscribed. No reply is due then, so downtime
+ * is inferred from what happened to its server, and from when it managed to wait again.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { append } from './command.ts';
 
 /** Where a connection leads. Behind a proxy, that is known only some time after it has opened. */
 export interface Route {
-  /** The data node; null if it is not known. */
+  /** The name of the data node, or null if it is unknown. */
   readonly server: string | null;
   readonly proxy: string | null;
 }
 
 export interface Wait {
-  /** What it waits for, beginning with the name of its command. */
+  /** Identifies what the application waits for: the command name followed by its keys or channel. */
   readonly subject: string;
   readonly route: Route;
   readonly fromMs: number;
-  /** Null: it still waits. */
+  /** When the wait ended, or null if it is still in progress. */
   toMs: number | null;
-  /** Set if it ended without a reply: when the application waited for the same thing again, or null if it never did. */
+  /** When the application repeated a wait that ended without a reply, or null if it never did. Absent after a reply. */
   resumedMs?: number | null;
-  /** Null for a subscription. */
+  /** The blocking command, or null for a subscription. */
   readonly command: Blocking | null;
-  /** Whether the server or the network ended it. */
+  /** Whether the server or the network ended the wait. */
   isInterrupted?: boolean;
-  /** Set if the application ended this subscription itself. Any later one resumes it. */
+  /** Set if the application ended this subscription itself. Any later subscription counts as resuming it. */
   isClosed?: true;
-  /** Set if it ended without a reply, and the application never again took anything from its keys. */
+  /** Whether the wait ended without a reply, and the application never consumed from its keys again. */
   readonly isAbandoned?: boolean;
 }
 
@@ -36,23 +36,23 @@ export interface Blocking {
   readonly keys: readonly string[];
 }
 
-/** A wait that was answered sooner cannot contain an outage that counts. */
+/** A wait that gets its reply within this time is discarded, because it is too short to contain a relevant outage. */
 const KEPT_MS_MIN = 500;
 
 export class Waits {
   private readonly now: () => number;
-  /** By the command or the subscription. */
+  /** The waits in progress, keyed by their command or subscription. */
   private readonly open: Map<object, Wait & { readonly resumed: Wait | undefined }> = new Map();
   private readonly past: Wait[] = [];
   private readonly latest: WeakMap<object, Wait> = new WeakMap();
-  /** By their subject: waits that ended without a reply and were not resumed, oldest first. */
+  /** The waits that ended without a reply and were not resumed, by subject, oldest first. */
   private readonly broken: Map<string, Wait[]> = new Map();
   /** Subscriptions that the application has ended since it last subscribed. */
   private readonly closed: Wait[] = [];
 
-  /** By key: how often it was waited for, and when it was last waited for or popped. */
+  /** For each key, how many blocking commands waited on it, and when it was last waited on or popped. */
   private readonly keys: Map<string, { name: string; count: number; lastMs: number }> = new Map();
-  /** By the name of a blocking command: when it was last sent. */
+  /** When each blocking command was last sent, by command name. */
   private readonly sentMs: Map<string, number> = new Map();
 
   private subscribedMs = -1;
@@ -65,7 +65,7 @@ export class Waits {
     return [...this.past.map((wait) => ({ ...wait, isAbandoned: this.isAbandoned(wait) })), ...this.open.values()];
   }
 
-  /** The keys that were waited for repeatedly and are not now, with when anything was last taken from them. */
+  /** The keys that the application blocked on repeatedly but no longer does, each with the time of its last use. */
   get sources(): readonly { readonly name: string; readonly key: string; readonly lastMs: number }[] {
     const awaited = new Set([...this.open.values()].flatMap(({ command }) => command?.keys ?? []));
     return [...this.keys].flatMap(([key, { name, count, lastMs }]) =>
@@ -77,7 +77,9 @@ export class Waits {
     return this.open.get(waiter) ?? this.latest.get(waiter);
   }
 
-  /** `subject`: what it waits for, in terms that stay the same when it is repeated. */
+  /**
+   * Records the start of a wait. `subject` identifies what is awaited, and stays the same when the wait is repeated.
+   */
   begin(waiter: object, subject: string, route: Route, command: Blocking | null): void {
     const fromMs = this.now() / MICROS_PER_MS;
     const resumed = this.broken.get(subject)?.shift();
@@ -90,7 +92,7 @@ export class Waits {
       this.keys.set(key, { name: command.name, count: (this.keys.get(key)?.count ?? 0) + 1, lastMs: fromMs });
   }
 
-  /** The application no longer wants a subscription that has broken. */
+  /** Records that the application no longer wants a subscription whose connection has broken. */
   leave(waiter: object): void {
     const wait = this.latest.get(waiter);
     if (wait?.resumedMs !== null || wait.isClosed === true) return;
@@ -100,13 +102,13 @@ export class Waits {
     else this.closed.push(wait);
   }
 
-  /** A command has taken from the keys among these words without blocking. */
+  /** Records that a non-blocking command has consumed from the keys among these arguments. */
   took(words: readonly string[]): void {
     for (const key of words.map((word) => this.keys.get(word)))
       if (key !== undefined) key.lastMs = this.now() / MICROS_PER_MS;
   }
 
-  /** `left`: the application closed the connection, or exited. */
+  /** Records the end of a wait. `how` is `left` if the application closed the connection or exited. */
   end(waiter: object, how: 'answered' | 'interrupted' | 'left'): void {
     const isBroken = how !== 'answered';
     const wait = this.open.get(waiter);
@@ -118,7 +120,7 @@ export class Waits {
     if (!isBroken && wait.command === null && wait.toMs - wait.fromMs > KEPT_MS_MIN)
       this.closed.push(Object.assign(wait, { isClosed: true as const, resumedMs: null }));
     if (!isBroken) return;
-    // An attempt that fails at once has resumed nothing.
+    // An attempt that fails immediately does not count as resuming the earlier wait.
     if (wait.resumed !== undefined && how === 'interrupted' && wait.toMs - wait.fromMs <= KEPT_MS_MIN)
       wait.resumed.resumedMs = wait.toMs;
     wait.resumedMs = null;
@@ -126,7 +128,10 @@ export class Waits {
     append(this.broken, wait.subject, wait);
   }
 
-  /** A key that is waited for only once, such as that of one reply, is replaced by the next one. */
+  /**
+   * Returns whether the application never returned to a broken wait's keys. A single-use key, such as one for an RPC
+   * reply, counts as replaced by the next wait.
+   */
   private isAbandoned({ command, resumedMs, toMs }: Wait): boolean {
     if (command === null || command.keys.length === 0 || resumedMs !== null || toMs === null) return false;
     const keys = command.keys.flatMap((key) => this.keys.get(key) ?? []);

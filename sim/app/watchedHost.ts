@@ -1,4 +1,4 @@
-/** The Host of an application whose connections and output are looked at. */
+/** Wraps an application's Host to observe its connections and output. */
 import { type Connection, type Host, bytes } from '../../engine/index.ts';
 import type { AppCalls } from './appCalls.ts';
 import { type AppHost, endsOf } from './appHost.ts';
@@ -10,7 +10,7 @@ export interface Watching {
   /** `address:port` of each sentinel. */
   readonly sentinels: ReadonlySet<string>;
   readonly calls: AppCalls;
-  /** Gets each line of output. */
+  /** Called with each line that the application prints. */
   said(line: string): void;
   exits(status: number): void;
   onTerminate(handler: () => void): void;
@@ -83,7 +83,7 @@ const watchedConnection = (connection: Connection, log: AppConnectionTraffic): C
     log.ended(false);
     connection.close();
   },
-  // Answers to what was asked before may still come.
+  // After a half-close, replies to earlier requests may still arrive.
   shutdown: () => {
     log.left();
     connection.shutdown?.();

@@ -1,7 +1,7 @@
 /**
- * Counts the jobs of each application, over all queues that are understood.
+ * Counts the jobs of each application, across all recognised queues.
  *
- * Always holds: every run is of a job that was queued, or is counted as a repetition.
+ * Invariant: every job execution belongs to an enqueued job, or is counted as a repetition.
  */
 import { assert } from '../../../engine/index.ts';
 import type { AppJobsReport, AppReport } from '../../report.ts';
@@ -9,7 +9,7 @@ import { type Fates, IN_FLIGHT_MICROS } from '../command.ts';
 import type { Delivery, Job, QueueRecords } from './queues/job.ts';
 import type { ListRecords } from './queues/lists.ts';
 
-/** What a delivery is, given those before it. */
+/** A job delivery, classified as the first run, a retry or a duplicate. */
 type Run = Delivery & { readonly is: 'first' | 'retried' | 'twice' };
 
 const isAcknowledged = ({ intents }: Job): boolean => intents.some((intent) => intent.isAcknowledged);
@@ -35,7 +35,7 @@ export const assertPossible = (reports: readonly AppJobsReport[]): void => {
   assert(surplus <= 0, 'more jobs ran than were queued or repeated');
 };
 
-/** The parts of the report that apply to an application. */
+/** Builds the `jobs` and `unmeasuredQueues` fields of an application's report, where they apply. */
 export const jobsReport = (
   by: string,
   bull: QueueRecords,

@@ -1,11 +1,12 @@
 /**
- * Locks as their holders see them: held from the reply that grants one until the holder asks to release it. Where no
- * lock is ever released, they are leases and are held until they expire. Elsewhere a missing release may have been
- * dropped by the library or skipped after an error, so that hold ends at an unknown time before its expiry. A release
- * whose call is not observed, and that follows a reconnection, was asked for at an unknown time since the connection was lost.
+ * Tracks locks from their holders' point of view: a lock is held from the reply that grants it until the holder
+ * requests its release. If no lock is ever released, all are leases and are held until they expire. Otherwise a missing
+ * release may have been dropped by the library or skipped after an error, so that hold ends at an unknown time before
+ * its expiry. If a release follows a reconnection and its library call was not observed, it was requested at an unknown
+ * time after the connection was lost.
  *
- * A lock is a key that is set only if it is absent, by SET NX, SETNX or a script, and that is released again or has a
- * name that says so. The name keeps apart keys that only remember something, as for deduplication.
+ * A lock is a key that is set only if absent (by SET NX, SETNX or a script), and that is either released later or named
+ * like a lock. This excludes keys that are only markers, such as deduplication keys.
  */
 import type { Bytes, Reply } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -14,7 +15,7 @@ import type { AppLocksReport } from '../../report.ts';
 import { LATE_MICROS } from '../appCommands.ts';
 import { type Command, type Fates, type Follower, append, nameOf } from '../command.ts';
 
-/** The time of the run, in microseconds, at which the clock of a data node shows a Unix time. */
+/** Converts a Unix time on a data node's clock to the run's time, in microseconds. */
 export type TimeOf = (server: string | null, unixMs: number) => number;
 
 interface Hold {
@@ -22,21 +23,21 @@ interface Hold {
   readonly key: Bytes;
   readonly token: Bytes;
   readonly grantedAt: number;
-  /** When it was granted or last extended. */
+  /** When the lock was granted or last extended. */
   confirmedAt: number;
   expiresAt: number;
   releasedAt: number | null;
-  /** The earliest time of its release, if that may have waited unseen. */
+  /** The earliest possible time of the release, if the request may have waited unobserved for a connection. */
   releasedSinceAt?: number;
 }
 
-/** What a write does to a key, once the application learns that it did. */
+/** A write that may grant or extend a lock. It takes effect when the application gets the reply. */
 interface Grant {
   readonly key: Bytes;
-  /** Null: it only sets the expiry. */
+  /** The value written to the lock key, or null if the write only sets the expiry. */
   readonly token: Bytes | null;
   readonly isConditional: boolean;
-  /** Null: the key does not expire. */
+  /** When the key expires, or null if it has no TTL. */
   readonly expiresAt: number | null;
 }
 
@@ -47,7 +48,7 @@ const WRITES = /["'](?:p?expire|set(?:nx)?)["']/i;
 
 export class Locks implements Follower {
   private readonly holds: Map<Bytes, Hold[]> = new Map();
-  /** By key: those that were not released and may not have been given up. */
+  /** The lock holds that have not been released and may still be in use, by key. */
   private readonly open: Map<Bytes, Hold[]> = new Map();
   private readonly grants: Map<Operation, Grant[]> = new Map();
   private readonly freed: WeakMap<Operation, Hold> = new WeakMap();
@@ -74,7 +75,8 @@ export class Locks implements Follower {
   executed(command: Command, effect: readonly Bytes[], operation: Operation): void {
     const { name, argv, script, connection } = command;
     const [written, key, value] = [nameOf(effect), effect[1] as Bytes, effect[2] ?? null];
-    // Only its effect shows that a function, or a script that also writes, is a release. SET deletes only an expired key.
+    // A function, or a script that also writes, can be recognised as a release only by its replicated DEL. A DEL caused
+    // by SET only removes an expired key.
     if ((written === 'del' || written === 'unlink') && name !== 'set')
       for (const deleted of effect.slice(1)) {
         const last = this.holds.get(deleted)?.at(-1);
@@ -85,7 +87,7 @@ export class Locks implements Follower {
     const options = effect.map((word, index) => (index > 2 ? word.toLowerCase() : ''));
     const expiry =
       written === 'pexpireat' ? value : options.includes('pxat') ? effect[options.indexOf('pxat') + 1] : null;
-    // NX is not replicated together with an expiry.
+    // A replicated SET with an expiry omits NX, so also check the original command or script.
     const isConditional =
       written === 'setnx' ||
       options.includes('nx') ||
@@ -102,7 +104,7 @@ export class Locks implements Follower {
   answered(command: Command, _reply: Reply, operation: Operation | null, now: number): void {
     for (const { key, token, isConditional, expiresAt } of (operation === null ? [] : this.grants.get(operation)) ??
       []) {
-      // Without its token, an extension says nothing about a hold that has expired.
+      // An extension applies to an expired lock only if it names that lock's token.
       const isMeant = (hold: Hold): boolean =>
         token === null ? command.argv.includes(hold.token) || now < hold.expiresAt : token === hold.token;
       const own = this.open.get(key)?.findLast((hold) => hold.command.by === command.by && isMeant(hold));
@@ -131,7 +133,7 @@ export class Locks implements Follower {
     return this.freed.get(operation)?.token ?? null;
   }
 
-  /** A process that has exited holds nothing. `at`: when it was last known to run. */
+  /** Ends all lock holds of an application that has exited. `at` is when it was last known to be running. */
   exited(by: string, at: number): void {
     for (const [key, holds] of this.open) {
       for (const hold of holds) if (hold.command.by === by) hold.expiresAt = Math.min(hold.expiresAt, at);
@@ -139,7 +141,7 @@ export class Locks implements Follower {
     }
   }
 
-  /** Null if the application acquired no lock. */
+  /** Returns an application's lock statistics, or null if it acquired no lock. */
   report(by: string, { endAt }: Fates): AppLocksReport | null {
     const isReleased = ({ releasedAt }: Hold): boolean => releasedAt !== null;
     const locks = [...this.holds]
@@ -149,7 +151,7 @@ export class Locks implements Follower {
     if (acquired === 0) return null;
     const areLeases = !locks.flat().some(isReleased);
     const latestEnd = ({ releasedAt, expiresAt }: Hold): number => Math.min(endAt, releasedAt ?? expiresAt);
-    // The application may have its own timeout for a late reply.
+    // A lease granted late is uncertain, because the application may have timed out before the reply.
     const isCertain = (hold: Hold): boolean =>
       isReleased(hold) || (areLeases && hold.grantedAt - hold.command.askedAt <= LATE_MICROS);
     const most = overlapsOf(locks, by, latestEnd);
@@ -160,12 +162,15 @@ export class Locks implements Follower {
     return { acquired, ...most, ...(isExact ? {} : { atLeast: least }) };
   }
 
-  /** Without a token, it is the application's last hold on this connection, or else its last one. */
+  /**
+   * Marks a lock as released. Among matching holds, prefers the application's last on this connection, or else its
+   * last.
+   */
   private release({ by, argv, connection, askedAt, isAskSeen }: Command, key: Bytes, needsToken: boolean): void {
     const own = (this.open.get(key) ?? []).filter(
       (hold) => hold.command.by === by && (!needsToken || argv.includes(hold.token)),
     );
-    // A release that waited for a connection is not meant for a hold that was granted meanwhile.
+    // A release that waited for a connection does not apply to a lock granted in the meantime.
     const earlier = own.filter(({ grantedAt }) => grantedAt <= askedAt);
     const hold = own.findLast((one) => one.command.connection === connection) ?? earlier.at(-1) ?? own.at(-1);
     if (hold === undefined) return;
@@ -186,7 +191,7 @@ export class Locks implements Follower {
 const hasNx = ({ name, argv }: Pick<Command, 'name' | 'argv'>, key: Bytes): boolean =>
   name === 'set' && argv[1] === key && argv.slice(3).some((word) => word.toLowerCase() === 'nx');
 
-/** The holds of one application that began during another hold of their lock. */
+/** Counts the locks granted to one application while they were already held, and the total time of the overlaps. */
 const overlapsOf = (
   locks: readonly (readonly Hold[])[],
   by: string,

@@ -15,12 +15,12 @@ export interface Subscription {
   readonly kind: ChannelKind;
   readonly channel: Bytes;
   readonly sinceAt: number;
-  /** When the application last ended it; null while it wants messages. */
+  /** When the application last unsubscribed, or null while it wants messages. */
   untilAt: number | null;
   isConnected: boolean;
-  /** When it was last confirmed. What was published before that cannot be on its way. */
+  /** When a server last confirmed the subscription. Messages published before then cannot still be in flight. */
   confirmedAt: number;
-  /** How often it received each message, by channel and payload. */
+  /** How many times the subscription received each message, by channel and payload. */
   readonly received: Map<string, number>;
 }
 
@@ -34,15 +34,18 @@ interface Published {
 
 export class Messages implements Follower {
   private readonly published: Map<Intent, Published> = new Map();
-  /** Those on which an application has tried to publish. */
+  /** The channels on which an application has tried to publish. */
   private readonly channels: Set<Bytes> = new Set();
   private readonly subscriptions: Subscription[] = [];
-  /** The channels on which scripts may have published, with null for any, and the applications that ran them. */
+  /**
+   * The channels on which scripts may have published (null means any). `scriptUsers` lists the applications that ran
+   * them.
+   */
   private readonly scripted: Set<Bytes | null> = new Set();
   private readonly scriptUsers: Set<string> = new Set();
-  /** Those of the functions that were loaded. */
+  /** The channels on which loaded functions may publish (null means any). */
   private readonly ofFunctions: Set<Bytes | null> = new Set();
-  /** Sources without a PUBLISH, so that each is searched once. */
+  /** The scripts known to contain no PUBLISH, cached so that each is searched only once. */
   private readonly silent: Set<Bytes> = new Set();
 
   sent({ by, name, argv, script }: Command): void {
@@ -63,7 +66,9 @@ export class Messages implements Follower {
     this.published.set(intent, { by, kind: name === 'publish' ? '' : 's', channel, payload, sentAt });
   }
 
-  /** A server has confirmed a subscription. It continues one of the application that has lost its connection. */
+  /**
+   * Called when a server confirms a subscription. Resumes a matching disconnected subscription, or creates a new one.
+   */
   subscribed(by: string, kind: ChannelKind, channel: Bytes, now: number): Subscription {
     const known = this.subscriptions.find(
       (one) => one.by === by && one.kind === kind && one.channel === channel && !one.isConnected,
@@ -94,7 +99,10 @@ export class Messages implements Follower {
     received.set(`${channel}\0${payload}`, (received.get(`${channel}\0${payload}`) ?? 0) + 1);
   }
 
-  /** `isBroken`: whether the last connection of a subscription led nowhere when it was closed, or does now. */
+  /**
+   * Returns an application's Pub/Sub statistics, or null if it used none. `isBroken` tests whether a subscription's
+   * last connection is dead, or was when it closed.
+   */
   report(by: string, { endAt }: Fates, isBroken: (subscription: Subscription) => boolean): AppMessagesReport | null {
     const all = [...this.published.values()];
     const own = this.subscriptions.filter((one) => one.by === by);

@@ -1,4 +1,6 @@
-/** Which entries that applications have added are still in their streams, after the trims that survived. */
+/**
+ * Determines which entries added by applications remain in their streams, after applying the trims that were not lost.
+ */
 import type { Bytes } from '../../../engine/index.ts';
 import type { Operation } from '../../client/history.ts';
 import { append } from '../command.ts';
@@ -23,7 +25,9 @@ export class StreamTrims<Entry> {
     append(this.changes, key, { kind: 'add', id, entry, operation });
   }
 
-  /** `effect`: an XTRIM, or an XADD up to its ID. A server replicates approximate trims as exact ones. */
+  /**
+   * Records a trim from an XTRIM, or from an XADD's arguments before its ID. Approximate trims are replicated as exact.
+   */
   trimmed([, key, ...options]: readonly Bytes[], operation: Operation): void {
     const at = options.findIndex((word) => /^(?:maxlen|minid)$/i.test(word));
     const limit = options.slice(at + 1).find((word) => /^\d+(?:-\d+)?$/.test(word));

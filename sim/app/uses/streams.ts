@@ -1,8 +1,8 @@
 /**
- * Entries of streams that applications read in consumer groups. An entry is due once in each group that an application
- * reads, unless the group begins after it.
+ * Tracks the entries of streams that applications read in consumer groups. Each entry should be delivered once in every
+ * group that an application reads, unless the group starts after the entry.
  *
- * Always holds: an entry that a client library added again, under another ID, is the same entry.
+ * Invariant: an entry that a client library added again, under another ID, is the same entry.
  */
 import type { Bytes, Reply } from '../../../engine/index.ts';
 import type { Operation } from '../../client/history.ts';
@@ -27,9 +27,9 @@ interface Entry {
   readonly key: Bytes;
   readonly intent: Intent;
   readonly sentAt: number;
-  /** Its position among the entries of all streams. */
+  /** The entry's position among the entries added to all streams. */
   readonly ordinal: number;
-  /** The groups in which an application has received it. */
+  /** The consumer groups in which an application has received the entry. */
   readonly received: Set<Bytes>;
 }
 
@@ -47,7 +47,7 @@ interface Reader {
 interface Taken {
   readonly key: Bytes;
   readonly group: Bytes;
-  /** Null: the group has only advanced, as it does with NOACK. */
+  /** The ID of the claimed entry, or null if only the group's last delivered ID advanced, as with NOACK. */
   readonly id: Bytes | null;
 }
 
@@ -57,21 +57,21 @@ const READS: ReadonlySet<string> = new Set(['xreadgroup', 'xclaim', 'xautoclaim'
 export class Streams implements Follower {
   private readonly created: Creations<Entry> = new Creations();
   private readonly entries: Entry[] = [];
-  /** By ID and fields, as replies have them. */
+  /** The stream entries, keyed by ID and fields as they appear in replies. */
   private readonly byContent: Map<string, Entry[]> = new Map();
-  /** By stream and ID: the latest entry. */
+  /** The latest entry for each stream and ID. */
   private readonly byId: Map<string, Entry> = new Map();
-  /** By stream: the groups that applications read. */
+  /** The consumer groups that applications read, by stream. */
   private readonly groups: Map<Bytes, Set<Bytes>> = new Map();
-  /** By stream and group: the ordinal of the first entry that is due. */
+  /** The ordinal of the first entry that each consumer group should receive, by stream and group. */
   private readonly starts: Map<string, number> = new Map();
-  /** By stream, group and ID. */
+  /** The claims and acknowledgements of each delivered entry, by stream, group and ID. */
   private readonly claimed: Map<string, Claimed> = new Map();
-  /** By application and stream. */
+  /** The counts of processed entries, by application and stream. */
   private readonly readers: Map<string, Map<Bytes, Reader>> = new Map();
-  /** What each script has taken from groups, until its reply arrives. */
+  /** The entries that each script has claimed from consumer groups, kept until its reply arrives. */
   private readonly taken: Map<Operation, Taken[]> = new Map();
-  /** Streams of which a script took entries and replied with something else. */
+  /** The streams that cannot be tracked, because a script claimed entries without returning them. */
   private readonly doubtful: Set<Bytes> = new Set();
   private readonly trims: StreamTrims<Entry> = new StreamTrims();
 
@@ -110,14 +110,14 @@ export class Streams implements Follower {
     }
   }
 
-  /** The streams of an application whose entries cannot be followed. */
+  /** Returns the application's streams whose entries cannot be tracked. */
   unmeasured(by: string): readonly string[] {
     return [...this.doubtful].filter(
       (key) => this.readers.get(by)?.has(key) === true || this.entries.some((one) => one.by === by && one.key === key),
     );
   }
 
-  /** Null if the application neither reads in a group, nor adds to a stream that is read in one. */
+  /** Returns an application's stream statistics, or null if it uses no stream that is read by a consumer group. */
   report(by: string, { survives, endAt }: Fates): AppStreamsReport | null {
     const own = this.entries.filter(
       (entry) =>
@@ -148,7 +148,10 @@ export class Streams implements Follower {
     };
   }
 
-  /** A claim of an entry that the group has already received may only renew its idle time. */
+  /**
+   * Counts the entries that a script claimed and returned. Claiming an already received entry without returning it is
+   * ignored, because that may only reset its idle time.
+   */
   private scriptAnswered(by: string, reply: Reply, operation: Operation): void {
     const taken = this.taken.get(operation) ?? [];
     this.taken.delete(operation);
@@ -183,7 +186,7 @@ export class Streams implements Follower {
 
   private add({ by, intent, sentAt }: Command, effect: readonly Bytes[], operation: Operation): void {
     const key = effect[1] as Bytes;
-    // A trimming threshold may be an ID too.
+    // Find the entry's ID, skipping a MINID threshold, which has the same form.
     const at = effect.findIndex(
       (word, index) => index > 1 && ID.test(word) && !/^(?:minid|[=~])$/i.test(effect[index - 1] ?? ''),
     );

@@ -1,4 +1,4 @@
-/** What the applications of a run build on Redis: job queues, consumer groups, Pub/Sub and locks. */
+/** Tracks how the applications of a run use Redis: job queues, consumer groups, Pub/Sub and locks. */
 import type { Bytes, Reply } from '../../../engine/index.ts';
 import type { Operation } from '../../client/history.ts';
 import type { AppJobsReport, AppReport, AppStreamsReport } from '../../report.ts';
@@ -40,7 +40,7 @@ export class Uses implements Follower {
     for (const follower of this.all) follower.answered?.(command, reply, operation, now);
   }
 
-  /** The parts that apply to this application. */
+  /** Builds the sections on jobs, streams, messages and locks that apply to this application's report. */
   report(
     by: string,
     fates: Fates,
@@ -63,7 +63,7 @@ export class Uses implements Follower {
   }
 }
 
-/** The entries of consumer groups are jobs too. */
+/** Adds the entries of consumer groups to the job counts. */
 const withEntries = (jobs: AppJobsReport | null, streams: AppStreamsReport | null): AppJobsReport | null => {
   if (streams === null) return jobs;
   const { added = 0, run = 0, runTwice = 0, lost = 0, neverRun = 0 } = jobs ?? {};

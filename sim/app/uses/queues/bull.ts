@@ -1,4 +1,7 @@
-/** The jobs of Bull and BullMQ: a script stores each as a hash, and another replies with that hash and its ID. */
+/**
+ * Tracks the jobs of Bull and BullMQ. One script stores each job as a hash, and another returns the hash and its ID to
+ * a worker.
+ */
 import type { Bytes, Reply } from '../../../../engine/index.ts';
 import type { Operation } from '../../../client/history.ts';
 import { type Command, Creations, type Follower, append, itemsOf, nameOf } from '../../command.ts';
@@ -6,12 +9,12 @@ import { type Delivery, type Job, type QueueRecords, newJob } from './job.ts';
 
 const HASH_WRITES: ReadonlySet<string> = new Set(['hset', 'hmset']);
 
-/** Whether a worker waits for jobs with this command. Its library handles the failures of that call. */
+/** Returns whether this is a Bull worker's blocking wait for jobs, whose failures the queue library handles itself. */
 export const isBullWait = (name: string, [, key = '', target = '']: readonly string[]): boolean =>
   (name === 'bzpopmin' && key.endsWith(':marker')) ||
   (name === 'brpoplpush' && key.endsWith(':wait') && target === key.replace(/wait$/, 'active'));
 
-/** Where a job waits for its next delivery. */
+/** Matches the keys in which a Bull job waits for its next delivery. */
 const WAITING = /:(?:wait|paused|delayed|prioritized|waiting-children)$/;
 
 export class BullQueues implements Follower, QueueRecords {
@@ -19,18 +22,23 @@ export class BullQueues implements Follower, QueueRecords {
   readonly deliveries: Delivery[] = [];
   readonly consumed: Set<string> = new Set();
   private readonly created: Creations<Job> = new Creations();
-  /** By their timestamp, each with the key of its hash. IDs are reused after a loss. */
+  /**
+   * The jobs and their hash keys, by job timestamp. IDs alone are ambiguous, because they are reused after data loss.
+   */
   private readonly hashes: Map<string, { readonly key: string; readonly job: Job }[]> = new Map();
-  /** The jobs whose hash a script has deleted. One that no application had received was cancelled. */
+  /** The jobs whose hash a script has deleted. If no application had received the job, it was cancelled. */
   readonly removed: Set<Job> = new Set();
   private readonly latest: Map<string, Job> = new Map();
   /** The operations that have released the lock of a job. */
   private readonly releases: Map<Job, { readonly id: string; readonly operation: Operation }[]> = new Map();
-  /** The words with which an operation has made jobs wait; null if it has counted a failed attempt. */
+  /**
+   * The arguments (including job IDs) that each operation added to waiting lists, or null if it counted a failed
+   * attempt.
+   */
   private readonly waiting: WeakMap<Operation, readonly string[] | null> = new WeakMap();
   private readonly prefixes: Set<string> = new Set();
 
-  /** Whether a key belongs to one of the queues, whose lists, streams and locks are its own business. */
+  /** Returns whether a key belongs to a Bull queue. Other trackers ignore the queue's internal keys. */
   owns(key: string): boolean {
     for (const prefix of this.prefixes) if (key.startsWith(prefix)) return true;
     return false;
@@ -72,7 +80,9 @@ export class BullQueues implements Follower, QueueRecords {
     this.deliveries.push({ by, job, attempt: failures + returns.length });
   }
 
-  /** A worker gives a job back without a failure when it is rate limited, delays it, or waits for its children. */
+  /**
+   * Tracks jobs that a worker requeues without a failure: when it is rate limited, delays a job or awaits its children.
+   */
   private noteReturn(effect: readonly Bytes[], operation: Operation): void {
     const key = effect[1] ?? '';
     if (!this.owns(key)) return;

@@ -1,26 +1,26 @@
-/** What every kind of queue reports: its jobs, and who received them. */
+/** The records that every kind of queue provides: its jobs, and the applications that received them. */
 import type { Command, Intent } from '../../command.ts';
 
 export interface Job {
   readonly by: string;
-  /** A list, or the key prefix of a Bull queue. */
+  /** The queue's name: a list key, or the key prefix of a Bull queue. */
   readonly queue: string;
-  /** More than one if its library published it again in another form. */
+  /** The requests that enqueued the job. There are several if the queue library published it again in another form. */
   readonly intents: Intent[];
   readonly sentAt: number;
-  /** The queue's own retry of a job that failed. */
+  /** Whether the job is the queue library's retry of a failed job. */
   readonly isRetry: boolean;
 }
 
-/** An application received a job. */
+/** The delivery of a job to an application. */
 export interface Delivery {
   readonly by: string;
   readonly job: Job;
-  /** From 0, where a queue hands out the same job again after it failed. */
+  /** The attempt number, from 0, for queues that deliver the same job again after it fails. */
   readonly attempt: number;
 }
 
-/** What the queues of one kind showed in a run. It has only the queues that are understood. */
+/** The jobs and deliveries of one kind of queue in a run. Queues that could not be tracked are omitted. */
 export interface QueueRecords {
   readonly jobs: readonly Job[];
   readonly deliveries: readonly Delivery[];

@@ -1,15 +1,15 @@
 /** The libraries that keep their jobs on lists, and how each identifies a job in an element. */
 
-/** What an element of a library's list stands for. */
+/** The meaning of an element in a queue library's list. */
 export type Message =
-  /** Elements with the same ID are one job. `isRestored`: a worker has put it back, whether or not it had started it. */
+  /** A task. Elements with the same ID are one job. `isRestored` is set if a worker put it back, started or not. */
   | { readonly is: 'task'; readonly id: string; readonly isRetry: boolean; readonly isRestored: boolean }
   /** The ID of a job, which is queued again when the job is retried. */
   | { readonly is: 'reference' }
   /** Traffic between the library's own processes. */
   | { readonly is: 'internal' };
 
-/** Null: the element is not this library's. */
+/** Recognises a list element of one queue library. Returns null if the element does not belong to that library. */
 type ListLibrary = (list: string, element: string) => Message | null;
 
 interface Envelope {
@@ -26,7 +26,10 @@ const envelopeOf = (element: string): Envelope | null => {
   }
 };
 
-/** Each publication of a task has a new envelope, so only the header identifies it. Kombu alone sends no such header. */
+/**
+ * Recognises Celery messages. Each publication has a new envelope, so only the task ID header identifies a task. Plain
+ * Kombu messages lack that header, and are identified by their delivery tag.
+ */
 const celery: ListLibrary = (list, element) => {
   const envelope = envelopeOf(element);
   if (envelope?.properties?.delivery_tag === undefined) return null;
@@ -40,12 +43,12 @@ const celery: ListLibrary = (list, element) => {
   return { is: 'task', id: `${id} ${Number(retries)}`, isRetry: Number(retries) > 0, isRestored: redelivered === true };
 };
 
-/** Lists with a further part in their name hold jobs that a worker has taken already. */
+/** Recognises RQ's lists. Those ending in `:intermediate` hold jobs that a worker has already taken. */
 const rq: ListLibrary = (list) =>
   list.startsWith('rq:queue:') ? { is: list.endsWith(':intermediate') ? 'internal' : 'reference' } : null;
 
 const LIBRARIES: readonly ListLibrary[] = [celery, rq];
 
-/** Null for an element of a plain list. */
+/** Interprets a list element of a known queue library. Returns null for an element of a plain list. */
 export const messageOf = (list: string, element: string): Message | null =>
   LIBRARIES.reduce<Message | null>((found, library) => found ?? library(list, element), null);

@@ -1,11 +1,11 @@
 /**
- * Jobs on lists. They are recognised by what the nodes write, so it does not matter whether a command, a transaction or
- * a script wrote it.
+ * Tracks jobs on Redis lists. They are recognised by the replicated writes, so it does not matter whether a command, a
+ * transaction or a script made them.
  *
- * Always holds: a list is a queue only if a known library fills it, a blocking command waits on it, or it is popped at
- * the end opposite its pushes. A job that a library queued again is the same job. Equal elements that the application
- * queued separately are different jobs, unless one may be the other put back. A list that only signals the release of a lock is no queue.
- * The jobs of a plain list are counted only if nothing but pushes and pops change it.
+ * Invariant: a list is a queue only if a known library fills it, a blocking command waits on it, or it is popped at the
+ * end opposite its pushes. A job that a library requeues is the same job. Equal elements that the application enqueued
+ * separately are different jobs, unless one may be the other requeued. A list that only signals the release of a lock
+ * is not a queue. The jobs of a plain list are counted only if nothing but pushes and pops change it.
  */
 import type { Bytes, Reply } from '../../../../engine/index.ts';
 import type { Operation } from '../../../client/history.ts';
@@ -28,15 +28,15 @@ type End = 'left' | 'right';
 interface List {
   readonly pushedAt: Set<End>;
   readonly poppedAt: Set<End>;
-  /** The applications that have pushed or popped. */
+  /** The applications that have pushed to or popped from the list. */
   readonly users: Set<string>;
   kind: 'plain' | 'ofLibrary' | 'internal';
   isAwaited: boolean;
-  /** Whether anything but a push or a pop has changed it. */
+  /** Whether any command other than a push or a pop has changed the list. */
   isEdited: boolean;
   /** The elements that were pushed again after an application had received them. */
   readonly returned: Set<Bytes>;
-  /** `isLiteral`: the element is one character, or appears in the source of its script. */
+  /** The pushes to the list. `isLiteral` is set if the element is one character, or appears in its script's source. */
   readonly pushes: { readonly element: Bytes; readonly operation: Operation; readonly isLiteral: boolean }[];
 }
 
@@ -52,32 +52,34 @@ interface Pop {
   readonly by: string;
   readonly list: string;
   readonly operation: Operation;
-  /** A count may have found fewer. */
+  /** The number of elements requested. The list may have had fewer. */
   readonly countMax: number;
-  /** Whether it put them on another list. */
+  /** Whether the command moved the elements to another list. */
   readonly isMove: boolean;
   readonly isScripted: boolean;
-  /** The known elements in its reply; null if no reply arrived. */
+  /** The tracked elements in the command's reply, or null if no reply arrived. */
   elements: Bytes[] | null;
 }
 
-/** What the lists showed in a run. */
+/** The jobs and deliveries observed on list queues in a run. */
 export interface ListRecords extends QueueRecords {
-  /** The queues of an application whose jobs cannot be followed. */
+  /** Returns the application's queues whose jobs cannot be tracked. */
   unmeasured(by: string): readonly string[];
-  /** The number of jobs that an application took for good, with commands whose reply never arrived. */
+  /** Counts the jobs that an application permanently removed with pops whose reply never arrived. */
   vanished(by: string, missed: readonly Job[]): number;
 }
 
 const PUSHES: ReadonlySet<string> = new Set(['lpush', 'rpush', 'lpushx', 'rpushx']);
-/** Blocking and multi-key pops are replicated as these. */
+/** The pop commands in the replication stream. Blocking and multi-key pops are replicated as these too. */
 const POPS: ReadonlySet<string> = new Set(['lpop', 'rpop']);
 const MOVES: ReadonlySet<string> = new Set(['lmove', 'rpoplpush']);
-/** They change no element. */
+/** Matches the TTL commands, which do not change a list's elements. */
 const EXPIRIES = /^(?:p?expire(?:at)?|persist)$/;
 const BLOCKING = /^b(?:[lr]pop|lmove|lmpop|rpoplpush)$/;
 
-/** A Unix time in seconds or ms. A list that is named after one holds scheduled jobs, which move to another list. */
+/**
+ * Matches a Unix time in seconds or ms. A list with one in its name holds scheduled jobs, which move to another list.
+ */
 const DUE_TIME = /\b1\d{9}(?:\d{3})?\b/;
 
 const endOf = (word: string): End => (/^l/i.test(word) ? 'left' : 'right');
@@ -93,15 +95,15 @@ export class ListQueues implements Follower {
   private readonly lists: Map<string, List> = new Map();
   private readonly created: Creations<Job> = new Creations();
   private readonly jobs: Job[] = [];
-  /** By list and element. */
+  /** The executed pushes of each job, keyed by list and element. */
   private readonly copies: Map<string, Copy[]> = new Map();
   private readonly pops: Map<Operation, Pop[]> = new Map();
-  /** By the ID in their message. */
+  /** The jobs of queue libraries, by the task ID in their message. */
   private readonly tasks: Map<string, Job> = new Map();
   /** The elements that an application has received, by list and element. */
   private readonly received: Set<string> = new Set();
 
-  /** `isForeign`: the key belongs to another kind of queue. */
+  /** `isForeign` returns whether a key belongs to another kind of queue. */
   constructor(isForeign: (key: string) => boolean, tokenFreedBy: (operation: Operation) => Bytes | null) {
     this.tokenFreedBy = tokenFreedBy;
     this.isForeign = isForeign;
@@ -140,7 +142,7 @@ export class ListQueues implements Follower {
     const pops = operation === null ? [] : (this.pops.get(operation) ?? []);
     if (pops.length === 0) return;
     for (const pop of pops) pop.elements ??= [];
-    // These name the list before its elements.
+    // The replies of BLPOP, BRPOP, LMPOP and BLMPOP start with the list's name, so skip it.
     for (const text of textsIn(reply).slice(/^(?:b[lr]pop|b?lmpop)$/.test(name) ? 1 : 0)) {
       const pop = pops.find(
         ({ list, countMax, elements }) => (elements?.length ?? 0) < countMax && this.copies.has(`${list}\0${text}`),
@@ -175,8 +177,8 @@ export class ListQueues implements Follower {
   }
 
   /**
-   * Whether an element came back that seems to identify its job: the list has had more different elements than copies of
-   * it. It may be a stalled or scheduled job that is queued again, or a new one.
+   * Returns whether a received element that looks like a job ID was pushed again, which could be a requeued job or a
+   * new one. An element looks like an ID if the list has had more distinct elements than copies of it.
    */
   private hasReturns(key: string): boolean {
     const { returned, pushes } = this.list(key);
@@ -184,7 +186,9 @@ export class ListQueues implements Follower {
     return [...returned].some((element) => (this.copies.get(`${key}\0${element}`)?.length ?? 0) < different);
   }
 
-  /** The release of a lock pushes onto it, and its elements are one constant or the tokens of that lock. */
+  /**
+   * Returns whether a list only signals lock releases: a release pushes to it, and it holds a constant or lock tokens.
+   */
   private isSignal({ kind, pushes }: List): boolean {
     const isConstant = pushes.every(({ element, isLiteral }) => isLiteral && element === pushes[0]?.element);
     return (
@@ -236,8 +240,8 @@ export class ListQueues implements Follower {
   }
 
   /**
-   * Of equal elements, a pop takes the oldest that its node had. If there is none, it repeats the last delivery.
-   * `doubtful`: lists that delivered a restored job, which may or may not have run before.
+   * Matches popped elements to jobs. Among equal elements, a pop takes the oldest that its node had, or else repeats
+   * the last delivery. `doubtful` holds the lists that delivered a restored job, which may or may not have run before.
    */
   private deliveriesOf(
     pops: readonly Pop[],
@@ -268,7 +272,9 @@ export class ListQueues implements Follower {
   }
 }
 
-/** `filled`: the lists on which applications have queued jobs. */
+/**
+ * Counts the jobs lost to pops whose reply never arrived. `filled` holds the lists on which applications enqueued jobs.
+ */
 const vanished = (
   by: string,
   pops: readonly Pop[],
