@@ -1,7 +1,6 @@
 /**
- * What a user's own code states while runs go on: something that must always be so, or something that must come up at
- * least once in a campaign, as it would otherwise have tested nothing. Antithesis has the same two kinds, and the same
- * rules for them.
+ * The assertions available to user code: `always` must hold on every call, and `sometimes` must hold at least once in a
+ * campaign, to show that the case was tested. They follow the rules of the same assertions in Antithesis.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -18,14 +17,14 @@ export interface Statements {
   sometimes(name: string, condition: boolean): void;
 }
 
-/** In a report they stand among the checks. */
+/** The result of a user's assertion. Reports list it with the invariants. */
 export interface StatedResult extends CheckResult {
   readonly name: string;
   readonly isSafety: boolean;
   readonly isSometimes?: true;
 }
 
-/** Of a run; each is kept until its end. */
+/** The maximum number of distinct assertions in a run. Each is kept until the run ends. */
 const STATEMENTS_MAX = 1000;
 
 interface Stated {
@@ -33,11 +32,11 @@ interface Stated {
   readonly broken: Violations;
   isBroken: boolean;
   made: number;
-  /** Of a `sometimes`: how often it was true. */
+  /** For a `sometimes` assertion, the number of times that it was true. */
   held: number;
 }
 
-/** The world's: virtual microseconds, and the event that is being handled. */
+/** The simulation's current time in microseconds, and the event being handled. */
 interface Clock {
   readonly now: number;
   cause(): CauseId;
@@ -52,7 +51,7 @@ export class StatementBook implements Statements {
     this.clock = clock;
   }
 
-  /** Functions that work without the book before them. */
+  /** `always` and `sometimes` are arrow functions, so that callers can destructure them. */
   readonly always = (name: string, condition: boolean, detail?: string): void => {
     const one = this.of(name, false);
     one.made++;
@@ -71,7 +70,7 @@ export class StatementBook implements Statements {
     if (notPromised('sometimes', condition)) one.held++;
   };
 
-  /** In the order in which they were first made. Throws `ScenarioError` where one has the name of a check. */
+  /** Returns the assertions' results in order of first use. Throws `ScenarioError` if a name is also in `checks`. */
   results(checks: readonly string[]): readonly StatedResult[] {
     this.isJudged = true;
     const taken = checks.find((name) => this.stated.has(name));

@@ -4,7 +4,7 @@
  *
  *     acknowledged = survived + superseded + lost + unknown        lost = permitted + bugs
  *
- * A write whose key had expired before its history was given up counts as superseded.
+ * A write counts as superseded if its key expired before its replication history was abandoned.
  */
 import type { Bytes, CauseId, Micros, Note, WriteNote } from '../../../engine/index.ts';
 import { lower } from '../../../engine/index.ts';
@@ -33,22 +33,20 @@ export interface WriteRecord {
   readonly executedBy: NodeView;
   readonly executedIn: CauseId;
   readonly executedAt: Micros;
-  /**
-   * Nodes that had the write when it was acknowledged, or when WAIT was answered; always with the one that executed it.
-   */
+  /** The nodes that had the write when it was acknowledged or when WAIT returned. Always includes its executor. */
   holders: readonly NodeView[];
 }
 
 const RESTORES: readonly string[] = ['restore-asking', 'restore'];
 
-/** A write that the serving primary has, and its place in the history. */
+/** A write that the serving primary has, with the values that determine its order in the history. */
 interface Survivor {
   readonly write: WriteRecord;
   readonly moves: number;
   readonly depth: number;
 }
 
-/** The depth of an ID on the path from the root to another one. Each path is computed once. */
+/** Caches the depth of each replication ID along a path of the history tree, so that each path is computed once. */
 class DepthsOfPaths {
   private readonly tree: HistoryTree;
   private readonly depths: Map<Bytes, ReadonlyMap<Bytes, number>> = new Map();
@@ -82,9 +80,9 @@ export class Ledger {
   private readonly history: History;
   private readonly tree: HistoryTree;
   private readonly views: readonly NodeView[];
-  /** By the operation's index. */
+  /** The executed writes, by operation index. */
   private readonly writes: (WriteRecord | undefined)[] = [];
-  /** Writes that were executed more than once: their other places. */
+  /** The additional executions of writes that were executed more than once. */
   private readonly repeated: WriteRecord[] = [];
   private readonly groups: (readonly NodeView[])[] = [];
 
@@ -130,12 +128,12 @@ export class Ledger {
     });
   }
 
-  /** The executed write with this value; undefined: no node executed it. */
+  /** Returns the record of an operation's execution, or undefined if no node executed it. */
   write(operation: Operation): WriteRecord | undefined {
     return this.writes[operation.index];
   }
 
-  /** The surviving writes in the order of their histories; empty if nobody serves. */
+  /** Returns the surviving writes in replication order. Empty if no primary is serving. */
   surviving(state: FinalState): readonly WriteRecord[] {
     return this.inHistories(state).surviving;
   }
@@ -157,7 +155,7 @@ export class Ledger {
         const way = this.moves.way(primary.id, primary.offset, write);
         if (way !== null) inside.push({ write, moves: way.moves, depth: depths.of(way, write.id) });
       }
-      // What came by more moves is older.
+      // Sort oldest first. A write that has been through more migrations is older.
       inside.sort(
         (left, right) =>
           right.moves - left.moves ||
@@ -176,7 +174,7 @@ export class Ledger {
     return { surviving, removed };
   }
 
-  /** `doubts`: explanations that depend on these do not count. */
+  /** Classifies every write. A loss counts as a bug if its explanation relies on a disproved assumption in `doubts`. */
   report(state: FinalState, doubts: readonly Doubt[]): LedgerReport {
     const { surviving, removed } = this.inHistories(state);
     const survivors = new Set(surviving.map((write) => write.operation));
@@ -232,7 +230,9 @@ export class Ledger {
     return { ...counts, waited, lostWrites };
   }
 
-  /** Whether its keys expired before the last primary that had the write lost it, or was replaced by one without it. */
+  /**
+   * Whether a write's keys expired before the last primary with the write lost it or was replaced by one without it.
+   */
   private hadExpired(operation: Operation, { chain }: LostWrite): boolean {
     const [expiresAt, write] = [this.expiries.of(operation), this.write(operation)];
     if (expiresAt === Infinity || write === undefined) return false;
@@ -249,7 +249,7 @@ export class Ledger {
             at / MICROS_PER_MS < untilMs,
         );
     const path = this.tree.path(write.id);
-    // The chain names only the promotion of the node that serves at the end.
+    // Look for other promotions too, because the chain has only that of the node that serves at the end.
     const hadRival = this.views
       .flatMap((view) => this.positions.changes(view))
       .some(
@@ -276,7 +276,9 @@ export class Ledger {
     );
   }
 
-  /** Whether every server is up and has loaded its data, and none has the write. It is lost then, even if none serves. */
+  /**
+   * Whether every server is up and loaded, and none has the write. It then counts as lost even if no node is serving.
+   */
   private isNowhere(operation: Operation): boolean {
     const write = this.write(operation);
     return (
@@ -299,7 +301,7 @@ export class Ledger {
     );
   }
 
-  /** Writes to registers that a later one had replaced already when the key was evicted. */
+  /** Returns the register writes that had already been overwritten when their key was evicted. */
   private replacedBeforeEviction({ serving }: FinalState): ReadonlySet<Operation> {
     const replaced = new Set<Operation>();
     if (this.evictions.isEmpty) return replaced;
@@ -376,7 +378,7 @@ export class Ledger {
         );
   }
 
-  /** The same as `note`, if the caller knows the kind already. */
+  /** Records an executed write. Callers that know the event's kind use this instead of `note`. */
   executed(view: NodeView, note: WriteNote, cause: CauseId, now: Micros): void {
     const { id, offset } = note;
     const operation = this.ofApplication(note, cause) ?? this.byToken(view, note, cause, now);
@@ -389,7 +391,7 @@ export class Ledger {
       return;
     }
     const known = this.writes[operation.index];
-    // All that one request writes, as a script or an EXEC does, is one unit.
+    // All writes of one request, such as a script or an EXEC, count as one.
     if (known !== undefined && known.id === id && known.offset === offset) return;
     const write: WriteRecord = {
       operation,
@@ -404,9 +406,8 @@ export class Ledger {
       this.writes[operation.index] = write;
       return;
     }
-    // Some clients send a write again as long as nobody has answered. Who stood still executes what they sent first
-    // when he goes on, even if another node
-    // has answered by then. Any of these may be the one that is left, and the last one counts for a register.
+    // Some clients retry a write until they get a reply. A paused node executes the first attempt when it resumes, even
+    // if another node has replied by then. Any execution may survive, and for a register the last one counts.
     const isAnswering = known.id !== id && operation.outcome === 'pending';
     this.repeated.push(isAnswering ? known : write);
     if (isAnswering) this.writes[operation.index] = write;
@@ -433,7 +434,7 @@ export class Ledger {
     write.holders = this.group(this.views.filter((view) => holders.includes(view) || this.holds(view, write)));
   }
 
-  /** Writes that the same nodes hold share one list: there are many writes and few such lists. */
+  /** Interns a list of nodes, because there are many writes but few distinct sets of holders. */
   private group(members: readonly NodeView[]): readonly NodeView[] {
     for (const group of this.groups) {
       if (group.length === members.length && group.every((view, place) => view === members[place])) return group;
@@ -442,7 +443,7 @@ export class Ledger {
     return members;
   }
 
-  /** Whether the node has ever been at a position that includes the write, also by a move of its key. */
+  /** Whether the node has ever had the write, including through a migration of its key. */
   private hasHad(view: NodeView, write: WriteRecord): boolean {
     const passes = (id: Bytes | null, offset: number): boolean =>
       id !== null && (this.tree.contains(id, offset, write.id, write.offset) || this.moves.passes(id, offset, write));

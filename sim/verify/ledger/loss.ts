@@ -26,8 +26,7 @@ export interface Evidence {
 }
 
 /**
- * What happened to a copy, and the rule that permits it; null: none does. `event` 0: it is the state at the end of the
- * run.
+ * One event in the loss of a write, with the rule that permits it, if any. An `event` of 0 means the end of the run.
  */
 export interface LossStep {
   readonly node: string;
@@ -51,7 +50,7 @@ export class Loss {
     this.state = state;
   }
 
-  /** The same write, at the place where another node has it. */
+  /** Returns a `Loss` for the same write at another position, such as where it was restored after a migration. */
   as(write: WriteRecord): Loss {
     return new Loss(write, this.evidence, this.state);
   }
@@ -61,12 +60,12 @@ export class Loss {
     return this.state.serving.of(this.write.operation.key);
   }
 
-  /** Sentinels or a cluster promote replicas without an operator. */
+  /** Whether the deployment has automatic failover, through Sentinel or Cluster. */
   get hasFailovers(): boolean {
     return this.state.sentinels.length > 0 || this.state.clusterNodes.length > 0;
   }
 
-  /** The node that executed the write died later. */
+  /** Whether the node that executed the write died afterwards. */
   get hasPrimaryDied(): boolean {
     return this.changesOf(this.write.executedBy).some(
       ({ event, what }) => what.kind === 'ended' && event > this.write.executedIn,
@@ -85,14 +84,14 @@ export class Loss {
     return this.evidence.positions.changes(view);
   }
 
-  /** The promotion that gave the serving primary a history without the write; null: there was none. */
+  /** Returns the promotion that gave the serving primary a history without the write, or null if there was none. */
   promotion(): LossStep | null {
     const { write, serving } = this;
     if (serving === null) return null;
     const promotionsOf = (view: NodeView): readonly PositionChange[] =>
       this.changesOf(view).filter(({ what }) => what.kind === 'history' && what.reason === 'promotion');
     const isWithout = ({ toId, toOffset }: PositionChange): boolean => toId !== null && !this.isIn(toId, toOffset);
-    // By time: a paused server executes what arrived long before.
+    // Compare by time, not by event ID, because a paused server executes requests that arrived long before.
     const isLater = ({ at }: PositionChange): boolean => at >= write.executedAt;
     const step = (view: NodeView, change: PositionChange): LossStep | null => {
       if (isLater(change))
@@ -115,7 +114,7 @@ export class Loss {
             this.state.clusterNodes.length > 0 ? 'rule.minority' : 'rule.notTold',
           );
     };
-    // After several failovers, the one that counts is that which left the write's own history.
+    // After several failovers, use the promotion that forked from the write's own history.
     const path = serving.id === null ? [] : this.evidence.tree.path(serving.id);
     for (const view of this.state.views) {
       const fork = promotionsOf(view).find(
@@ -130,8 +129,7 @@ export class Loss {
   }
 
   /**
-   * The end of the node that executed the write, if the platform ended it between the write and `promotion`; null: that
-   * is not so.
+   * Returns the step in which the platform terminated the write's executor before `promotion`, or null if it did not.
    */
   endBefore(promotion: LossStep): LossStep | null {
     const { executedBy, executedIn } = this.write;
@@ -143,7 +141,7 @@ export class Loss {
       : stepOf(executedBy, end, 'died', endStep(end.what), 'rule.replacedWhileDown');
   }
 
-  /** Why the platform ended the process, if that is what this step is about; null: it is about something else. */
+  /** Returns the platform's reason for terminating the process in this step, or null for any other kind of step. */
   platformEnd({ node, event }: LossStep): Phrase | null {
     const view = this.state.views.find(({ name }) => name === node);
     const what =
@@ -153,7 +151,7 @@ export class Loss {
     return what?.kind === 'ended' ? endedByPlatform(node, { kind: what.how, why: what.why }) : null;
   }
 
-  /** The Kubernetes operator's order that led to this promotion or full sync; null: none did. */
+  /** Returns the Kubernetes operator's command that caused this promotion or full sync, or null if there was none. */
   operatorOrder({ node, event, at }: LossStep): Phrase | null {
     const view = this.state.views.find(({ name }) => name === node);
     const order = view?.process.orders.findLast((one) => one.at <= at);
@@ -163,8 +161,8 @@ export class Loss {
   }
 
   /**
-   * The serving primary, or the node whose data it has, had no memory for the write or its key when it was a replica;
-   * null: that is not so.
+   * Returns the step in which the serving primary (or the source of its data), while a replica, skipped the write or
+   * evicted its key for lack of memory. Returns null if that did not happen.
    */
   leftOut(): LossStep | null {
     const unit = this.serving?.leftOut(this.write) ?? null;
@@ -180,8 +178,7 @@ export class Loss {
   }
 
   /**
-   * The replica that got the write only after its acknowledgement and lost it in a full resynchronisation; null: there
-   * was none.
+   * Returns the step in which a replica that got the write after its acknowledgement lost it in a full sync, or null.
    */
   laterDiscard(): LossStep | null {
     for (const view of this.state.views) {
@@ -212,13 +209,15 @@ export class Loss {
     );
   }
 
-  /** Whether the node was at an earlier place of the write's own history. Offsets of different histories do not compare. */
+  /**
+   * Whether the node was behind the write in the write's own history. Offsets in other histories are not comparable.
+   */
   private isBehind({ fromId, fromOffset }: PositionChange): boolean {
     const { id, offset } = this.write;
     return fromId === null || fromOffset === 0 || this.evidence.tree.contains(id, offset, fromId, fromOffset);
   }
 
-  /** Whether the history up to there has the write where it was executed. */
+  /** Whether the history up to (`id`, `offset`) contains the write's original execution. */
   private isIn(id: Bytes | null, offset: number): boolean {
     return id !== null && this.evidence.tree.contains(id, offset, this.write.id, this.write.offset);
   }

@@ -1,18 +1,18 @@
-/** The class of a permitted loss, from what became of the copies and whether a replica was promoted. */
+/** Classifies an expected loss by what happened to the write's copies and by whether a replica was promoted. */
 import { type Phrase, phrase } from '../../text/phrase.ts';
 import type { Loss, LossStep } from './loss.ts';
 import type { LostCopy } from './lostCopy.ts';
 
-/** What is known besides the copies; null: it did not happen. */
+/** The other steps of a loss, besides the copies' outcomes. Each is null if it did not happen. */
 interface Others {
   readonly promotion: LossStep | null;
-  /** A replica got the write after its acknowledgement, and discarded it. */
+  /** The step in which a replica that got the write after its acknowledgement discarded it. */
   readonly laterDiscard: LossStep | null;
-  /** The serving primary had no memory for it. */
+  /** The step in which the serving primary skipped the write for lack of memory. */
   readonly leftOut: LossStep | null;
 }
 
-/** `decidedAt`: when the step happened that alone explains the loss, if there is one. */
+/** Returns the cause of a loss. If a single step explains it, `decidedAt` is the time of that step. */
 export const causeOf = (
   loss: Loss,
   copies: readonly LostCopy[],
@@ -32,7 +32,7 @@ export const causeOf = (
   };
 };
 
-/** Losses that what became of one copy explains, such as an eviction or a move of the key. The first row counts. */
+/** The causes that a single step establishes, such as an eviction or a key migration. The first match applies. */
 const BY_ONE_STEP = [
   ['cause.emptied', ({ rule }: LossStep, isOwn: boolean) => rule === 'rule.emptied' && !isOwn],
   ['cause.snapshotNotRead', ({ rule }: LossStep) => rule === 'rule.snapshotNotRead'],
@@ -43,8 +43,8 @@ const BY_ONE_STEP = [
 ] as const;
 
 /**
- * Losses by an automatic failover: it matters whether the write came before or after the promotion. Null: the failover
- * is not the cause.
+ * Returns the cause of a loss in an automatic failover, which depends on whether the write preceded the promotion.
+ * Returns null if the failover is not the cause.
  */
 const byFailover = (
   loss: Loss,
@@ -97,6 +97,6 @@ const byCopies = (
   return phrase(loss.hasPrimaryDied && others.length === 0 && !isDiscardedLater ? 'cause.diedBack' : 'cause.isolated');
 };
 
-/** The copy of the node that executed the write. */
+/** Returns the copy on the node that executed the write. */
 const ownCopy = ({ write }: Loss, copies: readonly LostCopy[]): LostCopy | undefined =>
   copies.find(({ node }) => node === write.executedBy.name);

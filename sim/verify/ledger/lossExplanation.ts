@@ -19,10 +19,10 @@ export interface Explanation {
   readonly chain: readonly LossStep[];
 }
 
-/** Moves of a key to explain at most. */
+/** The maximum number of key migrations that an explanation follows. */
 const MOVES_EXPLAINED_MAX = 64;
 
-/** Rules that apply because another node took the place of the one with the copy. */
+/** The loss rules that apply because the node with the copy was replaced by another node. */
 const OF_REPLACEMENT: readonly (LossRule | null)[] = [
   'rule.resynchronised',
   'rule.notServing',
@@ -36,7 +36,7 @@ const OF_REPLACEMENT: readonly (LossRule | null)[] = [
 
 export const isReplacement = ({ rule }: LossStep): boolean => OF_REPLACEMENT.includes(rule);
 
-/** Explains a lost write by its copies. For a copy that MIGRATE moved, the explanation goes on at its new place. */
+/** Explains a lost write by the outcomes of its copies. A copy that MIGRATE moved is followed to its destination. */
 export const explainLoss = (loss: Loss, movesLeft: number = MOVES_EXPLAINED_MAX): Explanation => {
   const copies = loss.write.holders.map((holder) => lostCopy(loss, holder));
   const arrivals = [...new Set(copies.flatMap(({ arrival }) => (arrival === undefined ? [] : [arrival])))];
@@ -56,7 +56,7 @@ export const explainLoss = (loss: Loss, movesLeft: number = MOVES_EXPLAINED_MAX)
   };
 };
 
-/** The write at the place where the key arrived. */
+/** Returns the write as if it had been executed by the RESTORE that brought its key to another shard. */
 const arrivedWrite = (write: WriteRecord, { id, offset, node, event, at, holders }: KeyEdge): WriteRecord => ({
   ...write,
   id,
@@ -87,14 +87,14 @@ const explainHere = (loss: Loss, acknowledged: readonly LostCopy[]): Explanation
   if (copies.some(({ fate }) => fate === 'unexplained'))
     return { permitted: false, cause: phrase('cause.unexplained'), chain };
   const { cause, decidedAt = Infinity } = causeOf(loss, copies, { promotion, laterDiscard, leftOut });
-  // What happened after the loss was decided is no reason for it.
+  // Ignore the steps after the decisive one, because they did not cause the loss.
   const before = chain.filter(({ at }) => at <= decidedAt);
   return { permitted: true, cause: withPlatformEnd(loss, cause, before), chain };
 };
 
 /**
- * No step of the plan shows that the platform ended a process, or that a Kubernetes operator changed a role, so the
- * cause does. The node that executed the write comes first.
+ * Adds to the cause any termination by the platform and any role change by a Kubernetes operator, since no plan step
+ * shows these. The termination of the write's executor takes precedence.
  */
 const withPlatformEnd = (loss: Loss, cause: Phrase, chain: readonly LossStep[]): Phrase => {
   const own = chain.filter(({ node }) => node === loss.write.executedBy.name);
@@ -108,7 +108,9 @@ const withPlatformEnd = (loss: Loss, cause: Phrase, chain: readonly LossStep[]):
   );
 };
 
-/** The class of a loss without the platform's reason for ending a process, which has names and numbers. */
+/**
+ * Strips the platform's termination reason, which contains names and numbers, from a cause to get its general class.
+ */
 export const lossClass = (cause: Phrase): Phrase => {
   const inner = cause.values['cause'];
   if (typeof inner !== 'object') return cause;
@@ -117,7 +119,7 @@ export const lossClass = (cause: Phrase): Phrase => {
     : { ...cause, values: { ...cause.values, cause: lossClass(inner) } };
 };
 
-/** The explanation as reports have it. */
+/** Converts an explanation to the fields of a lost write in a report. */
 export const reportLoss = ({
   permitted,
   cause,

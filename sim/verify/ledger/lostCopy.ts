@@ -11,7 +11,7 @@ import type { AofPosition, Ended, PositionChange } from './positionLog.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export interface LostCopy extends LossStep {
-  /** For a `moved` copy: where it arrived. */
+  /** For a `moved` copy, the key's arrival at the destination. */
   readonly arrival?: KeyEdge;
 }
 
@@ -45,12 +45,12 @@ class CopySearch {
       : this.is('unexplained', gone, what, null);
   }
 
-  /** Whether a node at this place has the write, by a move of its key too. */
+  /** Whether a node at this replication position has the write, including through a migration of its key. */
   private has({ id, offset }: { readonly id: Bytes | null; readonly offset: number }): boolean {
     return id !== null && this.loss.evidence.moves.holds(id, offset, this.loss.write);
   }
 
-  /** The last change of the node's place that removed the write, unless the node got it back later. */
+  /** Returns the node's last position change that removed the write, unless the node got the write back later. */
   private lastLoss(): PositionChange | undefined {
     const {
       write,
@@ -70,7 +70,7 @@ class CopySearch {
       );
   }
 
-  /** The key was evicted in the history that leads to this place; null: it was not. */
+  /** Returns the eviction of the key in the history up to this position, or null if there was none. */
   private evictedAt({ id, offset }: { readonly id: Bytes | null; readonly offset: number }): LostCopy | null {
     const {
       write,
@@ -86,7 +86,7 @@ class CopySearch {
     return stepOf(this.holder, when, fate, what, rule);
   }
 
-  /** The node still has the write at the end of the run. */
+  /** Explains a copy that the node still has at the end of the run. */
   private stillHeld(): LostCopy {
     const {
       holder,
@@ -123,8 +123,8 @@ class CopySearch {
   }
 
   /**
-   * False if a replica that followed either end of the migration without a break was promoted, and its version should
-   * have known of the migration.
+   * Whether the cluster may legitimately have forgotten a migration. It may not if the promoted replica had replicated
+   * from either end without interruption, and its version replicates migration state.
    */
   private mayForget(arrival: KeyEdge): boolean {
     const { serving, evidence } = this.loss;
@@ -138,7 +138,7 @@ class CopySearch {
     );
   }
 
-  /** The node has no other history, but lost the key: it was evicted, moved away, replaced or deleted. */
+  /** Explains a copy lost without a change of history: the key was evicted, migrated, overwritten or deleted. */
   private endOfKey(): LostCopy {
     const {
       holder,
@@ -182,9 +182,7 @@ class CopySearch {
         };
   }
 
-  /**
-   * Replicas are not told that their primary deleted the keys of a slot: they have them until they copy all its data.
-   */
+  /** Whether a replica still has a key that its primary dropped with a slot. It keeps the key until a full sync. */
   private keepsDropped({ node, event: droppedIn }: KeyEdge): boolean {
     return (
       node !== this.holder &&
@@ -194,7 +192,7 @@ class CopySearch {
     );
   }
 
-  /** The process ended with the write in memory, so only the disk could have kept it. */
+  /** Explains a copy whose process ended with the write in memory, so that only the disk could have kept it. */
   private ended(end: PositionChange, ended: Ended): LostCopy {
     const { process } = this.holder;
     const { how, aof } = ended;
@@ -227,7 +225,9 @@ class CopySearch {
     return this.loss.changesOf(this.holder).find(({ event, what }) => event > end.event && what.kind === 'history');
   }
 
-  /** Whether one of these times is between the end of the process and its next start; `orAtStart`: inclusive. */
+  /**
+   * Whether any of `times` lies between the process's end and its next start. `orAtStart` includes the start itself.
+   */
   private isBeforeStart(times: readonly number[], end: PositionChange, orAtStart = false): boolean {
     const next = this.startAfter(end);
     return times.some((at) => at >= end.at && (next === undefined || at < next.at || (orAtStart && at === next.at)));
@@ -241,14 +241,14 @@ class CopySearch {
     if (process.syncFileRemovals.some((at) => at >= onDisk.at && at <= end.at)) return this.is('died', end, what, rule);
     const held = phrase('step.snapshotHeld', { end: what });
     if (isAlive && process.startsWithAof === true) return this.is('died', end, held, 'rule.snapshotNotRead');
-    // The sync of the directory follows the rename.
+    // The directory is fsynced only after the rename, so a power loss in between can undo the save.
     const wasSyncing =
       process.directory.hasLostRename &&
       (process.wasHindered || end.at - onDisk.at <= RENAME_MICROS + 2 * process.machine.disk.slowestSyncMicros());
     return this.heldByDisk(end, held, wasSyncing);
   }
 
-  /** If there is an append-only file, no snapshot is loaded. */
+  /** Explains a copy that depended on the AOF. A server with an AOF does not load its snapshot. */
   private leftToAof(end: PositionChange, what: Phrase, aof: AofPosition, hasLostPower: boolean): LostCopy {
     const onDisk = hasLostPower ? aof.synced : aof.written;
     const held = phrase('step.aofHeld', { end: what });
@@ -264,8 +264,8 @@ class CopySearch {
   }
 
   /**
-   * The write was on the disk. So it can be lost only if its start script removed the file, the node never started
-   * again, the disk damaged the file, or a power loss undid its rename before the directory was synced.
+   * Explains the loss of a write that was on disk. This is expected only if the start script removed the file, the node
+   * never restarted, the disk damaged the file, or a power loss undid its rename before the directory was fsynced.
    */
   private heldByDisk(end: PositionChange, what: Phrase, wasSyncing = false): LostCopy {
     const { isAlive, process } = this.holder;
@@ -287,7 +287,7 @@ class CopySearch {
   }
 }
 
-/** Why the append-only file did not have an acknowledged write; null: it should have had it. */
+/** Returns the rule that allows the AOF to lack an acknowledged write, or null if it should have had the write. */
 const aofRule = (aof: AofPosition, hasLostPower: boolean): LossRule | null => {
   if (aof.isStopped) return 'rule.aofStopped';
   if (aof.hasFailed) return 'rule.writeFailed';

@@ -1,12 +1,12 @@
 /**
- * The write ledger for real processes, of which only clients' answers are known: fates come from the final read alone.
- * The virtual world uses it too when the two are compared, so that both are measured alike.
+ * The write ledger for real processes, where only clients' replies are known and outcomes come from the final read. The
+ * simulation also uses it when compared with real Redis, so that both are measured the same way.
  *
- * A member of a set survived if the set has it. Of a register only the last value can be seen. Writes that were sent
- * after the surviving write had been acknowledged are lost; all others are superseded (or were lost and then
- * overwritten, nobody can tell). A surviving write without an acknowledgement may have been executed at any time, since
- * a kernel goes on sending it long after its client gave up. Reasons cannot be seen, so no loss is explained, and none
- * is called a bug.
+ * A set member survived if the set contains it. For a register, only the last value is visible: writes sent after the
+ * surviving write was acknowledged are lost, and all others count as superseded, though they may have been lost before
+ * being overwritten. A surviving write with no acknowledgement may have been executed at any time, since the kernel
+ * keeps retransmitting it after its client gives up. Causes are not observable, so no loss is explained or reported as
+ * a bug.
  */
 import type { Bytes } from '../../../engine/core/bytes.ts';
 import { type History, type Operation, describeOperation, isWaited } from '../../client/history.ts';

@@ -1,13 +1,13 @@
 /**
- * Write commands that the plan sent, such as FLUSHALL or DEL, and the writes of clients that they removed. A command
- * has its place in the replication stream, so it affects only the histories that contain it: a failover to a replica
- * that never received it undoes it.
+ * Tracks the write commands that the plan sent, such as FLUSHALL or DEL, and the client writes that they removed. A
+ * command has an offset in the replication stream, so it affects only the histories that contain it: a failover to a
+ * replica that never received the command undoes it.
  *
  * What FLUSHALL, FLUSHDB, DEL, UNLINK and SREM remove is known. For a key that any other command names (RENAME, SET,
  * EXPIRE and so on), the final read decides. Commands appear as they are replicated: GETDEL as DEL, SPOP as SREM, a
  * script as its effects.
  *
- * Always holds: if the plan sends no write command, no write is looked at.
+ * Invariant: if the plan sends no write command, no client write is examined.
  */
 import {
   type Bytes,
@@ -25,12 +25,12 @@ import type { WriteRecord } from './ledger.ts';
 import { stepOf } from './loss.ts';
 import type { Explanation } from './lossExplanation.ts';
 
-/** A write command of the plan, where it was executed. */
+/** A write command from the plan, with the replication position at which it was executed. */
 export interface PlanCommand extends Pick<WriteNote, 'id' | 'offset'> {
-  /** In lower case. */
+  /** The command name, in lower case. */
   readonly name: string;
   readonly words: readonly Bytes[];
-  /** A place in the history just before it. */
+  /** The replication position just before the command. */
   readonly before: { readonly id: Bytes; readonly offset: number };
   readonly node: NodeView;
   readonly event: CauseId;
@@ -38,16 +38,16 @@ export interface PlanCommand extends Pick<WriteNote, 'id' | 'offset'> {
 }
 
 /**
- * What became of a write that a history contains: a command removed it, or a later write that was removed had replaced
- * it.
+ * Why a write in a node's history is gone: the plan command that removed it, or `replaced` if it had been overwritten
+ * by a write that was then removed.
  */
 export type Removal = PlanCommand | 'replaced';
 
 const OF_ALL_KEYS: readonly string[] = ['flushall', 'flushdb', 'swapdb'];
 const OF_ALL_DATABASES: readonly string[] = ['flushall', 'swapdb', 'move', 'copy'];
-/** Their effect is known without a read. */
+/** The deleting commands, whose effect is known without reading the key. */
 const DELETING: readonly string[] = ['flushall', 'flushdb', 'del', 'unlink', 'srem'];
-/** They take their first key away, or all keys, but a later command can bring it back. */
+/** The commands that move their first key (or all keys) elsewhere, from where a later command can bring it back. */
 const MOVING: readonly string[] = ['swapdb', 'move', 'rename', 'renamenx'];
 
 /** The plan's write commands of one run. */
@@ -63,18 +63,18 @@ export class PlanCommands {
     this.moves = moves;
   }
 
-  /** Keeps the write if the plan sent it. */
+  /** Records a write command if the plan sent it. */
   note(node: NodeView, { address, database, argv, id, offset }: WriteNote, event: CauseId, at: Micros): void {
     if (address !== this.sender) return;
     const name = lower(argv[0] as Bytes);
-    // Clients write to the first database.
+    // Clients write only to database 0, so skip commands that cannot affect it.
     if (database !== 0 && !OF_ALL_DATABASES.includes(name)) return;
     this.commands.push({ name, words: argv.slice(1), id, offset, before: { id, offset: offset - 1 }, node, event, at });
   }
 
   /**
-   * A history that begins with the snapshot of a FLUSHALL has the command's effect without containing it:
-   * `NodeView.flushedAt`.
+   * Adds a FLUSHALL to a history that begins with that command's snapshot, and so has its effect without containing it.
+   * See `NodeView.flushedAt`.
    */
   historyBegan({ flushedAt: before }: NodeView, { reason, id, offset, parent }: HistoryNote): void {
     if (before === null || id === parent || (reason !== 'load' && reason !== 'promotion')) return;
@@ -89,14 +89,11 @@ export class PlanCommands {
     return this.commands.some((command) => !DELETING.includes(command.name) && names(command, key));
   }
 
-  /**
-   * The writes that are gone from `primary` although its history contains them. `writes`: those that it contains,
-   * oldest first.
-   */
+  /** Returns the writes that plan commands removed from `primary`. `writes` are those in its history, oldest first. */
   removals(primary: NodeView, writes: readonly WriteRecord[]): ReadonlyMap<WriteRecord, Removal> {
     const removals = new Map<WriteRecord, Removal>();
     if (this.commands.length === 0) return removals;
-    /** By register: the next newer write. */
+    /** The next newer write of each register. */
     const newer = new Map<Bytes, WriteRecord>();
     for (const write of writes.toReversed()) {
       const { key, kind } = write.operation;
@@ -122,7 +119,7 @@ export class PlanCommands {
     return views.flatMap((view) => this.after(write, view)).find((command) => deletes(command, write));
   }
 
-  /** Of the commands after a write that no client has replaced, the one that removed it. */
+  /** Returns the command in `later` that removed a write that no client has overwritten, if any. */
   private remover(write: WriteRecord, later: readonly PlanCommand[]): PlanCommand | undefined {
     const { key, kind, token } = write.operation;
     const taker = later.find((command) => deletes(command, write) || movesAway(command, key));
@@ -156,7 +153,7 @@ const names = ({ name, words }: PlanCommand, key: Bytes): boolean => {
   return OF_ALL_KEYS.includes(name) || words.includes(key);
 };
 
-/** For a command that names the write's key. */
+/** Whether a command deletes the write. The command must already be known to name the write's key. */
 const deletes = ({ name, words }: PlanCommand, { operation: { key, token } }: WriteRecord): boolean =>
   DELETING.includes(name) && (name !== 'srem' || (words[0] === key && words.includes(token, 1)));
 

@@ -1,6 +1,6 @@
 /**
- * Where each node was in the tree of histories before and after every jump: process ends, loads, resynchronisations and
- * promotions. Also how much of it was on the disk, in snapshots and in the append-only file.
+ * Records each node's replication position before and after every discontinuity: process exits, loads, resyncs and
+ * promotions. Also records how much of the history was on disk, in snapshots and in the AOF.
  */
 import type { Bytes, CauseId, HistoryReason, LoggedNote, Micros, Note } from '../../../engine/index.ts';
 import type { ProcessEnd } from '../../machine/simProcess.ts';
@@ -14,21 +14,21 @@ export interface PositionChange {
     | {
         readonly kind: 'ended';
         readonly how: ProcessEnd['kind'];
-        /** The platform's reason for ending it; undefined: the platform did not. */
+        /** The platform's reason for terminating the process, or undefined if it ended in another way. */
         readonly why: Phrase | undefined;
-        /** Its append-only file at that time; null: it had none. */
+        /** The state of the node's AOF when the process ended, or null if it had none. */
         readonly aof: AofPosition | null;
       }
     | { readonly kind: 'history'; readonly reason: HistoryReason };
-  /** The node's place before; null: it had no data. */
+  /** The node's replication ID before the change, or null if it had no data. */
   readonly fromId: Bytes | null;
   readonly fromOffset: number;
-  /** The node's place after; null: its memory is gone. */
+  /** The node's replication ID after the change, or null if its process ended. */
   readonly toId: Bytes | null;
   readonly toOffset: number;
 }
 
-/** The end of a process among the changes. */
+/** The details of a position change caused by the end of a process. */
 export type Ended = Extract<PositionChange['what'], { readonly kind: 'ended' }>;
 
 export interface SavedPosition {
@@ -38,16 +38,16 @@ export interface SavedPosition {
   readonly offset: number;
 }
 
-/** How far the node's append-only file reaches, by its own notes. */
+/** How far the node's AOF has been written and fsynced, according to its instrumentation events. */
 export interface AofPosition {
   readonly policy: LoggedNote['policy'];
   /**
-   * `isStopped`: nothing is added to it, as after a full synchronisation until the new file is made. `isSuspended`: no
-   * syncs while a child writes.
+   * Whether appending has stopped, as it does after a full sync until the AOF is rewritten. `isSuspended` is whether
+   * fsync is suspended while a child writes.
    */
   readonly isStopped: boolean;
   readonly isSuspended: boolean;
-  /** The disk refused a write, and all later ones wait in memory. */
+  /** Whether a disk write failed, so that all later writes are buffered in memory. */
   readonly hasFailed: boolean;
   readonly written: Place;
   readonly synced: Place | null;
@@ -60,7 +60,7 @@ interface Place {
 
 type Writable<Shape> = { -readonly [Field in keyof Shape]: Shape[Field] };
 
-/** The current file, updated by each note until the process ends. */
+/** The mutable state of a running process's AOF, updated by each instrumentation event. */
 type OpenAof = Omit<Writable<AofPosition>, 'written' | 'synced'> & {
   readonly written: Writable<Place>;
   synced: Writable<Place> | null;
@@ -70,7 +70,7 @@ interface NodeLog {
   readonly changes: PositionChange[];
   readonly saved: SavedPosition[];
   aof: OpenAof | null;
-  /** The engine reports a blocking sync before it waits for the disk. This is what was synced before the last one that hung. */
+  /** The fsynced position before the last hung fsync. The engine reports a blocking fsync before it completes. */
   beforeHungSync?: { readonly since: number; readonly synced: Place | null };
 }
 
@@ -106,7 +106,7 @@ export class PositionLog {
     }
   }
 
-  /** The same as `note`, if the caller knows the kind already. */
+  /** Records an AOF event. Callers that know the event's kind use this instead of `note`. */
   logged(view: NodeView, note: LoggedNote): void {
     const log = this.log(view);
     const since = view.process.syncHungSince;
@@ -115,7 +115,7 @@ export class PositionLog {
     reached(log, note);
   }
 
-  /** `view` does not know of the end yet. */
+  /** Records the end of a process. Must be called before `view` is updated. */
   ended(view: NodeView, how: ProcessEnd['kind'], event: CauseId, at: Micros, why?: Phrase): void {
     this.lastChange = event;
     const log = this.log(view);

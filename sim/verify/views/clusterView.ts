@@ -1,4 +1,4 @@
-/** What the simulator knows of a cluster's node from its notes: node ID, epochs, and slot map. */
+/** The state of a cluster node according to its instrumentation events: node ID, epochs and slot map. */
 import { type Bytes, type Note, SLOTS } from '../../../engine/index.ts';
 import { ElectionWins } from './electionWins.ts';
 import type { NodeView } from './nodeView.ts';
@@ -47,7 +47,7 @@ export class ClusterView {
     return this.id !== null && this.owned.has(this.id);
   }
 
-  /** Whether its slot map has gaps and no other owner, as after an operator has removed it from the cluster. */
+  /** Whether the node's slot map has gaps and no other owner, as after its removal from the cluster. */
   get isOutside(): boolean {
     const own = this.id === null ? 0 : (this.owned.get(this.id) ?? 0);
     return own < SLOTS && this.owned.size === Math.min(own, 1);

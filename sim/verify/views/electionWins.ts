@@ -1,17 +1,19 @@
 /**
- * The last election that each node of a cluster won. A replica keeps the votes of an election for two node timeouts. If
- * it is a replica again within that time and a failover may start, it wins at once with the same votes and the same,
- * outdated epoch. The other nodes ignore its claim, and it steps down when the newer owner claims the slots again. If
- * that owner is dead, it never does.
+ * Tracks the last election that each cluster node won. A replica keeps an election's votes for two node timeouts. If it
+ * becomes a replica again within that time and a failover may start, it wins immediately with the same votes and the
+ * same, outdated epoch. The other nodes ignore its claim, and it steps down when the newer owner claims the slots
+ * again. If that owner is dead, it never steps down.
  *
  * Source: clusterHandleSlaveFailover in cluster.c of Redis 7.0, which resets the votes only when it schedules another
  * election.
  */
 import type { Bytes, LeaderNote } from '../../../engine/index.ts';
 
-/** Tells a first win from a repeated one. A takeover ends an election too: its votes may still arrive, and are kept. */
+/**
+ * Distinguishes first election wins from repeated wins. A takeover also ends an election, whose late votes are kept.
+ */
 export class ElectionWins {
-  /** By node ID. */
+  /** The epoch of each node's last win, by node ID. */
   private readonly epochs: Map<Bytes, number> = new Map();
 
   /** Whether this node has been promoted since this election began. */
@@ -19,7 +21,7 @@ export class ElectionWins {
     return !isForced && epoch <= (this.epochs.get(leader) ?? -1);
   }
 
-  /** Keeps the win. Returns whether it is a repeated one. */
+  /** Records a win, and returns whether it repeats an earlier win. */
   add(note: LeaderNote): boolean {
     const isRepeated = this.isRepeated(note);
     if (!isRepeated) this.epochs.set(note.leader, note.epoch);

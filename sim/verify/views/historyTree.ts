@@ -1,6 +1,6 @@
 /**
- * The tree of replication histories. Each new replication ID is a branch, with its parent and the offset at which it
- * left it. A node at (ID, offset) has a write if the path from there to the root passes it.
+ * The tree of replication histories. Each new replication ID is a branch that forks from its parent at some offset. A
+ * node at (ID, offset) has a write if the write lies on the path from that position to the root.
  */
 import type { Bytes, HistoryNote } from '../../../engine/index.ts';
 
@@ -12,10 +12,10 @@ interface Branch {
   readonly start: number;
 }
 
-/** Reasons that start a new history; with all others the node continues another node's. */
+/** The reasons that start a new history. For all other reasons, the node continues another node's history. */
 const OWN_HISTORY: readonly HistoryNote['reason'][] = ['start', 'promotion', 'newBacklog', 'backlogExpired', 'load'];
 
-/** Promotions to follow at most. */
+/** The maximum number of ancestors to follow in the history tree. */
 const DEPTH_MAX = 10_000;
 
 /** A range of one replication history, from `after` (exclusive) to `upTo` (inclusive). */
@@ -47,8 +47,7 @@ export class HistoryTree {
       const branch: Branch | undefined = this.branches.get(at);
       if (branch === undefined) return false;
       at = branch.parent;
-      // A replica that continues under a new ID may still be behind the offset where that began: then it has less of
-      // the parent too.
+      // A replica may adopt a new ID while still behind the fork, in which case it has less of the parent too.
       limit = branch.parentOffset + Math.min(0, limit - branch.start);
     }
     return false;

@@ -1,31 +1,31 @@
 /**
- * Which data nodes belong to a name that sentinels monitor: all primaries that sentinels believed in, and all replicas
- * that ever asked one of them directly for a synchronisation, and were not refused. INFO of the primary lists just
- * these, so sentinels can know no others.
+ * Tracks which data nodes belong to each name that sentinels monitor: every node that a sentinel has reported as the
+ * primary, and every replica that requested a sync directly from one and was not refused. The primary's INFO lists only
+ * these replicas, so sentinels can know no others.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
 import type { NodeView } from './nodeView.ts';
 
-/** Finds the data node at `host:port`, where host may be a name. Null: there is none. */
+/** Returns the data node at `host:port`, where the host may be a name, or null if there is none. */
 export type FindNode = (place: Bytes) => NodeView | null;
 
-/** A server's error, not that of a connection. */
+/** Matches a server's error reply, as opposed to a connection error. */
 const REFUSAL = /^-?[A-Z]{3,} /;
 
 export class NamedNodes {
   private readonly find: FindNode;
   private readonly primaries: Map<Bytes, Set<NodeView>> = new Map();
-  /** By replica: every node that has ever listed it. */
+  /** For each replica, every primary that has ever listed it. */
   private readonly followed: Map<NodeView, Set<NodeView>> = new Map();
 
-  /** By replica: the node that it has asked, and that has not answered yet. */
+  /** For each replica, the primary to which it has sent a PSYNC that is still unanswered. */
   private readonly asked: Map<NodeView, NodeView> = new Map();
 
   constructor(find: FindNode) {
     this.find = find;
   }
 
-  /** The names in the order in which they appeared. */
+  /** The monitored primary names, in order of first appearance. */
   get names(): readonly Bytes[] {
     return [...this.primaries.keys()];
   }
@@ -35,14 +35,13 @@ export class NamedNodes {
     if (note.state === 'connect' || note.state === 'none') this.left(view, REFUSAL.test(note.detail));
     const primary = view.primary === null ? null : this.find(view.primary);
     if (primary === null) return;
-    // The primary lists it from now on, also while a diskless snapshot waits for further replicas.
+    // The primary lists the replica from its PSYNC on, even while a diskless sync waits for more replicas.
     if (note.state === 'handshake' && note.detail === 'psync') this.asked.set(view, primary);
     if (note.state === 'transfer' || note.state === 'connected') this.follows(view, primary);
   }
 
   /**
-   * Its connection has ended. Unless it was refused, the primary had listed it, and who has seen that does not forget
-   * it.
+   * Called when a replica's link closes. Unless it was refused, its primary listed it, so sentinels may remember it.
    */
   private left(view: NodeView, isRefused: boolean): void {
     const primary = this.asked.get(view);

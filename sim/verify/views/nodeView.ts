@@ -1,4 +1,4 @@
-/** What the simulator knows of each data node from its notes. Targets, ledger and checks all use it. */
+/** The state of each data node according to its instrumentation events. Used by targets, the ledger and invariants. */
 import type {
   Bytes,
   CauseId,
@@ -46,12 +46,12 @@ export class NodeView {
   primary: Bytes | null = null;
   /** When the node took its current role, in simulated microseconds. */
   roleAt = 0;
-  /** When it was last promoted, in simulated microseconds; 0 if it never was. A restart keeps this. */
+  /** When the node was last promoted, in simulated microseconds, or 0 if never. Kept across restarts. */
   promotedAt = 0;
-  /** When it last asked a cluster for votes, in simulated microseconds; 0 if it never has. */
+  /** When the node last requested votes in a cluster, in simulated microseconds, or 0 if never. */
   electionAt = 0;
   sync: SyncState = 'none';
-  /** When it last completed a sync, in simulated microseconds; 0 if it never has. */
+  /** When the node last completed a sync, in simulated microseconds, or 0 if never. */
   syncedAt = 0;
   /**
    * When the node lost the link to its primary, in simulated microseconds. `null` if the link is up or has not been up
@@ -60,7 +60,7 @@ export class NodeView {
   linkLostAt: number | null = null;
   /** Whether the node has been connected to a primary since its process started. */
   wasConnected = false;
-  /** When a primary last denied it a vote because its epoch is outdated, in simulated microseconds; 0 if none has. */
+  /** When the node was last denied a vote for an outdated epoch, in simulated microseconds, or 0 if never. */
   outdatedAt = 0;
   /** Whether the last AOF fsync failed, so that the node replies to writes and PING with MISCONF. */
   hasFailedSync = false;
@@ -84,7 +84,7 @@ export class NodeView {
    * the keys of a lost slot were deleted on the primary but not on its replicas.
    */
   mayDiffer = false;
-  /** Whether it has left a cluster. CLUSTER RESET empties a replica, but its position stays. */
+  /** Whether the node has left a cluster. CLUSTER RESET empties a replica without changing its replication position. */
   wasReset = false;
   /**
    * FLUSHALL saves the empty dataset with the offset from before the command. If the node has loaded such a snapshot
@@ -125,7 +125,7 @@ export class NodeView {
     if (unit !== undefined) return unit;
     const deleted = this.lacking.get(write.operation.key);
     if (deleted === undefined) return null;
-    // Of two histories that a node has gone through, the one that was written to first is the older one.
+    // Offsets in different histories are not comparable, so compare times in that case.
     return (deleted.id === write.id ? write.offset <= deleted.offset : write.executedAt < deleted.at) ? deleted : null;
   }
 
@@ -134,7 +134,7 @@ export class NodeView {
     return this.lacking.size > 0;
   }
 
-  /** Records that the node had no memory for a unit or a key. */
+  /** Records that the node skipped part of the replication stream, or evicted a key, for lack of memory. */
   leaveOut(unit: LeftOut): void {
     this.lacking.set(unit.key ?? placeOf(unit), unit);
   }

@@ -1,6 +1,4 @@
-/**
- * Finds the process at an address from a note: `host:port`, where host is an address or a name that DNS resolves now.
- */
+/** Finds the process at a `host:port` from an instrumentation event. Host names resolve by the current DNS records. */
 import type { Bytes } from '../../../engine/index.ts';
 import { parseServerName } from '../../client/redisClient.ts';
 import type { Names } from '../../net/names.ts';

@@ -1,4 +1,4 @@
-/** The order of the servers' releases. */
+/** Compares the version numbers of server releases. */
 import type { Software } from '../../machine/simProcess.ts';
 
 const partsOf = (number: string): readonly number[] => number.split('.').map(Number);
