@@ -1,5 +1,5 @@
 /**
- * Warnings of importers that name a part of the deployment which the simulation leaves out, although it can change the
+ * Omissions: importer warnings about a part of the deployment that is not simulated, although it can change the
  * outcome.
  */
 import type { Wording } from '../../engine/core/message.ts';
@@ -19,10 +19,13 @@ class Omitted extends Said {
   }
 }
 
-/** The same message, marked. It can be part of another one. */
+/**
+ * Tags a message as reporting something that is not simulated. The tag is found even if the message is nested in
+ * another.
+ */
 export const omitted = (name: OmissionName, message: Said): Said => new Omitted(name, message);
 
-/** The omission that a warning reports; null if it reports none. */
+/** Returns the tag that `omitted` put on a warning or on a message nested in it, or null if there is none. */
 export const omissionIn = (warning: Wording | number): OmissionName | null => {
   if (warning instanceof Omitted) return warning.name;
   return typeof warning === 'object'

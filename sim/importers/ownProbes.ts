@@ -1,11 +1,10 @@
 /**
- * Probes and hooks that people write themselves, as far as they are understood: `redis-cli ping` with whatever stands
- * around it, and `sleep`.
+ * Reads custom probes and hooks. Only commands that contain `redis-cli ping`, and `sleep`, are modelled.
  *
- * Always holds: a probe that only connects never fails, since a server that hangs still takes connections; it only
- * delays readiness. What is not understood is a warning.
- * Source: Kubernetes, "Configure Liveness, Readiness and Startup Probes" (defaults of the fields) and "Container
- * Lifecycle Hooks"; redis-cli of Redis 7.0, which ends with 0 whatever the answer is.
+ * Invariant: a TCP probe never fails, since a hung server still accepts connections; it only delays readiness.
+ * Unsupported probes and hooks produce a warning.
+ * Source: Kubernetes, "Configure Liveness, Readiness and Startup Probes" (field defaults) and "Container Lifecycle
+ * Hooks"; redis-cli of Redis 7.0, which exits with status 0 whatever the reply is.
  */
 import { said } from '../../engine/core/said.ts';
 import type { ComposeReader } from './compose/composeReader.ts';
@@ -16,19 +15,19 @@ import { omitted } from './omitted.ts';
 export const SECONDS_MAX = 3600;
 const FAILURES_MAX = 10_000;
 
-/** How answers to PING begin, errors too. */
+/** The prefixes of all replies to PING, including errors. */
 export const ANY_ANSWER: readonly string[] = ['PONG', 'NOAUTH', 'LOADING', 'MASTERDOWN', 'WRONGPASS', 'ERR', 'DENIED'];
 
-/** Null: it asks something else. */
+/** Converts a command that runs `redis-cli ping` to a probe check. Returns null for any other command. */
 export const pingIn = (command: string): HealthQuestion | null =>
   !/(?:redis|valkey)-cli\b[^|&;]*\bping\b/i.test(command)
     ? null
     : { command: ['PING'], wants: /\bPONG\b/.test(command) ? ['PONG'] : ANY_ANSWER };
 
-/** What tells of a place in a file, and checks a number there. */
+/** The reader methods needed to parse probes and hooks: warning at a source location, and validating an integer. */
 export type PlaceReader = Pick<ComposeReader, 'warn' | 'integer'>;
 
-/** Undefined: it asks nobody. */
+/** Reads a Kubernetes probe. Returns undefined if it is unsupported or can have no effect. */
 export const readProbe = (reader: PlaceReader, entry: YamlEntry, path: string): HealthProbe | undefined => {
   if (entryAt(entry.value, 'tcpSocket') !== null) {
     const timing = probeTiming(reader, entry, path);
@@ -69,13 +68,13 @@ export const probeTiming = (reader: PlaceReader, entry: YamlEntry, path: string)
   };
 };
 
-/** Null: it does nothing that counts here. */
+/** Reads a preStop hook. Returns null if it has no effect in the simulation. */
 export const readPreStop = (reader: PlaceReader, hook: YamlEntry, path: string): PreStop | null => {
   const command = commandIn(hook.value);
   const slept =
     textAt(hook.value, 'sleep', 'seconds') ||
     (/^(?:(?:\/bin\/)?(?:ba)?sh -c )?(?:\/bin\/)?sleep (\d{1,4})s?\s*$/.exec(command)?.[1] ?? '');
-  // The server saves and ends at SIGTERM too.
+  // Ignore a hook that runs SHUTDOWN or SAVE, because the server also saves and exits on SIGTERM.
   if (/^(?:.* )?(?:redis|valkey)-cli\b[^|&;]*\b(?:shutdown|save)\b[^|&;]*$/i.test(command)) return null;
   if (/^\d{1,4}$/.test(slept))
     return Number(slept) === 0 ? null : { sleepMs: Math.min(Number(slept), SECONDS_MAX) * 1000 };

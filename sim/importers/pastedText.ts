@@ -1,16 +1,16 @@
 /** Recognises the prompts of shells and redis-cli around output that was copied from a terminal. */
 
 const PROMPTS: readonly RegExp[] = [
-  // redis-cli
+  // The prompt of redis-cli.
   /^(?:[\w.-]+:\d+|redis(?: \/\S+)?|valkey(?: \/\S+)?)(?:\[\d+\])?(?:\(\w+\))?>(?: |$)/,
-  // sh, bash, zsh and PowerShell, possibly behind the name of an environment
+  // The prompts of sh, bash, zsh and PowerShell, optionally preceded by an environment name.
   /^(?:\([\w.-]+\) )?(?:[$%❯➜]|(?:ba)?sh-[\d.]+[$#]|[/~]\S* ?[$#]|PS [A-Z/][^>]*>)(?: |$)/,
   /^(?:\([\w.-]+\) )?(?:\[[\w.-]+@[^\]]+\]|(?:I have no name!|[\w.-]+)@[\w.-]+(?::\S*| \S+ ?))[$#%](?: |$)/,
-  // What redis-cli and kubectl print before the output
+  // Notices that redis-cli and kubectl print before their output.
   /^(?:Warning: Using a password with '-a'|Defaulted container ")/,
 ];
 
-/** Lines at each end of a text that are looked at. */
+/** The number of lines at each end of a text that are searched for prompts. */
 const LINES_MAX = 20;
 
 export interface Pasted {
@@ -19,7 +19,10 @@ export interface Pasted {
   readonly tail: string;
 }
 
-/** The three parts are the whole text. Prompts between two outputs stay, since these may be of different servers. */
+/**
+ * Splits text into leading prompts, output and trailing prompts. Prompts between outputs stay, since they may separate
+ * two servers.
+ */
 export const splitPasted = (text: string): Pasted => {
   const lines = text.split(/(?<=\n|\r(?!\n))/);
   const isPrompt = (line: string): boolean =>
@@ -37,7 +40,7 @@ export const splitPasted = (text: string): Pasted => {
   };
 };
 
-/** The output, with the line numbers that it has in the text. */
+/** Removes the prompts around pasted output, preserving its line numbers. */
 export const withoutPrompts = (text: string): string => {
   const { head, output } = splitPasted(text);
   return head.replace(/[^\r\n]+/g, '') + output;

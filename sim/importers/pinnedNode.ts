@@ -1,5 +1,5 @@
 /**
- * Pods that can run on only one node. They share its power, and nothing moves them elsewhere.
+ * Detects pods that are pinned to one Kubernetes node. They fail with that node, and are never rescheduled elsewhere.
  *
  * Source: Kubernetes, "Assigning Pods to Nodes": `nodeName`, `nodeSelector`, and required node affinity, of whose terms
  * one must hold.
@@ -18,14 +18,17 @@ const REQUIRED: readonly string[] = [
   'nodeSelectorTerms',
 ];
 
-/** `valueOf` finds a key of the pod's description. */
+/** Returns the node to which a pod is pinned, if any. `valueOf` looks up a key of the pod spec. */
 export const pinnedHost = (valueOf: (key: string) => YamlValue | undefined): Pick<MachineSpec, 'host'> => {
   const host =
     textAt(valueOf('nodeName')) || textAt(valueOf('nodeSelector'), HOSTNAME) || onlyNode(valueOf('affinity'));
   return host === '' ? {} : { host: host.replace(/[^A-Za-z0-9._-]/g, '-').slice(0, 63) };
 };
 
-/** A rule that leaves a choice of nodes stays unread. */
+/**
+ * Returns the single node that a required node affinity allows, or ''. A rule that allows several nodes is not marked
+ * as read.
+ */
 const onlyNode = (affinity: YamlValue | undefined): string => {
   const [term, other] = itemsAt(affinity, ...REQUIRED);
   const holds = (rule: YamlValue, key: string, text: string): boolean => {
@@ -40,7 +43,7 @@ const onlyNode = (affinity: YamlValue | undefined): string => {
   return textAt(itemsAt(rule, 'values')[0]);
 };
 
-/** The topology in which pods with a host are pinned to it. */
+/** Marks the pods that have a host as pinned to it, and warns that draining that node is not simulated. */
 export const withPinnedPods = (topology: Topology): Topology => {
   const isPinned = ({ host, pod }: MachineSpec): boolean => host !== undefined && pod !== undefined;
   const zoneOf = (host: string | undefined): string => topology.machines.find((one) => one.host === host)?.zone ?? '';

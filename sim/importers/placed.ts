@@ -1,26 +1,26 @@
-/** Texts that know their place in a file, and the common form of importers' messages: `file:line: key: message`. */
+/** Source locations, and the common format of importer messages: `file:line: key: message`. */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 
 export interface Place {
-  /** If missing: the file that is being imported. */
+  /** The file name. Defaults to the file that is being imported. */
   readonly file?: string;
   readonly line: number;
   readonly key: string;
-  /** Present if it is in a file that a start script has written. Errors name the script instead. */
+  /** The script line that generated this text, if a start script wrote the file. Errors then cite the script. */
   readonly writtenBy?: ScriptLine | undefined;
 }
 
-/** The place of a container's command, and a line of its script. */
+/** The source location of a container's command, and a line number in its script. */
 export interface ScriptLine {
   readonly at: Place;
   readonly line: number;
 }
 
-/** The origin of a line of a file; undefined if no script has written it. */
+/** Returns the script line that wrote a line of a file, or undefined if no script wrote it. */
 export type WrittenBy = (text: string) => ScriptLine | undefined;
 
-/** A text with the place it stands at. */
+/** A string with its source location. */
 export interface Placed extends Place {
   readonly text: string;
 }
@@ -36,16 +36,16 @@ export const placedError = (placed: Place, mainFile: string, message: Sentence):
         said`line ${placed.writtenBy.line} of the script: ${placed.key === placed.writtenBy.at.key ? message : said`${placed.key}: ${message}`}`,
       );
 
-/** The error for a file that is not a part of the deployment in `whole`. */
+/** Returns the error for a file that cannot be combined with `whole`, which already describes a complete deployment. */
 export const doesNotGo = ({ file }: { readonly file: string }, whole: { readonly file: string }): ScenarioError =>
   new ScenarioError(said`${file}:1: file: cannot be combined with ${whole.file}, which describes a whole deployment`);
 
-/** Characters of a message at most. */
+/** The maximum length of a message, in characters. */
 const MESSAGE_MAX = 380;
 
 /**
- * Text from a file may be long and contain anything, but a message is one line. One that has to be changed for it stays
- * English.
+ * Makes a message fit on one line, by replacing control characters and truncating. A changed message is no longer
+ * translated.
  */
 export const asLine = (sentence: Sentence): Sentence => {
   const text = String(sentence);
@@ -55,15 +55,15 @@ export const asLine = (sentence: Sentence): Sentence => {
 };
 
 /**
- * The text with empty lines before it, so that its lines have the numbers that they have in the file. A block begins on
- * the line after its key.
+ * Pads embedded text with empty lines, so that its line numbers match the enclosing file. A block starts on the line
+ * after its key.
  */
 export const movedToLine = (text: string, line: number): string =>
   '\n'.repeat(text.trimEnd().includes('\n') ? line : Math.max(0, line - 1)) + text;
 
 const isAbsolute = (path: string): boolean => /^(?:[A-Za-z]:)?\//.test(path);
 
-/** The reverse: the path by which `file` would refer to `path`. */
+/** Returns `path` relative to the directory of `file`. This is the inverse of `besideFile`. */
 export const pathFrom = (file: string, path: string): string => {
   if (isAbsolute(path)) return path;
   const directory = file.split('/').slice(0, -1);
@@ -73,7 +73,7 @@ export const pathFrom = (file: string, path: string): string => {
   return ['.', ...directory.slice(shared).map(() => '..'), ...parts.slice(shared)].join('/');
 };
 
-/** The path of a file that another file refers to, relative to the same directory as that one's. */
+/** Resolves `path` against the directory of `file`. */
 export const besideFile = (file: string, path: string): string => {
   if (isAbsolute(path)) return path;
   const parts: string[] = [];

@@ -1,7 +1,8 @@
 /**
  * Reads how a workload replaces its pods, from a manifest or from the values that a chart copies into one.
  *
- * Always holds: the default of a StatefulSet yields no field, and what is not modelled yields a warning.
+ * Invariant: a StatefulSet's default strategy adds no field to the pod, and settings that are not modelled produce a
+ * warning.
  * Source: Kubernetes, "StatefulSets" (update strategies) and "Deployments" (strategy: 25 % by default, the surge
  * rounded up, the unavailable pods rounded down).
  */
@@ -13,7 +14,7 @@ import type { MachineSpec } from '../topology/topology.ts';
 import { omitted } from './omitted.ts';
 import { SECONDS_MAX } from './ownProbes.ts';
 
-/** Values by their dotted paths. A missing one is `otherwise`. */
+/** Reads values by dotted path, returning `otherwise` for a missing value. */
 export interface UpdateReader {
   text(path: string, otherwise: string): string;
   integer(path: string, otherwise: number, min: number, max: number): number;
@@ -22,10 +23,13 @@ export interface UpdateReader {
 }
 
 export interface UpdatedSet {
-  /** `Deployment`, or any other kind, which updates like a StatefulSet. */
+  /** The workload's kind. Any kind other than `Deployment` updates like a StatefulSet. */
   readonly kind: string;
   readonly replicas: number;
-  /** The paths of the strategy's type, of the map with its options, and of `minReadySeconds`; null: there is none. */
+  /**
+   * The path of the strategy's type. `options` and `minReady` are the paths of its options and of `minReadySeconds`, or
+   * null.
+   */
   readonly type: string;
   readonly options: string | null;
   readonly minReady: string | null;
@@ -33,9 +37,9 @@ export interface UpdatedSet {
   readonly partition?: string;
   /** Whether a data directory is on a volume that outlives the pod. */
   readonly hasVolume?: boolean;
-  /** The storage class of that volume, if the files name it. */
+  /** The storage class of the data volume, if the files specify it. */
   readonly storageClass?: string;
-  /** Whether several nodes can have that volume at once. */
+  /** Whether several Kubernetes nodes can mount the data volume simultaneously. */
   readonly isShareable?: boolean;
   readonly isCluster?: boolean;
 }
@@ -46,7 +50,7 @@ const NODE_LOCAL = /local|hostpath|lvm/i;
 const COUNT_MAX = 999_999;
 const DEFAULT_SHARE = '25%';
 
-/** The paths of a strategy in the form that Kubernetes has. */
+/** Returns the field paths of a standard Kubernetes update strategy located at `path`. */
 export const strategyAt = (
   path: string,
   minReady: string | null,
@@ -56,7 +60,7 @@ export const strategyAt = (
   minReady,
 });
 
-/** Throws `ScenarioError` for a strategy that Kubernetes rejects. */
+/** Reads a workload's update strategy. Throws `ScenarioError` for a strategy that Kubernetes rejects. */
 export const readUpdate = (
   reader: UpdateReader,
   set: UpdatedSet,
@@ -91,7 +95,7 @@ export const readOrder = (reader: UpdateReader, kind: string, replicas: number):
     ? { isOrdered: true }
     : {};
 
-/** The same for all StatefulSets of a chart. */
+/** Sets whether pods start in order, for all of a chart's StatefulSets that have several pods. */
 export const withOrder = (machines: readonly MachineSpec[], isOrdered: boolean): readonly MachineSpec[] =>
   machines.map((machine) => {
     if (machine.pod === undefined || machine.pod.inDeployment === true) return machine;
@@ -100,7 +104,7 @@ export const withOrder = (machines: readonly MachineSpec[], isOrdered: boolean):
     return { ...machine, pod: isOrdered && hasPeers ? { ...pod, isOrdered } : pod };
   });
 
-/** A number of pods or a percentage of them. */
+/** Reads a rolling update option, given as a number or a percentage, as a number of pods. */
 const amountOf = (
   reader: UpdateReader,
   { options, replicas }: UpdatedSet,

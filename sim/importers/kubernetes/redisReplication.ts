@@ -1,9 +1,9 @@
 /**
- * `RedisReplication` and `Redis` of OT-CONTAINER-KIT's redis-operator, with the sentinels of a `RedisSentinel` or of
- * its own.
+ * Models the `RedisReplication` and `Redis` resources of OT-CONTAINER-KIT's redis-operator, with sentinels from a
+ * `RedisSentinel` or from `spec.sentinel`.
  *
- * Always holds: the directives are those of a deployment that the operator has set up. `sim/operators` has how a server
- * starts again, and what the operator does then.
+ * Invariant: the directives describe a deployment that the operator has already set up. `sim/operators` models server
+ * restarts and the operator's response.
  * Source: OT-CONTAINER-KIT/redis-operator, controllers `redisreplication` and `redissentinel`, `common_types.go`
  * (defaults), `bootstrap/redis` and `bootstrap/sentinel`, read for their behaviour.
  */
@@ -34,7 +34,7 @@ const PODS_MAX = 100;
 const PORT = 6379;
 const MS_MAX = 999_999_999;
 
-/** `sentinel`: the RedisSentinel for it; null: none is given. */
+/** Builds the pods of a `RedisReplication` or `Redis`. `sentinel` is the `RedisSentinel` that monitors it, or null. */
 export const redisReplication = (objects: Objects, manifest: Manifest, sentinel: Manifest | null): Operated => {
   const { name, kind, tree } = manifest;
   const replicas = kind === 'Redis' ? 1 : integerIn(objects, manifest, ['spec', 'clusterSize'], 3, 1, PODS_MAX);
@@ -92,13 +92,16 @@ const BY_ADDRESS = omitted(
   said`makes the operator use the host name of the primary; the simulation uses its address, which changes with its pod`,
 );
 
-/** The operator mounts a claim on the data directory, or nothing. */
+/** Returns the data directory's persistence. The operator mounts either a volume claim there or nothing. */
 export const dataOf = ({ tree }: Manifest): Pick<ProcessSpec, 'persistentData' | 'dataDirectory'> =>
   entryAt(tree, 'spec', 'storage') !== null && textAt(tree, 'spec', 'persistenceEnabled') !== 'false'
     ? { persistentData: true }
     : { persistentData: false, dataDirectory: { path: '/data', isLostAtRestart: true } };
 
-/** What the image writes into redis.conf. `path`: that of the pods' description. */
+/**
+ * Returns the directives that the operator's image writes to redis.conf. `path` locates the pods' settings in the
+ * resource.
+ */
 export const serverLines = (
   objects: Objects,
   manifest: Manifest,
@@ -143,7 +146,10 @@ export const serverLines = (
   ];
 };
 
-/** `isOwn`: they are a part of the replication's own resource, which has other names for the same. */
+/**
+ * Builds the sentinel pods. `isOwn` means that they are defined inside the `RedisReplication`, which uses different
+ * field names.
+ */
 const sentinelsOf = (
   objects: Objects,
   manifest: Manifest,
@@ -212,7 +218,7 @@ const sentinelsOf = (
   };
 };
 
-/** How many pods the operator's budget lets away; null: it makes none. */
+/** Returns how many pods the operator's disruption budget allows to be unavailable, or null if it creates no budget. */
 export const budgetOf = (
   objects: Objects,
   manifest: Manifest,

@@ -1,6 +1,5 @@
 /**
- * Releases of charts that a controller installs: the chart, and the values that the manifest gives it, in the order in
- * which they count.
+ * Reads Helm releases that a controller installs: the chart, and the values from the manifest in order of precedence.
  *
  * Source: Flux, "Helm Releases" (also of `helm.fluxcd.io`); Argo CD, "Helm" and "Application specification"; K3s,
  * "Helm" (HelmChart).
@@ -16,7 +15,7 @@ import { type Manifest, placeIn, refuse } from './manifests.ts';
 import { typed, valuesWith } from './setValues.ts';
 import { omitted } from '../omitted.ts';
 
-/** Where an object has values: as a map, as a text of YAML, or as the text of a single value. */
+/** The location of Helm values in a manifest, and their form: a map, embedded YAML text, or a single value. */
 export interface ValuesPlace {
   readonly manifest: Manifest;
   readonly path: readonly (string | number)[];
@@ -24,7 +23,7 @@ export interface ValuesPlace {
 }
 
 export interface ReleasePart extends Part {
-  /** Missing: the values are a file of their own. */
+  /** The location of the values in a manifest. Absent if they are in a separate values file. */
   readonly place?: ValuesPlace;
 }
 
@@ -32,24 +31,27 @@ export interface Release {
   readonly manifest: Manifest;
   readonly name: string;
   readonly chart: ReleasedChart;
-  /** Where the chart is named. */
+  /** The source location of the chart's name. */
   readonly at: Place & { readonly file: string };
-  /** Later ones win. */
+  /** The sources of the release's values. Later sources override earlier ones. */
   readonly values: readonly ReleasePart[];
-  /** The files among the sources of these values. */
+  /** The separate files from which the release's values were read. */
   readonly valueFiles?: readonly string[];
-  /** Where the manifest has its own values, or would have them. */
+  /** The location of the manifest's inline values, whether or not it has any. */
   readonly own: ValuesPlace;
 }
 
-/** What is said of a release on the way. */
+/** Receives the warnings that arise while a release is read. */
 export type Warn = (warning: Sentence) => void;
 
-/** Throws `ScenarioError` if the input is invalid. */
+/** Returns the Helm releases among the manifests. Throws `ScenarioError` if the input is invalid. */
 export const releasesIn = (manifests: readonly Manifest[], beside: FilesBeside, warn: Warn): readonly Release[] =>
   manifests.map((manifest) => releaseOf(manifest, manifests, beside, warn)).filter((release) => release !== null);
 
-/** Null: the manifest is none. `all`: the manifests beside it, which it may refer to. */
+/**
+ * Reads a manifest as a Helm release, or returns null if it is not one. `all` holds the manifests that it may
+ * reference.
+ */
 const releaseOf = (manifest: Manifest, all: readonly Manifest[], beside: FilesBeside, warn: Warn): Release | null => {
   const { group, kind } = manifest;
   if (kind === 'HelmRelease') return ofFlux(manifest, all, beside, warn);
@@ -110,7 +112,10 @@ const ofFlux = (manifest: Manifest, all: readonly Manifest[], beside: FilesBesid
   };
 };
 
-/** A key of a ConfigMap or Secret: a text of values, or with `targetPath` a single one. */
+/**
+ * Reads a `valuesFrom` reference to a ConfigMap or Secret key, which holds YAML values or, with `targetPath`, a single
+ * value.
+ */
 const referredValues = (
   manifest: Manifest,
   reference: YamlValue,
@@ -285,7 +290,7 @@ const inMap = (place: Omit<ValuesPlace, 'form'>, entry: YamlEntry | null): reado
   ];
 };
 
-/** Values as a text within the manifest; their lines are those of the file. */
+/** Parses values that are embedded in a manifest as YAML text, keeping the manifest's line numbers. */
 const inText = (place: Omit<ValuesPlace, 'form'>, entry: YamlEntry | null, key: string): readonly ReleasePart[] => {
   const { file } = place.manifest;
   const text = entry?.value.kind === 'scalar' && entry.value.value !== null ? String(entry.value.value) : '';

@@ -5,7 +5,10 @@
  */
 import type { YamlMap, YamlScalar, YamlValue } from '../yamlTree.ts';
 
-/** The values with that one alone; null: the path names an item of a list, whose others nobody knows. */
+/**
+ * Builds a values tree with only `value` at `path`. Returns null if the path indexes a list, whose other items are
+ * unknown.
+ */
 export const valuesWith = (path: string, value: YamlValue): YamlMap | null => {
   const names = (path.match(/(?:\\.|[^.\\])+/g) ?? []).map((name) => name.replace(/\\(.)/g, '$1'));
   const [first] = names;
@@ -20,7 +23,9 @@ export const valuesWith = (path: string, value: YamlValue): YamlMap | null => {
   return { kind: 'map', line, entries: new Map([[first, { line, value: inner }]]) };
 };
 
-/** A text as Helm takes it: numbers, `true`, `false` and `null` are what they look like. */
+/**
+ * Parses a `--set` value as Helm does: integers, `true`, `false` and `null` get their types, and the rest are strings.
+ */
 export const typed = (text: string): YamlScalar => {
   if (text === 'true' || text === 'false') return text === 'true';
   if (text === 'null') return null;

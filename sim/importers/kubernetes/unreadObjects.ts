@@ -1,4 +1,4 @@
-/** Names what an import has not read of the servers' manifests, and the objects beside them that it does not know. */
+/** Warns about unread fields in the servers' manifests, and about accompanying objects of unknown kinds. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { type Manifest, placeIn } from './manifests.ts';
 import type { Objects } from './objects.ts';
@@ -17,7 +17,10 @@ import { unreadIn, warnOfUnread } from '../unread/unreadKeys.ts';
 const USUAL =
   /^(?:ConfigMap|Service|\w*Secret|PodDisruptionBudget|Namespace|PersistentVolume\w*|StorageClass|ServiceAccount|\w*Role(?:Binding)?|\w+Monitor|PrometheusRule|Ingress|Certificate|PriorityClass|Redis\w*)$/;
 
-/** `own`: the objects that make the servers' pods. `hasPeers`: there are several servers. */
+/**
+ * Warns about unread fields of `own`, the objects that create the servers' pods, and about unknown objects. `hasPeers`
+ * is true if there are several servers.
+ */
 export const warnOfUnreadObjects = (
   { reader, manifests, namespace }: Objects,
   own: readonly Manifest[],
@@ -64,7 +67,7 @@ export const warnOfUnreadObjects = (
 
 const inPod = (key: string): string => key.replace(/^spec\.template\.spec\./, '');
 
-/** A `Pod` is its own template. */
+/** Returns a workload's pod template, or the object itself for a `Pod`. */
 const templateOf = (tree: YamlValue): YamlValue => entryAt(tree, 'spec', 'template')?.value ?? tree;
 
 const selectsAll = (policy: YamlValue): boolean => {
@@ -73,8 +76,8 @@ const selectsAll = (policy: YamlValue): boolean => {
 };
 
 /**
- * Other containers are named as a whole, and `initContainers.ts` runs those that can reach the servers. Volumes that no
- * server mounts are theirs.
+ * Marks non-Redis containers, init containers and their volumes as read. The containers get a warning elsewhere, and
+ * `initContainers.ts` runs the init containers that can affect the servers.
  */
 const skipOthers = (pod: YamlValue | undefined): void => {
   const servers: readonly YamlValue[] = serversIn(pod);

@@ -1,6 +1,5 @@
 /**
- * The pods of StatefulSets, Deployments and their likes: how many there are, what they are called, and by which names
- * others find them.
+ * Reads the pods of StatefulSets, Deployments and similar workloads: their number, names and DNS names.
  *
  * Source: Kubernetes, "StatefulSets" (ordinals, stable network ID), "Deployments" and "DNS for Services and Pods".
  */
@@ -16,22 +15,22 @@ export interface Workload {
   readonly manifest: Manifest;
   readonly name: string;
   readonly replicas: number;
-  /** The description of a pod. */
+  /** The pod spec. */
   readonly pod: YamlMap;
   readonly labels: ReadonlyMap<string, string>;
-  /** Volumes of a StatefulSet that each pod keeps. */
+  /** The names of a StatefulSet's volume claim templates. */
   readonly claims: readonly string[];
 }
 
 export interface Pod {
   readonly name: string;
-  /** As it knows itself. */
+  /** The pod's fully qualified host name, as seen from inside the pod. */
   readonly fullName: string;
   readonly address: string;
-  /** Names in DNS that are its own, and those that it shares with others. */
+  /** The DNS names unique to this pod. `sharedNames` are the Service names that it shares with other pods. */
   readonly ownNames: readonly string[];
   readonly sharedNames: readonly string[];
-  /** Those of them that lead to it only while it is ready. */
+  /** The DNS names that resolve to the pod only while it is ready. */
   readonly readyNames: readonly string[];
 }
 
@@ -47,7 +46,7 @@ export const SETS: readonly string[] = [
   'Pod',
 ];
 
-/** Null: the manifest makes no pods. Throws `ScenarioError`. */
+/** Reads a manifest as a workload, or returns null if it creates no pods. Throws `ScenarioError`. */
 export const workloadOf = ({ reader }: Objects, manifest: Manifest): Workload | null => {
   const { kind, name, tree } = manifest;
   if (!SETS.includes(kind)) return null;
@@ -66,7 +65,7 @@ export const workloadOf = ({ reader }: Objects, manifest: Manifest): Workload | 
   };
 };
 
-/** Of a set or a container, of which names of pods and processes are made. */
+/** Validates the name of a workload or container, from which pod and process names are derived. */
 export const checkName = (reader: ComposeReader, name: string, at: Place): void => {
   if (!/^[a-z0-9](?:[a-z0-9.-]{0,56}[a-z0-9])?$/.test(name))
     throw reader.errorAt(at, said`'${name}' is not a valid name`);
@@ -112,7 +111,7 @@ const isMet = (expression: YamlValue, labels: ReadonlyMap<string, string>): bool
   }
 };
 
-/** The forms of a name that resolve in a namespace. */
+/** Returns all forms of a host name that resolve within a namespace. */
 export const withDomains = (host: string, namespace: string): readonly string[] => [
   host,
   `${host}.${namespace}`,
@@ -120,7 +119,7 @@ export const withDomains = (host: string, namespace: string): readonly string[] 
   `${host}.${namespace}.svc.cluster.local`,
 ];
 
-/** `first`: the number of pods before these. */
+/** Returns a workload's pods with their names and addresses. `first` is the number of pods in earlier workloads. */
 export const podsOf = (
   { manifests, namespace }: Objects,
   { manifest: { kind, tree }, name, replicas, labels }: Workload,

@@ -19,7 +19,7 @@ import { routine } from '../warnings.ts';
 
 export type Deployed = Pick<Topology, 'machines' | 'processes' | 'proxies'>;
 
-/** One process. If the deployment has a machine with that name already, it runs there. */
+/** One HAProxy process. If the deployment already has a machine with the name in `machine`, the process runs there. */
 export interface ProxyInstance extends Omit<
   ProcessSpec,
   'kind' | 'machine' | 'port' | 'directives' | 'persistentData'
@@ -27,21 +27,23 @@ export interface ProxyInstance extends Omit<
   readonly machine: Omit<MachineSpec, 'address'> & { readonly address?: string };
 }
 
-/** Instances with one configuration. */
+/** HAProxy instances that share one configuration. */
 export interface ProxyGroup extends Pick<ProxyReading, 'tag' | 'probedPorts'> {
   readonly at: Place & { readonly file: string };
   readonly lines: readonly ProxyLine[];
   readonly instances: readonly ProxyInstance[];
-  /** What else the address of a server may mean, given the servers that have it as their own. */
+  /**
+   * Overrides how a `server` line's address is resolved. `found` holds the servers that have that address themselves.
+   */
   readonly locate?: (server: ServerConfig, found: readonly ProcessSpec[], at: ProxyLine) => Located | null;
 }
 
 const REDIS_PORTS: readonly number[] = [6379, 26_379];
 
-/** The note for an HAProxy that has nothing to do with Redis. */
+/** The message for an HAProxy that is ignored because it does not serve Redis. */
 export const UNRELATED: Sentence = routine(said`runs an HAProxy that does not lead to Redis, and is ignored`);
 
-/** The warning for an HAProxy that is left out. */
+/** Returns the warning for an HAProxy that cannot be simulated, so that clients bypass it. */
 export const bypassed = (why: Sentence): Sentence =>
   omitted('proxy', said`HAProxy is not modelled, and simulated clients connect directly to the servers: ${why}`);
 
@@ -56,16 +58,19 @@ export const httpQuestion = (port: number): HealthQuestion => ({
   server: `127.0.0.1:${port}`,
 });
 
-/** Empty if the image has none. */
+/** Returns an image's tag, or '' if it has none. */
 export const tagOf = (image: string): string => /:([\w.-]+)(?:@.*)?$/.exec(image.replace(/@sha256:.*/, ''))?.[1] ?? '';
 
-/** The words that make a `server` line lead to this server. */
+/** Returns the address that makes an HAProxy `server` line point to `server`, or null if there is no server. */
 export const locatedAt = ({ machines }: Deployed, server: ProcessSpec | undefined): Located | null => {
   const address = machines.find(({ name }) => name === server?.machine)?.address;
   return server === undefined ? null : { servers: [server], words: [`${address}:${server.port}`] };
 };
 
-/** Throws `ScenarioError` if a proxy cannot run where it is. */
+/**
+ * Adds the proxies and their machines to a deployment. Throws `ScenarioError` if a proxy's name or port is already in
+ * use.
+ */
 export const deployProxies = (
   deployed: Deployed,
   groups: readonly ProxyGroup[],

@@ -1,8 +1,8 @@
 /**
  * Reduces haproxy.cfg to the sections that lead to the deployment's servers.
  *
- * Always holds: whatever is dropped from these sections either has no effect on Redis connections, or is an omission.
- * Warnings quote keywords and server addresses, but no other values.
+ * Invariant: anything dropped from the kept sections either has no effect on Redis connections, or is reported as not
+ * modelled. Warnings quote keywords and server addresses, but no other values.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { isBytes } from '../../../engine/core/bytes.ts';
@@ -23,11 +23,11 @@ export interface ProxyLine extends Place {
   readonly words: Words;
 }
 
-/** What the address of a `server` line means. */
+/** The result of resolving the address in an HAProxy `server` line. */
 export interface Located {
-  /** Several, if the name is shared. */
+  /** The servers at the address. There are several if they share the name. */
   readonly servers: readonly ProcessSpec[];
-  /** The words that replace the address, and options to add; missing: the line stays as it is. */
+  /** A replacement address, followed by options to add. If absent, the line is unchanged. */
   readonly words?: Words;
 }
 
@@ -40,7 +40,10 @@ export interface ProxyReading {
   readonly tag: string | null;
 }
 
-/** Throws `ScenarioError` for a file that HAProxy could not read either. */
+/**
+ * Splits haproxy.cfg into lines with source locations. Throws `ScenarioError` for an unterminated quote or too many
+ * lines.
+ */
 export const proxyLines = (file: string, text: string, variables: Variables): readonly ProxyLine[] =>
   configLines(text, variables).map(({ line, words }, index) => {
     const at = { file, line, key: /^[a-z][\w.-]{0,40}$/.exec(words?.[0] ?? '')?.[0] ?? 'line' };
@@ -55,7 +58,7 @@ const defaultBalance = (tag: string | null): Section['balance'] => {
   return (Number(major) - 3 || Number(minor) - 3) >= 0 ? 'random' : 'roundrobin';
 };
 
-/** Null: no frontend takes writes to a data node. */
+/** Returns a proxy's client port and relevant directives, or null if no frontend forwards writes to a data node. */
 export const readProxy = (
   lines: readonly ProxyLine[],
   { locate, warn, probedPorts, tag }: ProxyReading,
@@ -109,12 +112,15 @@ export const readProxy = (
   return { port: writing.ports[0] ?? 0, directives };
 };
 
-/** The words that a `server` line may gain. */
+/** The number of arguments reserved for options that the importer may add to a `server` line. */
 const OPTION_WORDS = 8;
 
 const WRITES_TO_REPLICAS = said`does not check the role of its servers, so it sends writes to replicas. Simulated clients reconnect after READONLY until they reach the primary, but most client libraries keep failing; add 'option tcp-check' with 'tcp-check expect string role:master'`;
 
-/** A line of a broken file may begin with anything, so only what looks like a keyword is quoted. */
+/**
+ * Returns the warning for unmodelled keywords. It quotes only text that looks like a keyword, as a broken file may
+ * contain anything.
+ */
 const notModelled = (keywords: Words): Sentence =>
   omitted(
     'setting',
@@ -137,14 +143,17 @@ const expects = (backend: Section, word: string): boolean =>
   backend.servers.some(({ isChecked }) => isChecked) &&
   stepsOf(backend).some((step) => step.kind === 'expect' && !step.isNegated && String(step.pattern).includes(word));
 
-/** Whether anything that could tell the primary from a replica decides about the server. */
+/** Whether routing depends on a rule or health check that could distinguish the primary from a replica. */
 const selectsPrimary = (frontend: Section, backend: Section): boolean =>
   frontend.backendRules.some(({ alternatives }) => alternatives.flat().length > 0) ||
   backend.serverRules.length > 0 ||
   (backend.servers.some(({ isChecked }) => isChecked) &&
     stepsOf(backend).some((step) => step.kind === 'expect' && !/^[+\\]*(?:OK|PONG)\s*$/.test(String(step.pattern))));
 
-/** The first frontend that looks for the primary, or else the first that has it among its servers. */
+/**
+ * Returns the frontend for writes: the first that selects the primary, or else the first whose servers include the
+ * primary.
+ */
 const writeFrontend = (
   config: ReadConfig,
   frontends: readonly Section[],
@@ -168,7 +177,10 @@ const writeFrontend = (
   );
 };
 
-/** These frontends, their backends, the backends that their rules test, and the `defaults` that all these may inherit. */
+/**
+ * Returns `frontends`, their backends, the backends that their rules test, and the `defaults` sections that any of them
+ * inherit.
+ */
 const usedSections = (config: ReadConfig, frontends: readonly Section[]): ReadonlySet<Section> => {
   const routing = [...frontends, ...frontends.flatMap((frontend) => backendsOf(config, frontend))];
   const tested = routing

@@ -1,6 +1,7 @@
 /**
- * Manifests that `helm template` made of a known chart: its labels name the chart, and the values are read back from
- * what they say. The start scripts of these charts are long, and the importers of their values know what they do.
+ * Imports the `helm template` output of a known chart. Its labels identify the chart, and the values are reconstructed
+ * from the manifests. This avoids interpreting the chart's long start scripts, which the values importer already
+ * models.
  *
  * Source: bitnami/charts, `redis`, `valkey` and `redis-cluster`; DandyDeveloper/charts, `redis-ha`: their templates,
  * read for their behaviour.
@@ -26,14 +27,17 @@ import { putHaHooks, putHaProxy } from './renderedHa.ts';
 
 const IMAGES = /(?:^|\/)bitnami\w*\//;
 
-/** Null: no pods are of such a chart. Throws `ScenarioError`. */
+/**
+ * Imports a rendered Bitnami or redis-ha chart. Returns null if no workload is from such a chart. Throws
+ * `ScenarioError`.
+ */
 export const importRendered = (objects: Objects, versions: ImageVersions): Topology | null => {
   for (const set of objects.manifests) {
     const chart = ['StatefulSet', 'Deployment'].includes(set.kind) ? chartNamedBy(set) : null;
     const read = chart === null ? null : readerOf(chart.name, set);
     if (chart === null || read === null) continue;
     const values = new RenderedValues(objects, set);
-    // Earlier releases read the tag of only one chart.
+    // Earlier Faultline releases read the image tag only for Bitnami's `redis` and `valkey` charts.
     if (!versions.isEarlier || read === ofBitnami) putTag(values, set);
     read(objects, set, values);
     const found = chartOfRelease(values.merged(), chart);
@@ -42,7 +46,7 @@ export const importRendered = (objects: Objects, versions: ImageVersions): Topol
   return null;
 };
 
-/** `set`: one of the chart's sets of pods. */
+/** Imports a chart from its reconstructed values, and checks its manifests. `set` is one of the chart's workloads. */
 export const importRenderedChart = (
   objects: Objects,
   set: Manifest,
@@ -66,7 +70,7 @@ export const importRenderedChart = (
   return withWarnings({ ...topology, machines }, objects.reader.warnings);
 };
 
-/** Every known chart mounts its data at a path that ends in `/data`. */
+/** Warns if several pods share a data volume. Every known chart mounts its data at a path that ends in `/data`. */
 const warnOfSharedClaims = ({ reader }: Objects, workloads: readonly Workload[]): void => {
   const claims = workloads.flatMap((workload) => {
     const mount = serversIn(workload.pod)
@@ -81,7 +85,7 @@ const warnOfSharedClaims = ({ reader }: Objects, workloads: readonly Workload[])
   }
 };
 
-/** `redis-20.1.0` in a label. */
+/** Reads the chart's name and version from a label such as `redis-20.1.0`. Returns null if there is no such label. */
 export const chartNamedBy = ({ tree }: Manifest): ReleasedChart | null => {
   const label = textAt(tree, 'metadata', 'labels', 'helm.sh/chart') || textAt(tree, 'metadata', 'labels', 'chart');
   const [, name, version = ''] = /^([a-z-]+?)-(\d[\w.+-]*)$/.exec(label) ?? [];
@@ -110,14 +114,14 @@ const variableOf = (container: YamlValue | undefined, name: RegExp): string =>
     'value',
   );
 
-/** Whether its data are on a claim. */
+/** Whether a workload has a persistent volume claim for its data. */
 export const isStored = ({ tree }: Manifest): boolean =>
   itemsAt(tree, 'spec', 'volumeClaimTemplates').length > 0 ||
   itemsAt(tree, 'spec', 'template', 'spec', 'volumes').some(
     (volume) => entryAt(volume, 'persistentVolumeClaim') !== null,
   );
 
-/** Where the pods stand. `section`: the key of their values. */
+/** Copies a workload's affinity, spread constraints and node selector into the values under `section`. */
 const putPlace = (values: RenderedValues, { tree }: Manifest, section: string): void => {
   const rules = ['affinity', 'topologySpreadConstraints']
     .map((name) => ({ name, value: entryAt(tree, 'spec', 'template', 'spec', name)?.value }))
@@ -127,13 +131,13 @@ const putPlace = (values: RenderedValues, { tree }: Manifest, section: string): 
   values.putValue(`${section}.nodeSelector`, entryAt(tree, 'spec', 'template', 'spec', 'nodeSelector')?.value);
 };
 
-/** The chart writes keys without a value, too. */
+/** Whether a YAML value is non-empty. Rendered charts also contain keys without a value. */
 export const hasContent = (value: YamlValue | undefined): boolean => {
   if (value?.kind === 'map') return [...value.entries.values()].some((entry) => hasContent(entry.value));
   return value?.kind === 'list' ? value.items.length > 0 : value !== undefined && (peek(value) ?? '') !== '';
 };
 
-/** How many pods may be away. `path`: the key of the budget's values. */
+/** Copies a workload's disruption budget into the values at `path`. */
 export const putBudget = ({ manifests }: Objects, values: RenderedValues, { tree }: Manifest, path: string): void => {
   const labels = labelsIn(entryAt(tree, 'spec', 'template', 'metadata', 'labels')?.value);
   const budget = manifests.find(
@@ -144,7 +148,7 @@ export const putBudget = ({ manifests }: Objects, values: RenderedValues, { tree
     values.putValue(`${path}.${key}`, entryAt(budget?.tree, 'spec', key)?.value);
 };
 
-/** With what Kubernetes takes for them. */
+/** The fields of a probe, with their Kubernetes defaults. */
 const PROBE_KEYS = Object.entries({
   initialDelaySeconds: 0,
   periodSeconds: 10,
@@ -152,7 +156,7 @@ const PROBE_KEYS = Object.entries({
   successThreshold: 1,
 });
 
-/** Probes and memory. */
+/** Copies a container's probes and resources into the values under `section`. */
 export const putCare = (values: RenderedValues, container: YamlValue | undefined, section: string): void => {
   if (section !== '') values.put(`${section}.resourcesPreset`, 'none');
   values.putValue(`${section}.resources`, entryAt(container, 'resources')?.value);
@@ -163,7 +167,7 @@ export const putCare = (values: RenderedValues, container: YamlValue | undefined
     if (probe === null) continue;
     for (const [key, otherwise] of PROBE_KEYS)
       values.put(`${path}.${key}`, Number(textAt(probe.value, key) || otherwise), probe.line);
-    // Some probes have a second more than their command, which is told its time.
+    // Some probes pass the configured timeout to their script, and have a `timeoutSeconds` one second longer.
     const timeout = Number(textAt(probe.value, 'timeoutSeconds') || 1);
     const ofCommand = Number(/\.sh (\d+)$/.exec(textsOf(itemsAt(probe.value, 'exec', 'command')))?.[1] ?? timeout);
     values.put(
@@ -193,7 +197,7 @@ const putUpdate = (values: RenderedValues, { kind, tree }: Manifest, section: st
 export const textsOf = (items: readonly YamlValue[]): string =>
   items.map((item) => (item.kind === 'scalar' ? String(item.value) : '')).join('\n');
 
-/** The password, or the name of the secret that has it. */
+/** Stores the password from the Secret `name` in the values, or the Secret's name if the password is not available. */
 const putPassword = (
   objects: Objects,
   values: RenderedValues,
@@ -207,7 +211,7 @@ const putPassword = (
   else values.put(password, objects.valueOf('Secret', name, ...found), found[1].line);
 };
 
-/** Lines that the chart writes itself are left empty, so that the others keep their numbers. */
+/** Blanks the lines that match `own`, which the chart generates itself. The other lines keep their line numbers. */
 export const without = ({ text, line }: HeldText, own: RegExp): HeldText => ({
   line,
   text: text
@@ -301,7 +305,7 @@ const putSentinels = (values: RenderedValues, held: HeldText | undefined, paths:
   }
 };
 
-/** The last line of the chart's own redis.conf; behind it stands the user's. */
+/** The last line of the chart's default redis.conf. The user's configuration follows it. */
 const LAST_OWN = 'jemalloc-bg-thread yes';
 
 const ofCluster: Reader = (objects, set, values) => {
@@ -383,7 +387,7 @@ const ofHa: Reader = (objects, set, values) => {
   putUpdate(values, set, 'redis');
   putBudget(objects, values, set, 'podDisruptionBudget');
   values.putValue('nodeSelector', entryAt(set.tree, 'spec', 'template', 'spec', 'nodeSelector')?.value);
-  // The chart has these rules as a text.
+  // The redis-ha chart takes its affinity rules as a string.
   const zone = itemsAt(
     set.tree,
     'spec',

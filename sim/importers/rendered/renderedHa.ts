@@ -10,7 +10,7 @@ import type { RenderedValues } from './renderedValues.ts';
 
 const CHART_HOOK = 'trigger-failover-if-';
 
-/** `containers`: those of the StatefulSet. `script`: that of the sidecar. */
+/** Reconstructs the hook and sidecar values from the StatefulSet's containers and the sidecar's `script`. */
 export const putHaHooks = (
   values: RenderedValues,
   [server, sentinel]: readonly YamlValue[],
@@ -27,7 +27,7 @@ export const putHaHooks = (
   if (retryInterval !== undefined) values.put('splitBrainDetection.retryInterval', retryInterval, script?.line);
 };
 
-/** The rendered haproxy.cfg is used as it is. */
+/** Reconstructs the HAProxy values. The rendered haproxy.cfg is used unchanged, as `haproxy.customConfig`. */
 export const putHaProxy = (
   { manifests }: Objects,
   values: RenderedValues,

@@ -1,6 +1,6 @@
 /**
- * Manifests that `helm template` made of the charts that run the official images: CloudPirates' and the Valkey
- * project's. As in `renderedChart.ts`, the values are read back. These charts have most settings in their scripts.
+ * Imports the `helm template` output of the charts that run the official images: CloudPirates' and the Valkey
+ * project's. As in `renderedChart.ts`, the values are reconstructed, here mostly from the charts' scripts.
  *
  * Source: CloudPirates-io/helm-charts, `redis` and `valkey`; valkey-io/valkey-helm, `valkey`: their templates, read for
  * their behaviour.
@@ -36,7 +36,10 @@ interface Rendered {
   readonly version: string;
 }
 
-/** Null: no pods are of such a chart. Throws `ScenarioError`. */
+/**
+ * Imports a rendered CloudPirates or Valkey chart. Returns null if no workload is from such a chart. Throws
+ * `ScenarioError`.
+ */
 export const importRenderedOfficial = (objects: Objects, versions: ImageVersions): Topology | null => {
   for (const set of objects.manifests) {
     const chart = ['StatefulSet', 'Deployment'].includes(set.kind) ? chartNamedBy(set) : null;
@@ -52,7 +55,7 @@ export const importRenderedOfficial = (objects: Objects, versions: ImageVersions
   return null;
 };
 
-/** Many charts have these names. Their start commands tell them apart. */
+/** Identifies a chart's publisher by its start scripts, since many charts are called `redis` or `valkey`. */
 const makerOf = (objects: Objects, set: Manifest, name: string): 'cloudpirates' | 'valkey' | null => {
   if (/CONFIG_FILE="[^]*-server "\$CONFIG_FILE"/.test(commandOf(containersOf(set)[0]))) return 'cloudpirates';
   return name === 'valkey' && objects.textsOf('ConfigMap', `${set.name}-init-scripts`) !== null ? 'valkey' : null;
@@ -69,7 +72,7 @@ const putCommon = ({ set, values }: Rendered): void => {
   putGrace(values, set, '');
 };
 
-/** Placement, probes and memory. `section`: the key of their values, or '' for the top. */
+/** Copies a workload's placement, probes and resources into the values under `section` ('' for the top level). */
 const putPod = (values: RenderedValues, set: Manifest, section: string): void => {
   putCare(values, containersOf(set)[0], section);
   for (const key of ['affinity', 'topologySpreadConstraints', 'nodeSelector']) {
@@ -78,7 +81,10 @@ const putPod = (values: RenderedValues, set: Manifest, section: string): void =>
   }
 };
 
-/** These charts create a budget only if `enabled` is set. */
+/**
+ * Copies a workload's disruption budget into the values and sets `enabled`, without which these charts create no
+ * budget.
+ */
 const putOwnBudget = ({ objects, values }: Rendered, set: Manifest, path: string): void => {
   const budget = objects.manifests.find(({ kind, name }) => kind === 'PodDisruptionBudget' && name === set.name);
   if (budget === undefined) return;
@@ -86,7 +92,7 @@ const putOwnBudget = ({ objects, values }: Rendered, set: Manifest, path: string
   putBudget(objects, values, set, path);
 };
 
-/** The password under `key` of a Secret, or else the Secret's name. */
+/** Stores the password under `key` of a Secret in the values, or the Secret's name if the password is not available. */
 const putSecret = (
   { objects, values }: Rendered,
   name: string,
@@ -99,7 +105,10 @@ const putSecret = (
   else values.put(password, objects.valueOf('Secret', name, key, held), held.line);
 };
 
-/** The word after `words` in a script, with a variable replaced by the constant that the script assigns to it. */
+/**
+ * Returns the argument that follows the pattern `words` in a script, resolving a variable that the script sets to a
+ * constant.
+ */
 const wordAfter = (script: string, words: string): string | undefined => {
   const word = new RegExp(`(?:^|["'])\\s*${words}[ \\t]+(\\S+)`, 'm').exec(script)?.[1]?.replace(/["']/g, '');
   const name = /^\$\{?(\w+)\}?$/.exec(word ?? '')?.[1];
@@ -113,7 +122,10 @@ const SENTINEL_LINES: Readonly<Record<string, string>> = {
   parallelSyncs: String.raw`sentinel parallel-syncs \S+`,
 };
 
-/** `nameKey`: the key of the primary's name. Throws if the script does not show a setting. */
+/**
+ * Reconstructs the sentinel values from a start script, and throws if one is missing. `nameKey` is the key of the
+ * primary's name.
+ */
 const putSentinels = (
   { objects, set, values }: Rendered,
   container: YamlValue | undefined,
@@ -133,7 +145,7 @@ const putSentinels = (
   }
 };
 
-/** What the scripts of CloudPirates' charts have only with a certain value. */
+/** For each boolean chart value, a pattern that appears in CloudPirates' rendered scripts only if the value is true. */
 const SIGNS: Readonly<Record<string, RegExp>> = {
   'auth.acl.enabled': /\baclfile /,
   'externalMaster.enabled': /"replicaof [^$\s]/,
@@ -175,7 +187,7 @@ const ofCloudPirates = (rendered: Rendered): void => {
   else {
     const lines = without(conf, OWN_LINES);
     values.put('config.content', isStored(set) ? lines.text : lines.text.replace(/^save ""$/m, ''), lines.line);
-    // A standalone server has these lines in its ConfigMap too.
+    // Skip this for a standalone server, whose ConfigMap already contains the `extraConfig` lines.
     const extra = architecture === 'standalone' ? undefined : /<< 'EOF'\n([^]*?)^EOF$/m.exec(script)?.[1];
     if (extra !== undefined) values.put('extraConfig', extra, init?.line);
     values.putTexts('extraFlags', /"\$CONFIG_FILE"(.*)$/m.exec(commandOf(server))?.[1]?.match(/\S+/g) ?? []);
@@ -210,7 +222,7 @@ const configurationOf = ({ objects, set }: Rendered): HeldText => {
   return texts.get(key) ?? [...texts].find(([file]) => file.endsWith('.conf'))?.[1] ?? { text: '', line: volume.line };
 };
 
-/** The server's own default, for a file without a `save` line. */
+/** The server's default save points, used if the file has no `save` line. */
 const SAVE_POINTS = '3600 1 300 100 60 10000';
 
 const putValkeyLines = (values: RenderedValues, { text, line }: HeldText): void => {

@@ -1,4 +1,4 @@
-/** Values that are read back from manifests, each with the line in its own file. */
+/** Helm values reconstructed from rendered manifests, each with its source file and line. */
 import { movedBy } from '../compose/composeProject.ts';
 import type { ComposeReader } from '../compose/composeReader.ts';
 import { type Part, type Values, mergeValues } from '../helm/valuesFiles.ts';
@@ -8,7 +8,7 @@ import type { Manifest } from '../kubernetes/manifests.ts';
 import type { Objects } from '../kubernetes/objects.ts';
 import { valuesWith } from '../kubernetes/setValues.ts';
 
-/** Gathers values by the paths that the charts for Redis have. */
+/** Collects reconstructed values, using the Redis charts' value paths. */
 export class RenderedValues {
   private readonly parts: Part[] = [];
   private readonly reader: ComposeReader;
@@ -28,7 +28,7 @@ export class RenderedValues {
     this.putValue(path, { kind: 'list', line, items: texts.map((value) => ({ kind: 'scalar', line, value })) });
   }
 
-  /** A path may begin with the empty section, which is the top. */
+  /** Sets the value at a dotted path. A leading dot, from an empty section name, means the top level. */
   putValue(path: string, value: YamlValue | undefined): void {
     const tree = value === undefined ? null : valuesWith(path.replace(/^\./, ''), value);
     if (tree !== null) this.parts.push(this.partOf(tree));
@@ -38,7 +38,7 @@ export class RenderedValues {
     return mergeValues(this.parts);
   }
 
-  /** With the line in its own file. */
+  /** Pairs a tree with its source file, converting project-wide line numbers to lines of that file. */
   private partOf(tree: YamlMap): Part {
     const { file = this.set.file, line } = this.reader.placed<Place>({ line: tree.line, key: '' });
     return { file, tree: movedBy(tree, line - tree.line) };
