@@ -2,7 +2,7 @@
  * The host's files with the synchronous functions of node:fs. Relative paths refer to the data directory. Names and
  * contents are converted as latin1, so every byte is preserved.
  *
- * Always holds: data are only appended; a descriptor stays open until its syncs have ended, so that its number is not
+ * Invariant: data are only appended; a descriptor stays open until its syncs have ended, so that its number is not
  * used for another file meanwhile; failures throw `HostFileError`.
  */
 import {
@@ -37,7 +37,7 @@ const NEW_FILE_MODE = 0o644;
 const SLASH = 0x2f;
 
 export class NodeFiles implements Files {
-  /** Absolute, or relative to the working directory. */
+  /** The data directory, either absolute or relative to the working directory. */
   directory: string;
   private prefix: Buffer;
   private readonly turn: Turn;
@@ -48,7 +48,7 @@ export class NodeFiles implements Files {
     this.turn = turn;
   }
 
-  /** As in redis-server, this also changes the working directory of the process. */
+  /** Changes the data directory and, as in redis-server, the working directory of the process. */
   changeDirectory(path: Bytes): Bytes {
     try {
       process.chdir(this.placeText(path));
@@ -105,7 +105,7 @@ export class NodeFiles implements Files {
     });
   }
 
-  /** A path as text, for processes and sockets; files use its bytes. */
+  /** Resolves a path against the data directory, as a string. For APIs that, unlike node:fs, do not take raw bytes. */
   placeText(path: Bytes): string {
     return this.place(path).toString();
   }

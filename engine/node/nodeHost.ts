@@ -1,10 +1,10 @@
 /**
- * The host for the real world: node:net, node:fs, node:dns, timers. With it the engine is a Redis server on TCP, and
- * the simulator's clients can connect to real servers.
+ * The Host implementation for Node.js, using node:net, node:fs, node:dns and real timers. With it the engine is a Redis
+ * server on TCP, and the simulator's clients can connect to real servers.
  *
- * Always holds: every callback into the program belongs to a turn (turn.ts); errors of the system are translated
+ * Invariant: every callback into the program belongs to a turn (turn.ts); errors of the system are translated
  * (nodeErrors.ts); the program's strings are bytes, and only engine/node converts them.
- * Source: engine/host.ts, which says what each member means.
+ * Source: engine/host.ts, which documents each member.
  */
 import { randomBytes } from 'node:crypto';
 import { lookup } from 'node:dns';
@@ -42,7 +42,7 @@ import { formatLogLine, isAtLeast, writeLogLine } from './nodeLog.ts';
 import { Turn } from './turn.ts';
 
 export interface NodeHostOptions {
-  /** Relative paths of the program refer to it. Default: the working directory. */
+  /** The directory against which relative paths are resolved. Default: the working directory. */
   readonly dataDirectory: string;
   /** TCP keepalive of accepted connections: idle time before probing, 0 for none. Default: Redis's 300 s. */
   readonly keepAliveMs: Ms;
@@ -50,11 +50,11 @@ export interface NodeHostOptions {
   readonly acceptQueueMax: number;
   /** The letter after the pid in log lines. Default: M. */
   readonly roleLetter: () => string;
-  /** File for the log; null: standard output. */
+  /** The log file, or null for standard output. */
   readonly logFile: string | null;
   /** Lowest level that is logged. Default: notice. */
   readonly logLevel: () => LogLevel;
-  /** File for notes, one JSON document per line; null: they are discarded. */
+  /** The file for instrumentation events, one JSON document per line, or null to discard them. */
   readonly noteFile: string | null;
   /** Ends the process. Default: process.exit. */
   readonly endProcess: (status: number) => void;
@@ -71,7 +71,7 @@ const DEFAULTS: NodeHostOptions = {
   endProcess: (status) => endProcess(status),
 };
 
-/** Exit statuses above this stand for a signal, as in a shell. */
+/** As in a shell, an exit status above this value denotes a signal. */
 const SIGNAL_STATUS = 128;
 
 const endProcess = (status: number): void => {
@@ -79,7 +79,7 @@ const endProcess = (status: number): void => {
   process.exit(status);
 };
 
-/** The longest delay of setTimeout. With a longer one it would fire at once. */
+/** The longest delay that setTimeout supports. A longer delay would fire immediately. */
 const TIMEOUT_MS_MAX = 0x7fffffff;
 
 class NodeTimer implements Timer {
@@ -163,9 +163,8 @@ export class NodeHost implements Host {
       setImmediate(() => answer([name]));
       return;
     }
-    // IPv4 addresses first, because servers listen there by default. An unknown name and a name server that does not
-    // answer give the same
-    // result: no address.
+    // Put IPv4 addresses first, because servers listen on IPv4 by default. An unknown name and a DNS failure both yield
+    // an empty list.
     lookup(name, { all: true, verbatim: false }, (error, found) => {
       answer(error === null ? found.map((entry) => bytes(entry.address)) : []);
     });
@@ -227,8 +226,7 @@ export class NodeHost implements Host {
       this.turn.arm();
       listening(result);
     };
-    // After `listening`, the only errors are failures to accept a connection (no free descriptors). The next one may
-    // work.
+    // Errors after `listening` are failed accepts (no free descriptors). Ignore them: the next accept may succeed.
     server.on('error', (error) => settle(netErrorOf(error)));
     server.on('listening', () => settle({ port: portOf(server), close: () => server.close() }));
     const host = address === '' || address === '*' ? '0.0.0.0' : address === '::*' ? '::' : address;
@@ -319,7 +317,7 @@ export class NodeHost implements Host {
     });
   }
 
-  /** Runs a callback in a turn, for signals. */
+  /** Runs a callback within a host turn, so that its output is flushed. Used by signal handlers. */
   inTurn(callback: () => void): void {
     this.turn.arm();
     callback();

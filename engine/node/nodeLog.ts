@@ -5,11 +5,11 @@ import type { LogLevel } from '../host.ts';
 
 const LEVELS: readonly LogLevel[] = ['debug', 'verbose', 'notice', 'warning'];
 
-/** Whether a message of level `level` is logged if `least` is the lowest level. `loglevel nothing` is no level. */
+/** Whether a message of `level` is logged when the minimum level is `least`. Always false with `loglevel nothing`. */
 export const isAtLeast = (level: LogLevel, least: LogLevel): boolean =>
   LEVELS.includes(least) && LEVELS.indexOf(level) >= LEVELS.indexOf(least);
 
-/** One line, with its line feed. The time is the machine's local time. */
+/** Formats a log line in the machine's local time, including its line feed. */
 export const formatLogLine = (pid: number, role: string, at: Date, level: LogLevel, message: string): string =>
   `${logLineText(pid, at.getTime() - at.getTimezoneOffset() * 60_000, { role, level, message })}\n`;
 

@@ -1,8 +1,9 @@
 /**
  * TLS with node:tls, configured by Redis's directives.
  *
- * Always holds: servers that we connect to must have a certificate that the configured authorities have signed, for any
- * name. Clients need one too, unless the settings say otherwise. New settings apply only to new connections.
+ * Invariant: for outgoing connections, the server's certificate must be signed by a configured CA; its name is not
+ * checked. Clients need such a certificate too, unless `tls-auth-clients` is relaxed. New settings apply only to new
+ * connections.
  * Source: tls.c of Redis 7.0 (createSSLContext, tlsConfigure), for behaviour; node:tls.
  */
 import { constants, createPrivateKey } from 'node:crypto';
@@ -23,7 +24,7 @@ import {
 import type { Bytes } from '../core/bytes.ts';
 import type { TlsSettings } from '../host.ts';
 
-/** Oldest first. Protocols that are not configured are disabled one by one. */
+/** The TLS versions, oldest first, each with the OpenSSL option that disables it when it is not configured. */
 const PROTOCOLS: readonly { readonly word: string; readonly version: SecureVersion; readonly refusal: number }[] = [
   { word: 'tlsv1', version: 'TLSv1', refusal: constants.SSL_OP_NO_TLSv1 },
   { word: 'tlsv1.1', version: 'TLSv1.1', refusal: constants.SSL_OP_NO_TLSv1_1 },
@@ -31,22 +32,22 @@ const PROTOCOLS: readonly { readonly word: string; readonly version: SecureVersi
   { word: 'tlsv1.3', version: 'TLSv1.3', refusal: constants.SSL_OP_NO_TLSv1_3 },
 ];
 const DEFAULT_PROTOCOLS = 'TLSv1.2 TLSv1.3';
-/** OpenSSL's defaults for the two kinds of ciphers, which Node takes in one list. */
+/** OpenSSL's default TLS 1.3 cipher suites and older ciphers. Node.js takes both in one list. */
 const DEFAULT_CIPHERSUITES = 'TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256:TLS_AES_128_GCM_SHA256';
 const DEFAULT_CIPHERS = 'DEFAULT';
 
-/** A file that cannot be used; the message is for the log. */
+/** Thrown for an unusable TLS file or setting. The message is written to the log. */
 class Unusable extends Error {
   override readonly name = 'Unusable';
 }
 
 const reason = (failure: unknown): string => (failure instanceof Error ? failure.message : String(failure));
 
-/** A listening socket, and what happens to its connections. */
+/** The connection callbacks and the handshake server of one TLS listening socket. */
 interface Gate {
   readonly accepted: (socket: TLSSocket) => void;
   readonly refused: (error: Error, socket: TLSSocket) => void;
-  /** Null only during creation. */
+  /** The server that performs TLS handshakes. Null only while the listener is being created. */
   handshakes: Server | null;
 }
 
@@ -56,7 +57,7 @@ export class NodeTls {
   private clientOptions: SecureContextOptions = {};
   private readonly gates: Set<Gate> = new Set();
 
-  /** `place`: returns the path of one of the program's files. */
+  /** `place` resolves a configured path against the data directory. */
   constructor(place: (path: Bytes) => string) {
     this.place = place;
   }
@@ -81,7 +82,7 @@ export class NodeTls {
               ...common,
               ...this.identity(settings.clientCertFile, settings.clientKeyFile, settings.clientKeyFilePass),
             };
-      // Finds keys that do not match and unknown ciphers now, instead of at each connection.
+      // Detect mismatched keys and unknown ciphers now, instead of at each connection.
       createSecureContext(server);
       createSecureContext(client);
     } catch (failure) {

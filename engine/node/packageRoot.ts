@@ -15,7 +15,5 @@ export const packageRoot = (): string => {
   return directory;
 };
 
-/**
- * The path of a built program that runs in a process or thread of its own. `name`: its module (`bin/lib.config.ts`).
- */
+/** Returns the path of a built program that runs in its own process or thread. `name` is from `bin/lib.config.ts`. */
 export const builtProgram = (name: string): string => join(packageRoot(), 'dist', 'lib', `${name}.cjs`);

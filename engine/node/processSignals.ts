@@ -1,14 +1,14 @@
 /**
- * Handles signals: TERM and INT shut down like SHUTDOWN, a second INT exits at once, HUP is ignored, ABRT is reported
- * before it ends the process. Source: sigShutdownHandler in server.c and sigsegvHandler in debug.c of Redis 7.0, for
- * behaviour and messages.
+ * Handles signals: TERM and INT shut down like SHUTDOWN, a second INT exits immediately, HUP is ignored, and ABRT logs
+ * a crash report before it terminates the process. Source: sigShutdownHandler in server.c and sigsegvHandler in debug.c
+ * of Redis 7.0, for behaviour and messages.
  */
 import { REDIS_VERSION, type ServerHandle } from '../index.ts';
 import type { NodeHost } from './nodeHost.ts';
 
 type ShutdownSignal = 'SIGTERM' | 'SIGINT';
 
-/** Exit status after the second INT: nothing was saved. */
+/** The exit status after a second SIGINT, which exits without saving. */
 const NOT_CLEAN = 1;
 const SIGABRT = 6;
 
@@ -33,7 +33,7 @@ export const listenToSignals = (host: NodeHost, handle: ServerHandle): void => {
   process.on('SIGHUP', () => {});
 };
 
-/** Somebody ends the process to see what it was doing. */
+/** Logs a crash report on SIGABRT, which an operator sends to see what the process was doing. */
 export const reportAbort = (host: NodeHost): void => {
   process.once('SIGABRT', () => {
     const report = [
@@ -43,7 +43,7 @@ export const reportAbort = (host: NodeHost): void => {
       '=== REDIS BUG REPORT END. Make sure to include from START to END. ===',
     ];
     for (const line of report) host.log('warning', line);
-    // Nobody listens any more, so now it ends the process.
+    // The handler has been removed, so this time the signal terminates the process.
     process.kill(process.pid, 'SIGABRT');
   });
 };

@@ -1,8 +1,8 @@
 /**
  * `faultline server`: runs the engine as a server process that is started like redis-server.
  *
- * Always holds: wrong configuration ends the process with status 1 before anything listens, and says line and directive
- * in redis-server's words; an unforeseen error ends the process, but where it costs no more than one request.
+ * Invariant: an invalid configuration exits with status 1 before any socket is opened, and reports the line and
+ * directive as redis-server does. An unexpected error terminates the process, unless it affects only one request.
  * Source: server.c main and initServer of Redis 7.0, read for their behaviour.
  */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -33,7 +33,7 @@ import { packageRoot } from './packageRoot.ts';
 import { listenToSignals, reportAbort } from './processSignals.ts';
 import { configErrorText, loadConfiguration } from './startConfig.ts';
 
-/** The name by which the program was started: ours, or that of the program that it replaces. */
+/** The name under which the program was started: its own, or the name of the Redis program that it replaces. */
 export type ProgramName = 'faultline server' | 'redis-server' | 'redis-sentinel';
 
 /** Exit status for an invalid configuration. */
@@ -42,7 +42,7 @@ const FAILURE = 1;
 /** Default pidfile of a background process. */
 const DAEMON_PID_FILE = '/var/run/redis.pid';
 
-/** `argv`: the arguments after the program's name. Returns when the server is starting; signals and clients end it. */
+/** Starts the server with the arguments after the program name, and returns. It runs until a signal or SHUTDOWN. */
 export const runServer = (argv: readonly string[], name: ProgramName = 'faultline server'): void => {
   const command = parseCommandLine(argv, name === 'redis-sentinel');
   if (command.kind === 'help') {
@@ -63,7 +63,7 @@ export const runServer = (argv: readonly string[], name: ProgramName = 'faultlin
 const versionLine = (version: Version): string =>
   `${productName(version)} server v=${version.number} sha=00000000:0 malloc=libc bits=64 build=faultline-${ownVersion()}\n`;
 
-/** Prints the help that users of redis-server know. */
+/** Prints the help. Under a Redis program name it goes to standard error with a failure status, as in Redis. */
 const help = (name: ProgramName): void => {
   if (name === 'faultline server') {
     process.stdout.write(helpText());
@@ -103,7 +103,9 @@ const start = (
   }
 };
 
-/** `startedBare`: the program's name if there were no arguments. `configFile` is absolute. */
+/**
+ * Runs the server in this process. `startedBare` is the program name if it had no arguments. `configFile` is absolute.
+ */
 const serve = (
   { directives }: Configuration,
   config: Config,
@@ -121,7 +123,7 @@ const serve = (
     host.log('warning', `Crashed: ${traceOf(error)}`);
     process.exit(FAILURE);
   });
-  // If the reader of our log is gone, the server continues, as Redis does.
+  // As in Redis, keep running if the reader of standard output has gone.
   process.stdout.on('error', () => {});
   const product = productName(config.version);
   host.log('warning', `oO0OoO0OoO0Oo ${product} is starting oO0OoO0OoO0Oo`);
@@ -177,7 +179,9 @@ const makeHost = (
   });
 };
 
-/** Called when the sockets are open. If the port is in use, the other server's pidfile stays untouched. */
+/**
+ * Writes the pidfile. Called once the sockets are open, so that a port conflict leaves another server's file intact.
+ */
 const listens = (host: NodeHost, config: Config): void => {
   const file = pidFileOf(config);
   if (file !== '') {

@@ -3,7 +3,7 @@
  * file is written under a temporary name, synced, renamed, and its directory is synced. The exit status is 0 only if
  * everything was written. Errors are printed on standard error, and the parent logs them.
  *
- * Always holds: the file is renamed only after the last frame has arrived; if the parent dies, the input ends, and the
+ * Invariant: the file is renamed only after the last frame has arrived; if the parent dies, the input ends, and the
  * child exits. Run it as `node snapshotChild.js file|pipe`. All operations are synchronous, since it has nothing else
  * to do.
  */
@@ -19,7 +19,7 @@ class FrameReader {
   private readonly buffer = Buffer.allocUnsafe(READ_BYTES);
   private from = 0;
   private to = 0;
-  /** Number of bytes of the present frame that have not been read. */
+  /** The number of unread bytes in the current frame. */
   private remaining = 0;
 
   /** Starts the next frame and returns its length. */
@@ -34,7 +34,7 @@ class FrameReader {
     return length;
   }
 
-  /** The next piece of the present frame, valid until the next call; null at its end. */
+  /** Returns the next piece of the current frame, or null at its end. The piece is valid until the next call. */
   piece(): Buffer | null {
     if (this.remaining === 0) return null;
     if (this.from === this.to) this.fill();
@@ -45,7 +45,7 @@ class FrameReader {
     return piece;
   }
 
-  /** Reads the whole next frame; only for short ones. */
+  /** Reads the whole next frame into memory. Use it only for short frames. */
   short(): Buffer {
     this.next();
     const pieces: Buffer[] = [];
@@ -93,7 +93,7 @@ const removeQuietly = (path: Buffer): void => {
   try {
     unlinkSync(path);
   } catch {
-    // The file was never created. The original error says more.
+    // The file was never created. The caller reports the original error, which is more useful.
   }
 };
 

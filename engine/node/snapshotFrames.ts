@@ -6,7 +6,7 @@
  */
 export const FRAME_HEADER_BYTES = 4;
 
-/** One frame, as a latin1 string. */
+/** Encodes one frame as a latin1 string. */
 export const encodeFrame = (payload: string): string => {
   const length = payload.length;
   const header = String.fromCharCode(length >>> 24, (length >>> 16) & 255, (length >>> 8) & 255, length & 255);

@@ -1,8 +1,8 @@
 /**
  * Reads and checks the configuration before anything else is done, as redis-server does.
  *
- * Always holds: an invalid configuration is reported before the log, a pidfile or a socket is touched. Afterwards the
- * process is in `dir`.
+ * Invariant: an invalid configuration is reported before the log, a pidfile or a socket is touched. After loading, the
+ * working directory is `dir`.
  * Source: loadServerConfigFromString in config.c and sentinelCheckConfigFile in sentinel.c of Redis 7.0, for behaviour.
  */
 import { constants as access, accessSync, appendFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ export interface LoadedConfiguration {
   readonly config: Config;
 }
 
-/** Throws `ConfigError`. */
+/** Reads and validates the configuration. Throws `ConfigError` if it is invalid. */
 export const loadConfiguration = (command: StartCommand, version?: VersionName): LoadedConfiguration => {
   const workingDirectory = process.cwd();
   const configuration = readConfiguration(command);
@@ -32,7 +32,7 @@ export const loadConfiguration = (command: StartCommand, version?: VersionName):
   return { configuration, config };
 };
 
-/** The text that a server of that version prints for it on standard error. */
+/** Formats a configuration error as the given server version prints it on standard error. */
 export const configErrorText = ({ line, message }: ConfigError, name?: VersionName): string => {
   const { product, number } = versionOf(name);
   const said =
@@ -56,7 +56,7 @@ const checkLogFile = (logFile: string): void => {
   }
 };
 
-/** A sentinel must be able to write its configuration file. */
+/** Throws unless the sentinel has a writable configuration file. */
 const checkSentinelFile = (configFile: string | null, workingDirectory: string): void => {
   if (configFile === null) throw new UnreadableFile('Sentinel needs config file on disk to save state. Exiting...');
   const file = resolve(workingDirectory, configFile);

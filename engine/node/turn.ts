@@ -3,7 +3,7 @@
  * check phase. The first callback into the program requests one `setImmediate`, which runs the program's handler for
  * the end of the turn, then sends the output, once per connection.
  *
- * Always holds: every callback into the program is followed by exactly one end of a turn before the next poll; output
+ * Invariant: every callback into the program is followed by exactly one end of a turn before the next poll; output
  * reaches a socket only after the handler has run, because the handler syncs the AOF. Source: the phases of Node's
  * event loop; Redis's beforeSleep.
  */
@@ -29,7 +29,7 @@ export class Turn {
     this.handler = handler;
   }
 
-  /** Called before every callback into the program. */
+  /** Schedules the end of the turn, if it is not scheduled yet. Called before every callback into the program. */
   arm(): void {
     if (this.armed) return;
     this.armed = true;

@@ -1,6 +1,6 @@
 /**
- * Redis 6.2 replicates a time to live as a duration, and converts it to an absolute time for the append-only file, so
- * that loading the file does not extend it. RESTORE keeps its duration there too.
+ * Redis 6.2 replicates a TTL as a duration, but converts it to an absolute time for the append-only file, so that
+ * loading the file does not extend it. RESTORE is an exception: it keeps its duration.
  * Source: feedAppendOnlyFile in aof.c of Redis 6.2, for behaviour.
  */
 import { type Bytes, bytes, lower } from '../core/bytes.ts';
@@ -10,7 +10,7 @@ import { MS_PER_SECOND } from '../core/units.ts';
 const PEXPIREAT = bytes('PEXPIREAT');
 const PXAT = bytes('PXAT');
 
-/** Returns the command as the file stores it at `nowMs`. */
+/** Returns the command as the AOF stores it, with a relative expiry converted to an absolute time from `nowMs`. */
 export const withAbsoluteExpiry = (argv: readonly Bytes[], nowMs: number): readonly Bytes[] => {
   const [name, key, third, option, duration] = argv;
   if (name === undefined || key === undefined || third === undefined) return argv;

@@ -1,13 +1,13 @@
 /**
- * The append-only directory of a server: its manifest, the increment that is being written, and the rewrites.
+ * A server's append-only file (AOF) directory: its manifest, the open incremental file, and rewrites.
  *
  *     off --start--> waitRewrite --(first base complete)--> on --stop--> off
  *                        |  ^
  *                        '--'  the rewrite failed: another one is scheduled
  *
- * Always holds: the manifest on the disk names only files that exist, and its sequence numbers only grow. A rewrite
- * opens a new increment at the same moment as the snapshot for its base, so the two fit together. Source: aof.c of
- * Redis 7.0 (startAppendOnly, stopAppendOnly, rewriteAppendOnlyFileBackground, backgroundRewriteDoneHandler,
+ * Invariant: the manifest on disk names only files that exist, and its sequence numbers only grow. A rewrite opens a
+ * new incremental file at the moment it takes the snapshot for the base, so no write is missed or repeated. Source:
+ * aof.c of Redis 7.0 (startAppendOnly, stopAppendOnly, rewriteAppendOnlyFileBackground, backgroundRewriteDoneHandler,
  * aofOpenIfNeededOnServerStart), for behaviour and messages.
  */
 import { type File, type Host, HostFileError } from '../host.ts';
@@ -44,12 +44,12 @@ export interface AofParts {
   readonly host: Host;
   readonly settings: Settings;
   readonly saver: SnapshotSaver;
-  /** Also write positions, for readers of notes. */
+  /** Whether to write replication positions into the AOF as annotations, for use in instrumentation events. */
   readonly annotates: boolean;
   readonly bugs: AofBugs;
-  /** This node's present position. */
+  /** Returns this node's current replication position, as instrumentation events report it. */
   position(): NotePosition;
-  /** The present offset of the replication stream. */
+  /** Returns the current replication offset. */
   offset(): number;
 }
 
@@ -63,7 +63,7 @@ export interface AofBugs {
 
 export const NO_AOF_BUGS: AofBugs = { syncLost: false, incrementNotLoaded: false };
 
-/** The figures about rewrites that INFO shows. */
+/** The AOF rewrite statistics that INFO shows. */
 export interface RewriteStats {
   rewrites: number;
   lastOk: boolean;
@@ -71,7 +71,7 @@ export interface RewriteStats {
   startedUnixSeconds: number;
 }
 
-/** Longest manifest that is read. */
+/** The maximum number of bytes that are read from a manifest. */
 const MANIFEST_BYTES_MAX = 16 * 1024 * 1024;
 
 export class Aof {
@@ -80,9 +80,7 @@ export class Aof {
   readonly limit: RewriteLimit;
   readonly rewriteStats: RewriteStats = { rewrites: 0, lastOk: true, lastSeconds: -1, startedUnixSeconds: -1 };
   isRewriteScheduled = false;
-  /**
-   * `currentBytes` minus `writer.totalBytes`; `baseBytes` is the log's size after the last rewrite, or at the start.
-   */
+  /** `currentBytes` minus `writer.totalBytes`. `baseBytes` is the AOF's base size at start-up or the last rewrite. */
   currentBytesBefore = 0;
   baseBytes = 0;
   private manifest: AofManifest = EMPTY_MANIFEST;
@@ -109,7 +107,7 @@ export class Aof {
     return this.parts.settings.text('appenddirname');
   }
 
-  /** The part of the replication stream that is on the disk; null: there is no file. */
+  /** The replication offset up to which the AOF is on disk, or null if the AOF is off. */
   get offsetOnDisk(): number | null {
     if (this.state === 'off') return null;
     return this.state === 'on' ? this.writer.offsetOnDisk : 0;
@@ -120,12 +118,12 @@ export class Aof {
     return this.currentBytesBefore + this.writer.totalBytes;
   }
 
-  /** Writes that are kept in memory for a running rewrite. */
+  /** The size of the writes buffered in memory for a running rewrite. */
   get rewriteBufferBytes(): number {
     return 0;
   }
 
-  /** Reads the manifest if there is one. Returns null, or the lines that say why the server cannot start. */
+  /** Reads the manifest if there is one. Returns null on success, or the log lines of a fatal error. */
   readManifest(): readonly string[] | null {
     const { host } = this.parts;
     const path = this.path(manifestName(this.fileName));
@@ -167,7 +165,7 @@ export class Aof {
     );
   }
 
-  /** Called after loading: opens the last increment, and writes a base if there is none. Throws `HostFileError`. */
+  /** Opens the last incremental file after loading, and creates a base for a new AOF. Throws `HostFileError`. */
   openAtStart(totalBytes: number, baseBytes: number): void {
     const { host, saver } = this.parts;
     this.state = 'on';
@@ -192,7 +190,7 @@ export class Aof {
     this.removeHistory();
   }
 
-  /** Appends a unit of execution, as it also goes into the replication stream. `seal` sets its position later. */
+  /** Appends an execution unit of the replication stream to the AOF buffer. `seal` sets its position later. */
   feed(unit: StreamUnit): void {
     const { settings, host, saver } = this.parts;
     const gathers = this.state === 'on' || (this.state === 'waitRewrite' && saver.activeKind === 'rewrite');
@@ -206,9 +204,7 @@ export class Aof {
     } else this.writer.append(text);
   }
 
-  /**
-   * For CONFIG SET appendonly yes, and after a full synchronisation. Returns false if it failed; the reason is logged.
-   */
+  /** Enables the AOF, for CONFIG SET appendonly yes or after a full sync. On failure, logs why and returns false. */
   start(isInTransaction: boolean): boolean {
     const { host, saver } = this.parts;
     assert(this.state === 'off', 'the append-only file must be off before it is switched on');
@@ -250,8 +246,8 @@ export class Aof {
   }
 
   /**
-   * Switches the log on with a snapshot of the present data as its base. `renamed` is called when the snapshot has lost
-   * its old name. Returns false if the disk refused.
+   * Enables the AOF, using an existing snapshot file of the current data as its base. Calls `renamed` once the file has
+   * been moved. Returns false on a disk error.
    */
   startFrom(snapshot: Bytes, renamed: () => void): boolean {
     const { host } = this.parts;
@@ -282,7 +278,7 @@ export class Aof {
     return true;
   }
 
-  /** For CONFIG SET appendonly no, and before a full synchronisation. */
+  /** Disables the AOF, for CONFIG SET appendonly no or before a full sync. */
   stop(): void {
     this.writer.finish();
     this.writer.markStopped(this.parts.position());
@@ -293,11 +289,11 @@ export class Aof {
     this.abandonRewrite();
   }
 
-  /** BGREWRITEAOF. Returns false if it could not be started; the reason is logged. */
+  /** Starts a background rewrite. Returns false if a child is already running, or after logging a disk error. */
   rewrite(): boolean {
     const { host, saver } = this.parts;
     if (saver.activeKind !== null) return false;
-    // The next unit may be the first of an increment, so it must select its database.
+    // The next write may be the first in a new incremental file, so it must start with SELECT.
     this.selectedDatabase = -1;
     this.writer.flush(true);
     try {
@@ -325,7 +321,7 @@ export class Aof {
     this.rewriteStats.startedUnixSeconds = -1;
   }
 
-  /** By how many percent the log has grown, if that makes a rewrite due; else null. */
+  /** Returns the AOF's growth in percent if an automatic rewrite is due, otherwise null. */
   dueGrowth(): number | null {
     const { settings, saver } = this.parts;
     const percentage = settings.number('auto-aof-rewrite-percentage');
@@ -340,7 +336,7 @@ export class Aof {
     return growth >= percentage ? growth : null;
   }
 
-  /** Opens the increment for the writes that follow the rewrite's snapshot. Throws `HostFileError`. */
+  /** Opens the incremental file for the writes that follow the rewrite's snapshot. Throws `HostFileError`. */
   protected prepareRewrite(): void {
     const { host } = this.parts;
     this.makeDirectory();
@@ -367,7 +363,7 @@ export class Aof {
     }
     if (host.files.exists(path)) this.removeLogged(path);
     if (this.state === 'waitRewrite') {
-      // The temporary increment belongs to the rewrite that failed. The next one starts a new one.
+      // Discard the failed rewrite's temporary incremental file. The next rewrite creates its own.
       this.writer.close();
       this.removeTemporaryIncrement();
       this.isRewriteScheduled = true;
@@ -407,7 +403,7 @@ export class Aof {
     this.rewriteSucceeded(at, this.writer.incrementBytes);
   }
 
-  /** `tailBytes`: the size of the writes that arrived during the rewrite. */
+  /** Records a successful rewrite. `tailBytes` is the size of the writes that arrived during the rewrite. */
   protected rewriteSucceeded(at: NotePosition, tailBytes: number): void {
     const { host } = this.parts;
     this.rewriteStats.lastOk = true;
@@ -438,7 +434,7 @@ export class Aof {
     try {
       this.persist(withoutHistory(this.manifest));
     } catch (failure) {
-      // Harmless: the next removal writes the manifest again.
+      // The failure is harmless: the next removal writes the manifest again.
       host.log('warning', `Fail to persist the AOF manifest: ${fileProblem(failure)}`);
     }
   }
@@ -459,7 +455,7 @@ export class Aof {
     }
   }
 
-  /** Replaces the manifest on the disk. Throws `HostFileError`; the old manifest is still valid then. */
+  /** Atomically replaces the manifest on disk. If it throws `HostFileError`, the old manifest is still valid. */
   private persist(next: AofManifest): void {
     const { host } = this.parts;
     assert(

@@ -1,10 +1,10 @@
 /**
  * Annotations: lines of an append-only file that begin with `#`. Redis ignores them when it loads the file.
  *
- *     #TS:<unix seconds>        Redis's own, with aof-timestamp-enabled
- *     #FL:<id>:<position>       ours, in worlds that read notes: where in the tree of histories the unit behind it ends
+ *     #TS:<unix seconds>        written by Redis with aof-timestamp-enabled
+ *     #FL:<id>:<position>       written for instrumentation: the replication position at which the next unit ends
  *
- * A position precedes its unit, so a file that is cut off anywhere never claims more than it contains.
+ * A position precedes its unit and takes effect only after it, so a truncated file never claims more than it contains.
  * Source: aof.c of Redis 7.0 (genAofTimestampAnnotationIfNeeded), for the form.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';

@@ -1,11 +1,11 @@
 /**
- * Loads an append-only directory: the base, then the increments, command by command, in slices.
+ * Loads an AOF directory in slices: the base file, then the incremental files, command by command.
  *
- *     file ends inside a command, or between MULTI and EXEC -> cut back to the last whole one, if aof-load-truncated says so;
- *                                                              else refused, and left as it is
- *     the same in a file with others behind it              -> refused too, but cut back all the same: as in Redis 7.0.15
- *                                                              the next start takes it, with a hole where the rest was
- *     anything else that is no command                      -> refused, with its offset
+ *     file ends inside a command, or between MULTI and EXEC -> with aof-load-truncated, the incomplete part is removed;
+ *                                                              otherwise the file is rejected and left unchanged
+ *     the same, in a file that is not the last              -> rejected, but still truncated: as in Redis 7.0.15,
+ *                                                              the next start loads it, with a gap in the data
+ *     any other invalid content                             -> rejected, and its offset is logged
  *
  * A position annotation becomes valid when the unit after it has been run.
  * Source: aof.c of Redis 7.0 (loadAppendOnlyFiles, loadSingleAppendOnlyFile), for order, recovery and messages.
@@ -27,9 +27,9 @@ import type { NotePosition } from './snapshotSaver.ts';
 
 /** Runs the commands of a file, without checks and without replicating them. */
 export interface AofReplay {
-  /** Returns null if it ran, or was queued after MULTI; else why it cannot run. */
+  /** Runs a command, or queues it inside MULTI. Returns null on success, or the reason why it cannot run. */
   run(argv: readonly Bytes[]): 'unknown' | 'arity' | null;
-  /** Between MULTI and EXEC. */
+  /** Whether the replay is between MULTI and EXEC. */
   readonly inTransaction: boolean;
   /** Whether the last command is a slow script that is still running. */
   readonly isBusy: boolean;
@@ -43,7 +43,7 @@ export interface AofLoadParts {
   readonly keyspace: Keyspace;
   readonly replay: AofReplay;
   readonly bugs: AofBugs;
-  /** How to read an RDB base. */
+  /** The slice size and the cost callback for reading an RDB base file. */
   readonly pace: Pick<RdbReadOptions, 'sliceBytes' | 'spend'>;
   /** Counts the keys of an RDB base. */
   countKeys(loaded: number, expired: number): void;
@@ -52,19 +52,19 @@ export interface AofLoadParts {
 export type AofLoadResult =
   | {
       readonly ok: true;
-      /** False if the manifest names no files. */
+      /** Whether the manifest names any files. */
       readonly exists: boolean;
-      /** The position in the replication history that the files name; null if they name none. */
+      /** The last replication position recorded in the files, or null if they record none. */
       readonly position: NotePosition | null;
       readonly totalBytes: number;
       readonly baseBytes: number;
     }
-  /** The reason is logged. */
+  /** Loading failed. The reason has been logged. */
   | { readonly ok: false };
 
 const COMMANDS_PER_SLICE = 1024;
 
-/** Loads all files; each `next()` is one slice. */
+/** Loads all AOF files. Each `next()` performs one slice of the work. */
 export function* loadAofFiles(
   parts: AofLoadParts,
   directory: Bytes,
@@ -156,7 +156,7 @@ class AofLoading {
     }
   }
 
-  /** Returns the offset after the RDB part, or null if it cannot be read. */
+  /** Loads the RDB part of a file. Returns the offset after it, or null if it cannot be read. */
   private *loadPreamble(info: AofFile, source: RdbSource): Generator<void, number | null> {
     const { host, keyspace, settings } = this.parts;
     const isOld = info.name === settings.text('appendfilename');
@@ -204,8 +204,7 @@ class AofLoading {
     let validUpTo = start;
     let validBeforeMulti = start;
     let announced: NotePosition | null = null;
-    // Only commands count for slices, not annotations: otherwise a file with one before each command would be cut
-    // differently.
+    // Only commands count towards a slice, so that annotations do not change where loading yields.
     for (let commands = 0; ;) {
       const item = reader.next();
       if (item.kind === 'annotation') {
@@ -244,7 +243,7 @@ class AofLoading {
     }
   }
 
-  /** The reason is logged last, where tools that read Redis's log look for it. */
+  /** Logs that a file is invalid. The reason is logged last, where tools that read Redis's log expect it. */
   private refuse(info: AofFile, offset: number, reason: string = badFormat(info)): 'failed' {
     this.parts.host.log('warning', `AOF ${info.name}: the command that cannot be used begins at offset ${offset}`);
     this.parts.host.log('warning', reason);
@@ -291,7 +290,7 @@ class AofLoading {
   }
 }
 
-/** The text that strerror has for the host's error. Any other exception is a bug and is thrown again. */
+/** Returns the strerror text for a `HostFileError`. Any other exception is a bug, and is rethrown. */
 export const fileProblem = (failure: unknown): string => {
   if (!(failure instanceof HostFileError)) throw failure;
   switch (failure.code) {

@@ -1,9 +1,10 @@
 /**
  * The manifest of an append-only directory: which files make up the log, and in which order they are read.
  *
- *     base (at most one), then increments in the order of their numbers; history: rewritten files that wait for removal
+ * The base, if any, is read first, then the incremental files in sequence order. History files have been replaced by a
+ * rewrite and await removal.
  *
- * Always holds: a manifest is never modified, each step returns a new one; sequence numbers only grow. In the text the
+ * Invariant: a manifest is never modified, each step returns a new one; sequence numbers only grow. In the text the
  * base comes first, then history, then increments, one line each: `file NAME seq N type b|h|i`.
  * Source: aof.c of Redis 7.0 (aofLoadManifestFromFile, getAofManifestAsString), for format, checks and messages.
  */
@@ -33,7 +34,7 @@ export const EMPTY_MANIFEST: AofManifest = {
   incrementSequence: 0,
 };
 
-/** A manifest that cannot be used. `line` counts from 1; 0 means the whole file. */
+/** Thrown for an invalid manifest. `line` is one-based, or 0 if the error concerns the whole file. */
 export class AofManifestError extends Error {
   override readonly name = 'AofManifestError';
   readonly line: number;
@@ -50,7 +51,7 @@ const LINE_LENGTH_MAX = 1024;
 const WORDS_MIN = 6;
 
 export const manifestName = (fileName: Bytes): Bytes => bytes(`${fileName}.manifest`);
-/** The increment that is written while the first rewrite runs. */
+/** Returns the name of the incremental file that is written while the first rewrite runs. */
 export const temporaryIncrementName = (fileName: Bytes): Bytes => bytes(`temp-${fileName}.incr`);
 
 /** Whether there is nothing to load. */
@@ -61,7 +62,7 @@ export const isEmptyManifest = (manifest: AofManifest): boolean =>
 export const filesToLoad = (manifest: AofManifest): readonly AofFile[] =>
   manifest.base === null ? manifest.increments : [manifest.base, ...manifest.increments];
 
-/** The new base replaces the old one, which becomes history. */
+/** Returns the manifest with a new base file. The old base becomes a history file. */
 export const withNewBase = (manifest: AofManifest, fileName: Bytes, isRdb: boolean): AofManifest => {
   const sequence = manifest.baseSequence + 1;
   const name = bytes(`${fileName}.${sequence}.base.${isRdb ? 'rdb' : 'aof'}`);
@@ -69,7 +70,7 @@ export const withNewBase = (manifest: AofManifest, fileName: Bytes, isRdb: boole
   return { ...manifest, base: { name, sequence }, baseSequence: sequence, history };
 };
 
-/** An old single file becomes the base and keeps its name. */
+/** Returns the manifest with a pre-7.0 single AOF as its base, under the same name. */
 export const withOldFileAsBase = (manifest: AofManifest, fileName: Bytes): AofManifest => ({
   ...manifest,
   base: { name: fileName, sequence: 1 },
@@ -82,7 +83,7 @@ export const withNewIncrement = (manifest: AofManifest, fileName: Bytes): AofMan
   return { ...manifest, increments: [...manifest.increments, { name, sequence }], incrementSequence: sequence };
 };
 
-/** A new base covers all increments but the last `kept`, so the others become history. */
+/** Moves all incremental files except the last `kept` to the history, because a new base covers them. */
 export const withRewrittenIncrements = (manifest: AofManifest, kept: number): AofManifest => {
   const count = manifest.increments.length - kept;
   assert(count >= 0, 'a rewrite can keep only increments that exist');
@@ -123,7 +124,7 @@ export const parseManifest = (text: Bytes): AofManifest => {
   return manifest;
 };
 
-/** The next line with its line feed, or as much of it as the longest valid line has. */
+/** Returns the next line with its line feed, truncated to `LINE_LENGTH_MAX`. */
 const nextPiece = (text: Bytes, at: number): string => {
   const end = text.indexOf('\n', at);
   return text.slice(at, Math.min(end < 0 ? text.length : end + 1, at + LINE_LENGTH_MAX));
@@ -132,7 +133,7 @@ const nextPiece = (text: Bytes, at: number): string => {
 const withLine = (manifest: AofManifest, line: Bytes, number: number): AofManifest => {
   const fail = (message: string): AofManifestError => new AofManifestError(message, number, line);
   const words = splitArguments(line);
-  // At least three pairs of words; later versions may add pairs of their own.
+  // A line has at least three key-value pairs. Later versions may add more.
   if (words === null || words.length < WORDS_MIN || words.length % 2 !== 0) {
     throw fail('Invalid AOF manifest file format');
   }

@@ -1,7 +1,7 @@
 /**
  * Reads the commands of an append-only file, one after another, from a given offset.
  *
- * Always holds: `end` of an item is the offset after its last byte, so a file that is cut there contains only whole
+ * Invariant: `end` of an item is the offset after its last byte, so a file that is cut there contains only whole
  * items. Numbers and line ends are accepted as loosely as Redis accepts them. Annotations are lines that begin with
  * `#`.
  * Source: aof.c of Redis 7.0 (loadSingleAppendOnlyFile), for what it accepts.
@@ -27,12 +27,12 @@ const ARGUMENTS_MAX = 0x7fffffff;
 const HASH = 35;
 const STAR = 42;
 
-/** Why something could not be read. */
+/** Why part of a command could not be read: the file is truncated, or its content is invalid. */
 type Missing = 'short' | 'bad';
 
 export class AofReader {
   private readonly source: RdbSource;
-  /** Bytes of the file from `base` on; those before `at` have been read. */
+  /** The buffered bytes of the file, starting at offset `base`. The bytes before index `at` have been consumed. */
   private text: Bytes = EMPTY;
   private base: number;
   private at = 0;
@@ -76,7 +76,7 @@ export class AofReader {
     if (isMissing(line)) return line;
     const length = leadingInteger(line);
     if (length === null || length < 0) return 'bad';
-    // The two bytes after it are skipped without a check.
+    // The CRLF after the argument is skipped without being checked.
     if (this.offset + length + 2 > this.source.size) return 'short';
     this.fill(length + 2);
     const value = bytes(this.text.slice(this.at, this.at + length));
@@ -111,7 +111,7 @@ export class AofReader {
 
 const isMissing = (line: Bytes | Missing): line is Missing => line === 'short' || line === 'bad';
 
-/** The number that atoi reads after the type character; null if there is no digit. */
+/** Parses the number after a line's type character, like atoi. Returns null if there is no digit. */
 const leadingInteger = (line: Bytes): number | null => {
   const digits = /^\s*([+-]?[0-9]{1,15})/.exec(line.slice(1))?.[1];
   return digits === undefined ? null : Number(digits);

@@ -21,7 +21,10 @@ const ITEMS_PER_COMMAND = 64;
 /** Approximate size of a chunk. */
 const CHUNK_BYTES = 16384;
 
-/** Writes the whole base. `head`: annotations to begin with. `hasCounters`: streams have the counters of Redis 7.0. Closes the snapshot at the end. */
+/**
+ * Yields the base file in chunks, starting with the annotations in `head`, and closes the snapshot. With `hasCounters`,
+ * streams include the counters that Redis 7.0 added.
+ */
 export function* writeAofBase(snapshot: Snapshot, head: Bytes, hasCounters = true): Generator<Bytes, void> {
   const libraries = snapshot.libraries.map((code) => encodeCommand([bytes('FUNCTION'), bytes('LOAD'), code]));
   let text: string = head + libraries.join('');
@@ -79,7 +82,7 @@ const fieldExpiries = (key: Bytes, hash: HashValue): string => {
 const sortedSetWords = (set: SortedSetValue): Bytes[] =>
   set.slice().flatMap(({ member, score }) => [bytes(doubleText(score)), member]);
 
-/** Splits a long command into several with at most `ITEMS_PER_COMMAND` elements. An element has `width` words. */
+/** Splits a long command into commands of at most `ITEMS_PER_COMMAND` elements, each of `width` arguments. */
 const inPieces = (name: string, key: Bytes, words: readonly Bytes[], width: number): string => {
   let text = '';
   const step = ITEMS_PER_COMMAND * width;

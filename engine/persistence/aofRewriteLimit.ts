@@ -1,5 +1,5 @@
 /**
- * Delays rewrites after repeated failures, more each time, because each failure leaves an increment in the directory.
+ * Backs off exponentially after repeated AOF rewrite failures, because each failure leaves an incremental file behind.
  * Source: aof.c of Redis 7.0 (aofRewriteLimited).
  */
 import type { Host } from '../host.ts';
@@ -9,7 +9,7 @@ const FAILURES_MAX = 3;
 const DELAY_MINUTES_MAX = 60;
 
 export class RewriteLimit {
-  /** Failures in a row. */
+  /** The number of consecutive failed rewrites. */
   failures = 0;
   private delayMinutes = 0;
   private nextUnixSeconds = 0;
