@@ -1,23 +1,23 @@
 /** The successes and failures of one piece of an application's work. Times are in simulated ms. */
 
-/** Attempts that are further apart than this do not show that the application wanted anything in between. */
+/** If two attempts are further apart than this, the application is not assumed to have needed Redis in between. */
 export const GAP_MS = 2000;
-/** Whether failures that are further apart belong together depends on what else happened. */
+/** Failures at most this far apart are always merged into one streak. Merging others depends on what else happened. */
 const CLOSE_MS = 1000;
-/** Commands that fail this close together were one attempt, as those of a pipeline are. */
+/** Commands that fail within this time of each other count as one attempt, as in a pipeline. */
 const TOGETHER_MS = 20;
 
-/** Attempts that failed, or waited for over a second, and followed each other closely. */
+/** A streak of closely spaced attempts that failed or took over a second. */
 export interface Setback {
-  /** When the first was made, and when the last ended. */
+  /** When the first failed attempt began. `toMs` is when the last ended. */
   readonly fromMs: number;
   readonly toMs: number;
   readonly count: number;
-  /** The longest time between two of them. */
+  /** The longest interval between two failed attempts. */
   readonly stepMs: number;
-  /** The number of successes before the last one. */
+  /** The total number of successes before the streak's last failure. */
   readonly successes: number;
-  /** Whether other attempts succeeded between them, as those of a second client or for another shard may. */
+  /** Whether other attempts, such as from a second client or for another shard, succeeded between the failures. */
   readonly isMixed: boolean;
 }
 
@@ -35,7 +35,7 @@ export const joined = (earlier: Setback, later: Setback): Setback => {
 };
 
 export class Work {
-  /** What reports call it: a command, a pattern, or the name that the application gave it. */
+  /** The work's name in reports: a command, a pattern, or a name chosen by the application. */
   readonly title: string;
   readonly successes: number[] = [];
   readonly setbacks: Setback[] = [];
@@ -44,7 +44,7 @@ export class Work {
     this.title = title;
   }
 
-  /** The same with one more success. */
+  /** Returns a copy with one more success, at `atMs`. */
   succeeding(atMs: number): Work {
     return Object.assign(new Work(this.title), { successes: [...this.successes, atMs], setbacks: this.setbacks });
   }
@@ -57,7 +57,7 @@ export class Work {
   }
 }
 
-/** Returns the work with this title, and adds it if it is new. */
+/** Returns the `Work` stored under `key`, creating it if necessary. */
 export const workIn = (works: Map<string, Work>, title: string, key: string = title): Work => {
   const known = works.get(key);
   if (known !== undefined) return known;

@@ -1,6 +1,6 @@
 /**
- * Sorts the commands of one application into pieces of work, so that work that succeeds does not hide work that does
- * not: by their name, by the shape of their key, and by the patterns that the user has declared.
+ * Groups one application's commands into pieces of work, so that successes in one group do not hide failures in
+ * another. It groups by command name, by key pattern, and by the user's `--progress` patterns.
  */
 import { type Bytes, ErrorReply, type KeySpec, type Reply, factOf, keySlot, placesOf } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -13,28 +13,28 @@ import { Failures } from './failures.ts';
 import { type Pattern, matchedKey, patternLike, patternOf } from './progress.ts';
 import { Work, workIn } from './work.ts';
 
-/** Further shapes of keys count only by their command. */
+/** The maximum number of key patterns tracked. Commands with further patterns are counted only by name. */
 const SHAPES_MAX = 1000;
 const KEYS_MAX = 32;
 
-/** Work that the user has named. */
+/** Work that the user has declared with `--progress`, or that a client reports itself. */
 export class DeclaredWork extends Work {
-  /** Whether the application has attempted it. */
+  /** Whether the application has attempted this work. */
   isMatched = false;
-  /** Whether the application reports its results itself, and when it said that it was done with it. */
+  /** Whether the application reports the results itself. `finishedMs` is when it reported the work as finished. */
   isReported = false;
   finishedMs: number | null = null;
-  /** For each success of a command: its connection, and the slot of its key. */
+  /** The connection and hash slot of each successful command. */
   readonly carriers: { readonly connection: AppConnectionTraffic; readonly slot: number }[] = [];
   readonly operations: Operation[] = [];
   readonly failures: Failures = new Failures();
 }
 
-/** The successes of the commands with one name and shape of key. `keys` are those of the first. */
+/** The successes of the commands that share a name and key pattern. `keys` holds the keys of the first such command. */
 export interface Shape extends Work {
   readonly name: string;
   readonly keys: readonly Bytes[];
-  /** The slot of each success. */
+  /** The hash slot of each successful command. */
   readonly slots: number[];
 }
 
@@ -50,14 +50,14 @@ export class Works {
     this.now = now;
   }
 
-  /** Its successes by the shape of their first key, the most frequent first. */
+  /** The application's successful commands, grouped by the pattern of their first key, most frequent first. */
   get shapes(): readonly Shape[] {
     return [...this.byShape.values()].sort((left, right) => right.successes.length - left.successes.length);
   }
 
   /**
-   * A pattern for this work, which no command of another shape fits; undefined if there is none. The scripts of a queue
-   * share most of their keys, and a producer's successes must not stand for a worker's.
+   * Returns a `--progress` pattern that matches only this work, or undefined if there is none. A queue's scripts share
+   * most of their keys, and a producer's successes must not count for a worker.
    */
   patternFor(work: Work): string | undefined {
     const all = [...this.byShape.values()];
@@ -79,12 +79,12 @@ export class Works {
       work.isMatched ||= matchedKey(pattern, 'subscribe', [channel]) !== undefined;
   }
 
-  /** A message is a success of `SUBSCRIBE`. */
+  /** Records a received Pub/Sub message as a success of `SUBSCRIBE`. */
   delivered(channel: Bytes, connection: AppConnectionTraffic): void {
     this.succeeded(['subscribe' as Bytes, channel], connection, null, null);
   }
 
-  /** The application has received this reply, which is no error. A transaction may have been aborted. */
+  /** Records a non-error reply as a success. The commands of an aborted transaction do not count as successes. */
   answered(sent: Sent, reply: Reply): void {
     const { argv, connection, operation, hash, transaction } = sent;
     const nowMs = this.now() / MICROS_PER_MS;
@@ -99,7 +99,7 @@ export class Works {
     if (reply !== null) this.succeeded(argv, connection, operation, null);
   }
 
-  /** A command that was due since this time has been refused, has got no reply, or gets it only now. */
+  /** Records a command, due since `sinceMicros`, that was rejected, got no reply, or got a late reply. */
   failed(sent: Sent, sinceMicros: number, error: string | null): void {
     const [fromMs, nowMs] = [sinceMicros / MICROS_PER_MS, this.now() / MICROS_PER_MS];
     this.named(sent).failed(fromMs, nowMs);
@@ -109,7 +109,7 @@ export class Works {
     }
   }
 
-  /** A script has got NOSCRIPT since this time, and the application has not sent its source. */
+  /** Records a failure for a script that has got NOSCRIPT since `sinceMicros` without its source being sent. */
   lacked(hash: string, sinceMicros: number): void {
     const work = this.script(hash);
     const sinceMs = sinceMicros / MICROS_PER_MS;
@@ -117,7 +117,7 @@ export class Works {
     work.failed(this.now() / MICROS_PER_MS, this.now() / MICROS_PER_MS);
   }
 
-  /** The declared work that this command, or its transaction, is an attempt at. */
+  /** Returns the declared work whose patterns match this command or the commands of its transaction. */
   declaredIn(sent: Sent): readonly DeclaredWork[] {
     const commands = sent.transaction === 'queued' ? [sent] : [sent, ...sent.transaction];
     return commands.flatMap(({ argv }) => this.matches(argv).map(([work]) => work));
@@ -148,7 +148,7 @@ export class Works {
     }
   }
 
-  /** A command of a transaction that is refused is the reason for its EXECABORT. */
+  /** Returns the `Work` for a command's name. Queued commands count as EXEC, because rejecting one causes EXECABORT. */
   named({ name, transaction }: Sent): Work {
     return workIn(this.byName, (transaction === 'queued' ? 'exec' : unifiedName(name)).toUpperCase());
   }
@@ -175,7 +175,7 @@ export class Works {
   }
 }
 
-/** Whether the work only succeeds when somebody else has done something, so that it has no pace of its own. */
+/** Returns whether the work is a subscription or blocking command, whose success rate depends on other clients. */
 export const isPassive = ({ title }: Work): boolean => {
   const { name } = patternOf(title);
   return name === 'subscribe' || mayBlock(name);

@@ -1,7 +1,7 @@
 /**
- * The client that gives a deployment its declared size. During the warm-up it stores the dataset as grains of ballast.
- * Afterwards it overwrites one key of each shard ten times a second, with a grain that stands for the writes of that
- * time. The ledger does not follow its writes.
+ * The client that gives a deployment its declared data size. During the warm-up it stores the dataset as grains of
+ * ballast: tiny values that each represent many bytes. It then overwrites one key of each shard ten times a second,
+ * with a grain that represents the writes of that interval. The write ledger does not track its writes.
  */
 import {
   type Bytes,
@@ -24,20 +24,25 @@ import type { ServerClient } from './serverClient.ts';
 
 const TICK_MS = 100;
 const TIMEOUT_MS = 1000;
-/** Grains of all shards together, and of each at least. */
+/**
+ * The number of grains (placeholder values) that represent the dataset. Each shard gets at least `SHARD_GRAINS_MIN`.
+ */
 const GRAINS = 512;
 const SHARD_GRAINS_MIN = 64;
-/** A grain arrives as a whole, so none may take long enough to look like silence. */
+/**
+ * The longest transfer time of one grain (placeholder value). It arrives whole, so a slow one would look like a dead
+ * link.
+ */
 const GRAIN_SECONDS_MAX = 4;
 const GRAIN_SECONDS_FROM_SOCKET = 0.5;
 const FILLS_AT_ONCE = 32;
 const SET = bytes('SET');
 
-/** How far the dataset has been stored. */
+/** The progress of storing the declared dataset during the warm-up. */
 export interface Filling {
-  /** The grains that no server has acknowledged. */
+  /** The number of grains (placeholder values) that no server has acknowledged yet. */
   missing: number;
-  /** The last error reply to one of them. */
+  /** The last error reply received while storing the dataset. */
   refusal: string | null;
 }
 
@@ -47,7 +52,7 @@ export interface BallastParts {
   readonly locator: Locator;
   readonly filling: Filling;
   readonly now: () => number;
-  /** When the writes end, in simulated microseconds. It may move. */
+  /** Returns when the writes stop, in simulated microseconds. The time may change during the run. */
   readonly stopAt: () => number;
 }
 
@@ -62,7 +67,7 @@ const grainsPerShard = ({ processes }: Topology, { shards, dataBytes, speeds }: 
   return Math.ceil(Math.max(GRAINS / shards, SHARD_GRAINS_MIN, seconds / Math.min(...limits)));
 };
 
-/** The same number of keys for each shard, spread over its slots. */
+/** Generates `count` keys for each shard, spread over its slots. */
 const storedKeys = (topology: Topology, count: number): Bytes[] => {
   const shards = partsOf(topology).flatMap((part) =>
     part.kind === 'primary' && part.slots.length > 0 ? [{ slots: part.slots, count: 0 }] : [],
@@ -77,13 +82,13 @@ const storedKeys = (topology: Topology, count: number): Bytes[] => {
   return keys;
 };
 
-/** A program for the Host. */
+/** Returns the client that stores and updates the declared dataset, as a program to run on a Host. */
 export const ballastClient = (parts: BallastParts): ((host: Host) => void) => {
   const { topology, size, filling } = parts;
   const count = grainsPerShard(topology, size);
   const keys = storedKeys(topology, count);
   const tickBytes = (size.writeBytesPerSecond * TICK_MS) / MS_PER_SECOND;
-  // The overwritten key is a part of the dataset.
+  // The repeatedly overwritten key is part of the dataset, so subtract its size.
   const grain = grainOf('stored', Math.max(GRAIN_BYTES_MIN, (size.dataBytes - tickBytes) / count));
   filling.missing = keys.length;
   return (host) => new BallastClient(host, parts, keys, grain).tick();
@@ -98,7 +103,7 @@ class BallastClient {
   /** For each shard: its overwritten key, and when each unanswered write to it was sent. */
   private readonly shards: readonly { readonly key: Bytes; readonly sentAt: number[] }[];
   private fills = 0;
-  /** Bytes that are due to each shard, but too few for a grain. */
+  /** The bytes of write load owed to each shard that are still too few to send as a grain (placeholder value). */
   private dueBytes = 0;
 
   constructor(host: Host, parts: BallastParts, keys: Bytes[], grain: Bytes) {
@@ -159,7 +164,7 @@ class BallastClient {
     }
   }
 
-  /** The name may lead to another server by now. */
+  /** Disconnects after a READONLY error, because the server's name may now lead to the new primary. */
   private leaveReplica(refusal: ErrorReply | null, key: Bytes): void {
     if (refusal?.code === 'READONLY' && this.client.isOpen) this.client.close('writes refused', key);
   }

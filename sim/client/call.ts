@@ -1,8 +1,8 @@
 /**
- * One call of a client as the consistency checkers see it: the request, its key, the answer, and the times of both.
- * `sim/verify/consistency/keyHistories.ts` turns the ledger's operations and readers' GETs into calls too.
+ * One call of a client as the consistency checkers see it: the request, its key, the reply, and the times of both.
+ * `sim/verify/consistency/keyHistories.ts` also converts the ledger's operations and readers' GETs to calls.
  *
- * Always holds: `failed` means that Redis guarantees that it was not executed; a call without an answer stays
+ * Invariant: `failed` means that Redis guarantees that the call was not executed. A call without a reply stays
  * `unknown`.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
@@ -71,7 +71,7 @@ const ITEMS_SHOWN_MAX = 8;
 
 const shown = (value: Bytes): string => value.slice(0, SHOWN_MAX).replace(PADDING, '');
 
-/** A result as text for people. */
+/** Formats a call's result for display. */
 export const describeResult = (result: CallResult): string => {
   if (result === null) return 'nothing';
   if (typeof result === 'string') return shown(result);

@@ -1,18 +1,18 @@
-/** What a client went through: for how long it had no answer, and the errors that it got. */
+/** Records one client's downtime and the errors that it received. */
 import { ErrorCounts } from './errorCounts.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-/** A pause between two answers that is no longer than this, or than two of its periods, is none. */
+/** A gap between two replies counts as downtime only if it exceeds both this value and two of the client's periods. */
 const PAUSE_MS_MIN = 500;
 
-/** Errors that no server answers. */
+/** The names of client-side errors, which do not come from a server. */
 export const TIMEOUT = 'timeout';
 export const DISCONNECTED = 'disconnected';
 
 export class ClientRecord {
   /** Error counts, keyed by error prefix. */
   readonly errors: ErrorCounts = new ErrorCounts();
-  /** The number of its operations that got a reply without an error. */
+  /** The number of the client's operations that got a non-error reply. */
   answers = 0;
   private readonly pauseMicros: number;
   private outageMicros = 0;

@@ -1,25 +1,25 @@
 /**
- * A console to one server: commands over a connection of its own, with answers as values. Used to look into a copy of a
- * world that is thrown away afterwards; commands of a plan go through `operator.ts`.
+ * A console that sends commands to one server over its own connection and collects the replies. It is used to inspect a
+ * disposable copy of a simulation. The commands of a plan go through `operator.ts` instead.
  */
 import { type Host, type Reply, utf8 } from '../../engine/index.ts';
 import { authGreetings } from './greetings.ts';
 import { RedisClient, type ServerName } from './redisClient.ts';
 
-/** How long to wait for an answer. */
+/** How long the console waits for the server to respond. */
 export const CONSOLE_TIMEOUT_MS = 200;
 
 export interface ConsoleAnswers {
-  /** In the order of the commands; there are fewer if the connection was lost. */
+  /** The replies, in the order of the commands. Some are missing if the connection was lost. */
   readonly replies: Reply[];
-  /** Why answers are missing; null: none is. */
+  /** The reason why replies are missing, or null if none are. */
   failure: string | null;
   isDone: boolean;
 }
 
 export const newConsoleAnswers = (): ConsoleAnswers => ({ replies: [], failure: null, isDone: false });
 
-/** A program that sends each of `commands` and puts the answers into `answers`. */
+/** Returns a program that sends `commands` to a server and stores the replies in `answers`. */
 export const consoleProgram =
   (
     server: ServerName,

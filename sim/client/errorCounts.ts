@@ -1,6 +1,6 @@
-/** The errors that somebody got, and how often each. */
+/** Counts how many times a client received each error. */
 
-/** Kept of each error. */
+/** The number of characters kept from each error message. */
 const LENGTH_MAX = 120;
 
 export class ErrorCounts {

@@ -1,14 +1,14 @@
 /**
- * What a client sends to a server right after connecting, and which answers it accepts. If an answer is not accepted,
- * `RedisClient` closes the connection.
+ * The handshake commands that a client sends right after connecting, and the replies that it accepts. If a reply is not
+ * accepted, `RedisClient` closes the connection.
  */
 import { type Bytes, ErrorReply, type Reply, type Role, bytes, roleOfWord, utf8 } from '../../engine/index.ts';
 import type { Greeting } from './redisClient.ts';
 
-/** A password from a directive is already encoded, with one character for each byte. */
+/** Matches text that is already UTF-8 encoded with one character per byte, as a password from a directive is. */
 const UTF8_BYTES = /^(?:[\0-\x7f]|[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3})*$/;
 
-/** AUTH; nothing if there is no password. */
+/** Returns the AUTH handshake step, or no step if there is no password. */
 export const authGreetings = (password: string | undefined): readonly Greeting[] =>
   password === undefined
     ? []
@@ -19,7 +19,7 @@ export const authGreetings = (password: string | undefined): readonly Greeting[]
         },
       ];
 
-/** ROLE: the server must have the expected role. */
+/** Returns a handshake step that uses ROLE to check that the server has the expected role. */
 export const roleGreeting = (role: Role): Greeting => ({
   argv: [bytes('ROLE')],
   refusal: (reply) => (Array.isArray(reply) && roleOfWord(String(reply[0])) === role ? null : `it is no ${role}`),

@@ -1,4 +1,4 @@
-/** The way of one operation to its server: how long it may take, and the first error that it gets there. */
+/** Wraps a client for one operation: enforces the operation's timeout, and records its first error. */
 import { type Bytes, ErrorReply, type Host, type Timer, ms } from '../../engine/index.ts';
 import { type ClientRecord, DISCONNECTED, TIMEOUT } from './clientRecord.ts';
 import type { Answer } from './redisClient.ts';
@@ -12,7 +12,7 @@ export class HeardClient implements ServerClient {
   private readonly timer: Timer | null;
   private error: string | null = null;
 
-  /** After `timeoutMs` the connection for `key` is given up; 0: it waits for ever. */
+  /** The connection for `key` is closed after `timeoutMs`. A timeout of 0 means none. */
   constructor(host: Host, client: ServerClient, key: Bytes, timeoutMs: number) {
     this.host = host;
     this.client = client;
@@ -56,7 +56,7 @@ export class HeardClient implements ServerClient {
     this.client.end(reason);
   }
 
-  /** The operation has ended: its client's record hears how. */
+  /** Called when the operation ends. Cancels its timeout, and adds its result to the client's record. */
   over(record: ClientRecord, now: number): void {
     if (this.timer !== null) this.host.clearTimer(this.timer);
     if (this.error === null) record.answered(now);

@@ -8,7 +8,7 @@ import { AdminFailure, type Script, ask, rest, textOf } from './clusterAdmin.ts'
 import type { ClusterMember } from './clusterMembers.ts';
 
 const POLL_MS = 100;
-/** An hour. */
+/** The maximum number of status polls, which amounts to one hour. */
 const POLLS_MAX = 36_000;
 
 /** The fields of one job of CLUSTER GETSLOTMIGRATIONS. */

@@ -1,9 +1,9 @@
 /**
- * What an operator's redis-cli does to a cluster, as a script: a generator that yields its steps and gets the answers.
- * A step is one command to one node over the network, or a pause. This file runs the steps on a Host.
+ * Runs an operator's redis-cli cluster procedures on a Host. Each procedure is a script: a generator that yields steps
+ * and receives their replies. A step is a command to one node over the network, or a pause.
  *
- * Always holds: one step at a time; a script ends once, with a line that says how. If its process is killed, the
- * cluster stays as the steps up to then have left it.
+ * Invariant: steps run one at a time, and a script ends exactly once, with a message that gives its outcome. If its
+ * process is killed, the cluster stays as the completed steps left it.
  * Source: clusterManagerLoadInfoFromNode and CLUSTER_MANAGER_COMMAND in redis-cli.c of Redis 7.0, read for their
  * behaviour.
  */
@@ -14,13 +14,13 @@ import { authGreetings } from '../greetings.ts';
 import { RedisClient, parseServerName } from '../redisClient.ts';
 
 const CONNECT_TIMEOUT_MS = 5000;
-/** redis-cli has no timeout, but TCP keepalive finds a dead peer in about this time. */
+/** The default reply timeout. redis-cli has none, but TCP keepalive detects a dead peer in about this time. */
 const ANSWER_TIMEOUT_MS = 30_000;
 
 /** One step of a script. The script receives the reply, or `undefined` if there was none. */
 export type AdminStep =
   | { readonly kind: 'ask'; readonly node: Bytes; readonly argv: readonly Bytes[] }
-  /** The commands are sent together, and the script receives the list of their replies. */
+  /** Sends the commands as one pipeline. The script receives the list of their replies. */
   | { readonly kind: 'askAll'; readonly node: Bytes; readonly commands: readonly (readonly Bytes[])[] }
   | { readonly kind: 'rest'; readonly forMs: number }
   | { readonly kind: 'tell'; readonly step: string; readonly slot: number | null; readonly node: Bytes };
@@ -44,9 +44,9 @@ export interface AdminTask {
   /** The name of the plan action. */
   readonly name: string;
   readonly password: string | undefined;
-  /** By node: the password of those that have another one, or none. */
+  /** Per-node overrides of `password`. An undefined value means that the node has no password. */
   readonly passwords?: ReadonlyMap<string, string | undefined>;
-  /** How long it waits for a reply. Default: as redis-cli. */
+  /** How long the script waits for a reply. Default: 30 s, which approximates redis-cli. */
   readonly answerTimeoutMs?: number;
   /** The script to run. Its result describes what was done. */
   script(): Script<Wording | AdminFailure>;
@@ -140,7 +140,7 @@ class Admin {
   }
 }
 
-/** Sends one command. Returns the answer, or a failure if it is an error or missing. */
+/** Sends one command. Returns the reply, or an `AdminFailure` if it is an error or does not arrive. */
 export function* ask(node: Bytes, ...words: readonly (string | number)[]): Script<Reply | AdminFailure> {
   const reply = yield { kind: 'ask', node, argv: words.map((word) => bytes(String(word))) };
   if (reply === undefined)
@@ -148,7 +148,7 @@ export function* ask(node: Bytes, ...words: readonly (string | number)[]): Scrip
   return reply instanceof ErrorReply ? new AdminFailure(reply.text) : reply;
 }
 
-/** Sends several commands in one go. Returns their replies, errors included, or null if one is missing. */
+/** Sends several commands as one pipeline. Returns their replies, including errors, or null if any is missing. */
 export function* askAll(
   node: Bytes,
   commands: readonly (readonly (string | number)[])[],
@@ -166,18 +166,20 @@ export function* rest(forMs: number): Script<void> {
   if (forMs > 0) yield { kind: 'rest', forMs };
 }
 
-/** Tells that a step is done, so that plans can strike after it. */
+/** Emits an instrumentation event for a completed step, so that a plan can inject a fault after it. */
 export function* tell(step: string, slot: number | null, node: Bytes): Script<void> {
   yield { kind: 'tell', step, slot, node };
 }
 
 /** The cluster as redis-cli sees it. */
 export interface ClusterPicture {
-  /** The members that answer, in the order in which the first node listed them; that node itself is first. */
+  /**
+   * The nodes that replied: first the node initially contacted, then the others in the order in which it listed them.
+   */
   readonly members: readonly ClusterMember[];
-  /** Primaries that do not answer, or that the first node found to have failed. */
+  /** The number of primaries that did not reply, or that the first node reports as failing. */
   readonly unreachable: number;
-  /** All of them say the same of who has which slots. */
+  /** Whether all reachable nodes agree on slot ownership. */
   readonly agrees: boolean;
 }
 
@@ -206,6 +208,6 @@ export function* loadCluster(first: Bytes): Script<ClusterPicture | AdminFailure
   return { members, unreachable, agrees: maps.size === 1 };
 }
 
-/** An answer as text. */
+/** Returns the text of a string or status reply, or '' for other replies. */
 export const textOf = (reply: Reply): string =>
   typeof reply === 'string' ? reply : reply instanceof Status ? reply.text : '';

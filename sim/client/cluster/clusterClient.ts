@@ -1,18 +1,16 @@
 /**
- * A client of a cluster: each request goes to the node that has its key's slot, by a map that any node tells; MOVED and
- * ASK are followed, and what a node refuses for the moment is tried again. What was sent and not answered is never sent
- * again.
+ * A cluster client. It sends each request to the owner of its key's slot, using a slot map fetched from any node. It
+ * follows MOVED and ASK, and retries after temporary errors. A request that was sent but got no reply is never resent.
  *
- *   idle --open--> asking --told--> open --close--> idle
- *   asking --nobody knows--> waiting --CLUSTER_RETRY_MS--> asking
+ *   idle --open--> asking --slot map received--> open --close--> idle
+ *   asking --no node has a slot map--> waiting --CLUSTER_RETRY_MS--> asking
  *
- *   request: waiting --connected--> sent --answer--> over         sent --connection lost--> over, without an answer
- *            sent --MOVED, ASK--> waiting (at once)               sent --TRYAGAIN, CLUSTERDOWN, LOADING--> waiting (later)
+ *   request: waiting --connected--> sent --reply--> over          sent --connection lost--> over, without a reply
+ *            sent --MOVED, ASK--> waiting (immediately)           sent --TRYAGAIN, CLUSTERDOWN, LOADING--> waiting (later)
  *            waiting --connection refused or lost--> waiting      waiting --CLUSTER_TRIES_MAX--> over, with the last error
  *
- * Always holds: a request ends once; a request that ends with an error was not executed.
- * Source: Redis Cluster specification, "MOVED Redirection", "ASK redirection"; limits as the defaults of ioredis have
- * them.
+ * Invariant: a request ends once; a request that ends with an error was not executed.
+ * Source: Redis Cluster specification, "MOVED Redirection", "ASK redirection". The limits are the defaults of ioredis.
  */
 import {
   type Bytes,
@@ -38,26 +36,26 @@ export const CLUSTER_RETRY_MS = 100;
 const ASKING: Bytes = bytes('ASKING');
 /** The error of a request that was never sent. */
 const UNSENT: ErrorReply = new ErrorReply(bytes('CLUSTERDOWN no node for this slot could be reached'));
-/** How errors begin that may be over in a moment. */
+/** The prefixes of temporary errors, after which a request is retried. */
 const PASSING: readonly string[] = ['CLUSTERDOWN ', 'TRYAGAIN ', 'LOADING '];
 
 interface Request {
   readonly argv: readonly Bytes[];
   readonly slot: number;
-  /** The MOVED and ASK answers that it got in a row, now and at most. */
+  /** The request's current number of consecutive MOVED and ASK replies. `hopsMost` is the maximum so far. */
   hops: number;
   hopsMost: number;
   readonly answer: Answer;
   tries: number;
-  /** The last error that it got. */
+  /** The last error that the request got. */
   refused: ErrorReply;
-  /** The node that has not answered it yet. */
+  /** The node whose reply the request is waiting for, or null if the request is not in flight. */
   sentTo: NodeLink | null;
   isOver: boolean;
-  /** The node that it was last sent to has executed it. */
+  /** Whether the request's last attempt got a non-error reply. */
   isServed: boolean;
   transmissions: number;
-  /** A request that must be sent right after it, to the same node. */
+  /** A follow-up command, such as WAIT, that must be sent directly after this request, to the same node. */
   behind: { readonly argv: readonly Bytes[]; readonly answer: Answer } | null;
 }
 
@@ -94,10 +92,10 @@ export class ClusterClient implements ServerClient {
   private readonly links: NodeLink[] = [];
   private readonly requests: Set<Request> = new Set();
   private last: Request | null = null;
-  /** Who gave the last answer; after ASK that is not the one in the map. */
+  /** The node that sent the last reply. After ASK, it differs from the owner in the slot map. */
   private answering: NodeLink | null = null;
   private state: State = { kind: 'idle' };
-  /** The map was renewed a moment ago. */
+  /** Whether the slot map was refreshed within the last `CLUSTER_RETRY_MS`. */
   private isFresh = false;
 
   constructor(
@@ -118,12 +116,12 @@ export class ClusterClient implements ServerClient {
     return this.state.kind === 'open';
   }
 
-  /** There is no single server at the other end. */
+  /** Always null, because a cluster client has no single remote server. */
   get remote(): null {
     return null;
   }
 
-  /** `address:port` of the node that gave the last answer. */
+  /** The `address:port` of the node that sent the last reply. */
   get answeredBy(): Bytes | null {
     return this.answering === null ? null : placeOf(this.answering.server);
   }
@@ -132,7 +130,7 @@ export class ClusterClient implements ServerClient {
     if (this.state.kind === 'idle') this.begin();
   }
 
-  /** The key is the first argument. */
+  /** Sends a command to the owner of its key, which must be its first argument. */
   send(argv: readonly Bytes[], answer: Answer): void {
     const request = newRequest(argv, keySlot(argv[1] as Bytes), answer);
     this.last = request;
@@ -141,8 +139,8 @@ export class ClusterClient implements ServerClient {
   }
 
   /**
-   * Stays with the last request, whichever node it goes to; only its own answer is passed on, not that of the request
-   * before it.
+   * Sends a command directly after the last request, following it to whichever node serves it. `answer` receives only
+   * this command's reply.
    */
   sendBehind(argv: readonly Bytes[], answer: Answer): void {
     const { last } = this;
@@ -196,7 +194,7 @@ export class ClusterClient implements ServerClient {
     });
   }
 
-  /** Ends the waiting requests for this slot; those that were sent end with their connection. */
+  /** Fails the pending requests for a slot. Requests already sent are failed by closing their connection. */
   private giveUp(reason: string, slot: number): void {
     for (const request of [...this.requests]) {
       if (request.isOver || request.slot !== slot) continue;
@@ -231,7 +229,7 @@ export class ClusterClient implements ServerClient {
     });
   }
 
-  /** False: the limit of attempts was reached, and the request is over. */
+  /** Counts an attempt. If the limit is reached or the client is closed, fails the request and returns false. */
   private countAttempt(request: Request): boolean {
     if (request.isOver) return false;
     if (++request.tries < CLUSTER_TRIES_MAX && this.state.kind === 'open') return true;
@@ -291,7 +289,7 @@ export class ClusterClient implements ServerClient {
     });
   }
 
-  /** The map has the wrong owner for the slot, or none. */
+  /** Updates the slot map after MOVED or CLUSTERDOWN, which mean that it has the wrong owner for the slot, or none. */
   private learn({ slot }: Request, { text }: ErrorReply): void {
     const [word, , place] = text.split(' ');
     const server = word === 'MOVED' ? parseServerName(place ?? '') : null;

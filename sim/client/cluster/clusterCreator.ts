@@ -1,7 +1,7 @@
 /**
- * Makes a cluster of empty nodes as `redis-cli --cluster create` does: waits until all answer, assigns slots and
- * configuration epochs, sends MEET, sets the primary of each replica, and ends when every node says that the cluster is
- * up. All steps are commands over the network; if a node is dead, it keeps asking.
+ * Creates a cluster from empty nodes, like `redis-cli --cluster create`: waits until all reply, assigns slots and
+ * config epochs, sends MEET, sets each replica's primary, and finishes when every node reports `cluster_state:ok`. All
+ * steps are commands over the network. If a node is down, it keeps retrying.
  *
  * Source: clusterManagerCommandCreate in redis-cli.c of Redis 7.0, and `redis_cluster_create` of the Bitnami image.
  */
@@ -12,25 +12,25 @@ import { authGreetings } from '../greetings.ts';
 import { describeReply } from '../operator.ts';
 import { RedisClient, parseServerName } from '../redisClient.ts';
 
-/** Pause before it asks again whether a step has taken effect. */
+/** The interval between checks of whether a step has taken effect. */
 const POLL_MS = 1000;
 const TIMEOUT_MS = 5000;
 
 export interface ClusterCreation {
   /** `host:port` of each node. */
   readonly nodes: readonly string[];
-  /** The role of each of them. */
+  /** The role of each node, in the order of `nodes`. */
   readonly parts: readonly ClusterPart[];
   readonly password: string | undefined;
-  /** Every node meets every other, and not only the first. */
+  /** Whether each node sends CLUSTER MEET to every other node, rather than only to the first. */
   readonly meetsAll?: boolean;
-  /** Every node says that the cluster is up. */
+  /** Called when every node reports `cluster_state:ok`. */
   created(): void;
-  /** Called whenever it has to wait: with the nodes that are not ready, and what they answered. */
+  /** Called whenever creation has to wait, with a message that names a node that is not ready and its reply. */
   waits?(what: Phrase): void;
 }
 
-/** A program for the Host. */
+/** Returns a program that creates the cluster when run on a Host. */
 export const clusterCreator =
   (creation: ClusterCreation) =>
   (host: Host): void => {
@@ -86,7 +86,7 @@ class ClusterCreator {
     );
   }
 
-  /** Redis 6.2 has no ADDSLOTSRANGE, and needs each slot listed. */
+  /** Falls back to CLUSTER ADDSLOTS with each slot listed, because Redis 6.2 has no ADDSLOTSRANGE. */
   private assignSingly(replies: Replies): void {
     this.askAll(
       (index) => {
@@ -106,7 +106,7 @@ class ClusterCreator {
     );
   }
 
-  /** The nodes after `met` meet it. Usually that is only the first node, from which they learn of each other. */
+  /** Makes all nodes after index `met` MEET that node. Usually only the first is met, and gossip does the rest. */
   private meet(met: number = 0): void {
     const { nodes, meetsAll = false } = this.creation;
     const { port } = parseServerName(nodes[met] ?? '');
@@ -138,7 +138,10 @@ class ClusterCreator {
     );
   }
 
-  /** A node ignores the slots of one that it does not know yet, and may not hear from it again for several timeouts. */
+  /**
+   * Makes the primaries MEET every node again, to announce their slots. A node ignores the slots of a sender that it
+   * does not know yet, and may get no further message from it for several timeouts.
+   */
   private announce(met: number): void {
     const { nodes, parts } = this.creation;
     if (met === nodes.length) return this.replicate();
@@ -161,7 +164,7 @@ class ClusterCreator {
       names[index] = reply;
       return true;
     };
-    // A node that does not know its future primary yet refuses.
+    // CLUSTER REPLICATE is retried, because a node rejects it until it knows its future primary.
     this.until(
       phrase('creation.saysId'),
       () => words('CLUSTER', 'MYID'),
@@ -192,7 +195,7 @@ class ClusterCreator {
     );
   }
 
-  /** Asks all nodes that `isDone` is not true for, until it is true for all. `what` describes that state. */
+  /** Polls each node until `isDone` accepts its reply, then calls `done`. `what` describes the awaited state. */
   private until(
     what: Phrase,
     argv: (index: number) => readonly Bytes[] | null,
@@ -223,7 +226,9 @@ class ClusterCreator {
     round();
   }
 
-  /** Sends each node its command, if it has one. `done` gets the answers; undefined means none. */
+  /**
+   * Sends each node its command, if it has one. `done` receives the replies, with undefined for any that is missing.
+   */
   private askAll(argv: (index: number) => readonly Bytes[] | null, done: (replies: Replies) => void): void {
     const replies: (Reply | undefined)[] = this.clients.map(() => undefined);
     let left = 1;
@@ -246,7 +251,7 @@ class ClusterCreator {
     answered();
   }
 
-  /** The answer of a node that is not ready yet. */
+  /** Describes the reply or connection error of a node that is not ready yet. */
   private saidBy(index: number, reply: Reply | undefined): Wording {
     if (reply === undefined) return this.refusals[index] ?? phrase('creation.noAnswer');
     const known = typeof reply === 'string' ? /cluster_known_nodes:\d+|cluster_state:\w+/g.exec(reply) : null;

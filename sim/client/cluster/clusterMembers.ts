@@ -1,5 +1,5 @@
 /**
- * CLUSTER NODES as redis-cli reads it: who is a member, which slots each has, and which are open.
+ * Parses CLUSTER NODES as redis-cli does: the members, their slots, and the slots that are migrating or importing.
  * Source: clusterManagerNodeLoadInfo in redis-cli.c of Redis 7.0, and the documentation of CLUSTER NODES.
  */
 import { type Bytes, bytes, roleOfWord } from '../../../engine/index.ts';
@@ -8,21 +8,24 @@ export interface ClusterMember {
   readonly id: string;
   /** The address, as `address:port`. */
   readonly place: Bytes;
-  /** Where other nodes call it; 0: not told. */
+  /** The node's cluster bus port, or 0 if it was not reported. */
   readonly busPort: number;
   readonly isMyself: boolean;
   readonly isPrimary: boolean;
-  /** The node that was asked found this one to have failed, has no connection to it, or does not know its address. */
+  /** Whether the queried node sees this node as failed, disconnected, in handshake or without an address. */
   readonly isFailing: boolean;
-  /** For a replica: its primary. */
+  /** The ID of the node's primary, or null if the node is not a replica. */
   readonly primaryId: string | null;
   readonly slots: ReadonlySet<number>;
-  /** Slots that are being moved away, and where to; each node tells only its own. */
+  /** The target node ID of each migrating slot. A node reports only its own migrations. */
   readonly migrating: ReadonlyMap<number, string>;
   readonly importing: ReadonlyMap<number, string>;
 }
 
-/** `asked` replaces the address of the node that answered: it does not know its own until it has met another one. */
+/**
+ * Parses a CLUSTER NODES reply. `asked` is used as the replying node's address, which the node itself does not know
+ * until it has met another.
+ */
 export const readMembers = (text: string, asked: Bytes): readonly ClusterMember[] =>
   text
     .split('\n')
@@ -53,7 +56,7 @@ const readMember = (
   };
 };
 
-/** Who has which slots by one node's CLUSTER NODES, as a text that is equal where two nodes agree. */
+/** Returns a canonical string of the slot ownership in a CLUSTER NODES reply, for comparing two nodes' views. */
 export const ownership = (text: string): string =>
   text
     .split('\n')
@@ -65,7 +68,7 @@ export const ownership = (text: string): string =>
     .sort()
     .join('|');
 
-/** `5`, `0-99`, `[7->-id]` or `[7-<-id]`. */
+/** Parses one slot field of CLUSTER NODES: `5`, `0-99`, `[7->-id]` or `[7-<-id]`. */
 const readSlots = (
   word: string,
   slots: Set<number>,

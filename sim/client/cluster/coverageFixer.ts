@@ -1,10 +1,9 @@
 /**
- * Gives slots that nobody has to nodes that answer, as `redis-cli --cluster fix` does after it has closed the open
- * ones:
+ * Assigns uncovered slots to reachable nodes, as `redis-cli --cluster fix` does after closing the open slots:
  *
- *   no node has keys of it      any primary gets it
- *   one node has keys of it     that node gets it
- *   several nodes have keys     the node with the most keys gets it, and the keys of the others
+ *   no node has keys in the slot    any primary gets the slot
+ *   one node has keys in the slot   that node gets the slot
+ *   several nodes have keys         the node with the most keys gets the slot, and the keys of the others
  *
  * Source: clusterManagerFixSlotsCoverage and clusterManagerSetSlotOwner in redis-cli.c of Redis 7.0, read for their
  * behaviour.
@@ -15,10 +14,13 @@ import { AdminFailure, type Script, ask, tell } from './clusterAdmin.ts';
 import type { ClusterMember } from './clusterMembers.ts';
 import { type MoveOptions, moveSlot } from './resharder.ts';
 
-/** redis-cli draws a node by the clock's second: those that it gives away within one second go to one node. */
+/**
+ * The number of consecutive slots given to one node. redis-cli seeds its random choice with the current second, so all
+ * slots assigned within a second go to the same node.
+ */
 const SLOTS_A_SECOND = 1024;
 
-/** Makes a node the owner, with a new epoch: the others believe it. `closes`: the slot may be open there. */
+/** Makes a node the slot's owner, and bumps its epoch so that the others accept that. `closes` adds SETSLOT STABLE. */
 export function* makeOwner({ place }: ClusterMember, slot: number, closes: boolean): Script<AdminFailure | null> {
   const claims: readonly (readonly (string | number)[])[] = [
     ['MULTI'],
@@ -31,7 +33,7 @@ export function* makeOwner({ place }: ClusterMember, slot: number, closes: boole
   for (const words of claims) {
     const reply = yield* ask(place, ...words);
     if (reply instanceof AdminFailure) return reply;
-    // That it had no owner to be taken from is as well.
+    // Check only the result of ADDSLOTS. DELSLOTS fails harmlessly if the slot had no owner.
     const added: unknown = words[0] === 'EXEC' && Array.isArray(reply) ? reply[1] : null;
     if (added instanceof ErrorReply) return new AdminFailure(added.text);
   }
@@ -39,7 +41,7 @@ export function* makeOwner({ place }: ClusterMember, slot: number, closes: boole
   return null;
 }
 
-/** Null: every slot has an owner. */
+/** Assigns an owner to every uncovered slot. Returns null on success. */
 export function* coverSlots(
   uncovered: readonly number[],
   primaries: readonly ClusterMember[],
@@ -55,7 +57,7 @@ export function* coverSlots(
     }
     withKeys.set(slot, holders);
   }
-  // Those without keys come first, then those with keys in one node.
+  // Handle slots without keys first, then slots with keys on one node, then the rest.
   for (const [slot, holders] of [...withKeys].sort(
     ([, left], [, right]) => Math.min(left.length, 2) - Math.min(right.length, 2),
   )) {
@@ -95,7 +97,7 @@ function* gatherKeys(
   return null;
 }
 
-/** The first one where several have as many, or none has any. */
+/** Returns the node with the most keys in the slot. The first node wins a tie. */
 export function* withMostKeys(
   slot: number,
   [first, ...others]: readonly ClusterMember[],

@@ -1,10 +1,11 @@
 /**
- * Members of a cluster that come and go, as `redis-cli --cluster add-node` and `del-node` do it.
+ * Adds and removes cluster nodes, like `redis-cli --cluster add-node` and `del-node`.
  *
- *   add     nothing, unless the cluster is in order; the new node: FUNCTION RESTORE, MEET a member; as a replica, once it knows its primary: REPLICATE
- *   move    a replica: REPLICATE another primary
- *   remove  first, if asked to, all its slots are moved away; a node that has slots is refused.
- *           replicas of it: REPLICATE another primary; all others: FORGET it; itself: RESET SOFT
+ *   add     requires a healthy cluster. The new node runs FUNCTION RESTORE and MEET.
+ *           A new replica runs REPLICATE once it knows its primary.
+ *   move    a replica runs REPLICATE with another primary.
+ *   remove  first moves the node's slots away if requested, and fails if it still has slots.
+ *           Its replicas REPLICATE another primary, all other nodes FORGET it, and it runs RESET SOFT.
  *
  * Source: clusterManagerCommandAddNode and clusterManagerCommandDeleteNode in redis-cli.c of Redis 7.0, read for their
  * behaviour.
@@ -26,17 +27,17 @@ import type { ClusterMember } from './clusterMembers.ts';
 import { parseServerName } from '../redisClient.ts';
 import { type MoveOptions, reshard } from './resharder.ts';
 
-/** Pause before it asks again whether the new node is known, and how often it asks. */
+/** The interval between checks of whether a node is ready. `POLLS_MAX` limits their number. */
 const POLL_MS = 1000;
 const POLLS_MAX = 60;
-/** The bus port of a node that says nothing else. */
+/** The default offset of a node's cluster bus port from its client port. */
 const BUS_PORT_OFFSET = 10_000;
 
 export interface NodeAddition {
   readonly node: Bytes;
   /** Any member of the cluster. */
   readonly member: Bytes;
-  /** The primary that it shall follow, as `address:port`; null: it becomes a primary without slots. */
+  /** The `address:port` of the primary to replicate from, or null to join as a primary without slots. */
   readonly follows: Bytes | null;
 }
 
@@ -49,7 +50,7 @@ export function* addNode({ node, member, follows }: NodeAddition): Script<Wordin
   if (alone instanceof AdminFailure) return alone;
   const isEmpty = alone.members.length === 1 && alone.members[0]?.slots.size === 0;
   if (!isEmpty) return new AdminFailure(phrase('admin.notAlone'));
-  // A replica gets them from its primary.
+  // Only a new primary needs the function libraries copied. A replica gets them from its primary.
   const given = follows === null ? yield* giveFunctions(member, node) : null;
   if (given !== null) return given;
   const { host, port } = parseServerName(member);
@@ -78,7 +79,7 @@ export function* addNode({ node, member, follows }: NodeAddition): Script<Wordin
   return phrase('strike.joinedAs', { node: id.slice(0, 8), primary: primary.slice(0, 8) });
 }
 
-/** The new node gets the functions of the cluster. Servers that know no functions are left as they are. */
+/** Copies the cluster's function libraries to a new node. Does nothing if the servers do not support FUNCTION. */
 function* giveFunctions(from: Bytes, to: Bytes): Script<AdminFailure | null> {
   const functions = yield* ask(from, 'FUNCTION', 'DUMP');
   if (functions instanceof AdminFailure) return null;
@@ -98,7 +99,7 @@ function* waitUntil(node: Bytes, isSo: (picture: ClusterPicture) => boolean): Sc
   return new AdminFailure(phrase('admin.unknown'));
 }
 
-/** A replica follows another primary from now on, and keeps its old data until a copy of the new one's has come. */
+/** Points a replica at another primary. It keeps its old data until the new primary's snapshot arrives. */
 export function* moveReplica(node: Bytes, to: Bytes): Script<Wording | AdminFailure> {
   const id = yield* ask(to, 'CLUSTER', 'MYID');
   if (id instanceof AdminFailure) return id;
@@ -111,7 +112,7 @@ export function* moveReplica(node: Bytes, to: Bytes): Script<Wording | AdminFail
 
 export interface NodeRemoval {
   readonly node: Bytes;
-  /** The node that gets its slots first; null: a node with slots is refused. */
+  /** The node that first takes over the removed node's slots. If null, removing a node with slots fails. */
   readonly to: Bytes | null;
   readonly options: MoveOptions;
 }
@@ -121,7 +122,7 @@ export function* removeNode({ node, to, options }: NodeRemoval): Script<Wording 
     const moved = yield* reshard({ from: node, to, slots: SLOTS, options });
     if (moved instanceof AdminFailure) return moved;
     yield* tell('emptied', null, node);
-    // It has become a replica of the node that got its last slot, and refuses most commands while it loads the data.
+    // The emptied node is now a replica of the node that got its last slot, and rejects most commands while loading.
     yield* waitUntilLoaded(node);
   }
   const picture = yield* loadCluster(node);

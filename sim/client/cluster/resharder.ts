@@ -1,15 +1,15 @@
 /**
  * Moves slots from one primary to another as `redis-cli --cluster reshard` does, one slot after the other:
  *
- *   1 target: SETSLOT IMPORTING             told as `importing`
+ *   1 target: SETSLOT IMPORTING             reported as `importing`
  *   2 source: SETSLOT MIGRATING             `migrating`
- *   3 source: GETKEYSINSLOT, MIGRATE KEYS   `keys`, as long as there are some; then `empty`
+ *   3 source: GETKEYSINSLOT, MIGRATE KEYS   `keys` while any remain, then `empty`
  *   4 target: SETSLOT NODE                  `target`
  *   5 source: SETSLOT NODE                  `source`
  *   6 every other primary: SETSLOT NODE     `others`
  *
- * Always holds: the target is told first that the slot is its own, so that it has an owner whoever dies in between;
- * whatever goes wrong ends the program there, and leaves the slot as it is.
+ * Invariant: the target gets SETSLOT NODE first, so that the slot has an owner whichever process dies in between. Any
+ * failure stops the program and leaves the slot as it is.
  * Source: clusterManagerMoveSlot and clusterManagerMigrateKeysInSlot in redis-cli.c of Redis 7.0, read for their
  * behaviour.
  */
@@ -33,14 +33,14 @@ import { parseServerName } from '../redisClient.ts';
 /** Defaults of redis-cli: `--cluster-pipeline`, `--cluster-timeout`. */
 export const KEYS_PER_MIGRATE = 10;
 const MIGRATE_TIMEOUT_MS = 60_000;
-/** Rounds of GETKEYSINSLOT for one slot at most. */
+/** The maximum number of GETKEYSINSLOT batches for one slot. */
 const PORTIONS_MAX = 100_000;
 
 export interface MoveOptions {
   /** Pause before every step but the first. */
   readonly pauseMs: number;
   readonly perMigrate: number;
-  /** `--cluster-replace`: overwrites keys that the target has already. */
+  /** Whether to overwrite keys that already exist on the target (`--cluster-replace`). */
   readonly replaces: boolean;
   readonly password: string | undefined;
 }
@@ -50,10 +50,11 @@ export interface Move {
   readonly target: ClusterMember;
   readonly slot: number;
   readonly options: MoveOptions;
-  /** Nodes that are told of the new owner. */
+  /** The other primaries, which are informed of the new owner with SETSLOT NODE. */
   readonly others: readonly ClusterMember[];
   /**
-   * `cold`: moves keys only and tells nobody. `fixes`: the target may get a slot that has no owner by the source's map.
+   * The kind of move. `cold` moves only the keys, without changing slot states. `fixes` may also assign the target a
+   * slot that the source sees as unowned.
    */
   readonly mode: 'reshard' | 'fixes' | 'cold';
 }
@@ -65,7 +66,7 @@ export interface Resharding {
   /** Which of the source's slots to move, or how many of them. */
   readonly slots: readonly [first: number, last: number] | number;
   readonly options: MoveOptions;
-  /** Uses Valkey's CLUSTER MIGRATESLOTS instead of the steps above. */
+  /** Whether to use Valkey's atomic CLUSTER MIGRATESLOTS instead of SETSLOT and MIGRATE. */
   readonly isAtomic?: boolean;
 }
 
@@ -90,7 +91,7 @@ export function* reshard({ from, to, slots, options, isAtomic }: Resharding): Sc
   return phrase('strike.slotsMoved', { slots: moving.length, keys });
 }
 
-/** Source and target, or why redis-cli would refuse to begin. */
+/** Finds the source and target nodes, or returns the reason why redis-cli would refuse to start. */
 const endsOf = (
   { members }: ClusterPicture,
   from: Bytes,
@@ -222,8 +223,8 @@ function* migrateOnce(
 }
 
 /**
- * If both nodes have a key, it may be overwritten only if the values are equal. That needs DEBUG, which is refused by
- * default; then nobody knows.
+ * Checks that keys have equal values on both nodes, so that they may be overwritten. Fails if they differ, or if DEBUG
+ * is disabled, as it is by default.
  */
 function* compareValues(source: Bytes, target: Bytes, keys: readonly Bytes[]): Script<AdminFailure | null> {
   const here = yield* ask(source, 'DEBUG', 'DIGEST-VALUE', ...keys);

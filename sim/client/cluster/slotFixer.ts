@@ -1,16 +1,16 @@
 /**
- * Closes slots that a move has left open, as `redis-cli --cluster fix` does: finds who has the slot and its keys, makes
- * one node its owner, and brings all keys there.
+ * Closes slots that a migration has left open, like `redis-cli --cluster fix`: finds the nodes that have the slot or
+ * its keys, makes one of them the owner, and moves all keys there.
  *
- *   case 1  one migrates, one imports: the move is made to its end
- *   case 2  some import, nobody migrates: all keys go to the owner, and the slot is closed
- *   case 3  one migrates, several import and have no keys: as 1 where one of them was meant; closed everywhere where none was
- *   case 4  one migrates, nobody imports: closed, if it is the owner's or empty
+ *   case 1  one node migrating, one importing: finish the migration
+ *   case 2  some importing, none migrating: move all keys to the owner, and close the slot
+ *   case 3  one migrating, several importing without keys: as case 1 if one is the target, else close everywhere
+ *   case 4  one migrating, none importing: close the slot, if that node owns it or has no keys in it
  *
- * Who has keys of the slot counts as one who could own it. Of several the one with the most keys is made the owner
- * first, with a new epoch, and the others import.
+ * Every node with keys in the slot is a candidate owner. If there are several, the one with the most keys is first made
+ * the owner, with a new epoch, and the others are set to importing.
  *
- * Then slots that nobody has are given to somebody: `coverageFixer.ts`.
+ * `coverageFixer.ts` then assigns the slots that have no owner.
  * Source: clusterManagerFixOpenSlot and clusterManagerSetSlotOwner in redis-cli.c of Redis 7.0, read for their
  * behaviour.
  */
@@ -26,7 +26,7 @@ export interface SlotFix {
   /** The first node to ask. */
   readonly first: Bytes;
   readonly options: MoveOptions;
-  /** `--cluster-fix-with-unreachable-masters`: continues although some primary does not answer. */
+  /** Whether to continue if a primary is unreachable (`--cluster-fix-with-unreachable-masters`). */
   readonly withUnreachable: boolean;
 }
 
@@ -79,7 +79,7 @@ class OpenSlot {
   }
 }
 
-/** Null: it is closed. */
+/** Closes one open slot. Returns null on success. */
 function* fixSlot(open: OpenSlot): Script<AdminFailure | null> {
   const { slot, primaries } = open;
   for (const member of primaries) {
@@ -99,10 +99,7 @@ function* fixSlot(open: OpenSlot): Script<AdminFailure | null> {
   return unowned ?? (yield* closeSlot(open));
 }
 
-/**
- * Makes the node with the most keys, or the first where nobody has any, the owner, and imports the keys of the others
- * from there.
- */
+/** Makes the node with the most keys (the first in a tie) the owner, and sets the other candidates to importing. */
 function* chooseOwner(open: OpenSlot, owners: readonly ClusterMember[]): Script<AdminFailure | null> {
   const { slot, primaries } = open;
   const most = yield* withMostKeys(slot, primaries);
@@ -115,7 +112,7 @@ function* chooseOwner(open: OpenSlot, owners: readonly ClusterMember[]): Script<
   open.importing = open.without(open.importing, most);
   for (const member of owners) {
     if (member === most) continue;
-    // It may not have had the slot before.
+    // Ignore errors from DELSLOTS, because the slot may not have been assigned on this node.
     yield* ask(member.place, 'CLUSTER', 'DELSLOTS', slot);
     for (const action of ['NODE', 'IMPORTING']) {
       const reply = yield* ask(member.place, 'CLUSTER', 'SETSLOT', slot, action, most.id);

@@ -1,20 +1,20 @@
 /**
- * A client's map of a cluster: which server has which slots, from CLUSTER SLOTS and updated by each MOVED. To renew it,
- * the known nodes are asked in turn, each over a connection of its own.
+ * A client's map from slots to servers, read from CLUSTER SLOTS and updated by each MOVED. A refresh queries the known
+ * nodes in turn, each over a new connection.
  *
- * Always holds: a node that was asked goes to the end of the list, so one with an old map does not mislead the client
- * again and again.
+ * Invariant: a queried node moves to the end of the list, so that a node with a stale map cannot keep misleading the
+ * client.
  */
 import { type Bytes, ErrorReply, type Host, type Reply, SLOTS, bytes, detach } from '../../../engine/index.ts';
 import { authGreetings } from '../greetings.ts';
 import { type Greeting, RedisClient, type ServerName, parseServerName } from '../redisClient.ts';
 
-/** Time for one node to accept the connection and to answer. */
+/** The time that one node has to accept the connection and reply to CLUSTER SLOTS. */
 const SLOTS_TIMEOUT_MS = 300;
 
 const CLUSTER_SLOTS: readonly Bytes[] = [bytes('CLUSTER'), bytes('SLOTS')];
 
-/** `host:port`, by which connections are told apart. */
+/** Formats a server as `host:port`, which identifies its connection. */
 export const placeOf = ({ host, port }: ServerName): Bytes => bytes(`${host}:${port}`);
 
 export class SlotMap {
@@ -23,9 +23,9 @@ export class SlotMap {
   private readonly seeds: readonly ServerName[];
   /** For each slot: the index of its owner in `servers`. Whole ranges are set at once when the map is renewed. */
   private readonly owners: Uint16Array = new Uint16Array(SLOTS);
-  /** Index 0 is null, for slots without an owner. */
+  /** The slot owners that `owners` refers to. Index 0 is null, for slots without an owner. */
   private servers: (ServerName | null)[] = [null];
-  /** In the order in which they are asked. */
+  /** The known nodes, in the order in which a refresh queries them. */
   private order: ServerName[];
   private asking: RedisClient | null = null;
 
@@ -44,17 +44,17 @@ export class SlotMap {
     return this.servers[this.owners[slot] ?? 0] ?? null;
   }
 
-  /** A MOVED answer names the new owner. */
+  /** Records the new owner of a slot from a MOVED reply. */
   moved(slot: number, server: ServerName): void {
     this.owners[slot] = this.numberOf(server);
   }
 
-  /** Asks each node once until one tells of slots; `done` gets whether one did. One question at a time. */
+  /** Queries the nodes one at a time until one returns a slot map. `done` receives whether any did. */
   refresh(done: (isKnown: boolean) => void): void {
     this.askNext(this.order.length, done);
   }
 
-  /** Stops the current question; its `done` is never called. */
+  /** Cancels the refresh in progress, without calling its `done` callback. */
   cancel(): void {
     const { asking } = this;
     this.asking = null;
@@ -116,14 +116,16 @@ export class SlotMap {
   }
 }
 
-/** A range of slots: the primary first, then its replicas. */
+/** A range of slots and its servers: the primary first, then its replicas. */
 interface SlotRange {
   readonly first: number;
   readonly last: number;
   readonly servers: readonly ServerName[];
 }
 
-/** Null: an error, or no slot has an owner. An empty address means the node that answered. */
+/**
+ * Parses a CLUSTER SLOTS reply, or returns null if it is an error or empty. An empty address means the queried node.
+ */
 const readSlots = (reply: Reply, asked: ServerName): readonly SlotRange[] | null => {
   if (reply instanceof ErrorReply || !Array.isArray(reply) || reply.length === 0) return null;
   const ranges: SlotRange[] = [];
