@@ -1,8 +1,8 @@
 /**
- * Counts the bytes of our primary's stream when they are applied, and passes them on exactly as they came.
+ * On a replica, adds the primary's stream to the offset as it is applied, and forwards it unchanged.
  *
- * Always holds: inside an open MULTI nothing is counted, so that a link that breaks there resumes at the MULTI; a
- * command that waits until a pause is over is counted when it has run.
+ * Invariant: nothing is counted inside an open MULTI, so a link that breaks there resumes at the MULTI. A command
+ * postponed by a client pause is counted only once it has run.
  * Source: commandProcessed in networking.c of Redis 7.0.
  */
 import { sizeOf } from '../core/ballast.ts';
@@ -10,18 +10,18 @@ import { type Bytes, EMPTY, join } from '../core/bytes.ts';
 import { replOffset } from '../core/units.ts';
 import type { ReplicationServices } from './services.ts';
 
-/** The planted bug `offsetNotAdvanced` leaves out one command in this many. */
+/** The injected bug `offsetNotAdvanced` fails to count one command in this many. */
 const UNCOUNTED_PERIOD = 50;
 
 export class AppliedStream {
   private readonly services: Pick<ReplicationServices, 'bugs' | 'history' | 'host'>;
   private readonly pass: (chunk: Bytes) => void;
-  /** Applied inside an open MULTI, and not counted yet. */
+  /** The commands received inside an open MULTI, which are not yet counted in the offset. */
   private uncounted: Bytes[] = [];
-  /** The command that waits until a pause is over. */
+  /** The bytes of a command that is postponed until a client pause ends. */
   private heldBack: Bytes = EMPTY;
   private appliedCount = 0;
-  /** A command of the present unit was refused for lack of memory. */
+  /** Whether the current command or transaction was rejected for lack of memory. */
   private leavesOut = false;
 
   constructor(services: AppliedStream['services'], pass: (chunk: Bytes) => void) {
@@ -29,22 +29,24 @@ export class AppliedStream {
     this.pass = pass;
   }
 
-  /** Bytes of returned commands that are not counted yet. */
+  /** The size of the commands that have been decoded but not yet counted in the offset. */
   get waitingLength(): number {
     return this.uncounted.reduce((sum, frame) => sum + frame.length, this.heldBack.length);
   }
 
-  /** A command waits until a pause is over. The decoder forgets its bytes as soon as more arrives. */
+  /**
+   * Saves the bytes of a command postponed by a client pause, because the decoder discards them when more data arrives.
+   */
   holdBack(frame: Bytes): void {
     if (this.heldBack === EMPTY) this.heldBack = frame;
   }
 
-  /** There is no memory for the command that came last. What stands with it between MULTI and EXEC is left out too. */
+  /** Records that the last command was skipped for lack of memory, together with the rest of its transaction. */
   leaveOut(): void {
     this.leavesOut = true;
   }
 
-  /** A command was applied. `decoded`: its bytes, unless it was held back. */
+  /** Called when a command has been applied. `decoded` holds its bytes, unless `holdBack` saved them. */
   applied(decoded: Bytes, isInMulti: boolean): void {
     const frame = this.heldBack === EMPTY ? decoded : this.heldBack;
     this.heldBack = EMPTY;
@@ -70,7 +72,7 @@ export class AppliedStream {
     this.pass(unit);
   }
 
-  /** The stream has ended. Returns whether that was inside an open MULTI. */
+  /** Resets the state when the stream ends. Returns whether it ended inside an open MULTI. */
   end(): boolean {
     const wasInMulti = this.uncounted.length > 0;
     this.uncounted = [];

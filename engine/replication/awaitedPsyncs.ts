@@ -17,7 +17,7 @@ interface Awaited {
 
 export class AwaitedPsyncs {
   private readonly services: ReplicationServices;
-  /** By the client ID of the snapshot's connection. */
+  /** The pending PSYNCs, keyed by the client ID of the snapshot's connection. */
   private readonly awaited: Map<number, Awaited> = new Map();
 
   constructor(services: ReplicationServices) {
@@ -39,12 +39,14 @@ export class AwaitedPsyncs {
     return this.awaited.has(id);
   }
 
-  /** A PSYNC has been accepted. Returns whether it was awaited. */
+  /** Called when a PSYNC is accepted. Removes its pending entry and returns whether there was one. */
   take(id: number | null): boolean {
     return id !== null && this.awaited.delete(id);
   }
 
-  /** Once a second: gives up after the grace period, or when the kept stream exceeds the output buffer limit. */
+  /**
+   * Runs once a second, and drops replicas whose grace period is over or whose stream exceeds the output buffer limit.
+   */
   cron(): void {
     const { history, host, settings } = this.services;
     for (const [id, one] of this.awaited) {

@@ -9,10 +9,10 @@ import type { Bytes } from '../core/bytes.ts';
 import { ChunkList } from '../core/chunkList.ts';
 
 const BLOCK_BYTES_MIN = 16 * 1024;
-/** A block is at most this fraction of the backlog, but never less than `BLOCK_BYTES_MIN`. */
+/** The backlog size divided by this gives the maximum block size, which is at least `BLOCK_BYTES_MIN`. */
 const BLOCK_PART = 16;
 const BLOCK_HEADER_BYTES = 40;
-/** The header, and the node of the list of blocks. */
+/** The memory overhead of a block: its header plus a list node. */
 const BLOCK_OVERHEAD_BYTES = BLOCK_HEADER_BYTES + 24;
 
 /** The stream's largest block for a backlog of this size. */
@@ -57,7 +57,7 @@ export class Backlog {
     return this.chunks.read(from);
   }
 
-  /** Returns true if a new block was begun, so old ones may have to be dropped. */
+  /** Appends to the backlog. Returns true if a new block was started, in which case the backlog may need trimming. */
   append(chunk: Bytes, bytesMax: number, hasBallast: boolean = false): boolean {
     if (hasBallast) this.chunks.appendBallast(chunk);
     else this.chunks.append(chunk);
@@ -73,7 +73,7 @@ export class Backlog {
     return true;
   }
 
-  /** Drops old blocks. `neededFrom`: the first position that some connected replica has not been sent yet. */
+  /** Drops old blocks. `neededFrom` is the first position that has not yet been sent to some connected replica. */
   trim(bytesMax: number, neededFrom: number): void {
     const { blocks } = this;
     const dropped = this.spareBlocks(bytesMax, neededFrom);

@@ -1,6 +1,6 @@
 /**
- * Applies the stream that a replica kept while it loaded a snapshot. With ballast that takes long, so each grain gets a
- * turn of its own, and clients are served in between.
+ * Applies the stream that a replica buffered while loading a snapshot. With a declared data size this is slow, so each
+ * batch of writes gets its own event loop turn, and clients are served in between.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { upToOneGrain } from '../core/ballast.ts';
@@ -8,7 +8,7 @@ import { ms } from '../core/units.ts';
 import type { Client } from '../commands/client.ts';
 import type { ReplicationServices } from './services.ts';
 
-/** `client` represents our primary. */
+/** Applies the buffered stream `kept` as input from `client`, the connection to the primary. */
 export const catchUp = (services: ReplicationServices, client: Client, kept: Bytes): void => {
   if (services.host.ballast === undefined) return services.receive(client, kept);
   const apply = (rest: Bytes): void => {

@@ -1,6 +1,6 @@
 /**
  * FAILOVER: a primary hands its role to a replica without losing a write. Writes are paused until the replica has
- * caught up; then this node follows it, and `PSYNC … FAILOVER` makes it a primary.
+ * caught up. This node then becomes its replica, and promotes it with `PSYNC … FAILOVER`.
  *
  *   none --FAILOVER--> waiting --caught up, or forced at its timeout--> handing over --answer to PSYNC--> none
  *                         '----timeout, ABORT--> none                        '---refused, ABORT--> none (a primary again)
@@ -26,11 +26,11 @@ const NEXT: Transitions<FailoverState> = {
 };
 
 export interface FailoverRequest {
-  /** Null: whichever replica catches up first. */
+  /** The replica to promote, or null for the first that catches up. */
   readonly target: PrimaryAddress | null;
   /** The timeout in ms, or 0 for no limit. */
   readonly timeoutMs: number;
-  /** At the timeout, hand over even if the replica has not caught up. */
+  /** Whether to hand over at the timeout even if the replica has not caught up. */
   readonly force: boolean;
 }
 
@@ -91,7 +91,7 @@ export class Failover {
     return null;
   }
 
-  /** Called at the end of every turn; does something only while a failover waits. */
+  /** Hands over or aborts a failover that is waiting for its replica. Called at the end of every turn. */
   check(): void {
     if (this.state !== 'waiting-for-sync') return;
     if (this.deadlineMs > 0 && this.host.wallMs() >= this.deadlineMs) {
@@ -109,7 +109,7 @@ export class Failover {
     this.handOver(target);
   }
 
-  /** The new primary has answered our PSYNC. */
+  /** Called when the new primary replies to our PSYNC. */
   answered(accepted: boolean): void {
     if (this.state !== 'failover-in-progress') return;
     if (accepted) this.clear();

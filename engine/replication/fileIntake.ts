@@ -1,8 +1,8 @@
 /**
- * Full synchronisation through a file: the snapshot is written to our dump file and loaded from there. Meanwhile
- * requests are refused and the connection is paused. If the disk fails, this attempt ends and the next one starts from
- * scratch. Where all of the snapshot had arrived, older versions have lost their old data by then. If the file is
- * damaged, the process exits.
+ * Receives a full sync through a file: the snapshot is written to the RDB file and loaded from there. During the load,
+ * requests are refused and the connection is paused. If the disk fails, the attempt ends and the next starts from
+ * scratch; if the whole snapshot had arrived, older versions have already flushed their data. If the file is corrupt,
+ * the process exits.
  * Source: replication.c of Redis 7.0 (readSyncBulkPayload).
  */
 import { ballastBytes } from '../core/ballast.ts';
@@ -29,10 +29,10 @@ export class FileIntake implements SnapshotIntake {
   private readonly parts: IntakeParts;
   private readonly transfer: SnapshotTransfer;
   private isAnnounced = false;
-  /** Resumes the connection when the disk has taken the last ballast. */
+  /** The timer that resumes the connection once the disk has written the last chunk's simulated data volume. */
   private diskTimer: Timer | null = null;
 
-  /** Throws `HostFileError`. */
+  /** Opens the temporary snapshot file. Throws `HostFileError` if that fails. */
   constructor(parts: IntakeParts) {
     this.parts = parts;
     this.transfer = new SnapshotTransfer(parts.services.host);
@@ -114,7 +114,7 @@ export class FileIntake implements SnapshotIntake {
     services.empty(owner.progress, () => this.loadFile(path, rest));
   }
 
-  /** The disk has refused the whole snapshot its place. Redis looks for that only when it has removed its old data. */
+  /** Flushes the data although the snapshot could not be stored, as older versions flush before they find that out. */
   private emptyInVain(): void {
     const {
       services: { host, keyspace, settings },

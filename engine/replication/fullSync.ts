@@ -19,7 +19,7 @@ import type { ReplicationServices } from './services.ts';
 import { removeSyncFile } from './syncFile.ts';
 
 const EOF_MARK_LENGTH = 40;
-/** Bytes of a snapshot file that are handed to a connection at once. */
+/** The number of bytes of a snapshot file to send in one write. */
 const FILE_CHUNK_BYTES = 65536;
 
 export class FullSync {
@@ -28,9 +28,9 @@ export class FullSync {
   private readonly links: ReadonlyMap<Client, ReplicaLink>;
   private readonly started: () => void;
   private readonly cameOnline: () => void;
-  /** Replicas whose connections take no more of the running child's output at the moment. */
+  /** The replicas whose send buffers are full, which blocks the running child's output. */
   private readonly blocked: Set<Client> = new Set();
-  /** The snapshot file was written for replicas, and `rdb-del-sync-files` was on. */
+  /** Whether a snapshot file was written for replicas while `rdb-del-sync-files` was on. */
   private hasSyncFile = false;
 
   constructor(
@@ -46,14 +46,11 @@ export class FullSync {
     this.cameOnline = cameOnline;
   }
 
-  /**
-   * A replica waits for a snapshot: it joins the running save to disk, a new save starts for it, or the cron starts one
-   * later.
-   */
+  /** Arranges a snapshot for a replica: it joins the running save to disk, starts a new save, or waits for the cron. */
   consider(link: ReplicaLink): void {
     const { saver, settings, history } = this.services;
     if (saver.activeKind === 'disk') {
-      // For one that wants the snapshot alone, nothing was kept of what was written since the save began.
+      // A normal replica cannot copy an RDB-only client's buffer, which lacks the writes since the save began.
       const peer = this.inState('waitEnd').find(
         (other) =>
           other.client !== link.client && wantSameSnapshot(other, link) && (!other.isRdbOnly || link.isRdbOnly),
@@ -75,8 +72,7 @@ export class FullSync {
   }
 
   /**
-   * Once a second, and when a child has ended: starts the next one if some replica has waited for
-   * `repl-diskless-sync-delay`.
+   * Starts a snapshot if a replica has waited for `repl-diskless-sync-delay`. Called every second and on child exit.
    */
   startDue(): void {
     const { saver, settings, host } = this.services;
@@ -99,7 +95,7 @@ export class FullSync {
     }
   }
 
-  /** Once a second: removes the file that was written for replicas when none of them needs it any more. */
+  /** Removes the RDB file that was written for replicas once none needs it. Called once a second. */
   removeFile(): void {
     if (!this.services.settings.flag('rdb-del-sync-files')) this.hasSyncFile = false;
     const isNeeded = [...this.links.values()].some(({ state }) => state !== 'handshake' && state !== 'online');
@@ -109,8 +105,8 @@ export class FullSync {
   }
 
   /**
-   * A replica is gone. If nobody else waits for the running child, the child is killed, unless `save` is configured and
-   * the file is wanted anyway.
+   * Called when a replica disconnects. Kills the running child if no other replica needs it, unless it writes a file
+   * and `save` is configured.
    */
   removed({ state }: ReplicaLink): void {
     const { saver, host, settings } = this.services;
@@ -124,7 +120,7 @@ export class FullSync {
     } else if (state === 'waitEnd' && settings.text('save') === EMPTY) saver.abandon('disk');
   }
 
-  /** The first ACK after a diskless snapshot has arrived: sends the stream. */
+  /** Starts sending the stream when the first ACK after a diskless snapshot arrives. */
   startStream(link: ReplicaLink): void {
     link.startStreamOnAck = false;
     link.client.held = false;
@@ -138,7 +134,7 @@ export class FullSync {
     const { saver, settings } = this.services;
     const { parts } = first;
     const waiting = this.waitingFor(first);
-    // A snapshot file always holds everything.
+    // A snapshot file must be complete, so a filtered snapshot has to be diskless.
     const mayUseFile = parts.hasKeys && parts.hasFunctions && !first.isDualChannel;
     const diskless = (settings.flag('repl-diskless-sync') || !mayUseFile) && waiting.every((link) => link.capaEof);
     for (const link of waiting) this.announce(link, offset);
@@ -180,7 +176,7 @@ export class FullSync {
     });
   }
 
-  /** The replica's other connection gets the stream from here on. */
+  /** Starts streaming from `offset` on the replica's main connection, while its RDB channel receives the snapshot. */
   private streamBeside(mainId: number, offset: number): void {
     const main = this.inState('waitChannel').find(({ client }) => client.id === mainId);
     if (main === undefined) return;
@@ -189,7 +185,7 @@ export class FullSync {
     main.ackUnixSeconds = Math.floor(this.services.host.wallMs() / 1000);
   }
 
-  /** The first ACK of a replica that took the stream while it loaded. */
+  /** Called on the first ACK from a replica that received the stream while loading. Marks the replica online. */
   loadedBeside(link: ReplicaLink): void {
     enter(link, 'online');
     this.cameOnline();
@@ -216,7 +212,7 @@ export class FullSync {
     );
   }
 
-  /** A connection has room again; the child resumes when all of them have. */
+  /** Called when a replica's connection becomes writable. The child resumes once no connection is blocked. */
   onWritable(client: Client): void {
     if (this.blocked.delete(client) && this.blocked.size === 0) this.services.saver.child?.resume();
     const link = this.links.get(client);

@@ -1,6 +1,5 @@
 /**
- * What a replica sends before the stream begins, as a table of steps. Each step sends some commands and reads one
- * answer for each.
+ * The replica's side of the replication handshake. Each step sends some commands and reads one reply per command.
  *
  *   ping -> introduce (AUTH, listening-port, ip-address, capa) -> psync -> transfer | stream
  *
@@ -11,21 +10,24 @@ import { type Settings, replicationPort } from '../commands/settings.ts';
 import { ErrorReply, type Reply, Status } from '../protocol/reply.ts';
 import { NO_PRIMARY_LINK } from '../protocol/wireNames.ts';
 
-/** A request for a snapshot. */
+/** The PSYNC command that requests a full sync. */
 export const PSYNC_ANYTHING: readonly Bytes[] = [bytes('PSYNC'), bytes('?'), bytes('-1')];
 
-/** A replica can take its snapshot over a connection of its own. */
+/** The REPLCONF capability of a replica that can receive its snapshot on a separate connection. */
 export const SNAPSHOT_CHANNEL: Bytes = bytes('rdb-channel-repl');
 
-/** The same in Valkey, whose protocol differs. */
+/** Valkey's capability for receiving the snapshot on a separate connection. Its protocol differs from Redis's. */
 export const DUAL_CHANNEL: Bytes = bytes('dual-channel');
 
 export type HandshakeStep = 'ping' | 'introduce' | 'psync';
 
-/** A command of the handshake, and what to do if the answer is an error. */
+/** A handshake command, and how to handle an error reply. */
 export interface Question {
   readonly argv: readonly Bytes[];
-  /** `fatal`: give up this attempt. `ignored`: an old primary does not know the command. `auth`: wrong credentials. */
+  /**
+   * How to treat an error reply. `fatal` ends the attempt, `auth` ends it for wrong credentials, `ping` tolerates
+   * authentication errors, and `ignored` is for commands that an old primary may not know.
+   */
   readonly onError: 'fatal' | 'ignored' | 'ping' | 'auth';
 }
 
@@ -43,7 +45,7 @@ const ownPort = (settings: Settings): Bytes => {
   return bytes(String(announced === 0 ? replicationPort(settings) : announced));
 };
 
-/** Whether snapshots may go over a connection of their own; both sides must want it. */
+/** Whether this server allows snapshots on a separate connection. Both sides must enable it. */
 export const opensSnapshotChannel = (settings: Settings): boolean =>
   settings.version.behaviour.opensSnapshotChannel && settings.flag('repl-rdb-channel');
 
@@ -55,10 +57,10 @@ const replconf = (onError: Question['onError'], ...words: readonly string[]): Qu
   onError,
 });
 
-/** Valkey: over the main connection, before the PSYNC that continues the snapshot of the connection with this ID. */
+/** Returns the command with which a Valkey replica's main connection names its RDB connection before PSYNC. */
 export const rejoinQuestions = (id: Bytes): readonly Question[] => [replconf('fatal', 'set-rdb-client-id', id)];
 
-/** Over the connection for the snapshot alone; `id` is that of the other one, which Valkey does not name. */
+/** Returns the handshake of the snapshot connection. `id` is the main connection's client ID, or null in Valkey. */
 export const channelQuestions = (settings: Settings, id: Bytes | null): readonly Question[] => [
   ...authQuestions(settings),
   replconf(
@@ -100,7 +102,7 @@ export const introduceQuestions = (settings: Settings, nodeId: Bytes | null = nu
   return questions;
 };
 
-/** The reason why this answer ends the handshake, or null if it goes on. */
+/** Returns why this reply ends the handshake, or null if the handshake continues. */
 export const handshakeProblem = (question: Question, answer: Reply): string | null => {
   if (!(answer instanceof ErrorReply)) return null;
   const text = answer.text;
@@ -115,13 +117,13 @@ export const handshakeProblem = (question: Question, answer: Reply): string | nu
 };
 
 export type PsyncAnswer =
-  /** `channelId`: Valkey's ID of the snapshot's connection, which the main connection must name. */
+  /** A full sync. In Valkey, `channelId` identifies the snapshot connection, which the main connection must name. */
   | { readonly kind: 'full'; readonly id: Bytes; readonly offset: number; readonly channelId?: Bytes }
-  /** `id` is null if the primary sent none (no psync2). */
+  /** A partial resync. `id` is null if the primary sent no replication ID (no psync2). */
   | { readonly kind: 'continue'; readonly id: Bytes | null }
-  /** The snapshot is to be asked for over another connection, which names this one by its ID; null in Valkey. */
+  /** The snapshot must be requested on a second connection, which passes this connection's `id` (null in Valkey). */
   | { readonly kind: 'channel'; readonly id: Bytes | null }
-  /** Not possible now: start again at the next cron. */
+  /** The primary cannot sync now, so the replica retries at the next cron. */
   | { readonly kind: 'later'; readonly reason: string }
   | { readonly kind: 'refused'; readonly reason: string };
 

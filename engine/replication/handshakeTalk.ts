@@ -1,6 +1,6 @@
 /**
- * Runs the handshake of `handshake.ts` on a connection: sends the commands of one step, reads their answers, and goes
- * on to the next step, until PSYNC is answered or an answer ends the attempt.
+ * Runs the handshake of `handshake.ts` on a connection. It sends each step's commands and reads their replies, until
+ * PSYNC gets its reply or an error ends the attempt.
  * Source: replication.c of Redis 7.0 (syncWithMaster).
  */
 import type { Connection, Host } from '../host.ts';
@@ -23,17 +23,19 @@ export interface HandshakeParts {
   readonly host: Host;
   readonly settings: Settings;
   readonly connection: Connection;
-  /** Replaces the steps before PSYNC. */
+  /** The commands to send before PSYNC, in place of the default steps. */
   readonly introduction?: readonly Question[];
   /** Our cluster node ID, if we have one. */
   readonly nodeId?: Bytes | null;
-  /** The PSYNC command; called right before it is sent. */
+  /** Returns the PSYNC command. Called just before it is sent. */
   psync(): readonly Bytes[];
   /** Called when a step begins. */
   entered(step: HandshakeStep): void;
 }
 
-/** `problem`: the attempt has failed. `psync`: the answer to PSYNC, and the bytes after it. */
+/**
+ * The handshake's progress: it needs `more` input, failed with a `problem`, or got the `psync` reply and later bytes.
+ */
 export type HandshakeResult =
   | { readonly kind: 'more' }
   | { readonly kind: 'problem'; readonly reason: string }

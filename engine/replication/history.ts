@@ -2,7 +2,7 @@
  * A node's position in replication: replication ID and offset, the second ID that it had before its promotion, and the
  * backlog of what it last produced or applied.
  *
- * Always holds: the backlog ends at `offset`; `secondId` is valid up to `secondOffset`, not beyond. Offsets count bytes
+ * Invariant: the backlog ends at `offset`; `secondId` is valid up to `secondOffset`, not beyond. Offsets count bytes
  * of the stream. PSYNC names the next byte wanted, which is one more.
  * Source: replication.c of Redis 7.0 (shiftReplicationId, masterTryPartialResynchronization, feedReplicationBuffer).
  */
@@ -20,15 +20,17 @@ export class ReplicationHistory {
   id: Bytes;
   offset: ReplOffset = replOffset(0);
   secondId: Bytes = NO_ID;
-  /** PSYNC with the second ID is accepted if it wants this byte or an earlier one; -1: no second ID. */
+  /** The highest offset that a PSYNC with the second ID may request, or -1 if there is no second ID. */
   secondOffset = -1;
-  /** Its positions are the same numbers as `offset`. Null until the first replica comes. */
+  /** The replication backlog, indexed by replication offset. Null until the first replica connects. */
   backlog: Backlog | null = null;
-  /** Bytes written while there was no backlog. They are not in `offset`, but in the positions of notes. */
+  /** The bytes written while there was no backlog. They count in instrumentation events, but not in `offset`. */
   bytesWithoutBacklog = 0;
-  /** The same since the process started. The AOF counts them, so that WAITAOF works without replicas. */
+  /**
+   * All bytes written without a backlog since the start. The AOF counts them, so that WAITAOF works without replicas.
+   */
   uncounted = 0;
-  /** The data were removed for those of a primary, which have not come yet: `id` and `offset` tell what there was. */
+  /** Whether the data was flushed for a full sync that has not completed. `id` and `offset` describe the old data. */
   isEmptied = false;
   private readonly random: Random;
 
@@ -37,7 +39,7 @@ export class ReplicationHistory {
     this.id = random.hex(REPLICATION_ID_LENGTH);
   }
 
-  /** The position as notes give it. */
+  /** The offset that instrumentation events report, which includes writes made without a backlog. */
   get position(): ReplOffset {
     return replOffset(this.offset + this.bytesWithoutBacklog);
   }
@@ -52,12 +54,12 @@ export class ReplicationHistory {
     this.backlog = new Backlog(this.offset);
   }
 
-  /** An ID for data whose history nobody has told us. */
+  /** Returns a random replication ID for data whose history is unknown. */
   unknownId(): Bytes {
     return this.random.hex(REPLICATION_ID_LENGTH);
   }
 
-  /** A new ID for the same data; the old one is forgotten. */
+  /** Generates a new replication ID for the same data, and forgets the old IDs. */
   newId(): void {
     this.id = this.random.hex(REPLICATION_ID_LENGTH);
     this.secondId = NO_ID;
@@ -65,7 +67,7 @@ export class ReplicationHistory {
     this.bytesWithoutBacklog = 0;
   }
 
-  /** Promotion: replicas that have no more of the old history than we do can still continue it by the old ID. */
+  /** Generates a new ID on promotion, keeping the old one so that replicas that are not ahead can partially resync. */
   shiftId(): void {
     this.checkBacklog();
     this.isEmptied = false;
@@ -75,7 +77,7 @@ export class ReplicationHistory {
     this.bytesWithoutBacklog = 0;
   }
 
-  /** Our primary continues the same history under another ID. */
+  /** Switches to the primary's new replication ID for the same history, keeping the old ID as the second ID. */
   followNewId(id: Bytes): void {
     this.checkBacklog();
     this.secondId = this.id;
@@ -98,7 +100,7 @@ export class ReplicationHistory {
     assert(this.backlog === null || this.backlog.end === this.offset, 'the backlog must end at the offset');
   }
 
-  /** Returns true if the backlog may have become too long. */
+  /** Appends to the replication stream. Returns true if the backlog may need trimming. */
   append(chunk: Bytes, backlogBytesMax: number, hasBallast: boolean = false): boolean {
     const size = sizeOf(chunk, hasBallast);
     if (this.backlog === null) {
@@ -113,8 +115,8 @@ export class ReplicationHistory {
   }
 
   /**
-   * The bytes that a replica with history `id` still misses, from byte `wanted` (its offset + 1) on. Null if only a
-   * snapshot helps: the history is another one, or the backlog does not reach back that far.
+   * Returns the stream that a replica with history `id` is missing, from byte `wanted` (its offset + 1). Returns null
+   * if it needs a full sync, because its history differs or the backlog does not reach back that far.
    */
   continuation(id: Bytes, wanted: number): Bytes | null {
     const known = id === this.id || (id === this.secondId && wanted <= this.secondOffset);

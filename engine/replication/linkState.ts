@@ -21,16 +21,16 @@ export type LinkState =
       readonly state: 'transfer';
       readonly connection: Connection;
       readonly intake: SnapshotIntake;
-      /** Null: the snapshot comes over the same connection as the stream. */
+      /** The snapshot's separate connection, or null if it arrives on the same connection as the stream. */
       readonly channel: SnapshotChannel | null;
-      /** The connection closed after the whole snapshot had arrived. This is handled when the snapshot is loaded. */
+      /** Whether the connection closed after the whole snapshot had arrived. The close is handled after loading. */
       isClosed: boolean;
-      /** Whose snapshot it is. While it is loaded we may be told to follow another node. */
+      /** The primary that sent the snapshot. The configured primary may change while the snapshot loads. */
       readonly primary: PrimaryAddress | null;
     }
   | { readonly state: 'connected'; readonly client: Client };
 
-/** `cutLink` returns to `none` from any state. */
+/** The allowed transitions of the link's state. In addition, `cutLink` returns to `none` from any state. */
 export const NEXT_LINK_STATE: Transitions<SyncState> = {
   none: ['none', 'connect'],
   connect: ['connecting'],

@@ -10,12 +10,12 @@ import type { Settings } from '../commands/settings.ts';
 export interface PrimaryAddress {
   readonly host: Bytes;
   readonly port: number;
-  /** Local address to connect from; null: the system chooses. */
+  /** The local address to connect from, or null to let the system choose. */
   readonly bind?: Bytes | null;
   readonly isTls?: boolean;
 }
 
-/** As it is to be connected to. */
+/** Returns the primary's address with the configured `bind-source-addr` and `tls-replication` options. */
 export const addressFor = (settings: Settings, primary: PrimaryAddress): PrimaryAddress => {
   const bind = settings.text('bind-source-addr');
   return { ...primary, bind: bind === EMPTY ? null : bind, isTls: settings.flag('tls-replication') };
@@ -23,7 +23,7 @@ export const addressFor = (settings: Settings, primary: PrimaryAddress): Primary
 
 export interface PrimaryAttempt {
   begin(): void;
-  /** After this, `done` is not called any more. */
+  /** Cancels the connection attempt. `done` is not called afterwards. */
   readonly cancel: () => void;
 }
 
@@ -33,7 +33,7 @@ const connectOptions = ({ bind = null, isTls = false }: PrimaryAddress): Connect
   isTls,
 });
 
-/** Makes one attempt. `done` is called once, with the connection or with the reason why there is none. */
+/** Creates one connection attempt. `done` is called once, with the connection or the error. */
 export const connectToPrimary = (
   host: Host,
   primary: PrimaryAddress,

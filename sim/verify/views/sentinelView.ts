@@ -1,6 +1,6 @@
 /**
- * What the simulator knows of each sentinel from its notes: its primary for each name, its epochs and votes, and the
- * state of its failovers.
+ * The state of each sentinel according to its instrumentation events: its primary for each monitored name, its epochs
+ * and votes, and the progress of its failovers.
  */
 import { type Bytes, type Note, SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { SimProcess } from '../../machine/simProcess.ts';
@@ -8,7 +8,7 @@ import type { SimProcess } from '../../machine/simProcess.ts';
 /** What one sentinel knows about one monitored primary. */
 export interface Watched {
   readonly name: Bytes;
-  /** The address, as `address:port`. */
+  /** The primary's `address:port`, as this sentinel reports it. */
   primary: Bytes | null;
   /** When the sentinel began to report this primary, in simulated microseconds. */
   believedAt: number;
@@ -16,7 +16,7 @@ export interface Watched {
   configEpoch: number;
   /** The sentinel's last vote. */
   vote: { readonly epoch: number; readonly candidate: Bytes } | null;
-  /** When the sentinel cast that vote, in simulated microseconds. */
+  /** When the sentinel cast its last vote, in simulated microseconds. */
   votedAt: number;
   /** The epoch of the last failover that the sentinel led, or `null` if it has led none since it started. */
   ledEpoch: number | null;
@@ -24,15 +24,17 @@ export interface Watched {
   /** When the primary was marked SDOWN, in simulated microseconds. `null` if it is not SDOWN. */
   sdownAt: number | null;
   isOdown: boolean;
-  /** The sentinels that it knew when it last counted them, including itself. 0 if it never has. */
+  /** The number of known sentinels, including this one, at its last count. 0 if it has never counted. */
   known: number;
   /** Whether the sentinel has started a failover that has neither ended nor been aborted. */
   isFailingOver: boolean;
-  /** The epoch of its own failover that SENTINEL RESET interrupted after the promotion, or `null`. */
+  /**
+   * The epoch of a failover that this sentinel led and that SENTINEL RESET interrupted after the promotion, or `null`.
+   */
   resetEpoch: number | null;
-  /** Whether it has heard of no replica since SENTINEL RESET. */
+  /** Whether the sentinel has discovered no replica since SENTINEL RESET. */
   hasForgotten: boolean;
-  /** When it last gave up a failover for that reason, in simulated microseconds. */
+  /** When the sentinel last aborted a failover because a reset had left it no replicas, in simulated microseconds. */
   gaveUpAt: number;
 }
 
@@ -51,7 +53,7 @@ export class SentinelView {
   /** The sentinel's run ID, known from its first vote. Kept when the process exits, as in the configuration file. */
   id: Bytes | null = null;
   isTilted = false;
-  /** Whether it has ever been in TILT mode. */
+  /** Whether the sentinel has ever been in TILT mode. */
   hasTilted = false;
   /** Number of configuration files that the sentinel has had. With each new file it loses its epochs and votes. */
   files = 0;
@@ -173,8 +175,8 @@ export class SentinelView {
 type Belief = Watched & { readonly primary: Bytes };
 
 /**
- * The primary of `name` by the newest configuration that a living sentinel has. If several have the same epoch: the one
- * that most sentinels believe in, then that of the first sentinel. Null: no sentinel lives, or none monitors the name.
+ * Returns the primary of `name` in the newest configuration of any running sentinel. Ties go to the address that most
+ * sentinels report, then to the first sentinel. Returns null if no running sentinel monitors the name.
  */
 export const believedPrimary = (sentinels: readonly SentinelView[], name: Bytes): Bytes | null => {
   let best: { readonly primary: Bytes; readonly epoch: number; readonly believers: number } | null = null;

@@ -1,8 +1,8 @@
 /**
- * Who serves after settling: the primary that clients are led to, or in a cluster the primary of each slot. The final
- * read finds out; ledger and liveness checks use it.
+ * The nodes that serve after the recovery phase: the primary that clients are directed to, or in a cluster each slot's
+ * primary. The final read determines them, for use by the ledger and the liveness invariants.
  *
- * Always holds: only a node that answered as a primary, and has its data in memory, counts.
+ * Invariant: a node counts as serving only if it replied as a primary and has its data in memory.
  */
 import { type Bytes, keySlot } from '../../../engine/index.ts';
 import type { NodeView } from './nodeView.ts';
@@ -25,16 +25,16 @@ export const NOBODY_SERVES: Serving = Object.freeze({
   above: () => null,
 });
 
-/** One primary has all keys. */
+/** Returns the `Serving` of a deployment in which one primary has all keys. */
 export const servedByOne = (primary: NodeView | null): Serving =>
   primary === null ? NOBODY_SERVES : { primaries: [primary], of: () => primary, above: () => primary };
 
-/** Length of a chain of replicas at most. */
+/** The maximum length of a replica chain to follow. */
 const CHAIN_MAX = 64;
 
 /**
- * In a cluster: each key is served by the node that answered for it, or for another key of its slot. A replica should
- * have the data of the primary at the top of its chain.
+ * Returns the `Serving` of a cluster. Each key is served by the node that replied for it, or for another key in its
+ * slot. A replica should have the data of the primary at the top of its chain.
  */
 export const servedByRanges = (
   owners: ReadonlyMap<Bytes, NodeView>,
@@ -43,7 +43,7 @@ export const servedByRanges = (
   const ofSlots = new Map([...owners].map(([key, owner]) => [keySlot(key), owner] as const));
   return {
     primaries: [...new Set(owners.values())].sort((left, right) => (left.name < right.name ? -1 : 1)),
-    // Keys of a slot that moves may be with two nodes.
+    // Look up the key first, because the keys of a migrating slot may be split between two nodes.
     of: (key) => owners.get(key) ?? ofSlots.get(keySlot(key)) ?? null,
     above: (view) => {
       let at: NodeView | null = view;

@@ -1,16 +1,16 @@
 /**
- * Which node owns which slot, as plans mean it by `the primary of slot N`: the one that claimed it with the greatest
- * configuration epoch, dead or alive.
+ * Tracks slot ownership for the plan target `the primary of slot N`. The owner is the node, running or not, that
+ * claimed the slot with the highest config epoch.
  */
 import { type Note, SLOTS } from '../../../engine/index.ts';
 import type { ClusterView } from './clusterView.ts';
 
 export class SlotClaims {
-  /** Both empty until a node first tells of slots, which most worlds never have. */
+  /** The owner of each slot. This and `epochs` are allocated lazily, because most simulations have no cluster. */
   private claims: (ClusterView | null)[] = [];
   private epochs: Float64Array = new Float64Array(0);
 
-  /** The view is up to date already. */
+  /** Updates the slot owners from an instrumentation event, which `view` must already have applied. */
   note(view: ClusterView, note: Note): void {
     if (note.kind !== 'slots') return;
     if (this.claims.length === 0) {
@@ -37,7 +37,7 @@ export class SlotClaims {
     return slot < 0 ? null : slot;
   }
 
-  /** All owners of slots, by name. */
+  /** Returns all nodes that own slots, sorted by name. */
   owners(): readonly ClusterView[] {
     const found = new Set<ClusterView>();
     for (const view of this.claims) if (view !== null) found.add(view);

@@ -1,6 +1,6 @@
 /**
- * Every failover that a cluster's replica began, for the report: since when its primary was silent, who voted, which
- * slots it got, and when it served them.
+ * Records every failover that a cluster replica started, for the report: when its primary stopped responding, the
+ * votes, the slots that it took, and when it began to serve them.
  */
 import type { CauseId } from '../../../engine/index.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -12,21 +12,21 @@ import { becauseOf } from '../causes/explain.ts';
 
 const UNFINISHED = 'unfinished';
 const SERVES = 'serves';
-/** A real server's slots are seen a little after its promotion. */
+/** How long after a promotion its slots may be reported. A real server's slots are observed with a delay. */
 const SLOTS_FOLLOW_MS = 1000;
 
-/** What a node's own view knows beyond its events. */
+/** The node state that the log needs in addition to the domain events. */
 type Member = Pick<ClusterView, 'id' | 'ownsSlots' | 'reusedEpoch'>;
 
 interface Attempt {
   readonly replica: string;
-  /** A node ID. */
+  /** The node ID of the primary being replaced. */
   readonly primary: string;
   readonly atMs: number;
   readonly event: number;
   readonly epoch: number;
   readonly isByHand: boolean;
-  /** When the primary was first found silent, and first found to have failed, before this failover. */
+  /** When the primary was first marked PFAIL before this failover. `failedMs` is the same for FAIL. */
   readonly silentMs: number | null;
   readonly failedMs: number | null;
   votes: ClusterFailoverReport['votes'];
@@ -34,12 +34,12 @@ interface Attempt {
   switchedMs: number | null;
   isElected: boolean;
   outcome: string;
-  /** It won with the votes of an earlier election; and when it gave the slots back. */
+  /** Whether the replica won with the votes of an earlier election. */
   reusesVotes: boolean;
   steppedDownMs: number | null;
 }
 
-/** By the ID of a silent or failed node: the nodes that found it so, and since when. */
+/** When each observer marked a node PFAIL or FAIL, keyed by that node's ID and then by observer. */
 type Since = Map<string, Map<string, number>>;
 
 export class ClusterFailoverLog {
@@ -132,7 +132,7 @@ export class ClusterFailoverLog {
   private elected(event: EventOf<'elected'>): void {
     const isRepeated = (this.memberNamed(event.node)?.reusedEpoch ?? null) !== null;
     if (event.isForced) this.began(event, true);
-    // No election has begun. Only an operator starts a failover of a primary that has not failed.
+    // A repeated win has no election event. It is manual unless this node has marked the primary FAIL.
     else if (isRepeated) this.began(event, this.failed.get(event.address)?.has(event.node) !== true);
     const attempt = this.open(event.node);
     if (attempt === undefined) return;
@@ -142,7 +142,7 @@ export class ClusterFailoverLog {
     attempt.reusesVotes = isRepeated;
   }
 
-  /** In a shard without slots, the promotion is all that happens. */
+  /** Completes a failover at the promotion, since no slot assignment follows if the shard has no slots. */
   private promoted({ node, change, atMs }: EventOf<'role'>): void {
     const attempt = this.open(node);
     if (change === 'promoted' && attempt?.isElected === true) this.succeeded(attempt, [], atMs);
@@ -159,7 +159,7 @@ export class ClusterFailoverLog {
       this.succeeded(last, slots, atMs);
   }
 
-  /** Other replicas of the same primary were too late. */
+  /** Marks a failover as successful, and other replicas' attempts for the same primary as overtaken. */
   private succeeded(attempt: Attempt, slots: readonly number[], atMs: number): void {
     Object.assign(attempt, { slots, switchedMs: atMs, outcome: SERVES });
     for (const other of this.attempts) {
@@ -181,7 +181,7 @@ const earliest = (since: Since, id: string): number | null => {
   return times.length === 0 ? null : Math.min(...times);
 };
 
-/** Rounds a difference of times to the microseconds that they have. */
+/** Rounds a time in ms to whole microseconds, to remove floating-point error. */
 const toMicros = (timeMs: number): number => Math.floor(timeMs * MICROS_PER_MS + 0.5) / MICROS_PER_MS;
 
 /** Slots as ranges, both ends included. */

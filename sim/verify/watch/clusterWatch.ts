@@ -1,6 +1,6 @@
 /**
- * Everything that is computed from notes of cluster nodes: their views, and the checks of what a cluster promises.
- * Other worlds have none of these checks.
+ * Processes the instrumentation events of cluster nodes: maintains their views and creates the cluster invariants.
+ * Deployments without a cluster have none of these invariants.
  */
 import type { Bytes, Note } from '../../../engine/index.ts';
 import type { Hindrances } from '../../fault/hindrances.ts';
@@ -33,11 +33,11 @@ export interface ClusteredWorld {
   now(): number;
 }
 
-/** A server that waits so long for its disk runs its timer late, as a paused one does. */
+/** The fsync duration from which a server counts as blocked: its timers then run late, as if it were paused. */
 const BLOCKING_SYNC_MICROS = 100_000;
 
 export class ClusterWatch {
-  /** Sorted by name. */
+  /** The cluster nodes, sorted by name. */
   readonly views: readonly ClusterView[];
   readonly checks: readonly Check[];
   readonly failovers: ClusterFailoverLog = new ClusterFailoverLog((node) =>
@@ -106,7 +106,7 @@ export class ClusterWatch {
     return this.claims.owner(slot);
   }
 
-  /** Who serves which slots, by the names of the nodes. */
+  /** Lookups between slots and the names of the nodes that serve them. */
   get shards(): {
     slotOf(server: string): number | null;
     ownerOf(slot: number): string | null;
@@ -140,7 +140,7 @@ export class ClusterWatch {
   }
 }
 
-/** Both run, on machines with power, and can reach each other. */
+/** Whether packets from `from` reach `to`, but not the reverse. */
 const isOneWay = (from: NodeView, to: NodeView): boolean => {
   const here = from.process.machine.stack;
   const there = to.process.machine.stack;

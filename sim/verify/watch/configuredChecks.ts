@@ -1,6 +1,6 @@
 /**
- * Checks that depend on the nodes' configuration. If the plan or a Kubernetes operator sets a directive, its value is
- * unknown, and the check is left out.
+ * Creates the invariants that depend on the nodes' configuration. An invariant is omitted if the plan or a Kubernetes
+ * operator changes a directive that it needs.
  */
 import type { History } from '../../client/history.ts';
 import { type ProbeRecord } from '../../client/probe.ts';
@@ -31,7 +31,7 @@ const MAX_LAG = 'min-replicas-max-lag';
 const NODE_TIMEOUT = 'cluster-node-timeout';
 const VALIDITY_FACTOR = 'cluster-replica-validity-factor';
 const PING_PERIOD = 'repl-ping-replica-period';
-/** Redis's default. */
+/** Redis's default values for the directives that these invariants read. */
 const DEFAULTS: Readonly<Record<string, number>> = {
   [MIN_REPLICAS]: 0,
   [MAX_LAG]: 10,
@@ -79,7 +79,9 @@ export const configuredChecks = (world: ConfiguredWorld, probes: readonly ProbeR
 const numberOf = (spec: ProcessSpec, directive: string): number =>
   Number(directiveOf(spec, directive)?.[0] ?? DEFAULTS[directive]);
 
-/** Plus one node timeout: the primary must first be found to have failed. Null if there is no limit. */
+/**
+ * Returns the maximum data age of an electable replica, plus a node timeout to detect the failure. Null if unlimited.
+ */
 export const dataAgeLimitMs = (spec: ProcessSpec): number | null => {
   if (!isClusterNode(spec) || numberOf(spec, VALIDITY_FACTOR) === 0) return null;
   const timeoutMs = numberOf(spec, NODE_TIMEOUT);

@@ -1,15 +1,15 @@
 /**
- * Notices a known defect: a server that finds half a command at the end of its AOF cuts off only that command, even
- * inside a transaction. What it appends afterwards belongs to that transaction, and its next start discards it.
+ * Detects a known defect: a server that finds a partial command at the end of its AOF truncates only that command, even
+ * inside a transaction. Later appends then belong to the open transaction, and the next start discards them.
  */
 import type { SimProcess } from '../../machine/simProcess.ts';
 
 const TRUNCATED = /^AOF (?:(.+) )?loaded anyway because aof-load-truncated/;
-/** Redis 6.2 does not name its only file. */
+/** The suffix that identifies the AOF of Redis 6.2, whose log message does not name the file. */
 const SINGLE_FILE = '.aof';
 const LAST_BRACKET = /^.*\*1\r\n\$\d\r\n(multi|exec)\r\n/is;
 
-/** Whether this line of its log says that the server has truncated an AOF, and that file now ends in a transaction. */
+/** Whether this log line reports a truncated AOF that now ends inside a transaction. */
 export const leavesTransactionOpen = ({ directory }: SimProcess, message: string): boolean => {
   const truncated = TRUNCATED.exec(message);
   if (truncated === null) return false;

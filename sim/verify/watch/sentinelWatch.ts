@@ -1,6 +1,6 @@
 /**
- * Everything that is computed from notes of sentinels: their views, the nodes of each name, the failovers, and the
- * checks of what Sentinel promises. Worlds without sentinels have none of these checks.
+ * Processes the instrumentation events of sentinels: maintains their views, the monitored nodes and the failover log,
+ * and creates the Sentinel invariants. Deployments without sentinels have none of these invariants.
  */
 import type { Bytes, CauseId, Note } from '../../../engine/index.ts';
 import type { Hindrances } from '../../fault/hindrances.ts';
@@ -19,7 +19,7 @@ import { type SentinelView, believedPrimary, watchedNames } from '../views/senti
 import { SentinelsAgree } from '../invariants/sentinelsAgree.ts';
 
 export interface WatchedWorld {
-  /** Sorted by name. */
+  /** The data nodes, sorted by name. */
   readonly nodes: readonly NodeView[];
   readonly sentinels: readonly SentinelView[];
   readonly find: FindNode;
@@ -32,7 +32,7 @@ export class SentinelWatch {
   readonly nodes: NamedNodes;
   readonly failovers: FailoverLog = new FailoverLog();
   readonly checks: readonly Check[];
-  /** The sentinel that was elected last, or ordered to fail over; null: none yet. */
+  /** The sentinel that was most recently elected or ordered to fail over, or null if there is none yet. */
   leader: SentinelView | null = null;
   private readonly world: WatchedWorld;
 
@@ -56,7 +56,7 @@ export class SentinelWatch {
           ];
   }
 
-  /** `cause` is the event during which the note was made. */
+  /** Handles a sentinel's instrumentation event, emitted during the trace event `cause`. */
   note(view: SentinelView, note: Note, cause: CauseId): void {
     view.note(note);
     this.nodes.sentinelNote(note);
@@ -64,7 +64,7 @@ export class SentinelWatch {
     for (const check of this.checks) check.sentinelNote?.(view, note, cause);
   }
 
-  /** The primary of `name`, or of the first monitored name, that living sentinels believe in; null: there is none. */
+  /** Returns the primary that running sentinels report for `name` (default: the first monitored name), or null. */
   primary(name: string | undefined): Bytes | null {
     const { sentinels } = this.world;
     const names = watchedNames(sentinels.filter((view) => view.isAlive));

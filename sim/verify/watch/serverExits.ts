@@ -1,11 +1,11 @@
 /**
- * Two invariants about servers that end by themselves, judged from their logs and exit statuses.
+ * Two invariants about servers that exit unexpectedly, checked from their logs and exit statuses.
  *
  *   no-crash          no failed assertion, panic, fatal signal or endless loop, in a server or in its child
  *   loads-own-files   a server starts with the files that it wrote
  *
- * Not judged: what the platform ends, DEBUG commands that crash a server, the documented reactions to a failing disk or
- * to an error in the replication stream, and files that a fault, a start script or a newer version has touched.
+ * Not checked: terminations by the platform, DEBUG commands that crash a server, documented reactions to a failing disk
+ * or to an error in the replication stream, and files changed by a fault, a start script or a newer version.
  */
 import { commandText } from '../../schema/commandWords.ts';
 import { type CauseId, MICROS_PER_MS } from '../../../engine/core/units.ts';
@@ -22,16 +22,16 @@ import type { NamedResult } from '../excuses/excuses.ts';
 const CRASH_CHECK = 'no-crash';
 const FILES_CHECK = 'loads-own-files';
 
-/** A shell gives this status plus the number of the signal. */
+/** The exit status of a process killed by a signal is this value plus the signal number. */
 const SIGNALLED = 128;
 const READY = /^(?:Ready to accept connections|The server is now ready|Sentinel ID is)/;
 const CRASH = /^(?:==> (.* is not true)|Guru Meditation: (.*?)(?: #\S+)?$|\w+ [\d.]+ (crashed by signal: \d+))/;
 const CHILD_CRASHED = /terminated by signal (?:4|6|7|8|11)$/;
-/** `replica-ignore-disk-write-errors no` and `propagation-error-behavior panic` ask for these. */
+/** Matches the intended panics under `replica-ignore-disk-write-errors no` and `propagation-error-behavior panic`. */
 const DOCUMENTED = /^Replica was unable to write command to disk|^This \w+ panicked sending an error/;
 const DATA_REJECTED =
   /^(?:Bad file format reading|Short read or OOM loading DB|Internal error in RDB reading|Wrong RDB checksum|Fatal error loading the DB|Unknown command .* reading the append only file|Error reading the RDB (?:preamble|base)|The AOF file .* doesn't exist|Fatal error: can't open the append log|\*\*\* FATAL AOF MANIFEST|Unrecoverable error reading the append only)/;
-/** Only a power loss cuts off a file that is not the last, and the server refuses that by design. */
+/** Matches the intended refusal of a truncated AOF part that is not the last. Only a power loss can cause this. */
 const CUT_OFF = /^Fatal error: the truncated file is not the last/;
 const TAIL_REJECTED = /^Unexpected end of file reading the append only file/;
 const CONFIG_REJECTED = /^>>> /;
@@ -40,20 +40,20 @@ const MANIFEST_REJECTED = /FATAL AOF MANIFEST/;
 const REJECTIONS: readonly RegExp[] = [DATA_REJECTED, CUT_OFF, TAIL_REJECTED, CONFIG_REJECTED, NODES_REJECTED];
 /** A frame of a stack trace that names its function. */
 const FRAME = /\((\w+)[\w.]*\+0x[0-9a-f]+\)/;
-/** A start that takes twice as long as the one that failed, and this much more, is not repeating it. */
+/** A restart is no longer assumed to be failing once it has run twice as long as the failed start, plus this time. */
 const START_SLACK_MS = 1000;
 
 interface Exit {
   readonly process: SimProcess;
   readonly software: Software | null;
   readonly atMs: number;
-  /** Which start of the process ended, and how long it had run. */
+  /** The process's start count when it exited. */
   readonly start: number;
   readonly ranMs: number;
   readonly event: CauseId;
-  /** The line of its log that says why. */
+  /** The log line that gives the reason for the exit. */
   readonly reason: string;
-  /** What later lines add: the function that got a signal, or what is wrong with a rejected line. */
+  /** Detail from later log lines: the function that received a signal, or what is wrong with a rejected directive. */
   detail: string | null;
   readonly isHang: boolean;
   /** Whether only a child has crashed, which is known once the server logs its end. */
@@ -62,11 +62,11 @@ interface Exit {
 
 /** What a process has logged since its start. */
 interface Life {
-  /** The version that a step has changed it to. */
+  /** The version that a plan step has switched the process to, if any. */
   readonly version: SimProcess['version'];
   isReady: boolean;
   last: string;
-  /** The crash of the latest crash report. A server outlives the crash of its child. */
+  /** The crash in the latest crash report. It may be a child's crash, which the server survives. */
   crash: Exit | null;
   rejection: string | null;
   rejectionDetail: string | null;
@@ -74,7 +74,7 @@ interface Life {
 
 export class ServerExits {
   private readonly lives: Map<SimProcess, Life> = new Map();
-  /** What each process ran as when it last became ready, and so what wrote its files. */
+  /** The version of each process when it last became ready, which is the version that wrote its files. */
   private readonly writers: Map<SimProcess, Pick<SimProcess, 'version' | 'software'>> = new Map();
   private readonly crashes: Exit[] = [];
   private readonly rejections: Exit[] = [];
@@ -84,7 +84,7 @@ export class ServerExits {
   logged(process: SimProcess, message: string): void {
     const life = this.lifeOf(process);
     const previous = life.last;
-    // The engine finishes its turn before it exits.
+    // Keep a documented panic as the last line, because the engine may log more before its turn ends.
     if (!DOCUMENTED.test(life.last)) life.last = message;
     if (message.includes('BUG REPORT START')) life.crash = null;
     const [, ...reasons] = CRASH.exec(message) ?? [];
@@ -158,7 +158,10 @@ export class ServerExits {
     ];
   }
 
-  /** A release must read its own files, and the data of older releases. It need not know their directives. */
+  /**
+   * Whether the server must accept its files. A release must read its own files and older releases' data, but need not
+   * know their directives.
+   */
   private mustRead(process: SimProcess, { version, rejection }: Life): boolean {
     const writer = this.writers.get(process);
     if (version === null || version === writer?.version) return process.starts > 1;
@@ -232,14 +235,17 @@ const observeExit = ({ process: { name: node }, atMs, reason }: Exit): Observati
   what: phrase('seen.exits', { node, reason }),
 });
 
-/** Only DEBUG crashes the engine in any other way, and an application can send it. */
+/**
+ * Whether a crash is expected: documented, or due to a damaged disk or DEBUG. Only DEBUG can otherwise crash the
+ * engine, so it is assumed if applications run.
+ */
 const isExplained = ({ process, reason }: Exit, steps: readonly StrikeReport[], hasApps: boolean): boolean =>
   DOCUMENTED.test(reason) ||
   process.machine.disk.isDamaged ||
   (hasApps && !process.hasRunBinary) ||
   steps.some(({ entry }) => /^debug (?:segfault|panic|assert|oom)/i.test(commandText(entry.with?.['argv'])));
 
-/** Whether anything but the server may have decided what is in the file. */
+/** Whether anything other than the server may have affected the rejected file's contents. */
 const isTouched = (
   { process, reason }: Exit,
   steps: readonly StrikeReport[],

@@ -1,4 +1,4 @@
-/** What primaries answered to PSYNC over a run, counted from their notes. */
+/** Counts the full syncs and the accepted and refused partial resyncs of a run, from instrumentation events. */
 import type { Note } from '../../../engine/index.ts';
 import type { SyncsReport } from '../../report.ts';
 
