@@ -1,4 +1,4 @@
-/** The part that each server plays when a deployment starts. */
+/** Queries about the role of each server when a deployment starts. */
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
 import { dataNodeAt } from './services.ts';
 
@@ -6,11 +6,11 @@ export const sentinelsOf = ({ processes }: Topology): readonly ProcessSpec[] =>
   processes.filter(({ kind }) => kind === 'sentinel');
 export const dataNodesOf = ({ processes }: Topology): readonly ProcessSpec[] =>
   processes.filter(({ kind }) => kind === 'redis');
-/** Without the spare pods, which exist only after a set was scaled up or a pod evicted. */
+/** Returns the data nodes, excluding spare pods, which exist only after a scale-up or an eviction. */
 export const runningNodesOf = (topology: Topology): readonly ProcessSpec[] =>
   dataNodesOf(topology).filter((process) => !isSpare(topology, process));
 
-/** Whether nothing restarts it only because its configuration file cannot say what does. */
+/** Whether a server is only assumed not to restart, because a plain configuration file cannot specify a supervisor. */
 export const isAssumedUnsupervised = ({ restart, isContainer }: ProcessSpec): boolean =>
   restart === 'no' && isContainer !== true;
 
@@ -18,8 +18,8 @@ export const isSpare = ({ machines }: Topology, { machine }: ProcessSpec): boole
   machines.some(({ name, pod }) => name === machine && pod?.isSpare === true);
 
 /**
- * The primary that everybody starts with; null in a cluster. Of several the one that sentinels watch; null without
- * them.
+ * Returns the initial primary or, of several, the one that sentinels monitor. Returns null for a cluster or if it is
+ * ambiguous.
  */
 export const primaryOf = (topology: Topology): ProcessSpec | null => {
   if (topology.cluster !== undefined) return null;
@@ -41,13 +41,12 @@ export const primaryOf = (topology: Topology): ProcessSpec | null => {
   return primary === undefined || others.length > 0 ? null : primary;
 };
 
-/** Those of that primary, if there is one. */
+/** Returns the replicas of `primaryOf(topology)`, or all replicas if there is no unique primary. */
 export const replicasOf = (topology: Topology): readonly ProcessSpec[] => {
   const replicas = dataNodesOf(topology).filter((process) => directiveOf(process, 'replicaof') !== null);
   const primary = primaryOf(topology);
   const roots = dataNodesOf(topology).length - replicas.length;
-  // A replica of a replica is one of the primary too; of several primaries only those that name this one can be told
-  // apart.
+  // With one primary, sub-replicas count too. With several, only this primary's direct replicas are included.
   return primary === null || roots < 2
     ? replicas
     : replicas.filter((process) => {
@@ -56,18 +55,18 @@ export const replicasOf = (topology: Topology): readonly ProcessSpec[] => {
       });
 };
 
-/** The primaries that a cluster is made with; none elsewhere. */
+/** Returns a cluster's initial primaries, or an empty list if the topology is not a cluster. */
 export const clusterPrimariesOf = ({ cluster, processes }: Topology): readonly ProcessSpec[] => {
   if (cluster === undefined) return [];
   const count = Math.floor(cluster.create.length / (cluster.replicas + 1));
   return cluster.create.slice(0, count).flatMap((name) => processes.filter((process) => process.name === name));
 };
 
-/** `primaryOf`, or the primaries of a cluster. */
+/** Returns the initial primaries: the result of `primaryOf`, or the primaries of a cluster. */
 export const primariesOf = (topology: Topology): readonly ProcessSpec[] =>
   [primaryOf(topology) ?? [], clusterPrimariesOf(topology)].flat();
 
-/** The quorum of the first sentinel that watches anything; null without one. */
+/** Returns the quorum of the first `sentinel monitor` line, or null if there is none. */
 export const quorumOf = (topology: Topology): number | null => {
   const words = sentinelsOf(topology)
     .flatMap(({ directives }) => directives)
@@ -81,15 +80,15 @@ export const isPod = ({ machines }: Topology, { machine }: ProcessSpec): boolean
 /** The Compose service of a process. */
 export const serviceOf = ({ origin, name }: ProcessSpec): string => /\bservices\.(\S+)$/.exec(origin)?.[1] ?? name;
 
-/** Whether something is there to promote a replica. */
+/** Whether the deployment has automatic failover: sentinels, or a cluster with replicas. */
 export const failsOver = (topology: Topology): boolean =>
   topology.cluster === undefined ? sentinelsOf(topology).length > 0 : topology.cluster.replicas > 0;
 
 export const hasAof = (process: ProcessSpec): boolean => directiveOf(process, 'appendonly')?.[0] === 'yes';
 
-/** Redis has save points by default; `save ""` removes them. */
+/** Whether a server takes RDB snapshots. Redis has save points by default, and `save ""` removes them. */
 export const hasSavePoints = (process: ProcessSpec): boolean => directiveOf(process, 'save')?.join('') !== '';
 
-/** Whether an update starts its successor while it still runs. */
+/** Whether a rolling update starts the pod's replacement while the old pod is still running. */
 export const surges = ({ machines }: Topology, { machine }: ProcessSpec): boolean =>
   machines.some(({ name, pod }) => name === machine && (pod?.update?.surgeMax ?? 0) > 0);

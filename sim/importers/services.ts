@@ -5,7 +5,7 @@
 import { type ProcessSpec, type Topology, directiveOf } from '../topology/topology.ts';
 import { withOwnProxies } from '../topology/proxies.ts';
 
-/** The data node with that address or name; null: there is none. */
+/** Returns the data node with this host (name or address) and port, or null if there is none. */
 export const dataNodeAt = (
   { machines, processes }: Topology,
   host: string | undefined,
@@ -48,7 +48,7 @@ const rootOf = (topology: Topology, process: ProcessSpec): ProcessSpec => {
   return current;
 };
 
-/** The sentinel with the configuration for this primary only; null: it does not monitor it. */
+/** Returns the sentinel with only its configuration for `primary`, or null if it does not monitor that primary. */
 const watchingOnly = (topology: Topology, sentinel: ProcessSpec, primary: ProcessSpec): ProcessSpec | null => {
   const watched = sentinel.directives.filter(([word, option]) => word === 'sentinel' && option === 'monitor');
   const isOwn = ([, , , host, port]: readonly string[]): boolean => {
@@ -56,7 +56,7 @@ const watchingOnly = (topology: Topology, sentinel: ProcessSpec, primary: Proces
     return node !== null && rootOf(topology, node) === primary;
   };
   if (!watched.some(isOwn)) return null;
-  // In lines about a primary the name is the third word.
+  // In per-primary `sentinel` lines, the primary's name is the third token.
   const others = watched.filter((words) => !isOwn(words)).map(([, , name]) => name);
   return {
     ...sentinel,

@@ -1,12 +1,15 @@
-/** How a text file is encoded: as editors and shells save them, and PowerShell, which writes UTF-16. */
+/** Detects whether a text file is in UTF-8, as most editors and shells write, or UTF-16, as PowerShell writes. */
 
-/** Bytes that tell how a text without a byte-order mark is encoded. */
+/** The number of leading bytes inspected to detect the encoding of a file without a byte-order mark. */
 const LOOK_AT = 64;
 
-/** For a `TextDecoder`. Other encodings than these differ from UTF-8 in comments mostly, where it does not matter. */
+/**
+ * Returns the encoding to pass to `TextDecoder`. Other encodings are read as UTF-8, since they mostly differ only in
+ * comments.
+ */
 export const encodingOf = (bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' => {
   const [first, second] = bytes;
-  // The higher byte of a letter in English is 0.
+  // In UTF-16, the high byte of every ASCII character is 0.
   const isZero = (rest: number): boolean =>
     bytes.length > 3 && bytes.subarray(0, LOOK_AT).every((byte, index) => index % 2 !== rest || byte === 0);
   if ((first === 0xff && second === 0xfe) || isZero(1)) return 'utf-16le';

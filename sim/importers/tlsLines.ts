@@ -1,10 +1,13 @@
 /**
- * TLS of a deployment whose image or chart switches it on: the port that it has speaks nothing else, and servers call
- * each other so too.
+ * TLS settings for a deployment whose image or chart enables TLS. The server's port accepts only TLS, and servers use
+ * TLS with each other.
  */
 import { type ProcessSpec, isClusterNode } from '../topology/topology.ts';
 
-/** They are last, so they count. The files need not be there: see `sim/machine/tls.ts`. */
+/**
+ * Appends the TLS directives, so that they override earlier lines. The certificate files need not exist: see
+ * `sim/machine/tls.ts`.
+ */
 export const withTls = <Process extends Pick<ProcessSpec, 'kind' | 'port' | 'directives'>>(
   process: Process,
 ): Process => ({

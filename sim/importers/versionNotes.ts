@@ -1,6 +1,6 @@
 /**
- * Known differences between the versions of a deployment's images and Redis 7.0.15: one line for each version, for the
- * report of a deployment that runs as that one whatever its images say.
+ * Known differences between the versions of a deployment's images and Redis 7.0.15, one line per version. They are
+ * reported when a deployment is simulated as 7.0.15 regardless of its images.
  *
  * A tag with only a major version means its last minor one.
  *
@@ -122,7 +122,7 @@ export const olderNotes = (versions: readonly Version[], runsAs6: boolean): read
 /** The first release after each row of `BEFORE_6_2_7`. */
 const ENDS = ['6.0', '6.2', '6.2.7'] as const;
 
-/** Whether the notes of a topology say that an image is older than this release of Redis. */
+/** Whether a topology's `notes` report an image that is older than this Redis release. */
 export const isOlderThan = (
   release: (typeof ENDS)[number],
   { notes = [] }: { readonly notes?: readonly string[] },
@@ -131,11 +131,11 @@ export const isOlderThan = (
     notes.some((note) => note.startsWith(`${String(version)} is simulated as `)),
   );
 
-/** A directive's earlier name, if an image may be too old to know this one. */
+/** Returns a directive's legacy name if an image may be too old for the current name, otherwise `name`. */
 export const directiveName = (name: string, topology: { readonly notes?: readonly string[] }): string =>
   (isOlderThan('6.0', topology) ? configAlias(name) : null) ?? name;
 
-/** The first line names the modelled version; then there is one for each other version, in order of appearance. */
+/** Returns a line naming the simulated version, then a line for each other image version, in order of appearance. */
 export const versionNotes = (versions: readonly Version[]): readonly Said[] => {
   const rows = new Set<Row>();
   const unknown = new Map<string, Sentence>();

@@ -1,6 +1,6 @@
 /**
- * What an importer tells of a deployment: its warnings, each once, and notes on the model; in English, and for other
- * languages.
+ * Collects an importer's warnings, without duplicates, and its remarks on the model, in English and in translatable
+ * form.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, Said, said } from '../../engine/core/said.ts';
@@ -11,13 +11,16 @@ import type { Topology } from '../topology/topology.ts';
 
 const ROUTINE = '{routine}';
 
-/** The same warning, marked as one that most deployments get and that needs no attention. A short report counts it. */
+/**
+ * Tags a warning as routine: most deployments get it, and it needs no attention. Short reports only count such
+ * warnings.
+ */
 export const routine = (message: Sentence): Said => new Said(ROUTINE, { routine: message });
 
 export const isRoutine = (warning: Wording | number | undefined): boolean =>
   typeof warning === 'object' && (warning.code === ROUTINE || Object.values(warning.values).some(isRoutine));
 
-/** An error for deployment files, with what had been skipped or assumed until then, which may be its reason. */
+/** An import error that carries the warnings issued before it, since a skipped or assumed part may be its cause. */
 export class ImportError extends ScenarioError {
   readonly warnings: readonly Sentence[];
 
@@ -26,7 +29,7 @@ export class ImportError extends ScenarioError {
     this.warnings = warnings;
   }
 
-  /** An error of the same class with these warnings, and with `reword` applied to all its sentences. */
+  /** Returns an error of the same class with these warnings, and with `reword` applied to all its messages. */
   reworded(reword: (sentence: Sentence) => Sentence, warnings: readonly Sentence[]): ImportError {
     return new ImportError(reword(this.said), warnings.map(reword));
   }
@@ -54,7 +57,7 @@ export class Warnings {
   add(warning: Sentence): void {
     const line = asLine(warning);
     const name = line === warning ? null : omissionIn(warning);
-    // A warning that was shortened is plain text, and has lost its mark.
+    // A shortened warning is plain text and has lost its `omitted` tag, so restore the tag.
     this.lines.set(String(line), name === null ? line : omitted(name, said`${line}`));
   }
 
@@ -63,7 +66,7 @@ export class Warnings {
   }
 }
 
-/** As a topology has it. */
+/** Converts warnings and remarks to the corresponding fields of a `Topology`. */
 export const told = (
   warnings: readonly Sentence[],
   notes: readonly Sentence[],
@@ -81,7 +84,7 @@ export const told = (
   };
 };
 
-/** The topology with these warnings too, unless it has them. */
+/** Adds warnings to a topology, skipping those that it already has. */
 export const withWarnings = (topology: Topology, warnings: readonly Sentence[]): Topology => {
   const added = warnings.filter((warning) => !topology.warnings.includes(String(warning)));
   if (added.length === 0) return topology;

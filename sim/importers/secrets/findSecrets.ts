@@ -8,11 +8,11 @@ import { type YamlEntry, type YamlValue, entryAt, readYamlDocuments, textAt } fr
 import { URL_PASSWORD } from '../../secrets/redactor.ts';
 import { isSecretName } from '../../secrets/secretNames.ts';
 
-/** A word, with or without quotes. */
+/** A pattern for one argument, with or without quotes. */
 const VALUE = String.raw`(?:"((?:\\.|[^"\\\n]){1,400})"|'([^'\n]{1,400})'|["']?([^\s"']{1,400}))`;
-/** Between two words of a command, also where they are items of a YAML list. */
+/** A pattern for the separator between two command arguments, which may be items of a YAML list. */
 const GAP = String.raw`["']?(?:,[ \t]*|[ \t]*\r?\n[ \t]*-[ \t]+|[ \t]+)`;
-/** Misspelt directives count too: their lines are the ones that messages quote. */
+/** A pattern for password directives. It allows misspellings, because error messages quote exactly those lines. */
 const DIRECTIVE = String.raw`\b(?:requ[\w-]{0,8}pas\w{0,8}|(?:mast|prim)\w{1,4}-?auth|key-file-pass|sentinel-pass)`;
 
 const AFTER_WORD = new RegExp(
@@ -29,7 +29,7 @@ const ASSIGNED = new RegExp(
 );
 const USER_LINE = /\buser["',]*[ \t]+\S.{0,4000}/gi;
 const USER_RULE = /[ \t]["']?(?:[<>](?![/>&$])([^\s"']{1,400})|[#!]([0-9a-f]{64}))/g;
-/** `$NAME`, `$(NAME)`, `${NAME}` or `${NAME:-default}`. */
+/** Matches a variable reference: `$NAME`, `$(NAME)`, `${NAME}` or `${NAME:-default}`. */
 const REFERENCE = /\$[{(]?(\w+)(?::?-([^}]+))?/g;
 const ONLY_REFERENCE = /^\$+(?:[{(]|[A-Z_][A-Z0-9_]*$)/;
 
@@ -43,11 +43,11 @@ const unescaped = (text: string): string => {
   }
 };
 
-/** The passwords in the URLs of a text, as they are written and as they are meant. */
+/** Returns the passwords in a text's URLs, both as written and percent-decoded. */
 const urlPasswords = (text: string): readonly string[] =>
   [...text.matchAll(URL_PASSWORD)].flatMap(([, , password = '']) => [password, unescaped(password)]);
 
-/** What a text gives as a password in a directive, a command line or a URL. */
+/** Returns the passwords that appear in a text's directives, command lines and URLs. */
 export const passwordsInText = (text: string): readonly string[] => [
   ...[...text.matchAll(AFTER_WORD)]
     .map((match) => valueIn(match.slice(1)))
@@ -71,7 +71,9 @@ export const secretsInVariable = (name: string, value: string): readonly string[
 const assignedIn = (text: string): readonly (readonly [name: string, value: string])[] =>
   [...text.matchAll(ASSIGNED)].map(([, name = '', ...groups]) => [name, valueIn(groups)]);
 
-/** A password that a repeated key replaces is still in the file. */
+/**
+ * Returns an entry's value and those that a duplicate key overrode, since an overridden password is still in the file.
+ */
 const valuesOf = (entry: YamlEntry | null): readonly YamlValue[] =>
   entry === null ? [] : [...(entry.replaced ?? []), entry.value];
 
@@ -90,16 +92,13 @@ export const secretValues = (text: string): readonly string[] => {
         ),
       );
   } catch (error) {
-    // The importer reports a broken file, and quotes nothing of it.
+    // Invalid YAML is safe to skip: the importer reports it without quoting its content.
     if (error instanceof ScenarioError) return [];
     throw error;
   }
 };
 
-/**
- * The secrets in the files of a deployment. `variables`: those of the shell, which count only where a file refers to
- * them.
- */
+/** Returns the secrets in a deployment's files. The shell's `variables` are included only if a file refers to them. */
 export const secretsInFiles = (
   texts: readonly string[],
   variables: Readonly<Record<string, string>> = {},
@@ -114,7 +113,8 @@ export const secretsInFiles = (
       ...passwordsInText(text),
       ...[...text.matchAll(REST_OF_LINE)].map(([, rest = '']) => rest.trim()),
     ]),
-    // In YAML, `secret`, `key` and `auth` name other objects. Variables are in upper case.
+    // In YAML, lower-case keys such as `secret`, `key` and `auth` name other objects. Only upper-case variables with
+    // such names are secrets.
     ...assigned
       .filter(([name]) => isSecretName(name) && (/pass/i.test(name) ? !/key$/i.test(name) : !/[a-z]/.test(name)))
       .map(([, value]) => value),
@@ -127,13 +127,15 @@ export const secretsInFiles = (
     ...held.filter((value) => !value.includes('\n')),
     ...given.flatMap(([name, value]) => secretsInVariable(name, value)),
     ...[...given, ...assigned].filter(([name]) => referred.has(name)).map(([, value]) => value),
-    // A word without quotes may have taken the punctuation after it along.
+    // An unquoted value may have been matched with trailing punctuation, so add it without the punctuation too.
   ]
     .filter((value) => !ONLY_REFERENCE.test(value))
     .flatMap((value) => [value, value.replace(/[,;}\]]{1,8}$/, '')]);
 };
 
-/** The keys and names in files: a password that equals one cannot be told from it in a message. */
+/**
+ * Returns the keys and names in files. In a message, a password that equals one of them is indistinguishable from it.
+ */
 export const namesInFiles = (texts: readonly string[]): readonly string[] =>
   texts.flatMap((text) =>
     [...text.matchAll(/^[ \t]*(?:(?:- )?name:[ \t]+["']?([\w.-]+)|([\w.-]+):(?=\s))/gm)].map((match) =>

@@ -1,7 +1,4 @@
-/**
- * Remembers the texts that an import reads, and removes their secrets from what is said about them: errors, warnings
- * and quoted lines.
- */
+/** Records the texts that an import reads, and redacts their secrets from errors, warnings and quoted lines. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { Phrase } from '../../../engine/core/message.ts';
 import type { Sentence } from '../../../engine/core/said.ts';
@@ -14,7 +11,7 @@ import { Redactor, namesIn } from '../../secrets/redactor.ts';
 import { phrasesOf } from '../../text/phrase.ts';
 
 export class SourceTexts {
-  /** Reads other files like the reader that was given. */
+  /** Reads a referenced file with the constructor's reader, and records its text. */
   readonly read: ReadText;
   private readonly texts: Set<string>;
   private readonly variables: Readonly<Record<string, string>>;
@@ -33,7 +30,7 @@ export class SourceTexts {
     };
   }
 
-  /** For the secrets in what was read so far, and in the topology that was made of it. `more`: further secrets. */
+  /** Returns a redactor for the secrets in the texts read so far, in `topology`, and in `more`. */
   redactor(topology: Topology | null, more: readonly string[] = []): Redactor {
     const texts = [...this.texts];
     const used = topology === null ? [] : [...passwordsOf(topology), ...realPasswords(topology).values()];
@@ -85,7 +82,7 @@ export class SourceTexts {
   }
 }
 
-/** The values of a message. Of a value with prose around a quotation, only the quotation. */
+/** Returns the values interpolated into a message. If a value contains a quotation, only the quotation is returned. */
 const quotationsIn = (sentence: Phrase | string | number): readonly string[] =>
   typeof sentence === 'object'
     ? Object.values(sentence.values).flatMap(quotationsIn)

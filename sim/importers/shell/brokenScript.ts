@@ -1,7 +1,7 @@
 /**
- * Tells a start script that fails in a real shell from one that the importer cannot follow.
+ * Distinguishes a start script that would fail in a real shell from a script that the importer cannot interpret.
  *
- * Always holds: a script is called broken only if nothing that was skipped or assumed could have started its server.
+ * Invariant: a script is called broken only if nothing that was skipped or assumed could have started its server.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Followed } from '../../shell/shellRun.ts';
@@ -11,10 +11,12 @@ import { askedBy } from './startScript.ts';
 
 const SERVER = String.raw`(?:redis|valkey)-(?:server|sentinel)(?![\w.-])(?! -v| --version)`;
 const STARTS = new RegExp(`${SERVER}|--cluster create`);
-/** The server is a word of another command, or of a comment. */
+/**
+ * Matches a server command that appears as an argument of another command or in a comment, as when YAML joins lines.
+ */
 const JOINED = new RegExp(String.raw`[^\s;&|({](?<!\b(?:exec|then|else|do)) +(?:exec +)?${SERVER}`);
 const CONTINUED = new RegExp(String.raw`^[^#\n]*${SERVER}.{0,2000}(?<!\\)\n\s*(--[a-z][\w-]*)`, 'm');
-/** Whatever their options are, they start no other program. */
+/** Matches commands that never start another program, whatever their options are. */
 const PLAIN = /^(?:cat|cp|mv|rm|sed|mkdir|touch|chmod|chown|cd|set|export|echo|printf|>)(?: |$)/;
 
 const KEEP_LINES = said`put each command on its own line; in YAML, write | instead of >, which joins lines`;
@@ -24,7 +26,10 @@ const atLine = (line: number, message: Exit['why']): Said => said`line ${line} o
 
 const fragmentAt = (line: number): Said => atLine(line, said`the rest of a command runs as a command of its own`);
 
-/** Null: the problem may be the importer's, or the server starts before the shell reads that line. */
+/**
+ * Describes the exit caused by a syntax error. Returns null if the importer may be at fault, or the server starts
+ * before that line.
+ */
 export const syntaxExit = ({ syntax, line, said: message }: ShellProblem): Exit | null => {
   if (syntax === null || STARTS.test(syntax.before) || !STARTS.test(syntax.rest)) return null;
   const fix = JOINED.test(syntax.rest)
@@ -35,12 +40,15 @@ export const syntaxExit = ({ syntax, line, said: message }: ShellProblem): Exit 
   return { why: atLine(line, message), output: syntax.output, fix };
 };
 
-/** Why a script that has ended has neither started a server nor created its cluster. Null: that is not certain. */
+/**
+ * Explains why a script ended without starting a server or creating its cluster. Returns null if the failure is not
+ * certain.
+ */
 export const scriptExit = ({ order, failures, skipped, scripts, status, line }: Followed): Exit | null => {
   const fragment = failures.find(({ isFragment }) => isFragment);
   const split = fragment && { why: fragmentAt(fragment.line), output: fragment.output, fix: JOIN_LINES };
   if (order !== null) {
-    // Without its nodes redis-cli fails, and without a confirmation it gives up.
+    // `redis-cli --cluster create` fails without its list of nodes, and aborts without a confirmation.
     const isConfirmed = order.includes('--cluster-yes') || scripts.some((text) => /(?<!-)\byes\b/.test(text));
     return isConfirmed && order.filter((word) => /:\d+$/.test(word)).length >= 3 ? null : (split ?? null);
   }
@@ -53,7 +61,9 @@ export const scriptExit = ({ order, failures, skipped, scripts, status, line }: 
   return split ?? { why, output, fix: said`correct that command, or provide the file or variable that it needs` };
 };
 
-/** Mistakes in spite of which the script starts its server, or creates its cluster. */
+/**
+ * Returns warnings for script mistakes that do not prevent the server from starting or the cluster from being created.
+ */
 export const scriptMistakes = ({ server, failures, scripts }: Followed): readonly Said[] => [
   ...failures.filter(({ isFragment }) => isFragment).map(({ line }) => said`${fragmentAt(line)} (fix: ${JOIN_LINES})`),
   ...scripts

@@ -1,8 +1,8 @@
 /**
- * One attempt at the first start of a server: its init containers, then its own command. If a script asks others, it is
- * followed in a rehearsal of the installation, and stored so that it runs again at later starts.
+ * One attempt at a server's first start: its init containers, then its own command. A script that queries other hosts
+ * is run against mock peers (a `Rehearsal`), and stored so that it can run again on restarts.
  *
- * Always holds: the importer sees names in place of the addresses that a script has found.
+ * Invariant: addresses that a script has looked up are replaced with names before the importer sees the result.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Container } from '../../shell/shellCommands.ts';
@@ -19,26 +19,26 @@ import { RecordedContainer, type ScriptSource } from './recordedContainer.ts';
 import { DiffersLater, askedBy, followStart } from './startScript.ts';
 import { storeScript } from './storeScript.ts';
 
-/** What the rest of the deployment is to the containers of one server. */
+/** The rest of the deployment, as seen by the containers of one server. */
 export interface Neighbours {
   readonly address: string;
-  /** The names that it has resolved without the deployment's DNS. */
+  /** The host names that the script resolves without the deployment's DNS. */
   readonly hosts: readonly ScriptHost[];
-  /** The name that stands for each address that it has found. */
+  /** The host name that replaces each address that the script has looked up. */
   readonly names: ReadonlyMap<string, string>;
   lookUp(name: string): readonly string[];
   serverAt(address: string, port: number, isInit: boolean): NewServer | string | null;
 }
 
 export interface Repeatable extends Followed {
-  /** A new container in which the script takes the same course. */
+  /** Creates a fresh container in which the script runs the same way again. */
   readonly again: () => Container;
 }
 
-/** The script asks others, and these have not been read yet. */
+/** Thrown when a script queries other containers that have not been read yet. */
 export class Postponed extends Error {}
 
-/** The script calls redis-cli, and has no way to start a server. */
+/** Thrown when a script only calls redis-cli and cannot start a server. */
 export class OnlyAsks extends Error {}
 
 const MAY_START = /(?:redis(?:-stack)?|valkey)-(?:server|sentinel)|entrypoint|\bexec +(?!(?:redis|valkey)-cli)|\$[@*]/;
@@ -46,29 +46,31 @@ const ADDRESS = /(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?!\w|\.\d)/g;
 const SENTINEL_PORT = 26_379;
 
 export class FirstStart {
-  /** Whether later starts may differ from this one. */
+  /** Whether the script must run again on restarts, because later starts may differ from the first. */
   isLive = false;
   asksServer = false;
-  /** Whether names stand for addresses in the result. */
+  /** Whether looked-up addresses were replaced with host names in the result. */
   looksUp = false;
-  /** Null: it is not live, or could not be stored. */
+  /** The script to run on restarts, or null if it need not run again or could not be stored. */
   script: StartScript | null = null;
   readonly omissions: (readonly [Place, Said])[] = [];
   private readonly neighbours: Neighbours | 'assumed' | null;
   private readonly init: RecordedContainer[] = [];
   private readonly passwords: string[] = [];
 
-  /** `neighbours`: null if the others are not known yet. */
+  /**
+   * `neighbours` is null if the other containers are not known yet, and 'assumed' if they are assumed to be running.
+   */
   constructor(neighbours: Neighbours | 'assumed' | null) {
     this.neighbours = neighbours;
   }
 
-  /** Its init containers include one that cannot be followed. */
+  /** Records a warning that an init container cannot be interpreted. */
   omit(at: Place, message: Said): void {
     this.omissions.push([at, message]);
   }
 
-  /** Throws `ShellProblem`, `Postponed`, `OnlyAsks` and `Stalled`. */
+  /** Interprets a container's command. Throws `ShellProblem`, `Postponed`, `OnlyAsks` or `Stalled`. */
   follow(words: readonly string[], given: Container, source: ScriptSource): Repeatable {
     const recorded = new RecordedContainer(given, source);
     const scripts = new Set<string>();
@@ -104,7 +106,10 @@ export class FirstStart {
     return { ...followed, looksUp: followed.looksUp || this.looksUp, again };
   }
 
-  /** Null: it asks only for hosts that are not simulated, which are assumed to be there. */
+  /**
+   * Runs the script against mock peers. Returns null if it contacts only external hosts, which are assumed to be
+   * available.
+   */
   private rehearse(
     words: readonly string[],
     recorded: RecordedContainer,
@@ -126,7 +131,7 @@ export class FirstStart {
     const named = (text: string): string => this.named(text, neighbours);
     return {
       ...followed,
-      // They are among the omissions of the rehearsal.
+      // Skipped programs are already reported in `rehearsal.omissions`.
       skipped: [],
       writtenAt: new Map([...followed.writtenAt].map(([text, line]) => [named(text), line])),
       server: followed.server && withoutAnnounced([...followed.server, ...rehearsal.options], isOwn).map(named),

@@ -1,6 +1,6 @@
 /**
- * `${VARIABLE:-default}` in Compose values, nested to any depth. The only environment here is the file `.env`. So we
- * distinguish: a variable has a value, uses its default, or has neither.
+ * Substitutes variables such as `${VARIABLE:-default}` in Compose values, including nested ones. It distinguishes three
+ * cases: a variable has a value, uses its default, or has neither.
  *
  * Source: compose-spec, "Interpolation".
  */
@@ -8,7 +8,7 @@
 /** Values of variables, by their names. */
 export type Variables = ReadonlyMap<string, string>;
 
-/** Undefined: the variable is not set, which differs from being empty. */
+/** Returns a variable's value, or undefined if it is unset, which differs from being empty. */
 export type ValueOf = (name: string) => string | undefined;
 
 export interface Interpolated {
@@ -19,7 +19,7 @@ export interface Interpolated {
   readonly missing: string | null;
 }
 
-/** Much deeper than anybody nests defaults; anything deeper is left unchanged. */
+/** The maximum nesting depth of defaults, far above real use. Deeper expressions are left unchanged. */
 const DEPTH_MAX = 32;
 
 const EXPANSION = /\$(?:(\$)|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(?:(:?[-?+])|\}))/y;
@@ -63,7 +63,7 @@ export const interpolate = (template: string, valueOf: ValueOf): Interpolated =>
   return { text: expand(0, template.length, 0), defaulted, missing };
 };
 
-/** For each opening brace: the index of the closing one. */
+/** Maps the index of each opening brace to the index of its closing brace. */
 const closingBraces = (text: string): ReadonlyMap<number, number> => {
   const open: number[] = [];
   const closings = new Map<number, number>();

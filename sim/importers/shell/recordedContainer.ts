@@ -1,8 +1,8 @@
 /**
- * Collects what a container's scripts may read, for a topology to hold: the files and variables that they have used, and
- * those that their texts name, since another branch may use these.
+ * Collects the files and variables that a container's scripts may read, to store them in a topology. This includes
+ * those that the scripts only mention, since another branch may use them.
  *
- * Always holds: data files, keys and certificates are never collected.
+ * Invariant: data files, keys and certificates are never collected.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { Container } from '../../shell/shellCommands.ts';
@@ -12,7 +12,7 @@ import type { ScriptContainer, ScriptFile, ScriptVolume } from '../../topology/s
 import type { Mount } from '../images/mounts.ts';
 import type { Place } from '../placed.ts';
 
-/** A container as its pods have it in common: with tokens for a pod's ordinal and address. */
+/** A container definition shared by all pods of a set, with placeholders for a pod's ordinal and address. */
 export interface Template {
   readonly words: readonly string[];
   readonly variables: ReadonlyMap<string, string>;
@@ -20,11 +20,11 @@ export interface Template {
   readonly fullName: string;
 }
 
-/** What the importer knows of a container besides what its script sees. */
+/** Information about a container that the importer has but its script does not see. */
 export interface ScriptSource {
   readonly at: Place;
   readonly isInit: boolean;
-  /** The name of its pod; null: it is in none. */
+  /** The name of the container's pod, or null if it is not in a pod. */
   readonly pod: string | null;
   readonly mounts: readonly Mount[];
   /** The variables that the platform adds. */
@@ -36,15 +36,15 @@ export interface ScriptSource {
 
 const FILES_MAX = 64;
 const FILE_LENGTH_MAX = 200_000;
-/** Programs read them without being told to. */
+/** Variables that programs read implicitly, even if no script mentions them. */
 const IMPLICIT: readonly string[] = ['REDISCLI_AUTH', 'VALKEYCLI_AUTH', 'VALKEY_EXTRA_FLAGS'];
 const EDITS_COMMENTS = /^[^#\n]*\b(?:sed|grep|awk)\b.*#/m;
 
 export class RecordedContainer {
-  /** The container, which records what is asked of it. */
+  /** A wrapper of the container that records which files and directories are looked up. */
   readonly container: Container;
   readonly source: ScriptSource;
-  /** Null: there is no such file. */
+  /** The files looked up so far, by path, with null for a file that does not exist. */
   private readonly read: Map<string, ScriptFile | null> = new Map();
   private readonly directories: Set<string> = new Set();
 
@@ -61,7 +61,10 @@ export class RecordedContainer {
     };
   }
 
-  /** With the passwords in its texts, and without the results of its first start. */
+  /**
+   * Returns the container in storable form. It still contains passwords, and does not yet have the results of the first
+   * start.
+   */
   stored(): ScriptContainer {
     const { at, mounts, platformVariables } = this.source;
     const { sh } = this.container;
@@ -113,7 +116,7 @@ export class RecordedContainer {
     };
   }
 
-  /** What an init container has written is not the deployment's own. */
+  /** Returns the recorded files, excluding data files and files that an init container generated. */
   private files(): readonly ScriptFile[] {
     const isOwn = (path: string): boolean =>
       !this.source.mounts.some(({ target, isWritten }) => isWritten === true && target === path);
@@ -126,7 +129,7 @@ export class RecordedContainer {
       .sort((left, right) => (left.path < right.path ? -1 : 1));
   }
 
-  /** Looks for the files and directories that a text names, by their paths or by their names alone. */
+  /** Looks up and records the files and directories that `text` mentions, by full path or by file name. */
   private readNamed(text: string): void {
     const words = new Set(text.match(/[\w./-]+/g));
     const names = new Set([...words].map((word) => word.replace(/^.*\//, '')));
@@ -143,7 +146,7 @@ export class RecordedContainer {
       try {
         this.container.find(path);
       } catch (error) {
-        // It is a directory, or a file that a run will report if it needs it.
+        // Ignore an unreadable path: it is a directory, or a file that a run reports if the script needs it.
         if (!(error instanceof ScenarioError)) throw error;
       }
     }
@@ -160,5 +163,5 @@ export class RecordedContainer {
   }
 }
 
-/** Comments may hold old passwords, and are most of a redis.conf. The lines keep their numbers. */
+/** Blanks comment lines, keeping line numbers. Comments may hold old passwords, and make up most of a redis.conf. */
 const withoutComments = (text: string): string => text.replace(/^[ \t]*#(?!!).*/gm, '#');

@@ -1,6 +1,6 @@
 /**
- * The surroundings of a start script when the deployment is installed: the servers that have started before it reply as
- * new ones do, and nothing takes any time.
+ * A mock environment for a start script's first run. Servers that started earlier reply like newly started servers, and
+ * every operation completes immediately.
  *
  * Source: INFO replication, ROLE and SENTINEL of Redis 7.0.
  */
@@ -11,25 +11,27 @@ import { askedOutside, skippedProgram } from '../../startup/scriptedStart.ts';
 import { isLoopback } from '../../topology/addresses.ts';
 import { Ended } from '../../shell/shellCommands.ts';
 
-/** A server that has started, as far as scripts ask about it. */
+/** The state of a newly started server that scripts can query. */
 export interface NewServer {
   readonly port: number;
   readonly password: string | null;
-  /** For a data node that is a replica: its primary, as it reports it. */
+  /** The primary's address as a replica reports it. Absent for other servers. */
   readonly primary?: readonly [host: string, port: string];
   /** For a sentinel: the primaries that it monitors, by name. */
   readonly monitors?: ReadonlyMap<string, readonly [host: string, port: string]>;
 }
 
-/** What the rest of the deployment is to one container. */
+/** The rest of the deployment, as seen by one container. */
 export interface Peers {
   readonly address: string;
   lookUp(name: string): readonly string[];
-  /** A name: that of a host that is not simulated. Null: nothing listens there. */
+  /**
+   * Returns the server at an address, the host's name if the host is not simulated, or null if nothing listens there.
+   */
   serverAt(address: string, port: number): NewServer | string | null;
 }
 
-/** The script waits for something that does not come before it has started. */
+/** Thrown when a script waits for something that will not happen before its own server starts. */
 export class Stalled extends Error {}
 
 const WAITS_MAX = 1500;
@@ -41,17 +43,19 @@ const texts = (...words: readonly string[]): Reply => words.map((word) => bytes(
 
 export class Rehearsal implements Surroundings {
   readonly address: string;
-  /** Its redis-cli has the options of all versions. */
+  /** The version of the mock redis-cli, chosen so that it has the options of all versions. */
   readonly version: Surroundings['version'] = 'valkey-9';
-  /** What the first start is simulated without. */
+  /** Warnings about the parts of the first start that are not simulated. */
   readonly omissions: Said[] = [];
   readonly passwords: string[] = [];
-  /** The options that stand for what the script has told its own server. */
+  /**
+   * Command-line options equivalent to the CONFIG SET and REPLICAOF commands that the script sent to its own server.
+   */
   readonly options: string[] = [];
-  /** Whether it has asked anything that is simulated, and anything else. */
+  /** Whether the script has contacted a simulated host. `hasAskedOutside` is the same for external hosts. */
   hasAskedInside = false;
   hasAskedOutside = false;
-  /** Whether it keeps asking while its server runs. */
+  /** Whether the script keeps polling while its server runs. */
   isEndless = false;
   private readonly peers: Peers;
   private readonly portOf: (server: readonly string[]) => number | null;
@@ -59,7 +63,7 @@ export class Rehearsal implements Surroundings {
   private clockMs = START_MS;
   private waits = 0;
 
-  /** `portOf`: the port of the server with this command. */
+  /** `portOf` returns the port of the server that a given command line starts. */
   constructor(peers: Peers, portOf: (server: readonly string[]) => number | null) {
     this.peers = peers;
     this.portOf = portOf;
@@ -118,7 +122,7 @@ export class Rehearsal implements Surroundings {
       send: (argv, done) => {
         const isLogin = argv[0]?.toLowerCase() === 'auth';
         if (isLogin) this.passwords.push(argv.at(-1) ?? '');
-        // Whether the password is right shows at later starts.
+        // Accept any password here. A wrong password is detected on later starts.
         isKnown ||= isLogin;
         done(isLogin ? OK : isKnown ? this.reply(server, argv) : new ErrorReply('NOAUTH Authentication required.'));
         return nothing;
@@ -131,7 +135,7 @@ export class Rehearsal implements Surroundings {
     const { primary, monitors } = server;
     if (name === 'ping') return PONG;
     if (name === 'select') return OK;
-    // A new sentinel has nothing to forget.
+    // SENTINEL RESET has no effect on a newly started sentinel.
     if (monitors !== undefined && name === 'sentinel' && second === 'reset') return monitors.size;
     if (
       monitors !== undefined &&

@@ -1,4 +1,7 @@
-/** What a container's command starts if other servers are assumed to be there, and what it leaves for later starts. */
+/**
+ * Determines what a container's command starts, and which files it leaves for later starts, assuming that other servers
+ * are running.
+ */
 import { said } from '../../../engine/core/said.ts';
 import { ASKING } from '../../shell/networkTools.ts';
 import type { Container } from '../../shell/shellCommands.ts';
@@ -6,12 +9,15 @@ import { type Followed, ShellRun } from '../../shell/shellRun.ts';
 import { ShellProblem } from '../../shell/shellSyntax.ts';
 import { finished } from '../../shell/surroundings.ts';
 
-/** The result of a script depends on the files of an earlier start. */
+/** Thrown when a script's result depends on the files left by an earlier start. */
 export class DiffersLater extends ShellProblem {}
 
 const OF_SERVER = '# written by the server\n';
 
-/** Throws `ShellProblem`. `scripts` gets the texts of the scripts that are read until then. */
+/**
+ * Interprets a start command, assuming that peers are running. Adds each script read to `scripts`, even if it throws
+ * `ShellProblem`.
+ */
 export const followStart = (
   words: readonly string[],
   container: Container,
@@ -27,7 +33,7 @@ export const followStart = (
   };
   const first = follow();
   if (first.server === null || first.files.size === 0) return first;
-  // Until the next start the server writes to its files. A script may make them anew, change them, or leave them.
+  // Run a second start with files that the server has modified, to see whether the script regenerates or keeps them.
   const later = follow(
     new Map([...first.files].map(([path, file]) => [path, { ...file, text: `${file.text}${OF_SERVER}` }])),
   );
@@ -48,7 +54,7 @@ export const followStart = (
   };
 };
 
-/** Where a command can begin. */
+/** A pattern for the positions in a script where a command can begin. */
 const BEGIN = String.raw`(?:^|[;&|(\x60!{=/]|\b(?:if|elif|then|else|do|while|until|timeout +\S+))[ \t"']*`;
 const CLIENT = /\b(?:redis|valkey)-cli\b/;
 const OTHER = new RegExp(
@@ -62,15 +68,18 @@ const ON_DATA = new RegExp(
   'm',
 );
 
-/** A data file's path in a variable, and a command that tests for or removes a variable's file. */
+/**
+ * Matches a data file's path assigned to a variable. `ON_VARIABLE` matches a test or removal of a file named by a
+ * variable.
+ */
 const NAMED_DATA = new RegExp(String.raw`\w=\S{0,200}(?:${DATA_FILE})`);
 const ON_VARIABLE = new RegExp(String.raw`(?:${BEGIN}(?:rm|mv)(?: +-\w{1,9})*| -[efsd]) +"?\$`, 'm');
 
 const usesData = (code: string): boolean => ON_DATA.test(code) || (NAMED_DATA.test(code) && ON_VARIABLE.test(code));
 
 /**
- * What these scripts may ask on any of their branches: a server with redis-cli, only DNS and ports, only the server's
- * data files (which they test for or remove), or nothing.
+ * Returns what the scripts may query on any branch: a `server` (with redis-cli), only the `network` (DNS and ports),
+ * only the `disk` (testing for or removing data files), or null for nothing.
  */
 export const askedBy = (scripts: Iterable<string>): 'server' | 'network' | 'disk' | null => {
   const code = [...scripts].join('\n').replace(/(?:^|[ \t])#.*/gm, '');

@@ -1,7 +1,7 @@
 /**
- * Makes the `StartScript` of a topology from the containers of a first start, with tokens in place of their passwords.
+ * Builds a topology's `StartScript` from the containers of a first start, replacing passwords with placeholder tokens.
  *
- * Always holds: the stored script has been run, and has given the same configuration as the original. A script that
+ * Invariant: the stored script has been run, and has given the same configuration as the original. A script that
  * computes a password fails that test, and is not stored.
  */
 import { utf8 } from '../../../engine/core/bytes.ts';
@@ -23,19 +23,19 @@ import { Redactor } from '../../secrets/redactor.ts';
 import type { RecordedContainer } from './recordedContainer.ts';
 import { type Rehearsal, Stalled } from './rehearsal.ts';
 
-/** The first start of a server, as the importer has followed it. */
+/** The first start of a server, as the importer interpreted it with the real passwords. */
 export interface Original {
   readonly init: readonly RecordedContainer[];
   readonly main: RecordedContainer;
   readonly lines: Lines;
-  /** Those that it has logged in with. */
+  /** The passwords that the script sent with AUTH. */
   readonly passwords: readonly string[];
   readonly hosts: readonly ScriptHost[];
   readonly address: string;
   rehearsal(isInit: boolean, textAt: (path: string) => string | null): Rehearsal;
-  /** Whether these lines are the same, apart from addresses and their names. */
+  /** Whether `lines` equal the original configuration, treating an address and its host name as equal. */
   isSame(lines: Lines): boolean;
-  /** The text with tokens in place of the addresses that are not final. */
+  /** Replaces provisional addresses in `text` with placeholder tokens. */
   withTokens(text: string): string;
 }
 
@@ -43,11 +43,14 @@ export interface Original {
 type Secret = readonly [password: string, spelling: string];
 
 const GUESSES_MAX = 32;
-/** A blank that no command has. */
+/** A white space character that no command contains, used to join arguments and split them again. */
 const GAP = '\u2028';
 const NO_DATA = { list: () => [], read: () => null, write: () => {}, remove: () => {} };
 
-/** Null: its passwords cannot be separated from its texts, or it is too large. */
+/**
+ * Returns the script with its passwords replaced by tokens, or null if they cannot be isolated or the script is too
+ * large.
+ */
 export const storeScript = (original: Original): StartScript | null => {
   const { init, main, lines } = original;
   const containers = [...init, main].map((one) => one.stored());
@@ -67,7 +70,7 @@ export const storeScript = (original: Original): StartScript | null => {
       (text) => values.includes(text) || !/(?<!\\)[$`]/.test(text),
     ),
   ].filter((text) => !/^(?:true|false|yes|no|on|off|[01]?)$|\n/i.test(text));
-  // Directives have the bytes of a password, and a script may have it with backslashes.
+  // Map each spelling to its password: directives hold UTF-8 bytes, and a script may add backslash escapes.
   const meant = (text: string): string =>
     [utf8(text), utf8(text.replace(/\\(.)/g, '$1'))].find((one) => used.has(one)) ?? utf8(text);
   const all = [...new Set([...used, ...values.filter((value) => used.has(utf8(value))), ...possible])].map(
@@ -79,12 +82,12 @@ export const storeScript = (original: Original): StartScript | null => {
     const hide = hider(secrets, passwords, words, hidesValues);
     return verified(original, containers.map(hide), passwords);
   };
-  // A variable may equal a password such as `redis` by chance.
+  // Try first without replacing whole values, because a variable may equal a password such as `redis` by coincidence.
   for (const hidesValues of [false, true]) {
     const whole = tried(all, hidesValues);
     if (whole !== null) return whole;
   }
-  // What only looks like a password may matter to the script.
+  // The script may depend on a value that only looks like a password, so try hiding those values one at a time.
   const certain = all.filter(([password]) => used.has(password));
   for (const hidesValues of [false, true]) {
     if (tried(certain, hidesValues) === null || all.length > GUESSES_MAX) continue;
@@ -97,7 +100,10 @@ export const storeScript = (original: Original): StartScript | null => {
   return null;
 };
 
-/** `hidesValues`: a variable or a file that equals a weak password is one, whatever its name. */
+/**
+ * Returns a function that replaces a container's passwords with tokens. With `hidesValues`, any variable or file whose
+ * whole value equals a password is replaced, whatever its name.
+ */
 const hider = (
   secrets: readonly Secret[],
   passwords: readonly string[],
@@ -132,7 +138,10 @@ const hider = (
   });
 };
 
-/** The script with the results of its first start; null if these are not those of the original. */
+/**
+ * Runs the redacted script, and returns it with the results of its first start, or null if they differ from the
+ * original's.
+ */
 const verified = (
   original: Original,
   containers: readonly ScriptContainer[],
@@ -187,7 +196,7 @@ const verified = (
   return null;
 };
 
-/** Whether a password is a whole token, which another password can take the place of. */
+/** Whether a password is empty or exactly one placeholder token, so that another password can be substituted. */
 const isHidden = (word: string, { secrets }: StartScript): boolean =>
   word === '' || secrets.some((_secret, index) => word === secretToken(index));
 

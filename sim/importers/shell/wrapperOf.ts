@@ -1,4 +1,7 @@
-/** What the process 1 of a container does if it is not the server, as two trials of its start script show. */
+/**
+ * Determines how a container's PID 1 behaves if it is not the server, by running its start script with a stop signal
+ * and with a server crash.
+ */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { Decided, Trial, type TrialResult } from '../../shell/processes/trial.ts';
@@ -21,7 +24,10 @@ const UNKNOWN_CRASH = omitted(
   said`it cannot be determined whether the container exits when its server crashes; assuming that it does`,
 );
 
-/** Null: it behaves like the server. `containerOf` is called for each trial. Throws `CannotStartError`. */
+/**
+ * Returns how the script handles a stop and a server crash, or null if it acts like the server alone. `containerOf`
+ * creates the container for each trial. Throws `CannotStartError`.
+ */
 export const wrapperOf = (
   reader: ComposeReader,
   { hasInit = false, hasOtherStopSignal = false, restart }: ComposeService,
@@ -52,6 +58,6 @@ export const wrapperOf = (
   return wrapper.onStop === 'forwards' && !hidesCrash ? null : wrapper;
 };
 
-/** The service with the wrapper that its command has been found to have. */
+/** Returns the service with `wrapper`, the behaviour of its PID 1 script, added to its settings. */
 export const withWrapper = (service: ComposeService, wrapper: Wrapper | null): ComposeService =>
   wrapper === null ? service : { ...service, care: { ...service.care, wrapper } };

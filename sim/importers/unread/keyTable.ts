@@ -1,15 +1,16 @@
 /**
- * What a value means that no importer has read: it is harmless, it may change the results, or it is unknown.
+ * Classifies the values that no importer has read: harmless, able to change the results, or unknown.
  *
- * A pattern is a run of keys, such as `lifecycle.postStart`, anywhere in a path, and stands for everything below it. A
- * leading `/` ties it to the top, a trailing `$` to a single value, and `*` stands for any characters of one key.
+ * A pattern is a sequence of keys, such as `lifecycle.postStart`. It matches anywhere in a path, and covers all nested
+ * keys. A leading `/` anchors it at the top level, a trailing `$` at a scalar value, and `*` matches any characters
+ * within one key.
  *
  * Source: compose-spec; Kubernetes API reference; the `values.yaml` of the known charts; the operators' resources.
  */
 
 /**
- * `chart`: Helm values. `release`: an object that installs a chart. `rendered`: the pods that a known chart made.
- * `manifest`: any other object of Kubernetes.
+ * The kind of document that a key is in: Compose, Helm values (`chart`), an object that installs a chart (`release`), a
+ * known chart's rendered pods (`rendered`), or any other Kubernetes object (`manifest`).
  */
 export type KeyFormat = 'compose' | 'manifest' | 'chart' | 'release' | 'rendered';
 
@@ -154,7 +155,7 @@ const HARMLESS_KEYS: readonly (Row & { readonly why: string })[] = [
   { why: 'They are for the other charts of a release.', formats: ['chart'], keys: '/global' },
 ];
 
-/** Values that may change the results. `needsPeers`: only if there are several servers. */
+/** Unread keys that may change the results. Rows with `needsPeers` apply only if there are several servers. */
 const DECISIVE_KEYS: readonly (Row & { readonly needsPeers?: true })[] = [
   // Placement.
   { formats: ALL, keys: '*ffinit* nodeSelector nodeName placement schedulerName', needsPeers: true },
@@ -207,10 +208,13 @@ const matcherOf = <One extends Row>(
 const harmlessRow = matcherOf(HARMLESS_KEYS);
 const decisiveRow = matcherOf(DECISIVE_KEYS);
 
-/** `decisiveWithPeers`: it may change the results of a deployment with several servers. */
+/**
+ * The effect of an unread key. A `decisive` key may change the results; a `decisiveWithPeers` key only with several
+ * servers.
+ */
 export type KeyEffect = 'harmless' | 'unknown' | 'decisiveWithPeers' | 'decisive';
 
-/** `path`: the keys from the top, joined by dots, without the positions in lists. */
+/** Classifies an unread value. `path` is its keys from the top level, joined by dots, without list indices. */
 export const effectOf = (format: KeyFormat, path: string, value: string): KeyEffect => {
   if (harmlessRow(format, path, value) !== undefined) return 'harmless';
   const row = decisiveRow(format, path, value);

@@ -8,7 +8,7 @@ import { type YamlValue, entryAt, isUnread, itemsAt, peek, textAt } from '../yam
 const BUS_PORT_OFFSET = 10_000;
 const INJECTION =
   /(?:abels|nnotations)\.(?:sidecar\.istio\.io\/inject|istio-injection|linkerd\.io\/inject|consul\.hashicorp\.com\/connect-inject|kuma\.io\/sidecar-injection)$/;
-/** The sections of a chart or an operator's resource that describe other containers. */
+/** Matches the sections of a chart or an operator's resource that describe non-Redis containers. */
 const OF_OTHERS = /^(?:metrics|\w*xporter|haproxy|sidecars|extraContainers|extraDeploy|extraObjects|updateJob)$/;
 
 interface Found extends Place {
@@ -25,7 +25,9 @@ const valuesIn = (value: YamlValue, key = '', line = value.line): readonly Found
 
 type Warn = (at: Place, message: Said) => void;
 
-/** Returns whether the tree switches the injection of a proxy on or off. */
+/**
+ * Warns if a label or annotation enables a service mesh's sidecar. Returns whether injection is set at all, on or off.
+ */
 export const warnOfMesh = (tree: YamlValue, warn: Warn): boolean => {
   const switches = valuesIn(tree).filter(({ key }) => INJECTION.test(key));
   for (const { value, ...at } of switches)
@@ -40,7 +42,10 @@ const portsOf = (server: ProcessSpec): readonly number[] => [
   ...(isClusterNode(server) ? [server.port + BUS_PORT_OFFSET] : []),
 ];
 
-/** `servers`: those that the tree describes. A port's name is trusted if a chart or an operator defines it. */
+/**
+ * Warns about TCP probes in `tree` whose port none of `servers` listens on. Port names from a chart or operator are
+ * trusted.
+ */
 export const warnOfProbePorts = (tree: YamlValue, servers: readonly ProcessSpec[], warn: Warn): void => {
   const listening = servers.flatMap(portsOf).filter((port) => port > 0);
   for (const { value: owner, key } of valuesIn(tree))

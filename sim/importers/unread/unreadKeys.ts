@@ -1,7 +1,7 @@
 /**
  * The keys of a server, its pod or its chart that an import has not read, and the warnings that name them.
  *
- * Always holds: each value is read, empty, harmless according to `keyTable.ts`, or named.
+ * Invariant: each value is read, empty, harmless according to `keyTable.ts`, or named in a warning.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { omitted } from '../omitted.ts';
@@ -15,7 +15,7 @@ export interface UnreadKey extends Place {
 
 const EFFECTS: readonly KeyEffect[] = ['harmless', 'unknown', 'decisiveWithPeers', 'decisive'];
 
-/** A key stands for everything below it if nothing there is accounted for. */
+/** Returns the unread keys in a tree. If nothing under a key is read or harmless, only that parent key is listed. */
 export const unreadIn = (tree: YamlValue, format: KeyFormat): readonly UnreadKey[] => {
   const visit = (value: YamlValue, key: string, line: number): { keys: readonly UnreadKey[]; isWhole: boolean } => {
     if (value.kind === 'scalar') {
@@ -40,17 +40,20 @@ export const unreadIn = (tree: YamlValue, format: KeyFormat): readonly UnreadKey
   return [...new Map(visit(tree, '', tree.line).keys.map((one) => [one.key, one])).values()];
 };
 
-/** A section of a chart's values with `enabled: false`. */
+/** Whether a section of a chart's values has `enabled: false` or `create: false`. */
 const isSwitchedOff = (section: YamlValue): boolean =>
   ['enabled', 'create'].some((name) => {
     const value = entryAt(section, name)?.value;
     return value?.kind === 'scalar' && peek(value) === false;
   });
 
-/** So many keys are named in one warning. */
+/** The maximum number of keys listed in one warning. */
 const NAMED_MAX = 8;
 
-/** `hasPeers`: there are several servers. `warn` gets the key at whose place the warning is. */
+/**
+ * Warns about unread keys. `hasPeers` is true if there are several servers, and `warn` receives the key to cite as the
+ * location.
+ */
 export const warnOfUnread = (
   keys: readonly UnreadKey[],
   hasPeers: boolean,
