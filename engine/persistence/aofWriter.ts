@@ -1,13 +1,13 @@
 /**
- * Writes the current increment. Bytes are first in the buffer, then in the file, then synced to the disk.
+ * Writes the AOF's current incremental file. Data is first buffered, then written to the file, then fsynced.
  *
  *     buffer --write (end of a turn)--> written --sync--> synced
- *     always:   each write is synced before replies are sent; an error ends the process
- *     everysec: a background sync once a second (before Redis 7.4: in each second of the clock); while one runs, writes are delayed for up
- *               to two seconds
+ *     always:   each write is fsynced before replies are sent; an error terminates the process
+ *     everysec: a background fsync once a second (before Redis 7.4, once per wall-clock second);
+ *               while it runs, writes are delayed for up to two seconds
  *     no:       the kernel decides when to write to the disk
  *
- * Always holds: after a failed write, the buffer begins with the first byte that the file does not contain.
+ * Invariant: after a failed write, the buffer begins with the first byte that the file does not contain.
  * Source: aof.c of Redis 7.0 (flushAppendOnlyFile), bio.c for errors of background syncs.
  */
 import { sizeOf } from '../core/ballast.ts';
@@ -25,56 +25,54 @@ import type { NotePosition } from './snapshotSaver.ts';
 
 /** How many seconds a write waits for a running sync. */
 const POSTPONED_SECONDS_MAX = 2;
-/** A lasting error is logged again after this time. */
+/** The interval at which a persistent write error is logged again. */
 const ERROR_LOG_SECONDS = 30;
 
 export interface AofWriterOptions {
-  /** Write positions into the file and into notes, for readers of notes. */
+  /** Whether to write replication positions into the file as annotations, for use in instrumentation events. */
   readonly annotates: boolean;
   readonly bugs: AofBugs;
   /** Whether a child is writing to the disk. */
   hasChild(): boolean;
-  /** The present offset of the replication stream. */
+  /** Returns the current replication offset. */
   offset(): number;
 }
 
 export class AofWriter {
-  /** Size of the open increment, whole writes only. */
+  /** The size of the open incremental file, excluding partial writes that were truncated. */
   incrementBytes = 0;
   /** Bytes written since the process began. */
   totalBytes = 0;
   delayedSyncs = 0;
   pendingSyncs = 0;
-  /**
-   * A write could not be written or synced with `appendfsync always`. The process is exiting, and no reply may be sent.
-   */
+  /** Whether a write or fsync failed with `appendfsync always`. The process is then exiting, and must send no reply. */
   hasFailed = false;
-  /** Notes are given only while the log is valid, that is, once it has a base. */
+  /** Whether instrumentation events are emitted, which is only while the AOF is valid and has a base. */
   private isNoted = false;
   private file: File | null = null;
   private buffer: Bytes[] = [];
   private bufferBytes = 0;
-  /** Index in `buffer` of the first unit whose position is not known yet; -1: none. */
+  /** The index in `buffer` of the first unit whose replication position is not known yet, or -1 if there is none. */
   private unsealedAt = -1;
   private bufferedPosition: NotePosition | null = null;
   private writtenPosition: NotePosition | null = null;
-  /** Number of writes so far. It tells which writes a finished sync covers. */
+  /** The number of writes so far, used to determine which writes a completed fsync covers. */
   private writes = 0;
   private syncedWrites = 0;
   private syncedBytes = 0;
-  /** In ticks, as is `postponedSince`. */
+  /** The time of the last fsync. Like `postponedSince`, it is in the unit set by `ticksPerSecond`. */
   private lastSync = 0;
   private postponedSince = 0;
   private lastErrorLogSeconds = 0;
   private writeError: HostFileError | null = null;
   private syncError: string | null = null;
-  /** All syncs that run in the background, also those of files that are being closed. */
+  /** The number of running background fsyncs, including fsyncs of files that are being closed. */
   private runningSyncs = 0;
-  /** What was known to be on the disk when the last sync had ended. */
+  /** The replication offset known to be on disk after the last completed fsync. */
   private syncedOffset = 0;
-  /** A sync has ended since `takeSynced` was last called. */
+  /** Whether an fsync has completed since `takeSynced` was last called. */
   hasNewlySynced = false;
-  /** Of the clock for syncs. */
+  /** The resolution of the clock that schedules fsyncs: seconds or milliseconds, depending on the version. */
   private readonly ticksPerSecond: number;
   private readonly host: Host;
   private readonly settings: Settings;
@@ -112,7 +110,7 @@ export class AofWriter {
     return this.writeError !== null;
   }
 
-  /** Everything up to this offset of the replication stream is on the disk, as far as it goes into the file. */
+  /** The replication offset up to which all AOF writes have been fsynced. */
   get offsetOnDisk(): number {
     const isAllSynced =
       this.bufferBytes === 0 &&
@@ -139,7 +137,7 @@ export class AofWriter {
     this.syncedBytes = this.incrementBytes;
   }
 
-  /** `incrementBytes` plus the ballast in the increment. */
+  /** The size of the incremental file, including the size that its placeholder data (ballast) represents. */
   get incrementSize(): number {
     return this.incrementBytes + (this.file?.ballastBytes?.() ?? 0);
   }
@@ -152,7 +150,7 @@ export class AofWriter {
     this.bufferBytes += text.length;
   }
 
-  /** Sets the position after the units that were appended since the last call. */
+  /** Records the replication position reached by the units appended since the last call. */
   seal(at: NotePosition): void {
     if (this.unsealedAt < 0) return;
     if (this.options.annotates) {
@@ -169,10 +167,10 @@ export class AofWriter {
     return this.bufferBytes > 0;
   }
 
-  /** Writes the buffer, and syncs as `appendfsync` says. `force`: write even if a sync is running. */
+  /** Writes the buffer, and fsyncs according to `appendfsync`. With `force`, writes even if an fsync is running. */
   flush(force: boolean): void {
     const { file, settings } = this;
-    // Most turns write nothing.
+    // Return early, because most event loop turns write nothing.
     if (file === null || this.hasFailed || (this.bufferBytes === 0 && this.syncedBytes === this.incrementBytes)) return;
     const policy = settings.text('appendfsync') as string as LoggedNote['policy'];
     if (this.bufferBytes === 0) {
@@ -182,7 +180,7 @@ export class AofWriter {
     }
     if (policy === 'everysec' && !force && this.pendingSyncs > 0 && this.postpone()) return;
     this.postponedSince = 0;
-    // Redis reads its clock before the write, which can block for long.
+    // Redis reads its clock before the write, which can block for a long time.
     const now = this.ticks();
     if (!this.write(file, policy)) {
       if (policy === 'always') {
@@ -193,7 +191,7 @@ export class AofWriter {
     this.syncByPolicy(file, policy, now);
   }
 
-  /** Writes and syncs everything before it returns, whatever `appendfsync` says. Errors are only logged. */
+  /** Writes and fsyncs everything synchronously, regardless of `appendfsync`. An fsync error is only logged. */
   finish(): void {
     this.flush(true);
     if (this.file === null || this.hasFailed) return;
@@ -224,7 +222,7 @@ export class AofWriter {
     this.postponedSince = 0;
   }
 
-  /** Clears errors of the old log, because a new one begins. */
+  /** Clears the write and fsync errors of the previous AOF. Called when a new AOF starts. */
   forgetErrors(): void {
     this.lastSync = this.ticks();
     if (this.syncError !== null) this.host.log('warning', 'AOF reopen, just ignore the AOF fsync error in bio job');
@@ -234,21 +232,21 @@ export class AofWriter {
   }
 
   /**
-   * From now on the log is valid: its base holds everything up to `at`, and the increment what follows. `isSynced`: all
-   * of it is known to be on the disk. That is not so at a start, because the kernel may not have written yet what a
-   * killed process left.
+   * Marks the AOF as valid: its base holds everything up to `at`, and the incremental file the rest. `isSynced` means
+   * that this data is known to be on disk. It is false at start-up, because a killed process's writes may still be in
+   * the kernel's cache.
    */
   markValid(at: NotePosition, isSynced: boolean): void {
     assert(this.file !== null, 'a log is valid only while its increment is open');
     this.isNoted = true;
     this.writtenPosition ??= at;
     this.note('written', this.writtenPosition);
-    // Earlier syncs count only from now on.
+    // Earlier fsyncs take effect only now that the AOF is valid.
     this.hasNewlySynced ||= isSynced;
     if (isSynced) this.note('synced', at);
   }
 
-  /** From now on nothing is logged, so later writes would be lost in a crash. */
+  /** Reports that the AOF ends at `at`, so that later writes would be lost in a crash. */
   markStopped(at: NotePosition): void {
     if (this.isNoted) this.note('stopped', at);
     this.isNoted = false;
@@ -273,7 +271,7 @@ export class AofWriter {
     return false;
   }
 
-  /** Returns false if it failed; the buffer then holds what is missing in the file. */
+  /** Writes the buffer to the file. On failure, returns false and keeps the unwritten bytes in the buffer. */
   private write(file: File, policy: LoggedNote['policy']): boolean {
     const chunk = this.buffer.length === 1 ? (this.buffer[0] as Bytes) : join(this.buffer);
     try {
@@ -299,7 +297,9 @@ export class AofWriter {
     return true;
   }
 
-  /** Cuts off a partial write. If that fails too, removes the written part from the buffer instead. */
+  /**
+   * Handles a failed write by truncating the partial data. If that fails too, drops the written part from the buffer.
+   */
   private writeFailed(file: File, chunk: Bytes, failure: HostFileError): void {
     const now = this.unixSeconds();
     const logs = now - this.lastErrorLogSeconds > ERROR_LOG_SECONDS;
@@ -372,8 +372,8 @@ export class AofWriter {
   }
 
   /**
-   * `counts`: an error of this sync makes the server refuse writes. That of closing an old file does not, as in Redis
-   * (BIO_CLOSE_FILE).
+   * Starts a background fsync. If `counts` is set, a failure makes the server reject writes. It is unset when closing
+   * an old file, as in Redis (BIO_CLOSE_FILE).
    */
   private syncInBackground(file: File, done: () => void, counts: boolean = true): void {
     const { writes, writtenPosition } = this;
@@ -411,14 +411,14 @@ export class AofWriter {
     return hasNewlySynced;
   }
 
-  /** Syncs work again, so writes are accepted again. */
+  /** Clears the fsync error, so that writes are accepted again. */
   private clearSyncError(): void {
     if (this.syncError === null) return;
     this.syncError = null;
     mark(this.host, 'aofSyncMended');
   }
 
-  /** A sync has finished; it covers the first `writes` writes. */
+  /** Emits the instrumentation event for a completed fsync, which covers the first `writes` writes. */
   private noteSynced(writes: number, at: NotePosition | null): void {
     if (writes <= this.syncedWrites || at === null) return;
     this.syncedWrites = writes;
@@ -445,7 +445,7 @@ export class AofWriter {
     });
   }
 
-  /** `no-appendfsync-on-rewrite`: no syncs while a child writes to the disk. */
+  /** Whether fsync is suspended by `no-appendfsync-on-rewrite`, because a child is writing to the disk. */
   private get isSuspended(): boolean {
     return this.options.hasChild() && this.settings.flag('no-appendfsync-on-rewrite');
   }

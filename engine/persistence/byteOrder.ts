@@ -1,6 +1,6 @@
-/** Integers as bytes. */
+/** Converts numbers to and from little-endian and big-endian bytes. */
 
-/** The lowest `width` bytes of a 32-bit integer. */
+/** Encodes the lowest `width` bytes of a 32-bit integer, little-endian. */
 export const littleEndian = (number: number, width: number): string => {
   if (width === 1) return String.fromCharCode(number & 0xff);
   if (width === 2) return String.fromCharCode(number & 0xff, (number >> 8) & 0xff);
@@ -8,11 +8,11 @@ export const littleEndian = (number: number, width: number): string => {
   return String.fromCharCode(number & 0xff, (number >> 8) & 0xff, (number >> 16) & 0xff, number >>> 24);
 };
 
-/** An integer that a double holds exactly, as eight bytes. */
+/** Encodes a safe integer as eight little-endian bytes. */
 export const littleEndian64 = (number: number): string =>
   littleEndian(number | 0, 4) + littleEndian(Math.floor(number / 0x100000000) | 0, 4);
 
-/** Any 64-bit integer as eight bytes. */
+/** Encodes any 64-bit integer as eight little-endian bytes. */
 export const littleEndianBig = (number: bigint): string =>
   littleEndian(Number(BigInt.asIntN(32, number)), 4) + littleEndian(Number(BigInt.asIntN(32, number >> 32n)), 4);
 
@@ -24,24 +24,24 @@ export const bigEndian = (number: number, width: number): string => {
   return text;
 };
 
-/** An unsigned integer of up to six bytes; missing bytes count as 0. */
+/** Reads an unsigned little-endian integer of up to six bytes. Missing bytes count as 0. */
 export const readLittleEndian = (text: string, at: number, width: number): number => {
   let value = 0;
   for (let byte = width - 1; byte >= 0; byte--) value = value * 256 + (text.charCodeAt(at + byte) | 0);
   return value;
 };
 
-/** A signed integer of 1, 2, 3 or 4 bytes. */
+/** Reads a signed little-endian integer of one to four bytes. */
 export const readSigned = (text: string, at: number, width: number): number => {
   const shift = 32 - width * 8;
   return ((readLittleEndian(text, at, width) | 0) << shift) >> shift;
 };
 
-/** A signed integer of eight bytes. */
+/** Reads a signed little-endian integer of eight bytes. */
 export const readSigned64 = (text: string, at: number): bigint =>
   (BigInt(readSigned(text, at + 4, 4)) << 32n) | BigInt(readLittleEndian(text, at, 4));
 
-/** The eight bytes of a double. */
+/** Encodes a double as eight little-endian bytes. */
 export const doubleBytes = (value: number): string => {
   const view = new DataView(new ArrayBuffer(8));
   view.setFloat64(0, value, true);

@@ -1,6 +1,6 @@
 /**
- * Collections of the elements that a snapshot has for them. Throws what `source.error` makes if the elements do not go
- * together.
+ * Builds collections from the elements read from a snapshot. Throws the error from `source.error` if the elements are
+ * inconsistent, such as duplicate members.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { HashValue } from '../keyspace/hashValue.ts';
@@ -10,7 +10,7 @@ import { SortedSetValue } from '../keyspace/sortedSetValue.ts';
 import { scoreOf } from '../keyspace/storedScore.ts';
 import type { EncodingLimits } from '../keyspace/value.ts';
 
-/** Where the elements come from. */
+/** The input from which elements were read. It creates the error for invalid elements. */
 export interface ElementSource {
   error(problem: string): Error;
 }

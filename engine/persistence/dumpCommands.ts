@@ -18,7 +18,7 @@ import { readValue } from './rdbValueReader.ts';
 import { ValueWriter, valueFormats } from './rdbValueWriter.ts';
 
 const VERSION_BYTES = 2;
-/** The checksum ends a payload. */
+/** The size of the checksum at the end of a DUMP payload. */
 export const CHECKSUM_BYTES = 8;
 const FOOTER_BYTES: number = VERSION_BYTES + CHECKSUM_BYTES;
 
@@ -82,7 +82,7 @@ const readOptions = (argv: readonly Bytes[]): RestoreOptions | ErrorReply => {
   return options;
 };
 
-/** Returns the body, or null if the version or the checksum is wrong. */
+/** Returns a DUMP payload without its footer, or null if its RDB version or checksum is wrong. */
 export const openPayload = (payload: Bytes, { skipsChecksums, version }: Keyspace): Bytes | null => {
   const end = payload.length - FOOTER_BYTES;
   if (end < 0 || !takesPayload(version, readLittleEndian(payload, end, VERSION_BYTES))) return null;

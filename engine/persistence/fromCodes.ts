@@ -1,10 +1,10 @@
-/** Byte strings from lists of codes. */
+/** Converts arrays of byte values to byte strings. */
 import type { Bytes } from '../core/bytes.ts';
 
-/** `String.fromCharCode` accepts only a limited number of arguments. */
+/** The batch size for `String.fromCharCode`, which accepts only a limited number of arguments. */
 const CODES_AT_ONCE = 4096;
 
-/** Byte codes as a string. */
+/** Converts an array of byte values to a byte string. */
 export const fromCodes = (codes: number[] | Uint8Array): Bytes => {
   if (codes.length <= CODES_AT_ONCE) return piece(codes);
   let text = '';
@@ -14,5 +14,5 @@ export const fromCodes = (codes: number[] | Uint8Array): Bytes => {
   return text as Bytes;
 };
 
-/** `apply` accepts any list of numbers, and is much faster than spreading it. */
+/** Converts one batch. `apply` also accepts typed arrays, and is much faster than spread syntax. */
 const piece = (codes: number[] | Uint8Array): Bytes => String.fromCharCode.apply(null, codes as number[]) as Bytes;

@@ -1,7 +1,8 @@
 /**
  * Listpacks: short lists of strings and integers in one string; each entry ends with its own length, so that it can be
  * read backwards.
- * Always holds: what is returned was checked to the last byte. Source: listpack.c of Redis 7.0, for the format.
+ * Invariant: a listpack is fully validated before its elements are returned. Source: listpack.c of Redis 7.0, for the
+ * format.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { parseInt64, parseSafeInteger } from '../core/integers.ts';
@@ -9,7 +10,7 @@ import { littleEndian, littleEndianBig, readLittleEndian, readSigned, readSigned
 
 const HEADER_BYTES = 6;
 const END = 0xff;
-/** Written as the count if the real one does not fit; it must be counted then. */
+/** The header's element count when the real count does not fit. A reader must then count the entries. */
 const COUNT_UNKNOWN = 65535;
 
 /** Size of an empty listpack. */
@@ -23,7 +24,7 @@ export const packEntries = (entries: string, count: number): Bytes =>
       String.fromCharCode(END),
   );
 
-/** One entry. A text that spells an integer in canonical form is stored as an integer. */
+/** Encodes one listpack entry. A string that is an integer in canonical form is stored as an integer. */
 export const listpackEntry = (text: Bytes): string => {
   const body = integerBody(text) ?? stringBody(text);
   return body + backLength(body.length);
@@ -51,7 +52,7 @@ const stringBody = (text: Bytes): string => {
   return `\xf0${littleEndian(length, 4)}${text}`;
 };
 
-/** The length in groups of seven bits, highest first; all but the first have the top bit set. */
+/** Encodes an entry's trailing length in 7-bit groups, highest first. All but the first have the top bit set. */
 const backLength = (length: number): string => {
   if (length <= 127) return String.fromCharCode(length);
   if (length < 16383) return String.fromCharCode(length >> 7, (length & 127) | 128);
@@ -69,11 +70,11 @@ const backLength = (length: number): string => {
     : String.fromCharCode(length >>> 28) + low;
 };
 
-/** The elements; null if the listpack is damaged. They share memory with the blob, so detach those that you keep. */
+/** Returns a listpack's elements, or null if it is corrupt. They are slices of `blob`: `detach` any that you keep. */
 export const decodeListpack = (blob: Bytes): Bytes[] | null =>
   entryStarts(blob)?.map((at) => readEntry(blob, at)) ?? null;
 
-/** Where the entries begin; null if the listpack is damaged. */
+/** Validates a listpack and returns the offsets of its entries, or null if it is corrupt. */
 export const entryStarts = (blob: Bytes): number[] | null => {
   const end = blob.length - 1;
   if (end < HEADER_BYTES || readLittleEndian(blob, 0, 4) !== blob.length || blob.charCodeAt(end) !== END) return null;
@@ -90,14 +91,14 @@ export const entryStarts = (blob: Bytes): number[] | null => {
   return at === end && (count === COUNT_UNKNOWN || count === starts.length) ? starts : null;
 };
 
-/** The position behind an entry's length, which begins at `at`; 0 if it is another length. */
+/** Checks that the trailing length at `at` equals `size`. Returns the offset after it, or 0 on a mismatch. */
 const behindLength = (blob: Bytes, at: number, size: number): number => {
   if (size <= 127) return blob.charCodeAt(at) === size ? at + 1 : 0;
   const back = backLength(size);
   return blob.startsWith(back, at) ? at + back.length : 0;
 };
 
-/** Size of an entry without its length at the end; 0 if it is invalid. */
+/** Returns the size of an entry without its trailing length, or 0 if its encoding is invalid. */
 const bodyLength = (blob: Bytes, at: number): number => {
   const code = blob.charCodeAt(at);
   if (code < 0x80) return 1;
@@ -111,16 +112,13 @@ const bodyLength = (blob: Bytes, at: number): number => {
   return code === 0xf4 ? 9 : 0;
 };
 
-/** Whether the entry that begins there was stored as a number. */
+/** Whether the entry at offset `at` is stored as an integer. */
 export const isNumberEntry = (blob: Bytes, at: number): boolean => {
   const code = blob.charCodeAt(at);
   return code < 0x80 || (code >= 0xc0 && code < 0xe0) || code > 0xf0;
 };
 
-/**
- * Whether two entries are stored as the same. They are compared from their ends, where names that are counted up
- * differ.
- */
+/** Whether two entries have identical bytes. Compares from the end, where numbered names usually differ. */
 export const areSameEntries = (blob: Bytes, one: number, other: number): boolean => {
   const length = bodyLength(blob, one);
   if (bodyLength(blob, other) !== length) return false;

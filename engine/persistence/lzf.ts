@@ -9,20 +9,20 @@ import { fromCodes } from './fromCodes.ts';
 /** Longer texts are decompressed into a typed array. */
 const PLAIN_LENGTH_MAX = 4096;
 /**
- * The lists for texts of up to this length are kept: new ones would be a third of what loading a snapshot leaves to the
- * garbage collector (measured).
+ * Output arrays up to this length are reused. Allocating them was measured at a third of the garbage produced while
+ * loading a snapshot.
  */
 const KEPT_LENGTH_MAX = 512;
-/** One back reference of three bytes produces at most this many bytes for each of them. */
+/** The maximum expansion ratio: a three-byte back reference yields at most 264 bytes. */
 const EXPANSION_MAX = 88;
 
 export class LzfDecompressor {
-  /** By length. */
+  /** The reusable output arrays, indexed by length. */
   private readonly lists: (number[] | undefined)[] = [];
 
-  /** The decompressed text; null if `input` is not the LZF form of a text of that `length`. */
+  /** Decompresses `input`. Returns null if it is corrupt or does not expand to `length` bytes. */
   decompress(input: Bytes, length: number): Bytes | null {
-    // Checked first, so that a damaged length cannot make us allocate too much.
+    // Check the length first, so that a corrupt value cannot cause a huge allocation.
     if (length > input.length * EXPANSION_MAX) return null;
     // Short texts are faster with a plain array; for long ones it would take too much memory.
     return expand(input, length <= PLAIN_LENGTH_MAX ? this.list(length) : new Uint8Array(length), length);
@@ -65,16 +65,15 @@ const MATCH_MIN = 3;
 const MATCH_MAX = 264;
 const LITERALS_MAX = 32;
 /**
- * Positions continue from string to string, so that the table need not be cleared each time. At this limit it is
- * cleared.
+ * The position at which the hash table is cleared. Positions accumulate across strings, to avoid clearing it each time.
  */
 const POSITION_MAX = 0x3fffffff;
 
 /** Compresses strings. The result does not depend on earlier strings. */
 export class LzfCompressor {
-  /** By hash of three bytes: the position where they were last seen, plus `base`. */
+  /** Maps the hash of three bytes to the position where they were last seen, plus `base`. */
   private readonly table: Int32Array = new Int32Array(1 << HASH_BITS);
-  /** Smaller entries of the table belong to earlier strings. */
+  /** The position offset of the current string. Smaller values in `table` belong to earlier strings. */
   private base = 1;
 
   /** The compressed text; null if it would be longer than `limit`. */
@@ -104,7 +103,7 @@ export class LzfCompressor {
       out += literalRuns(input, literals, at) + backReference(at - found - 1, size);
       if (out.length > limit) return null;
       const end = at + size;
-      // Entering only the last two positions of the match is enough to find similar text later.
+      // Indexing only the last two positions of a match is enough to find similar text later.
       for (let place = Math.max(at + 1, end - 2); place < end && place + MATCH_MIN <= length; place++) {
         table[hashAt(input, place)] = base + place;
       }
@@ -115,7 +114,7 @@ export class LzfCompressor {
     return out.length > limit ? null : (out as Bytes);
   }
 
-  /** Finds an earlier position with the same three bytes, or -1, and enters this one in the table. */
+  /** Returns an earlier position with the same three bytes, or -1. Records the current position in the table. */
   private findMatch(input: Bytes, at: number): number {
     const hash = hashAt(input, at);
     const place = (this.table[hash] as number) - this.base;

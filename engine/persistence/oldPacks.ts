@@ -8,7 +8,7 @@ import { readLittleEndian, readSigned, readSigned64 } from './byteOrder.ts';
 
 const ZIPLIST_HEADER_BYTES = 10;
 const END = 0xff;
-/** From this value on, the length is in the next four bytes. */
+/** The marker byte for a length that is stored in the next four bytes. */
 const LONG_LENGTH = 254;
 const COUNT_UNKNOWN = 65535;
 
@@ -62,7 +62,7 @@ const readZiplistEntry = (blob: Bytes, at: number): Piece | null => {
   return code >= 0xf1 && code <= 0xfd ? integer((code & 0x0f) - 1, 0) : null;
 };
 
-/** Fields and values, alternating. */
+/** Decodes a zipmap into alternating fields and values. Returns null if it is corrupt. */
 export const decodeZipmap = (blob: Bytes): Bytes[] | null => {
   const end = blob.length - 1;
   if (end < 1 || blob.charCodeAt(end) !== END) return null;
@@ -91,7 +91,7 @@ const readZipmapPart = (blob: Bytes, at: number, extra: 0 | 1): Piece | null => 
   return { text: bytes(blob.slice(from, from + length)), next: from + length + free };
 };
 
-/** The members, in order. */
+/** Decodes an intset into its members, in order. Returns null if it is corrupt. */
 export const decodeIntset = (blob: Bytes): Bytes[] | null => {
   if (blob.length < 8) return null;
   const width = readLittleEndian(blob, 0, 4);

@@ -1,9 +1,8 @@
 /**
- * Small lists, hashes and sorted sets of a snapshot, kept as the listpack that they were saved as: see
- * `keyspace/entry.ts`.
+ * Keeps a snapshot's small lists, hashes and sorted sets as listpacks until they are accessed: see `keyspace/entry.ts`.
  *
- * Always holds: what is kept was checked like what is taken apart at once. In doubt it is taken apart, which says what
- * is wrong.
+ * Invariant: a listpack that stays packed is validated as strictly as if it were unpacked. A doubtful listpack is
+ * unpacked immediately, which reports any error.
  */
 import type { Bytes } from '../core/bytes.ts';
 import { InvariantError } from '../core/errors.ts';
@@ -62,11 +61,11 @@ export const canStayPacked = (type: PackedType, pack: Bytes, limits: EncodingLim
   return type === TYPE_HASH_LISTPACK || areScores(pack, starts);
 };
 
-/** Whether every other entry, from the first on, is there once. */
+/** Whether the entries at even positions, which are the fields or members, are all distinct. */
 const areDistinct = (pack: Bytes, starts: readonly number[]): boolean => {
   for (let place = 0; place < starts.length; place += 2) {
     const start = starts[place] as number;
-    // It may equal one that is stored as a number, which Redis never leaves so.
+    // Redis never stores an integer as a string. Such an entry could duplicate one that is stored as a number.
     if (!isNumberEntry(pack, start) && parseInt64(readEntry(pack, start)) !== null) return false;
     for (let earlier = 0; earlier < place; earlier += 2)
       if (areSameEntries(pack, starts[earlier] as number, start)) return false;

@@ -1,15 +1,15 @@
 /**
- * What is wrong with a snapshot, and how a server says it: in Redis's words, since people and programs look for them in
- * its log.
+ * Snapshot loading errors and their log messages. The messages match those of Redis, because operators and tools search
+ * logs for them.
  */
 import type { Host } from '../host.ts';
 
-/** The file cannot be loaded. `offset` is where reading stopped. */
+/** Thrown if an RDB file cannot be loaded. `offset` is where reading stopped. */
 export class RdbError extends Error {
   override readonly name: string = 'RdbError';
   readonly offset: number;
   readonly reason: string;
-  /** What is logged before it. */
+  /** A line to log before the error itself, if any. */
   readonly lead: string | null;
   constructor(reason: string, offset: number, lead: string | null = null) {
     super(`${reason} at offset ${offset}`);
@@ -19,7 +19,7 @@ export class RdbError extends Error {
   }
 }
 
-/** The data end inside a field. That is no error if the snapshot is still arriving. */
+/** Thrown if the data ends inside a field. This is expected while a snapshot is still arriving. */
 export class RdbEndError extends RdbError {
   constructor(offset: number) {
     super(
@@ -30,10 +30,10 @@ export class RdbEndError extends RdbError {
   }
 }
 
-/** It is no snapshot, or one of a later version. */
+/** Thrown if the file is not an RDB file, or has an unsupported version. */
 export class RdbHeaderError extends RdbError {}
 
-/** What a server that loads the snapshot logs. */
+/** Logs a snapshot loading error as Redis does. */
 export const logDamage = (host: Host, failure: RdbError): void => {
   if (failure.lead !== null) host.log('warning', failure.lead);
   if (!(failure instanceof RdbHeaderError))

@@ -33,16 +33,13 @@ export const TYPE_HASH_LISTPACK = 16;
 export const TYPE_ZSET_LISTPACK = 17;
 export const TYPE_LIST_QUICKLIST_2 = 18;
 export const TYPE_STREAM_LISTPACKS_2 = 19;
-/** Used from version 11 on. */
+/** Value types added in RDB version 11. */
 export const TYPE_SET_LISTPACK = 20;
 export const TYPE_STREAM_LISTPACKS_3 = 21;
-/**
- * With producers and their IDs, from version 13 on; also with entries that no consumer has any more, from version 14
- * on.
- */
+/** Stream types that also store producer IDs (RDB version 13) and pending entries without a consumer (version 14). */
 export const TYPE_STREAM_LISTPACKS_4 = 26;
 export const TYPE_STREAM_LISTPACKS_5 = 27;
-/** Hashes with fields that expire: of Valkey 9, and of Redis from 7.4 on, one by one or in a listpack. */
+/** Types for hashes with expiring fields: Valkey 9's, then the plain and listpack forms of Redis 7.4 and later. */
 export const TYPE_HASH_EXPIRING_VALKEY = 22;
 export const TYPE_HASH_EXPIRING = 24;
 export const TYPE_HASH_EXPIRING_LISTPACK = 25;
@@ -83,9 +80,9 @@ export const AUX_OPEN_SLOTS = 'cluster-slot-states';
 export interface ReplicationInfo {
   readonly id: Bytes;
   readonly offset: number;
-  /** Database that was selected in the stream; -1: not known. */
+  /** The database selected in the replication stream, or -1 if unknown. */
   readonly streamDatabase: number;
-  /** The value of `AUX_OPEN_SLOTS`; absent or empty: no slot is being moved. */
+  /** The migrating and importing slots (`AUX_OPEN_SLOTS`). Absent or empty if there are none. */
   readonly openSlots?: Bytes;
 }
 

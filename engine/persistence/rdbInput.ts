@@ -1,6 +1,6 @@
 /**
- * Reads the fields of an RDB file: bytes, lengths, strings. The file is read in blocks, and the checksum is kept on the
- * way.
+ * Reads the fields of an RDB file: bytes, lengths and strings. The file is read in blocks, and its checksum is computed
+ * incrementally.
  * Source: rdb.c of Redis 7.0, for the format.
  */
 import { type Bytes, EMPTY, bytes, detach } from '../core/bytes.ts';
@@ -29,13 +29,13 @@ const BLOCK_BYTES = 65536;
 /** Longest string that a file may contain. */
 const STRING_BYTES_MAX = 536870912;
 
-/** Where the data come from. `read` returns up to `length` bytes from position `from`, and fewer only at the end. */
+/** A source of RDB bytes. `read` returns `length` bytes from position `from`, or fewer at the end. */
 export interface RdbSource {
   readonly size: number;
   read(from: number, length: number): Bytes;
 }
 
-/** A position between two items. */
+/** The reader's saved state between two items, for `rewind`. */
 interface Mark {
   readonly position: number;
   readonly block: Bytes;
@@ -56,7 +56,7 @@ export class RdbInput {
   private blocks = 0;
   private marked: Mark | null = null;
   private readonly lzf: LzfDecompressor = new LzfDecompressor();
-  /** The file contains no checksum. */
+  /** Whether verification was skipped because the file has no checksum. */
   isUnchecked = false;
 
   constructor(source: RdbSource, checksum: boolean) {
@@ -65,7 +65,7 @@ export class RdbInput {
   }
 
   /**
-   * Remembers the present position for `rewind`; it must be between two items. Returns the first byte that is still
+   * Saves the current position, which must be between items, for `rewind`. Returns the first source offset still
    * needed.
    */
   mark(): number {
@@ -130,25 +130,25 @@ export class RdbInput {
     return readLittleEndian(this.take(width), 0, width);
   }
 
-  /** A time in ms, limited to the range of the keyspace. Times beyond it are practically never, or long past. */
+  /** Reads an expiry time in ms, clamped to the range that the keyspace stores. */
   expireTime(): number {
     const when = readSigned64(this.take(8), 0);
     return when === -1n ? NO_EXPIRY : storedMs(when);
   }
 
-  /** A time in ms, unchanged. */
+  /** Reads a time in ms, without clamping it. */
   milliseconds(): number {
     return Number(readSigned64(this.take(8), 0));
   }
 
-  /** A plain length. A special string encoding in its place is an error. */
+  /** Reads a plain length. Throws if the field has a special string encoding instead. */
   length(): number {
     const first = this.byte();
     if (first >> 6 === LENGTH_ENCODED) throw this.error('unexpected encoding of a length');
     return this.lengthFrom(first);
   }
 
-  /** An unsigned integer of up to 64 bits, encoded like a length. */
+  /** Reads an unsigned integer of up to 64 bits, encoded like a length. */
   wideLength(): Wide {
     const first = this.byte();
     if (first >> 6 === LENGTH_ENCODED) throw this.error('unexpected encoding of a length');
@@ -159,13 +159,13 @@ export class RdbInput {
     return narrow(value);
   }
 
-  /** A string for immediate use. To keep it, read it with `ownText`. */
+  /** Reads a string that may be a slice of the input block. Use `ownText` for strings that are kept. */
   text(): Bytes {
     const first = this.byte();
     return first >> 6 === LENGTH_ENCODED ? this.encodedText(first) : this.take(this.lengthFrom(first));
   }
 
-  /** A string that can be kept: it does not share memory with the block that it was read from. */
+  /** Reads a string that is safe to keep, because it does not share memory with the input block. */
   ownText(): Bytes {
     const first = this.byte();
     return first >> 6 === LENGTH_ENCODED ? this.encodedText(first) : detach(this.take(this.lengthFrom(first)));
@@ -185,7 +185,7 @@ export class RdbInput {
     return text;
   }
 
-  /** From version 5 on, a checksum follows the last opcode; all zero means that there is none. */
+  /** Verifies the checksum that ends the file since RDB version 5. All zeros means that there is no checksum. */
   checkTrailer(): void {
     if (this.version < 5) return;
     const expected = this.crcHere();
@@ -222,7 +222,7 @@ export class RdbInput {
   }
 }
 
-/** A little-endian number. */
+/** Formats a little-endian number in hexadecimal. */
 const hex = (word: Bytes): string =>
   [...word]
     .reverse()

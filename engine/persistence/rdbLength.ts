@@ -1,4 +1,4 @@
-/** A length in an RDB file. Source: rdbSaveLen in rdb.c of Redis 7.0, for the format. */
+/** Encodes lengths for RDB files. Source: rdbSaveLen in rdb.c of Redis 7.0, for the format. */
 import { bigEndian } from './byteOrder.ts';
 import { LENGTH_32_BIT, LENGTH_64_BIT } from './rdbFormat.ts';
 

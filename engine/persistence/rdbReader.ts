@@ -1,6 +1,6 @@
 /**
- * Reads an RDB file into a keyspace, in slices. A damaged file ends with an `RdbError` that names the offset. The keys
- * that were read until then stay in the keyspace; the caller must discard them.
+ * Reads an RDB file into a keyspace, in slices. A corrupt file throws an `RdbError` with the offset. The keys read
+ * before the error stay in the keyspace, and the caller must discard them.
  * Source: rdb.c of Redis 7.0 (rdbLoadRioWithLoadingCtx), for the format.
  */
 import type { Host } from '../host.ts';
@@ -28,16 +28,16 @@ import { keepingOf, readStored } from './rdbValueReader.ts';
 import { type Version, snapshotProblem } from '../versions.ts';
 
 export interface RdbReadOptions {
-  /** Of the server that reads. */
+  /** The version of the server that reads the file. */
   readonly version: Version;
   /** Skip keys that had expired by this time. Primaries do so; replicas and AOF preambles keep all keys (null). */
   readonly skipExpiredBeforeMs: number | null;
-  /** Called for every key that is skipped. */
+  /** Called for every expired key that is skipped. */
   readonly expired?: (database: number, key: Bytes) => void;
   readonly checksum: boolean;
-  /** Keys of the file replace existing ones; otherwise an existing key is an error. */
+  /** Whether the file's keys replace existing keys. Otherwise a duplicate key is an error. */
   readonly merges?: boolean;
-  /** Called for each function library, before the keys; absent: they are only listed in the result. */
+  /** Called for each function library, before the keys are read. The libraries are also listed in the result. */
   readonly library?: (code: Bytes) => void;
   /** How much of the file to read between two yields; default: all of it. */
   readonly sliceBytes?: number;
@@ -67,7 +67,7 @@ export interface RdbContents {
   readonly expired: number;
   /** Keys that were skipped because their collection is empty: the first few, and their number. */
   readonly empty: EmptyKeys;
-  /** The checksum should have been checked, but the file has none. */
+  /** Whether checksum verification was requested, but the file has no checksum. */
   readonly isUnchecked: boolean;
   /** Auxiliary fields by name: `repl-id`, `repl-offset`, `repl-stream-db`, … */
   readonly auxiliary: ReadonlyMap<Bytes, Bytes>;
@@ -77,7 +77,7 @@ export interface RdbContents {
   readonly end: number;
 }
 
-/** Loads one slice for each `next()`, until the end. */
+/** Loads an RDB file into the keyspace, one slice per `next()`. */
 export function* readRdb(source: RdbSource, keyspace: Keyspace, options: RdbReadOptions): Generator<void, RdbContents> {
   const reading = new ItemReader(new RdbInput(source, options.checksum), keyspace, options);
   const { sliceBytes = Infinity } = options;
@@ -122,13 +122,13 @@ export class ItemReader {
   constructor(input: RdbInput, keyspace: Keyspace, options: RdbReadOptions) {
     this.input = input;
     this.keyspace = keyspace;
-    // Who wants digests or sizes looks at every value anyway.
+    // Digests and memory accounting read every value anyway, so collections stay packed only without them.
     this.keeping = keepingOf(keyspace.limits, !keyspace.keepsDigest && keyspace.ledger === null);
     this.options = options;
     this.database = keyspace.database(0);
   }
 
-  /** Returns false if the code is no opcode but the type of a value. */
+  /** Reads the item that an opcode introduces. Returns false if `code` is a value type rather than an opcode. */
   readOpcode(code: number): boolean {
     const { input, keyspace } = this;
     switch (code) {

@@ -2,7 +2,7 @@
  * Reads a snapshot into a keyspace while it is still arriving. An item is an opcode, or a key with its value. If it has
  * not arrived completely, it is read again from its first byte later; no part of it has reached the keyspace by then.
  *
- * Always holds: only bytes after the last complete item are kept in memory. An incomplete item is tried again when
+ * Invariant: only bytes after the last complete item are kept in memory. An incomplete item is tried again when
  * twice as many of its bytes have arrived, or all of them, so that a large value is not read again for every chunk.
  * Source: rdb.c of Redis 7.0 (rdbLoadRioWithLoadingCtx), for the format.
  */
@@ -14,12 +14,12 @@ import { RdbEndError } from './rdbError.ts';
 import { RdbInput, type RdbSource } from './rdbInput.ts';
 import { type RdbContents, type RdbReadOptions, ItemReader, readHeader } from './rdbReader.ts';
 
-/** Small enough that the connection can be read again soon. */
+/** The maximum number of keys per slice, small enough that the connection is soon read again. */
 const KEYS_PER_SLICE = 4096;
 
 /**
- * `more`: there are more complete items. `waits`: the next item is not complete yet. `done`: the snapshot was read to
- * its end. `keys`: number of keys that this slice has read.
+ * The result of reading one slice of `keys` keys. The state is `more` if reading can continue, `waits` if the next item
+ * has not fully arrived, and `done` at the end of the snapshot.
  */
 export type StreamSlice =
   | { readonly state: 'more' | 'waits'; readonly keys: number }
@@ -43,7 +43,7 @@ export class RdbStreamReader {
     return this.arrived.size;
   }
 
-  /** The end of what has been read. */
+  /** The offset up to which the snapshot has been parsed. */
   get position(): number {
     return this.input.position;
   }
@@ -53,8 +53,8 @@ export class RdbStreamReader {
   }
 
   /**
-   * Reads as much as it can, or until it has passed the position `until`. `isWhole`: nothing more will arrive, so an
-   * incomplete item is an error. Throws `RdbError`.
+   * Reads one slice of the available items, stopping once it reaches the offset `until`. `isWhole` means that no more
+   * data will arrive, so an incomplete item is an error. Throws `RdbError`.
    */
   slice(isWhole: boolean, until: number = Infinity): StreamSlice {
     const { input, reading } = this;
@@ -75,7 +75,7 @@ export class RdbStreamReader {
     return { state: 'more', keys: reading.inSlice };
   }
 
-  /** Returns true at the end of the snapshot. */
+  /** Reads the header, an opcode or a key. Returns true at the end of the snapshot. */
   private readItem(): boolean {
     const { input, reading } = this;
     if (!this.hasHeader) {

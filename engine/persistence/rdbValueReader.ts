@@ -48,15 +48,14 @@ import {
 import type { RdbInput } from './rdbInput.ts';
 import { readStream } from './streamValueReader.ts';
 
-/** How collections are kept. */
+/** The options that determine how loaded collections are stored in memory. */
 interface Keeping {
   readonly limits: EncodingLimits;
   /**
-   * For collections that are small in the file: they stay so however long their elements are; only their number is
-   * checked.
+   * The limits for collections that are compact in the file. Only their element count is limited, not element length.
    */
   readonly packed: EncodingLimits;
-  /** Some are taken apart only when somebody asks for them: see `keyspace/entry.ts`. */
+  /** Whether small collections stay packed until they are accessed: see `keyspace/entry.ts`. */
   readonly areLeftPacked: boolean;
 }
 
@@ -66,11 +65,13 @@ export const keepingOf = (limits: EncodingLimits, areLeftPacked: boolean): Keepi
   areLeftPacked,
 });
 
-/** A value that somebody wants now: see `readStored`. */
+/** Like `readStored`, but always unpacks the value. */
 export const readValue = (input: RdbInput, type: number, limits: EncodingLimits): Value | null =>
   readStored(input, type, keepingOf(limits, false)) as Value | null;
 
-/** Returns null for an empty collection, unless it is a stream: no key may hold one. Throws `RdbError`. */
+/**
+ * Reads a value, which may stay packed. Returns null for an empty collection other than a stream. Throws `RdbError`.
+ */
 export const readStored = (input: RdbInput, type: number, keeping: Keeping): Value | Packed | null => {
   if (type === TYPE_STRING) return input.ownText();
   const collection = readCollection(input, type, keeping);
@@ -129,7 +130,7 @@ const notBuilt = (input: RdbInput, type: number): Error => {
   return input.error(what === undefined ? `unknown value type ${type}` : `value type ${type}, ${what}, is not built`);
 };
 
-/** Reads a length, then that many strings times `width`. One by one, because the length may be damaged. */
+/** Reads a length, then yields `width` strings per element. It reads lazily, because the length may be corrupt. */
 function* readStrings(input: RdbInput, width: number): Generator<Bytes, void> {
   const size = input.length() * width;
   for (let index = 0; index < size; index++) yield input.text();
@@ -175,7 +176,7 @@ const readSet = (input: RdbInput, limits: EncodingLimits): SetValue => {
   return set;
 };
 
-/** A hash with fields that expire. */
+/** Reads a hash with expiring fields. */
 const readExpiringHash = (input: RdbInput, type: number, limits: EncodingLimits): HashValue => {
   const hash = new HashValue();
   const add = (field: Bytes, value: Bytes, atMs: number): void => {

@@ -1,6 +1,6 @@
 /**
  * Writes values as Redis 7.0 stores them: small collections as a single listpack or intset, others element by element.
- * Strings are stored as integers if they spell one, else compressed if that saves space.
+ * A string that represents an integer is stored as one. Other strings are compressed if that saves space.
  * Source: rdbSaveObject and rdbSaveRawString in rdb.c of Redis 7.0, for the format.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -42,29 +42,31 @@ import {
 import { encodeLength } from './rdbLength.ts';
 import { type StreamFormat, streamText } from './streamValueWriter.ts';
 
-/** Shorter strings are not compressed, and compression must save at least this many bytes. */
+/** The minimum length of a string that is compressed, and the minimum number of bytes that compression must save. */
 const COMPRESSED_LENGTH_MIN = 21;
 const COMPRESSED_GAIN_MIN = 4;
 
-/** Longest text that is tried as an integer. */
+/** The longest string for which the integer encoding is tried. */
 const INTEGER_LENGTH_MAX = 11;
 
-/** Largest node of a list in bytes, for `list-max-listpack-size` from -1 to -5 and for a number of elements. */
+/** The maximum list node sizes for `list-max-listpack-size` -1 to -5. `COUNTED_NODE_BYTES` applies to other values. */
 const NODE_BYTES: readonly number[] = [4096, 8192, 16384, 32768, 65536];
 const COUNTED_NODE_BYTES = 8192;
 /** Redis's estimate of an element's size in addition to its text. */
 const NODE_ENTRY_OVERHEAD = 8;
 
 export interface ValueWriteOptions {
-  /** `rdbcompression`. */
+  /** Whether strings are compressed (`rdbcompression`). */
   readonly compression: boolean;
-  /** `list-max-listpack-size`. */
+  /** The size limit of list nodes (`list-max-listpack-size`). */
   readonly listMaxListpackSize: number;
-  /** Hashes with fields that expire have another form there; default: that of Redis. */
+  /** Whether hashes with expiring fields use Valkey's format. Default: Redis's format. */
   readonly isForValkey?: boolean;
-  /** Default: that of Redis 7.0. */
+  /** The format in which streams are written. Default: the format of Redis 7.0. */
   readonly streamFormat?: StreamFormat;
-  /** Lists, hashes and sorted sets are stored element by element, which Redis 6.2 reads; default: only large ones. */
+  /**
+   * Whether even small lists, hashes and sorted sets are written element by element, so that Redis 6.2 can read them.
+   */
   readonly avoidsListpacks?: boolean;
 }
 
@@ -189,7 +191,10 @@ export class ValueWriter {
     return text;
   }
 
-  /** In Redis's form expiries count from the earliest one, which is 1; 0: none. */
+  /**
+   * Encodes a hash with expiring fields. Redis stores each expiry as 1 plus its offset from the earliest, or 0 for
+   * none.
+   */
   private expiringHash(hash: HashValue): string {
     const isForValkey = this.options.isForValkey === true;
     const values = hash.values();
@@ -236,7 +241,7 @@ export class ValueWriter {
   }
 }
 
-/** Width of the widest member, count, then the members, all little endian. `members` must be sorted. */
+/** Encodes an intset: the member width, the count, then the members, all little-endian. `members` must be sorted. */
 const encodeIntset = (members: readonly Bytes[]): string => {
   const numbers = members.map((member) => BigInt(member));
   const fits = (bits: number): boolean => numbers.every((number) => BigInt.asIntN(bits, number) === number);
