@@ -24,21 +24,21 @@ import { encodeLength } from './rdbLength.ts';
 import { type ValueWriteOptions, ValueWriter } from './rdbValueWriter.ts';
 
 export interface RdbWriteOptions extends ValueWriteOptions {
-  /** `REDIS0010`. */
+  /** The magic string and version that start the file, such as `REDIS0010`. */
   readonly signature: string;
   readonly redisVersion: string;
   readonly createdUnixSeconds: number;
   readonly usedMemory: number;
-  /** The snapshot will be the base of an append-only file. */
+  /** Whether the snapshot will be the base of an append-only file. */
   readonly isAofBase: boolean;
   readonly parts: SnapshotParts;
   /** Position in the replication stream; null if the snapshot is not part of replication. */
   readonly replication: ReplicationInfo | null;
-  /** End a chunk after every key, so that the receiver can wait between keys. */
+  /** Whether to end a chunk after every key, so that the consumer can wait between keys. */
   readonly chunkForEachKey: boolean;
-  /** If false, eight zero bytes are written instead of the checksum. */
+  /** Whether to write the checksum. If false, eight zero bytes are written instead. */
   readonly checksum: boolean;
-  /** Position for readers of notes; null if there are none. It is an auxiliary field that Redis ignores. */
+  /** The replication position for instrumentation events, or null. Stored in auxiliary fields that Redis ignores. */
   readonly notePosition: { readonly id: Bytes; readonly position: number } | null;
 }
 

@@ -2,8 +2,8 @@
  * The append-only file of Redis 6.2: one file in the data directory, without a manifest. A rewrite produces a new file
  * from a snapshot, adds the writes since that snapshot, and renames it over the old one.
  *
- * Those writes come from the end of the old file. During the first rewrite there is no such file, and they wait in the
- * writer's buffer.
+ * The writes made during the rewrite are copied from the end of the old file. The first rewrite has no old file, so
+ * they wait in the writer's buffer.
  * Source: aof.c of Redis 6.2 (startAppendOnly, backgroundRewriteDoneHandler), for behaviour and messages.
  */
 import { type File, HostFileError } from '../host.ts';
@@ -19,10 +19,10 @@ const COPIED_BYTES_MAX = 1024 * 1024;
 export class SingleFileAof extends Aof {
   /** The offset in the old file of the first write that the running rewrite's snapshot lacks. */
   private tailOffset = 0;
-  /** What `writer.totalBytes` is once everything before that write has been written. */
+  /** The value of `writer.totalBytes` once all writes from before the running rewrite are in the file. */
   private totalBeforeTail = 0;
 
-  /** For the loader, the file is an increment: it may begin with a snapshot and end in a truncated command. */
+  /** A manifest that lists the single AOF as an incremental file, which may start with an RDB and end truncated. */
   override get files(): AofManifest {
     const name = this.fileName;
     return this.parts.host.files.exists(name)
@@ -34,7 +34,7 @@ export class SingleFileAof extends Aof {
     return DATA_DIRECTORY;
   }
 
-  /** The real server and its child hold the writes since the snapshot in memory until the rewrite ends. */
+  /** The size of the writes since the rewrite began, which Redis 6.2 and its child hold in memory until it ends. */
   override get rewriteBufferBytes(): number {
     const isRewriting = this.state === 'on' && this.parts.saver.activeKind === 'rewrite';
     return isRewriting ? Math.max(0, this.writer.totalBytes - this.totalBeforeTail) : 0;
@@ -84,7 +84,10 @@ export class SingleFileAof extends Aof {
     this.rewriteSucceeded(at, tailBytes);
   }
 
-  /** Returns the number of bytes copied. What the old file has not accepted stays in the buffer, for the new one. */
+  /**
+   * Copies the writes made during the rewrite from the old file, and returns their size. Writes that the old file
+   * rejected stay buffered for the new file.
+   */
   private copyTail(target: File): number {
     this.writer.flush(true);
     const end = this.writer.incrementBytes;
@@ -99,14 +102,14 @@ export class SingleFileAof extends Aof {
     return end - this.tailOffset;
   }
 
-  /** Returns the number of bytes written. */
+  /** Appends the writer's buffer to `target`. Returns the number of bytes written. */
   private writeBuffer(target: File): number {
     const { buffered } = this.writer;
     if (buffered.length > 0) target.append(buffered);
     return buffered.length;
   }
 
-  /** The new file is in place even if this fails. */
+  /** Fsyncs the directory after the rename. A failure is only logged, because the new file is already in place. */
   private syncRename(): void {
     const { host } = this.parts;
     try {

@@ -17,7 +17,7 @@ import { type ReplicationInfo, type SnapshotParts, WHOLE } from './rdbFormat.ts'
 import { valueFormats } from './rdbValueWriter.ts';
 import { type RdbWriteOptions, writeRdb } from './rdbWriter.ts';
 
-/** `rewrite`: writes the base of the append-only file. */
+/** The destination of a child's snapshot: an RDB file, the replicas' sockets, or the base file of an AOF rewrite. */
 export type SaveKind = 'disk' | 'socket' | 'rewrite';
 
 export interface SaveStats {
@@ -31,7 +31,7 @@ export interface SaveStats {
   forks: number;
 }
 
-/** A position in the replication history, as notes name it. */
+/** A position in the replication history, as instrumentation events report it. */
 export interface NotePosition {
   readonly id: Bytes;
   readonly position: number;
@@ -39,7 +39,7 @@ export interface NotePosition {
 
 /** The position that a snapshot records, taken when it is opened. */
 export interface SnapshotPosition extends NotePosition {
-  /** Null until the first replica comes; the file then names no history. */
+  /** The replication ID and offset to store in the file. Null until the first replica has connected. */
   readonly replication: ReplicationInfo | null;
 }
 
@@ -55,16 +55,16 @@ interface Running {
   readonly kind: SaveKind;
   readonly snapshot: Snapshot;
   readonly startedUnixSeconds: number;
-  /** The changes that were not saved when it began. */
+  /** The number of unsaved changes when the child started. */
   readonly dirtyBefore: number;
-  /** Its end is not reported. */
+  /** Whether the child was abandoned, so that its exit is not reported. */
   isAbandoned: boolean;
-  /** It was killed on purpose, which is no failure. */
+  /** Whether the child was killed deliberately, which does not count as a failure. */
   isKilled: boolean;
 }
 
 const USED_MEMORY_BYTES = 1048576;
-/** SIGUSR1, by which Redis kills a child whose result nobody needs any more; its log names it. */
+/** The number of SIGUSR1, with which Redis kills a child that it no longer needs. It appears in the log. */
 const KILLED_BY = 10;
 
 export class SnapshotSaver {
@@ -74,7 +74,7 @@ export class SnapshotSaver {
   private readonly settings: Settings;
   private readonly position: () => SnapshotPosition;
   private running: Running | null = null;
-  /** A child has ended since the last cron. */
+  /** Whether a child has exited since the last cron run. */
   private hasEnded = false;
 
   constructor(host: Host, keyspace: Keyspace, settings: Settings, position: () => SnapshotPosition) {
@@ -97,12 +97,14 @@ export class SnapshotSaver {
     return this.running === null ? null : this.running.kind;
   }
 
-  /** No child for replicas can start: one is running, or redis-server would not have heard of its end yet. */
+  /** Whether a child for replicas cannot start yet: another child is running, or has exited but was not reaped. */
   get isTaken(): boolean {
     return this.running !== null || this.hasEnded;
   }
 
-  /** At each cron, since redis-server hears of the end of its children only there. Returns whether one has ended. */
+  /**
+   * Returns whether a child has exited since the last call. Called from cron, the only time that Redis reaps children.
+   */
   reap(): boolean {
     const { hasEnded } = this;
     this.hasEnded = false;
@@ -113,14 +115,14 @@ export class SnapshotSaver {
     return this.running === null ? -1 : this.running.startedUnixSeconds;
   }
 
-  /** Number of keys that the child has written, and of all that it will write; both 0 if there is no child. */
+  /** The number of keys that the child has written, and its total. Both are 0 if there is no child. */
   get progress(): { readonly processed: number; readonly total: number } {
     if (this.running === null) return { processed: 0, total: 0 };
     const { snapshot } = this.running;
     return { processed: snapshot.taken, total: keysOf(snapshot) };
   }
 
-  /** Changes since the child began; 0 without one. */
+  /** The number of changes since the child started, or 0 if there is no child. */
   get changesBeside(): number {
     return this.running === null ? 0 : Math.max(0, this.stats.dirty - this.running.dirtyBefore);
   }
@@ -129,7 +131,9 @@ export class SnapshotSaver {
     return this.running === null ? null : this.running.child;
   }
 
-  /** BGSAVE. `done` is called with true if the file is complete. `signature`: another one than usual, for replicas. */
+  /**
+   * Starts a BGSAVE, and calls `done` with whether it succeeded. `signature` overrides the RDB version, for replicas.
+   */
   saveToFile(done: (ok: boolean) => void, signature: string = this.settings.version.snapshots.signature): void {
     const target = this.rdbTarget();
     const dirtyBefore = this.stats.dirty;
@@ -158,7 +162,7 @@ export class SnapshotSaver {
     this.host.log('notice', `Background saving started by pid ${this.child?.pid ?? 0}`);
   }
 
-  /** Diskless synchronisation: `onChunk` gets the bytes to send to replicas, in order. */
+  /** Starts a diskless sync. `onChunk` receives the bytes to send to the replicas, in order. */
   saveToSockets(
     parts: SnapshotParts,
     signature: string,
@@ -172,8 +176,8 @@ export class SnapshotSaver {
   }
 
   /**
-   * Writes the base of an append-only file from the present data. `done` is told whether it is complete under
-   * `target.path`, and its position.
+   * Starts a child that writes the current data as an AOF base file. `done` receives whether the file is complete at
+   * `target.path`, and its replication position.
    */
   writeBase(target: FileTarget, done: (ok: boolean, at: NotePosition) => void): void {
     const at = this.position();
@@ -185,12 +189,12 @@ export class SnapshotSaver {
     this.host.log('notice', `Background append only file rewriting started by pid ${this.child?.pid ?? 0}`);
   }
 
-  /** The same, but synchronous. Throws `HostFileError`. */
+  /** Like `writeBase`, but synchronous. Throws `HostFileError`. */
   writeBaseNow(target: FileTarget): void {
     this.writeNow(target, this.baseWriter(this.position()));
   }
 
-  /** SAVE: synchronous. Throws `HostFileError`. */
+  /** Saves the RDB file synchronously, as SAVE does. Throws `HostFileError`. */
   saveNow(): void {
     const at = this.position();
     this.writeNow(this.rdbTarget(), (snapshot) => writeRdb(snapshot, this.rdbOptions(at, false)));
@@ -201,12 +205,12 @@ export class SnapshotSaver {
     this.host.log('notice', 'DB saved on disk');
   }
 
-  /** Blocks the process for this work on the ballast of the dataset. */
+  /** Blocks the process for the time that saving or forking takes at the simulated dataset size. */
   spend(work: 'save' | 'fork'): void {
     this.host.ballast?.spend(work, this.keyspace.ballastBytes);
   }
 
-  /** Kills the child; its `done` is called with false when it is gone. Until then no new one can be started. */
+  /** Kills the child. Its `done` is called with false once it has exited, and no new child can start before then. */
   kill(): void {
     const { running } = this;
     if (running === null) return;
@@ -215,7 +219,7 @@ export class SnapshotSaver {
     running.child.kill();
   }
 
-  /** Kills the child if it is of this kind, without calling `done`. A new child can be started at once. */
+  /** Kills the child if it is of this kind, without calling `done`. A new child can start immediately. */
   abandon(kind: SaveKind): void {
     const { running } = this;
     if (running === null || running.kind !== kind) return;
@@ -297,7 +301,7 @@ export class SnapshotSaver {
   }
 
   private rdbTarget(): FileTarget {
-    // A child may be writing to the usual name.
+    // A running child may be using the usual temporary name, so add a suffix in that case.
     return {
       temporaryPath: bytes(`temp-${this.host.pid}${this.running === null ? '' : '-beside'}.rdb`),
       path: this.settings.text('dbfilename'),
@@ -332,7 +336,7 @@ export class SnapshotSaver {
     };
   }
 
-  /** For tests that need a slow save. Negative values mean fractions of a microsecond, which count as 0. */
+  /** Returns `rdb-key-save-delay`, with which tests slow a save. Negative values (fractions of 1 µs) count as 0. */
   private keyDelayMicros(): number {
     return Math.max(0, this.settings.number('rdb-key-save-delay'));
   }
@@ -342,7 +346,7 @@ export class SnapshotSaver {
   }
 }
 
-/** Log texts for the end of a child. */
+/** The log texts for the exit of each kind of child. */
 const WORDS: Readonly<Record<SaveKind, { readonly title: string; readonly error: string }>> = {
   disk: { title: 'Background saving', error: 'Background saving error' },
   socket: { title: 'Background transfer', error: 'Background transfer error' },

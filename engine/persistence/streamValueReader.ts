@@ -1,6 +1,6 @@
 /**
- * Reads a stream of an RDB file or a payload, in the formats of Redis 5 to 7.2. Inconsistent input ends with an
- * `RdbError`: wrong counts, IDs out of order, or a pending entry that its group does not have.
+ * Reads a stream from an RDB file or a DUMP payload, in the formats of Redis 5 to 8.8. Throws `RdbError` for
+ * inconsistent input: wrong counts, IDs out of order, or a pending entry that its group does not have.
  * Source: rdbLoadObject in rdb.c and streamValidateListpackIntegrity in t_stream.c of Redis 7.0, for the format.
  */
 import { type Bytes, detach } from '../core/bytes.ts';
@@ -53,14 +53,14 @@ class Elements {
     return text;
   }
 
-  /** Strings that can be kept: they do not share memory with the file. */
+  /** Reads `count` strings, detached from the file's buffer so that they can be kept. */
   texts(count: number): Bytes[] {
     const texts: Bytes[] = [];
     for (let index = 0; index < count; index++) texts.push(detach(this.text()));
     return texts;
   }
 
-  /** A part of an ID, stored as a difference. */
+  /** Reads a signed 64-bit integer, such as an ID part stored as a difference. */
   wide(): Wide {
     const text = this.text();
     const value = parseSafeInteger(text) ?? parseInt64(text);
@@ -95,7 +95,7 @@ const readEntry = (input: RdbInput, elements: Elements, block: StreamBlock): voi
     }
     block.push({ id, fields, values, isDeleted });
   }
-  // Number of elements of this entry, for reading backwards; not needed here.
+  // Skip the entry's element count, which is needed only for reading backwards.
   elements.count();
 };
 
@@ -128,7 +128,7 @@ const readBlocks = (input: RdbInput, stream: StreamValue): void => {
 
 const readLengthsId = (input: RdbInput): StreamId => ({ ms: input.wideLength(), seq: input.wideLength() });
 
-/** Reads the stream's counters. Older files lack some, which then follow from the entries. */
+/** Reads the stream's counters. Counters that older formats lack are derived from the entries. */
 const readCounters = (input: RdbInput, type: number, stream: StreamValue): void => {
   if (input.length() !== stream.size) throw input.error('a stream whose length is not that of its entries');
   stream.lastId = readLengthsId(input);
@@ -136,7 +136,7 @@ const readCounters = (input: RdbInput, type: number, stream: StreamValue): void 
   if (compareIds(stream.lastId, last) < 0) throw input.error('a stream whose last ID lies before its last entry');
   if (type === TYPE_STREAM_LISTPACKS) {
     stream.entriesAdded = stream.size;
-    // Redis sets this for an empty stream.
+    // Redis uses the maximum ID as the first ID of an empty stream.
     if (stream.size === 0) stream.firstId = ID_MAX;
     return;
   }
@@ -159,7 +159,7 @@ const readGroup = (input: RdbInput, type: number, stream: StreamValue): void => 
   if (pending.size > 0) throw input.error('a pending entry without a consumer');
 };
 
-/** By raw ID: when and how often an entry was delivered. */
+/** The delivery time and count of each pending entry, by raw ID. */
 type Pending = Map<Bytes, { readonly deliveredMs: number; readonly deliveries: Wide }>;
 
 const readPending = (input: RdbInput): Pending => {
@@ -212,7 +212,7 @@ const readProducers = (input: RdbInput): StreamProducers => {
   return producers;
 };
 
-/** Reads the value after its type. Throws `RdbError`. */
+/** Reads a stream whose type code has already been read. Throws `RdbError`. */
 export const readStream = (input: RdbInput, type: number): StreamValue => {
   const stream = new StreamValue();
   readBlocks(input, stream);

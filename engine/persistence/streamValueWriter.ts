@@ -19,7 +19,7 @@ import { encodeLength } from './rdbLength.ts';
 /** Encodes a string as the value writer does. */
 type WriteString = (text: Bytes) => string;
 
-/** `plain`: of Redis 6.2. `counted`: with the counters of 7.0. `whole`: with all that 8.8 has. */
+/** The RDB stream format: `plain` for Redis 6.2, `counted` with the counters of 7.0, `whole` with all fields of 8.8. */
 export type StreamFormat = 'plain' | 'counted' | 'whole';
 
 const integer = (value: Wide): string => listpackEntry(bytes(String(value)));
@@ -30,7 +30,7 @@ const texts = (all: readonly Bytes[]): string => {
   return text;
 };
 
-/** An unsigned 64-bit integer; counters may be -1. */
+/** Encodes a 64-bit integer as an RDB length. A counter of -1 is written in two's complement. */
 const wide = (value: Wide): string =>
   typeof value === 'number' && value >= 0
     ? encodeLength(value)
@@ -51,11 +51,11 @@ const entryText = (block: StreamBlock, { id, fields, values, isDeleted }: Stream
   return text + integer(entryParts(fields.length, hasOwnFields));
 };
 
-/** A block as a listpack. */
+/** Encodes a stream block as a listpack. */
 export const packBlock = (block: StreamBlock): Bytes => {
   let text =
     integer(block.live) + integer(block.deleted) + integer(block.fields.length) + texts(block.fields) + integer(0);
-  // The two counts, the number of fields, and the end of this first entry.
+  // Besides the field names, the block's header has four elements: two counts, the field count and a terminator.
   let elements = 4 + block.fields.length;
   for (const entry of block.entries) {
     text += entryText(block, entry);
@@ -101,7 +101,7 @@ const producersText = ({ limits, byName, added, duplicates }: StreamProducers, s
   return text + wide(added) + wide(duplicates);
 };
 
-/** The encoded value, without its type. */
+/** Encodes a stream, without its type code. */
 export const streamText = (stream: StreamValue, string: WriteString, format: StreamFormat): string => {
   let text = encodeLength(stream.blocks.length);
   for (const block of stream.blocks) text += string(rawId(block.id)) + string(packBlock(block));

@@ -1,18 +1,18 @@
 /**
- * Formats doubles as C does with `%.17g`, which Redis 7.0 uses for scores and doubles, and with as few digits as tell
- * them apart, as later versions do.
+ * Formats doubles in two ways: like C's `%.17g`, which Redis 7.0 uses for scores and doubles, and in the shortest
+ * round-trip form, which later versions use.
  * Source: the C standard's rules for `g`; addReplyDouble of Redis 7.0 for infinities; d2string of Redis 7.2 for
  * behaviour.
  */
 
 const SIGNIFICANT_DIGITS = 17;
-/** Enough digits to distinguish an exact tie from its neighbours. */
+/** The number of digits examined to detect an exact rounding tie. */
 const TIE_DIGITS = 100;
 
-/** `inf`, `-inf`, `nan`, or the shortest of fixed and exponent form with 17 significant digits, zeros trimmed. */
+/** Formats a double like `%.17g`: up to 17 significant digits without trailing zeros, or `inf`, `-inf` or `nan`. */
 export const doubleText = (value: number): string => {
   if (Number.isInteger(value) && Math.abs(value) < 1e15) return Object.is(value, -0) ? '-0' : String(value);
-  // The usual case: few digits, all exact.
+  // Fast path: small multiples of 1/8 have a short, exact decimal form.
   if (Number.isInteger(value * 8) && Math.abs(value) < 1e9) return String(value);
   if (Number.isNaN(value)) return 'nan';
   if (!Number.isFinite(value)) return value > 0 ? 'inf' : '-inf';
@@ -52,9 +52,9 @@ const layOut = (digits: string, exponent: number): string => {
 
 /** Half of the largest 64-bit integer. Greater numbers are not written as integers. */
 const INTEGER_MAX = 4611686018427387904;
-/** Up to so many zeros are written between the digits and the point. */
+/** The maximum number of zeros between the digits and the decimal point before exponent notation is used. */
 const ZEROS_MAX = 6;
-/** Numbers with exponents nearer to 0 are written with a point, however many digits they have. */
+/** Fractions whose exponent is smaller than this in magnitude use fixed notation, however many digits they have. */
 const SMALL_EXPONENT = 4;
 
 export const shortDoubleText = (value: number): string =>
@@ -62,7 +62,7 @@ export const shortDoubleText = (value: number): string =>
     ? BigInt(value).toString()
     : fewestDigits(value);
 
-/** The same for whole numbers too, which `shortDoubleText` writes as integers. */
+/** Formats a double with the fewest digits. Unlike `shortDoubleText`, it has no special case for whole numbers. */
 export const fewestDigits = (value: number): string => {
   if (value === 0 || !Number.isFinite(value)) return doubleText(value);
   const [mantissa = '', power = ''] = Math.abs(value).toExponential().split('e');

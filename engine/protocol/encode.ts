@@ -39,13 +39,12 @@ export const encodeReply = (reply: Reply, version: RespVersion): Bytes => {
 const encodeItems = (type: string, items: readonly Reply[], version: RespVersion): Bytes =>
   gathered(`${type}${items.length}\r\n`, items, (item) => encodeReply(item, version));
 
-/** Pieces of this length are collected separately, so that a long reply is joined from flat strings. */
+/** The length at which encoded output is set aside as a piece, so that a long reply is joined into a flat string. */
 const PIECE_LENGTH = 512;
 
 /**
- * Encodes `head` and all items. If a long reply were built only by adding strings, it would be a tree with thousands of
- * nodes until it is sent. With hundreds of such replies in a turn, garbage collection takes most of the time (measured:
- * five times as long).
+ * Encodes `head` and all items. Concatenation alone would make a long reply a rope of thousands of nodes. With hundreds
+ * of such replies in a turn, garbage collection dominates (measured: five times as slow).
  */
 const gathered = <Item>(head: string, items: readonly Item[], encode: (item: Item) => Bytes): Bytes => {
   let text = head;
@@ -97,7 +96,7 @@ const encodeMap = (reply: MapReply, version: RespVersion): Bytes => {
   );
 };
 
-/** An error must be one line, so line ends in a client's text are replaced by spaces. */
+/** Replaces line breaks with spaces, because an error reply must be one line and may quote a client's text. */
 const oneLine = (text: Bytes): string =>
   text.includes('\n') || text.includes('\r') ? text.replace(/[\r\n]/g, ' ') : text;
 

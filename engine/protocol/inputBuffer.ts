@@ -1,12 +1,12 @@
 /**
  * Input that a decoder has not consumed yet: the string that is being parsed, and chunks that have arrived since.
  *
- * Always holds: waiting chunks are appended to `text` only when they contain what the decoder needs, so a value that
+ * Invariant: waiting chunks are appended to `text` only when they contain what the decoder needs, so a value that
  * arrives in many chunks is copied only once. A consumed prefix is skipped by `at`, not cut off.
  */
 import { type Bytes, EMPTY, bytes } from '../core/bytes.ts';
 
-/** Longest line without an end: PROTO_INLINE_MAX_SIZE. */
+/** The maximum length of an unterminated line: PROTO_INLINE_MAX_SIZE in Redis. */
 export const LINE_LENGTH_MAX: number = 64 * 1024;
 
 export class InputBuffer {
@@ -23,7 +23,7 @@ export class InputBuffer {
     return this.text.length - this.at + this.waitingLength;
   }
 
-  /** Also those that are consumed, but still in the string. */
+  /** The number of bytes held in memory, including consumed bytes that are still part of `text`. */
   get heldLength(): number {
     return this.text.length + this.waitingLength;
   }
@@ -40,10 +40,7 @@ export class InputBuffer {
     if (!this.waitingEndsLine) this.waitingEndsLine = chunk.includes('\n') || chunk.includes('\r');
   }
 
-  /**
-   * Call this before parsing continues. `needed`: number of bytes that the decoder needs; 0: it needs the end of a
-   * line. Returns false if that has not arrived yet.
-   */
+  /** Returns whether `needed` bytes have arrived, or a line end if `needed` is 0. Call it before parsing continues. */
   ready(needed: number): boolean {
     if (this.waitingLength > 0) {
       if (needed > 0 ? this.length < needed : !this.mayEndLine()) return false;

@@ -115,7 +115,7 @@ export type Reply =
   | typeof NULL_ARRAY
   | typeof NO_REPLY;
 
-/** `*-1` in RESP2, `_` in RESP3. */
+/** The null array reply: `*-1` in RESP2, `_` in RESP3. */
 export const NULL_ARRAY: unique symbol = Symbol('null array');
 /** No immediate reply: the client is blocked, or the command has no reply (REPLCONF ACK). */
 export const NO_REPLY: unique symbol = Symbol('no reply');

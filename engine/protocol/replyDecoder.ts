@@ -1,7 +1,7 @@
 /**
  * Decodes RESP2 and RESP3 replies into `Reply` values, for simulated clients, sentinels and a replica's handshake.
  *
- * Always holds: no byte is parsed twice, however the input is split; nesting and counts are limited. If RESP2 and RESP3
+ * Invariant: no byte is parsed twice, however the input is split; nesting and counts are limited. If RESP2 and RESP3
  * encode the same thing differently, the result is the same where possible: `$-1` and `_` are null, blob errors are
  * `ErrorReply`, big numbers are bigint. Attributes are skipped.
  * Source: the RESP3 specification.
@@ -37,7 +37,7 @@ interface Open {
 
 /** Decodes RESP2 and RESP3 replies from a byte stream. */
 export class ReplyDecoder {
-  /** Skip bare newlines, which a primary sends as keepalives while its replica waits for a reply. */
+  /** Whether to skip bare newlines, which a primary sends as keepalives while its replica waits for a reply. */
   skipsNewlines = false;
   private readonly input = new InputBuffer();
   private open: Open[] = [];
@@ -78,7 +78,7 @@ export class ReplyDecoder {
       if (value === CONTINUES) continue;
       for (;;) {
         const { open } = this;
-        // Reading an empty array at -1 would cost V8 more than all the rest.
+        // Check the length first, because reading index -1 of an empty array is very slow in V8.
         if (open.length === 0) {
           this.needed = 1;
           return value;
@@ -102,7 +102,7 @@ export class ReplyDecoder {
     }
     const end = input.text.indexOf('\r\n', input.at);
     if (end < 0) {
-      // Status lines and errors may be long, counts and numbers may not.
+      // The limit is generous, because status lines and errors may be long.
       if (input.text.length - input.at > LINE_LENGTH_MAX * 16) throw new ProtocolError('Protocol error: too long line');
       this.needed = 0;
       return undefined;
@@ -171,10 +171,10 @@ export class ReplyDecoder {
   }
 }
 
-/** There is no value yet, because the reply continues. */
+/** The marker returned when a header has been read but its value is not complete yet. */
 const CONTINUES: unique symbol = Symbol('continues');
 
-/** Parses a length; -1 stands for null. */
+/** Parses a bulk or aggregate length. A length of -1 denotes a null reply. */
 const count = (line: Bytes, max: number): number => {
   const value = parseSafeInteger(line);
   if (value === null || value < -1 || value > max) throw new ProtocolError('Protocol error: invalid length');

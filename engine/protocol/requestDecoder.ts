@@ -1,7 +1,7 @@
 /**
  * Decodes requests from a byte stream, in multibulk or inline form, however the input is split.
  *
- * Always holds: every byte belongs to exactly one of a returned command, `skippedTotal` and `buffered`, so that a
+ * Invariant: every byte belongs to exactly one of a returned command, `skippedTotal` and `buffered`, so that a
  * replica can count and pass on exactly what it has applied. Nothing is searched or copied twice: the parsed part of an
  * incomplete request is kept until the rest arrives.
  * Source: processInputBuffer, processInlineBuffer and processMultibulkBuffer in networking.c of Redis 7.0, for
@@ -26,7 +26,7 @@ const UNAUTHENTICATED_BULK_LENGTH_MAX = 16384;
 /** For requests with more arguments than this, the array is not allocated in advance. */
 const PREPARED_ARGUMENTS_MAX = 64;
 
-/** The digits of a count are exact below this many. */
+/** The maximum number of digits that the fast path of `readCount` parses. */
 const COUNT_DIGITS_MAX = 9;
 
 const CR = 13;
@@ -49,7 +49,7 @@ export class RequestDecoder {
    * command means that the stream is corrupt.
    */
   isPrimaryStream = false;
-  /** `proto-max-bulk-len`. */
+  /** The maximum length of a bulk string (`proto-max-bulk-len`). */
   bulkLengthMax: number = FRAME_LENGTH_MAX;
   /** Total bytes of empty lines and empty requests skipped so far. */
   skippedTotal = 0;
@@ -65,7 +65,7 @@ export class RequestDecoder {
   private filled = 0;
   /** Length of the next bulk string, or -1 if its header comes next. */
   private bulkLength = -1;
-  /** What `InputBuffer.ready` must wait for. */
+  /** The number of bytes needed before parsing can continue, or 0 if the end of a line is needed. */
   private needed = 1;
   /**
    * Parts of the current or last request that are no longer in the input buffer. The position of the remainder is

@@ -99,7 +99,7 @@ export const SENTINEL_DIRECTIVE = {
   knownReplica: 'known-replica',
   knownReplicaOld: 'known-slave',
   rebootPeriod: 'master-reboot-down-after-period',
-  /** Valkey's name for it. */
+  /** Valkey's name for `master-reboot-down-after-period`. */
   rebootPeriodNew: 'primary-reboot-down-after-period',
   /**
    * A Faultline extension, not in Redis: a sentinel ends its failover in progress when a newer failover has superseded

@@ -16,7 +16,7 @@ const hexDigit = (code: number): number => {
   return letter >= 97 && letter <= 102 ? letter - 87 : -1;
 };
 
-/** Meanings of `\n`, `\r`, `\t`, `\b` and `\a`. Any other escaped character stands for itself. */
+/** The escapes `\n`, `\r`, `\t`, `\b` and `\a`. Any other escaped character is taken literally. */
 const ESCAPES: ReadonlyMap<number, string> = new Map([
   [110, '\n'],
   [114, '\r'],
@@ -31,7 +31,7 @@ interface Reading {
   at: number;
 }
 
-/** Returns null if a quote is not closed, or is followed by more text. */
+/** Splits a line into arguments. Returns null if a quote is not closed, or text directly follows a closing quote. */
 export const splitArguments = (line: Bytes): Bytes[] | null => {
   const out: Bytes[] = [];
   const reading: Reading = { text: '', at: 0 };
@@ -60,7 +60,7 @@ const readArgument = (line: Bytes, reading: Reading): boolean => {
   return true;
 };
 
-/** End of a run of ordinary characters. */
+/** Returns the index of the next quote or space, or the length of the line. */
 const endOfPlain = (line: Bytes, start: number): number => {
   for (let at = start; at < line.length; at++) {
     const code = line.charCodeAt(at);

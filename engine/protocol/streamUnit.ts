@@ -1,18 +1,18 @@
 /**
- * Encodes a unit of execution for the replication stream or the append-only file. Both have the same format, and each
- * has its own selected database.
+ * Encodes an execution unit, the commands that are propagated together, for the replication stream or the append-only
+ * file. Both have the same format, and each has its own selected database.
  * Source: propagatePendingCommands and feedAppendOnlyFile of Redis 7.0, for behaviour.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
 import { encodeCommand } from './encode.ts';
 
-/** A command for the streams. */
+/** A command to propagate to the replication stream and the AOF. */
 export interface StreamCommand {
   readonly database: number;
   readonly argv: readonly Bytes[];
   /**
-   * Set if the command goes into only one of the two streams: PUBLISH changes no data and is not written to files, and
-   * scripts can limit where their writes go.
+   * Set if the command goes only to replicas or only to the AOF. PUBLISH changes no data and is not written to the AOF,
+   * and scripts can limit where their writes go.
    */
   readonly target?: StreamTarget;
 }
@@ -29,15 +29,15 @@ const MULTI: Bytes = encodeCommand([bytes('MULTI')]);
 const EXEC: Bytes = encodeCommand([bytes('EXEC')]);
 
 /**
- * A unit for both streams. Usually the same database is selected in both, so the text is encoded only once. A single
- * command is written as it is, even from MULTI; two or more are wrapped in MULTI and EXEC if `wrap` is set. SELECT
- * precedes the MULTI, or follows it if `selectsWithin` is set.
+ * Commands that are propagated together to the replication stream and the AOF. Both usually have the same database
+ * selected, so the text is encoded only once. A single command is written as it is, even from MULTI; two or more are
+ * wrapped in MULTI and EXEC if `wrap` is set. SELECT precedes the MULTI, or follows it if `selectsWithin` is set.
  */
 export class StreamUnit {
   readonly commands: readonly StreamCommand[];
   private readonly isWrapped: boolean;
   private readonly selectsWithin: boolean;
-  /** Leave out the commands for the other stream. */
+  /** The destination to encode for, omitting commands meant only for the other destination. Null keeps all commands. */
   private readonly stream: StreamTarget | null;
   private encoded: EncodedUnit | null = null;
   private encodedFor = 0;
@@ -55,19 +55,19 @@ export class StreamUnit {
   }
 
   /**
-   * The unit for the append-only file; null if it contains nothing for it. Commands that are left out still count for
-   * wrapping: MULTI and EXEC are written, in the databases of the first and last command.
+   * Returns the unit to write to the AOF, or null if its only command is not for the AOF. Omitted commands still count
+   * for wrapping: MULTI and EXEC are written, in the databases of the first and last command.
    */
   forFile(): StreamUnit | null {
     return this.forStream('file');
   }
 
-  /** The unit for replicas; null if it contains nothing for them. */
+  /** Returns the unit to send to replicas, or null if its only command is not for replicas. */
   forReplicas(): StreamUnit | null {
     return this.forStream('replicas');
   }
 
-  /** The same unit with each command replaced by `rewrite`. */
+  /** Returns a copy of the unit with `rewrite` applied to each command. */
   rewritten(rewrite: (argv: readonly Bytes[]) => readonly Bytes[]): StreamUnit {
     const commands = this.commands.map((command) => ({ ...command, argv: rewrite(command.argv) }));
     return new StreamUnit(commands, this.isWrapped, this.selectsWithin, this.stream);
@@ -81,7 +81,7 @@ export class StreamUnit {
       : new StreamUnit(this.commands, this.isWrapped, this.selectsWithin, stream);
   }
 
-  /** Encodes the unit for a stream in which database `selected` is selected; -1: none yet. */
+  /** Encodes the unit for a stream whose selected database is `selected`, or -1 if none is selected yet. */
   encode(selected: number): EncodedUnit {
     if (this.encoded === null || this.encodedFor !== selected) {
       this.encoded = this.encodeAnew(selected);

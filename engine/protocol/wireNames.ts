@@ -17,8 +17,8 @@ export const roleOfWord = (word: string): Role | null => {
 };
 
 /**
- * Who answers whom with an error that is never sent: our primary, a replica, or an append-only file that is loaded.
- * Words of the log.
+ * The sender and recipient named in the log when a command from the primary, a replica or the AOF fails. The error
+ * reply itself is never sent.
  */
 export const STRAY_ERROR_ENDS = {
   primary: { from: 'replica', to: 'master' },
@@ -26,7 +26,7 @@ export const STRAY_ERROR_ENDS = {
   file: { from: 'server', to: 'AOF-loading-client' },
 } as const;
 
-/** Commands whose names contain the word, in lower case. */
+/** The legacy and current names of REPLICAOF, in lower case. */
 export const COMMAND_SLAVEOF = 'slaveof';
 export const COMMAND_REPLICAOF = 'replicaof';
 
@@ -50,7 +50,7 @@ export const INFO_REPLICATION = {
   replicationOffset: 'master_repl_offset',
 } as const;
 
-/** `slave0`, `slave1`, … of INFO replication. */
+/** Returns a replica's field name in INFO replication: `slave0`, `slave1`, … */
 export const infoReplicaName = (index: number): string => `slave${index}`;
 
 /** The number in `slaveN`, or null. */
@@ -96,7 +96,7 @@ export const CLUSTER_REPLICAS_OLD = 'slaves';
 /** The role of a node in CLUSTER SHARDS, which calls replicas `replica`. */
 export const shardRole = (role: Role): 'master' | 'replica' => (role === 'primary' ? 'master' : 'replica');
 
-/** Answers of CLUSTER that contain the word. */
+/** The error replies of CLUSTER that contain the word "master". */
 export const CLUSTER_TEXT = {
   setSlotNeedsPrimary: 'ERR Please use SETSLOT only with masters.',
   targetIsReplica: 'ERR Target node is not a master',
