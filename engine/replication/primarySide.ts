@@ -1,7 +1,7 @@
 /**
  * The primary's half of replication: feeding the stream, PSYNC, full synchronisation, acknowledgements, timeouts.
  *
- * Always holds: every byte that enters the history goes, in the same order, to the backlog and to every replica from
+ * Invariant: every byte that enters the history goes, in the same order, to the backlog and to every replica from
  * `waitEnd` on. Source: replication.c of Redis 7.0, for behaviour.
  */
 import { sizeOf } from '../core/ballast.ts';
@@ -25,7 +25,7 @@ import type { ReplicationServices } from './services.ts';
 
 interface Refusal {
   readonly reason: string;
-  /** The text that Redis logs for it. */
+  /** The message that Redis logs for the refusal. */
   readonly sentence: string;
 }
 
@@ -33,7 +33,7 @@ const GETACK: Bytes = encodeCommand([bytes('REPLCONF'), bytes('GETACK'), bytes('
 const PING: Bytes = encodeCommand([bytes('PING')]);
 const NEWLINE: Bytes = bytes('\n');
 
-/** Where a part of the stream is on disks. */
+/** Whether this node has fsynced its AOF up to some offset, and how many replicas have. */
 export interface DisksAt {
   readonly own: boolean | null;
   readonly replicas: number;
@@ -48,7 +48,7 @@ export interface SyncCounters {
 export class PrimarySide {
   readonly links: Map<Client, ReplicaLink> = new Map();
   readonly counters: SyncCounters = { full: 0, partialOk: 0, partialRefused: 0 };
-  /** Database that is selected in the stream; -1: the next command needs a SELECT first. */
+  /** The database selected in the replication stream, or -1 if the next command needs a SELECT first. */
   streamDatabase = -1;
   private readonly services: ReplicationServices;
   private readonly fullSync: FullSync;
@@ -79,14 +79,16 @@ export class PrimarySide {
     return [...this.links.values()].filter((link) => link.state !== 'handshake');
   }
 
-  /** Puts one unit of execution into the stream. */
+  /** Appends the commands of one execution unit to the replication stream. */
   feed(unit: StreamUnit): void {
     const { text, database } = unit.encode(this.streamDatabase);
     this.streamDatabase = database;
     this.feedBytes(text, 'primary');
   }
 
-  /** Appends bytes to the backlog and sends them to the replicas. They are our own, or our primary's unchanged. */
+  /**
+   * Appends bytes to the backlog and sends them to the replicas. On a replica, they are its primary's unchanged stream.
+   */
   feedBytes(chunk: Bytes, role: 'primary' | 'replica'): void {
     const { history, keyspace, host, settings } = this.services;
     const isLonger = history.append(chunk, settings.number('repl-backlog-size'), host.ballast !== undefined);
@@ -105,13 +107,13 @@ export class PrimarySide {
     });
   }
 
-  /** Call this before you read the backlog: replicas that needed old blocks may be gone or up to date by now. */
+  /** Drops backlog blocks that no replica needs any more. Call this before reading the backlog. */
   trimBacklog(): void {
     const { history, settings } = this.services;
     history.backlog?.trim(settings.number('repl-backlog-size'), this.neededFrom);
   }
 
-  /** As INFO reports it, but without trimming the backlog. */
+  /** The replication position as INFO reports it, computed without trimming the backlog. */
   get position(): { readonly id: Bytes; readonly offset: number; readonly backlogFrom: number | null } {
     const { history, settings } = this.services;
     const start = history.backlog?.startIfTrimmed(settings.number('repl-backlog-size'), this.neededFrom);
@@ -127,7 +129,7 @@ export class PrimarySide {
     return neededFrom;
   }
 
-  /** REPLCONF. `ACK` is not answered. */
+  /** Handles REPLCONF. `ACK` gets no reply. */
   replconf(client: Client, argv: readonly Bytes[]): Reply {
     if (argv.length % 2 === 0) return error('ERR syntax error');
     const link = this.linkOf(client);
@@ -179,7 +181,7 @@ export class PrimarySide {
     return OK;
   }
 
-  /** PSYNC. */
+  /** Handles PSYNC: tries a partial resync, and otherwise starts a full sync. */
   psync(client: Client, id: Bytes, wanted: number): Reply {
     const { host } = this.services;
     const refusal = this.refusedSync(client);
@@ -203,7 +205,7 @@ export class PrimarySide {
     }
     if (!link.capaChannel || !this.hasDualChannel || !this.services.settings.flag('repl-diskless-sync'))
       return this.startFullSync(link);
-    // It is an ordinary client until its second PSYNC.
+    // The main connection of a dual-channel sync is an ordinary client until its second PSYNC.
     client.kind = 'normal';
     return new Status('DUALCHANNELSYNC');
   }
@@ -267,7 +269,7 @@ export class PrimarySide {
     return NO_REPLY;
   }
 
-  /** A client has disconnected. */
+  /** Called when a client disconnects. Removes its replica link, if it has one. */
   removed(client: Client): void {
     const link = this.links.get(client);
     if (link === undefined) return;
@@ -293,7 +295,7 @@ export class PrimarySide {
     if (this.replicas().length === 0) this.withoutReplicasSince = this.unixSeconds();
   }
 
-  /** A replica that is loading sends newlines to show that it is alive. */
+  /** Records that a replica is alive. A loading replica sends newlines for this purpose. */
   heard(replica: Client): void {
     const link = this.links.get(replica);
     if (link !== undefined) link.ackUnixSeconds = this.unixSeconds();
@@ -309,8 +311,8 @@ export class PrimarySide {
   }
 
   /**
-   * Whether this node has its append-only file on the disk up to `logOffset` (null: it has no such file), and how many
-   * replicas have theirs up to `offset`.
+   * Returns whether this node has fsynced its AOF up to `logOffset` (null if it has no AOF), and how many replicas have
+   * fsynced theirs up to `offset`.
    */
   disksAt(offset: number, logOffset: number): DisksAt {
     const own = this.services.offsetOnDisk();
@@ -346,7 +348,7 @@ export class PrimarySide {
       bugs.minReplicasIgnored || needed === 0 || settings.number('min-replicas-max-lag') === 0 || count >= needed;
   }
 
-  /** A replica's connection can take more output. */
+  /** Called when a replica's connection can accept more output. */
   onWritable(client: Client): void {
     this.fullSync.onWritable(client);
   }
@@ -356,12 +358,15 @@ export class PrimarySide {
     for (const link of this.replicas()) this.services.drop(link.client, reason);
   }
 
-  /** A child has ended, and replicas may wait for the next one. */
+  /** Called when a child exits. Starts the next snapshot if replicas are waiting for one. */
   childEnded(): void {
     this.fullSync.startDue();
   }
 
-  /** Once a second. `feeds`: we have no primary, so the pings in the stream are ours. */
+  /**
+   * Runs the primary's periodic tasks, once a second. `feeds` is whether this node produces the stream, and so its
+   * pings.
+   */
   cron(feeds: boolean): void {
     const { settings, history, host } = this.services;
     this.seconds++;
@@ -397,13 +402,13 @@ export class PrimarySide {
     }
   }
 
-  /** We were a replica until now: the stream needs a SELECT, and the backlog's time to live starts anew. */
+  /** Called on promotion. Forces a SELECT in the stream, and restarts the `repl-backlog-ttl` timer. */
   becamePrimary(): void {
     this.streamDatabase = -1;
     this.withoutReplicasSince = this.unixSeconds();
   }
 
-  /** Notes that our data or our history are others from here on. */
+  /** Emits the instrumentation event for a change of this node's dataset or replication history. */
   noteHistory(
     reason: HistoryReason,
     parent: Bytes | null,
@@ -462,11 +467,11 @@ export class PrimarySide {
     link.client.push(bytes(answer));
     link.client.push(missing);
     this.counters.partialOk++;
-    // This PSYNC is part of a full sync, which has been noted already.
+    // This PSYNC belongs to a dual-channel full sync, whose instrumentation event was already emitted.
     if (this.fullSync.awaited.take(link.channelId)) {
       enter(link, 'sendBoth');
       link.snapshotOffset = wanted - 1;
-      // INFO lists it after the snapshot's connection.
+      // Reinsert the link, so that INFO lists it after the snapshot's connection.
       this.links.delete(link.client);
       this.links.set(link.client, link);
       return true;
@@ -523,7 +528,7 @@ export class PrimarySide {
     );
   }
 
-  /** `onDisk`: of replicas from Redis 7.2 on. */
+  /** Handles REPLCONF ACK. `onDisk` is the fsynced offset (FACK), which replicas send since Redis 7.2. */
   private acknowledge(link: ReplicaLink, value: Bytes, onDisk: Bytes = EMPTY): Reply {
     if (link.client.kind !== 'replica') return NO_REPLY;
     const offset = Number(value);

@@ -8,7 +8,7 @@ import type { SnapshotParts } from '../persistence/rdbFormat.ts';
 import { type Reply, error } from '../protocol/reply.ts';
 import { splitArguments } from '../protocol/splitArguments.ts';
 
-/** The snapshot will contain only the parts that `value` names. */
+/** Parses the value of `rdb-filter-only` into the parts that the snapshot should contain. */
 export const filteredParts = (value: Bytes): SnapshotParts | { readonly problem: string } => {
   const names = splitArguments(value);
   if (names === null) return { problem: 'ERR Missing rdb-filter-only values' };
@@ -18,7 +18,7 @@ export const filteredParts = (value: Bytes): SnapshotParts | { readonly problem:
   return { hasKeys: false, hasFunctions: names.length > 0 };
 };
 
-/** The error for a switch whose value is neither 0 nor 1. */
+/** Returns the error for a boolean option whose value is neither 0 nor 1. */
 export const switchError = (value: Bytes): Reply =>
   error(
     /^-?[1-9][0-9]{0,17}$/.test(value)

@@ -5,12 +5,12 @@
  *       |                                                          '-----child done, disk--> sendFile --> online
  *       '-----PSYNC, partial--> online
  *
- * From Redis 8 on a replica may ask for its snapshot over a second connection, a link of its own (`mainId`). The first
- * one waits for it (`waitChannel`), then gets the stream at once (`sendBoth`), and is online when the snapshot is
- * loaded. In Valkey the first one stays in `handshake`, and enters `sendBoth` with a second PSYNC (`channelId`).
+ * Since Redis 8, a replica may request its snapshot on a second connection, which has its own link (`mainId`). The main
+ * connection waits for it (`waitChannel`), then receives the stream immediately (`sendBoth`), and is online once the
+ * snapshot is loaded. In Valkey the main connection stays in `handshake`, and enters `sendBoth` with a second PSYNC
+ * (`channelId`).
  *
- * From `waitEnd` on, the stream is buffered for the replica, and sent after the snapshot. `isRdbOnly` ones never get
- * it.
+ * From `waitEnd` on, the stream is buffered for the replica and sent after the snapshot, unless it is `isRdbOnly`.
  */
 import type { File } from '../host.ts';
 import { type Bytes, EMPTY } from '../core/bytes.ts';
@@ -46,43 +46,40 @@ export const enter = (link: ReplicaLink, state: ReplicaLinkState): void => {
 export interface ReplicaLink {
   readonly client: Client;
   state: ReplicaLinkState;
-  /** As announced by REPLCONF. */
+  /** The replica's listening port, as announced by REPLCONF. */
   listeningPort: number;
   announcedAddress: Bytes;
   capaEof: boolean;
   capaPsync2: boolean;
-  /** As it said, in `9.1.2`; null: it did not. */
+  /** The version that the replica announced, such as `9.1.2`, or null if it announced none. */
   version: string | null;
-  /** Its cluster node ID; null: it did not send one. */
+  /** The replica's cluster node ID, or null if it did not send one. */
   nodeId: Bytes | null;
-  /** It sent SYNC instead of PSYNC: it gets no FULLRESYNC line, and sends no acknowledgements. */
+  /** Whether the replica sent SYNC instead of PSYNC. It then gets no FULLRESYNC line and sends no ACKs. */
   isOldSync: boolean;
-  /**
-   * `REPLCONF rdb-only`: it wants the snapshot but not the stream. `rdb-filter-only`: it wants only these parts of the
-   * snapshot.
-   */
+  /** Whether the client wants the snapshot but not the stream (`REPLCONF rdb-only`). */
   isRdbOnly: boolean;
   parts: SnapshotParts;
-  /** It can take the snapshot over a second connection. */
+  /** Whether the replica can receive the snapshot on a second connection. */
   capaChannel: boolean;
-  /** It is that second connection: the ID of the first one's client. */
+  /** If this link is a replica's snapshot connection, the client ID of its main connection. */
   mainId: number | null;
-  /** Valkey: it is that second connection. */
+  /** Whether this link is the snapshot connection of a Valkey dual-channel sync. */
   isDualChannel: boolean;
-  /** Valkey: it is the first connection: the ID of the second one's client. */
+  /** If this link is the main connection of a Valkey dual-channel sync, the client ID of its snapshot connection. */
   channelId: number | null;
-  /** Offset of its snapshot, for other replicas that join the same save. */
+  /** The replication offset of the replica's snapshot, reused by replicas that join the same save. */
   snapshotOffset: number;
-  /** Last acknowledged offset (0: none yet), and the wall-clock second when it arrived. */
+  /** The last offset that the replica acknowledged, or 0 if none. `ackUnixSeconds` is when it was last seen alive. */
   ackOffset: number;
   ackUnixSeconds: number;
-  /** What is on the replica's disk, if it says so. */
+  /** The offset up to which the replica has fsynced its AOF, if it reports that. */
   diskOffset: number;
   /** The event that brought the last acknowledgement. */
   ackCause: CauseId;
-  /** Diskless: wall-clock second since which its connection has accepted nothing; 0: it accepts data. */
+  /** In a diskless sync, the Unix second since which the send buffer has been full, or 0 if it is not full. */
   fullSinceUnixSeconds: number;
-  /** Diskless: the stream is sent after the first ACK. */
+  /** Whether the stream starts only at the replica's first ACK, as it does after a diskless sync. */
   startStreamOnAck: boolean;
   /** The snapshot file that is being sent, and how many bytes are sent. */
   file: File | null;
@@ -124,7 +121,7 @@ export const hasStream = ({ state, isRdbOnly }: ReplicaLink): boolean =>
 export const linkAddress = (link: ReplicaLink): Bytes =>
   link.announcedAddress === EMPTY ? link.client.connection.remoteAddress : link.announcedAddress;
 
-/** Whether one snapshot can serve both. */
+/** Whether the same snapshot can be sent to both replicas. */
 export const wantSameSnapshot = (one: ReplicaLink, other: ReplicaLink): boolean =>
   areSameParts(one.parts, other.parts) && one.isDualChannel === other.isDualChannel;
 

@@ -6,7 +6,7 @@
  *     ^                    ^                      |                   |    '----CONTINUE------------------------^   |
  *     '--REPLICAOF NO ONE--+----------------------+-------------------+--------------------- link lost -----------'
  *
- * Always holds: the offset counts only bytes that were applied, exactly as received, and does not change inside an open
+ * Invariant: the offset counts only bytes that were applied, exactly as received, and does not change inside an open
  * MULTI. Partial resync stays possible until our data are discarded, so an attempt that fails earlier costs nothing.
  * Source: replication.c of Redis 7.0 (replicationCron, connectWithMaster, syncWithMaster,
  * replicationHandleMasterDisconnection).
@@ -39,21 +39,21 @@ const NEWLINE: Bytes = bytes('\n');
 const SYNC: Bytes = bytes('SYNC\r\n');
 
 export class ReplicaSide {
-  /** The node that we follow; null if we are a primary. */
+  /** The primary that this node replicates from, or null if it is a primary. */
   primary: PrimaryAddress | null = null;
   /** The configured primary, while the data is loaded at startup. INFO and ROLE report it already. */
   primaryAfterLoading: PrimaryAddress | null = null;
-  /** Wall-clock second at which the link went down; -1: it has never been up. */
+  /** The Unix second at which the link went down, or -1 if it is up or has never been up. */
   downSinceUnixSeconds = -1;
   private link: LinkState = { state: 'none' };
-  /** Our data are a known point of the primary's history, so PSYNC asks to continue from there. */
+  /** Whether the data is at a known point in the primary's history, so that PSYNC can request a partial resync. */
   private canContinue = false;
   /** Database that was selected in the stream when it ended. */
   private stoppedInDatabase = 0;
   private lastInputUnixSeconds = 0;
   private lastInputCause: CauseId = NO_CAUSE;
   readonly counted: AppliedStream;
-  /** When we last sent a newline. */
+  /** When the last keepalive newline was sent to the primary. */
   private newlineUnixSeconds = 0;
   private readonly services: ReplicationServices;
   private readonly primarySide: PrimarySide;
@@ -85,8 +85,7 @@ export class ReplicaSide {
   }
 
   /**
-   * Offset up to which the stream was read: what waits for the rest of its command or transaction, or for the end of a
-   * pause, is not applied.
+   * The offset up to which the stream has been read, including incomplete or postponed commands that are not applied.
    */
   get readOffset(): number {
     const {
@@ -97,14 +96,14 @@ export class ReplicaSide {
     return history.offset + client.decoder.buffered + this.counted.waitingLength;
   }
 
-  /** The ballast that a running full sync holds in memory beside the dataset. */
+  /** The simulated data volume that a running full sync holds in memory, in addition to the dataset. */
   get syncBallastBytes(): number {
     const { link } = this;
     if (link.state !== 'transfer' || this.services.host.ballast === undefined) return 0;
     return link.intake.ballastBytes + (link.channel?.streamBytes ?? 0);
   }
 
-  /** Our data are a known point of the primary's history, so a snapshot of them may record it. */
+  /** Whether the data is at a known point in the primary's history, which a snapshot may then record. */
   get hasHistory(): boolean {
     return this.canContinue;
   }
@@ -115,11 +114,11 @@ export class ReplicaSide {
   }
 
   /**
-   * Starts to follow `address`. `keepHistory`: try a partial resync, with `database` selected. A former primary need
-   * not know the database, because the new primary's stream begins with a SELECT.
+   * Starts replicating from `address`. With `keepHistory`, it tries a partial resync with `database` selected. A former
+   * primary need not pass the database, because the new primary's stream begins with a SELECT.
    *
-   * A node of a cluster may hear of another primary while it loads a snapshot. It follows that one once it has loaded:
-   * redis-server 7.0 begins at once, and breaks down when the snapshot is loaded.
+   * If a cluster node learns of another primary while loading a snapshot, it switches after the load. Redis 7.0
+   * switches immediately, and fails when the load completes.
    */
   follow(address: PrimaryAddress, keepHistory: boolean, database = 0): void {
     if (this.link.state === 'transfer' && this.link.intake.hasAll) {
@@ -149,7 +148,7 @@ export class ReplicaSide {
     this.connect();
   }
 
-  /** REPLICAOF NO ONE: the data stay, and the history gets a new ID. */
+  /** Handles REPLICAOF NO ONE: keeps the data and starts a new replication ID. */
   promote(): void {
     if (this.primary === null) return;
     const { history, host } = this.services;
@@ -171,7 +170,7 @@ export class ReplicaSide {
     this.noteRole();
   }
 
-  /** Milliseconds, in whole seconds, since the primary last sent anything, or since the link to it went down. */
+  /** The time since the primary last sent data, or since the link went down, in ms with a resolution of one second. */
   get dataAgeMs(): number {
     const sinceUnixSeconds =
       this.link.state === 'connected' ? this.lastInputUnixSeconds : Math.max(0, this.downSinceUnixSeconds);
@@ -215,8 +214,8 @@ export class ReplicaSide {
   }
 
   /**
-   * Sends REPLCONF ACK with the offset that we have applied. Like Redis, it is only here that we leave a stream that
-   * made no sense; Valkey stays, in silence.
+   * Sends REPLCONF ACK with the applied offset. As in Redis, a link with a protocol error is dropped only here. Valkey
+   * keeps such a link, but stops sending ACKs.
    */
   acknowledge(): void {
     if (this.link.state !== 'connected') return;
@@ -232,23 +231,23 @@ export class ReplicaSide {
     );
   }
 
-  /** A command of the stream waits until a pause is over; `frame` is its bytes. */
+  /** Called when a client pause postpones a command. Saves its bytes, `frame`, if it came from the primary. */
   holdBack(client: Client, frame: Bytes): void {
     if (this.client === client) this.counted.holdBack(frame);
   }
 
-  /** A command of the stream was applied. */
+  /** Called when a command has been applied. Counts it in the offset if it came from the primary. */
   applied(client: Client, frame: Bytes): void {
     if (this.client === client) this.counted.applied(frame, client.transaction !== null);
   }
 
-  /** The primary has sent something. */
+  /** Records the time and trace event of the latest input from the primary. */
   heard(): void {
     this.lastInputUnixSeconds = this.unixSeconds();
     this.lastInputCause = this.services.host.cause();
   }
 
-  /** A client has disconnected; if it represented our primary, the link is lost. */
+  /** Called when a client disconnects. Handles the loss of the link if that client was the primary. */
   removed(client: Client): void {
     if (this.link.state === 'connected' && this.link.client === client) this.lost('connection lost');
   }
@@ -320,7 +319,7 @@ export class ReplicaSide {
     if (this.link.state === 'connected') this.link.client.onWritable();
   }
 
-  /** The connection is closed. */
+  /** Called when the connection to the primary closes. */
   private closed(error: NetError | null): void {
     if (this.link.state === 'connected') this.services.drop(this.link.client, 'connection with primary lost');
     else if (this.link.state !== 'transfer') this.lost(error === null ? 'closed by primary' : error);
@@ -358,8 +357,7 @@ export class ReplicaSide {
   }
 
   /**
-   * The primary does not understand PSYNC, or does not allow it. SYNC says nothing of a history, so nobody can continue
-   * what comes of it.
+   * Falls back to SYNC when the primary rejects PSYNC. SYNC gives no replication ID, so no partial resync can follow.
    */
   private fallBack(connection: Connection, reason: string, rest: Bytes): void {
     const { host, history } = this.services;
@@ -371,7 +369,7 @@ export class ReplicaSide {
     this.startTransfer(connection, history.unknownId(), 0, rest);
   }
 
-  /** The snapshot comes over another connection, and what comes over this one from now on is the stream. */
+  /** Opens a second connection for the snapshot. From now on, the main connection carries the stream. */
   private openChannel(connection: Connection, mainId: Bytes | null, rest: Bytes): void {
     const {
       services: { host, settings },
@@ -397,7 +395,7 @@ export class ReplicaSide {
     channel.open();
   }
 
-  /** `from`: the connection that the snapshot comes over. */
+  /** Starts receiving the snapshot of a full sync on the connection `from`. */
   private startTransfer(
     connection: Connection,
     id: Bytes,
@@ -453,7 +451,7 @@ export class ReplicaSide {
     this.stream(connection, rest, this.stoppedInDatabase);
   }
 
-  /** Our data are about to be discarded: partial resync is no longer possible, for us and for our own replicas. */
+  /** Called before the data is discarded. Disables partial resync for this node and for its own replicas. */
   private discardHistory(): void {
     const { history, host } = this.services;
     if (this.canContinue) host.log('notice', 'Discarding previously cached master state.');
@@ -509,8 +507,8 @@ export class ReplicaSide {
   }
 
   /**
-   * The link failed. Reconnects at once if it had been up, or if `isHasty` (Redis does so after a broken transfer);
-   * else at the next cron.
+   * Handles a failed link. Reconnects immediately if the link had been up or `isHasty` is set (as in Redis after a
+   * broken transfer), and otherwise at the next cron.
    */
   private lost(reason: string, isHasty = false): void {
     const { host } = this.services;
@@ -538,13 +536,13 @@ export class ReplicaSide {
     } else if (link.state === 'connected') this.endStream(link.client, reason);
   }
 
-  /** Remembers where the stream ended and since when our data are old, so that a partial resync can continue there. */
+  /** Closes the stream, recording its selected database for a partial resync and the time that the link went down. */
   private endStream(client: Client, reason: string): void {
     const { host } = this.services;
     this.stoppedInDatabase = client.databaseId;
     this.downSinceUnixSeconds = this.unixSeconds();
     host.log('warning', 'Connection with master lost.');
-    // After a protocol error in the stream we cannot continue, nor while a command of it waits for the end of a pause.
+    // A partial resync is impossible after a protocol error, or while a streamed command waits for a pause to end.
     if (client.closing || client.blocked !== null) this.canContinue = false;
     else host.log('notice', 'Caching the disconnected master state.');
     this.services.drop(client, reason);

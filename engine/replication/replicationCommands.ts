@@ -17,7 +17,7 @@ const NO_LINK = error(`${NO_PRIMARY_LINK} Can't SYNC while not connected with my
 /** The state of the link to our primary, as ROLE shows it. */
 const roleState = (state: ReplicaSide['state']): string => {
   switch (state) {
-    // A replica that loads its data at startup.
+    // A replica is in the state `none` while it loads its data at start-up.
     case 'none':
     case 'connect':
       return 'connect';
@@ -32,7 +32,7 @@ const roleState = (state: ReplicaSide['state']): string => {
   }
 };
 
-/** The objects that these commands use. */
+/** The dependencies of the replication commands. */
 interface ReplicationParts {
   readonly services: ReplicationServices;
   readonly primarySide: PrimarySide;
@@ -40,7 +40,7 @@ interface ReplicationParts {
   readonly failover: Failover;
 }
 
-/** The log line when a command has made a replica a primary. A cluster's election logs its own. */
+/** Returns the log line for a promotion by command. A cluster election logs a different line. */
 const promoted = (services: ReplicationServices, request: 'user' | 'failover', client: Client): string =>
   `MASTER MODE enabled (${request} request from '${services.describe(client)}')`;
 

@@ -10,7 +10,7 @@ type InfoServices = Pick<ReplicationServices, 'history' | 'settings' | 'host'>;
 
 export type InfoLine = readonly [name: string, value: string | number];
 
-/** The primary that INFO and ROLE name; null: the server reports that it is one. */
+/** Returns the primary that INFO and ROLE report, or null if the server reports itself as a primary. */
 export const reportedPrimary = (side: ReplicaSide): ReplicaSide['primary'] => side.primary ?? side.primaryAfterLoading;
 
 export const replicationInfo = (

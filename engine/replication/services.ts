@@ -14,11 +14,11 @@ export interface ReplicationServices {
   readonly keyspace: Keyspace;
   readonly history: ReplicationHistory;
   readonly saver: SnapshotSaver;
-  /** Bugs planted for tests; always off in normal use. */
+  /** The bugs injected for tests. All are off in normal use. */
   readonly bugs: PlantedBugs;
   /** Our cluster node ID; null outside a cluster. */
   clusterNodeId(): Bytes | null;
-  /** Our primary's snapshot names slots that are being moved. */
+  /** Adopts the migrating and importing slots that the primary's snapshot lists. */
   adoptOpenSlots(encoded: Bytes): void;
   /** Makes a client for an open connection. Its input comes through `receive`. */
   adoptConnection(connection: Connection): Client;
@@ -28,11 +28,11 @@ export interface ReplicationServices {
   drop(client: Client, reason: string): void;
   /** The client as CLIENT LIST shows it, for the log. */
   describe(client: Client): string;
-  /** The node follows a primary, or another one than before: clients that are blocked here are released. */
+  /** Called when the node becomes a replica or changes its primary. Releases the blocked clients. */
   follows(): void;
-  /** A FAILOVER is under way and we follow its target, so PSYNC asks that node to become a primary. */
+  /** Whether a FAILOVER is in progress, so that PSYNC must ask the target to become the primary. */
   handsOver(): boolean;
-  /** That PSYNC was answered. */
+  /** Called when the target of a FAILOVER replies to PSYNC. */
   psyncAnswered(accepted: boolean): void;
   /**
    * Stops a running save before our primary's snapshot is loaded, so that it cannot overwrite the new file with old
@@ -40,11 +40,10 @@ export interface ReplicationServices {
    */
   stopSaving(from: 'a file' | 'the socket'): void;
   /**
-   * The `logOffset` up to which the append-only file is on the disk; null: there is none, or replicas of this
-   * version do not say.
+   * Returns the `logOffset` up to which the AOF is fsynced, or null without an AOF or if this version never reports it.
    */
   offsetOnDisk(): number | null;
-  /** Our primary's snapshot has been loaded, and nothing of the stream yet. */
+  /** Called when the primary's snapshot has been loaded, before any of the stream is applied. */
   adopted(): void;
   /** The hard output buffer limit for replicas; `Infinity` if there is none. */
   replicaBufferBytesMax(): number;
@@ -56,21 +55,21 @@ export interface ReplicationServices {
   load(path: Bytes, progress: () => void, done: (result: LoadResult) => void): void;
   /** Begins a blocking read. `timedOut` is called if no data arrive for `repl-timeout`. */
   blockOn(connection: Connection, timedOut: () => void): BlockingRead;
-  /** A snapshot is being read from the socket from now on. `isAsync`: the old data are served meanwhile. */
+  /** Enters the loading state for a diskless load. With `isAsync`, the old data is served in the meantime. */
   startLoading(isAsync: boolean): void;
-  /** That snapshot failed. */
+  /** Leaves the loading state after a diskless load has failed. */
   abortLoading(): void;
-  /** That snapshot is the data set now. `adopt` sets our position in the history. */
+  /** Completes a diskless load. The callback `adopt` sets the node's replication position. */
   finishLoading(loaded: { readonly keys: number; readonly expired: number }, adopt: () => void): void;
 }
 
 /** A read that blocks the process: only data of its connection reach the program. */
 export interface BlockingRead {
-  /** Data have arrived, or were worked on. */
+  /** Resets the read's timeout, because data has arrived or has been processed. */
   heard(): void;
   /** Calls `read` in another turn. */
   goOn(read: () => void): void;
-  /** The same, after all clients were served once, or for `forMs`. */
+  /** Calls `read` after the other clients have been served once, or for `forMs`. */
   serveOthers(read: () => void, forMs?: number): void;
   end(): void;
 }
@@ -82,7 +81,7 @@ export type LoadResult =
       /** Keys that were not loaded because they had expired. */
       readonly expired: readonly { readonly database: number; readonly key: Bytes }[];
     }
-  /** `isDamaged`: it is a snapshot that this server should be able to read, and its content is not valid. */
+  /** A failed load. `isDamaged` means that the format is supported, but the content is corrupt. */
   | { readonly ok: false; readonly reason: string; readonly isDamaged: boolean };
 
 /** Bugs that can be injected into the engine, to verify that the invariants detect them. */

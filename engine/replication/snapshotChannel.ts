@@ -1,17 +1,17 @@
 /**
- * From Redis 8 on a replica gets its snapshot over a connection of its own, and the stream over the usual one at the
- * same time. So what is written while it loads waits here, and not in its primary's output, which is limited.
+ * Since Redis 8, a replica receives its snapshot on a separate connection while the stream arrives on the main
+ * connection. Writes made during the load are thus buffered on the replica, not in the primary's limited output buffer.
  *
- *   usual connection:  PSYNC ? -1 --> RDBCHANNELSYNC id --> the stream, kept until the snapshot is loaded
- *   this one:          REPLCONF rdb-channel 1 main-ch-client-id id --> PSYNC ? -1 --> FULLRESYNC, snapshot
+ *   main connection:  PSYNC ? -1 --> RDBCHANNELSYNC id --> the stream, buffered until the snapshot is loaded
+ *   RDB connection:   REPLCONF rdb-channel 1 main-ch-client-id id --> PSYNC ? -1 --> FULLRESYNC, snapshot
  *
  * Valkey's dual-channel replication joins the two connections the other way round:
  *
- *   usual connection:  PSYNC ? -1 --> DUALCHANNELSYNC ... REPLCONF set-rdb-client-id id --> PSYNC --> CONTINUE, stream
- *   this one:          REPLCONF rdb-channel 1 --> SYNC --> $ENDOFF offset id, snapshot
+ *   main connection:  PSYNC ? -1 --> DUALCHANNELSYNC ... REPLCONF set-rdb-client-id id --> PSYNC --> CONTINUE, stream
+ *   RDB connection:   REPLCONF rdb-channel 1 --> SYNC --> $ENDOFF offset id, snapshot
  *
- * There the snapshot is read only after CONTINUE, two round trips later than Valkey begins to read it.
- * Source: what a primary and a replica of Redis 8.2.3 said to each other; replication.c of Valkey 8.0.
+ * In that mode the engine reads the snapshot only after CONTINUE, two round trips later than Valkey does.
+ * Source: the traffic between a Redis 8.2.3 primary and replica; replication.c of Valkey 8.0.
  */
 import { sizeOf } from '../core/ballast.ts';
 import type { Connection, ConnectionHandlers, Host, NetError } from '../host.ts';
@@ -22,7 +22,7 @@ import { HandshakeTalk } from './handshakeTalk.ts';
 import { netErrorText } from './netErrorText.ts';
 import { type PrimaryAddress, connectToPrimary } from './primaryConnection.ts';
 
-/** Valkey: a snapshot that has begun to arrive, and waits until the usual connection has asked for its stream. */
+/** The state of a Valkey sync whose snapshot is buffered until the main connection has requested the stream. */
 interface Rejoining {
   readonly talk: HandshakeTalk;
   readonly id: Bytes;
@@ -36,15 +36,15 @@ export interface ChannelParts {
   readonly host: Host;
   readonly settings: Settings;
   readonly address: PrimaryAddress;
-  /** The usual connection, and its ID there; null in Valkey. */
+  /** The main replication connection. `id` is its client ID on the primary, or null in Valkey. */
   readonly main: Connection;
   readonly id: Bytes | null;
-  /** Beyond this the primary keeps the rest of the stream for us. */
+  /** The maximum size of the buffered stream. Beyond it reading pauses, and the primary buffers the rest. */
   readonly streamBytesMax: number;
-  /** FULLRESYNC has come; the snapshot follows. */
+  /** Called when FULLRESYNC has arrived and the snapshot is about to follow. */
   begun(connection: Connection, id: Bytes, offset: number, rest: Bytes): void;
   received(chunk: Bytes): void;
-  /** The primary is alive: anything has come. */
+  /** Called whenever data arrives from the primary, which shows that it is alive. */
   heard(): void;
   failed(reason: string): void;
 }
@@ -80,7 +80,7 @@ export class SnapshotChannel {
     attempt.begin();
   }
 
-  /** Input of the usual connection: part of the stream, which cannot be applied yet. */
+  /** Buffers stream data from the main connection until the snapshot is loaded. */
   keep(chunk: Bytes): void {
     if (this.rejoining !== null) return this.rejoined(this.rejoining, chunk);
     this.stream.push(chunk);
@@ -88,7 +88,7 @@ export class SnapshotChannel {
     if (this.streamBytes > this.parts.streamBytesMax) this.parts.main.pause();
   }
 
-  /** The snapshot is loaded, so what was kept is due. */
+  /** Closes the channel and returns the buffered stream. Called once the snapshot is loaded. */
   takeStream(): Bytes {
     this.close();
     if (this.streamBytes > this.parts.streamBytesMax) this.parts.main.resume();

@@ -9,8 +9,8 @@ export const MARK_LENGTH = 40;
 const HEADER_BYTES_MAX = 64;
 
 /**
- * `more`: not complete yet. `done`: complete; `rest` is what follows it, and the last `excess` bytes that `append` got
- * are the mark, not the snapshot. `broken`: the primary sent something else.
+ * The result of parsing a chunk. `more` needs further input, and `broken` is a protocol error. With `done`, `rest` is
+ * the input after the snapshot, and the last `excess` bytes passed to `append` are the EOF mark.
  */
 export type FramingResult =
   | { readonly state: 'more' }
@@ -20,19 +20,19 @@ export type FramingResult =
 export class SnapshotFraming {
   /** The first bytes of the snapshot, which name its format, as far as they have arrived. */
   signature: Bytes = EMPTY;
-  /** Gets everything after the header. That includes the mark, which is recognised only when it is complete. */
+  /** Receives everything after the header, including the EOF mark, which is recognised only once it is complete. */
   private readonly append: (part: Bytes) => void;
   private header: Bytes | null = EMPTY;
   private mark: Bytes | null = null;
   private remaining = -1;
-  /** The last bytes received, as many as a mark has, because chunks may split it. */
+  /** The last `MARK_LENGTH` bytes received, kept because the EOF mark may be split across chunks. */
   private tail: Bytes = EMPTY;
 
   constructor(append: (part: Bytes) => void) {
     this.append = append;
   }
 
-  /** The header in words, for the log; null if it has not arrived yet. */
+  /** A description of the transfer for the log, or null if the header has not arrived yet. */
   get announced(): string | null {
     if (this.header !== null) return null;
     return this.mark === null
@@ -40,7 +40,7 @@ export class SnapshotFraming {
       : 'receiving streamed RDB from master with EOF';
   }
 
-  /** The snapshot ends with a mark, not after a known length. */
+  /** Whether the snapshot ends with an EOF mark, rather than after a known length. */
   get isMarked(): boolean {
     return this.mark !== null;
   }

@@ -8,31 +8,31 @@ import type { Bytes } from '../core/bytes.ts';
 import { snapshotProblem } from '../versions.ts';
 import type { ReplicationServices } from './services.ts';
 
-/** What the log says when the old data go, and when the new ones are read. */
+/** The log lines for flushing the old data and for loading the new snapshot. */
 export const FLUSHING = 'MASTER <-> REPLICA sync: Flushing old data';
 export const LOADING = 'MASTER <-> REPLICA sync: Loading DB in memory';
 
 export interface SnapshotIntake {
-  /** The whole snapshot has arrived, so it does not matter any more if the connection closes. */
+  /** Whether the whole snapshot has arrived, after which a closed connection no longer fails the sync. */
   readonly hasAll: boolean;
-  /** The ballast that it holds in memory beside the dataset. */
+  /** The simulated data volume that the transfer holds in memory, in addition to the dataset. */
   readonly ballastBytes: number;
-  /** A chunk from the connection. */
+  /** Handles a chunk of the snapshot from the connection. */
   receive(chunk: Bytes): void;
   /** Ends the attempt and discards what has arrived. */
   abandon(): void;
 }
 
 export interface IntakeOwner {
-  /** Called right before the old data are discarded. With them ends partial resync, for us and for our own replicas. */
+  /** Called just before the old data is discarded, which rules out partial resync for this node and its replicas. */
   discardHistory(): void;
-  /** The old data are gone, and for now there are no others: whoever is promoted now has nothing. */
+  /** Called when the old data is gone and no new data has replaced it. A node promoted now would be empty. */
   emptied(): void;
-  /** Some of the snapshot was read. */
+  /** Called each time part of the snapshot has been read. */
   readonly progress: () => void;
-  /** The snapshot is our data set now. `rest`: the part of the stream that has arrived after it. */
+  /** Called when the snapshot has become the dataset. `rest` is the stream data that arrived after it. */
   loaded(auxiliary: ReadonlyMap<Bytes, Bytes>, rest: Bytes): void;
-  /** The attempt failed; the reason is logged already. */
+  /** Called when the sync has failed. The reason has already been logged. */
   failed(reason: string): void;
 }
 
@@ -45,14 +45,16 @@ export interface IntakeParts {
   readonly offset: number;
 }
 
-/** The snapshot is damaged: the process exits, as Redis does. */
+/** Exits the process because the snapshot is corrupt, as Redis does. */
 export const exitForDamage = ({ host }: ReplicationServices, reason: string): void => {
   host.log('warning', reason);
   host.log('warning', 'Terminating server after rdb file reading failure.');
   host.exit(1);
 };
 
-/** Ends the attempt before the old data go, if this version looks at the format first and cannot read it. */
+/**
+ * Fails the sync before the flush, if this version checks the format first and cannot read it. Returns whether it did.
+ */
 export const refusesFormat = ({ services: { host, settings }, owner }: IntakeParts, signature: Bytes): boolean => {
   const problem = settings.version.behaviour.checksFormatFirst ? snapshotProblem(settings.version, signature) : null;
   if (problem === null) return false;

@@ -16,7 +16,7 @@ export class SnapshotTransfer {
   private isClosed = false;
   private isInPlace = false;
 
-  /** Throws `HostFileError`, as does `receive`. */
+  /** Creates the temporary file. Throws `HostFileError` on a disk error, as does `receive`. */
   constructor(host: Host) {
     this.host = host;
     this.temporaryPath = bytes(`temp-${Math.floor(host.wallMs() / 1000)}.${host.pid}.rdb`);
@@ -38,10 +38,7 @@ export class SnapshotTransfer {
     return result;
   }
 
-  /**
-   * Makes the complete file durable and renames it to `path`. Returns what the disk refused, for the log; null:
-   * nothing.
-   */
+  /** Fsyncs the complete file and renames it to `path`. Returns the error message for the log, or null on success. */
   finish(path: Bytes, syncsDirectory: boolean = true): string | null {
     const { files } = this.host;
     return (

@@ -7,8 +7,9 @@
  *                  The old one is served meanwhile if its replication ID is the primary's, since it is then an earlier state of
  *                  the same data (`async_loading`); else requests are refused, as during any loading
  *
- * Always holds: our history changes, and our own replicas are disconnected, only when our data change. The read blocks
- * the process: its clients are served each time so many bytes were read, and wait while nothing arrives.
+ * Invariant: the replication history changes, and this node's replicas are disconnected, only when its data changes.
+ * The read blocks the process: clients are served every `loading-process-events-interval-bytes`, and wait while nothing
+ * arrives.
  * Source: replication.c of Redis 7.0 (useDisklessLoad, readSyncBulkPayload), rdb.c (rdbReportError), and a
  * redis-server.
  */
@@ -49,11 +50,11 @@ export class SocketIntake implements SnapshotIntake {
   /** The bytes after the snapshot, and the position where the snapshot ends. */
   private rest: Bytes = EMPTY;
   private end = -1;
-  /** Null: the snapshot has not begun, or it is over. */
+  /** The blocking read in progress, or null before and after the snapshot. */
   private reading: BlockingRead | null = null;
-  /** The next slice is due without more data. */
+  /** Whether the next slice is already scheduled, so that it needs no new data to start. */
   private isBusy = false;
-  /** The position from which on others must be served before reading on. */
+  /** The snapshot position at which loading next yields to serve other clients. */
   private servesAt: number;
 
   constructor(parts: IntakeParts) {
@@ -139,7 +140,7 @@ export class SocketIntake implements SnapshotIntake {
     return bytes === 0 ? Infinity : bytes;
   }
 
-  /** Reads some of what has arrived. */
+  /** Parses one slice of the snapshot data that has arrived. */
   private slice(): void {
     const { services, connection } = this.parts;
     const { ballastBytes } = this.target;
@@ -152,7 +153,7 @@ export class SocketIntake implements SnapshotIntake {
     } catch (failure) {
       if (!(failure instanceof RdbError)) throw failure;
       logDamage(services.host, failure);
-      // If the snapshot ends too early, the connection failed. Another format is no damage either.
+      // A truncated snapshot means a failed connection. Neither that nor an unsupported format counts as corruption.
       if (failure instanceof RdbEndError || failure instanceof RdbHeaderError) this.fail(failure.message);
       else this.stopForDamage(failure.message);
       return;
@@ -172,7 +173,7 @@ export class SocketIntake implements SnapshotIntake {
     } else connection.resume();
   }
 
-  /** `waitMs`: the time that the last slice still takes. */
+  /** Schedules the next slice. `waitMs` is the remaining simulated time of the previous slice. */
   private readOn(waitMs: number): void {
     const read = (): void => {
       this.isBusy = false;
@@ -225,7 +226,7 @@ export class SocketIntake implements SnapshotIntake {
     this.parts.owner.failed(reason);
   }
 
-  /** The process is about to exit; nothing more is received until then. */
+  /** Stops receiving and exits the process, because the snapshot is corrupt. */
   private stopForDamage(reason: string): void {
     this.hasAll = true;
     this.parts.connection.pause();

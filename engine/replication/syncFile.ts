@@ -8,10 +8,7 @@ import { replOffset } from '../core/units.ts';
 import { NO_ID } from './history.ts';
 import type { ReplicationServices } from './services.ts';
 
-/**
- * Removes the snapshot file if it is there and the configuration wants that. Returns whether there was one. `reason` is
- * logged.
- */
+/** Removes the snapshot file if the configuration asks for that, and logs `reason`. Returns whether it tried to. */
 export const removeSyncFile = ({ host, settings, keepsFiles }: ReplicationServices, reason: string): boolean => {
   const path = settings.text('dbfilename');
   if (!settings.flag('rdb-del-sync-files') || keepsFiles() || !host.files.exists(path)) return false;

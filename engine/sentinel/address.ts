@@ -6,7 +6,7 @@ import { type Bytes, lower } from '../core/bytes.ts';
 
 export interface InstanceAddress {
   readonly hostname: Bytes;
-  /** Empty until the name has been resolved. */
+  /** The resolved IP address. Empty until the name has been resolved. */
   readonly ip: Bytes;
   readonly port: number;
 }

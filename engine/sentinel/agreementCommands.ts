@@ -1,6 +1,5 @@
 /**
- * Commands about agreement between sentinels: is the primary down, whom do you vote for, are there enough sentinels for
- * a quorum.
+ * The commands for agreement between sentinels: checking that a primary is down, voting, and checking the quorum.
  * Source: sentinelCommand (is-master-down-by-addr), sentinelIsQuorumReachable in sentinel.c of Redis 7.0.
  */
 import { type Bytes, bytes, lower } from '../core/bytes.ts';
@@ -13,13 +12,13 @@ import type { WatchedPrimary } from './instance.ts';
 import type { Sentinel } from './sentinel.ts';
 
 const NO_VOTE: Vote = { leader: null, epoch: 0 };
-/** As the candidate: no vote is requested. As the leader: there was no vote. */
+/** The placeholder run ID. In a request it means that no vote is wanted, and in a reply that none was cast. */
 const NOBODY = bytes('*');
 
 /**
- * IS-MASTER-DOWN-BY-ADDR ip port epoch candidate. Answers [down, leader, leader epoch]. In TILT mode the primary is
- * never reported as down, but votes are still given. Epochs beyond the range of elections are refused; Redis would
- * adopt one.
+ * Handles IS-MASTER-DOWN-BY-ADDR ip port epoch candidate, and replies [down, leader, leader epoch]. In TILT mode the
+ * primary is never reported as down, but votes are still cast. An out-of-range epoch is ignored, whereas Redis would
+ * adopt it.
  */
 export const isDownByAddress = (sentinel: Sentinel, argv: readonly Bytes[]): Reply => {
   const [, , hostname, portText, epochText, candidate] = argv as readonly [Bytes, Bytes, Bytes, Bytes, Bytes, Bytes];
@@ -43,7 +42,7 @@ const voteOf = (sentinel: Sentinel, primary: WatchedPrimary, epoch: number, cand
   return given;
 };
 
-/** The same name matches even if it now resolves to another address, as that of a replaced pod does. */
+/** Finds the monitored primary at an address. A host name matches even if its IP has changed, as for a replaced pod. */
 const primaryAt = (sentinel: Sentinel, hostname: Bytes, port: number): WatchedPrimary | null => {
   for (const primary of sentinel.primaries.values()) {
     const { address } = primary;
