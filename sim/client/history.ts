@@ -1,10 +1,10 @@
 /**
- * What clients asked and were answered: the record that the ledger and the checkers use.
+ * The history of client requests and their replies, which the write ledger and the checkers use.
  *
- * An operation is `ok` if its answer said so, `failed` if the answer was an error or it was never sent, and `unknown`
- * if the connection was lost before the answer. Each writes a unique value (its token), by which it is found in
- * replication streams. Reads are kept apart, since they change nothing and the ledger does not need them. So are the
- * calls of workloads that the ledger does not follow; other checkers judge those.
+ * An operation is `ok` if it got a successful reply, `failed` if it got an error or was never sent, and `unknown` if
+ * the connection was lost before the reply. Each writes a unique value (its token), which identifies it in replication
+ * streams. Reads are stored separately, because they change nothing and the ledger does not need them. So are the calls
+ * of workloads that the ledger does not track, which other checkers verify.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { assert } from '../../engine/core/errors.ts';
@@ -38,7 +38,7 @@ export interface Operation {
   acknowledgedBy: number | null;
   /** When the reply to WAIT arrived. */
   waitedAt?: Micros;
-  /** Present after a reply to WAITAOF: whether it counted the primary's own AOF. */
+  /** Whether the reply to WAITAOF counted the primary's own AOF. Absent without such a reply. */
   isOnDisk?: boolean;
 }
 
@@ -60,14 +60,14 @@ export type OperationListener = (operation: Operation) => void;
 export type ReadListener = (read: Read) => void;
 export type CallListener = (call: Call) => void;
 
-/** WAIT reported at least as many replicas as were asked for. */
+/** Returns whether the operation's WAIT reported at least as many replicas as it requested. */
 export const isWaited = ({ waitReplicas, acknowledgedBy }: Operation): boolean =>
   waitReplicas > 0 && acknowledgedBy !== null && acknowledgedBy >= waitReplicas;
 
-/** Longer than any token without padding. */
+/** The number of characters displayed of a written value, which is enough for any value without its padding. */
 const TOKEN_SHOWN_MAX = 80;
 
-/** A token without its padding, for people. */
+/** Formats a token (a uniquely identifying written value) for display, without its padding. */
 export const shownToken = (token: Bytes): string => token.slice(0, TOKEN_SHOWN_MAX).replace(/\.+$/, '');
 
 export const describeOperation = ({ kind, key, token }: Operation): string =>
@@ -75,11 +75,11 @@ export const describeOperation = ({ kind, key, token }: Operation): string =>
 
 /** The commands that a `commands` client has sent together. */
 export interface OpenCommands {
-  /** In simulated microseconds. */
+  /** When the commands were sent, in simulated microseconds. */
   readonly sentAt: number;
-  /** Those that still wait for a reply, in order. */
+  /** The commands that still await a reply, in order. */
   readonly unanswered: (readonly Bytes[])[];
-  /** Whether the run has ended early, so that the client must send nothing after them. */
+  /** Whether the run has ended early, so that the client must send no further commands. */
   isLast: boolean;
 }
 
@@ -90,11 +90,11 @@ export interface Requests {
    * tracked.
    */
   executed(port: number, request: number, argv: readonly Bytes[], cause: CauseId): Operation | null;
-  /** A proxy has passed the connection from that port on to a data node; null if that is not known. */
+  /** Called when a proxy relays the connection from `port` to a data node. `server` is null if the node is unknown. */
   relayed?(port: number, proxy: string, server: string | null): void;
 }
 
-/** The record of a client, which begins with its first operation. */
+/** Returns a client's record, creating it at the client's first operation. */
 export const recordOf = ({ clients }: History, name: string, now: number, periodMs: number): ClientRecord => {
   const known = clients.get(name);
   if (known !== undefined) return known;
@@ -107,17 +107,17 @@ export class History {
   readonly operations: Operation[] = [];
   readonly reads: Read[] = [];
   readonly calls: Call[] = [];
-  /** Those of `calls` that are the final read. */
+  /** The members of `calls` that belong to the final read at the end of the run. */
   readonly finalReads: Set<Call> = new Set();
   /** Application requests, keyed by machine address. */
   readonly requests: Map<Bytes, Requests> = new Map();
   /** Client records, keyed by client name. A client is absent until it starts. */
   readonly clients: Map<string, ClientRecord> = new Map();
-  /** The commands of `commands` clients that a server did not know. */
+  /** The commands of `commands` clients that a server rejected as unknown. */
   readonly unknownCommands: Set<string> = new Set();
-  /** Those of their commands that were seen to change data. */
+  /** The commands of `commands` clients that were observed to change data. */
   readonly changingCommands: Set<string> = new Set();
-  /** What each `commands` client has sent last, keyed by client name. */
+  /** The last batch that each `commands` client sent, keyed by client name. */
   readonly openCommands: Map<string, OpenCommands> = new Map();
   private readonly byToken: Map<Bytes, Operation> = new Map();
   private readonly completed: OperationListener[] = [];
@@ -205,7 +205,7 @@ export class History {
     for (const listener of this.completed) listener(operation);
   }
 
-  /** An operation without a reply has got its acknowledgement from a retry that found nothing left to do. */
+  /** Marks an operation without a reply as acknowledged, because its retry succeeded and had nothing left to write. */
   confirm(operation: Operation, at: Micros, cause: CauseId): void {
     assert(operation.outcome === 'unknown', 'only an operation without a reply is confirmed later');
     operation.outcome = 'pending';

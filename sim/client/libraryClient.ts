@@ -1,10 +1,10 @@
 /**
- * A client with the habits that a client library has by default, as far as a failover shows them (`docs/reference/clients.md`).
- * It gives nothing up: requests wait while there is no connection, and what had no answer when one ended is sent again
- * on the next, so it may be executed twice.
+ * A client that imitates a client library's default behaviour in a failover (`docs/reference/clients.md`). It never
+ * abandons a request: requests wait while there is no connection, and those without a reply are resent on the next
+ * connection, so they may be executed twice.
  *
- * `ioredis` stays with its primary until the connection breaks. `node-redis` listens to a sentinel: from the word that
- * its primary is down until the word of another one, it sends nothing.
+ * `ioredis` stays with its primary until the connection breaks. `node-redis` subscribes to a sentinel, and sends
+ * nothing between the primary's `+sdown` and the following `+switch-master`.
  */
 import { type Bytes, type Host, type Timer, ms } from '../../engine/index.ts';
 import type { ClientLibrary, Locator } from '../scenario.ts';
@@ -20,13 +20,13 @@ interface Habits {
   readonly retryMs: number;
 }
 
-/** Source: the defaults of ioredis 5 and node-redis 6. */
+/** The default connection behaviour of each library. Source: ioredis 5 and node-redis 6. */
 const HABITS: Readonly<Record<ClientLibrary, Habits>> = {
   ioredis: { connectTimeoutMs: 10_000, listens: false, retryMs: 100 },
   'node-redis': { connectTimeoutMs: 5000, listens: true, retryMs: 1000 },
 };
 
-/** Without news for so long it asks the sentinels by itself. */
+/** How long the client waits for `+switch-master` after `+sdown` before it queries the sentinels itself. */
 const NEWS_MS_MAX = 10_000;
 
 interface Request {
@@ -39,7 +39,7 @@ export class LibraryClient implements ServerClient {
   private readonly habits: Habits;
   private readonly client: ServerClient;
   private readonly listener: SwitchListener | null;
-  /** Without an answer yet, in the order in which they are sent. */
+  /** The requests that have no reply yet, in sending order. */
   private readonly requests: Request[] = [];
   private timer: Timer | null = null;
   private isEnded = false;
@@ -67,7 +67,7 @@ export class LibraryClient implements ServerClient {
           );
   }
 
-  /** It takes requests at any time. */
+  /** True until the client is ended, because it queues requests while it is disconnected. */
   get isOpen(): boolean {
     return !this.isEnded;
   }
@@ -88,7 +88,7 @@ export class LibraryClient implements ServerClient {
   }
 
   close(): void {
-    // Neither silence nor an error makes a library leave its connection.
+    // Do nothing: client libraries keep their connection after a missing reply or an error.
   }
 
   end(reason: string): void {
@@ -101,7 +101,7 @@ export class LibraryClient implements ServerClient {
 
   private transmit({ argv }: Request): void {
     this.client.send(argv, (reply) => {
-      // Answers come in the order of requests; without one the next connection sends it again.
+      // Replies arrive in request order. A request without a reply stays queued, and is resent on the next connection.
       if (reply !== undefined) this.requests.shift()?.answer(reply);
     });
   }

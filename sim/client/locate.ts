@@ -1,4 +1,7 @@
-/** How a client finds its server, as the scenario says. The only place that tells these ways apart. */
+/**
+ * Creates the kind of client that a scenario's `Locator` specifies: direct, Sentinel or cluster. Other client code does
+ * not distinguish them.
+ */
 import type { Host } from '../../engine/index.ts';
 import type { Locator } from '../scenario.ts';
 import { ClusterClient } from './cluster/clusterClient.ts';
@@ -8,10 +11,7 @@ import { SentinelClient } from './sentinelClient.ts';
 import { SentinelOnceClient } from './sentinelOnceClient.ts';
 import { NamedClient, type ServerClient, type ServerClientEvents } from './serverClient.ts';
 
-/**
- * A client that is not connected yet. `connectTimeoutMs` covers the connection and greetings; asking sentinels has its
- * own limit.
- */
+/** Creates an unconnected client. `connectTimeoutMs` covers the connection and handshake, but not sentinel queries. */
 export const locatedClient = (
   host: Host,
   locator: Locator,
@@ -30,8 +30,8 @@ export const locatedClient = (
 };
 
 /**
- * The same way for a client that starts now, long after the others: it asks for an address even if they asked only once
- * at their start.
+ * Adapts a locator for a client that starts late. `sentinelOnce` becomes an ordinary Sentinel lookup, without a
+ * subscription.
  */
 export const freshLocator = (locator: Locator): Locator => {
   const { password } = locator;

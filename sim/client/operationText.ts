@@ -1,4 +1,7 @@
-/** An operation of a built-in client as the Redis command that it sent. Reports and traces store the workload's name. */
+/**
+ * Formats a built-in client's operation as the Redis command that it sent. Reports and traces store the workload's name
+ * for it instead.
+ */
 
 const COMMANDS: Readonly<Record<string, string>> = {
   setAdd: 'SADD',

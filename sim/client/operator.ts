@@ -1,6 +1,6 @@
 /**
- * The operator's client: sends one command of the plan to one server, over a connection of its own. It uses the virtual
- * network like everybody, so it can fail.
+ * The operator's client: sends one command of the plan to one server, over a new connection. It uses the simulated
+ * network like any other client, so it can fail.
  */
 import { type Bytes, ErrorReply, type Host, type Reply, Status } from '../../engine/index.ts';
 import { type Wording, phrase } from '../text/phrase.ts';
@@ -8,15 +8,12 @@ import { authGreetings } from './greetings.ts';
 import { RedisClient } from './redisClient.ts';
 
 const TIMEOUT_MS = 5000;
-/** Commands that end the server when they succeed, so that the connection closes without a reply. */
+/** Matches commands that terminate the server on success, so that the connection closes without a reply. */
 const ENDING = /^(?:shutdown(?!.* abort)|debug (?:segfault|panic|assert|oom|restart|crash-and-recover))(?: |$)/i;
 /** Commands that leave the connection open and never reply. */
 const SILENT = /^(?:client reply (?:off|skip)$|replconf (?:ack|getack) )/i;
 
-/**
- * A reply in one line, with the members of a list one after the other. Kinds of replies that no such command has give
- * `done`.
- */
+/** Formats a reply as one line, joining array elements with spaces. Unexpected reply types become `done`. */
 export const describeReply = (reply: Reply): string => {
   if (reply === null) return 'nil';
   if (reply instanceof ErrorReply || reply instanceof Status) return reply.text;

@@ -1,11 +1,12 @@
 /**
- * The client for workloads of the user's own. It finds its server as the simulator's clients do, and answers every
- * request exactly once, whatever happens to the connection.
+ * The client for custom workloads. It finds its server as the built-in clients do, and completes every request exactly
+ * once, whatever happens to the connection.
  *
- *   request: waiting --connected--> sent --answer--> over: ok, or failed     sent --no answer in time, connection lost--> over: unknown
- *            waiting --its time is up--> over: failed, since it was never sent
+ *   request: waiting --connected--> sent --reply--> over: ok, or failed
+ *            sent --timeout, connection lost--> over: unknown
+ *            waiting --timeout--> over: failed, since it was never sent
  *
- * Always holds: a request is never sent twice; `failed` means that Redis guarantees that it was not executed.
+ * Invariant: a request is never sent twice; `failed` means that Redis guarantees that it was not executed.
  */
 import {
   type Bytes,
@@ -72,11 +73,11 @@ export interface OwnClient {
   close(): void;
 }
 
-/** The workload that it belongs to, and where its writes are recorded. */
+/** The custom workload that a client belongs to, and the recorder for its writes. */
 export interface OwnerOfClient {
   readonly name: string;
   readonly recorder: Recorder;
-  /** Called for each key that it writes for the ledger. */
+  /** Called with the key of each write that the write ledger tracks. */
   wrote(key: Bytes, kind: WriteKind): void;
 }
 
@@ -164,7 +165,9 @@ class RequestClient implements OwnClient {
     for (const request of this.waiting.splice(0)) this.transmit(request);
   }
 
-  /** Some ways do not retry by themselves; this retries while requests wait. */
+  /**
+   * Schedules a reconnection while requests are waiting, because some kinds of client do not reconnect automatically.
+   */
   private lost(): void {
     if (this.isClosed || this.waiting.length === 0 || this.retry !== null) return;
     this.retry = this.host.setTimer(ms(RETRY_MS), () => {
@@ -183,7 +186,7 @@ class RequestClient implements OwnClient {
           reply: null,
           error: reply instanceof ErrorReply ? reply.text : 'no answer',
         });
-      // A server that refuses it now is not the primary we want: look for another one.
+      // A server that refuses the request is not a usable primary, so disconnect and look for another.
       if (end === 'refused') this.client.close('refused', request.argv[1]);
     });
   }
@@ -195,7 +198,7 @@ class RequestClient implements OwnClient {
       this.end(request, NEVER_SENT);
       return;
     }
-    // Its answer was lost with the connection.
+    // The request was sent but timed out. Its reply is lost when the connection closes.
     this.client.close('no answer in time', request.argv[1]);
     this.end(request, { outcome: 'unknown', reply: null, error: 'no answer in time' });
   }
@@ -226,7 +229,7 @@ const plain = (reply: Reply): OwnReply => {
   return null;
 };
 
-/** Calls `tick` every `periodMs` of virtual time, beginning at once, until the time of workloads is over. */
+/** Calls `tick` immediately and then every `periodMs` of simulated time, until the workload phase ends. */
 export const every = (host: Host, recorder: Recorder, periodMs: number, tick: () => void): void => {
   if (recorder.now() >= recorder.stopAtMicros) return;
   host.setTimer(ms(periodMs), () => every(host, recorder, periodMs, tick));

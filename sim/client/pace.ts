@@ -1,15 +1,17 @@
-/** Which of its requests a client leaves out while nothing happens. `sim/run/thinning.ts` says when that is allowed. */
+/**
+ * Decides which requests a client skips during quiet periods. `sim/run/thinning.ts` determines when that is allowed.
+ */
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 
-/** A client that was not served sends every request for this long: more than it takes to use all of its keys. */
+/** How long a client sends every request after a failure. This is longer than it needs to use all of its keys. */
 const WARY_MICROS = 1.5 * MICROS_PER_SECOND;
 
 export class Pace {
-  /** By the time of the last request before a pause: the time of the first one after it. */
+  /** Maps the time of the last request before a run of skipped requests to the time of the first request after it. */
   readonly pauses: Map<number, number> = new Map();
-  /** The times of the requests that were left out. */
+  /** The times of the skipped requests. */
   readonly leftOut: number[] = [];
-  /** Whether trouble began unannounced during a pause, so that its beginning is unknown. */
+  /** Whether an unexpected failure began while requests were being skipped, so that its start time is unknown. */
   wasSurprised = false;
   private readonly sendsEvery: number;
   private readonly isCalm: () => boolean;
@@ -18,13 +20,13 @@ export class Pace {
   private inARow = 0;
   private isSampling = false;
 
-  /** While `isCalm`, it sends one request in `sendsEvery`. */
+  /** While `isCalm` returns true, the client sends only one request in `sendsEvery`. */
   constructor(sendsEvery: number, isCalm: () => boolean) {
     this.sendsEvery = sendsEvery;
     this.isCalm = isCalm;
   }
 
-  /** Whether to leave out the request that is due now. `isServed`: it is connected, and its last request succeeded. */
+  /** Returns whether to skip the request due now. `isServed` means that the client is connected and last succeeded. */
   skips(now: number, isServed: boolean): boolean {
     if (!isServed) this.troubledAt = now;
     this.wasSurprised ||= !isServed && this.isSampling;

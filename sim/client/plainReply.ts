@@ -1,10 +1,10 @@
-/** A reply as plain values. The types of RESP3 get the form that they have in RESP2. */
+/** Converts replies to plain JavaScript values. RESP3 types take their RESP2 form. */
 import { type Bytes, ErrorReply, type Reply } from '../../engine/index.ts';
 
-/** Texts, numbers, nil, errors, and lists of them. */
+/** A reply as plain values: a string, number, null, error, or an array of these. */
 export type PlainReply<Failure> = string | number | null | Failure | PlainReply<Failure>[];
 
-/** An integer that is too large for a number becomes a text. */
+/** Converts a reply to plain values. An integer that is too large for a number becomes a string. */
 export const plainReply = <Failure>(
   reply: Reply,
   decode: (text: Bytes) => string,

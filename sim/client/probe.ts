@@ -1,8 +1,8 @@
 /**
- * The availability probe of a zone: every 100 ms it sends one write and one read together, and gives them up after a
- * second. A probe without a connection tries to get one until its second is over.
+ * The availability probe of a zone: every 100 ms it sends one write and one read together, with a timeout of one
+ * second. A probe without a connection tries to connect until it times out.
  *
- * An outage lasts from the sending of the first failed probe to the answer of the next successful one.
+ * An outage lasts from the sending of the first failed probe to the reply to the next successful one.
  */
 import { type Bytes, ErrorReply, type Host, type Reply, bytes, ms } from '../../engine/index.ts';
 import type { ProbeSpec } from '../scenario.ts';
@@ -96,17 +96,17 @@ export const newProbeRecord = (spec: ProbeSpec): ProbeRecord => ({
 /** The key that a probe writes and reads. */
 export const probeKey = ({ key, name }: ProbeSpec): Bytes => bytes(key ?? `probe:${name}`);
 
-/** A program for the Host. It probes until `stopAt`, which may move. */
+/** Returns an availability probe as a program for a Host. It runs until `stopAt`, which may change during the run. */
 export const probeClient =
   (record: ProbeRecord, now: () => number, stopAt: () => number, pace?: Pace) =>
   (host: Host): void => {
     new Probe(record, now, stopAt, host, pace).start();
   };
 
-/** One write and read that were sent. */
+/** One probe in progress: a write and a read. */
 interface Pending {
   readonly invokedAt: number;
-  /** Which of its connections the client sent it by; 0: none yet. */
+  /** The number of the connection on which the probe was sent, or 0 if it has not been sent. */
   connection: number;
   written: boolean;
   read: boolean;
@@ -161,7 +161,7 @@ class Probe {
     else this.client.open();
   }
 
-  /** Sends the newest probe only; older ones without a connection run into their timeout. */
+  /** Sends only the newest probe. Older probes that had no connection are left to time out. */
   private sendLatest(): void {
     const probe = this.pending[this.pending.length - 1];
     if (probe === undefined || probe.isOver) return;
@@ -182,7 +182,7 @@ class Probe {
       if (probe.read) this.record.read.succeeded(probe.invokedAt, this.now());
       else this.record.read.failed(probe.invokedAt);
       this.over(probe);
-      // It answers but takes no writes: the name may lead to another server by now.
+      // The server replies but rejects writes. Reconnect, because its name may now lead to the new primary.
       if (!probe.written) this.client.close('writes refused', this.key);
     });
   }
@@ -194,7 +194,7 @@ class Probe {
     completedAt.push(this.now());
   }
 
-  /** Counts probes whose second is over, and gives up the connection if it left one unanswered. */
+  /** Counts timed-out probes as failures, and closes the current connection if one of them was sent on it. */
   private giveUpOld(): void {
     const oldest = this.now() - TIMEOUT_MS * MICROS_PER_MS;
     let isSilent = false;
@@ -215,7 +215,7 @@ class Probe {
   }
 }
 
-/** The connection was lost before the answer. The probe waits for another one, until its timeout. */
+/** The reply value for a lost connection. The probe then waits for a new connection until it times out. */
 const NOT_HEARD = undefined;
 
 const isRefusal = (reply: Reply | undefined): boolean => reply === NOT_HEARD || reply instanceof ErrorReply;

@@ -1,4 +1,4 @@
-/** How often a client asks: at one rate, or at several in the course of a run, at once or little by little. */
+/** Computes a client's request rate, which may be constant or change during a run, either abruptly or gradually. */
 import type { ClientWork } from '../scenario.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
@@ -6,7 +6,7 @@ type Rated = Pick<ClientWork, 'operationsPerSecond' | 'rates'>;
 
 const periodOf = (operationsPerSecond: number): number => Math.max(1, Math.floor(MS_PER_SECOND / operationsPerSecond));
 
-/** Operations a second at a time of the run. */
+/** Returns a client's operations per second at a given time in the run. */
 export const rateAt = ({ operationsPerSecond, rates = [] }: Rated, atMs: number): number => {
   let rate = operationsPerSecond;
   for (const change of rates) {
@@ -18,7 +18,7 @@ export const rateAt = ({ operationsPerSecond, rates = [] }: Rated, atMs: number)
   return rate;
 };
 
-/** From an operation at that time to the next one. Who changes his rate does so in time, however slow he was. */
+/** Returns the delay from an operation at `atMs` to the next. It is shortened so as not to overshoot a rate change. */
 export const periodMs = (spec: Rated, atMs: number): number => {
   if (spec.rates === undefined) return periodOf(spec.operationsPerSecond);
   const change = spec.rates.find((one) => one.atMs > atMs);
@@ -28,16 +28,16 @@ export const periodMs = (spec: Rated, atMs: number): number => {
   );
 };
 
-/** The lowest and the highest of its rates. */
+/** Returns a client's lowest and highest request rates. */
 export const rateRange = ({ operationsPerSecond, rates = [] }: Rated): readonly [number, number] => {
   const all = [operationsPerSecond, ...rates.map((change) => change.operationsPerSecond)];
   return [Math.min(...all), Math.max(...all)];
 };
 
-/** The longest time between two of its operations. */
+/** Returns the longest interval between two operations of a client. */
 export const longestPeriodMs = (spec: Rated): number => periodOf(rateRange(spec)[0]);
 
-/** How many operations it asks for in a run, if it works all the time. */
+/** Returns how many operations a client attempts if it is active for the whole run. */
 export const operationsIn = ({ operationsPerSecond, rates = [] }: Rated, durationMs: number): number => {
   let rate = operationsPerSecond;
   let atMs = 0;

@@ -1,10 +1,10 @@
 /**
- * A reader: sends GETs for registers that other clients write, at a fixed rate, to its servers in turn, over one
- * connection each. If a read gets no answer in time, its connection is closed. Without a connection a read fails
- * unsent, and starts a new attempt to connect. With `readsFrom: 'replicas'` the servers are those that sentinels list,
- * and a read fails unsent only if none of them is connected.
+ * A reader client: sends GETs for the keys that `register` clients write, at a fixed rate, to its servers in turn, with
+ * one connection each. A read that times out closes its connection. Without a connection, a read fails unsent and
+ * starts a new connection attempt. With `readsFrom: 'replicas'`, the servers are the replicas that sentinels list, and
+ * a read fails unsent only if none is connected.
  *
- * A server that refuses a read is kept, since the reader wants just this one.
+ * The reader stays connected to a server that rejects a read, because it is meant to read from that particular server.
  */
 import { type Bytes, ErrorReply, type Host, type Reply, bytes, micros, ms } from '../../engine/index.ts';
 import type { ClientSpec, Locator } from '../scenario.ts';
@@ -23,19 +23,21 @@ const GET: Bytes = bytes('GET');
 /** The servers of one reader. */
 interface Sources {
   start(): void;
-  /** The connected ones, in their order. */
+  /** The clients among which reads are distributed, in order. */
   readonly clients: readonly ServerClient[];
   end(reason: string): void;
 }
 
-/** A program for the Host that reads `keys` in turn; without keys it does nothing. `phaseMs` shifts its ticks. */
+/**
+ * Returns a Host program that reads `keys` in turn, or does nothing if there are none. `phaseMs` delays its first read.
+ */
 export const readerClient =
   (spec: ClientSpec, keys: readonly Bytes[], recorder: Recorder, phaseMs: number) =>
   (host: Host): void => {
     if (keys.length > 0) new Reader(spec, keys, recorder, host).start(phaseMs);
   };
 
-/** The servers that a reader asks, and how each is reached. */
+/** Returns a locator for each server that a reader reads from. */
 export const readerLocators = (spec: ClientSpec): readonly Locator[] => {
   const { servers, password } = spec;
   if (servers === undefined || servers.length === 0) return [spec];
@@ -98,7 +100,7 @@ class Reader {
     host.setTimer(ms(periodMs(this.spec, recorder.now() / MICROS_PER_MS)), () => this.tick());
     const { clients } = sources;
     const client = clients[this.sent % clients.length];
-    // Change of server only after all keys, so that each server is asked for each key.
+    // Move to the next key only after all servers, so that every key is read from every server.
     const key = keys[Math.floor(this.sent / Math.max(1, clients.length)) % keys.length] as Bytes;
     this.sent++;
     const read = recorder.history.invokeRead(this.spec.name, key, micros(recorder.now()), host.cause());

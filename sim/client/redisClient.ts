@@ -1,6 +1,6 @@
 /**
- * A small Redis client over the Host: one connection to a server that is given by name, looked up anew at each attempt.
- * Answers come in the order of requests; a connection that goes leaves its open requests without one.
+ * A small Redis client on the Host, with one connection to a named server. The name is resolved on each attempt.
+ * Replies arrive in request order. If the connection is lost, pending requests complete without a reply.
  *
  *   idle --open--> opening --connected, every greeting accepted--> open --lost, close--> idle
  *                     '--failed, timeout, a greeting refused--> idle
@@ -33,7 +33,7 @@ export interface ServerName {
   readonly port: number;
 }
 
-/** `name:port`, as scenarios write it. */
+/** Parses a server address in the scenario format `name:port`. */
 export const parseServerName = (text: string): ServerName => {
   const colon = text.lastIndexOf(':');
   return { host: bytes(text.slice(0, colon)), port: Number(text.slice(colon + 1)) };
@@ -134,7 +134,7 @@ export class RedisClient implements ConnectionHandlers {
           if (this.connection === null) return;
           continue;
         }
-        // An error that nobody asked for is how a server turns a client away.
+        // A server refuses a connection by sending an unsolicited error.
         if (this.waitingHead === this.waitingEnd)
           throw new ProtocolError(reply instanceof ErrorReply ? reply.text : 'an answer to nothing');
         const answer = this.waiting[this.waitingHead++] as Answer;
@@ -215,7 +215,7 @@ export class RedisClient implements ConnectionHandlers {
 
 const MESSAGE = 'message';
 
-/** A message from a channel, not an answer. */
+/** Returns whether a frame is a Pub/Sub message rather than a reply. */
 const isMessage = (reply: Reply): reply is readonly [Bytes, Bytes, Bytes] =>
   Array.isArray(reply) &&
   reply.length === 3 &&

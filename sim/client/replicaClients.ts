@@ -1,6 +1,6 @@
 /**
- * Connections to the replicas that sentinels list for a primary, if they say themselves that they are replicas. The
- * list is asked for again after a connection was lost, when the primary changes, and at intervals.
+ * Keeps connections to the replicas that sentinels list for a primary, after checking each with ROLE. The list is
+ * refreshed when a connection is lost, when the primary changes, and periodically.
  *
  * Source: "Connecting to replicas" in "Guidelines for Redis clients with support for Redis Sentinel".
  */
@@ -12,7 +12,9 @@ import { SENTINEL_RETRY_MS, Sentinels } from './sentinels.ts';
 import { NamedClient, type ServerClient } from './serverClient.ts';
 import { SwitchListener } from './switchListener.ts';
 
-/** The interval, so a new or returning replica is used after this time at the latest. */
+/**
+ * The interval between refreshes of the replica list, which bounds how long a new or returning replica stays unused.
+ */
 export const REPLICAS_REFRESH_MS = 10_000;
 
 export class ReplicaClients {
@@ -21,7 +23,7 @@ export class ReplicaClients {
   private readonly greetings: readonly Greeting[];
   private readonly sentinels: Sentinels;
   private readonly listener: SwitchListener | null;
-  /** By `host:port`, in the order in which they were first listed. */
+  /** The client of each replica, by `host:port`, in the order in which the replicas were first listed. */
   private readonly clients: Map<string, NamedClient> = new Map();
   private isAsking = false;
   private timer: Timer | null = null;
@@ -53,7 +55,7 @@ export class ReplicaClients {
     this.listener?.stop(reason);
     this.sentinels.cancel();
     for (const client of this.clients.values()) client.end(reason);
-    // Each lost connection has asked for a refresh already.
+    // Cancel the refresh that closing the connections has just scheduled.
     this.clearTimer();
   }
 
@@ -75,7 +77,7 @@ export class ReplicaClients {
       this.clients.delete(place);
       client.end('it is no replica any more');
     }
-    // Closing the old ones has just asked for an earlier refresh.
+    // This replaces the earlier refresh that closing the old connections has just scheduled.
     this.refreshAfter(listed.size === 0 ? SENTINEL_RETRY_MS : REPLICAS_REFRESH_MS);
     for (const [place, server] of listed) this.clientAt(place, server).open();
   }

@@ -1,14 +1,14 @@
 /** The replication section of INFO, as hooks and operators read it. */
 import { type Bytes, INFO_REPLICATION, type Reply, bytes, roleOfWord } from '../../engine/index.ts';
 
-/** What a data node reports of its role and its links. */
+/** A data node's role and replication links, as reported by INFO. */
 export interface ReplicationInfo {
   readonly isPrimary: boolean;
   /** The host that a replica replicates from; null for a primary. */
   readonly primaryHost: string | null;
   readonly isLinkUp: boolean;
   readonly offset: number;
-  /** Its connected replicas, each at its `address:port`. */
+  /** The node's connected replicas. `place` is the replica's `address:port`. */
   readonly replicas: readonly { readonly place: Bytes; readonly offset: number }[];
 }
 

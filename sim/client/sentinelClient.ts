@@ -1,11 +1,11 @@
 /**
- * A client that finds its primary through the sentinels, as their documentation asks for: it asks them before every
- * connect, makes sure that the server calls itself a primary, and begins anew whenever the connection goes.
+ * A client that finds its primary through Sentinel, as the documentation recommends: it queries the sentinels before
+ * every connection, verifies the server with ROLE, and starts again whenever the connection is lost.
  *
- *   idle --open--> asking --told--> connecting --ROLE says primary--> open
- *   asking --nobody knows--> waiting          connecting --failed, or no primary--> waiting
+ *   idle --open--> asking --address received--> connecting --ROLE returns primary--> open
+ *   asking --no sentinel knows--> waiting     connecting --failed, or not a primary--> waiting
  *   waiting --SENTINEL_RETRY_MS--> asking     open --lost--> asking
- *   connecting, open --told of another primary--> asking
+ *   connecting, open --new primary announced--> asking
  *   any --close--> idle
  *
  * Source: "Guidelines for Redis clients with support for Redis Sentinel".
@@ -105,7 +105,7 @@ export class SentinelClient implements ServerClient {
     this.events.opened?.();
   }
 
-  /** Also called at every `close`, when the state is idle already. */
+  /** Handles a lost or failed connection. Also called on every `close`, when the state is already idle. */
   private lost(reason: string): void {
     switch (this.state.kind) {
       case 'connecting':
@@ -122,7 +122,7 @@ export class SentinelClient implements ServerClient {
   }
 
   private switched(to: ServerName, sentinel: ServerName): void {
-    // The other sentinels may not know yet.
+    // Query the announcing sentinel first, because the others may not know of the new primary yet.
     this.sentinels.prefer(sentinel);
     const { state } = this;
     if ((state.kind !== 'connecting' && state.kind !== 'open') || sameServer(state.server, to)) return;

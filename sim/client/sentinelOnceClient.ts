@@ -1,6 +1,6 @@
 /**
- * A client that uses Sentinel wrongly: it asks for the primary once, when it starts, and keeps that address for ever.
- * After a failover it may find nobody there, a replica that refuses writes, or an old primary without replicas whose
+ * A client that misuses Sentinel: it asks for the primary once, at start-up, and never updates the address. After a
+ * failover, that address may have no server, a replica that rejects writes, or an old primary without replicas whose
  * writes will be lost.
  */
 import type { Bytes, Host } from '../../engine/index.ts';
@@ -14,7 +14,7 @@ export class SentinelOnceClient implements ServerClient {
   private readonly sentinels: Sentinels;
   private readonly client: RedisClient;
   private isAsking = false;
-  /** The address from the first answer. */
+  /** The primary's address from the first sentinel reply, or null until then. */
   private server: ServerName | null = null;
 
   constructor(
@@ -36,7 +36,7 @@ export class SentinelOnceClient implements ServerClient {
     return this.server === null ? null : remoteOf(this.client, this.server);
   }
 
-  /** Until a sentinel answers, each attempt asks all of them once. */
+  /** Connects to the cached address. Until one is known, each call first queries the sentinels in turn. */
   open(): void {
     if (this.server !== null) this.client.open(this.server);
     else if (!this.isAsking) this.ask();

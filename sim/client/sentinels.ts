@@ -1,7 +1,6 @@
 /**
- * The sentinels that a client knows. They are asked in turn, each with a short time limit and over a connection of its
- * own, until one has an answer; errors, silence and null answers lead to the next. The one that answered is asked first
- * the next time.
+ * Queries the sentinels that a client knows. They are tried in turn, each over a new connection with a short timeout.
+ * After an error, a timeout or a nil reply, the next is tried. The sentinel that replied is tried first next time.
  *
  * Source: steps 1 and 2 of "Guidelines for Redis clients with support for Redis Sentinel", and "Connecting to replicas"
  * there.
@@ -20,9 +19,9 @@ import type { SentinelService } from '../scenario.ts';
 import { authGreetings } from './greetings.ts';
 import { type Greeting, RedisClient, type ServerName, parseServerName } from './redisClient.ts';
 
-/** Time for one sentinel to accept the connection and to answer. The guidelines want a few hundred milliseconds. */
+/** The time that one sentinel has to accept the connection and reply. The guidelines suggest a few hundred ms. */
 export const SENTINEL_TIMEOUT_MS = 300;
-/** Pause after all sentinels were asked in vain, or the server had the wrong role. */
+/** The delay before retrying after no sentinel gave an address, or after the server had the wrong role. */
 export const SENTINEL_RETRY_MS = 300;
 
 const SENTINEL: Bytes = bytes('SENTINEL');
@@ -36,12 +35,12 @@ export class Sentinels {
   private readonly name: Bytes;
   private readonly greetings: readonly Greeting[];
   private readonly timeoutMs: number;
-  /** In the order in which they are asked. */
+  /** The sentinels, in the order in which they are queried. */
   private order: readonly ServerName[];
-  /** The connection of the current question. */
+  /** The connection of the query in progress, if any. */
   private asking: RedisClient | null = null;
 
-  /** `timeoutMs`: for each of them. */
+  /** `timeoutMs` applies to each sentinel separately. */
   constructor(host: Host, { name, sentinels, password }: SentinelService, timeoutMs: number = SENTINEL_TIMEOUT_MS) {
     this.host = host;
     this.timeoutMs = timeoutMs;
@@ -50,26 +49,24 @@ export class Sentinels {
     this.order = sentinels.map(parseServerName);
   }
 
-  /** Asks for the address of the primary; null if no sentinel knows it. One question at a time. */
+  /** Queries the primary's address. `done` gets null if no sentinel knows it. Only one query may run at a time. */
   askPrimary(done: (server: ServerName | null) => void): void {
     this.ask([SENTINEL, bytes(SENTINEL_COMMAND.primaryAddress), this.name], readAddress, done);
   }
 
-  /**
-   * Asks for the addresses of the replicas, without those that the sentinel finds down; null if no sentinel knows them.
-   */
+  /** Queries the addresses of the replicas that are not marked down. `done` gets null if no sentinel lists replicas. */
   askReplicas(done: (servers: readonly ServerName[] | null) => void): void {
     this.ask([SENTINEL, REPLICAS, this.name], readReplicas, done);
   }
 
-  /** Stops the current question; its `done` is never called. */
+  /** Cancels the query in progress, without calling its `done` callback. */
   cancel(): void {
     const { asking } = this;
     this.asking = null;
     asking?.close('given up');
   }
 
-  /** Puts this sentinel first. */
+  /** Moves a sentinel to the front of the query order. */
   prefer(sentinel: ServerName): void {
     this.order = [sentinel, ...this.order.filter((other) => !sameServer(other, sentinel))];
   }
@@ -122,7 +119,9 @@ export class Sentinels {
 export const sameServer = (left: ServerName, right: ServerName): boolean =>
   left.host === right.host && left.port === right.port;
 
-/** An address from a sentinel's answer or message; null if it has none, as when a name could not be resolved yet. */
+/**
+ * Parses an address from a sentinel's reply or message. Returns null if it is missing, as for an unresolved hostname.
+ */
 export const readServer = (host: unknown, port: unknown): ServerName | null => {
   if (typeof host !== 'string' || host === '' || typeof port !== 'string' || !/^[1-9][0-9]{0,4}$/.test(port))
     return null;
@@ -142,7 +141,7 @@ const readReplicas = (reply: Reply): readonly ServerName[] | null => {
   });
 };
 
-/** A map as RESP2 has it: names and values in turn. */
+/** Parses a RESP2 map, which is an array of alternating names and values. */
 const readFields = (item: Reply): ReadonlyMap<unknown, unknown> => {
   const list: readonly Reply[] = Array.isArray(item) ? item : [];
   return new Map(list.flatMap((name, index) => (index % 2 === 0 ? [[name, list[index + 1]] as const] : [])));

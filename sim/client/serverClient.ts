@@ -1,41 +1,42 @@
 /**
- * A client's connection to its server, however that is found. Workloads, probes and readers use it. The simplest way is
- * in this file: a fixed name, which is resolved at each attempt. `locate.ts` has all ways.
+ * The interface of a client's connection to its server, however the server is located. Workloads, probes and readers
+ * use it. This file has the simplest implementation: a fixed name, resolved on each attempt. `locate.ts` selects among
+ * all of them.
  */
 import { type Bytes, type Host, bytes } from '../../engine/index.ts';
 import { type Answer, type Greeting, RedisClient, type RedisClientEvents, type ServerName } from './redisClient.ts';
 
 export interface ServerClient {
-  /** Requests can be sent. */
+  /** Whether requests can be sent. */
   readonly isOpen: boolean;
   /** `address:port` of the server; null if not connected. */
   readonly remote: Bytes | null;
-  /** Starts to look for the server, unless it does so already or is connected. */
+  /** Starts locating and connecting to the server, unless that is in progress or done. */
   open(): void;
   /** Sends a request. The connection must be open. */
   send(argv: readonly Bytes[], answer: Answer): void;
-  /** Only clients with several connections have it: see `sendBehind`. */
+  /** Sends a request on the same connection as the previous one. Only clients with several connections implement it. */
   sendBehind?(argv: readonly Bytes[], answer: Answer): void;
-  /** Only clients with several connections have it: see `pinnedTo`. */
+  /** Returns the connection for a key (see `pinnedTo`). Only clients with several connections implement it. */
   pinned?(key: Bytes): Sender | null;
   /**
-   * Closes the connection, or stops connecting; open requests end without an answer. `open` starts again. If the client
-   * has several connections and `key` is given, only the one for that key is closed, and the client stays open.
+   * Closes the connection or stops connecting, until the next `open`. Pending requests complete without a reply. If the
+   * client has several connections and `key` is given, only that key's connection is closed, and the client stays open.
    */
   close(reason: string, key?: Bytes): void;
-  /** Closes it for good, with everything else that it keeps open. */
+  /** Closes the client permanently, including auxiliary connections such as sentinel subscriptions. */
   end(reason: string): void;
 }
 
-/** Takes requests, and answers them in their order. */
+/** A connection that accepts requests and delivers their replies in order. */
 export type Sender = Pick<ServerClient, 'send'>;
 
-/** Events of the connection. */
+/** The callbacks for when a client's connection opens or is lost. */
 export type ServerClientEvents = Pick<RedisClientEvents, 'opened' | 'lost'>;
 
 /**
- * Sends a request directly after the previous one, over the same connection, as WAIT needs it. If the previous one is
- * refused or has no answer, this one has no answer either.
+ * Sends a request directly after the previous one on the same connection, as WAIT requires. If the previous request is
+ * rejected or gets no reply, this one gets no reply either.
  */
 export const sendBehind = (client: ServerClient, argv: readonly Bytes[], answer: Answer): void => {
   if (client.sendBehind === undefined) client.send(argv, answer);
@@ -43,14 +44,14 @@ export const sendBehind = (client: ServerClient, argv: readonly Bytes[], answer:
 };
 
 /**
- * The connection that is used for this key now, for requests that must stay together, such as WATCH to EXEC. Send
- * further ones from within an answer. Null: there is none yet, try again soon. Redirections come back as errors, and
- * update the client's map.
+ * Returns the current connection for a key, for requests that must stay together, such as WATCH to EXEC. Send follow-up
+ * requests from a reply callback. Returns null if it is not open yet, so retry soon. Redirections are returned as
+ * errors, and update the slot map.
  */
 export const pinnedTo = (client: ServerClient, key: Bytes): Sender | null =>
   client.pinned === undefined ? client : client.pinned(key);
 
-/** `address:port` of the other end. */
+/** Returns the server's `address:port`, or null if the client is not connected. */
 export const remoteOf = (client: RedisClient, server: ServerName): Bytes | null =>
   client.remoteAddress === null ? null : bytes(`${client.remoteAddress}:${server.port}`);
 

@@ -1,7 +1,7 @@
 /**
- * Listens to one sentinel for the news that the primary is another one. When that sentinel goes, or is silent, it
- * listens to the next. Nobody tells what was said meanwhile: news hastens a client, which must find its primary without
- * them too.
+ * Subscribes to one sentinel's `+switch-master` messages. If that sentinel disconnects or stops replying, it moves to
+ * the next. Messages published in between are lost, so they only speed up a client, which must also find its primary
+ * without them.
  *
  *   stopped --start--> listening --lost--> waiting --SENTINEL_RETRY_MS--> listening (to the next sentinel)
  *   listening, waiting --stop--> stopped
@@ -15,17 +15,17 @@ import { authGreetings, subscribeGreeting } from './greetings.ts';
 import { RedisClient, type ServerName, parseServerName } from './redisClient.ts';
 import { SENTINEL_RETRY_MS, SENTINEL_TIMEOUT_MS, readServer } from './sentinels.ts';
 
-/** If a sentinel is silent for so long, it gets a PING, and as long again to answer. */
+/** The interval between PINGs to the subscribed sentinel, which must reply before the next is due. */
 export const LISTENER_PING_PERIOD_MS = 3000;
 
 const SWITCH: Bytes = bytes(SENTINEL_EVENT.switchPrimary);
-/** Of any instance: `master name host port`, or a replica's. */
+/** The `+sdown` channel. Its messages concern any instance, and have the form `master name host port` for a primary. */
 const DOWN: Bytes = bytes(SENTINEL_EVENT.sdown);
 
-/** `name old-host old-port new-host new-port` */
+/** The number of fields in a `+switch-master` message: `name old-host old-port new-host new-port`. */
 const SWITCH_WORDS = 5;
 
-/** `to`: the address of the new primary; `sentinel`: the one that told. */
+/** Called with the new primary's address, and the sentinel that announced it. */
 export type SwitchHandler = (to: ServerName, sentinel: ServerName) => void;
 
 export class SwitchListener {
@@ -40,7 +40,7 @@ export class SwitchListener {
   private timer: Timer | null = null;
   private isPingOpen = false;
 
-  /** `down`: the sentinel has found the primary down; null: nobody wants to know. */
+  /** `down`, if given, is called when the sentinel marks the primary SDOWN. */
   constructor(
     host: Host,
     { name, sentinels, password }: SentinelService,

@@ -1,4 +1,4 @@
-/** A run is synchronous, so what custom code does after an `await` would happen after the verdict. */
+/** Rejects promises from custom code. A run is synchronous, so code after an `await` would run after the verdict. */
 import { type Host, ScenarioError, said } from '../../engine/index.ts';
 
 export const isThenable = <Value>(value: Value | PromiseLike<Value>): value is PromiseLike<Value> =>
@@ -13,7 +13,7 @@ export const notPromised = <Result>(name: string, result: Result): Result => {
   );
 };
 
-/** The callback, which throws `ScenarioError` instead of returning a promise. */
+/** Wraps a callback so that it throws `ScenarioError` if it returns a promise. */
 const synchronous =
   <Args extends readonly unknown[], Result>(
     name: string,
@@ -22,7 +22,7 @@ const synchronous =
   (...args) =>
     notPromised(name, callback(...args));
 
-/** The same for each method of an object, and for the object itself. */
+/** Wraps an object so that `ScenarioError` is thrown if it is a promise or any of its methods returns one. */
 export const withSynchronousMethods = <Owner extends object>(name: string, owner: Owner): Owner =>
   new Proxy(Object.create(notPromised(name, owner)) as Owner, {
     get: (_, key) => {
@@ -31,7 +31,7 @@ export const withSynchronousMethods = <Owner extends object>(name: string, owner
     },
   });
 
-/** The same for the callbacks that a custom workload gives its Host. */
+/** Wraps a custom workload's Host so that its callbacks throw `ScenarioError` if they return a promise. */
 export const synchronousHost = (host: Host): Host =>
   Object.assign(Object.create(host) as Host, {
     setTimer: (delayMs, callback) => host.setTimer(delayMs, synchronous('host.setTimer', callback)),

@@ -14,13 +14,13 @@ import { type Recorder, isWriter, workloadClient } from './workload.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Pace } from './pace.ts';
 
-/** Probes stop so long before the end of settling, so that nodes can become equal. */
+/** Availability probes stop this long before the recovery phase ends, so that the nodes can converge. */
 const QUIET_MS = 2000;
 
 export interface User {
   readonly name: string;
   readonly zone: string;
-  /** The program for the Host. */
+  /** The client's entry point, which runs on a Host. */
   readonly program: (host: Host) => void;
 }
 
@@ -29,22 +29,22 @@ export interface Usage {
   readonly probes: readonly ProbeRecord[];
   /** Microseconds since the start of the run. */
   now(): number;
-  /** The seed for clients' choices. */
+  /** The seed for the clients' random choices. */
   readonly seed?: number;
-  /** By name: the clients and probes that leave out requests. */
+  /** The request-skipping state of each client and probe that skips requests in quiet periods, by name. */
   readonly paces?: ReadonlyMap<string, Pace> | undefined;
-  /** When a client starts within its first second. */
+  /** Returns the offset within the first second at which a client starts. */
   phaseMs(client: ClientSpec): number;
 }
 
-/** The phases of a run with a declared size become longer while it runs, so they are read each time. */
+/** The durations of a run's phases. Do not cache them: they grow during a run with a declared data size. */
 type Phases = Pick<ExpandedScenario, 'durationMs' | 'settlingMs'>;
 
-/** When probes stop. */
+/** Returns the time at which the availability probes stop. */
 export const probesEndMicros = ({ durationMs, settlingMs }: Phases): number =>
   (durationMs + Math.max(0, settlingMs - QUIET_MS)) * MICROS_PER_MS;
 
-/** The recorder of clients that stop when the plan is over. */
+/** Creates the `Recorder` for clients that stop when the fault plan ends. */
 export const recorderOf = (phases: Phases, parts: Omit<Recorder, 'stopAtMicros'>): Recorder => ({
   ...parts,
   get stopAtMicros(): number {
@@ -52,7 +52,7 @@ export const recorderOf = (phases: Phases, parts: Omit<Recorder, 'stopAtMicros'>
   },
 });
 
-/** Clients come first, then probes, which continue during settling. */
+/** Returns a scenario's clients, followed by its availability probes, which also run during the recovery phase. */
 export const usersOf = (
   scenario: ExpandedScenario,
   { history, probes, now, seed, phaseMs, paces }: Usage,
@@ -79,7 +79,7 @@ export const usersOf = (
   ];
 };
 
-/** The client's program, for its part of the run. */
+/** Returns the client's program, restricted to the period from `fromMs` to `untilMs`. */
 const during = (
   { fromMs, untilMs }: ClientSpec,
   recorder: Recorder,
@@ -100,7 +100,7 @@ const during = (
     void host.setTimer(ms(Math.max(0, fromMs - Math.floor(recorder.now() / MICROS_PER_MS))), () => program(host));
 };
 
-/** The program that creates the topology's cluster, if it has one to be created. */
+/** Returns the program that creates the topology's cluster. */
 export const creatorOf = ({ topology }: ExpandedScenario, heard: Pick<ClusterCreation, 'created' | 'waits'>): User => {
   const first = topology.processes.find(({ name }) => name === topology.cluster?.create[0]);
   return {

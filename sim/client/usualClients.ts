@@ -1,6 +1,6 @@
 /**
- * The clients that fit a deployment, whatever it is: they ask its sentinels, know its cluster, or go where its primary
- * is. Three or four that write, in the zones in turn, and in each zone a probe for each range of slots.
+ * Builds default clients for any deployment. They use its sentinels, its cluster nodes or its primary's address. There
+ * are three or four writers, spread over the zones, and in each zone one availability probe per slot range.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import type { ClientSpec, Locator, ProbeSpec, WorkloadKind, WorkloadSpec } from '../scenario.ts';
@@ -8,12 +8,12 @@ import { clusterPlaces, rangeKeys } from '../topology/clusterSetup.ts';
 import { serviceWay } from '../topology/serviceWay.ts';
 import { type Topology, passwordOf } from '../topology/topology.ts';
 
-/** What holds of a client where nothing else is said. */
+/** The default settings of a client. */
 export const CLIENT_DEFAULTS = { kind: 'setAdd', zone: 'zone-a', operationsPerSecond: 10, timeoutMs: 1000 } as const;
 
 /**
- * Throws `ScenarioError` for a deployment whose clients would not know where to go. `zones` are where clients are; not
- * empty.
+ * Returns the default workload, with clients in `zones`, which must not be empty. Throws `ScenarioError` if it is
+ * unclear how clients should reach the deployment.
  */
 export const clientsFor = (topology: Topology, zones: readonly string[]): WorkloadSpec => {
   if (topology.cluster !== undefined) return clusterClients(topology, zones);
@@ -37,7 +37,7 @@ const clientIn = (
   ...more,
 });
 
-/** Throws `ScenarioError` where nobody could say which service is meant. */
+/** Returns how clients locate the deployment's server. Throws `ScenarioError` if that cannot be determined. */
 export const locatorOf = (topology: Topology): Locator => {
   const way = serviceWay(topology);
   if (way instanceof ScenarioError) throw way;
@@ -47,17 +47,20 @@ export const locatorOf = (topology: Topology): Locator => {
 /** The zones of a deployment's machines, in their order. */
 export const zonesOf = ({ machines }: Topology): readonly string[] => [...new Set(machines.map(({ zone }) => zone))];
 
-/** What clients of the topology's cluster are told: all of its nodes. */
+/** Returns the locator for cluster clients: all of the topology's cluster nodes, and their password. */
 export const clusterLocator = (topology: Topology): Locator => {
   const cluster = { nodes: clusterPlaces(topology) };
   const password = topology.processes.map(passwordOf).find((known) => known !== null);
   return password === undefined || password === null ? { cluster } : { cluster, password };
 };
 
-/** Keys of a client that writes to all ranges. */
+/** The number of keys of a default cluster client, so that it writes to all slot ranges. */
 const KEYS = 12;
 
-/** `C1` to `C4` in the zones in turn, and in each zone a probe for each range of slots: `P1-zone`, `P2-zone`, … */
+/**
+ * Returns the default cluster workload: clients `C1` to `C4` spread over the zones, and in each zone one probe per slot
+ * range (`P1-zone`, `P2-zone`, …).
+ */
 export const clusterClients = (topology: Topology, zones: readonly string[] = [CLIENT_DEFAULTS.zone]): WorkloadSpec => {
   const locator = clusterLocator(topology);
   return {

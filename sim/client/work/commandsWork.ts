@@ -1,8 +1,8 @@
 /**
- * `commands`: sends commands that the scenario lists, in random order, with random values for their placeholders. No
- * ledger follows them; they are there to be replicated, saved and moved.
+ * The `commands` workload: sends the commands that the scenario lists, in random order, with random values for their
+ * placeholders. The write ledger does not track them. They exercise replication, persistence and slot migration.
  *
- * Always holds: removing a command from the list changes only the operations that would have used it, so a failure
+ * Invariant: removing a command from the list changes only the operations that would have used it, so a failure
  * survives shrinking.
  */
 import { type Bytes, ErrorReply, type Reply, bytes } from '../../../engine/index.ts';
@@ -16,14 +16,14 @@ import { type Errand, type ErrandEnd, type Work, type Worker, choose, endOfReply
 const SEPARATOR = ' ; ';
 const KEYS_DEFAULT = 2;
 const REPLIES_KEPT = 3;
-/** With `countsChanges`, one operation in so many is measured. */
+/** With `countsChanges`, one operation in this many is checked for whether it changed data. */
 const MEASURED_ONE_IN = 4;
 const CHOICES = 0x7fff_ffff;
 
 type CommandsSpec = Pick<ClientSpec, 'commands' | 'hashTag' | 'keys' | 'valueBytes' | 'newKeysAfter' | 'countsChanges'>;
 type Words = readonly string[];
 
-/** Such as `HSET` or `XGROUP CREATE`. A word in upper case before a key may also be an option, as in `BITOP AND`. */
+/** Returns a command's name, such as `HSET` or `XGROUP CREATE`. An upper-case option is included, as in `BITOP AND`. */
 const nameOf = ([first = '', second = '']: Words): string => (/^[A-Z]+$/.test(second) ? `${first} ${second}` : first);
 
 const INFO: readonly string[] = ['INFO', 'persistence'];
@@ -99,7 +99,10 @@ export class CommandsWork implements Work {
   }
 }
 
-/** A cluster client follows redirections only for a single command whose first argument is its key. */
+/**
+ * Sends a batch of commands on one connection. In a cluster, redirections are followed only for a single command whose
+ * first argument is its key.
+ */
 const sendAll = (
   client: ServerClient,
   key: Bytes,

@@ -1,4 +1,6 @@
-/** `counter`: two increments by 1 to 3 for each read, drawn. */
+/**
+ * The `counter` workload: randomly reads a counter or increments it by 1 to 3, with two increments per read on average.
+ */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import { type Errand, SimpleErrand, type Work, type Worker, bulkOf, choose } from './work.ts';
 

@@ -1,8 +1,7 @@
 /**
- * WATCH and GET, then MULTI, one command and EXEC over the same connection: how a client changes a key only if its
- * value is still the one that it read, without a script.
+ * Compare-and-set without a script: sends WATCH and GET, then MULTI, one command and EXEC on the same connection.
  *
- * Always holds: nothing is executed before EXEC; if EXEC answers null, another client changed the key in between.
+ * Invariant: nothing is written before EXEC. If EXEC returns nil, another client changed the key in between.
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import { type ServerClient, pinnedTo } from '../serverClient.ts';
@@ -16,7 +15,7 @@ const EXEC: Bytes = bytes('EXEC');
 
 const ignore = (): void => {};
 
-/** `change` gets the value and returns the command to send; null: none, and the exchange has failed. */
+/** Changes a key under WATCH. `change` receives its value and returns the command to run, or null to fail instead. */
 export const exchange = (
   client: ServerClient,
   key: Bytes,
@@ -35,7 +34,7 @@ export const exchange = (
   connection.send([GET, key], (reply) => {
     const found = watched === 'ok' ? endOfReply(reply) : watched;
     if (found !== 'ok') {
-      // Only reads were sent so far.
+      // Only reads have been sent so far, so the outcome is a definite failure rather than `unknown`.
       over(found === 'refused' ? 'refused' : 'failed');
       return;
     }
@@ -49,7 +48,7 @@ export const exchange = (
   });
 };
 
-/** Sends MULTI, these commands, and EXEC. `over` gets the outcome, and the answers if it was executed. */
+/** Sends MULTI, the commands and EXEC. `over` receives the outcome, and the replies if the transaction was executed. */
 export const transact = (
   connection: Pick<ServerClient, 'send'>,
   commands: readonly (readonly Bytes[])[],
@@ -66,12 +65,12 @@ export const transact = (
   connection.send([EXEC], (reply) => {
     const end = endOfReply(reply);
     if (end === 'ok' && Array.isArray(reply)) over(endOfAll(reply as readonly Reply[]), reply as readonly Reply[]);
-    // EXECABORT means that a command was refused. The command's own answer tells why.
+    // EXECABORT means that a queued command was rejected. That command's own reply gives the reason.
     else over(end === 'failed' && queued === 'refused' ? 'refused' : end === 'ok' ? 'failed' : end, []);
   });
 };
 
-/** If one command failed and others did not, the outcome is neither `ok` nor `failed`. */
+/** Returns a transaction's outcome from its replies. It is `unknown` if some commands failed and others did not. */
 const endOfAll = (replies: readonly Reply[]): ErrandEnd => {
   const ends = replies.map(endOfReply);
   if (ends.every((end) => end === 'ok')) return 'ok';
