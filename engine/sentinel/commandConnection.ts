@@ -2,8 +2,8 @@
  * A sentinel's connection to an instance. Commands are sent in order, and each reply goes to the callback of its
  * command.
  *
- * Always holds: commands that are sent before the connection is open are kept until then. After `close` or a lost
- * connection no callback is called any more, so callers never get a reply that did not arrive.
+ * Invariant: commands sent before the connection opens are buffered until it does. No reply callback runs after `close`
+ * or after the connection is lost.
  */
 import type { Connection, Host, NetError } from '../host.ts';
 import { type Bytes, EMPTY } from '../core/bytes.ts';
@@ -27,7 +27,7 @@ export interface ConnectionTarget {
 export class CommandConnection {
   private readonly decoder: ReplyDecoder = new ReplyDecoder();
   private readonly waiting: OnReply[] = [];
-  /** After SUBSCRIBE it gets all replies; null: each reply belongs to a command. */
+  /** The callback that receives all replies after SUBSCRIBE, or null if the connection is not subscribed. */
   private subscriber: OnReply | null = null;
   private connection: Connection | null = null;
   private early: Bytes[] = [];

@@ -9,7 +9,7 @@ import type { Sentinel } from './sentinel.ts';
 export const saveAndReply = (sentinel: Sentinel): Reply =>
   sentinel.services.saveConfig() ? OK : error('ERR Failed to save config file. Check server logs.');
 
-/** Calls `use` with the primary of that name, or answers that there is none. */
+/** Calls `use` with the primary of that name, or returns an error reply if it is not monitored. */
 export const withPrimary = (sentinel: Sentinel, name: Bytes, use: (primary: WatchedPrimary) => Reply): Reply => {
   const primary = sentinel.primaries.get(name);
   return primary === undefined ? new ErrorReply(SENTINEL_TEXT.unknownName) : use(primary);

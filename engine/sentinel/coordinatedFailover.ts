@@ -1,7 +1,7 @@
 /**
- * SENTINEL FAILOVER … COORDINATED, of Valkey 9: the primary itself hands its role over. It pauses its writers, waits
- * until the chosen replica has all of their writes, and follows it; the sentinel sees the new role in INFO, then cuts
- * the clients off at both, so that they ask again who the primary is.
+ * Valkey 9's SENTINEL FAILOVER … COORDINATED, in which the primary hands over its own role. It pauses writes, waits for
+ * the chosen replica to catch up, and becomes its replica. The sentinel sees the new role in INFO, then disconnects
+ * both nodes' clients so that they look up the primary again.
  * Source: sentinel.c of Valkey 9 (sentinelFailoverSendFailover), for behaviour; its requests were recorded.
  */
 import { type Bytes, bytes } from '../core/bytes.ts';
@@ -10,16 +10,16 @@ import { killClients } from './reconfigure.ts';
 import { send } from './sendCommand.ts';
 import type { Sentinel } from './sentinel.ts';
 
-/** With less time left, the primary is not asked any more. */
+/** The minimum remaining failover time for which the sentinel still requests a handover. */
 const HANDOVER_MS_MIN = 1000;
 
-/** How long the primary may take; null: too little of the failover's time is left. */
+/** Returns the time that the primary has for the handover, or null if too little of `failover-timeout` remains. */
 export const handoverMs = (sentinel: Sentinel, primary: WatchedPrimary): number | null => {
   const left = primary.options.failoverTimeoutMs - (sentinel.nowMs - primary.failoverStateChangedMs);
   return left < HANDOVER_MS_MIN ? null : left;
 };
 
-/** Returns false if there is no connection. */
+/** Sends CLIENT PAUSE and FAILOVER TO to the primary. Returns false if there is no connection. */
 export const askForHandover = (
   sentinel: Sentinel,
   primary: WatchedPrimary,
@@ -37,7 +37,7 @@ export const askForHandover = (
   return commands.every((argv) => send(primary, argv, () => {}));
 };
 
-/** The roles have changed: both nodes save that, and their clients look for the primary again. */
+/** Completes a handover: both nodes rewrite their configuration, disconnect their clients and end the pause. */
 export const endHandover = (sentinel: Sentinel, primary: WatchedPrimary, promoted: WatchedReplica): void => {
   const name = (word: string): Bytes => sentinel.command(primary, word);
   for (const instance of [primary, promoted]) {
@@ -46,7 +46,7 @@ export const endHandover = (sentinel: Sentinel, primary: WatchedPrimary, promote
   }
 };
 
-/** Meanwhile nobody hears a hello from us through these nodes, since it would name a primary that is on its way out. */
+/** Whether the instance is in a handover. No hellos are sent through it then, as they would name the old primary. */
 export const isHandingOver = (instance: Instance): boolean => {
   if (instance.reportsFailover === true) return true;
   const primary = primaryOf(instance);

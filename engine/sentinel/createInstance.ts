@@ -1,5 +1,5 @@
 /**
- * Creates instances from commands or the configuration file, or says why they are not valid.
+ * Creates instances for commands and for the configuration file, or returns an error if they are invalid.
  * Source: createSentinelRedisInstance, sentinelCheckCreateInstanceErrors in sentinel.c of Redis 7.0.
  */
 import type { Bytes } from '../core/bytes.ts';

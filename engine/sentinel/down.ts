@@ -1,6 +1,5 @@
 /**
- * Decides who is down: subjectively, if this sentinel gets no valid reply for too long; objectively, if enough
- * sentinels agree.
+ * Failure detection: an instance is SDOWN if it sends no valid reply for too long, and ODOWN if a quorum agrees.
  * Source: sentinelCheckSubjectivelyDown, sentinelCheckObjectivelyDown, sentinelAskMasterStateToOtherSentinels and
  * sentinelReceiveIsMasterDownReply in sentinel.c of Redis 7.0.
  */
@@ -14,7 +13,7 @@ import type { Sentinel } from './sentinel.ts';
 
 /** A pub/sub connection is reopened if it is silent for this many hello periods. */
 const SILENT_HELLO_PERIODS = 3;
-/** An answer of another sentinel is valid for this many ask periods. */
+/** How long another sentinel's IS-MASTER-DOWN-BY-ADDR reply stays valid, in multiples of `ask-period`. */
 const ANSWER_ASK_PERIODS = 5;
 
 export const checkSubjectivelyDown = (sentinel: Sentinel, instance: Instance): void => {
@@ -40,7 +39,7 @@ export const checkSubjectivelyDown = (sentinel: Sentinel, instance: Instance): v
   }
 };
 
-/** Has the primary reported the role of a replica for too long, or not answered after a reboot? */
+/** Whether the primary has reported itself as a replica for too long, or has not replied PONG since a reboot. */
 const isOutOfService = (sentinel: Sentinel, primary: WatchedPrimary, now: number): boolean => {
   const roleMs = primary.downAfterMs + sentinel.periods.info * 2;
   if (primary.roleReported === 'replica' && now - primary.roleReportedMs > roleMs) return true;
@@ -87,8 +86,8 @@ export const checkObjectivelyDown = (sentinel: Sentinel, primary: WatchedPrimary
 };
 
 /**
- * Asks the other sentinels whether the primary is down. During a failover this also requests their votes. `isForced`:
- * ask now, even if they were asked recently.
+ * Asks the other sentinels whether the primary is down. During a failover this also requests their votes. With
+ * `isForced`, it asks even those that replied recently.
  */
 export const askOthers = (sentinel: Sentinel, primary: WatchedPrimary, isForced: boolean): void => {
   const now = sentinel.nowMs;
@@ -117,7 +116,7 @@ export const askOthers = (sentinel: Sentinel, primary: WatchedPrimary, isForced:
   }
 };
 
-/** Ignores replies other than [down, leader, epoch]. */
+/** Handles another sentinel's [down, leader, epoch] reply. Malformed replies are ignored. */
 const readAnswer = (sentinel: Sentinel, peer: PeerSentinel, reply: Reply): void => {
   if (!Array.isArray(reply) || reply.length !== 3) return;
   const [isDown, leader, epoch] = reply as readonly Reply[];

@@ -10,7 +10,7 @@ import type { WatchedPrimary } from './instance.ts';
 import type { Sentinel } from './sentinel.ts';
 
 export interface Vote {
-  /** Null: no vote since the process started. */
+  /** The run ID that the sentinel voted for, or null if it has not voted since it started. */
   readonly leader: Bytes | null;
   readonly epoch: number;
 }
@@ -48,7 +48,7 @@ export const vote = (sentinel: Sentinel, primary: WatchedPrimary, epoch: number,
       candidate: primary.leader,
       because,
     });
-    // After a vote for another sentinel, we leave it time before we try a failover ourselves.
+    // After voting for another sentinel, delay our own failover to give that sentinel time.
     if (lower(candidate) !== lower(sentinel.id)) primary.failoverStartMs = sentinel.nowMs + sentinel.desyncMs;
   }
   return { leader: primary.leader, epoch: primary.leaderEpoch };

@@ -26,7 +26,7 @@ import { selectReplica } from './replicaSelection.ts';
 import { switchAddress } from './reset.ts';
 import type { Sentinel } from './sentinel.ts';
 
-/** The next failover starts at the earliest this many failover-timeouts after the last one. */
+/** The minimum interval between failover attempts, in multiples of `failover-timeout`. */
 const RETRY_FAILOVER_TIMEOUTS = 2;
 /** Exit status for SENTINEL SIMULATE-FAILURE. */
 const SIMULATED_CRASH_STATUS = 99;
@@ -85,7 +85,7 @@ export const step = (sentinel: Sentinel, primary: WatchedPrimary): void => {
   }
 };
 
-/** A reset or a switch ends a failover in any state (`resetPrimary`). */
+/** The allowed failover transitions. A reset or a switch also ends a failover from any state (`resetPrimary`). */
 const NEXT: Transitions<FailoverState> = {
   none: ['wait-start'],
   'wait-start': ['select-replica', 'none'],
@@ -213,7 +213,7 @@ const sendHandover = (sentinel: Sentinel, primary: WatchedPrimary, promoted: Wat
   enter(sentinel, primary, 'wait-promotion');
 };
 
-/** The promoted replica reports that it is a primary, so this configuration is the newest from now on. */
+/** Called when the selected replica reports that it is a primary. Adopts the failover's epoch as the config epoch. */
 export const followUpPromotion = (sentinel: Sentinel, primary: WatchedPrimary, promoted: WatchedReplica): void => {
   assert(primary.promoted === promoted, 'only the selected replica can be promoted');
   primary.configEpoch = primary.failoverEpoch;
@@ -230,7 +230,7 @@ export const followUpPromotion = (sentinel: Sentinel, primary: WatchedPrimary, p
   sentinel.noteBelief(primary);
 };
 
-/** Makes the other replicas follow the new primary, `parallel-syncs` at a time. */
+/** Points the other replicas at the new primary, `parallel-syncs` at a time. */
 const reconfigureReplicas = (sentinel: Sentinel, primary: WatchedPrimary): void => {
   const { promoted } = primary;
   assert(promoted !== null, 'replicas can follow only a promoted replica');
@@ -243,7 +243,7 @@ const reconfigureReplicas = (sentinel: Sentinel, primary: WatchedPrimary): void 
     if (replica.reconf === 'sent' && now - replica.reconfSentMs > sentinel.periods.replicaReconf) {
       sentinel.event('notice', SENTINEL_EVENT.reconfSentTimeout, replica);
       mark(sentinel.host, 'sentinelReconfTimedOut');
-      // The failover does not wait for it any more, but the command is sent once again.
+      // Stop waiting for this replica, but send it the command once more.
       replica.hasReconfTimedOut = true;
       replica.enterReconf('none');
     }
@@ -281,7 +281,7 @@ const detectEnd = (sentinel: Sentinel, primary: WatchedPrimary, promoted: Watche
   }
 };
 
-/** The last step: the name now means the promoted replica. */
+/** Completes the failover by switching the monitored primary's address to the promoted replica. */
 export const switchToPromoted = (sentinel: Sentinel, primary: WatchedPrimary): void => {
   const to = (primary.promoted ?? primary).address;
   const from = primary.address;

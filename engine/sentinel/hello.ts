@@ -1,9 +1,9 @@
 /**
- * Hello messages: with them the sentinels of a primary find each other and spread new configurations. They are
- * published at the nodes and sent to the other sentinels directly. The eight fields are ip, port, run ID and current
- * epoch of the sentinel, then name, ip, port and config epoch of the primary.
+ * Hello messages, through which a primary's sentinels discover each other and spread new configurations. They are
+ * published on the data nodes and sent directly to the other sentinels. The eight fields are the sentinel's ip, port,
+ * run ID and current epoch, then the primary's name, ip, port and config epoch.
  *
- * Always holds: an invalid hello, or one about a primary that is not watched, changes nothing.
+ * Invariant: an invalid hello, or one about a primary that is not watched, changes nothing.
  * Source: sentinelSendHello, sentinelProcessHelloMessage in sentinel.c of Redis 7.0.
  */
 import { replicationPort } from '../commands/settings.ts';
@@ -42,7 +42,7 @@ export const sendHello = (sentinel: Sentinel, instance: Instance): void => {
   });
 };
 
-/** After a promotion: makes the next hello to every instance due at once. */
+/** Makes the next hello to every instance due immediately. Called after a promotion. */
 export const hurryHellos = (sentinel: Sentinel, primary: WatchedPrimary): void => {
   const period = sentinel.periods.publish + 1;
   for (const instance of [...primary.replicas.values(), ...primary.sentinels.values(), primary]) {
@@ -62,8 +62,9 @@ interface Hello {
 }
 
 /**
- * Returns the hello, or why it is invalid. Anybody who can publish at a node can send such messages. Redis accepts
- * numbers followed by other text, so that one bad message can set an epoch that no election can exceed.
+ * Parses a hello, or returns why it is invalid. Any client that can publish on a node can send one. This parser is
+ * stricter than Redis, where one bad message can set an epoch that no election can exceed, because numbers followed by
+ * other text are accepted.
  */
 const parseHello = (text: Bytes): Hello | string => {
   const fields = text.split(',') as Bytes[];
@@ -141,7 +142,7 @@ const addOrMovePeer = (sentinel: Sentinel, primary: WatchedPrimary, hello: Hello
   return peer;
 };
 
-/** Two sentinels cannot have the same address, so the old one is removed from all primaries, or loses its port. */
+/** Handles a new sentinel at a known sentinel's address. The old entry is removed, or in some versions gets port 0. */
 const dropOldAtAddress = (sentinel: Sentinel, primary: WatchedPrimary, hello: Hello): void => {
   for (const other of primary.sentinels.values()) {
     if (other.address.port !== hello.port || !sentinel.isAt(other.address, hello.ip)) continue;
@@ -165,7 +166,7 @@ const forget = (primary: WatchedPrimary, runId: Bytes): boolean => {
   return true;
 };
 
-/** If another primary has the same sentinel, both use the same connections. */
+/** Reuses the existing link to a peer sentinel that also monitors another primary. */
 export const shareLink = (sentinel: Sentinel, peer: PeerSentinel): void => {
   for (const primary of sentinel.primaries.values()) {
     const twin = primary === peer.primary ? undefined : primary.sentinels.get(peer.name);
@@ -215,9 +216,8 @@ const adopt = (sentinel: Sentinel, primary: WatchedPrimary, peer: PeerSentinel, 
 };
 
 /**
- * Not in Redis: there a sentinel whose failover is still open goes on with it, although others have failed over again
- * since, back to the primary that it is replacing. When its replica returns, it makes that one the primary, under the
- * epoch of the newer failover.
+ * Aborts a failover after others have since failed back to the primary that it is replacing. Redis does not do this: it
+ * continues, and when its replica returns, makes it the primary under the newer failover's epoch.
  */
 const endOvertaken = (sentinel: Sentinel, primary: WatchedPrimary, peer: PeerSentinel): void => {
   mark(sentinel.host, 'sentinelFailoverOvertaken');

@@ -15,8 +15,7 @@ import { callReconfigScript } from './reconfigScript.ts';
 import { ID_LENGTH, type Sentinel } from './sentinel.ts';
 
 /**
- * A node that wrongly reports the role of a primary is left alone for this many hello periods, because a new
- * configuration may be on its way.
+ * The hello periods to wait before demoting a node that claims to be a primary, in case a new configuration arrives.
  */
 const CONVERT_HELLO_PERIODS = 4;
 
@@ -41,7 +40,7 @@ const FIELD_INITIALS: string = [
 
 /** Reads an INFO reply, then acts on it, except in TILT mode. */
 export const refreshInfo = (sentinel: Sentinel, instance: WatchedPrimary | WatchedReplica, text: Bytes): void => {
-  // A part of little more than itself, so it need not be copied.
+  // No copy is needed, because the text is a slice of a buffer that is barely larger.
   instance.infoText = text;
   if (instance.kind === 'replica') instance.primaryLinkDownMs = 0;
   let role: Role | null = null;
@@ -90,7 +89,7 @@ const takeFailover = (sentinel: Sentinel, instance: WatchedPrimary | WatchedRepl
   instance.reportsFailoverSinceMs = sentinel.nowMs;
 };
 
-/** `slave0:ip=…,port=…,…`: one of the primary's replicas. */
+/** Adds the replica from a primary's INFO line such as `slave0:ip=…,port=…,…`, if it is new. */
 const takeReplica = (sentinel: Sentinel, primary: WatchedPrimary, field: string, value: Bytes): void => {
   if (infoReplicaIndex(field) === null) return;
   const fields = new Map(value.split(',').map((pair) => pair.split('=', 2) as [string, string]));
@@ -103,7 +102,7 @@ const takeReplica = (sentinel: Sentinel, primary: WatchedPrimary, field: string,
   sentinel.services.saveConfig();
 };
 
-/** Fields that count only after `role:slave`; Redis writes them in that order. */
+/** Reads a replica's INFO field. Most fields count only after `role:slave`, which Redis writes first. */
 const takeReplicaField = (
   sentinel: Sentinel,
   replica: WatchedReplica,
@@ -144,7 +143,7 @@ const takeReplicaField = (
   }
 };
 
-/** Records a changed role. If INFO contained none, the event says that it is a replica. */
+/** Records a change of the reported role. If INFO had no role, the event reports the node as a replica. */
 const takeRole = (sentinel: Sentinel, instance: WatchedPrimary | WatchedReplica, role: Role | null): void => {
   if (role === instance.roleReported) return;
   instance.roleReportedMs = sentinel.nowMs;
@@ -154,7 +153,7 @@ const takeRole = (sentinel: Sentinel, instance: WatchedPrimary | WatchedReplica,
   sentinel.event('verbose', event, instance, ` new reported role is ${roleWord(role ?? 'replica')}`);
 };
 
-/** A replica reports the role of a primary. It is the one that we promote, or it must be corrected. */
+/** Handles a replica that reports itself as a primary: either its promotion has succeeded, or it must be demoted. */
 const handlePrimaryClaim = (sentinel: Sentinel, replica: WatchedReplica): void => {
   const { primary } = replica;
   if (replica.isPromoted && primary.failoverState === 'wait-promotion') {

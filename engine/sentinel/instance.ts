@@ -13,10 +13,10 @@ import type { InstanceLink } from './instanceLink.ts';
 
 export type InstanceKind = 'primary' | 'replica' | 'sentinel';
 
-/** Common to all instances. */
+/** The state shared by monitored primaries, replicas and peer sentinels. */
 abstract class InstanceBase {
   abstract readonly kind: InstanceKind;
-  /** Primary: its configured name. Replica: address and port. Sentinel: its run ID. */
+  /** The configured name of a primary, the address and port of a replica, or the run ID of a sentinel. */
   readonly name: Bytes;
   address: InstanceAddress;
   link: InstanceLink;
@@ -24,19 +24,19 @@ abstract class InstanceBase {
   isSdown = false;
   sdownSinceMs = 0;
   odownSinceMs = 0;
-  /** The event that made the instance SDOWN, or that ended it. */
+  /** The trace event that last set or cleared the instance's SDOWN state. */
   sdownCause: CauseId = NO_CAUSE;
-  /** SCRIPT KILL has been sent, and is not sent again. */
+  /** Whether SCRIPT KILL has been sent, so that it is not sent again. */
   scriptKillSent = false;
   lastPublishMs: number;
   infoMs = 0;
   /** The text of the last INFO. */
   infoText: Bytes = EMPTY;
   infoCause: CauseId = NO_CAUSE;
-  /** Whether it was in a FAILOVER at its last INFO, as nodes say from Redis 6.2 on; null: it never said. */
+  /** Whether the last INFO showed a FAILOVER in progress. Null if the field was never reported (before Redis 6.2). */
   reportsFailover: boolean | null = null;
   reportsFailoverSinceMs = 0;
-  /** Null: the last INFO contained no role. */
+  /** The role in the instance's last INFO, or null if that had no role. */
   roleReported: Role | null;
   roleReportedMs: number;
   downAfterMs: number;
@@ -58,7 +58,7 @@ abstract class InstanceBase {
     this.downAfterMs = downAfterMs;
   }
 
-  /** Whether it has not been down in the last `forMs`. */
+  /** Whether the instance has not been marked down in the last `forMs`. */
   wasUpFor(forMs: number, nowMs: number): boolean {
     const latest = Math.max(this.sdownSinceMs, this.odownSinceMs);
     return latest === 0 || nowMs - latest > forMs;
@@ -89,12 +89,12 @@ export interface PrimaryOptions {
   notificationScript: Bytes | null;
   clientReconfigScript: Bytes | null;
   rebootDownAfterMs: number;
-  /** Commands that its nodes know by another name. The keys are the original names in lower case. */
+  /** The commands that are renamed on this primary's nodes, keyed by their original names in lower case. */
   readonly renamedCommands: Map<Bytes, RenamedCommand>;
 }
 
 export interface RenamedCommand {
-  /** As it was written in the configuration. */
+  /** The original command name, as spelled in the configuration. */
   readonly from: Bytes;
   readonly to: Bytes;
 }
@@ -106,18 +106,18 @@ export class WatchedPrimary extends InstanceBase {
   readonly sentinels: Map<Bytes, PeerSentinel> = new Map();
   isOdown = false;
   odownCause: CauseId = NO_CAUSE;
-  /** It has rebooted and not answered PONG yet. */
+  /** Whether the primary has rebooted and not yet replied PONG. */
   isRebooting = false;
   rebootedMs = 0;
   configEpoch = 0;
-  /** Our last vote and its epoch; null after a restart. */
+  /** The run ID that this sentinel last voted for, in `leaderEpoch`. Null after a restart. */
   leader: Bytes | null = null;
   leaderEpoch = 0;
   voteCause: CauseId = NO_CAUSE;
   failoverState: FailoverState = 'none';
   failoverEpoch = 0;
   isForced = false;
-  /** The primary is to hand its role over itself. */
+  /** Whether the failover is coordinated, so that the primary hands over its role itself. */
   isCoordinated = false;
   failoverStartMs = 0;
   failoverStateChangedMs = 0;
@@ -141,7 +141,7 @@ export class WatchedPrimary extends InstanceBase {
     return this.failoverState !== 'none';
   }
 
-  /** A failover has begun, and no replica has been promoted yet. */
+  /** Whether a failover has begun but no replica has been promoted yet. */
   get awaitsPromotion(): boolean {
     return this.isFailingOver && !this.hasPromoted;
   }
@@ -150,7 +150,7 @@ export class WatchedPrimary extends InstanceBase {
     return this.failoverState === 'reconf-replicas' || this.failoverState === 'update-config';
   }
 
-  /** Whether it seems to work, so that other instances can be made to follow it. */
+  /** Whether the primary appears healthy enough for other nodes to be pointed at it. */
   looksSane(nowMs: number, infoPeriodMs: number): boolean {
     return this.roleReported === 'primary' && !this.isSdown && !this.isOdown && nowMs - this.infoMs < infoPeriodMs * 2;
   }
@@ -161,10 +161,10 @@ export class WatchedPrimary extends InstanceBase {
   }
 }
 
-/** A replica's progress in following the new primary. */
+/** A replica's progress in being reconfigured to replicate from the new primary. */
 export type ReconfState = 'none' | 'sent' | 'in-progress' | 'done';
 
-/** The command is sent again after a timeout, and to every unfinished replica when the failover times out. */
+/** The allowed reconfiguration transitions. REPLICAOF is resent after a timeout, and when the failover times out. */
 const NEXT_RECONF: Transitions<ReconfState> = {
   none: ['sent'],
   sent: ['in-progress', 'none', 'sent'],
@@ -178,9 +178,9 @@ export class WatchedReplica extends InstanceBase {
   isPromoted = false;
   reconf: ReconfState = 'none';
   reconfSentMs = 0;
-  /** It took too long: the failover does not wait for it any more. */
+  /** Whether reconfiguring this replica timed out, so that the failover no longer waits for it. */
   hasReconfTimedOut = false;
-  /** From its INFO, in milliseconds; -1000 if it never had a link. */
+  /** How long the replica's link to its primary has been down according to INFO, in ms. -1000 if it was never up. */
   primaryLinkDownMs = 0;
   priority = 100;
   isAnnounced = true;
@@ -188,7 +188,7 @@ export class WatchedReplica extends InstanceBase {
   primaryHost: Bytes | null = null;
   primaryPort = 0;
   primaryLinkUp = false;
-  /** When its primary last changed. */
+  /** When the replica last reported a different primary. */
   confChangedMs: number;
 
   constructor(name: Bytes, address: InstanceAddress, link: InstanceLink, primary: WatchedPrimary, nowMs: number) {
@@ -206,7 +206,7 @@ export class WatchedReplica extends InstanceBase {
 export class PeerSentinel extends InstanceBase {
   readonly kind = 'sentinel' as const;
   readonly primary: WatchedPrimary;
-  /** Its last answer to the question whether the primary is down. */
+  /** Whether this peer's last reply reported the primary as down. */
   saysDown = false;
   lastDownReplyMs: number;
   downReplyCause: CauseId = NO_CAUSE;

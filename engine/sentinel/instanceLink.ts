@@ -8,13 +8,13 @@ import type { CauseId } from '../core/units.ts';
 import type { CommandConnection } from './commandConnection.ts';
 
 export class InstanceLink {
-  /** Number of primaries that share it. */
+  /** The number of monitored primaries that share this link. */
   shares = 1;
-  /** At least one of the connections is missing. */
+  /** Whether the command connection or the pub/sub connection is missing. */
   isDisconnected = true;
-  /** The name is being resolved; after that the missing connections are opened. */
+  /** Whether the host name is being resolved, after which the missing connections will be opened. */
   isOpening = false;
-  /** The last SUBSCRIBE got an error. */
+  /** Whether the last SUBSCRIBE got an error reply. */
   isSubscribeRefused = false;
   /** Number of commands without a reply so far. */
   pendingCommands = 0;
@@ -24,17 +24,17 @@ export class InstanceLink {
   pubsubOpenedMs = 0;
   pubsubActivityMs = 0;
   lastReconnectMs = 0;
-  /** When the PING was sent that has no valid reply yet; 0: there is none. */
+  /** When the oldest PING without a valid reply was sent, or 0 if there is none. */
   activePingMs: number;
   lastPingMs = 0;
   lastPongMs: number;
-  /** Last valid reply: PONG, or that the node is loading or has lost its primary. */
+  /** The time of the last valid reply to PING: PONG, LOADING or MASTERDOWN. */
   lastAvailableMs: number;
-  /** The event that brought that reply. */
+  /** The trace event that delivered the last valid reply. */
   availableCause: CauseId;
 
   constructor(nowMs: number, cause: CauseId) {
-    // As if a PING had been sent, so that an instance that never connects is found to be down too.
+    // Start as if a PING were pending, so that an instance that never connects is also marked down.
     this.activePingMs = nowMs;
     this.lastPongMs = nowMs;
     this.lastAvailableMs = nowMs;
@@ -54,7 +54,7 @@ export class InstanceLink {
     this.isDisconnected = true;
   }
 
-  /** One primary stops using the link. The last one closes it. */
+  /** Releases one primary's reference to the link, and closes the link when none remains. */
   release(): void {
     assert(this.shares > 0, 'a link must not be released more often than it was shared');
     this.shares--;

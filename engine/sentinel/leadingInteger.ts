@@ -6,9 +6,9 @@ import type { Bytes } from '../core/bytes.ts';
 
 const leading = (text: Bytes): bigint => BigInt(/^[ \t\r\n]*\+?(-?[0-9]+)/.exec(text)?.[1] ?? '0');
 
-/** Wrapped to 32 bits, like a C int. */
+/** Parses the leading integer of `text`, wrapped to 32 bits like a C int. */
 export const leadingInt = (text: Bytes): number => Number(BigInt.asIntN(32, leading(text)));
 
-/** Limited to the integers that a double holds exactly. Real epochs are never greater. */
+/** Parses the leading integer of `text` as an epoch, clamped to the safe integers. Real epochs are never larger. */
 export const leadingEpoch = (text: Bytes): number =>
   Math.max(0, Math.min(Number(leading(text)), Number.MAX_SAFE_INTEGER));

@@ -19,14 +19,16 @@ import { numericAddress } from '../core/numericAddress.ts';
 import { resetPrimary } from './reset.ts';
 import type { Sentinel } from './sentinel.ts';
 
-/** Sends `+monitor`. Its name has been looked up; at the start, an unknown one appears with an empty address. */
+/**
+ * Emits `+monitor` after the primary's host name is looked up. An unresolved name at start-up gives an empty address.
+ */
 export const announceMonitored = (sentinel: Sentinel, primary: WatchedPrimary): void => {
   sentinel.event('warning', SENTINEL_EVENT.monitor, primary, ` quorum ${primary.options.quorum}`);
 };
 
 const NO_SUCH_HOST = error('ERR Invalid IP address or hostname specified');
 
-/** MONITOR name host port quorum. A name is looked up first: the sentinel stands still until there is an answer. */
+/** Handles MONITOR name host port quorum. A host name is resolved first, which blocks the sentinel. */
 export const monitor = (sentinel: Sentinel, client: Client, argv: readonly Bytes[]): Reply => {
   const [, , name, hostname, portText, quorumText] = argv as readonly [Bytes, Bytes, Bytes, Bytes, Bytes, Bytes];
   const quorum = parseInt64(quorumText);
@@ -71,20 +73,22 @@ export const remove = (sentinel: Sentinel, name: Bytes): Reply =>
     return saveAndReply(sentinel);
   });
 
-/** Returns how many were reset. As in Redis, the configuration file is not written until the next change. */
+/**
+ * Resets the matching primaries and returns their number. As in Redis, the file is not rewritten until a later change.
+ */
 export const reset = (sentinel: Sentinel, pattern: Bytes): Reply => {
   const matching = [...sentinel.primaries.values()].filter(({ name }) => globMatch(pattern, name));
   for (const primary of matching) {
     const reported = primary.currentAddress;
     resetPrimary(sentinel, primary, true);
     sentinel.event('warning', SENTINEL_EVENT.resetPrimary, primary);
-    // The leader of a failover has reported the promoted replica until now.
+    // A reset during a failover makes the leader report the old primary again, instead of the promoted replica.
     if (primary.currentAddress !== reported) sentinel.noteBelief(primary);
   }
   return matching.length;
 };
 
-/** Starts a failover without the agreement of other sentinels. A coordinated one needs it. */
+/** Handles SENTINEL FAILOVER. It needs the other sentinels' votes only with the COORDINATED option. */
 export const failover = (sentinel: Sentinel, name: Bytes, option?: Bytes): Reply =>
   withPrimary(sentinel, name, (primary) => {
     const { coordinatesFailovers } = sentinel.services.settings.version.behaviour;
@@ -93,7 +97,7 @@ export const failover = (sentinel: Sentinel, name: Bytes, option?: Bytes): Reply
     if (primary.isFailingOver) return error('INPROG Failover already in progress');
     if (selectReplica(sentinel, primary) === null) return error(SENTINEL_TEXT.noGoodReplica);
     sentinel.host.log('warning', `Executing user requested FAILOVER of '${primary.name}'`);
-    // Only about a primary that it finds down can it ask the others for votes.
+    // Mark the primary SDOWN, because votes are requested only for a primary that is down.
     if (coordinatesFailovers) Object.assign(primary, { isSdown: true, sdownSinceMs: sentinel.nowMs });
     start(sentinel, primary);
     primary.isForced = option === undefined;

@@ -17,7 +17,7 @@ import type { Sentinel } from './sentinel.ts';
 
 /** INFO period for replicas while their primary is down or failing over, or their link to it is down. */
 const URGENT_INFO_MS = 1000;
-/** Length of our ID in the name for CLIENT SETNAME, which shows operators who is connected. */
+/** The number of run ID characters in the CLIENT SETNAME name, which identifies this sentinel to operators. */
 const NAME_ID_LENGTH = 8;
 
 /** Opens missing connections, at most once in a ping period. */
@@ -27,16 +27,15 @@ export const reconnect = (sentinel: Sentinel, instance: Instance): void => {
   const now = sentinel.nowMs;
   if (now - link.lastReconnectMs < sentinel.periods.ping) return;
   link.lastReconnectMs = now;
-  // Redis blocks while it resolves a name. Here the rest of this tick comes first, so it must see what it would see
-  // afterwards: an open link
-  // with a PING on its way, not a missing link.
+  // Redis blocks while it resolves a name, but here the rest of the tick runs first. Make the link look as it will
+  // afterwards: open with a PING pending, rather than disconnected.
   link.isOpening = address.ip !== EMPTY;
   if (link.isOpening && link.commands === null && link.activePingMs === 0) link.activePingMs = now;
   let isAfterTick = false;
   sentinel.resolve(instance, () => {
     link.isOpening = false;
     open(sentinel, instance);
-    // The link will be closed again before the next tick.
+    // Send the periodic commands now, because a refused SUBSCRIBE will close the link again before the next tick.
     if (isAfterTick && link.isSubscribeRefused) sendPeriodicCommands(sentinel, instance);
   });
   isAfterTick = true;
@@ -44,7 +43,7 @@ export const reconnect = (sentinel: Sentinel, instance: Instance): void => {
 
 const open = (sentinel: Sentinel, instance: Instance): void => {
   const { link, address } = instance;
-  // The name is unknown: treated like a connection that failed.
+  // Treat an unresolved host name like a failed connection.
   if (address.ip === EMPTY) return;
   if (link.commands === null) {
     link.pendingCommands = 0;
@@ -75,14 +74,14 @@ const openPubsub = (sentinel: Sentinel, instance: WatchedPrimary | WatchedReplic
   const subscribe = sentinel.command(primaryOf(instance), 'SUBSCRIBE');
   connection.subscribe([subscribe, HELLO_CHANNEL], (reply) => {
     link.pubsubActivityMs = sentinel.nowMs;
-    // The node refuses SUBSCRIBE, for example because it wants a password.
+    // The node may refuse SUBSCRIBE, for example because it requires a password.
     link.isSubscribeRefused = reply instanceof ErrorReply;
     if (link.isSubscribeRefused) link.closePubsub();
     else heard(sentinel, reply);
   });
 };
 
-/** Handles messages of the hello channel, including our own. */
+/** Handles a message on the hello channel, ignoring this sentinel's own hellos. */
 const heard = (sentinel: Sentinel, reply: Reply): void => {
   const items = reply instanceof PushReply ? reply.items : reply;
   if (!Array.isArray(items) || items.length !== 3 || items[0] !== 'message') return;
@@ -163,7 +162,7 @@ const sendInfo = (sentinel: Sentinel, instance: WatchedPrimary | WatchedReplica)
   });
 };
 
-/** The instance may have been removed (RESET, REMOVE, a switch) before its reply arrived. */
+/** Whether the instance is still monitored. RESET, REMOVE or a switch may remove it before its reply arrives. */
 const isWatched = (sentinel: Sentinel, instance: WatchedPrimary | WatchedReplica): boolean => {
   const primary = primaryOf(instance);
   if (sentinel.primaries.get(primary.name) !== primary) return false;
@@ -178,7 +177,7 @@ const sendPing = (sentinel: Sentinel, instance: Instance): void => {
   if (link.activePingMs === 0) link.activePingMs = link.lastPingMs;
 };
 
-/** Replies of a living node: PONG, or that it is loading or has lost its primary. */
+/** Matches the PING replies that show a node to be alive. */
 const VALID_REPLY = /^(?:PONG|LOADING|MASTERDOWN)/;
 
 const pingAnswered = (sentinel: Sentinel, instance: Instance, reply: Reply): void => {

@@ -33,7 +33,7 @@ export const newPeriods = (): Periods => ({
   scriptRetryDelay: 30_000,
 });
 
-/** The names in SENTINEL DEBUG, in its order. */
+/** The parameter names of SENTINEL DEBUG, in the order of its reply. */
 export const PERIOD_NAMES: readonly (readonly [string, keyof Periods])[] = [
   ['info-period', 'info'],
   ['ping-period', 'ping'],
@@ -50,7 +50,7 @@ export const PERIOD_NAMES: readonly (readonly [string, keyof Periods])[] = [
   ['script-retry-delay', 'scriptRetryDelay'],
 ];
 
-/** Most commands without a reply for each primary that shares the link. */
+/** The maximum number of unanswered commands on a link, per primary that shares it. */
 export const PENDING_COMMANDS_MAX = 100;
-/** Each tick draws a new frequency between 10 Hz and twice that. */
+/** The base frequency of the sentinel's timer. Each tick picks a random frequency between this and twice this. */
 export const TICK_HZ = 10;

@@ -1,6 +1,6 @@
 /**
- * Runs the client-reconfig script, which tells a program of the operator that a primary has moved. Source: sentinel.c
- * of Redis 7.0.
+ * Runs the `client-reconfig-script`, which notifies the operator's tooling that a primary's address has changed.
+ * Source: sentinel.c of Redis 7.0.
  */
 import { bytes } from '../core/bytes.ts';
 import type { InstanceAddress } from './address.ts';

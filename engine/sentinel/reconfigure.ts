@@ -11,8 +11,8 @@ import { send } from './sendCommand.ts';
 import type { Sentinel } from './sentinel.ts';
 
 /**
- * The transaction also disconnects the clients, so that they ask again who the primary is. If `to` is null, the replica
- * becomes a primary. Returns false if there is no connection.
+ * Sends the transaction that points a replica at `to`, or promotes it if `to` is null. It also disconnects the node's
+ * clients, so that they look up the primary again. Returns false if there is no connection.
  */
 export const sendReplicaof = (sentinel: Sentinel, replica: WatchedReplica, to: InstanceAddress | null): boolean => {
   const { primary } = replica;
@@ -33,7 +33,7 @@ export const sendReplicaof = (sentinel: Sentinel, replica: WatchedReplica, to: I
     if (!(reply instanceof ErrorReply)) return;
     errors.push({ command, error: errorKind(reply.text) });
     const [first] = errors;
-    // Without MULTI, each command takes effect by itself.
+    // If MULTI was rejected, each command still runs individually.
     const hasFailed = first?.command !== 'MULTI' || errors.some((one) => one.command === COMMAND_SLAVEOF.toUpperCase());
     if (command === 'EXEC' && first !== undefined && hasFailed)
       sentinel.host.obstacle?.({ kind: 'orderRefused', instance: sentinel.place(replica.address), ...first });
@@ -41,7 +41,7 @@ export const sendReplicaof = (sentinel: Sentinel, replica: WatchedReplica, to: I
   return commandsOf(name).every((argv, index) => send(replica, argv, (reply) => replied(standard[index] ?? '', reply)));
 };
 
-/** The node saves its configuration and disconnects its clients. `name`: a command's name at this node. */
+/** Returns the commands that save a node's configuration and disconnect its clients. `name` maps renamed commands. */
 export const killClients = (name: (word: string) => Bytes): readonly (readonly Bytes[])[] => [
   [name('CONFIG'), bytes('REWRITE')],
   [name('CLIENT'), bytes('KILL'), bytes('TYPE'), bytes('normal')],

@@ -7,18 +7,17 @@ import type { Unfitness } from '../core/obstacles.ts';
 import type { WatchedPrimary, WatchedReplica } from './instance.ts';
 import type { Sentinel } from './sentinel.ts';
 
-/** Its last valid reply may be this many ping periods old. */
+/** The maximum age of a candidate replica's last valid reply, in ping periods. */
 const AVAILABLE_PING_PERIODS = 5;
-/** Its last INFO may be this many INFO periods old, or ping periods while the primary is down. */
+/**
+ * The maximum age of a candidate's last INFO, in INFO periods. `INFO_PING_PERIODS` applies while the primary is down.
+ */
 const INFO_PERIODS = 3;
 const INFO_PING_PERIODS = 5;
-/**
- * Its link to the primary may have been down for this many times down-after, in addition to the time that the primary
- * is down.
- */
+/** How long a candidate's link may have been down before the primary's SDOWN, in `down-after-milliseconds` periods. */
 const LINK_DOWN_AFTERS = 10;
 
-/** Returns null if no replica is suitable. */
+/** Returns the best replica to promote, or null if none is suitable. */
 export const selectReplica = (sentinel: Sentinel, primary: WatchedPrimary): WatchedReplica | null => {
   const replicas = [...primary.replicas.values()];
   const candidates = replicas.filter((replica) => unfitnessOf(sentinel, primary, replica) === null);
@@ -29,7 +28,7 @@ export const selectReplica = (sentinel: Sentinel, primary: WatchedPrimary): Watc
   return candidates.sort(byPreference)[0] ?? null;
 };
 
-/** Null: it can be promoted. */
+/** Returns why the replica cannot be promoted, or null if it can. */
 const unfitnessOf = (sentinel: Sentinel, primary: WatchedPrimary, replica: WatchedReplica): Unfitness | null => {
   const now = sentinel.nowMs;
   const { ping, info } = sentinel.periods;

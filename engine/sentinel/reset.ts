@@ -45,8 +45,8 @@ export const resetPrimary = (sentinel: Sentinel, primary: WatchedPrimary, dropsS
 };
 
 /**
- * Sets a new address for a primary. The old primary and the other replicas become its replicas, so that they will be
- * made to follow it. The caller must have checked the address.
+ * Sets a primary's new address, which the caller must have validated. The old primary and the other replicas are listed
+ * as its replicas, so that they will be reconfigured.
  */
 export const switchAddress = (sentinel: Sentinel, primary: WatchedPrimary, hostname: Bytes, port: number): void => {
   const address = sentinel.address(hostname, port);

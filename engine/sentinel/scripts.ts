@@ -21,7 +21,7 @@ interface Job {
   readonly args: readonly Bytes[];
   running: RunningScript | null;
   isRunning: boolean;
-  /** When it was started, or when its retry is due; 0: not started yet. */
+  /** When the script started or when its retry is due, or 0 if it has never started. */
   startMs: number;
   retries: number;
 }
@@ -31,7 +31,7 @@ export interface PendingScript {
   readonly argv: readonly Bytes[];
   readonly isRunning: boolean;
   readonly pid: number;
-  /** How long it has been running, or how long until its retry. */
+  /** How long the script has been running, or the time until its retry. */
   readonly timeMs: number;
   readonly retries: number;
 }
@@ -99,7 +99,7 @@ export class ScriptQueue {
       job.isRunning = false;
       return;
     }
-    // Some hosts report the end before `run` returns.
+    // Some hosts report the script's exit before `run` returns.
     if (!job.isRunning) return;
     job.running = running;
     this.emit('debug', SENTINEL_EVENT.scriptChild, bytes(String(running.pid)));
