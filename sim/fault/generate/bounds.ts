@@ -18,8 +18,8 @@ export const CHAOS_BOUNDS = {
    */
   firstMsMin: 8000,
   /**
-   * No fault is scheduled at a fixed time within this period before the recovery phase. Short runs use a tenth of their
-   * duration instead.
+   * No fault is scheduled at a fixed time within this period before the recovery phase. Long runs use a tenth of their
+   * duration if that is greater.
    */
   quietMsMin: 4000,
   /** Maximum number of machines per run whose disk may ignore fsync, corrupt data or tear writes. */
