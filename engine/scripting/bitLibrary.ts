@@ -1,11 +1,12 @@
 /**
- * The library `bit`: operations on 32-bit words. Source: the documentation of Lua BitOp 1.0.2, as Redis 7.0 brings it.
+ * The Lua library `bit`: operations on 32-bit words. Source: the documentation of Lua BitOp 1.0.2, as bundled with
+ * Redis 7.0.
  */
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
 import { lua } from './luaModules.ts';
 import { checkNumber, isMissing, pushText, setFunctions } from './luaStack.ts';
 
-/** Added to a double it leaves the value, rounded, in the low 32 bits. */
+/** 2^52 + 2^51. Adding it to a double leaves the rounded integer value in the low 32 bits. */
 const ROUNDING = 6755399441055744;
 const HEX_DIGITS = 8;
 

@@ -1,6 +1,6 @@
 /**
- * What this room uses of fengari (a Lua 5.3 in JavaScript, MIT). Lua's own API keeps its C names; a Lua string is a
- * `Uint8Array`.
+ * Type declarations for the parts of fengari (Lua 5.3 in JavaScript, MIT) that this folder uses. The Lua API keeps its
+ * C names, and a Lua string is a `Uint8Array`.
  * Source: the package's sources, version 0.1.5.
  */
 declare module 'fengari/src/lua.js' {
@@ -116,7 +116,7 @@ declare module 'fengari/src/lua.js' {
 declare module 'fengari/src/luaTypes.js' {
   import type { Tagged } from 'fengari/src/lobject.js';
 
-  /** One thread of Lua; all of one state share its globals. */
+  /** A Lua thread. All threads of one state share its globals. */
   export interface LuaState {
     readonly stack: { type: number; value: unknown }[];
     readonly top: number;
@@ -127,20 +127,20 @@ declare module 'fengari/src/luaTypes.js' {
     readonly l_G: LuaGlobals;
     readonly ci: LuaCall;
   }
-  /** `account` is not of fengari: see `luaRules.ts`. */
+  /** The state shared by all Lua threads. `account` is a Faultline addition: see `luaRules.ts`. */
   export interface LuaGlobals {
     readonly mainthread: LuaState;
     readonly l_registry: Tagged;
     account?: { take(L: LuaState, size: number): void; work(L: LuaState, steps: number): void };
   }
-  /** A function that runs. `depth` is not of fengari: see `luaRules.ts`. */
+  /** The call frame of a running function. `depth` is a Faultline addition: see `luaRules.ts`. */
   export interface LuaCall {
     depth?: number;
     readonly l_base: number;
     readonly l_code: readonly { readonly opcode: number; readonly A: number; readonly B: number; readonly C: number }[];
     readonly l_savedpc: number;
   }
-  /** Written in Lua, or in JavaScript. */
+  /** A closure of a Lua function (`upvals`) or of a JavaScript function (`upvalue`). */
   export interface LuaClosure {
     readonly upvals?: readonly Tagged[];
     readonly upvalue?: readonly Tagged[];
@@ -217,11 +217,11 @@ declare module 'fengari/src/ltable.js' {
   import type { Tagged } from 'fengari/src/lobject.js';
   import type { LuaState } from 'fengari/src/luaTypes.js';
 
-  /** Entries are kept in the order of insertion. */
+  /** A Lua table. Its entries are kept in insertion order. */
   interface Table {
     readonly strong: ReadonlyMap<unknown, { readonly key: Tagged; readonly value: Tagged }>;
     metatable: Table | null;
-    /** Not of fengari: see `luaRules.ts`. */
+    /** Fields that Faultline adds to fengari's tables: see `luaRules.ts`. */
     isReadOnly?: boolean;
     arrayEnd?: number;
   }
@@ -245,7 +245,7 @@ declare module 'fengari/src/ldebug.js' {
 
   const ldebug: {
     luaG_runerror(L: LuaState, format: LuaText, ...values: readonly unknown[]): never;
-    /** Before each instruction. */
+    /** Called by the Lua VM before each instruction, while a hook is set. */
     luaG_traceexec(L: LuaState): void;
   };
   export default ldebug;
@@ -267,7 +267,7 @@ declare module 'fengari/src/lopcodes.js' {
   export default lopcodes;
 }
 
-/** The one module that loads the libraries without a circle. */
+/** The only fengari module that loads the standard libraries without a circular import. */
 declare module 'fengari/src/lualib.js' {
   import type { LuaFunction } from 'fengari/src/luaTypes.js';
 

@@ -1,9 +1,9 @@
 /**
- * One Lua state as scripts of Redis find it: sandboxed, with read-only globals and the libraries that Redis brings.
- * Scripts run in threads of it, slice by slice.
+ * A Lua state set up as Redis does for scripts: sandboxed, with read-only globals and the bundled libraries. Scripts
+ * run in its threads, in time slices.
  *
- * Always holds: between two runs nothing of a script is left but what it compiled, and what it drew and set of
- * generators and libraries.
+ * Invariant: a script leaves nothing behind except its compiled code, the state of the random number generator, and
+ * library settings.
  * Source: scriptingInit in eval.c and script_lua.c of Redis 7.0, for behaviour.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
@@ -25,10 +25,10 @@ import { type ScriptSession, pushRedisLibrary, setGlobal } from './redisLibrary.
 import { CountedError, type ScriptServices } from './scriptEngine.ts';
 import { pushStructLibrary } from './structLibrary.ts';
 
-/** The clock of a script ticks once in so many instructions. */
+/** The number of instructions between calls of the hook that accounts for a script's time. */
 const TICK = 1000;
 const STEPS_PER_INSTRUCTION = 8;
-/** A callback of `table.sort` or `string.gsub` cannot be interrupted, and may take so many. */
+/** The instruction limit for code that cannot be interrupted, such as a `table.sort` or `string.gsub` callback. */
 const UNBROKEN_MAX = 20_000_000;
 const SOURCE_AND_LINE = toLua('Sl');
 const LIBRARY_NAMES: readonly string[] = [
@@ -48,12 +48,12 @@ export type Outcome =
   | { readonly kind: 'returned' }
   | { readonly kind: 'failed'; readonly failure: ScriptFailure };
 
-/** What a script died of, and where. */
+/** The error that terminated a script, and its source location. */
 export interface ScriptFailure {
   readonly message: Bytes;
   readonly source: Bytes;
   readonly line: number;
-  /** The command that failed was counted as an error already. */
+  /** Whether the error statistics already include this error, because it came from a failed command. */
   readonly isCounted: boolean;
 }
 
@@ -62,12 +62,12 @@ export class Interpreter {
   readonly session: ScriptSession = { protocol: 2 };
   private readonly services: ScriptServices;
   private readonly slices: Slices = { isEnding: false, unbroken: 0, scripts: new WeakSet(), running: [] };
-  /** Where the last slice ended. */
+  /** The source location at which the last time slice ended. */
   stoppedAt: { readonly source: Bytes; readonly line: number } = { source: bytes(''), line: 0 };
-  /** Instructions that the present slice may take, and has taken. */
+  /** The instruction budget of the current time slice, and the number of instructions used so far. */
   private budget = 0;
   private taken = 0;
-  /** An error of our own that must not be taken for one of the script's. */
+  /** An internal engine error, saved so that it is rethrown instead of being reported as a script error. */
   private broken: { readonly cause: unknown } | null = null;
 
   constructor(given: ScriptServices, random: Random48, isForFunctions: boolean) {
@@ -111,10 +111,7 @@ export class Interpreter {
     lua.lua_sethook(L, (state) => this.tick(state), lua.LUA_MASKCOUNT, TICK);
   }
 
-  /**
-   * A thread whose function and parameters `push` leaves on its stack; they are as many as it returns, without the
-   * function.
-   */
+  /** Creates a thread for a script. `push` must push the function and its arguments onto the thread's stack. */
   begin(push: (thread: LuaState) => void): LuaState {
     const thread = lua.lua_newthread(this.state);
     lua.lua_pop(this.state, 1);
@@ -124,7 +121,7 @@ export class Interpreter {
     return thread;
   }
 
-  /** Runs a thread for so many instructions at least; `parameters` are on its stack when it begins. */
+  /** Runs a thread until it ends or has used about `instructions`. `parameters` counts the arguments on its stack. */
   resume(thread: LuaState, parameters: number, instructions: number): Outcome {
     this.budget = instructions;
     this.taken = 0;
@@ -140,19 +137,19 @@ export class Interpreter {
     return status === lua.LUA_OK ? { kind: 'returned' } : { kind: 'failed', failure: this.failureOf(thread) };
   }
 
-  /** Where a thread stands: one that runs, or died. */
+  /** Returns the source location of a running or failed thread. */
   private place(thread: LuaState): { readonly source: Bytes; readonly line: number } {
     const at = new lua.lua_Debug();
     for (let level = 0; lua.lua_getstack(thread, level, at) === 1; level++) {
       lua.lua_getinfo(thread, SOURCE_AND_LINE, at);
-      // Only functions written in Lua have lines.
+      // Skip native functions, which have no line numbers.
       if (at.currentline < 0) continue;
       return { source: at.source === null ? bytes('?') : fromLua(at.source), line: at.currentline };
     }
     return { source: bytes(''), line: 0 };
   }
 
-  /** Sets a global that scripts find but cannot set. */
+  /** Sets a global that scripts can read but not change. */
   setGlobal(name: string, push: (L: LuaState) => void): void {
     const L = this.state;
     lua.lua_pushglobaltable(L);
@@ -165,7 +162,7 @@ export class Interpreter {
   private failureOf(thread: LuaState): ScriptFailure {
     const { source, line } = this.place(thread);
     const L = this.state;
-    // A dead thread has no room for more.
+    // Move the error value to the main thread, because a dead thread has no spare stack space.
     const top = lua.lua_gettop(L);
     lua.lua_xmove(thread, L, 1);
     let message = bytes(`ERR ${shown(L, -1)}`);
@@ -178,7 +175,7 @@ export class Interpreter {
     return { message, source, line, isCounted };
   }
 
-  /** Globals: whoever asks for one that is not there is told so, and nobody sets any. */
+  /** Makes the globals and libraries read-only, and makes access to an undefined global an error. */
   private protect(): void {
     const L = this.state;
     lua.lua_pushglobaltable(L);
@@ -191,7 +188,7 @@ export class Interpreter {
     guardMissing(L);
     makeReadOnly(globals);
     lua.lua_pop(L, 1);
-    // What strings have in common.
+    // Also protect the metatable that all strings share.
     pushText(L, '');
     if (lua.lua_getmetatable(L, -1)) {
       makeReadOnly(tableAt(L, -1));
@@ -212,8 +209,8 @@ export class Interpreter {
   }
 
   /**
-   * What fails in the server is no failure of the script, which hears nothing of it and has nothing more done: it may
-   * have been half done.
+   * Runs server code for a script. An exception is saved as an internal error, and all further calls by the script
+   * fail, because the work may be half done.
    */
   private ours<Result>(work: () => Result): Result {
     if (this.broken !== null) throw this.broken.cause;
@@ -225,16 +222,16 @@ export class Interpreter {
     }
   }
 
-  /** A library has taken so many steps, which are shorter than instructions. */
+  /** Charges a library function's work to the time slice. Several steps count as one instruction. */
   private worked(L: LuaState, steps: number): void {
     const instructions = Math.floor(steps / STEPS_PER_INSTRUCTION);
     this.taken += instructions;
     if (instructions >= TICK) this.services.cost(instructions);
-    // The clock ticks at the next instruction.
+    // The budget is used up, so run the hook at the next instruction.
     if (this.taken >= this.budget) L.hookcount = 1;
   }
 
-  /** An exception of JavaScript under a script: too much memory asked for is the script's fault, all else is ours. */
+  /** Handles a JavaScript exception in a script. A `RangeError` means out of memory; any other is an internal error. */
   private explain(L: LuaState): number {
     const cause = lua.lua_touserdata(L, 1);
     if (!(cause instanceof RangeError)) this.broken ??= { cause };
@@ -243,7 +240,7 @@ export class Interpreter {
   }
 }
 
-/** What Redis has errors go through; scripts can see it. */
+/** Redis's `__redis__err__handler`, which scripts can see. It wraps an error value in a table with an `err` field. */
 const asErrorTable = (L: LuaState): number => {
   lua.lua_settop(L, 1);
   if (lua.lua_type(L, 1) === lua.LUA_TTABLE) return 1;
@@ -252,7 +249,7 @@ const asErrorTable = (L: LuaState): number => {
   return 1;
 };
 
-/** Reads a field of the table on top, past metatables, which could fail. */
+/** Reads a field of the table on top of the stack. Bypasses metatables, which could raise an error. */
 const rawField = <Value>(L: LuaState, name: string, read: () => Value): Value => {
   pushText(L, name);
   lua.lua_rawget(L, -2);
@@ -261,7 +258,7 @@ const rawField = <Value>(L: LuaState, name: string, read: () => Value): Value =>
   return value;
 };
 
-/** Gives the table on top a metatable under which a missing field is an error. */
+/** Gives the table on top of the stack a metatable that raises an error when a missing field is read. */
 export const guardMissing = (L: LuaState): void => {
   lua.lua_newtable(L);
   lua.lua_pushcfunction(L, (state) => {
@@ -278,7 +275,7 @@ export const guardMissing = (L: LuaState): void => {
   lua.lua_setmetatable(L, -2);
 };
 
-/** The reply that a failed script leaves: what happened, in which script, and where. */
+/** Returns the error reply for a failed script, with the message, the script's name and the source location. */
 export const failureReply = ({ message, source, line, isCounted }: ScriptFailure, name: Bytes): Reply => {
   const text = message.replace(/[\r\n]/g, ' ');
   const where = line > 0 && source !== '' ? ` script: ${name}, on ${source}:${line}.` : '';

@@ -1,6 +1,7 @@
 /**
- * The library `cjson`: its functions and settings. Settings last until they are changed, for whoever runs scripts.
- * Source: the manual of lua-cjson 2.1.0, as Redis 7.0 brings it, and lua_cjson.c for messages.
+ * The Lua library `cjson`: its functions and settings. A changed setting persists, and affects the scripts of all
+ * clients.
+ * Source: the manual of lua-cjson 2.1.0, as bundled with Redis 7.0, and lua_cjson.c for messages.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import { pushDecoded } from './jsonDecode.ts';
@@ -21,7 +22,7 @@ import { toLua } from './luaText.ts';
 const PRECISION_MAX = 14;
 const INT_MAX = 2147483647;
 
-/** How numbers that JSON lacks are taken: `null` writes them as null. */
+/** How NaN and infinities are encoded: `off` raises an error, `on` writes them as they are, and `null` writes null. */
 export type InvalidNumbers = 'off' | 'on' | 'null';
 
 export class JsonSettings {
@@ -36,7 +37,7 @@ export class JsonSettings {
   precision: number = PRECISION_MAX;
 }
 
-/** Pushes the library with settings of its own. */
+/** Pushes a new instance of the `cjson` library, with its own settings. */
 export const pushJsonLibrary = (L: LuaState): void => {
   const settings = new JsonSettings();
   lua.lua_newtable(L);
@@ -110,7 +111,7 @@ const numberOption = (
   return 1;
 };
 
-/** `on` and `off`, or a boolean. */
+/** Reads a boolean argument, which may also be given as `on` or `off`. */
 const switchAt = (L: LuaState, argument: number): boolean => {
   if (lua.lua_type(L, argument) === lua.LUA_TBOOLEAN) return lua.lua_toboolean(L, argument);
   const word = checkText(L, argument);

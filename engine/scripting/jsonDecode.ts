@@ -1,4 +1,7 @@
-/** JSON as values. Source: lua_cjson.c of Redis 7.0 (json_next_token, json_parse_*), for behaviour and messages. */
+/**
+ * Decodes JSON into Lua values. Source: lua_cjson.c of Redis 7.0 (json_next_token, json_parse_*), for behaviour and
+ * messages.
+ */
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import { type Bytes, bytes, utf8 } from '../core/bytes.ts';
 import type { JsonSettings } from './json.ts';
@@ -26,23 +29,23 @@ const ESCAPES: Readonly<Record<string, string>> = {
   r: '\r',
   t: '\t',
 };
-/** As far as strtod reads. */
+/** Matches the longest prefix that C's strtod accepts. */
 const NUMBER =
   /[+-]?(?:0[xX](?:[0-9a-fA-F]+\.?[0-9a-fA-F]*|\.[0-9a-fA-F]+)(?:[pP][+-]?\d+)?|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?|inf(?:inity)?|nan)/iy;
-/** What strtod takes and JSON does not. */
+/** Matches the start of a number that strtod accepts but JSON does not. */
 const INVALID_NUMBER = /\+|-?(?:0[xX\d]|inf|nan)/iy;
 
 interface Token {
-  /** `error`: `text` says which. */
+  /** The token type. For `error`, `text` holds the message. */
   readonly kind: string;
   readonly at: number;
   readonly text?: string;
   readonly value?: number | boolean;
 }
 
-/** Pushes what the text means. */
+/** Decodes JSON text and pushes the resulting Lua value. */
 export const pushDecoded = (L: LuaState, text: Bytes, settings: JsonSettings): void => {
-  // The first characters of UTF-16 and UTF-32 have null bytes.
+  // UTF-16 and UTF-32 text has a null byte among its first two bytes.
   if (text.length >= 2 && (text.charCodeAt(0) === 0 || text.charCodeAt(1) === 0)) {
     raise(L, 'JSON parser does not support UTF-16 or UTF-32');
   }
@@ -225,7 +228,7 @@ class Decoder {
     return { kind: 'T_STRING', at, text: out };
   }
 
-  /** `\uXXXX`, or two of them that are one character; as UTF-8. */
+  /** Decodes a `\uXXXX` escape or a surrogate pair to UTF-8. Returns null if it is invalid. */
   private codePoint(): Bytes | null {
     const high = this.codeUnit(this.at);
     if (high === null || (high >= 0xdc00 && high < 0xe000)) return null;

@@ -1,5 +1,6 @@
 /**
- * Values as JSON. Source: lua_cjson.c of Redis 7.0 (json_append_data, lua_array_length), for behaviour and messages.
+ * Encodes Lua values as JSON. Source: lua_cjson.c of Redis 7.0 (json_append_data, lua_array_length), for behaviour and
+ * messages.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import type { Bytes } from '../core/bytes.ts';
@@ -11,7 +12,7 @@ import { fromLua } from './luaText.ts';
 import { generalText } from './numberText.ts';
 
 const SLOTS = 4;
-/** What writing a value takes, in steps of a search. */
+/** The cost of encoding one value, in units of one pattern matching step. */
 const VALUE_STEPS = 20;
 const ESCAPED = /["\\/\x00-\x1f\x7f]/g;
 const SHORT_ESCAPES: Readonly<Record<string, string>> = {
@@ -25,7 +26,7 @@ const SHORT_ESCAPES: Readonly<Record<string, string>> = {
   '\r': '\\r',
 };
 
-/** The value on top, which stays there. */
+/** Returns the JSON for the value on top of the stack, without popping it. */
 export const encoded = (L: LuaState, settings: JsonSettings): string => {
   const steps = new Steps(L, 'not enough memory');
   const text = valueText(L, { ...settings, steps }, 0);
@@ -33,7 +34,7 @@ export const encoded = (L: LuaState, settings: JsonSettings): string => {
   return text;
 };
 
-/** Settings, and how much was done so far: a table may stand in many places, and be written at each. */
+/** The encoder's settings and work counter. Work is limited, because a shared table is encoded at every reference. */
 interface Encoding extends JsonSettings {
   readonly steps: Steps;
 }
@@ -58,7 +59,7 @@ const valueText = (L: LuaState, settings: Encoding, depth: number): string => {
   }
 };
 
-/** `what` is wrong with the value on top. */
+/** Raises an error that the value on top of the stack cannot be serialised, with `what` as the reason. */
 const refuse = (L: LuaState, what: string): never =>
   raise(L, `Cannot serialise ${fromLua(lua.lua_typename(L, lua.lua_type(L, -1)))}: ${what}`);
 
@@ -81,7 +82,9 @@ const tableText = (L: LuaState, settings: Encoding, depth: number): string => {
   return length > 0 ? listText(L, settings, depth, length) : objectText(L, settings, depth);
 };
 
-/** Greater than 0: only places are keys, up to that one. Holes are null, if there are not too many. */
+/**
+ * Returns the highest index if the table is an array, or -1 if it is an object. A few holes are allowed in an array.
+ */
 const listLength = (
   L: LuaState,
   { encodeSparseRatio, encodeSparseSafe, encodeSparseConvert }: JsonSettings,

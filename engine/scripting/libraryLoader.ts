@@ -1,6 +1,6 @@
 /**
- * Runs the code of a library, which registers functions, and finds them again when they are called. While it is loaded,
- * a library has `redis.register_function`, `redis.log` and the version, and nothing that reaches the data.
+ * Loads a function library by running its code, and looks up the registered functions when they are called. During
+ * loading, the code can use only `redis.register_function`, `redis.log` and the version, and cannot access data.
  * Source: function_lua.c of Redis 7.0 (luaEngineCreate, luaRegisterFunction), for behaviour and messages.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
@@ -14,7 +14,7 @@ import { toLua } from './luaText.ts';
 import { pushLogging, pushVersion, raiseError } from './redisLibrary.ts';
 import type { LoadedLibrary, RegisteredFunction, ScriptServices } from './scriptEngine.ts';
 
-/** As many instructions as half a second takes, Redis's limit. */
+/** The instruction limit for loading a library. It corresponds to Redis's timeout of half a second. */
 const LOAD_INSTRUCTIONS_MAX = 5_000_000;
 const FLAGS: readonly string[] = ['no-writes', 'allow-oom', 'allow-stale', 'no-cluster', 'allow-cross-slot-keys'];
 const NAME = /^[A-Za-z0-9_]+$/;
@@ -32,7 +32,7 @@ class Library implements LoadedLibrary {
 export class LibraryLoader {
   readonly interpreter: Interpreter;
   private libraries = 0;
-  /** What is being loaded. */
+  /** The library that is being loaded, if any. */
   private current: Library | null = null;
   private readonly services: ScriptServices;
 
@@ -67,7 +67,7 @@ export class LibraryLoader {
     lua.lua_getfield(L, lua.LUA_REGISTRYINDEX, registeredName(library as Library, name));
   }
 
-  /** What libraries find behind their globals from now on. */
+  /** Selects the table in which the libraries' globals are looked up: `LOADING` or `GLOBALS`. */
   private setReach(name: Uint8Array): void {
     const L = this.interpreter.state;
     lua.lua_getfield(L, lua.LUA_REGISTRYINDEX, ENVIRONMENT);
@@ -78,7 +78,7 @@ export class LibraryLoader {
     lua.lua_pop(L, 2);
   }
 
-  /** An empty table stands for the globals of all libraries; what is behind it changes. */
+  /** Creates the environment of all libraries: an empty proxy table whose `__index` is switched by `setReach`. */
   private makeEnvironment(L: LuaState): void {
     lua.lua_pushglobaltable(L);
     lua.lua_setfield(L, lua.LUA_REGISTRYINDEX, GLOBALS);
@@ -105,7 +105,10 @@ export class LibraryLoader {
     lua.lua_setfield(L, lua.LUA_REGISTRYINDEX, ENVIRONMENT);
   }
 
-  /** `redis.register_function(name, callback)`, or one table of named arguments. The callback ends on top. */
+  /**
+   * Implements `redis.register_function`, which takes a name and a callback, or one table of named arguments. Parsing
+   * either form leaves the callback on top of the stack.
+   */
   private register(L: LuaState): number {
     const library = this.current;
     if (library === null) return raiseError(L, 'redis.register_function can only be called on FUNCTION LOAD command');
@@ -152,7 +155,7 @@ const namedArguments = (L: LuaState): RegisteredFunction => {
   let description: Bytes | null = null;
   let flags: readonly Bytes[] = [];
   let hasCallback = false;
-  // Slot 2 keeps the callback.
+  // Reserve stack slot 2 for the callback.
   lua.lua_pushnil(L);
   lua.lua_pushnil(L);
   while (lua.lua_next(L, 1) !== 0) {

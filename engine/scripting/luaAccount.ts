@@ -1,9 +1,9 @@
 /**
- * What the scripts of one interpreter cost: memory, and work that is no instruction of Lua. JavaScript ends the process
- * when its memory is full, so a script must not come near that: it gets the error that Lua has for it.
+ * Accounts for the memory of an interpreter's scripts, and for work done outside Lua instructions. A JavaScript process
+ * crashes when its heap is full, so a script gets Lua's out-of-memory error well before that.
  *
- * Always holds: what was taken since the last measurement and what was held then are together at least what is held
- * now.
+ * Invariant: the memory in use at the last measurement, plus all allocations since, is an upper bound on the memory in
+ * use now.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
 import { measureMemory } from './luaMemory.ts';
@@ -11,36 +11,36 @@ import { lua } from './luaModules.ts';
 import { pushOwn, raisePlain } from './luaStack.ts';
 import { toLua } from './luaText.ts';
 
-/** In bytes, as estimated in `luaMemory.ts`. Redis has no limit of its own. */
+/** The memory limit for scripts in bytes, as estimated by `luaMemory.ts`. Redis itself has no such limit. */
 const MEMORY_MAX: number = 512 * 1024 * 1024;
-/** From here on it is measured how much of what was taken is still held. */
+/** The allocation total above which the memory that is still reachable is measured. */
 const MEASURED_FROM = MEMORY_MAX * 1.5;
-/** Measuring takes a step for so many bytes. */
+/** Measuring memory is charged as one step of work per this many bytes. */
 const STEP_SIZE = 32;
 const NO_MEMORY = toLua('not enough memory');
-/** Steps of a search, or values that are encoded, for one call of a library: some tenths of a second. */
+/** The maximum matching or encoding steps in one library call. This takes a few tenths of a second. */
 const STEPS_MAX = 50_000_000;
 
 export class LuaAccount {
-  /** The threads that run now. */
+  /** The threads that are currently running. */
   private readonly running: readonly LuaState[];
   private readonly worked: (L: LuaState, steps: number) => void;
   private held = 0;
   private taken = 0;
 
-  /** `worked` hears of steps that a library has taken. */
+  /** `worked` is called with the number of steps that a library function has performed. */
   constructor(running: readonly LuaState[], worked: (L: LuaState, steps: number) => void) {
     this.running = running;
     this.worked = worked;
   }
 
-  /** So many bytes are about to be used. Raises an error where that is too much for a script that runs. */
+  /** Records an allocation of `size` bytes. Raises a Lua error if a running script would exceed the memory limit. */
   take(L: LuaState, size: number): void {
     this.taken += size;
     if ((this.held + this.taken <= MEASURED_FROM && size <= MEMORY_MAX) || this.running.length === 0) return;
     this.taken = 0;
     this.held = measureMemory([L, L.l_G.mainthread, ...this.running]);
-    // So that a script that asks again and again can be interrupted.
+    // Charge for the measurement, so that a script that keeps allocating can be interrupted.
     this.work(L, this.held / STEP_SIZE);
     if (this.held + size > MEMORY_MAX) {
       pushOwn(L, NO_MEMORY);
@@ -54,7 +54,7 @@ export class LuaAccount {
   }
 }
 
-/** Steps of one call of a library function. */
+/** Counts the work of one library function call, and raises an error if it exceeds `STEPS_MAX`. */
 export class Steps {
   private readonly L: LuaState;
   private readonly complaint: string;
@@ -72,7 +72,7 @@ export class Steps {
     raisePlain(this.L, this.complaint);
   }
 
-  /** The call is over. */
+  /** Charges the counted steps to the script. Call it when the library function returns. */
   end(): void {
     this.L.l_G.account?.work(this.L, this.count);
     this.count = 0;

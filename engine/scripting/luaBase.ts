@@ -1,5 +1,5 @@
 /**
- * Lua's basic functions where 5.1 differs from 5.3, and the global table as Redis's sandbox has it.
+ * The basic Lua functions that differ between 5.1 and 5.3, and the global table of Redis's sandbox.
  * Source: lbaselib.c of Lua 5.1; scriptingInit and its list of allowed names in script_lua.c of Redis 7.0, for
  * behaviour.
  */
@@ -32,10 +32,10 @@ const NEXT = toLua('next');
 const TEXT_ONLY = toLua('t');
 const READ_ONLY = 'Attempt to modify a readonly table';
 const ADDRESS_DIGITS = 12;
-/** What a fresh interpreter of Redis reports: there is no collector to ask here. */
+/** The fixed memory usage reported to scripts, as for a new Redis interpreter. fengari has no collector to query. */
 const MEMORY_KILOBYTES = 32;
 
-/** Compiles text of Lua 5.1 and leaves the function, or the message, on top. */
+/** Compiles Lua 5.1 source, and pushes the function or the error message. Returns whether it succeeded. */
 export const loadText = (L: LuaState, source: Bytes, chunkName: string): boolean => {
   let isRead = false;
   const read = (): Uint8Array | null => {
@@ -46,7 +46,7 @@ export const loadText = (L: LuaState, source: Bytes, chunkName: string): boolean
   return lua.lua_load(L, read, null, toLua(chunkName), TEXT_ONLY) === lua.LUA_OK;
 };
 
-/** What `tostring` shows of a value. */
+/** Formats a Lua value as `tostring` does, ignoring `__tostring`. */
 export const shown = (L: LuaState, index: number): Bytes => {
   const type = lua.lua_type(L, index);
   switch (type) {
@@ -95,7 +95,7 @@ const pushNumberOrNil = (L: LuaState, value: number | null): number => {
   return 1;
 };
 
-/** As strtoul reads it: a minus wraps at 64 bits, and so does too much. */
+/** Parses an integer as strtoul does: a negative value wraps at 64 bits, and a value that is too large is clamped. */
 const readInBase = (text: Bytes, base: number): number | null => {
   const [, sign, digits = ''] = /^[ \t-\r]*([+-]?)(?:0[xX](?=[0-9a-fA-F]))?([0-9a-zA-Z]+)[ \t-\r]*$/.exec(text) ?? [];
   const word = base !== 16 && /0[xX]/.test(text) ? text.trim().replace(/^[+-]/, '') : digits;
@@ -138,7 +138,7 @@ const setMetatable: LuaFunction = (L) => {
   return 1;
 };
 
-/** Without `__pairs`, which 5.1 does not know. */
+/** Lua 5.1's `pairs`, which ignores the `__pairs` metamethod. */
 const pairs: LuaFunction = (L) => {
   lauxlib.luaL_checktype(L, 1, lua.LUA_TTABLE);
   lua.lua_pushglobaltable(L);
@@ -174,7 +174,7 @@ const unpack: LuaFunction = (L) => {
   return count;
 };
 
-/** `load` and `loadstring`: the function, or nil and what is wrong. */
+/** Pushes the result of `load` or `loadstring`: the function, or nil and an error message. */
 const loaded = (L: LuaState, source: Bytes, chunkName: string): number => {
   if (source.startsWith('\x1b')) {
     lua.lua_pushnil(L);
@@ -215,10 +215,10 @@ const load: LuaFunction = (L) => {
   }
 };
 
-/** As Lua's, but of an error reply that was raised only its text is seen. */
+/** Lua's `pcall`, except that a raised error reply is returned as its text instead of a table. */
 const protectedCall: LuaFunction = (L) => {
   if (lua.lua_gettop(L) === 0) {
-    // What stands first there is the place for the result.
+    // Without arguments, `pcall` tries to call the boolean that it has pushed for its result.
     lua.lua_pushboolean(L, false);
     pushText(L, 'attempt to call a boolean value');
     return 2;

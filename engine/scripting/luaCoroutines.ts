@@ -1,8 +1,8 @@
 /**
- * Coroutines of Lua 5.1 inside a script that is itself run in slices. A slice that ends within a coroutine ends in all
- * that wait for it as well, up to the script; the next slice goes on in the innermost.
+ * Lua 5.1 coroutines within a script that itself runs in time slices. When a slice ends inside a coroutine, every
+ * enclosing coroutine and the script are suspended too. The next slice resumes the innermost coroutine.
  *
- * Always holds: a script never sees the end of a slice.
+ * Invariant: a script cannot observe the end of a time slice.
  * Source: lbaselib.c of Lua 5.1 (auxresume, auxwrap, luaB_costatus), for behaviour.
  */
 import type { LuaFunction, LuaState } from 'fengari/src/luaTypes.js';
@@ -11,15 +11,15 @@ import { lauxlib, lua } from './luaModules.ts';
 import { argumentError, pushText, raise, raisePlain, setFunctions, textAt } from './luaStack.ts';
 import { toLua } from './luaText.ts';
 
-/** What the runner keeps of the slices; one object for each interpreter. */
+/** The time-slicing state of one interpreter. */
 export interface Slices {
-  /** The yield on its way out is the end of a slice, and none that the script asked for. */
+  /** Whether the current yield ends a time slice, rather than being requested by the script. */
   isEnding: boolean;
-  /** How many coroutines were resumed from where nothing can be interrupted. */
+  /** The number of running coroutines that were resumed from a context that cannot yield. */
   unbroken: number;
   /** The threads in which scripts run. */
   readonly scripts: WeakSet<LuaState>;
-  /** Threads that run now, outermost first. */
+  /** The threads that are currently running, outermost first. */
   readonly running: LuaState[];
 }
 
@@ -108,7 +108,9 @@ const wrapped = (L: LuaState, slices: Slices): number => {
   });
 };
 
-/** Runs a coroutine until it yields, ends or fails; `finish` says what its caller gets of the values on top. */
+/**
+ * Runs a coroutine until it yields, returns or fails. `finish` turns the values on the stack into the caller's results.
+ */
 const go = (
   L: LuaState,
   thread: LuaState,

@@ -1,5 +1,5 @@
 /**
- * The script engine on Lua: scripts by their SHA-1, libraries of functions in an interpreter of their own.
+ * The Lua script engine. It stores scripts by their SHA-1, and runs function libraries in a separate interpreter.
  * Source: eval.c and function_lua.c of Redis 7.0 (luaCreateFunction, luaCallFunction, luaEngineCreate), for behaviour
  * and messages.
  */
@@ -23,7 +23,7 @@ class LuaEngine implements ScriptEngine {
   private readonly services: ScriptServices;
   private readonly scripts: Interpreter;
   private readonly random: Random48 = new Random48();
-  /** Made when the first library comes. */
+  /** The loader of function libraries, created when the first library is loaded. */
   private loader: LibraryLoader | null = null;
 
   constructor(services: ScriptServices) {

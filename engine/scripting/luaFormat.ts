@@ -8,7 +8,7 @@ import { exponentText, fixedText, generalText } from './numberText.ts';
 const DIRECTIVE = /%([-+ #0]*)(\d*)(?:(\.)(\d*))?([^])?/y;
 const FLAGS_MAX = 5;
 const DIGITS_MAX = 2;
-/** From here on a string without a precision is taken as it is, width or not. */
+/** `%s` without a precision copies a string of at least this length unchanged, ignoring the width. */
 const LONG_STRING = 100;
 const INTEGER_MIN = -(2n ** 63n);
 
@@ -16,7 +16,7 @@ const INTEGER_MIN = -(2n ** 63n);
 interface Directive {
   readonly flags: string;
   readonly width: number;
-  /** Null: none. */
+  /** The precision, or null if none was given. */
   readonly precision: number | null;
   readonly kind: string;
 }
@@ -67,7 +67,7 @@ const directiveAt = (
 const converted = (L: LuaState, argument: number, directive: Directive): string => {
   const { kind, precision } = directive;
   switch (kind) {
-    // What printf wrote is taken for a C string.
+    // Lua treats printf's output as a C string, so a null byte ends it.
     case 'c':
       return (
         padded(String.fromCharCode(toInt(checkNumber(L, argument)) & 255), directive, false).split('\0', 1)[0] ?? ''
@@ -91,7 +91,7 @@ const converted = (L: LuaState, argument: number, directive: Directive): string 
     case 's': {
       const text = checkText(L, argument);
       if (precision === null && text.length >= LONG_STRING) return text;
-      // What goes through printf ends at its first null byte.
+      // A string that is formatted by printf ends at its first null byte.
       const [printed = ''] = isPlain(directive) ? [text] : text.split('\0', 1);
       return padded(precision === null ? printed : printed.slice(0, precision), directive, false);
     }
@@ -102,14 +102,14 @@ const converted = (L: LuaState, argument: number, directive: Directive): string 
 
 const isPlain = ({ flags, width, precision }: Directive): boolean => flags === '' && width === 0 && precision === null;
 
-/** What a cast to a 64-bit integer gives on x86: too much is the smallest. */
+/** Casts to a 64-bit integer as x86 does: a value out of range becomes the smallest integer. */
 const toInteger = (value: number): bigint => {
   if (!Number.isFinite(value)) return INTEGER_MIN;
   const whole = BigInt(Math.trunc(value));
   return whole >= INTEGER_MIN && whole < -INTEGER_MIN ? whole : INTEGER_MIN;
 };
 
-/** The same with 32 bits. */
+/** Truncates to a 32-bit integer. A value out of range becomes 0. */
 const toInt = (value: number): number => {
   const whole = Math.trunc(value);
   return (whole | 0) === whole ? whole : 0;
@@ -176,5 +176,5 @@ const padded = (text: string, { flags, width }: Directive, mayHaveZeros: boolean
 const quotedText = (text: Bytes): string =>
   `"${text.replace(/["\\\n\r\0]/g, (character) => (character === '\r' ? '\\r' : character === '\0' ? '\\000' : `\\${character}`))}"`;
 
-/** Pushes what a number of the stack is as an argument of a command: `%.17g`. */
+/** Formats a Lua number as a command argument, like `%.17g`. */
 export const commandNumberText = (value: number): Bytes => bytes(generalText(value, 17));

@@ -1,6 +1,6 @@
 /**
- * The libraries string, table and math as Lua 5.1 has them: fengari's where the two versions agree, own functions where
- * not.
+ * The string, table and math libraries of Lua 5.1. They use fengari's 5.3 functions where the versions agree, and
+ * replacements elsewhere.
  * Source: lstrlib.c, ltablib.c and lmathlib.c of Lua 5.1; redis_math_random in script_lua.c of Redis 7.0, for
  * behaviour.
  */
@@ -25,10 +25,10 @@ import { toLua } from './luaText.ts';
 import { TEXT_FUNCTIONS, joinList } from './luaTexts.ts';
 
 const LUA_53_MATH: readonly string[] = ['tointeger', 'ult', 'type', 'maxinteger', 'mininteger'];
-/** Redis takes minutes for more, and nobody could end it. */
+/** The most elements that `table.insert` may shift. More would take Redis minutes, and could not be interrupted. */
 const MOVED_MAX = 10_000_000;
 
-/** What is simplest said in Lua itself. The libraries are parameters, so that no global is touched. */
+/** Library functions that are simplest to write in Lua. The libraries are passed in, so that no global is changed. */
 const PRELUDE = bytes(`
 local string, table, math = ...
 local find, type, tostring = string.find, type, tostring
@@ -58,7 +58,7 @@ function table.foreachi(t, f)
 end
 `);
 
-/** Sets the globals `string`, `table` and `math`; the generator behind `math.random` is `random`. */
+/** Sets the globals `string`, `table` and `math`. `random` is the generator for `math.random`. */
 export const openLibraries = (L: LuaState, random: Random48): void => {
   openString(L);
   openTable(L);
@@ -70,7 +70,7 @@ export const openLibraries = (L: LuaState, random: Random48): void => {
     lua.lua_remove(L, -2);
   }
   lua.lua_call(L, 3, 0);
-  // Where 5.3 looks up names of functions for its messages; 5.1 does not.
+  // Empty `_LOADED`, in which Lua 5.3 looks up function names for error messages. Lua 5.1 does not.
   lua.lua_newtable(L);
   lua.lua_setfield(L, lua.LUA_REGISTRYINDEX, toLua('_LOADED'));
 };
@@ -132,7 +132,7 @@ const insertPlace: LuaFunction = (L) => {
   return 0;
 };
 
-/** Through the checked way, since the table may be read-only. */
+/** Pops a value into the table at this index. Uses `lua_rawset`, which checks whether the table is read-only. */
 const setPlace = (L: LuaState, place: number): void => {
   lua.lua_pushnumber(L, place);
   lua.lua_insert(L, -2);
@@ -230,7 +230,7 @@ const drawNumber = (L: LuaState, random: Random48): number => {
   return 1;
 };
 
-/** Mantissa in 0.5 to below 1, and the power of two. */
+/** Splits a double like C's frexp: a mantissa from 0.5 to below 1, and a power of two. */
 const splitDouble = (value: number): readonly [number, number] => {
   if (value === 0 || !Number.isFinite(value)) return [value, 0];
   let mantissa = value;

@@ -1,22 +1,22 @@
 /**
- * How much memory the values of Lua take that can still be reached. An estimate, from above: the same on every machine,
- * which asking JavaScript would not be.
+ * Estimates an upper bound on the memory of all reachable Lua values. Unlike JavaScript's heap statistics, the estimate
+ * is the same on every machine.
  */
 import type { Tagged } from 'fengari/src/lobject.js';
 import type { Table } from 'fengari/src/ltable.js';
 import type { LuaClosure, LuaState } from 'fengari/src/luaTypes.js';
 
-/** Bytes, measured on Node 20. */
+/** The sizes of fengari's objects in bytes, measured on Node.js 20. */
 export const TABLE_SIZE = 400;
 export const ENTRY_SIZE = 280;
 export const CLOSURE_SIZE = 150;
 export const THREAD_SIZE = 1500;
 const VALUE_SIZE = 40;
 const STRING_SIZE = 80;
-/** Longer strings are counted once, however many hold them. */
+/** Strings above this length are counted only once, however many references they have. */
 const SHORT = 64;
 
-/** The kinds of values, as fengari tags them. */
+/** fengari's type tags for Lua values. */
 const STRING = 4;
 const TABLE = 5;
 const FUNCTION = 6;

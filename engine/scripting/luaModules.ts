@@ -1,7 +1,7 @@
 /**
- * The one way to fengari's modules. They require each other in a circle, in which `defs` must come before `luaconf`, or
- * constants are NaN: so `lua.js`, which begins with `defs`, is the first one here. Bundlers run a package's modules
- * where they are first imported, whatever order other files would give them.
+ * The only file that may import fengari's modules. Their imports are circular, and `defs` must load before `luaconf` or
+ * some constants are NaN. `lua.js` loads `defs` first, so it must be the first import here. Bundlers run modules where
+ * they are first imported, so importing them elsewhere could change the order.
  */
 import lua from 'fengari/src/lua.js';
 import lauxlib from 'fengari/src/lauxlib.js';

@@ -1,8 +1,7 @@
 /**
- * Patterns of Lua 5.1. A pattern that tries without end is ended after a fixed number of steps: nobody could interrupt
- * it.
+ * Lua 5.1 pattern matching. A match is aborted after a fixed number of steps, because it cannot be interrupted.
  *
- * Always holds: a pattern ends at its first null byte; places are indices into the subject.
+ * Invariant: a pattern ends at its first null byte; match positions are indexes into the subject.
  * Source: section 5.4.1 of the reference manual of Lua 5.1, and lstrlib.c for behaviour and messages.
  */
 import type { LuaState, LuaText } from 'fengari/src/luaTypes.js';
@@ -13,7 +12,7 @@ const ESCAPE = 37;
 const CAPTURES_MAX = 32;
 const DEPTH_MAX = 2000;
 const TOO_COMPLEX = 'pattern too complex';
-/** Lengths of captures that have none. */
+/** Special capture lengths, for a capture that is still open and for a position capture. */
 const UNFINISHED = -1;
 export const POSITION = -2;
 const [OPEN, CLOSE, DOT, STAR, PLUS, MINUS, OPTIONAL, DOLLAR, SET, SET_END, CARET, ZERO, BALANCE, FRONTIER] =
@@ -45,7 +44,7 @@ const isLetter = (code: number): boolean => (code | 32) >= 97 && (code | 32) <= 
 const isControl = (code: number): boolean => code < 32 || code === 127;
 const isSpace = (code: number): boolean => code === 32 || (code >= 9 && code <= 13);
 
-/** By the letter of the class in lower case. */
+/** The character classes, by their lower-case letter. */
 const CLASSES: Readonly<Record<string, (code: number) => boolean>> = {
   a: isLetter,
   c: isControl,
@@ -71,7 +70,7 @@ export class Matcher {
   readonly steps: Steps;
   private readonly L: LuaState;
   private readonly pattern: LuaText;
-  /** Where the pattern ends. */
+  /** The length of the pattern, up to its first null byte. */
   private readonly end: number;
   private depth = 0;
 
@@ -84,7 +83,7 @@ export class Matcher {
     this.steps = new Steps(L, TOO_COMPLEX);
   }
 
-  /** Where a match ends that begins at `at`, with the pattern from `from` on; -1: there is none. */
+  /** Matches the pattern from index `from` against the subject at `at`. Returns the end of the match, or -1. */
   find(at: number, from: number): number {
     this.captures.length = 0;
     this.depth = 0;
@@ -165,7 +164,7 @@ export class Matcher {
     return found;
   }
 
-  /** `%bxy`. */
+  /** Matches `%bxy`, a balanced pair of delimiters. Returns the end of the match, or -1. */
   private balanced(at: number, place: number): number {
     const { pattern, subject, end } = this;
     if (place + 1 >= end) raise(this.L, 'unbalanced pattern');
@@ -184,7 +183,7 @@ export class Matcher {
     return NOTHING;
   }
 
-  /** `%1`: what a capture has caught, again. */
+  /** Matches a back reference such as `%1`. Returns the end of the match, or -1. */
   private repeated(at: number, digit: number): number {
     const caught = this.captures[digit - ZERO - 1];
     if (caught === undefined || caught.length === UNFINISHED) return raise(this.L, 'invalid capture index');
@@ -197,7 +196,7 @@ export class Matcher {
     return at + length;
   }
 
-  /** `%f[set]`: where the pattern goes on. */
+  /** Matches the frontier pattern `%f[set]`. Returns the pattern index after it, or -1. */
   private frontier(at: number, place: number): number {
     const { subject, pattern } = this;
     if (place >= this.end || pattern[place] !== SET) raise(this.L, "missing '[' after '%f' in pattern");
@@ -206,7 +205,7 @@ export class Matcher {
     return !this.isInSet(before, place, next - 1) && this.isInSet(subject[at] ?? 0, place, next - 1) ? next : NOTHING;
   }
 
-  /** Behind a character, a class or a set. */
+  /** Returns the pattern index after the character, class or set that starts at `from`. */
   private itemEnd(from: number): number {
     const { pattern, end, L } = this;
     const code = pattern[from];
@@ -237,7 +236,7 @@ export class Matcher {
     }
   }
 
-  /** `last` is where the set's closing bracket stands. */
+  /** Whether a character is in the set whose brackets are at the pattern indexes `from` and `last`. */
   private isInSet(code: number, from: number, last: number): boolean {
     const { pattern } = this;
     const isNegated = pattern[from + 1] === CARET;

@@ -1,6 +1,6 @@
 /**
- * Replies as values of Lua; `luaResults.ts` has the way back. What RESP2 lacks comes as a table with one field of that
- * name: `ok`, `err`, `double`, `map`, `set`, `big_number`, `verbatim_string`.
+ * Converts replies to Lua values; `luaResults.ts` does the reverse. A reply type without a direct Lua equivalent
+ * becomes a table with one named field: `ok`, `err`, `double`, `map`, `set`, `big_number` or `verbatim_string`.
  * Source: script_lua.c of Redis 7.0 (redisProtocolToLuaType_*), for behaviour.
  */
 import type { LuaState } from 'fengari/src/luaTypes.js';
@@ -25,10 +25,10 @@ import { lua } from './luaModules.ts';
 import { pushText, setText } from './luaStack.ts';
 import { toLua } from './luaText.ts';
 
-/** Each level of a nested value takes so many slots. */
+/** The number of Lua stack slots that each level of a nested reply needs. */
 const SLOTS = 6;
 
-/** A reply as the script sees it that asked for `protocol`. */
+/** Pushes a reply as a Lua value, using the RESP version that the script selected. */
 export const pushReply = (L: LuaState, reply: Reply, protocol: 2 | 3): void => {
   lua.lua_checkstack(L, SLOTS);
   if (typeof reply === 'string') pushText(L, reply);
@@ -62,7 +62,7 @@ const pushOther = (L: LuaState, reply: OtherReply, protocol: 2 | 3): void => {
   }
 };
 
-/** A big number stays text. */
+/** Pushes a reply that is already encoded. A big number is kept as text. */
 const pushRaw = (L: LuaState, wire: Bytes, protocol: 2 | 3): void => {
   if (wire.startsWith('(')) pushField(L, 'big_number', () => pushText(L, bytes(wire.slice(1, wire.indexOf('\r')))));
   else pushReply(L, decoded(wire), protocol);
@@ -92,7 +92,9 @@ const pushField = (L: LuaState, name: string, pushValue: () => void): void => {
   lua.lua_setfield(L, -2, toLua(name));
 };
 
-/** An error as `redis.pcall` returns it and `redis.call` raises it. Its sender has counted it. */
+/**
+ * Pushes the error table that `redis.pcall` returns and `redis.call` raises, marked as already counted in errorstats.
+ */
 export const pushError = (L: LuaState, reply: ErrorReply): void => {
   pushField(L, 'err', () => pushText(L, reply.text.replace(/[\r\n]+$/, '')));
   lua.lua_pushboolean(L, true);
