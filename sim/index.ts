@@ -1,5 +1,5 @@
 /**
- * The virtual world's public face: a scenario and a seed in, a report out.
+ * The simulator's public API: it takes a scenario and a seed, and returns a report.
  *
  *     const report = runScenario(resolved, 7);
  *     report.ledger.lost;              // acknowledged writes that did not survive, each explained

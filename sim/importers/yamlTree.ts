@@ -1,12 +1,12 @@
 /**
- * YAML text as a plain tree that remembers the line of everything, for importers whose messages name file, line and
- * key. A scalar also remembers whether its value was read, so that `unread/` can name the rest.
+ * Parses YAML into a plain tree with line numbers, so that importer messages can cite file, line and key. Each scalar
+ * also tracks whether it was read, so that `unread/` can report the unread values.
  *
- * The text comes from strangers, so it is bounded before and while it is read: its size, its depth, and the number of
- * nodes after aliases are expanded (which stops "billion laughs"). Aliases that contain themselves are errors, and so
- * is a second document where one is expected. Merge keys (`<<`) are expanded, explicit keys win. Of a repeated key the
- * last value is used, as by Helm and kubectl; `readStrictYaml` refuses it, as Compose and Kustomize do.
- * Every error is a `ScenarioError` of one line: `file:line: key: message`.
+ * The input is untrusted, so its size, its depth and its node count after alias expansion are limited, which stops
+ * "billion laughs". Recursive aliases are errors, as is a second document where one is expected. Merge keys (`<<`) are
+ * expanded, and explicit keys override them. For a duplicate key the last value wins, as in Helm and kubectl;
+ * `readStrictYaml` rejects duplicates, as Compose and Kustomize do. Every error is a one-line `ScenarioError`:
+ * `file:line: key: message`.
  *
  * Source: YAML 1.2 core schema, as Docker Compose reads it; merge keys of yaml.org/type/merge.html.
  */
@@ -17,13 +17,13 @@ import { type Sentence, said } from '../../engine/core/said.ts';
 import { withoutPrompts } from './pastedText.ts';
 import { type Place, placedError } from './placed.ts';
 
-/** Characters of a file at most. */
+/** The maximum size of a YAML file, in characters. */
 export const YAML_SIZE_MAX = 1_048_576;
-/** Nodes of the tree at most, after aliases are expanded. */
+/** The maximum number of nodes in a tree, after aliases are expanded. */
 const YAML_NODES_MAX = 50_000;
-/** Depth of the tree at most. */
+/** The maximum nesting depth of a tree. */
 const YAML_DEPTH_MAX = 64;
-/** Largest indentation of a line, and number of brackets open at once: see `boundDepth`. */
+/** The maximum indentation of a line, and the maximum nesting of brackets: see `boundDepth`. */
 const COLUMN_MAX = 128;
 const BRACKETS_MAX = 128;
 
@@ -35,11 +35,14 @@ export interface YamlLeaf {
   readonly value: YamlScalar;
 }
 
-/** A scalar of a file. One that an importer makes up is a plain object, and counts as read. */
+/**
+ * A scalar from a file, which tracks whether its value was read. Scalars that importers create are plain objects, and
+ * count as read.
+ */
 class WatchedLeaf implements YamlLeaf {
   readonly kind = 'scalar';
   readonly line: number;
-  /** Shared with its copies. */
+  /** The value and its read flag, shared with all copies of this scalar. */
   readonly state: { readonly value: YamlScalar; isRead: boolean };
 
   constructor(line: number, state: WatchedLeaf['state']) {
@@ -53,10 +56,12 @@ class WatchedLeaf implements YamlLeaf {
   }
 }
 
-/** Its value, which does not count as read. */
+/** Returns a scalar's value without marking it as read. */
 export const peek = (leaf: YamlLeaf): YamlScalar => (leaf instanceof WatchedLeaf ? leaf.state.value : leaf.value);
 
-/** All keys and values, one on each line, without the key `except` at the top. They do not count as read. */
+/**
+ * Returns all keys and values of a tree, one per line, without marking them as read. Skips the top-level key `except`.
+ */
 export const wordsIn = (value: YamlValue | undefined, except?: string): string => {
   if (value === undefined) return '';
   if (value.kind === 'scalar') return String(peek(value));
@@ -66,11 +71,11 @@ export const wordsIn = (value: YamlValue | undefined, except?: string): string =
 
 export const isUnread = (leaf: YamlLeaf): boolean => leaf instanceof WatchedLeaf && !leaf.state.isRead;
 
-/** The same scalar on another line. */
+/** Returns a copy of a scalar with another line number. The copy shares the original's read flag. */
 export const leafAt = (leaf: YamlLeaf, line: number): YamlLeaf =>
   leaf instanceof WatchedLeaf ? new WatchedLeaf(line, leaf.state) : { ...leaf, line };
 
-/** Everything in it counts as read: the importer has accounted for it as a whole. */
+/** Marks every scalar in `value` as read, when the importer has handled the value as a whole. */
 export const markRead = (value: YamlValue | undefined): void => {
   if (value instanceof WatchedLeaf) value.state.isRead = true;
   else if (value?.kind === 'list') for (const item of value.items) markRead(item);
@@ -102,7 +107,7 @@ export interface YamlMap {
 export const yamlError = (file: string, line: number, key: string, message: Sentence): ScenarioError =>
   placedError({ line, key }, file, message);
 
-/** Reads a text; throws `ScenarioError`. An empty file is an error too, since there is nothing to deploy. */
+/** Parses a single YAML document. Throws `ScenarioError` if it is invalid, or empty and so has nothing to deploy. */
 export const readYaml = (given: string, file: string): YamlValue => {
   const text = cleaned(given);
   boundText(text, file);
@@ -113,7 +118,7 @@ export const readYaml = (given: string, file: string): YamlValue => {
   return new TreeBuilder(file, lines, document).build(document.contents, '(top)', 0);
 };
 
-/** The same, but a repeated key is an error. */
+/** Like `readYaml`, but a duplicate key is an error. */
 export const readStrictYaml = (text: string, file: string): YamlValue => {
   const tree = readYaml(text, file);
   const [place] = repeatedKeys(tree);
@@ -121,7 +126,7 @@ export const readStrictYaml = (text: string, file: string): YamlValue => {
   return tree;
 };
 
-/** The last place of each key that a map has more than once. */
+/** Returns the location of the last occurrence of each duplicate key. */
 export const repeatedKeys = (tree: YamlValue, path: string = ''): readonly Place[] => {
   if (tree.kind === 'scalar') return [];
   if (tree.kind === 'list') return tree.items.flatMap((item, index) => repeatedKeys(item, `${path}[${index}]`));
@@ -131,7 +136,7 @@ export const repeatedKeys = (tree: YamlValue, path: string = ''): readonly Place
   });
 };
 
-/** The documents of a file that may have several; empty ones are left out. Together they are as large as one may be. */
+/** Parses all non-empty documents of a YAML file. The size limits apply to all documents together. */
 export const readYamlDocuments = (given: string, file: string): readonly YamlValue[] => {
   const text = cleaned(given);
   boundText(text, file);
@@ -147,10 +152,10 @@ export const readYamlDocuments = (given: string, file: string): readonly YamlVal
   });
 };
 
-/** Duplicate keys are found below, since the library's own check needs quadratic time. */
+/** Parser options. `TreeBuilder` detects duplicate keys, because the library's check takes quadratic time. */
 const OPTIONS = { prettyErrors: false, version: '1.2', uniqueKeys: false } as const;
 
-/** A carriage return alone ends a line in YAML, but not for the library. */
+/** Removes pasted prompts, and converts lone carriage returns, which end a line in YAML but not in the library. */
 const cleaned = (text: string): string => withoutPrompts(text.replace(/\r(?!\n)/g, '\n'));
 
 export const tooLarge = (file: string): ScenarioError =>
@@ -200,8 +205,8 @@ const boundDepth = (text: string, file: string): void => {
 };
 
 /**
- * A space that does not break looks like any other, and is a letter to YAML. Web pages and word processors bring them
- * along.
+ * Rejects misplaced non-breaking spaces. They come from web pages and word processors, and look like spaces, but YAML
+ * reads them as text.
  */
 const refuseBlanks = (text: string, file: string): void => {
   const { index } = /^[ \u00a0]*\u00a0|^[^\n#'"]*:\u00a0/m.exec(text) ?? {};
@@ -221,12 +226,12 @@ class TreeBuilder {
   private readonly file: string;
   private readonly lines: LineCounter;
   private readonly document: Document.Parsed;
-  /** Aliases that are being expanded; one that appears again contains itself. */
+  /** The alias targets that are currently being expanded, to detect recursive aliases. */
   private readonly open: Set<Node> = new Set();
-  /** How many there are so far. */
+  /** The number of nodes built so far. */
   nodes: number;
 
-  /** `nodes`: those of the documents before it. */
+  /** `nodes` is the node count of the file's earlier documents. */
   constructor(file: string, lines: LineCounter, document: Document.Parsed, nodes: number = 0) {
     this.file = file;
     this.lines = lines;
@@ -321,7 +326,7 @@ const scalar = (value: unknown): YamlScalar =>
     ? value
     : String(value);
 
-/** The entry at the end of a path; null: there is none. */
+/** Returns the entry at `path`, or null if there is none. */
 export const entryAt = (from: YamlValue | undefined, ...path: readonly string[]): YamlEntry | null => {
   let value = from;
   let entry: YamlEntry | null = null;
@@ -332,13 +337,13 @@ export const entryAt = (from: YamlValue | undefined, ...path: readonly string[])
   return entry;
 };
 
-/** The text there; '' if there is none. */
+/** Returns the scalar at `path` as a string, or '' if there is none. */
 export const textAt = (from: YamlValue | undefined, ...path: readonly string[]): string => {
   const value = path.length === 0 ? from : entryAt(from, ...path)?.value;
   return value?.kind === 'scalar' && value.value !== null ? String(value.value) : '';
 };
 
-/** The items of a list there; none if there is no list. */
+/** Returns the items of the list at `path`, or an empty list if there is none. */
 export const itemsAt = (from: YamlValue | undefined, ...path: readonly string[]): readonly YamlValue[] => {
   const value = entryAt(from, ...path)?.value;
   return value?.kind === 'list' ? value.items : [];

@@ -1,37 +1,37 @@
 /**
- * Mirrors an interactive run elsewhere. The run is deterministic, so a mirror needs only its scenario and what came
- * from outside: injected steps and arrivals.
+ * Mirrors an interactive run elsewhere. Runs are deterministic, so a mirror needs only the scenario and the external
+ * inputs: injected steps and the socket operations of external clients.
  */
 import type { Arrival } from '../app/outside/arrivals.ts';
 import type { ExpandedScenario, PlanEntry } from '../scenario.ts';
 import type { InteractiveRun } from './interactiveRun.ts';
 
-/** What entered a run in a period of simulated time. */
+/** The external inputs of a run during a period of simulated time. */
 export interface Increment {
   readonly untilMicros: number;
   readonly steps: readonly PlanEntry[];
-  /** Of each outside client, in the order of the scenario. */
+  /** The socket operations of each external client, in the scenario's order of clients. */
   readonly arrivals: readonly (readonly Arrival[])[];
-  /** The trace hash at `untilMicros` if the run is still there; null if more follows. */
+  /** The trace hash at `untilMicros`, or null if the run has already advanced further. */
   readonly traceHash: string | null;
 }
 
-/** The reply of the control API. */
+/** The control API's reply to a request for the next part of the recording. */
 export interface RecordingPart {
-  /** Increases with each reset. */
+  /** The number of the run, which increases with each reset. */
   readonly run: number;
-  /** What the run began with; null if the request named this run. */
+  /** The run's initial scenario and seed, or null if the request already referred to this run. */
   readonly start: { readonly scenario: ExpandedScenario; readonly seed: number } | null;
-  /** Null once the recording has reached its limit. */
+  /** The next external inputs, or null once the recording has reached its limit. */
   readonly increment: Increment | null;
 }
 
-/** Of one increment. The first two are for each client. */
+/** The limits of one increment. The limits on socket operations and bytes apply per client. */
 const ARRIVALS_MAX = 5000;
 const BYTES_MAX = 4 * 1024 * 1024;
 const MICROS_MAX = 30_000_000;
 
-/** The time up to which these arrivals fit into an increment. */
+/** Returns the time up to which a client's socket operations fit into one increment. */
 const fitsUntil = (arrivals: readonly Arrival[]): number => {
   let length = 0;
   const last = arrivals.find(
@@ -41,7 +41,7 @@ const fitsUntil = (arrivals: readonly Arrival[]): number => {
   return last?.[0] ?? Infinity;
 };
 
-/** Null if the recording has reached its limit. */
+/** Returns the run's next external inputs after `afterMicros`, or null if the recording has reached its limit. */
 export const incrementAfter = ({ world, nowMicros }: InteractiveRun, afterMicros: number): Increment | null => {
   const { applications, plan, scenario, kernel } = world;
   if (applications.untrackedFromMs !== null) return null;

@@ -8,7 +8,7 @@
  *     run.advance(run.nowMicros + 10_000_000);
  *     const report = run.finish();
  *
- * Always holds: `runScenario(run.recording(), seed)` has the trace and the report that `finish` would have now, however
+ * Invariant: `runScenario(run.recording(), seed)` has the trace and the report that `finish` would have now, however
  * the time was divided into steps.
  */
 import { type Connection, type ConnectionHandlers, ScenarioError, assert, bytes, micros } from '../../engine/index.ts';
@@ -43,13 +43,16 @@ export interface InteractiveOptions extends Pick<RunOptions, 'realServers' | 'bu
 export type Reach = 'open' | 'refused' | 'silent';
 
 const RECORDING_BYTES_MAX = 256 * BYTES_PER_MIB;
-/** What is kept of an arrival and of a command, besides their text; measured with `SET` on 64-bit V8. */
+/** The estimated memory overhead of a recorded socket operation and of a command, measured with `SET` on 64-bit V8. */
 const ARRIVAL_BYTES = 200;
 const COMMAND_BYTES = 700;
-/** The recording has each byte, and the ledger a description of it. */
+/** How many times each written byte is stored: in the recording, and in the ledger's description of the command. */
 const TEXT_COPIES = 2;
 
-/** By then, sentinels have learned of all replicas from INFO, and a declared dataset is stored. */
+/**
+ * The minimum warm-up time. By then, sentinels have discovered all replicas through INFO, and a declared dataset is
+ * stored.
+ */
 export const WARM_UP_MS = 15_000;
 const WARM_UP_MS_MAX = 180_000;
 const SAMPLE_MICROS = SAMPLE_MS * MICROS_PER_MS;
@@ -64,8 +67,8 @@ export class InteractiveRun {
   private isFinished = false;
 
   /**
-   * `scenario` comes from `openScenario`. It may also be a recording, which then continues after its last step and
-   * arrival. Throws `ScenarioError` if it cannot be set up.
+   * `scenario` comes from `openScenario`, or is a recording, which then continues after its last step and socket
+   * operation. Throws `ScenarioError` if it cannot be set up.
    */
   constructor(scenario: ResolvedScenario, seed: number, options: InteractiveOptions = {}) {
     assert(scenario.workload.outside !== undefined, 'an interactive run needs an open scenario');
@@ -79,12 +82,12 @@ export class InteractiveRun {
     this.world.start();
   }
 
-  /** Everything up to and including this simulated time has happened. */
+  /** The current simulated time. All events up to and including this time have been processed. */
   get nowMicros(): number {
     return this.world.kernel.now;
   }
 
-  /** The servers and faults as they are now. */
+  /** Returns the current state of the servers and faults. */
   state(): LiveState {
     return liveState(this.world);
   }
@@ -103,7 +106,9 @@ export class InteractiveRun {
     }
   }
 
-  /** Advances by time that does not pass for the outside clients, and so is not their downtime. */
+  /**
+   * Fast-forwards the run. The skipped time does not pass for external clients, so it does not count as their downtime.
+   */
   skip(forMicros: number): void {
     const from = this.nowMicros;
     this.advance(from + forMicros);
@@ -133,15 +138,15 @@ export class InteractiveRun {
     this.advance(atMicros);
     this.events.look();
     const report = world.plan.reports().at(-1) as StrikeReport;
-    // The caller learns of it, so it does not fail the run.
+    // A step that matched no target is reported to the caller, so it does not fail the run.
     if (report.resolved === null) world.plan.excuseLast();
     return report;
   }
 
   /**
-   * Opens a connection from an outside client to a name or address of the deployment. `opened` gets it; if it cannot be
-   * opened, `handlers.onClose` gets the reason. Callbacks happen during `advance`, and must not call it. Passwords
-   * are replaced before they enter the run.
+   * Connects an external client to a host of the deployment. `opened` receives the connection, or `handlers.onClose`
+   * the reason for a failure. Callbacks run during `advance`, and must not call it. Passwords are replaced before they
+   * enter the run.
    */
   connect(
     client: string,
@@ -162,15 +167,15 @@ export class InteractiveRun {
   }
 
   /**
-   * Records that an attempt at a piece of work has just ended. Such work decides the client's downtime, as that of
-   * `--progress` does. Throws `ScenarioError` for an unknown client or too many names.
+   * Records the result of a client's attempt at a named unit of work. As with `--progress`, these results determine the
+   * client's downtime. Throws `ScenarioError` for an unknown client or too many names.
    */
   progress(client: string, work: string, result: WorkResult[2]): void {
     this.client(client).reported([this.nowMicros, this.world.applications.secrets.redactor.text(work), result]);
     this.arrivalBytes += ARRIVAL_BYTES;
   }
 
-  /** What would happen now if the client connected to this name or address. */
+  /** Returns what would happen if the client connected to this host and port now. */
   reach(client: string, { host, port }: { readonly host: string; readonly port: number }): Reach {
     const { machine, state } = this.client(client).running;
     const { network } = this.world;
@@ -181,7 +186,10 @@ export class InteractiveRun {
     return stack.listenerAt(address, port) === null ? 'refused' : 'open';
   }
 
-  /** The run so far as a scenario that needs no outside client. Null if the recording has reached its limit. */
+  /**
+   * Returns the run so far as a scenario that replays without external clients, or null if the recording has reached
+   * its limit.
+   */
   recording(): ExpandedScenario | null {
     const { scenario, applications } = this.world;
     const { outside, untrackedFromMs } = applications;
@@ -198,7 +206,7 @@ export class InteractiveRun {
     return step.value;
   }
 
-  /** The same in steps of about one simulated second. */
+  /** Like `finish`, but yields after about every simulated second. */
   finishInSteps(): Generator<number, RunReport> {
     const { world, ending } = this;
     Object.assign(world.scenario, ending);
@@ -213,7 +221,9 @@ export class InteractiveRun {
     return (Math.floor(this.nowMicros / SAMPLE_MICROS) + 1) * SAMPLE_MICROS;
   }
 
-  /** The plan and duration if the run ended at the next sample after all arrivals. */
+  /**
+   * The plan and durations that the run would have if it ended at the first sample after all pending client operations.
+   */
   private get ending(): Pick<ExpandedScenario, 'plan' | 'durationMs' | 'settlingMs'> {
     const {
       plan,

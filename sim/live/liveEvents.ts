@@ -1,4 +1,4 @@
-/** The events of an interactive run that people watch and tests wait for. It only reads. */
+/** The events of an interactive run that users watch and tests wait for. Collecting them does not affect the run. */
 import type { Bytes } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -31,32 +31,32 @@ export const LIVE_EVENTS = {
 export type LiveEventType = keyof typeof LIVE_EVENTS;
 
 export interface LiveEvent {
-  /** Increases by one with each event, from 1. */
+  /** The event's sequence number, starting at 1. */
   readonly id: number;
   readonly atMs: number;
   readonly type: LiveEventType;
-  /** The server that it is about, or null. */
+  /** The server that the event concerns, or null. */
   readonly node: string | null;
   readonly text: string;
   /** `text` in localisable form. */
   readonly phrase: Phrase;
 }
 
-/** Older ones are dropped. */
+/** The maximum number of events kept. Older events are dropped. */
 const EVENTS_MAX = 1000;
 
 export class LiveEvents {
   /** The latest events, oldest first. */
   readonly all: LiveEvent[] = [];
   lastId = 0;
-  /** Called during `advance`, which it must not call. */
+  /** Called for each new event. It runs during `advance`, so it must not call `advance`. */
   onEvent: ((event: LiveEvent) => void) | null = null;
-  /** Ends the events. */
+  /** Unsubscribes from the run's domain events. */
   readonly close: () => void;
   private readonly world: World;
-  /** Of each server: its starts, and whether it ran at the last look. */
+  /** For each server, its number of starts and whether it was up at the last poll. */
   private readonly runs: Map<string, { readonly starts: number; readonly isUp: boolean }> = new Map();
-  /** Promoted replicas that not everyone knows of yet, with their former primaries. */
+  /** Promoted replicas that not all sentinels or cluster nodes know about yet, each with its former primary. */
   private readonly promoted: Map<NodeView, NodeView | null> = new Map();
   private readonly told: Set<number> = new Set();
   private isUntracked = false;
@@ -66,7 +66,7 @@ export class LiveEvents {
     this.close = world.observers.events.subscribe((event) => this.hear(event));
   }
 
-  /** Looks for the events that no server announces. */
+  /** Polls for events that no server emits, such as injected faults, exits and completed failovers. */
   look(): void {
     const { world } = this;
     this.lookAtPlan();
@@ -88,7 +88,7 @@ export class LiveEvents {
       const { entry, atMs, resolved, phrase, outcome } = step;
       if (atMs === null || this.told.has(index)) continue;
       this.told.add(index);
-      // The reply to a command comes later.
+      // A command step has no reply yet at this point, so report it as sent.
       const result = statusOf(step) === 'unanswered' ? said`sent` : (phrase ?? outcome);
       const text = said`${entry.do} ${resolved ?? entry.target ?? ''}: ${result}`;
       this.add('fault', resolved, text, atMs);

@@ -1,4 +1,4 @@
-/** The present state of an interactive run, for people and programs. It only reads. */
+/** A snapshot of an interactive run's current state. Taking it does not affect the run. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { SentinelView } from '../verify/views/sentinelView.ts';
@@ -10,7 +10,7 @@ export interface ServerState {
   readonly name: string;
   readonly kind: 'redis' | 'sentinel' | 'proxy';
   readonly zone: string;
-  /** `down`: the process is not running. `off`: its machine has no power. */
+  /** The server's state. `down` means that the process is not running, and `off` that its machine has no power. */
   readonly state: 'running' | 'paused' | 'down' | 'off';
   /** The role that a data node reports. Null if it is not running, and for other kinds. */
   readonly role: 'primary' | 'replica' | null;
@@ -30,14 +30,17 @@ export interface LiveState {
   readonly servers: readonly ServerState[];
   /** The faults that still have an effect. */
   readonly faults: readonly StrikeReport[];
-  /** From when commands were no longer recorded or tracked by the write ledger; null if all were. */
+  /** The time from which commands were no longer recorded or tracked by the write ledger, or null if all were. */
   readonly untrackedFromMs: number | null;
 }
 
-/** A fault takes this long to show in the state. */
+/** The time that a fault takes to become visible in the run's state. */
 export const SETTLED_MICROS = 300_000;
 
-/** Pods that a rollout or a scale-down has not started, or has removed, are no part of the deployment. */
+/**
+ * Whether a process is currently part of the deployment. Spare pods that are not yet started, or already removed, are
+ * not.
+ */
 const isDeployed = (world: World, { machine }: SimProcess): boolean => machine.isUp || !world.isSpare(machine);
 
 const stateOf = ({ state, machine }: SimProcess): ServerState['state'] =>

@@ -1,14 +1,19 @@
-/** The outer end of an outside client's connection. Everything that is done to it becomes an arrival. */
+/**
+ * The caller's side of an external client's connection. Each operation on it enters the run as a recorded `Arrival`.
+ */
 import type { Bytes, Connection, ConnectionHandlers } from '../../engine/index.ts';
 import { endsOf } from '../app/appHost.ts';
 import type { ClientSecrets } from '../app/clientSecrets.ts';
 import type { OutsideClient } from '../app/outside/outsideClient.ts';
 import { redactingConnection, restoring } from '../app/redactingHost.ts';
 
-/** Bytes that were written and have not entered the run yet, at which the writer must wait. */
+/** The number of written bytes waiting to enter the run at which backpressure starts. */
 const QUEUED_BYTES_MAX = 256 * 1024;
 
-/** `arrived` is called for each arrival, with the length of its text. */
+/**
+ * Opens a connection for an external client. `arrived` is called for each socket operation, with the length of its
+ * data.
+ */
 export const connectOutside = (
   client: OutsideClient,
   secrets: ClientSecrets,

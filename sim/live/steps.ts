@@ -16,7 +16,10 @@ import { fullRole } from '../fault/roles.ts';
  */
 export type Step = Pick<PlanEntry, 'do' | 'target' | 'forMs' | 'with'>;
 
-/** Unlike in a plan, `primary` is the first by name here, as it was in the releases before `the current primary`. */
+/**
+ * Short role names. For compatibility with earlier releases, `primary` means the first primary by name, not `the
+ * current primary` as in a plan.
+ */
 const ROLES: ReadonlyMap<string, string> = new Map([
   ['primary', 'the primary'],
   ['others', THE_OTHERS],
@@ -38,7 +41,7 @@ export const mapTargets = (step: Step, replace: (target: string) => string): Ste
   };
 };
 
-/** Throws `ScenarioError` if the step has a wrong form. */
+/** Converts an injected step to a plan step at `atMicros`. Throws `ScenarioError` if it is malformed. */
 export const entryOf = (world: World, step: Step, atMicros: number): PlanEntry => {
   if (typeof step !== 'object' || step === null || Array.isArray(step) || 'when' in step)
     throw new ScenarioError(
@@ -58,7 +61,7 @@ export const entryOf = (world: World, step: Step, atMicros: number): PlanEntry =
   return { ...readAs<PlanEntry>(ENTRY, entry, 'inject'), when: { atMicros } };
 };
 
-/** The plan is saved and printed, so it must not contain passwords. */
+/** Removes passwords from a step's command arguments, because the plan is saved and printed. */
 const redacted = ({ applications: { secrets } }: World, argv: readonly unknown[]): readonly unknown[] =>
   argv.length > 0 && argv.every((word) => typeof word === 'string')
     ? secrets.command(argv as readonly Bytes[], { remoteAddress: '', remotePort: 0 }, true)

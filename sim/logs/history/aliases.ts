@@ -1,8 +1,8 @@
 /**
- * Which server an address or an ID belongs to.
+ * Determines which logged server each alias, meaning an address or a node ID, belongs to.
  *
- * Always holds: an alias has a name only if the evidence points to one server. Pods and DNS names change addresses, so
- * conflicting evidence leaves an alias as it is.
+ * Invariant: an alias resolves to a server only if the evidence points to exactly one. Pods and DNS names change
+ * addresses, so an alias with conflicting evidence stays unresolved.
  */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 import { groupBy } from '../../groupBy.ts';
@@ -21,12 +21,12 @@ export const OF_CLUSTERS: readonly string[] = [
 ];
 const OF_ADDRESSES: readonly string[] = ['event', 'connecting', 'replicaAsks'];
 const OF_BROKEN_LINKS: readonly string[] = ['connectFailed', 'connectTimedOut', 'linkTimedOut'];
-/** Any server's log can have one of these names. */
+/** Matches generic host names, which could be the name of any server's log. */
 const COMMON_HOST = /^(?:redis|valkey|server|sentinel)(?:\.|$)/;
 const SHORT_ID_LENGTH = 8;
-/** Two logs record one exchange within this time. */
+/** The maximum time between the lines with which two servers log the same exchange. */
 const EXCHANGE_MS = 300;
-/** A replica connects again within this time. */
+/** The maximum time until a replica tries to reconnect. */
 const RETRY_MS = 1500;
 /** All nodes of a cluster learn of a promotion within this time. */
 const ANNOUNCED_MS = 5000;
@@ -34,19 +34,24 @@ const ANNOUNCED_MS = 5000;
 const isNumeric = (address: string): boolean => /^[\d.]+:\d+$|:.*:/.test(address);
 
 export class Aliases {
-  /** The addresses that were given to a server only because no other could have them. */
+  /** The addresses that were assigned to a server only by elimination. */
   readonly assumed: Set<string> = new Set();
-  /** Those that rest on one coincidence: a replica asked for a sync when its primary logged that address. */
+  /**
+   * The addresses assigned on a single coincidence: a replica requested a sync just as its primary logged that address.
+   */
   readonly likely: Set<string> = new Set();
   private readonly claims: Map<string, Set<string>> = new Map();
-  /** Aliases of one server, whose log may be missing. Each points to the one that people know better. */
+  /** Maps an alias to a more recognisable alias of the same server, even if that server's log is missing. */
   private readonly same: Map<string, string> = new Map();
 
   claim(alias: string, node: string): void {
     if (alias !== '') this.claims.set(alias, (this.claims.get(alias) ?? new Set<string>()).add(node));
   }
 
-  /** Weaker evidence, which may be about another server. It gives no server a peer's address, or a second IP address. */
+  /**
+   * Assigns an alias on weak evidence, unless it is the address of one of the node's peers or would be its second IP
+   * address.
+   */
   suggest(alias: string, node: LoggedNode): void {
     const isSecond = isNumeric(alias) && this.addressesOf(node.name).some(isNumeric);
     if (!isSecond && !node.peers.has(alias)) this.claim(alias, node.name);
@@ -60,13 +65,13 @@ export class Aliases {
     if (other !== null && !this.claims.has(alias)) this.claim(alias, other);
   }
 
-  /** Null if no log is known to be that server's. */
+  /** Returns the name of the logged server that has this alias, or null if it is unknown or ambiguous. */
   owner(alias: string): string | null {
     const claims = this.claims.get(alias) ?? this.claims.get(this.same.get(alias) ?? '');
     return claims?.size === 1 ? ([...claims][0] ?? null) : null;
   }
 
-  /** The owner, or else the address or the start of the ID. */
+  /** Returns a display name for an alias: the server's name, or else the address or a shortened ID. */
   name(alias: string): string {
     const best = this.same.get(alias) ?? alias;
     return this.owner(alias) ?? (/^\w{40}$/.test(best) ? best.slice(0, SHORT_ID_LENGTH) : best);
@@ -81,11 +86,11 @@ export class Aliases {
 export interface Placed {
   readonly node: LoggedNode;
   readonly entry: Entry;
-  /** The sentinel's event, or else the entry's name. */
+  /** The sentinel event, such as `+sdown`, or else the name of the log entry's message type. */
   readonly kind: string;
-  /** The address or ID that it is about, if its kind has one. */
+  /** The address or node ID that the entry refers to, if any. */
   readonly address: string;
-  /** The address that its server was last connecting to. */
+  /** The address of the primary to which the logging server most recently tried to connect. */
   readonly primary: string;
   readonly atMs: number;
 }
@@ -107,7 +112,7 @@ const split = (address: string): readonly [host: string, port: string] => [
   address.slice(address.lastIndexOf(':') + 1),
 ];
 
-/** What servers say of themselves. */
+/** Assigns the IDs and addresses that a server logs as its own. */
 const claimOwn = (aliases: Aliases, { name: node, entries }: LoggedNode): void => {
   let isCandidate = false;
   const port = portOf({ entries });
@@ -125,7 +130,7 @@ const claimOwn = (aliases: Aliases, { name: node, entries }: LoggedNode): void =
   }
 };
 
-/** By a port that only one server has, or by a host that has a server's name. */
+/** Assigns addresses whose host matches a server's name, or whose port only one server uses. */
 const claimByName = (aliases: Aliases, nodes: readonly LoggedNode[], all: readonly Placed[]): void => {
   const mentions = all.filter(({ entry, address }) => address.includes(':') && OF_ADDRESSES.includes(entry.name));
   const addresses = groupBy(mentions, ({ address }) => address).slice(0, ADDRESSES_MAX);
@@ -156,13 +161,16 @@ const claimByName = (aliases: Aliases, nodes: readonly LoggedNode[], all: readon
 const ADDRESSES_MAX = 2000;
 const SNAPSHOTS_MAX = 100;
 
-/** At the same time, or at that time in another zone. */
+/** Whether a snapshot started at about `atMs`, allowing for a time zone difference. */
 const hasSnapshotAt = (starts: readonly Placed[], atMs: number): boolean =>
   starts
     .slice(0, SNAPSHOTS_MAX)
     .some((one) => Math.abs(one.atMs - atMs - nearestMultiple(one.atMs - atMs, ZONE_STEP_MS)) <= EXCHANGE_MS);
 
-/** A replica that is given a replication ID has connected to the primary that made it, or to a replica of that. */
+/**
+ * Assigns addresses by replication ID. A replica that receives an ID has connected to the primary that created it, or
+ * to its replica.
+ */
 const claimByHistory = (aliases: Aliases, all: readonly Placed[]): void => {
   const starts = all.filter(({ entry }) => entry.name === 'snapshotStarted' || entry.name === 'replicaAsks');
   const snapshots = new Map(groupBy(starts, ({ node }) => node).map((same) => [same[0].node, same]));
@@ -172,9 +180,10 @@ const claimByHistory = (aliases: Aliases, all: readonly Placed[]): void => {
     if (name === 'branched') makers.set(groups[2], one);
     if (name === 'backlogCreated' && role !== 'S') makers.set(groups[0], one);
   }
-  // A replica of a replica learns a promoted node's ID too, but without being sent to another primary.
+  // Track the replicas that were repointed. A sub-replica also learns a promoted node's ID, but without being
+  // repointed.
   const sent = new Set<LoggedNode>();
-  // Redis 8 logs no ID at a sync over its own channel. The next line with an ID tells which one that was.
+  // Redis 8 logs no replication ID for a full sync over the RDB channel, so take it from the next line that has an ID.
   const unnamed = new Map<LoggedNode, Placed>();
   for (const one of all) {
     const { node, entry } = one;
@@ -193,7 +202,7 @@ const claimByHistory = (aliases: Aliases, all: readonly Placed[]): void => {
   }
 };
 
-/** The aliases that need no common clock. */
+/** Resolves the aliases that can be determined before the servers' clocks are aligned. */
 export const aliasesOf = (nodes: readonly LoggedNode[], given: GivenSettings): Aliases => {
   const aliases = new Aliases();
   const all = placedEntries(nodes);
@@ -211,7 +220,7 @@ export const aliasesOf = (nodes: readonly LoggedNode[], given: GivenSettings): A
   return aliases;
 };
 
-/** A cluster's replica knows its primary by its ID and by its address. */
+/** Links cluster node IDs to addresses, using the fact that a replica logs its primary under both. */
 const equateInCluster = (aliases: Aliases, { name: node, entries }: LoggedNode): void => {
   const failed = new Map<string, number>();
   let [primary, next, isManual, isWhole] = ['', '', false, false];
@@ -220,7 +229,7 @@ const equateInCluster = (aliases: Aliases, { name: node, entries }: LoggedNode):
     const [first = '', second = ''] = groups;
     if (name === 'electionStarted') epoch = first;
     if (name === 'electionWon') wonEpoch = epoch;
-    // One epoch has one winner.
+    // Each epoch has one winner, so a failover with the epoch that this node won names this node's ID.
     if (name === 'shardFailover' && message.endsWith(`config epoch of ${wonEpoch}`)) aliases.claim(second, node);
     else if (name === 'failed' || name === 'toldFailed') failed.set(name === 'failed' ? first : second, ms);
     else if (name === 'addressUpdated') aliases.equate(first, second);
@@ -231,21 +240,21 @@ const equateInCluster = (aliases: Aliases, { name: node, entries }: LoggedNode):
       isWhole = true;
       failed.clear();
     } else if (name === 'cannotFailOver') {
-      // It logs this only while its primary has failed, or in a manual failover.
+      // A replica logs this only while its primary is marked FAIL, or during a manual failover.
       const [only, other] = failed.keys();
       if (isWhole && only !== undefined && other === undefined && !isManual) aliases.equate(only, primary);
     } else if (name === 'connecting') {
       if (next !== '') aliases.equate(next, first);
       [primary, next] = [first, ''];
     } else if (name === 'electionDelayed') {
-      // It starts an election as soon as its primary has failed.
+      // A replica schedules an election as soon as its primary fails, so the node that just failed is its primary.
       const [only, ...others] = [...failed].filter(([, sinceMs]) => ms - sinceMs < EXCHANGE_MS);
       if (only !== undefined && others.length === 0 && !isManual) aliases.equate(only[0], primary);
     }
   }
 };
 
-/** The same server's line within a time after this one, or before it if that time is negative. */
+/** Finds a line of the same server within `spanMs` after the given line, or before it if `spanMs` is negative. */
 const near = ({ node, atMs }: Placed, lines: readonly Placed[], spanMs: number): Placed | undefined =>
   within(lines, atMs + Math.min(spanMs, 0), atMs + Math.max(spanMs, 0)).find((one) => one.node === node);
 
@@ -255,7 +264,7 @@ export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
   const bySentinel = (name: string): readonly Placed[] =>
     named(name).filter(({ entry }) => !isOfOtherClient(entry.groups[1] ?? ''));
   const asks = named('replicaAsks');
-  /** Each of `told` names an address, and one of `acted` is that server's own line. */
+  /** Assigns the address in each `told` line to the only server that logged an `acted` line at about the same time. */
   const match = (
     told: readonly Placed[],
     acted: readonly Placed[],
@@ -276,7 +285,8 @@ export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
   };
   match(named(SENTINEL_EVENT.stateWaitPromotion), bySentinel('promoted'));
   match(named(SENTINEL_EVENT.convertToReplica, SENTINEL_EVENT.reconfSent), bySentinel('following'));
-  // Replicas ask together unless one has restarted, and logs that lack lines may each show another one's request.
+  // Use only the requests of a sole or just-restarted replica. Other replicas request syncs together, and incomplete
+  // logs could pair them wrongly.
   const replicas = new Set(all.filter(({ entry }) => entry.role === 'S').map(({ node }) => node));
   const restarts = named('ready').filter(({ node, atMs }) => atMs > (node.entries[0]?.ms ?? 0) + RETRY_MS);
   const requests = named('resumeAsked', 'syncAsked').map((one) => ({ ...one, address: one.primary }));
@@ -284,7 +294,8 @@ export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
   const namesWriter = ({ address }: Placed, { node }: Placed): boolean => aliases.owner(address) === node.name;
   match(asks, single, namesWriter);
   match(requests, asks, namesWriter);
-  // A primary that exits closes the links of its replicas, and then refuses them. An ID is better evidence.
+  // An exiting primary closes its replicas' links, then refuses connections. Cluster nodes are skipped, as their IDs
+  // are better evidence.
   const refusals = named('connectFailed').filter(({ entry }) => /refused/i.test(entry.message));
   const closed = named('linkLost').flatMap((lost) => {
     const refusal = near(lost, refusals, RETRY_MS);
@@ -294,7 +305,7 @@ export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
   const exits = named('exiting').filter(({ entry, node }) => entry.role === 'M' && !members.has(node));
   match(closed, exits, (exit, lost) => exit.node !== lost.node && lost.address.endsWith(portOf(exit.node) ?? ''));
   const isOfSame = (one: Placed, { entry }: Placed): boolean => one.address === entry.groups[1];
-  // The voters of a cluster name the winner of an epoch.
+  // Cluster nodes log the ID of the candidate that they vote for, which identifies the epoch's winner.
   const wins = named('electionWon');
   const won = named('electionStarted').filter((one) => near(one, wins, ANNOUNCED_MS));
   match(named('voteGranted'), won, isOfSame);
@@ -303,12 +314,15 @@ export const claimByTime = (aliases: Aliases, all: readonly Placed[]): void => {
   match(named('shardFailover'), demotions, isOfSame, ANNOUNCED_MS);
 };
 
-/** If the logs are of one primary with its replicas and sentinels, all that these follow is that primary. */
+/**
+ * Assigns addresses by elimination: if the logs show only one primary, it must be the one that replicas and sentinels
+ * refer to.
+ */
 export const claimByElimination = (aliases: Aliases, all: readonly Placed[]): void => {
   const monitored = new Set(all.flatMap(({ entry }) => sentinelEventOf(entry)?.monitored || []));
   if (monitored.size > 1 || all.some(({ kind }) => OF_CLUSTERS.includes(kind))) return;
   const latest = new Map<LoggedNode, Placed>();
-  // Only a server that has been a primary from its first line on can be the one that others have followed.
+  // Only a server that has been a primary since its first log line is a candidate for the original primary.
   const promoted = new Set(
     all.filter(({ kind }) => kind === 'branched' || kind === 'promoted').map(({ node }) => node),
   );
@@ -321,7 +335,7 @@ export const claimByElimination = (aliases: Aliases, all: readonly Placed[]): vo
       const having = (role: string): readonly Placed[] =>
         [...latest.values()].filter((last) => last.entry.role === role);
       const [followed = '', ...others] = new Set(having('S').map(({ primary }) => primary));
-      // Replicas may know by name what sentinels know by number.
+      // Replicas may refer to the primary by host name while sentinels use its IP address.
       if (isSuspicion && others.length === 0 && isNumeric(address) && !isNumeric(followed))
         aliases.equate(address, followed);
       const [only, second] = having('M').map((last) => last.node);

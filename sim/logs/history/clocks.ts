@@ -1,7 +1,7 @@
 /**
  * Finds the differences between the servers' clocks from exchanges that both sides have logged.
  *
- * Always holds: clocks are taken to agree unless the evidence for a difference is stronger.
+ * Invariant: clocks are assumed to agree unless the evidence for an offset is stronger.
  */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 import { groupBy } from '../../groupBy.ts';
@@ -10,22 +10,25 @@ import type { LoggedNode } from './loggedNodes.ts';
 import { ZONE_STEP_MS, nearestMultiple } from '../logTime.ts';
 import { senderOf } from './sentinelEvent.ts';
 
-/** One side of an exchange. */
+/** One server's log record of an exchange with another server. */
 interface Mark {
   readonly key: string;
   readonly side: 'sent' | 'received' | 'either';
-  /** `exact`: the key names both servers. `likely`: one of them. `vague`: it could be another exchange. `loose`: the sides can be seconds apart. */
+  /**
+   * How reliably the two sides match. The key identifies both servers (`exact`) or one (`likely`), may match another
+   * exchange (`vague`), or the sides may be seconds apart (`loose`).
+   */
   readonly fit: 'exact' | 'likely' | 'vague' | 'loose';
 }
 
 export interface Clock {
-  /** How far it is ahead of most others. */
+  /** How far this server's clock is ahead of the majority's. */
   readonly aheadMs: number;
-  /** Servers with the same number have been compared, directly or through others. */
+  /** A group number shared by servers whose clocks have been compared, directly or through others. */
   readonly group: number;
 }
 
-/** Smaller differences cannot be told from latency. */
+/** The smallest detectable clock offset. Smaller offsets are indistinguishable from latency. */
 const CLOCK_ERROR_MS = 250;
 const COARSE_ERROR_MS = 1250;
 const LOOSE_ERROR_MS = 5000;
@@ -64,7 +67,7 @@ const marksOf = (
       return [
         ...mark('sent', 'sync', owner(primary), self),
         vague('sent', `sync ${owner(primary)}`),
-        // No other server has a history that is still empty.
+        // At offset 1 the replication history is empty, so its ID is unique to this server.
         ...(second === '1' ? mark('sent', 'history', first) : []),
       ];
     case 'resumeRefused':
@@ -89,14 +92,17 @@ const marksOf = (
   }
 };
 
-/** One measurement of how far `right` is ahead of `left`. */
+/** One measurement of how far the clock of `right` is ahead of the clock of `left`. */
 interface Sample {
   readonly left: LoggedNode;
   readonly right: LoggedNode;
   readonly aheadMs: number;
   readonly weight: number;
   readonly errorMs: number;
-  /** Whether one of the logs would have the other side at the same time, if the clocks agreed. */
+  /**
+   * Whether the two logs overlap enough that, if their clocks agreed, both sides of the exchange would appear at the
+   * same time.
+   */
   readonly isCovered: boolean;
 }
 
@@ -117,13 +123,13 @@ const samplesOf = (marks: readonly (Mark & Placed)[]): readonly Sample[] => {
       const [differenceMs, isLoose] = [right.atMs - left.atMs, one.fit === 'loose'];
       const aheadMs = isLoose ? nearestMultiple(differenceMs, ZONE_STEP_MS) : differenceMs;
       const isUnique = isSingle(one) && isSingle(other);
-      // A loose pair shows another time zone, or that two clocks roughly agree.
+      // Loosely timed lines can show only a time zone difference, or that two clocks roughly agree.
       const isUseless =
         isLoose &&
         ((!isUnique && aheadMs !== 0) ||
           Math.abs(differenceMs - aheadMs) > (aheadMs === 0 ? COARSE_ERROR_MS : LOOSE_ERROR_MS));
       if (one.node === other.node || isUseless) return [];
-      // A cluster node that was paused logs what it was sent when it resumes.
+      // A paused cluster node logs received messages only when it resumes, so a delay need not be a clock offset.
       const lateMs = other.atMs - one.atMs;
       const mayHaveWaited =
         OF_BUS.includes(other.entry.name) &&
@@ -143,10 +149,14 @@ const samplesOf = (marks: readonly (Mark & Placed)[]): readonly Sample[] => {
   );
 };
 
-/** The difference that most samples of two servers support, with their weight. */
+/**
+ * Returns the best-supported clock offset between two servers, with its total weight, or null if the evidence is weak
+ * or tied.
+ */
 const bestOf = (all: readonly Sample[]): Sample | null => {
   const samples = all.slice(0, SAMPLES_MAX);
-  // Retries match each other at many distances, so only a unique exchange shows a difference that is no time zone.
+  // Retries match each other at many offsets, so only a unique exchange can prove an offset that is not a time zone
+  // difference.
   const isSound = ({ aheadMs, errorMs, weight }: Sample): boolean =>
     weight > WEIGHT.vague || Math.abs(aheadMs - nearestMultiple(aheadMs, ZONE_STEP_MS)) <= errorMs;
   const scored = samples.filter(isSound).map((one): Sample => {
