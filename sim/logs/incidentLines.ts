@@ -1,4 +1,4 @@
-/** The lines in which the terminal and the web UI show a report of logs. */
+/** Formats a log analysis report as lines for the terminal and the web UI. */
 import type { Phrase } from '../../engine/core/message.ts';
 import { allOf, said } from '../../engine/core/said.ts';
 import { groupBy } from '../groupBy.ts';
@@ -19,16 +19,16 @@ import { clockText, dayText } from './logTime.ts';
 import type { TimelineRow } from './logTimeline.ts';
 
 const LOSSES: readonly unknown[] = ['bytes', 'some', 'everything'];
-/** These tell the steps between others, and are left out of a short report if it has enough. */
+/** Kinds of statements about intermediate steps. A short report omits them if it has enough other events. */
 const DETAILS: readonly LogStatement['kind'][] = [
   ...(['inSync', 'following', 'replicaLost', 'attempted', 'agreed', 'stopped', 'restarted'] as const),
   ...(['converted', 'cleared', 'replicaBack', 'replicaDown', 'delayed', 'clusterUp'] as const),
   ...(['voted', 'loaded', 'resumeRefused'] as const),
 ];
-/** A short report keeps these longest. */
+/** Kinds of statements about turning points, which a short report drops last. */
 const TURNS: readonly LogStatement['kind'][] = ['promoted', 'demoted', 'started', 'suspected', 'failed', 'truncated'];
 const EVENTS_MIN = 5;
-/** These rarely fail, or do not change what a reader would do. A short report leaves them out. */
+/** Assumptions that are rarely false, or would not change what the reader does. A short report omits them. */
 const USUAL: readonly Assumption[] = [
   ...(['served', 'anyWrites', 'stayed', 'twoServers', 'emptyBuffer', 'readOnly', 'noProxy', 'noReboot'] as const),
 ];
@@ -49,14 +49,17 @@ export interface IncidentLine {
   readonly statements: readonly LogStatement[];
 }
 
-/** The statements that are no events, by topic. */
+/** Groups an incident's statements that are not timeline events by topic. */
 export const incidentLines = ({ statements }: Incident): readonly IncidentLine[] =>
   groupBy(
     statements.filter(({ event }) => event === undefined),
     ({ topic }) => titleOf(topic).code,
   ).map((same) => ({ title: titleOf(same[0].topic), statements: same }));
 
-/** Sorted by time. Of more than `max`, the turns and the causes are kept, and the first of each kind. */
+/**
+ * Returns an incident's events in time order. If there are more than `max`, prefers turning points, causes and the
+ * first of each kind.
+ */
 export const eventsOf = ({ statements }: Incident, max: number = Infinity): readonly LogStatement[] => {
   const all = statements
     .filter(({ event }) => event !== undefined)
@@ -81,13 +84,16 @@ export const eventsOf = ({ statements }: Incident, max: number = Infinity): read
   return some.filter((one) => kept.has(one));
 };
 
-/** A statement with its assumptions. That the logs are complete is said once, at the end. */
+/**
+ * Appends a statement's assumptions to its text. The assumption that the logs are complete is printed once, at the end
+ * of the report.
+ */
 export const assumingPhrase = ({ phrase, assumes = [] }: LogStatement, isShort: boolean): Phrase => {
   const own = assumes.filter((name) => name !== 'complete' && !(isShort && USUAL.includes(name)));
   return own.length === 0 ? phrase : said`${phrase} This assumes that ${assumptionPhrase(own)}.`;
 };
 
-/** The gravest first: by its loss, then by its outage. */
+/** Sorts incidents by severity, worst first: by data loss, then by the length of the outage. */
 export const byHarm = (incidents: readonly Incident[]): readonly Incident[] => {
   const ranksOf = ({ loss, outage, kind, statements, fromMs }: Incident): readonly number[] => [
     Number(loss?.extent === 'everything'),
@@ -111,7 +117,10 @@ export const byHarm = (incidents: readonly Incident[]): readonly Incident[] => {
   );
 };
 
-/** Only a loss of all data, or the absence of any, can be proven. Others depend on what clients wrote. */
+/**
+ * Returns a statement if all data or no data was lost. Other losses cannot be proven, since they depend on what clients
+ * wrote.
+ */
 const provenLoss = ({ loss, statements }: Incident, isAlone: boolean): readonly CitedStatement[] => {
   const proof = statements.find(({ topic }) => topic === 'loss');
   const none =
@@ -127,7 +136,10 @@ const provenLoss = ({ loss, statements }: Incident, isAlone: boolean): readonly 
 export const unknownLines = ({ unexplained, messages = [] }: LogReport): LogReport['unexplained'] =>
   unexplained.filter(({ file, line }) => !messages.some((one) => one.file === file && one.line === line));
 
-/** The gravest incident, and its loss. Empty if the meanings of the messages are all that can be said. */
+/**
+ * Returns the report's headline: the worst incident and its data loss. Empty if the report only explains individual
+ * messages.
+ */
 export const headlineOf = (report: LogReport): readonly CitedStatement[] => {
   const { incidents, unexplained, nodes } = report;
   const [gravest] = byHarm(incidents);
@@ -154,7 +166,7 @@ export const incidentTitle = ({ kind, node, successor, fromMs, outage }: Finding
   return kind === 'cluster' ? said`${when}: cluster node ${node}` : said`${when}: sentinel ${node}`;
 };
 
-/** `a.log:3,7 b.log:12`, without the folder that all files share. */
+/** Formats cited lines as `a.log:3,7 b.log:12`, without the `folder` that all files share. */
 export const citationsText = (lines: readonly Place[], folder: string): string =>
   groupBy(lines, ({ file }) => file)
     .map(
@@ -166,7 +178,7 @@ export const citationsText = (lines: readonly Place[], folder: string): string =
     )
     .join(' ');
 
-/** With its last slash; empty if there is none. */
+/** Returns the folder shared by all cited files, with a trailing slash, or '' if there is none. */
 export const commonFolder = ({ incidents, unexplained, messages = [] }: LogReport): string => {
   const places = [
     ...incidents.flatMap(({ statements }) => statements.flatMap(({ lines }) => lines)),
@@ -179,7 +191,7 @@ export const commonFolder = ({ incidents, unexplained, messages = [] }: LogRepor
   return folders.findLast((folder) => [...files].every((file) => file.startsWith(folder))) ?? '';
 };
 
-/** What was read, and what all conclusions rest on. */
+/** Returns the report's caveats: how many lines were read and understood, and what the conclusions assume. */
 export const limitPhrases = ({ lines, nodes, notes, incidents, unexplained }: LogReport): readonly Phrase[] => {
   const undated = said`These lines have no times. Give them as the server wrote them, to learn what happened.`;
   if (nodes.length === 0) return lines.understood === 0 ? [undated] : [];
@@ -208,7 +220,7 @@ export const unexplainedPhrase = ({ phrase, count }: LogReport['unexplained'][nu
 export const rowPhrase = ({ phrase, count, untilMs }: TimelineRow): Phrase =>
   count === 1 ? phrase : said`${phrase} (${count} times, until ${clockText(untilMs)})`;
 
-/** Rows of different servers and the same tenth of a second stand side by side. */
+/** Groups timeline rows of different servers within the same tenth of a second, to show them side by side. */
 export const timelineLines = (rows: readonly TimelineRow[]): readonly (readonly [TimelineRow, ...TimelineRow[]])[] => {
   let line: TimelineRow[] = [];
   return groupBy(rows, (row) => {

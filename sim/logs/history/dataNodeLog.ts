@@ -1,4 +1,4 @@
-/** The events of a data node's log. */
+/** Decodes a data node's log into events. */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Peer, RoleChange } from '../../events/domainEvent.ts';
 import type { Aliases } from './aliases.ts';
@@ -7,11 +7,11 @@ import { type Loaded, type LogHappening, UNSERVED } from './logEvent.ts';
 import { type LoggedNode, OF_DEMOTION, OF_ELECTION, OF_ROLE_CHANGE, OF_START } from './loggedNodes.ts';
 import { isOfOtherClient, senderOf } from './sentinelEvent.ts';
 
-/** The lines of one change of role lie within this time. */
+/** The maximum time between the log lines of one role change. */
 const CHANGE_MS = MS_PER_SECOND;
-/** A replica prepares its election within this time after its primary is marked as failed. */
+/** The maximum time from a primary being marked FAIL until its replica schedules an election. */
 const REACTION_MS = 300;
-/** It asks for votes within this time. */
+/** The maximum time from a primary being marked FAIL until its replica requests votes. */
 const ELECTION_DELAY_MS = 5 * MS_PER_SECOND;
 const LOOKAHEAD = 12;
 const WARNINGS: readonly string[] = ['warning', 'saveError'];
@@ -19,30 +19,30 @@ const OF_SYNC: readonly string[] = ['resumeAsked', 'syncAsked', 'fullSync', 'cha
 const NOTHING: Loaded = { source: 'nothing', keys: null, ageSeconds: null };
 
 export class DataNodeLog {
-  /** Null until a line tells. */
+  /** Whether the node is currently a primary, or null until a log line shows its role. */
   isPrimary: boolean | null = null;
   private readonly node: LoggedNode;
   private readonly aliases: Aliases;
-  /** The address that it replicates from. */
+  /** The address of the primary that the node replicates from, or ''. */
   private address = '';
-  /** Its former primary, if a sentinel has sent it to another one and it has not synced since. */
+  /** The node's former primary, if a sentinel has repointed the node and it has not synced since. */
   private movedFrom = '';
   private isStarting = false;
   private isStopping = false;
   private readonly isInCluster: boolean;
-  /** Whether it has started with the configuration of a cluster, as far as its log tells. */
+  /** Whether the node started with an existing cluster configuration, as far as its log shows. */
   private isMember: boolean;
   private isManual = false;
-  /** Whether it has asked for a partial resync, and has no answer yet. */
+  /** Whether the node has requested a partial resync and has no reply yet. */
   private isResuming = false;
-  /** When its role or its primary last changed, and the time of the line that is being read. */
+  /** The time at which the node's role or primary last changed. `nowMs` is the time of the current line. */
   private changedMs = -Infinity;
   private nowMs = 0;
-  /** The IDs that it knows as failed, and not as replaced, and since when. */
+  /** The IDs of cluster nodes that this node sees as failed and not yet replaced, each with the time of the failure. */
   private readonly failed: Map<string, number> = new Map();
-  /** The ID of its primary, if its log has no address of that. */
+  /** The cluster ID of the node's primary, used if the log does not show the primary's address. */
   private primaryId = '';
-  /** `failed`: the only node that had failed at that time, and since when. */
+  /** The node's last vote. `failed` is the ID and failure time of the only node that had failed at that time. */
   private vote: { readonly candidate: string; readonly ms: number; readonly failed: [string, number] } | null = null;
   private loaded: Loaded = { ...NOTHING, source: 'unknown' };
   /** The replica that last asked for a sync. */
@@ -56,26 +56,33 @@ export class DataNodeLog {
     this.isMember = this.isInCluster;
   }
 
-  /** The primary that its events concern. */
+  /** The primary that this node's events concern: the node itself, or the primary that it replicates from. */
   get subject(): string {
     return this.isPrimary === true ? this.node.name : this.aliases.name(this.address || this.primaryId);
   }
 
-  /** A primary reads a snapshot only as it starts. */
+  /**
+   * Whether the node is starting at the entry `index`. A primary's snapshot error implies this, as it loads one only at
+   * start-up.
+   */
   isStartingAt(index: number): boolean {
     const { name, role } = this.node.entries[index] as Entry;
     return this.isStarting || (name === 'syncFailed' && (role === 'M' || this.ahead(index, ['fatal']) !== undefined));
   }
 
-  /** To be called before `decode`: the letter of a line shows the role, unless a change of it is about to be told. */
+  /**
+   * Updates the role from a line's role letter (M or S), unless a role change is about to be logged. Call this before
+   * `decode`.
+   */
   follow(index: number): readonly LogHappening[] {
     const { role, ms } = this.node.entries[index] as Entry;
     this.nowMs = ms;
-    // A replica has no primary, and so the letter M, while it is sent to another.
+    // While a replica is being repointed, it briefly has no primary and logs with the role letter M.
     const isBetween = this.node.entries
       .slice(Math.max(0, index - 1), index + 1)
       .some((one) => one.name === 'linkLost' && ms - one.ms < CHANGE_MS);
-    // A promotion is still logged with the letter S. Before it, that letter is right even if the log lacks the demotion.
+    // A promotion is still logged with the role letter S, so trust an S before it even if the log lacks the earlier
+    // demotion.
     const changes = role === 'S' ? OF_DEMOTION : OF_ROLE_CHANGE;
     const isTold =
       this.isStarting ||
@@ -102,7 +109,7 @@ export class DataNodeLog {
     return { other: this.aliases.name(address), address };
   }
 
-  /** The next entry with one of these names, from this one on and at nearly the same time. */
+  /** Returns the first entry from `index` onwards that has one of `names` and is logged within `spanMs`. */
   private ahead(index: number, names: readonly string[], spanMs: number = CHANGE_MS): Entry | undefined {
     const { entries } = this.node;
     const ms = entries[index]?.ms ?? 0;
@@ -115,7 +122,7 @@ export class DataNodeLog {
   ): readonly LogHappening[] | null {
     if (name === 'clusterId') this.isMember = first.startsWith('Node');
     if (OF_START.includes(name)) {
-      // A start that fails is followed by another.
+      // Only a new `starting` line begins another start, as happens after a failed start.
       if (this.isStarting && name !== 'starting') return null;
       [this.isStarting, this.isStopping, this.loaded, this.address] = [true, false, NOTHING, ''];
       return [{ kind: 'starting' }];
@@ -125,7 +132,8 @@ export class DataNodeLog {
         this.loaded = first === 'disk' ? { ...this.loaded, source: 'snapshot' } : { ...NOTHING, source: 'aof' };
         return [{ kind: 'dataLoaded', forMs: Number(second) * MS_PER_SECOND }];
       case 'loading': {
-        // The log may end before the load does. A replica also loads the snapshot of a sync.
+        // Report the load now if the log lacks its end, but only at start-up: a replica also loads a snapshot in a full
+        // sync.
         this.isStarting ||= first === '';
         const next = this.ahead(index + 1, ['loading', 'loaded', 'starting'], Infinity);
         return this.isStarting && (next?.name ?? 'starting') === 'starting' ? [{ kind: 'dataLoaded', forMs: 0 }] : null;
@@ -144,7 +152,7 @@ export class DataNodeLog {
         this.isStopping = true;
         return [{ kind: 'stopping', text: first }];
       case 'shutdownFailed':
-        // Two lines tell it.
+        // A failed shutdown is logged in two lines, so skip the second.
         if (this.node.entries[index - 1]?.name === name) return null;
         this.isStopping = false;
         return [{ kind: 'shutdownFailed' }];
@@ -210,7 +218,7 @@ export class DataNodeLog {
     );
   }
 
-  /** Who sent the command that a line quotes. */
+  /** Identifies the sender of the command that a log line quotes: a named sentinel, an unknown sentinel or a client. */
   private orderedBy(entry: Entry | undefined): { readonly by?: string } {
     const client = entry?.groups[1] ?? '';
     const sender = senderOf(client);
@@ -243,7 +251,7 @@ export class DataNodeLog {
     const branched: readonly LogHappening[] =
       name === 'branched' ? [{ kind: 'branched', replicationId: first, offset: Number(second) }] : [];
     const isElected = OF_ELECTION.includes(name);
-    // Without an election, a cluster's replica becomes a primary only by leaving it.
+    // Without an election, a cluster replica becomes a primary only by leaving the cluster, which is not a promotion.
     if (this.isPrimary === true || (this.isInCluster && !isElected)) return branched;
     const by = isElected ? { by: 'cluster' } : this.orderedBy(this.ahead(index, ['promoted']));
     const requested: readonly LogHappening[] =
@@ -285,7 +293,7 @@ export class DataNodeLog {
         if (first.includes('RDB format') && this.isStartingAt(index)) return [{ kind: 'crashed', reason: first }];
         return [{ kind: 'syncFailed', text: first, ...(last?.name === 'receiving' && { transfer: last }) }];
       case 'historyChanged':
-        // Its new primary continues the history of the former one under another ID, as after a promotion.
+        // The new primary continues the old primary's replication history under a new ID, which indicates a promotion.
         return this.movedFrom === '' || this.aliases.owner(this.address)
           ? null
           : [{ kind: 'promotionSeen', ...this.peer(this.address), subject: this.aliases.name(this.movedFrom) }];
@@ -354,7 +362,10 @@ export class DataNodeLog {
     }
   }
 
-  /** Its candidate has likely won if the cluster is up right after the vote, or the failed node returns without slots. */
+  /**
+   * Infers that the candidate this node voted for was promoted. `hasWon` is true if the cluster came up right after the
+   * vote, or the failed node returned without slots.
+   */
   private takenOver(hasWon: boolean): readonly LogHappening[] {
     const { vote } = this;
     if (!hasWon || vote === null || !this.failed.delete(vote.failed[0])) return [];
@@ -399,7 +410,7 @@ export class DataNodeLog {
         this.isManual = true;
         return [{ kind: 'requested', text: first === 'Forced' ? 'CLUSTER FAILOVER FORCE' : 'CLUSTER FAILOVER' }];
       case 'manualPaused':
-        // The log may begin after the request.
+        // Report the manual failover here if the log begins after the line with its request.
         if (this.isManual) return null;
         this.isManual = true;
         return [{ kind: 'requested', text: 'CLUSTER FAILOVER' }];
@@ -412,7 +423,7 @@ export class DataNodeLog {
         this.isManual = false;
         return [{ kind: 'timedOut', ...this.peer(this.address) }];
       case 'electionDelayed': {
-        // It prepares an election as soon as its primary has failed.
+        // A replica schedules an election as soon as its primary fails, so the node that just failed is its primary.
         const [only, other] = [...this.failed].filter(([, sinceMs]) => ms - sinceMs < REACTION_MS);
         if (only !== undefined && other === undefined && !this.isManual) this.primaryId = only[0];
         return null;

@@ -1,4 +1,7 @@
-/** The events of logs: the domain events of a run, and what a run knows without an event. */
+/**
+ * The events decoded from logs: the domain events of a simulated run, plus facts that a run knows without needing an
+ * event.
+ */
 import type { Happening, Origin, Peer } from '../../events/domainEvent.ts';
 import type { Entry } from '../read/logCollector.ts';
 import type { Instance } from './sentinelEvent.ts';
@@ -6,23 +9,29 @@ import type { Instance } from './sentinelEvent.ts';
 /** The text of `clusterDown` if the server logs that a slot is not served, rather than that it is in a minority. */
 export const UNSERVED = 'unserved';
 
-/** What a server had when it was ready. */
+/** The data that a server had loaded when it became ready. */
 export interface Loaded {
-  /** `unknown`: the log lacks the beginning of that start. */
+  /** The source of the loaded data. It is `unknown` if the log lacks the beginning of the start-up. */
   readonly source: 'nothing' | 'snapshot' | 'aof' | 'unknown';
-  /** Of a snapshot, if the log tells. */
+  /** The number of keys loaded from a snapshot, or null if the log does not show it. */
   readonly keys: number | null;
   readonly ageSeconds: number | null;
 }
 
-/** `warning`: one that has no other kind. `roleDiffers`: the letter of a line shows a role that no line announced. */
+/**
+ * Events about a server process. `warning` is a warning with no more specific kind, and `roleDiffers` means that a
+ * line's role letter changed without a logged role change.
+ */
 type OfProcess =
   | { readonly kind: 'starting' | 'alive' | 'stopping' | 'savedAtExit' | 'syncedAtExit' | 'shutdownFailed' }
   | { readonly kind: 'allInSync' | 'slowDisk' | 'writable' | 'fileUnsaved' | 'unresolved' | 'truncated' }
   | { readonly kind: 'warning' | 'roleDiffers' | 'mixed' }
   | { readonly kind: 'slowScript' | 'dataLoaded'; readonly forMs: number };
 
-/** `branched`: a promoted node has that history up to the offset. `ahead`: a replica had so many bytes more of it. */
+/**
+ * Replication events. `branched` gives the old replication ID of a promoted node, and the offset up to which it is
+ * valid. `ahead` gives the bytes that a replica had beyond that offset.
+ */
 type OfReplication =
   | {
       readonly kind: 'branched' | 'resumeAsked' | 'historyGiven';
@@ -34,13 +43,16 @@ type OfReplication =
   | (Peer & {
       readonly kind: 'replicaLost' | 'replicaTimedOut' | 'replicaOnline' | 'resumeAccepted' | 'backlogLacking';
     })
-  /** A replica asked to resume a history that its primary does not have. */
+  /** A replica requested a partial resync with a replication ID that its primary does not have. */
   | (Peer & { readonly kind: 'otherHistory' });
 
-/** `promotionSeen`: by another node. `converted`: a sentinel told a primary to follow. `requested`: a client asked for a failover. */
+/**
+ * Failover events: another node observed a promotion (`promotionSeen`), a sentinel turned a primary into a replica
+ * (`converted`), or a client requested a failover (`requested`).
+ */
 type OfFailover =
   | (Peer & { readonly kind: 'rebooted' | 'promotionSeen' | 'converted' })
-  /** `receiver`: the node that got the command, if not the one that logged it. */
+  /** A manual failover request. `receiver` is the node that received the command, if another node logged it. */
   | { readonly kind: 'requested'; readonly receiver?: string }
   | { readonly kind: 'voteSeen'; readonly voter: string; readonly candidate: string }
   | { readonly kind: 'cannotFailOver' | 'endedByTimeout' }
@@ -51,28 +63,34 @@ export type LogHappening = (
   | Happening
   | ((OfProcess | OfReplication | OfFailover) & Pick<Happening, 'monitored' | 'text'>)
 ) & {
-  /** The primary that it concerns: that of a sentinel or a replica, or a primary itself. Empty if the log does not tell. */
+  /**
+   * The primary that the event concerns: the logging node itself, or the primary of that sentinel or replica. Empty if
+   * unknown.
+   */
   readonly subject?: string;
-  /** Of a sentinel's event: what its peer is. */
+  /** For a sentinel event, the kind of instance that it concerns. */
   readonly instance?: Instance;
-  /** Of a change of role: the sentinel that ordered it, `sentinel` for an unknown one, `client`, or `cluster`. Of `toldFailed`: who told it. */
+  /**
+   * The initiator of a role change: a sentinel's name, `sentinel` if that is unknown, `client` or `cluster`. For
+   * `toldFailed`, the sender of the FAIL message.
+   */
   readonly by?: string;
-  /** Of a demotion: no line gives its reason, as when a cluster's node without slots becomes a replica. */
+  /** Whether a demotion has no logged reason, as when a cluster node without slots becomes a replica. */
   readonly isUnordered?: boolean;
-  /** Of a start, and of a full sync. */
+  /** The data loaded by a start or a full sync. */
   readonly loaded?: Loaded;
-  /** Of a failed sync: the line at which its transfer began. */
+  /** For a failed sync, the log entry at which the transfer began. */
   readonly transfer?: Entry;
 };
 
 export type LogEvent = Origin &
   LogHappening & {
     readonly subject: string;
-    /** The role of its node before it; null if that is unknown, or a sentinel's. */
+    /** Whether the logging node was a primary before the event. Null if that is unknown or the node is a sentinel. */
     readonly asPrimary: boolean | null;
-    /** Whether its node was not ready yet. */
+    /** Whether the logging node was still starting up. */
     readonly isStarting?: boolean;
-    /** The time of its last repeat. */
+    /** The time at which the event's log line was last repeated. */
     readonly untilMs: number;
     readonly entry: Entry;
   };
@@ -89,17 +107,20 @@ export const isRoleChange =
   (event: LogEvent): event is Logged<'role'> =>
     event.kind === 'role' && event.change === change;
 
-/** SDOWN or FAIL. */
+/** Whether an event marks a server as SDOWN or FAIL. */
 export const isVerdict: (event: LogEvent) => event is Logged<'suspected' | 'failed' | 'toldFailed'> = isKind(
   'suspected',
   'failed',
   'toldFailed',
 );
 
-/** A replica that gets no answer cannot tell whether the primary or its own link has failed. One that is refused can. */
+/**
+ * Whether a replica's connection was refused. Unlike a timeout, this shows that the primary failed and not the network
+ * link.
+ */
 export const isRefusal = ({ kind, text = '' }: LogEvent): boolean => kind === 'connectFailed' && /refused/i.test(text);
 
-/** A replica fails in these ways for a moment whenever its primary changes or loads. */
+/** Whether an event is a transient replication error, which is normal while a primary changes or loads its data. */
 export const isPassing = ({ kind, text = '' }: LogEvent): boolean =>
   kind === 'connectFailed' ||
   kind === 'linkLost' ||
@@ -108,7 +129,7 @@ export const isPassing = ({ kind, text = '' }: LogEvent): boolean =>
       text,
     ));
 
-/** A server has these fatal errors only as it starts. */
+/** Whether an event is a fatal error that can occur only at start-up. */
 export const isFailedStart = (event: LogEvent): boolean =>
   event.kind === 'crashed' &&
   /loading the DB|RDB format|reading the append|corrupted cluster|listening/.test(event.reason);
@@ -118,7 +139,7 @@ export const isVote: (event: LogEvent) => event is Logged<'voted' | 'voteSeen'> 
 export const isResumeRefusal = (event: LogEvent): boolean =>
   isKind('resumeRefused', 'otherHistory', 'ahead', 'backlogLacking')(event);
 
-/** Whether it shows that a replica's link broke or did not come about. */
+/** Whether an event shows that a replication link broke or could not be established. */
 export const isOfLink = (event: LogEvent): boolean =>
   isResumeRefusal(event) ||
   isKind('linkLost', 'connectFailed', 'syncFailed', 'discarded', 'replicaLost', 'replicaTimedOut', 'overflowed')(event);
@@ -126,7 +147,7 @@ export const isOfLink = (event: LogEvent): boolean =>
 export const isSync = ({ kind }: LogEvent): boolean =>
   kind === 'synced' || kind === 'replicaOnline' || kind === 'resumeAccepted';
 
-/** Recoveries, and steps that only accompany other events. */
+/** The event kinds that need no explanation: recoveries, and steps that only accompany other events. */
 const QUIET: ReadonlySet<LogEvent['kind']> = new Set<LogEvent['kind']>([
   ...(['alive', 'savedAtExit', 'syncedAtExit', 'allInSync', 'lagging', 'writable', 'clusterUp', 'cleared'] as const),
   ...(['connecting', 'resumeAsked', 'syncBegan', 'historyGiven', 'snapshotStarted', 'branched', 'synced'] as const),
@@ -134,7 +155,9 @@ const QUIET: ReadonlySet<LogEvent['kind']> = new Set<LogEvent['kind']>([
   ...(['agreementEnded', 'votesCounted', 'elected', 'selected', 'failoverEnded', 'tiltEnded'] as const),
 ]);
 
-/** Whether a report must tell it or list it as not explained, unless it is part of a server's setup. */
+/**
+ * Whether a report must describe the event or list it as unexplained, unless it is part of a server's initial setup.
+ */
 export const isNotable = ({ kind }: LogEvent): boolean => !QUIET.has(kind);
 
 /** The server that an event is about. */

@@ -1,4 +1,4 @@
-/** The events of all logs on one clock, as explanations ask about them. */
+/** The events of all logs on a common clock, indexed for the queries that incident analysis needs. */
 import { MS_PER_DAY } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
 import { type Aliases, OF_CLUSTERS, aliasesOf, claimByElimination, claimByTime, placedEntries } from './aliases.ts';
@@ -32,7 +32,10 @@ const LOOKAHEAD = 20;
 /** The sentinels announce a promotion within this time. */
 const ANNOUNCED_MS_MAX = 60_000;
 
-/** That a log has no line of some kinds in a time, shown by its lines before and after. That holds only if it is complete. */
+/**
+ * Evidence that a log has no events of certain kinds in a period: its lines before and after. It holds only if the log
+ * has no gaps.
+ */
 export interface Absence {
   readonly around: readonly [LogEvent, LogEvent];
 }
@@ -42,16 +45,18 @@ export class LogHistory {
   readonly aliases: Aliases;
   readonly clocks: ReadonlyMap<LoggedNode, Clock>;
   readonly given: GivenSettings;
-  /** Sorted by time. */
+  /** The events of all servers, sorted by time. */
   readonly events: readonly LogEvent[];
   readonly isCluster: boolean;
-  /** Whether the logs are of something that would replace a primary: sentinels or a cluster. */
+  /** Whether the logs show an automatic failover mechanism: sentinels or a cluster. */
   readonly hasWatchers: boolean;
   readonly endMs: number;
   /** The lines at which a clock was set back. */
   readonly jumps: Entry[] = [];
   readonly states: ServerStates;
-  /** By server: the events in which others were refused by it, marked it down, or cleared that mark. */
+  /**
+   * For each server, the events in which peers had a connection to it refused, marked it as down, or cleared that mark.
+   */
   readonly signsOfFailure: ReadonlyMap<string, readonly LogEvent[]>;
   private readonly setup: ReadonlySet<LogEvent>;
   private readonly byNode: ReadonlyMap<string, readonly LogEvent[]>;
@@ -61,7 +66,8 @@ export class LogHistory {
   constructor(entries: readonly Entry[], given: GivenSettings) {
     this.given = given;
     this.nodes = loggedNodes(redacted(entries, given), (entry) => this.jumps.push(entry));
-    // What several sentinels log is true of one of them, but a data node's role and link must be its own.
+    // Skip logs that mix several data nodes, whose roles and links would be confused. A mixed sentinel log is still
+    // usable.
     const usable = this.nodes.filter(({ isMixed, isSentinel }) => isSentinel || !isMixed);
     this.aliases = aliasesOf(usable, given);
     this.clocks = clocksOf(usable, this.aliases);
@@ -94,7 +100,7 @@ export class LogHistory {
     return this.setup.has(event);
   }
 
-  /** The events of a kind: of one node, or of all. */
+  /** Returns the events of one kind, for `node` or for all nodes. */
   all<Kind extends LogEvent['kind']>(kind: Kind, node?: string): readonly Logged<Kind>[] {
     const events = node === undefined ? this.byKind.get(kind) : this.byNodeAndKind.get(`${kind} ${node}`);
     return (events ?? []) as readonly Logged<Kind>[];
@@ -109,18 +115,21 @@ export class LogHistory {
     return within(this.all(kind, node), fromMs, toMs);
   }
 
-  /** Empty if its log was not given. */
+  /** Returns the events that a node logged, or an empty list if its log was not given. */
   of(node: string): readonly LogEvent[] {
     return this.byNode.get(node) ?? [];
   }
 
-  /** Whether a node's log reaches from one time to another. */
+  /** Whether a node's log spans the whole period from `fromMs` to `toMs`. */
   covers(node: string, fromMs: number, toMs: number): boolean {
     const events = this.of(node);
     return (events[0]?.atMs ?? Infinity) <= fromMs && (events.at(-1)?.untilMs ?? -Infinity) >= toMs;
   }
 
-  /** Null if its log has such a line in that time, or does not span it. */
+  /**
+   * Returns evidence that a node logged none of `kinds` in a period, or null if it did or its log does not span the
+   * period.
+   */
   absent(kinds: readonly LogEvent['kind'][], node: string, fromMs: number, toMs: number): Absence | null {
     const events = this.of(node);
     const [before, last] = [lastUpTo(events, fromMs), lastUpTo(events, toMs)];
@@ -130,7 +139,7 @@ export class LogHistory {
     return before !== undefined && after !== undefined && isAbsent ? { around: [before, after] } : null;
   }
 
-  /** When a sentinel's delay ends, by the aligned clock. NaN if its line does not tell. */
+  /** Returns the end of a sentinel's failover delay on the common clock, or NaN if the log line does not give it. */
   delayEndOf({ node, atMs, text = '' }: LogEvent): number {
     const aheadMs = [...this.clocks].find(([{ name }]) => name === node)?.[1].aheadMs ?? 0;
     return atMs + timeOfDayMs(text) - ((atMs + aheadMs) % MS_PER_DAY);
@@ -142,7 +151,7 @@ export class LogHistory {
     return left === right;
   }
 
-  /** By its own log; null if that does not tell. */
+  /** Whether a node was a primary at `atMs` according to its own log, or null if the log does not show it. */
   isPrimaryAt(node: string, atMs: number): boolean | null {
     const last = lastUpTo(this.of(node), atMs);
     if (last === undefined) return firstFrom(this.of(node), atMs)?.asPrimary ?? null;
@@ -166,7 +175,8 @@ export class LogHistory {
       ];
     const log = node.isSentinel ? new SentinelLog(node, this.aliases) : new DataNodeLog(node, this.aliases);
     return node.entries.flatMap((entry, index) => {
-      // A starting server may log a warning first, which is no sign of life of the one before.
+      // A starting server may log a warning before its banner. Do not take that as evidence that the previous process
+      // was alive.
       const next = node.entries[index + 1];
       const preludeMs =
         entry.name === 'routine' && OF_START.includes(next?.name ?? '') ? (next?.ms ?? 0) - PRELUDE_MS : Infinity;
@@ -190,7 +200,10 @@ export class LogHistory {
   }
 }
 
-/** A line may not name its primary, or name it otherwise than those who replaced that primary. */
+/**
+ * Fills in the primary that promotions and sentinel events concern. Their lines may omit it, or name it differently
+ * from other logs.
+ */
 const withPredecessors = (events: readonly LogEvent[]): readonly LogEvent[] => {
   const witnesses = events.filter(({ kind }) => kind === 'selected' || kind === 'promotionSeen' || kind === 'switched');
   const demotions = events.filter(isRoleChange('demoted'));
@@ -219,7 +232,7 @@ const withPredecessors = (events: readonly LogEvent[]): readonly LogEvent[] => {
   });
 };
 
-/** The log of a replica may name its primary only after the first lines about it. */
+/** Fills in the primary of a replica's earlier events, if its log names that primary only later. */
 const withLaterNames = (events: readonly LogEvent[]): readonly LogEvent[] => {
   const [primaries, dials] = [new Map<string, string>(), new Map<string, LogEvent>()];
   const namesPrimary = isKind('connectFailed', 'resumeAsked', 'syncBegan', 'synced');
@@ -227,7 +240,7 @@ const withLaterNames = (events: readonly LogEvent[]): readonly LogEvent[] => {
     .toReversed()
     .map((event) => {
       const { node, kind, subject, entry } = event;
-      // Repeats are folded into their first line, which may come before the first attempt that the log has.
+      // Repeated failures are merged into their first line, which may precede the first logged connection attempt.
       const dial = kind === 'connectFailed' ? dials.get(node) : undefined;
       if (kind === 'connecting') dials.set(node, event);
       if (subject === '' && dial !== undefined && dial.atMs <= event.untilMs) primaries.set(node, dial.subject);

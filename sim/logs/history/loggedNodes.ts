@@ -1,8 +1,8 @@
 /**
- * Sorts entries into the servers that wrote them, and names these.
+ * Groups log entries by the server that wrote them, and names each server.
  *
- * Always holds: in doubt, lines belong to two servers. That leaves questions open, whereas one server made of two gives
- * wrong answers.
+ * Invariant: if in doubt, lines are assigned to two servers. Splitting one server only leaves questions open, whereas
+ * merging two gives wrong conclusions.
  */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
@@ -13,15 +13,15 @@ import { firstFrom } from '../within.ts';
 export interface LoggedNode {
   readonly name: string;
   readonly isSentinel: boolean;
-  /** Whether several servers wrote its lines: it started twice at once, or held two roles. */
+  /** Whether the entries appear to come from several servers, because they show two simultaneous starts or roles. */
   readonly isMixed: boolean;
-  /** The addresses of its primaries and replicas. */
+  /** The addresses of the node's primaries and replicas. */
   readonly peers: ReadonlySet<string | undefined>;
-  /** Sorted by time. */
+  /** The node's log entries, sorted by time. */
   readonly entries: readonly Entry[];
 }
 
-/** Lines that follow each other in one server's log. */
+/** A run of consecutive lines from one server's log. */
 interface Stretch {
   readonly stem: string;
   readonly label: string;
@@ -37,18 +37,18 @@ export const OF_ELECTION: readonly string[] = ['electionWon', 'epochWon', 'takeo
 export const OF_DEMOTION: readonly string[] = ['demoting', 'following', 'reconfigured'];
 export const OF_ROLE_CHANGE: readonly string[] = ['branched', 'promoted', ...OF_ELECTION, ...OF_DEMOTION];
 
-/** A server logs these under the letter of its former role. */
+/** Role change messages that a server still logs with the role letter of its former role. */
 const ANNOUNCING: readonly string[] = [...OF_ELECTION, 'reconfigured'];
 
 const firstOf = ({ entries }: Stretch): Entry => entries[0] as Entry;
 const lastOf = ({ entries }: Stretch): Entry => entries.at(-1) as Entry;
 
-/** Redis 3.2 tells it only when it is ready. */
+/** Returns the port that a server logs at start-up. Redis 3.2 logs it only in its ready message. */
 export const portOf = ({ entries }: Pick<LoggedNode, 'entries'>): string | undefined =>
   entries.find(({ name }) => name === 'mode')?.groups[1] ??
   (entries.find(({ name }) => name === 'ready')?.groups[0] || undefined);
 
-/** Log stores list the newest line first. */
+/** Reverses the entries if they are newest first, as log stores list them. */
 const oldestFirst = (entries: readonly Entry[]): readonly Entry[] => {
   const trend = groupBy(entries, ({ label }) => label).reduce(
     (total, same) => same.reduce((sum, { ms }, index) => sum + Math.sign(ms - (same[index - 1]?.ms ?? ms)), total),
@@ -61,13 +61,15 @@ const oldestFirst = (entries: readonly Entry[]): readonly Entry[] => {
   return trend < 0 || (trend === 0 && ready >= 0 && ready < start) ? entries.toReversed() : entries;
 };
 
-/** More steps back than this are no jumps of a clock: such lines are not sorted. */
+/**
+ * The maximum number of backward time steps treated as clock jumps. With more, the lines are assumed to be unsorted.
+ */
 const JUMPS_MAX = 3;
 const JUMP_MS_MIN = 250;
 
 /**
- * Moves the lines after a jump of the clock forward, so that they keep their order. An older part of a log that was
- * appended to a newer one lies wholly before it, and before no start of its own process.
+ * Shifts the lines after a backward clock jump forward, to preserve their order. An older log appended to a newer one
+ * is not a jump: it begins before the first line, and does not follow the start of its own process.
  */
 const withoutJumps = (entries: readonly Entry[], onJump: (entry: Entry) => void): readonly Entry[] => {
   const jumps = entries.filter((entry, index) => {
@@ -92,14 +94,17 @@ const withoutJumps = (entries: readonly Entry[], onJump: (entry: Entry) => void)
   return entries;
 };
 
-/** A server gets ready only after the lines of its start. */
+/** Whether a ready message appears without the start-up lines that must precede it. */
 const isReadyAtOnce = (last: Entry, next: Entry): boolean =>
   next.name === 'ready' && next.ms > last.ms + MS_PER_SECOND && !OF_START.includes(last.name);
 
-/** The letter of a new role appears within so many entries after the line that tells the change. */
+/** The maximum number of entries between a role change message and the first line with the new role letter. */
 const CHANGE_ENTRIES_MAX = 3;
 
-/** Without labels, a file can hold one server's lines after another's, and in containers all have the pid 1. */
+/**
+ * Whether `next` is from a different server than `open`. An unlabelled file may concatenate logs, and in containers
+ * every PID is 1.
+ */
 const isOfOther = (open: Stretch, next: Entry): boolean => {
   const last = lastOf(open);
   if (next.label !== '') return false;
@@ -142,15 +147,21 @@ const stretchesOf = (ofSource: readonly Entry[]): readonly Stretch[] => {
 const idOf = ({ entries }: Stretch): string | undefined =>
   entries.findLast(({ name }) => name === 'sentinelId')?.groups[0];
 
-/** In pasted text, a sentinel with another ID is more likely another one than one that has lost its file. */
+/**
+ * Whether pasted text continues with a different sentinel ID. That more likely means another sentinel than a lost
+ * configuration file.
+ */
 const isStranger = (chain: Stretch, next: Stretch): boolean =>
   next.label === '' && firstOf(next).followsText && (idOf(chain) ?? idOf(next)) !== (idOf(next) ?? idOf(chain));
 
-/** In a container's log, older lines after newer ones may be another server's, or follow a jump of the clock. */
+/**
+ * Whether older lines follow newer lines in a container's log. They may come from another server, or follow a clock
+ * jump.
+ */
 const isOutOfOrder = (older: Entry, newer: Stretch, { pid, label, file, line }: Entry = lastOf(newer)): boolean =>
   pid === 1 && label === '' && file === older.file && firstOf(newer).line < line && line < older.line;
 
-/** Joins the stretches of one name that are the same server: after a rotation, or after a restart. */
+/** Joins log segments with the same name that belong to one server, across log rotations and restarts. */
 const joined = (stretches: readonly Stretch[]): readonly Stretch[] => {
   for (const { entries } of stretches) entries.sort((left, right) => left.ms - right.ms);
   const chains: (Stretch & { port: string | undefined })[] = [];
@@ -171,7 +182,7 @@ const joined = (stretches: readonly Stretch[]): readonly Stretch[] => {
     const ended = recent
       .filter((chain) => isRestart && lastOf(chain).ms <= first.ms && (chain.port ?? port) === (port ?? chain.port))
       .filter((chain) => !isStranger(chain, next) && !isOutOfOrder(firstOf(chain), next));
-    // A gap may have hidden an earlier restart.
+    // Accept several earlier segments if they do not overlap, since a gap in the log may have hidden a restart.
     const isSeries =
       !first.followsText &&
       ended.length === chains.length &&
@@ -188,16 +199,16 @@ const joined = (stretches: readonly Stretch[]): readonly Stretch[] => {
 };
 
 const CHAINS_MAX = 200;
-/** Standard input, and the names of files and folders that say nothing about a server. */
+/** Matches standard input, and file and folder names that do not identify a server. */
 const NO_NAME = /^(?:<.*|\.*|pasted?|clipboard|logs?|out(?:put)?|std(?:in|out|err)|nohup|excerpt|untitled|te?mp)$/i;
 
-/** For each, the first of its possible names that no other has. */
+/** Gives each server the first of its candidate names that is unique. */
 const namesOf = (stretches: readonly Stretch[]): readonly string[] => {
   const choices = stretches.map((one): readonly string[] => {
     const { stem, label, isSentinel } = one;
     const parts = stem.split('/').filter((part) => !NO_NAME.test(part));
     const paths = parts.map((_, index) => parts.slice(-1 - index).join('/'));
-    // The folder or the number of such a file is used only to tell it from others.
+    // For a generic file name, use its folder or number only if that is needed to distinguish it.
     if (NO_NAME.test(stem.replace(/^.*\/|(?<=[a-z])[-_ (]{0,2}\d\d?\)?$/gi, '')))
       paths.unshift(isSentinel ? 'sentinel' : 'server');
     const own = label === '' ? paths : [label, ...paths.map((path) => `${path}/${label}`)];
@@ -220,7 +231,7 @@ const namesOf = (stretches: readonly Stretch[]): readonly string[] => {
     .map((name) => (name.endsWith('#1') && numbers.get(name.slice(0, -2)) === 1 ? name.slice(0, -2) : name));
 };
 
-/** One server changes its letter so often only with lines that announce it. */
+/** The maximum number of unannounced changes of the role letter before a log is assumed to mix several servers. */
 const FLIPS_MAX = 4;
 
 const isMixed = (entries: readonly Entry[]): boolean => {
@@ -239,7 +250,9 @@ const isMixed = (entries: readonly Entry[]): boolean => {
   return identities.some(isTwin) || flips > FLIPS_MAX + 2 * changes;
 };
 
-/** Data nodes first. Lines without a year get that of the others. */
+/**
+ * Groups entries by server, and returns the data nodes first. Lines without a year take the year of the other lines.
+ */
 export const loggedNodes = (entries: readonly Entry[], onJump: (entry: Entry) => void): readonly LoggedNode[] => {
   const dated = entries.find(({ ms }) => hasYear(ms));
   for (const entry of entries)
@@ -250,7 +263,7 @@ export const loggedNodes = (entries: readonly Entry[], onJump: (entry: Entry) =>
     }
   const stretches = groupBy(entries, ({ file }) => file).flatMap((ofFile) => {
     const ordered = oldestFirst(ofFile);
-    // A log store has sorted its lines by its own clock.
+    // Do not look for clock jumps in newest-first input, which a log store has sorted by its own clock.
     return groupBy(ordered, ({ label }) => label).flatMap((own) =>
       stretchesOf(ordered === ofFile ? withoutJumps(own, onJump) : own),
     );

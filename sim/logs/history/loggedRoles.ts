@@ -1,8 +1,8 @@
 /**
  * The role of a data node over time. A role lasts until its own log shows another.
  *
- * A crash leaves no line. So after the last line of a process, the node is `down` once others mark it so or are
- * refused. If it starts again without such a sign, its role in between is `unknown`.
+ * A crash may leave no log line. After a process's last line, the node is therefore `down` once peers mark it as down
+ * or have connections refused. If it restarts without such evidence, its role in between is `unknown`.
  */
 import { within } from '../within.ts';
 import { type LogEvent, isKind } from './logEvent.ts';
@@ -12,7 +12,10 @@ import { showsReady } from './serverStates.ts';
 /** A role of a server, which lasts until the next one begins. */
 export interface LoggedRole {
   readonly fromMs: number;
-  /** `down`: it has stopped, is starting, or others found it down after its last line. */
+  /**
+   * The server's role. `down` means that it has stopped, is starting, or was found down by peers after its last log
+   * line.
+   */
   readonly role: 'primary' | 'replica' | 'down' | 'unknown';
 }
 

@@ -5,22 +5,22 @@ import type { Entry } from '../read/logCollector.ts';
 export type Instance = keyof typeof INSTANCE_WORD;
 
 export interface SentinelEvent {
-  /** Such as `+sdown`. */
+  /** The event's name, such as `+sdown`. */
   readonly event: string;
   readonly words: readonly string[];
-  /** Null if it is about none. */
+  /** The kind of instance that the event concerns, or null if it concerns none. */
   readonly instance: Instance | null;
-  /** Of the instance, as `host:port`. After a switch, of the new primary. */
+  /** The instance's address as `host:port`. For `+switch-master`, this is the new primary. */
   readonly address: string;
-  /** The name of the primary that it concerns. */
+  /** The monitored name of the primary that the event concerns. */
   readonly monitored: string;
-  /** The address of that primary. After a switch, of the former one. */
+  /** The address of the monitored primary. For `+switch-master`, this is the former primary. */
   readonly primary: string;
 }
 
 const INSTANCES = Object.keys(INSTANCE_WORD) as readonly Instance[];
 
-/** Null for other entries. */
+/** Parses a log entry as a sentinel event. Returns null for other entries. */
 export const sentinelEventOf = ({ name, groups: [event = '', detail = ''] }: Entry): SentinelEvent | null => {
   if (name !== 'event') return null;
   const words = detail.trim().split(/\s+/);
@@ -41,8 +41,14 @@ export const sentinelEventOf = ({ name, groups: [event = '', detail = ''] }: Ent
       : { event, words, instance, address: at(2), monitored: words[5] ?? '', primary: at(6) };
 };
 
-/** The start of the ID of the sentinel that sent a command, from the client that the server logs. Empty if it names none. */
+/**
+ * Extracts the sending sentinel's ID prefix from a logged client description. Returns '' if the client has no sentinel
+ * name.
+ */
 export const senderOf = (client: string): string => / name=sentinel-(\w{8})-cmd/.exec(client)?.[1] ?? '';
 
-/** A sentinel sends its orders in a transaction. Its name is no proof: Valkey hides it, and naming can be forbidden. */
+/**
+ * Whether a logged client is not a sentinel, which always sends its commands in MULTI. The client name is unreliable:
+ * Valkey hides it, and setting it can be forbidden.
+ */
 export const isOfOtherClient = (client: string): boolean => client.includes(' multi=-1');

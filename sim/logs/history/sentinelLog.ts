@@ -1,4 +1,4 @@
-/** The events of a sentinel's log. */
+/** Decodes a sentinel's log into events. */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { Votes } from '../../events/domainEvent.ts';
 import { PLAIN_EVENTS } from '../../events/sentinelDecoder.ts';
@@ -8,20 +8,20 @@ import type { LogHappening } from './logEvent.ts';
 import { type LoggedNode, OF_START } from './loggedNodes.ts';
 import { type SentinelEvent, sentinelEventOf } from './sentinelEvent.ts';
 
-/** What the log has told of one monitored name. */
+/** The state of one monitored primary, as far as the sentinel's log has shown it. */
 interface Watch {
   primary: string;
   quorum: number;
-  /** The other sentinels that it has named: the address of each ID. It may know more. */
+  /** The address of each peer sentinel that the log has mentioned, by ID. The sentinel may know more peers. */
   readonly others: Map<string, string>;
-  /** The epoch of its last attempt. */
+  /** The epoch of the sentinel's last failover attempt. */
   attempt: number;
   isRequested: boolean;
-  /** Whether its log has shown the promotion of a failover that it leads. */
+  /** Whether the log has shown the promotion in the failover that this sentinel leads. */
   hasPromoted: boolean;
 }
 
-/** Only a leader logs these, and only after the promotion. */
+/** Events that only the failover leader logs, and only after the promotion. */
 const AFTER_PROMOTION: readonly string[] = [
   SENTINEL_EVENT.stateReconfReplicas,
   SENTINEL_EVENT.reconfSent,
@@ -31,7 +31,7 @@ const AFTER_PROMOTION: readonly string[] = [
 ];
 /** The events that report a problem, and have no kind of their own. */
 const WARNINGS = /^(?:-failover-abort|-script-(?:error|timeout)|-dup-|\+sentinel-invalid)/;
-/** A leader's switch follows its promotion within so many entries. */
+/** The maximum number of log entries between a leader's promotion of a replica and its `+switch-master`. */
 const SWITCH_DISTANCE_MAX = 500;
 
 export class SentinelLog {
@@ -40,9 +40,12 @@ export class SentinelLog {
   private readonly node: LoggedNode;
   private readonly aliases: Aliases;
   private readonly watches: Map<string, Watch> = new Map();
-  /** The last vote of each other sentinel, and its own under the empty ID. */
+  /** The last vote of each peer sentinel, by ID. This sentinel's own vote is under the empty ID. */
   private readonly votes: Map<string, { readonly candidate: string; readonly epoch: number }> = new Map();
-  /** The name of the last event about a primary that is down. Votes and delays name none. */
+  /**
+   * The name of the monitored primary that last had a failure event. It is used for votes and delays, whose lines name
+   * no primary.
+   */
   private troubled = '';
   private epoch = 0;
   private isStarting = false;
@@ -98,7 +101,7 @@ export class SentinelLog {
     if (OF_START.includes(name) || name === 'sentinelId') {
       const isNew = !this.isStarting || name === 'starting';
       [this.isStarting, this.isStopping] = [name !== 'sentinelId', false];
-      // Its file may have been replaced.
+      // Forget the known peers on a restart, since the sentinel's configuration file may have been replaced.
       for (const { others } of this.watches.values()) others.clear();
       return isNew ? { kind: 'sentinelUp' } : null;
     }
@@ -132,7 +135,7 @@ export class SentinelLog {
     }
   }
 
-  /** `known` is a lower limit. */
+  /** Counts the votes for this sentinel in its last attempt. `known`, the number of sentinels, is a lower bound. */
   private tally({ attempt, others, quorum }: Watch): Votes {
     const own = this.votes.get('');
     const isOwn = (candidate: string): boolean => this.aliases.owner(candidate) === this.node.name;
@@ -162,7 +165,10 @@ export class SentinelLog {
       this.troubled = monitored;
   }
 
-  /** The last stage of a failover that it leads. In a log that begins there, its first line stands for the promotion. */
+  /**
+   * Decodes the last stage of a failover that this sentinel leads. If the log lacks the promotion, the stage's first
+   * line implies it.
+   */
   private ofProgress({ event, monitored, primary }: SentinelEvent, index: number): LogHappening | null {
     const watch = this.watchOf(monitored);
     if (event === SENTINEL_EVENT.promotedReplica) watch.hasPromoted = true;
@@ -196,7 +202,7 @@ export class SentinelLog {
       case SENTINEL_EVENT.voteForLeader: {
         const [candidate = '', epoch] = words;
         this.votes.set('', { candidate, epoch: Number(epoch) });
-        // The log may begin after the line of that epoch.
+        // Take the attempt's epoch from the vote, in case the log begins after the `+new-epoch` line.
         const troubled = this.watchOf(this.troubled);
         troubled.attempt ||= Number(epoch);
         return { kind: 'voted', epoch: Number(epoch), voter: this.node.name, candidate: this.aliases.name(candidate) };
@@ -209,7 +215,8 @@ export class SentinelLog {
       case SENTINEL_EVENT.abortNotElected: {
         watch.isRequested = false;
         const { votes, known, quorum } = this.tally(watch);
-        // Votes of the current epoch that reach the quorum are too few only if they are no majority.
+        // If the votes reached the quorum in the current epoch and still lost, they were not a majority of the known
+        // sentinels.
         const isMinority = quorum > 0 && votes >= quorum && this.epoch <= watch.attempt;
         return { kind: 'notElected', ...peer, votes, quorum, known: Math.max(known, isMinority ? 2 * votes : 0) };
       }

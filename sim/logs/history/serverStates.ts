@@ -1,5 +1,6 @@
 /**
- * The states of each data node over time, from its own log: why it could not serve as a primary, and its link.
+ * The states of each data node over time, from its own log: why it could not accept writes, and the state of its
+ * replication link.
  *
  * | hindrance  | begins with                          | ends with                         |
  * |------------|--------------------------------------|-----------------------------------|
@@ -16,13 +17,13 @@ import type { LogHistory } from './logHistory.ts';
 
 type Reason = 'process' | 'role' | 'snapshot' | 'aof' | 'cluster';
 
-/** A time in which a server could not accept writes, for one reason. */
+/** A period in which a server could not accept writes for one reason. */
 export interface Hindrance {
   readonly reason: Reason;
   readonly first: LogEvent;
-  /** The last line that repeats it. */
+  /** The last event that shows the condition. */
   last: LogEvent;
-  /** Null if its log shows none. */
+  /** The event that ended the period, or null if the log shows none. */
   end: LogEvent | null;
 }
 
@@ -31,12 +32,15 @@ interface State {
   readonly hindrances: readonly Hindrance[];
 }
 
-/** If a log begins this long before "Cluster state changed: ok", the cluster is taken to be down from its first line. */
+/**
+ * If a log begins less than this long before "Cluster state changed: ok", the cluster is assumed to be down from its
+ * first line.
+ */
 const OUTAGE_MS_USUAL = 60 * MS_PER_SECOND;
-/** A primary may keep a replica's former connection for repl-timeout. */
+/** How long a primary may keep a replica's old connection: `repl-timeout` plus a margin. */
 const STALE_MS = 70 * MS_PER_SECOND;
 
-/** Only a server that is ready logs these. */
+/** Whether an event is of a kind that only a fully started server logs. */
 export const showsReady: (event: LogEvent) => boolean = isKind(
   'role',
   'replicaOnline',
@@ -88,14 +92,20 @@ export class ServerStates {
     this.states = new Map(servers.map(({ name }) => [name, statesOf(history, name)]));
   }
 
-  /** Those that stand at a time, or at any moment until a second one. Empty if its log was not given. */
+  /**
+   * Returns the reasons why a node could not accept writes at `fromMs`, or at any time until `toMs`. Empty if its log
+   * was not given.
+   */
   hindrances(node: string, fromMs: number, toMs: number = -Infinity): readonly Hindrance[] {
     const states = this.states.get(node) ?? [];
     const later = within(states, fromMs, toMs);
     return [...new Set([lastUpTo(states, fromMs) ?? [], later].flat().flatMap(({ hindrances }) => hindrances))];
   }
 
-  /** The line since which a replica had been without its link to a primary, at a time. Either of them may log it. */
+  /**
+   * Returns the event at which a replica lost its link to `primary`, if the link was down at `atMs`. Either side may
+   * have logged it.
+   */
   linkLoss(replica: string, primary: string, atMs: number): LogEvent | undefined {
     const { history } = this;
     const isOfReplica = (event: LogEvent): boolean => 'other' in event && event.other === replica;

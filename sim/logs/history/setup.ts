@@ -4,10 +4,10 @@ import { groupBy } from '../../groupBy.ts';
 import { type LogEvent, isKind, isNotable, isPassing, isRoleChange } from './logEvent.ts';
 import { type LoggedNode, portOf } from './loggedNodes.ts';
 
-/** Replicas may start before their primary. */
+/** The time allowed for a new replica's first sync. Replicas may start before their primary. */
 const STARTUP_MS = 30 * MS_PER_SECOND;
 
-/** Of two servers in one log: whether the first may be the other after a restart with its clock set back. */
+/** Whether `node` may be `other`, from the same log, after a restart with its clock set back. */
 export const maySucceed = (node: LoggedNode, other: LoggedNode): boolean => {
   const [[first], [its]] = [node.entries, other.entries];
   if (first === undefined || its === undefined || first.followsText) return false;
@@ -15,13 +15,19 @@ export const maySucceed = (node: LoggedNode, other: LoggedNode): boolean => {
   return first.line > its.line && Math.abs(first.ms - its.ms) > 2 * MS_PER_SECOND && (port ?? itsPort) === itsPort;
 };
 
-/** Only its old configuration makes a replica of a cluster's node that gets ready with the letter M. */
+/**
+ * Whether an event shows that the server started with existing files. A cluster node that gets ready with the role
+ * letter M becomes a replica only through an existing nodes.conf.
+ */
 const showsOldFiles = (event: LogEvent): boolean =>
   event.kind === 'dataLoaded' ||
   event.entry.message.startsWith('Node configuration loaded') ||
   (isRoleChange('started')(event) && !event.isPrimary && event.entry.role === 'M');
 
-/** `events`: those of one server. What other logs say does not matter, so no further log hides an event. */
+/**
+ * Returns those of one server's `events` that belong to its initial setup. Other logs are ignored, so adding a log
+ * never hides an event.
+ */
 export const setupIn = (events: readonly LogEvent[]): readonly LogEvent[] => {
   const from = events.findIndex(({ kind }) => kind !== 'alive' && kind !== 'warning');
   const first = events[from];
@@ -34,12 +40,14 @@ export const setupIn = (events: readonly LogEvent[]): readonly LogEvent[] => {
   const [start, synced] = [life.find(isRoleChange('started')), life.find(isKind('synced'))];
   const early = life.slice(0, synced === undefined ? undefined : life.indexOf(synced) + 1);
   const isPrompt = synced !== undefined && synced.atMs - first.atMs < STARTUP_MS;
-  // CLUSTER REPLICATE is refused by a node that has slots or keys. It then asks to resume its own, empty history.
+  // Only a node without slots or keys accepts CLUSTER REPLICATE. It then requests a partial resync of its own empty
+  // history.
   const isNewMember = life.some(({ entry }) => entry.message.startsWith('No cluster configuration'));
   const joining = early.find(
     (one) => isNewMember && (one.kind === 'roleDiffers' || isRoleChange('demoted')(one)) && one.by !== 'cluster',
   );
-  // A primary that has lost its files never finds the cluster up, and empties its former replicas.
+  // Require that the cluster came up. A primary that lost its files also looks new, but never sees it up, and empties
+  // its old replicas.
   const up = life.find(isKind('clusterUp'));
   const joined = isNewMember && up !== undefined && joining === undefined ? life.filter(isKind('otherHistory')) : [];
   const isNewReplica = start?.isEmpty === true && (!start.isPrimary || joining !== undefined);

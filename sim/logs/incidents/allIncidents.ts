@@ -1,4 +1,7 @@
-/** Gives each event that has a sentence to one incident: to the episode of a primary if it is part of that. */
+/**
+ * Assigns each reportable event to one incident, preferring a primary's failure or failover (an episode) if it belongs
+ * to one.
+ */
 import { MS_PER_DAY } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
 import { ELECTION_MS, type Episode, LATE_MS, isFirstDemotion, promotionIn } from './episodes.ts';
@@ -22,14 +25,14 @@ import { type Stretch, earliestOf, stretchesOf } from './outageBounds.ts';
 import { type PrimaryIncident, primaryIncident } from './primaryIncident.ts';
 import { firstFrom, lastBefore, lastUpTo, within } from '../within.ts';
 
-/** So many episodes can be open at once, in a cluster. */
+/** The maximum number of simultaneous primary failures (episodes) that are considered in a cluster. */
 const CONCURRENT_MAX = 50;
 
-/** The time in which an episode concerns a server. */
+/** The period during which a server's events belong to a primary's failure or failover (`episode`). */
 interface Claim {
   readonly episode: Episode;
   readonly atMs: number;
-  /** When its shard served again, and when a former primary had rejoined it. */
+  /** The time at which the shard was available again. `untilMs` also covers the rejoining of a former primary. */
   readonly servedMs: number;
   readonly untilMs: number;
 }
@@ -37,7 +40,7 @@ interface Claim {
 const claimOf = (history: LogHistory, episode: Episode, node: string): Claim => {
   const { events, served, replaced, tenures } = episode;
   const servedMs = served?.atMs ?? Math.min(episode.untilMs, history.endMs);
-  // That the successor had lost its link before is part of the story.
+  // If the promoted replica had lost its replication link earlier, include that in the incident.
   const promotion = node === episode.successor ? promotionIn(episode) : undefined;
   const lost = promotion && history.states.linkLoss(node, episode.primary, promotion.atMs);
   const lostMs = Math.max(lost?.atMs ?? Infinity, (episode.previous?.served?.atMs ?? -Infinity) + LATE_MS);
@@ -76,13 +79,13 @@ const ownersIn = (
     const near = [lastUpTo(byNode.get(node) ?? [], atMs - 2 * LATE_MS), ...begun];
     return near.find((one) => atMs <= (one?.servedMs ?? -Infinity)) ?? near.at(-1);
   };
-  /** What concerns a whole cluster, or a sentinel, belongs to an episode that it lies within. */
+  /** Finds the outage that contains a period. Events about a whole cluster or a sentinel are assigned in this way. */
   const during = (fromMs: number, toMs: number, lateMs: number = 0): Episode | undefined =>
     lastBefore(claims, fromMs + LATE_MS, CONCURRENT_MAX).findLast(
       ({ servedMs, episode }) =>
         fromMs <= servedMs + lateMs && toMs <= servedMs + ELECTION_MS && episodes.get(episode)?.length !== 0,
     )?.episode;
-  /** By replica: the episode in which it last lost its link. What follows from that belongs there too. */
+  /** For each replica, the episode in which it last lost its link. The resulting resync belongs to the same episode. */
   const broken = new Map<string, Episode | undefined>();
   const ownerOf = (event: LogEvent): Episode | undefined => {
     const { kind, node, atMs } = event;
@@ -126,11 +129,11 @@ const ownersIn = (
 export interface AllIncidents {
   readonly primaries: readonly PrimaryIncident[];
   readonly others: readonly Findings[];
-  /** The events that a statement tells. */
+  /** The events that the incidents' statements describe. */
   readonly told: ReadonlySet<LogEvent>;
 }
 
-/** `fromMs`: earlier events are left out. */
+/** Groups the events from `fromMs` onwards into incidents. */
 export const allIncidents = (history: LogHistory, episodes: readonly Episode[], fromMs: number): AllIncidents => {
   const stretches = new Map(episodes.map((episode) => [episode, stretchesOf(history, episode)]));
   const ownerOf = ownersIn(history, stretches);
