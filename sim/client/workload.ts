@@ -1,7 +1,7 @@
 /**
- * A workload client: the loop that all kinds have in common. An open loop sends at a fixed rate, a closed one when the
- * last answer has come. If an operation gets no answer in time, its connection is closed. Without a connection
- * operations fail unsent, and each starts a new attempt to connect. What to send, and what answers mean, is in `work/`.
+ * The client loop shared by all workloads. An open loop sends at a fixed rate, and a closed loop sends after the
+ * previous reply. An operation that times out closes its connection. Without a connection, operations fail unsent, and
+ * each starts a new connection attempt. The classes in `work/` decide what to send and interpret the replies.
  */
 import { type Bytes, type Host, ms } from '../../engine/index.ts';
 import { type ClientRecord, DISCONNECTED } from './clientRecord.ts';
@@ -26,7 +26,9 @@ import type { Pace } from './pace.ts';
 export { type WriterSpec, isWriter, workloadKeys } from './work/keys.ts';
 export type { Recorder } from './work/work.ts';
 
-/** A program for the Host. `phaseMs` shifts its ticks, so that clients do not all send at once. */
+/**
+ * Returns a workload client as a Host program. `phaseMs` delays its start, so that clients do not send simultaneously.
+ */
 export const workloadClient =
   (spec: WriterSpec, recorder: Recorder, phaseMs: number, pace?: Pace) =>
   (host: Host): void => {
@@ -60,9 +62,9 @@ class WorkloadClient {
   private readonly client: ServerClient;
   private readonly work: Work;
   private readonly pace: Pace | undefined;
-  /** Its last operation, unless that has succeeded. */
+  /** The client's latest operation, or null once that operation has succeeded. */
   private unserved: Errand | null = null;
-  /** Number of its current or last connection; a cluster's client has one number for all of them. */
+  /** The number of the current or last connection. A cluster client uses one number for all its connections. */
   private connections = 0;
   private readonly tickLater = (): void => this.tick();
 
@@ -119,7 +121,7 @@ class WorkloadClient {
     this.send(errand, record);
   }
 
-  /** In a closed loop the end of an operation starts the next one. */
+  /** Schedules the next operation of a closed loop, after the previous one has ended. */
   private next(): void {
     if (this.isClosedLoop) this.host.setTimer(ms(this.spec.thinkMs ?? this.periodMs), this.tickLater);
   }

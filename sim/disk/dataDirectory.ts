@@ -1,11 +1,10 @@
 /**
- * The names in one data directory, as programs see them and as the disk would have them after a power loss.
+ * The entries of one data directory, both as programs see them and as they would be on disk after a power loss.
  *
- * Changes of names are kept in order, like a journal, until the directory is synced or the kernel writes back. A power
- * loss keeps the first few of them, by a random draw: a rename that was not synced can be undone, but never one without
- * all later ones. Written bytes also keep their order, across files: the first part of all writes that were not synced
- * survives. Syncing a new file makes its name durable too, as journalling file systems do; it does not do that for a
- * rename.
+ * Directory changes are kept in order, like a journal, until the directory is synced or the kernel writes back. A power
+ * loss keeps a random prefix of them: an unsynced rename can be undone, but only together with all later changes.
+ * Written bytes also keep their order across files, so a prefix of all unsynced writes survives. As in journalling file
+ * systems, syncing a new file also makes its creation durable, but not a rename.
  */
 import { type Bytes, EMPTY, bytes, compare } from '../../engine/core/bytes.ts';
 import { hashText } from '../../engine/core/hash.ts';
@@ -20,7 +19,7 @@ type NameChange =
 
 export class DataDirectory {
   readonly name: string;
-  /** An input to the random values used for this directory's syncs. */
+  /** The hash of the directory's name, which seeds the random latency of its syncs. */
   readonly hash: number;
   /** Number of syncs so far, used as an input to random values. */
   syncs = 0;
@@ -45,7 +44,9 @@ export class DataDirectory {
     return this.files.has(name) || this.directories.has(name);
   }
 
-  /** Returns the file with the given name, creating it if it does not exist. */
+  /**
+   * Returns the file with the given name. If it does not exist, creates it if `isMade` is set, and throws otherwise.
+   */
   open(path: Bytes, isMade: boolean): Inode {
     const name = plain(path);
     if (this.directories.has(name)) throw fileError('isDirectory', path);
@@ -74,7 +75,7 @@ export class DataDirectory {
     return [...this.files.keys()];
   }
 
-  /** Returns the path and size of each file, including the declared data that it stands for. */
+  /** Returns the path and size of each file, including its ballast (simulated bulk data). */
   sizes(): readonly (readonly [path: string, bytes: number])[] {
     return [...this.files].map(([path, { size, ballastBytes }]) => [path, size + ballastBytes]);
   }
@@ -109,7 +110,9 @@ export class DataDirectory {
     this.changes.push({ kind: 'remove', path: name });
   }
 
-  /** Removes these files and directories without a trace. The others are no more durable than before. */
+  /**
+   * Removes the matching files and directories, including their durable state. Other files do not become more durable.
+   */
   forget(isLost: (path: Bytes) => boolean): void {
     for (const names of [this.files, this.durableFiles, this.directories])
       for (const name of [...names.keys()]) if (name !== EMPTY && isLost(name)) names.delete(name);
@@ -152,7 +155,7 @@ export class DataDirectory {
    * Applies a power loss. If `hasLied` is set (fsync was ignored), a rename does not flush the file's contents either.
    */
   losePower(draws: RandomStream, isOutOfOrder: boolean, undoesNames = false, hasLied = false): void {
-    // It is drawn in any case, so that the fault does not change other draws.
+    // Generate this random number even with `undoesNames`, so that the fault does not shift later random values.
     const kept = this.changes.length > 0 ? draws.below(this.changes.length + 1) : 0;
     if (!undoesNames) this.commit(kept, !hasLied);
     this.hasLostRename ||= this.changes.some(({ kind }) => kind === 'rename');
@@ -195,8 +198,8 @@ export class DataDirectory {
   }
 
   /**
-   * Linux file systems flush a file's contents before renaming it over another file (`auto_da_alloc` in ext4), so
-   * programs see either the old or the new contents.
+   * Makes the first `count` directory changes durable. Renaming over a file also flushes the contents, as Linux does
+   * (`auto_da_alloc` in ext4), so programs see either the old or the new contents.
    */
   private commit(count: number, takesContents = true): void {
     for (const change of this.changes.splice(0, count)) {
@@ -216,7 +219,7 @@ export const fileError = (code: FileError, path: string): HostFileError => new H
 
 const NOT_PLAIN = /(?:^|\/)\.?(?:\/|$)/;
 
-/** Without `./`, double slashes, and a slash at the end; the root is an empty text. */
+/** Normalises a path by removing `./`, repeated slashes and a trailing slash. The root becomes the empty string. */
 const plain = (path: Bytes): Bytes =>
   NOT_PLAIN.test(path)
     ? bytes(

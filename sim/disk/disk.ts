@@ -19,7 +19,7 @@ import type { Inode } from './inode.ts';
 
 /** Linux writes a file back once it has been dirty for this long: `vm.dirty_expire_centisecs`. */
 const DIRTY_EXPIRE_MICROS = 30_000_000;
-/** How often it looks for such files: `vm.dirty_writeback_centisecs`. */
+/** The interval at which Linux looks for dirty files to write back: `vm.dirty_writeback_centisecs`. */
 const WRITE_BACK_PERIOD_MICROS = 5_000_000;
 /** Syncs write at 500 MB/s. */
 const WRITTEN_BYTES_PER_MICRO = 500;
@@ -32,12 +32,12 @@ export type SyncOutcome =
 
 /** All problems that this disk has had, used to explain data loss. */
 export interface DiskTrouble {
-  /** A sync reported success without writing anything. */
+  /** Whether an fsync has reported success without writing anything. */
   lied: boolean;
-  /** A sync failed. The kernel discards the affected pages, so later syncs do not write them either. */
+  /** Whether an fsync has failed. The kernel discards the affected pages, so later syncs do not write them either. */
   failedSync: boolean;
   rotted: boolean;
-  /** A power loss caused a torn write: later sectors survived but earlier ones did not. */
+  /** Whether a power loss may have torn a write, keeping later sectors but not earlier ones. */
   tore: boolean;
 }
 
@@ -88,7 +88,7 @@ export class Disk {
     this.hash = hashText(name);
   }
 
-  /** Whether a fault may have changed what is in its files. */
+  /** Whether a fault may have changed the contents of the disk's files. */
   get isDamaged(): boolean {
     return Object.values(this.trouble).includes(true);
   }

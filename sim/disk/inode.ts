@@ -1,7 +1,7 @@
 /**
  * The contents of a file, and how much of it would survive a power loss.
  *
- * Always holds: bytes before `durable` survive, except those whose sync failed (the kernel considers such pages clean
+ * Invariant: bytes before `durable` survive, except those whose sync failed (the kernel considers such pages clean
  * and never writes them again). All later bytes can be read, but are at risk. A truncation is durable at once.
  */
 import { ballastBytes } from '../../engine/core/ballast.ts';
@@ -9,7 +9,7 @@ import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import { ChunkList } from '../../engine/core/chunkList.ts';
 import type { RandomStream } from '../random/streams.ts';
 
-/** Bytes that a disk writes as a whole or not at all. */
+/** The size of a sector, which a disk writes either completely or not at all. */
 const SECTOR_BYTES = 512;
 
 interface Range {
@@ -19,7 +19,7 @@ interface Range {
 
 export class Inode {
   content: ChunkList = new ChunkList();
-  /** The size of the ballast in `content`. */
+  /** The number of bytes of ballast (simulated bulk data) that the placeholders in `content` represent. */
   ballastBytes = 0;
   durable = 0;
   /** Whether the file is waiting for kernel write-back. */

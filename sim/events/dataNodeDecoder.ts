@@ -1,10 +1,10 @@
-/** The domain events of data nodes: roles, replication, and the failovers of a cluster. */
+/** Decodes the domain events of data nodes: role changes, replication and cluster failovers. */
 import { type Bytes, CLUSTER_BY_HAND, type ClusterNote, type Note, type Obstacle } from '../../engine/index.ts';
 import type { Happening, Origin, Peer, Refusal, RoleChange } from './domainEvent.ts';
 
 type NoteOf<Kind extends Note['kind']> = Extract<Note, { readonly kind: Kind }>;
 
-/** Events that come with every request or tick are reported once in this time. */
+/** The minimum interval between reports of an event that can recur on every request or tick. */
 export const REPEAT_MS = 1000;
 
 const MARKS: Readonly<Record<string, 'tooOld' | 'ASK' | 'MOVED' | Refusal>> = {
@@ -24,20 +24,20 @@ const NOTHING: readonly Happening[] = [];
 type Overflow = Obstacle & { readonly kind: 'overflowed' };
 
 interface NodeState {
-  /** Whether it has had a role since its last start. */
+  /** Whether the node has reported a role since it last started. */
   hasRole: boolean;
-  /** Its last role, even if it is down; null before its first start. */
+  /** Whether the node's last known role was primary, even if it is now down. Null before its first start. */
   isPrimary: boolean | null;
   primary: string | null;
   isEmpty: boolean;
-  /** Whether its data were dropped for a snapshot that it has not loaded yet. */
+  /** Whether the node has discarded its data for a snapshot that it has not loaded yet. */
   hasDiscarded: boolean;
   link: NoteOf<'sync'>['state'];
   readonly repeatedAt: Map<string, number>;
-  /** Its last ID in a cluster, and whether it has reported one since its last start. */
+  /** The node's last cluster node ID. `hasId` is whether it has reported one since it last started. */
   id: string | null;
   hasId: boolean;
-  /** Of the replica that it is about to drop. */
+  /** The output buffer overflow of a replica that this node is about to disconnect, if any. */
   overflow: Overflow | null;
 }
 

@@ -1,13 +1,14 @@
 /**
- * What servers do in a failover, in the terms of Redis's own logs. Explanations, failover reports, interactive runs and
- * the web UI read these events. Invariants read the engine's instrumentation events instead, to stay independent.
+ * Domain events: what servers do in a failover, in the terms of Redis's own logs. Explanations, failover reports,
+ * interactive runs and the web UI read them. Invariants read the engine's instrumentation events instead, to stay
+ * independent.
  *
- * Nothing here depends on the engine's types. Real servers log most of it, but not refusals, obstacles, redirections,
- * assigned slots or whether they started empty.
+ * These types do not depend on the engine. Real servers log most of the events, but not rejected requests, obstacles to
+ * a failover, redirections, slot assignments or whether they started empty.
  */
 import type { Phrase } from '../text/phrase.ts';
 
-/** How a process ended. `why`: the platform's reason. */
+/** How a process terminated. `why` is the platform's reason for terminating it. */
 export interface Ending {
   readonly kind: 'exit' | 'kill' | 'power';
   readonly status?: number;
@@ -21,15 +22,15 @@ export type Refusal = (typeof REFUSALS)[number];
 
 /** The node that an event is about. */
 export interface Peer {
-  /** Its name, or its `address` if no process has that. */
+  /** The node's process name, or its `address` if no process has that address. */
   readonly other: string;
-  /** As the server knows it: `host:port`, or a cluster's node ID. */
+  /** The identifier by which the reporting server knows the node: `host:port`, or a cluster node ID. */
   readonly address: string;
 }
 
 export interface Votes {
   readonly votes: number;
-  /** The sentinels that the candidate knows, or the primaries of the cluster. */
+  /** The number of possible voters: the sentinels that the candidate knows, or the primaries of the cluster. */
   readonly known: number;
   readonly quorum: number;
 }
@@ -39,14 +40,14 @@ export interface RoleChange {
   readonly kind: 'role';
   readonly change: 'started' | 'promoted' | 'demoted' | 'unchanged';
   readonly isPrimary: boolean;
-  /** Its role before, also before a restart. Null at its first start. */
+  /** Whether the node was previously a primary, including before a restart. Null at its first start. */
   readonly wasPrimary: boolean | null;
-  /** The name and the address of its primary; null for a primary. */
+  /** The name of the node's primary, or null if it is a primary itself. `address` is that primary's address. */
   readonly primary: string | null;
   readonly address: string | null;
-  /** The address of its primary before. */
+  /** The address of the node's previous primary, if any. */
   readonly former: string | null;
-  /** Whether it started without data, and has not synced since. */
+  /** Whether the node started without data, and has not synced since. */
   readonly isEmpty: boolean;
 }
 
@@ -55,14 +56,22 @@ type OfProcess =
   | { readonly kind: 'ended'; readonly end: Ending }
   | { readonly kind: 'sentinelUp' | 'tilt' | 'tiltEnded' | 'memoryFull' | 'memoryFreed' | Refusal };
 
-/** `syncBegan`: of a full sync. `linked`: it replicates. `connectFailed`: before a sync began. `connecting`: any other step. */
+/**
+ * The events of a replica's link. `syncBegan` starts a full sync, `linked` means that replication is running,
+ * `connectFailed` is a failure before a sync began, and `connecting` is any other step.
+ */
 type OfReplication =
   | { readonly kind: 'connecting' | 'connectFailed' | 'syncBegan' | 'syncFailed' | 'linked' | 'linkLost' }
-  /** Its dataset was dropped for a primary's snapshot. `isEarly`: before it had loaded that snapshot. */
+  /**
+   * The replica discarded its dataset for a primary's snapshot. `isEarly` is set if it had not loaded the snapshot yet.
+   */
   | { readonly kind: 'discarded'; readonly isEarly: boolean }
   | { readonly kind: 'synced'; readonly isFull: boolean; readonly replicationId: string; readonly offset: number };
 
-/** `suspected`: SDOWN or PFAIL. `agreed`: ODOWN. `failed`: FAIL. `isPrimary` is about the other node; a log does not tell it of FAIL. */
+/**
+ * Failure detection events: `suspected` is SDOWN or PFAIL, `agreed` is ODOWN, and `failed` is FAIL. `isPrimary`
+ * describes the other node, and is absent for a FAIL read from a log.
+ */
 type OfDetection = Peer &
   (
     | { readonly kind: 'suspected'; readonly isPrimary: boolean; readonly quorum?: number; readonly timeoutMs?: number }
@@ -79,7 +88,10 @@ type OfDetection = Peer &
     | { readonly kind: 'toldFailed' }
   );
 
-/** The peer is the primary to be replaced. In `selected` it is the replica, and in `announced` the primary from now on. */
+/**
+ * Failover events. The peer is the primary being replaced, except in `selected` (the chosen replica) and `announced`
+ * (the new primary).
+ */
 type OfFailover =
   | { readonly kind: 'voted'; readonly epoch: number; readonly voter: string; readonly candidate: string }
   | (Peer &
@@ -98,11 +110,11 @@ type OfSentinelSetup =
   | { readonly kind: 'reset' };
 
 type OfCluster =
-  /** `address` is the node's own ID. */
+  /** The node's cluster state became ok or fail. `address` is the node's own ID. */
   | { readonly kind: 'clusterUp' | 'clusterDown'; readonly address: string }
   | { readonly kind: 'tooOld' | 'ASK' | 'MOVED' | 'newId' }
   | { readonly kind: 'migrating'; readonly slot: number }
-  /** `owner` is a node ID. */
+  /** The node assigned slots to a new owner. `owner` is a node ID. */
   | {
       readonly kind: 'slotsAssigned';
       readonly owner: string | null;
@@ -110,7 +122,7 @@ type OfCluster =
       readonly isByCommand: boolean;
     };
 
-/** What a process could not do with its peer, or to which servers a proxy sends new connections. */
+/** Events that explain a problem: a crash, an action that failed with a peer, or a change in a proxy's routing. */
 type OfObstacle =
   | { readonly kind: 'crashed'; readonly reason: string }
   | { readonly kind: 'routed'; readonly servers: readonly string[] }
@@ -133,9 +145,11 @@ export type Happening = (
   | OfCluster
   | OfObstacle
 ) & {
-  /** Of a sentinel's event: the name under which it monitors the primary. */
+  /** For a sentinel's event, the name under which the sentinel monitors the primary. */
   readonly monitored?: string;
-  /** The server's own words, if it has any: a sentinel's whole event, or the reason of another. */
+  /**
+   * The server's original text, if any: the full message of a sentinel event, or the reason given for another event.
+   */
   readonly text?: string;
 };
 
@@ -143,7 +157,7 @@ export interface Origin {
   /** The process that acted. */
   readonly node: string;
   readonly atMs: number;
-  /** The number of the record that it was decoded from. */
+  /** The number of the record from which the event was decoded. */
   readonly event: number;
 }
 

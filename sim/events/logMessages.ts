@@ -3,18 +3,18 @@
  * real binaries and `explain` both read logs through `decodeMessage`.
  */
 
-/** What stands between angle brackets in a pattern. */
+/** The regular expression that replaces each `<name>` placeholder in `PATTERNS`. */
 const PARTS: Readonly<Record<string, string>> = {
   primary: '(?:MASTER|PRIMARY|[Mm]aster|[Pp]rimary)',
   replica: '(?:REPLICA|SLAVE|[Rr]eplica|[Ss]lave)',
   sync: '(?:MASTER|PRIMARY) <-> (?:REPLICA|SLAVE) sync',
   /** Later versions of Valkey print this before the lines of a dual-channel sync. */
   channel: '(?:Dual channel replication: )?',
-  /** An ID, and the name that later versions print after it. */
+  /** A cluster node ID, and the node name that later versions print after it. */
   node: '(\\w{40})(?: \\([^)]*\\))?',
 };
 
-/** Each is matched at the start of a message. The first that matches counts. */
+/** The pattern of each known log message, matched at the start of the message. The first match wins. */
 const PATTERNS = {
   event: '([-+][a-z][-a-z]+) (.*)',
   sentinelId: 'Sentinel (?:ID|runid) is (\\w+)',
@@ -130,7 +130,7 @@ export type MessageName = keyof typeof PATTERNS;
 
 export interface Message {
   readonly name: MessageName;
-  /** The groups of its pattern; empty where one did not match. */
+  /** The capture groups of the message's pattern. A group that did not match is an empty string. */
   readonly groups: readonly string[];
 }
 
@@ -145,7 +145,10 @@ const CAPTURE = /(?<!\\)\((?!\?)/g;
 const anyOf = (entries: typeof ENTRIES): RegExp =>
   new RegExp(anchored(entries.map(([, source]) => source).join('|')).source.replace(CAPTURE, '(?:'));
 
-/** Most lines are none of them. For the others, two levels of tests are faster than ninety in a row. */
+/**
+ * Matches any known message, which most log lines are not. `GROUPS` then identifies it in two levels of tests, which is
+ * faster than trying ninety patterns in turn.
+ */
 const ANY: RegExp = anyOf(ENTRIES);
 const GROUPS: readonly (readonly [RegExp, readonly (readonly [MessageName, RegExp])[]])[] = Array.from(
   { length: Math.ceil(ENTRIES.length / GROUP_SIZE) },
@@ -157,7 +160,7 @@ const GROUPS: readonly (readonly [RegExp, readonly (readonly [MessageName, RegEx
 
 export const isMessage = (message: string): boolean => ANY.test(message);
 
-/** `message` is a line without its prefix. Null if it is none of the messages. */
+/** Identifies a log line, given without its prefix. Returns null if it is not a known message. */
 export const decodeMessage = (message: string): Message | null => {
   const group = GROUPS.find(([any]) => any.test(message));
   for (const [name, pattern] of group?.[1] ?? []) {
@@ -167,7 +170,7 @@ export const decodeMessage = (message: string): Message | null => {
   return null;
 };
 
-/** What to do with each message, given the groups of its pattern. */
+/** Handlers for log messages by name. Each receives the capture groups of its message's pattern. */
 export type Rules = { readonly [Name in MessageName]?: (...groups: string[]) => void };
 
 export const applyRules = (rules: Rules, message: string): void => {

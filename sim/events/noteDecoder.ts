@@ -1,7 +1,7 @@
 /**
  * Turns the engine's instrumentation events into domain events, during a run or from a trace.
  *
- * Always holds: it only reads, so the trace does not depend on it. Subscribers get the events in their order.
+ * Invariant: the decoder only reads, so it cannot affect the trace. Subscribers receive the events in order.
  */
 import type { Bytes, Note, Obstacle, StepNote } from '../../engine/index.ts';
 import { BETWEEN_SERVERS } from '../proxy/proxyConfig.ts';
@@ -9,7 +9,7 @@ import { DataNodeDecoder } from './dataNodeDecoder.ts';
 import type { Ending, Happening, Origin, Peer, Subscriber } from './domainEvent.ts';
 import { SentinelDecoder } from './sentinelDecoder.ts';
 
-/** Finds the process at `host:port`, or with a cluster's node ID. */
+/** Returns the name of the process with a given `host:port` or cluster node ID, or null if there is none. */
 export type NameOf = (placeOrId: Bytes) => string | null;
 
 export class NoteDecoder {
@@ -39,14 +39,17 @@ export class NoteDecoder {
     this.emit(origin, this.sentinels.decode(origin.node, note));
   }
 
-  /** Of each run of redis-cli, the first slot that it marks as migrating. */
+  /** Emits a `migrating` event for the first slot that each redis-cli run marks as migrating. */
   toolNote(origin: Origin, { step, slot, node }: StepNote): void {
     if (step !== 'migrating' || slot === null || this.tools.has(origin.node)) return;
     this.tools.add(origin.node);
     this.emit({ ...origin, node: this.peerAt(node).other }, [{ kind: 'migrating', slot }]);
   }
 
-  /** An overflow does not name its replica, so it is reported when that replica is dropped. */
+  /**
+   * Emits the event for an obstacle. A buffer overflow does not name its replica, so it waits until the replica is
+   * dropped.
+   */
   obstacle(origin: Origin, obstacle: Obstacle): void {
     if (obstacle.kind === 'overflowed') return this.dataNodes.overflowed(origin.node, obstacle);
     if (obstacle.kind === 'crashed') return this.emit(origin, [obstacle]);
@@ -54,7 +57,7 @@ export class NoteDecoder {
     this.emit(origin, [{ ...rest, ...this.peerAt(instance) }]);
   }
 
-  /** `places`: the servers that may get a proxy's next connection. */
+  /** Emits a proxy's routing change. `places` lists the addresses of the servers that may get its next connection. */
   routed(origin: Origin, places: Bytes | null): void {
     const servers = (places?.split(BETWEEN_SERVERS) ?? []).map((place) => this.peerAt(place as Bytes).other);
     this.emit(origin, [{ kind: 'routed', servers }]);

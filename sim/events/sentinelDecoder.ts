@@ -1,9 +1,9 @@
-/** The domain events of sentinels. */
+/** Decodes the domain events of sentinels from their instrumentation events. */
 import { type Bytes, INSTANCE_WORD, type Note, SENTINEL_EVENT, type SentinelNote } from '../../engine/index.ts';
 import { elected, voted } from './dataNodeDecoder.ts';
 import type { Happening, Peer } from './domainEvent.ts';
 
-/** Events that carry nothing but their instance. */
+/** Maps the sentinel events that carry no data except their instance to domain event kinds. */
 export const PLAIN_EVENTS: Readonly<
   Record<string, 'agreementEnded' | 'noGoodReplica' | 'timedOut' | 'switched' | 'failoverEnded'>
 > = {
@@ -16,9 +16,9 @@ export const PLAIN_EVENTS: Readonly<
   [SENTINEL_EVENT.failoverEndForTimeout]: 'failoverEnded',
 };
 
-/** What a sentinel has said of one monitored name. */
+/** The state that a sentinel has reported for one monitored name. */
 interface Watch {
-  /** The primary that it announces. */
+  /** The primary that the sentinel currently announces. */
   primary: Peer | null;
   epoch: number;
 }
@@ -26,9 +26,9 @@ interface Watch {
 export class SentinelDecoder {
   private readonly peerAt: (address: Bytes) => Peer;
   private readonly running: Set<string> = new Set();
-  /** By sentinel and monitored name. */
+  /** The announced primary and epoch, keyed by sentinel and monitored name. */
   private readonly watches: Map<string, Watch> = new Map();
-  /** By sentinel: the primary that it last marked ODOWN. */
+  /** The primary that each sentinel last marked ODOWN. */
   private readonly lastDown: Map<string, Peer> = new Map();
 
   constructor(peerAt: (address: Bytes) => Peer) {
@@ -49,7 +49,7 @@ export class SentinelDecoder {
 
   private ofNote(node: string, note: Note): Happening | null {
     if (note.kind === 'mark') {
-      // A mark does not name its primary.
+      // The coverage point does not name its primary, so use the primary that was last marked ODOWN.
       const peer = note.name === 'sentinelFailoverDelayed' ? this.lastDown.get(node) : undefined;
       return peer === undefined ? null : { kind: 'delayed', ...peer };
     }
@@ -79,7 +79,7 @@ export class SentinelDecoder {
   }
 
   private ofEvent(watch: Watch, { event, instance, detail, tally }: SentinelNote): Happening | null {
-    // The primary keeps its name after it has left the address at which the sentinel watches it.
+    // Keep using the primary's process name even if it no longer has the address that the sentinel monitors.
     const peer = (): Peer => {
       const found = instance === null ? NOBODY : this.peerAt(instance);
       const isOwn = instance === null || (found.other === instance && watch.primary?.address === instance);
@@ -101,7 +101,7 @@ export class SentinelDecoder {
       case SENTINEL_EVENT.tryFailover:
         return { kind: 'candidate', ...peer(), epoch: watch.epoch, isManual: false };
       case SENTINEL_EVENT.abortNotElected: {
-        // Without a tally `known` is 0, and explanations leave the event out.
+        // Without a vote count, `known` is 0, and explanations omit the event.
         const { votes = 0, known = 0, quorum = 0 } = tally ?? {};
         return { kind: 'notElected', ...peer(), votes, known, quorum };
       }

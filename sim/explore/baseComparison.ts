@@ -1,7 +1,7 @@
 /**
- * Compares a failed run with reruns of its deployment, commands and plan on the base of `explore --against`.
+ * Compares a failed run with reruns of its deployment, commands and plan on the base binary of `explore --against`.
  *
- * Always holds: a run passes only if its own reruns show every one of its failures. What other runs have found does not
+ * Invariant: a run passes only if its own reruns show every one of its failures. What other runs have found does not
  * count, so the result depends on neither their order nor the number of workers and shards.
  */
 import { said } from '../../engine/core/said.ts';
@@ -11,10 +11,13 @@ import { EXCUSE_CHECK, SERVED_CHECK } from '../run/judge.ts';
 import { type Wording, inWords } from '../text/phrase.ts';
 import { type FailureClass, PLAN_CHECK, REPORT_EACH_KIND, failureClasses, sameFailure } from './failureClass.ts';
 
-/** The run's own seed and the following ones. Another binary has another timing, so one seed may miss a race. */
+/**
+ * The number of seeds tried on the base binary, starting with the run's own. Its timing differs, so one seed may miss a
+ * race.
+ */
 export const BASE_SEEDS = 6;
 
-/** Why a failure does not count as one that the base has too. */
+/** The reason why a failure is not attributed to the base binary as well. */
 export interface BaseComparison {
   readonly result: 'new' | 'not compared';
   readonly reason: string;
@@ -23,9 +26,9 @@ export interface BaseComparison {
 }
 
 export interface ComparedFailures {
-  /** Those that fail the search, in the order in which they were given. */
+  /** The failures that make the search fail, in their original order. */
   readonly failures: readonly FailureClass[];
-  /** Absent if there are none. */
+  /** The reason why the base binary does not account for `failures`. Absent if that list is empty. */
   readonly comparison?: BaseComparison;
 }
 
@@ -45,12 +48,12 @@ export const NOT_IN_BASE: BaseComparison = comparisonOf(
 const violationOf = ({ verdicts }: RunReport, check: string): VerdictReport | undefined =>
   verdicts.find(({ name, verdict, excuse }) => name === check && verdict === 'violated' && excuse === undefined);
 
-/** Why the base did not execute the run; null if it did. */
+/** Returns why the base binary could not execute the run, or null if it did. */
 export const obstacleIn = (base: RunReport, own: RunReport): Wording | null => {
   const unserved = violationOf(base, SERVED_CHECK);
   if (unserved?.phrase?.code === 'service.unknownCommand')
     return said`it does not know the command ${String(unserved.phrase.values['command'])}; a module is loaded with --against-module`;
-  // If it fails the run on both binaries, neither has been tested.
+  // If the service check fails the run on both binaries, neither has been tested.
   if (unserved !== undefined && base.seed === own.seed && failedChecks(base).includes(SERVED_CHECK))
     return unserved.phrase ?? unserved.detail;
   const rejected = base.strikes.find(({ outcome }, index) => {
@@ -63,7 +66,7 @@ export const obstacleIn = (base: RunReport, own: RunReport): Wording | null => {
 const failedChecks = (report: RunReport): readonly string[] =>
   failuresOf(report).flatMap(({ kind, about }) => (kind === 'check' ? [about] : []));
 
-/** The failures of the run that these reruns on the base do not show. */
+/** Returns the run's failures that the reruns on the base binary do not reproduce. */
 export const unmatched = (
   run: RunReport,
   failures: readonly FailureClass[],
@@ -79,7 +82,7 @@ export const unmatched = (
       comparison: comparisonOf('not compared', said`the step was tested on neither binary`),
     };
   const failed = failedChecks(run);
-  // The class of a stall describes only one of the invariants that it violates.
+  // A stall's failure class describes only one of the invariants that it violates, so compare all of them.
   for (const check of failed.includes(EXCUSE_CHECK) ? run.verdicts.map(({ name }) => name) : failed) {
     const comparison = hiddenViolation(check, run, reruns);
     const own = failures.filter((failure) => failure.check === check);
@@ -93,7 +96,10 @@ const countOf = (violation: VerdictReport | undefined): number =>
     ? 0
     : 1 + Number(violation.phrase?.code === 'found.more' ? violation.phrase.values['count'] : 0);
 
-/** Compares the violations that no failure describes. Those after an invariant's first are known only by their number. */
+/**
+ * Compares with the base the violations that no failure class describes. After an invariant's first violation, only
+ * their count is known.
+ */
 const hiddenViolation = (check: string, run: RunReport, reruns: readonly RunReport[]): BaseComparison | null => {
   const violation = violationOf(run, check);
   if (violation === undefined || REPORT_EACH_KIND.includes(check)) return null;

@@ -1,14 +1,14 @@
 /**
- * The keys of each client, and their kinds. The only place that names them. Clients of the same kind that share keys
- * get the same names.
+ * Defines the key names and types of every workload client. Clients of the same kind that share keys get the same
+ * names.
  */
 import { type Bytes, bytes, keySlot } from '../../../engine/index.ts';
 import type { ClientSpec, WorkloadKind } from '../../scenario.ts';
 import type { DataModel } from '../call.ts';
 
-/** Registers of one client, which it writes in turn. */
+/** The default number of keys that a `register` client writes in turn. */
 const REGISTERS = 4;
-/** Keys in one group of `multiKey`. */
+/** The number of keys in one group of the `multiKey` workload. */
 const GROUP_KEYS = 3;
 
 /** A client that writes. */
@@ -16,7 +16,7 @@ export type WriterSpec = ClientSpec & { readonly kind: Exclude<WorkloadKind, 're
 
 export const isWriter = (spec: ClientSpec): spec is WriterSpec => spec.kind !== 'reader';
 
-/** The keys that a client uses in turn. For `multiKey`: the names of its groups. */
+/** Returns the keys that a client uses in turn, or the names of its key groups for `multiKey`. */
 export const workloadKeys = (spec: ClientSpec): readonly Bytes[] => {
   const { name, keys } = spec;
   const tag = spec.hashTag === undefined ? '' : `{${spec.hashTag}}`;
@@ -44,20 +44,20 @@ export const workloadKeys = (spec: ClientSpec): readonly Bytes[] => {
 const numbered = (name: string, count: number): readonly Bytes[] =>
   Array.from({ length: count }, (_, index) => bytes(`${name}${name.endsWith(':') ? '' : ':'}${index}`));
 
-/** A key in the same slot as `key`, whatever hash tag it has itself. */
+/** Derives a key name that hashes to the same slot as `key`, whether or not `key` has a hash tag. */
 const inSameSlot = (key: Bytes, name: string): Bytes =>
   bytes(key.includes('{') ? `${key}:${name}` : `{${key}}:${name}`);
 
-/** The keys of one group. */
+/** Returns the keys of one `multiKey` group, which all hash to the same slot. */
 export const groupKeys = (group: Bytes): readonly Bytes[] =>
   Array.from({ length: GROUP_KEYS }, (_, index) => inSameSlot(group, String(index)));
 
-/** Where a consumer puts the elements that it took by LMOVE until it is done with them. */
+/** Returns the key of a consumer's processing list, which holds the elements that it took with LMOVE. */
 export const takenKey = (queue: Bytes, client: string): Bytes => inSameSlot(queue, client);
 
 /**
- * Registers that readers read: those with one writer, and shared ones. Of a key that expires nobody knows what a reader
- * should see.
+ * Returns the keys that readers read: those of `register` and `sharedRegister` clients. Keys with a TTL are excluded,
+ * because their expected value is unknown.
  */
 export const readableKeys = (clients: readonly ClientSpec[]): readonly Bytes[] =>
   distinct(
@@ -66,24 +66,24 @@ export const readableKeys = (clients: readonly ClientSpec[]): readonly Bytes[] =
       .flatMap(workloadKeys),
   );
 
-/** A key for the final read. */
+/** A key that is read back at the end of the run, and its type. */
 export interface KeptKey {
   readonly key: Bytes;
   readonly isSet: boolean;
   readonly isList: boolean;
 }
 
-/** A key that a client leaves at the end, and its kind. */
+/** A logical key that a client leaves in the dataset at the end of the run, and its data model. */
 export interface LeftKeys {
   readonly key: Bytes;
   readonly model: DataModel;
-  /** One key, or all keys of a group. */
+  /** The Redis keys to read back: a single key, or all keys of a `multiKey` group. */
   readonly parts: readonly KeptKey[];
-  /** Elements of the queue `key` in a consumer's own list. */
+  /** Whether `parts` is a consumer's processing list, holding elements taken from the queue `key`. */
   readonly isTaken: boolean;
 }
 
-/** Where keys expire, a lock's among them, there is nothing to read. */
+/** Returns a client's keys to read back at the end of the run. Expiring keys, including locks, are not read. */
 export const leftKeysOf = (spec: ClientSpec): readonly LeftKeys[] => {
   if (spec.ttlMs !== undefined) return [];
   const keys = workloadKeys(spec);
@@ -122,7 +122,7 @@ const kept = (key: Bytes, type: 'string' | 'set' | 'list'): KeptKey => ({
   isList: type === 'list',
 });
 
-/** Every key for the final read, once. */
+/** Returns all keys to read back at the end of the run, without duplicates. */
 export const keptKeys = (clients: readonly ClientSpec[]): readonly KeptKey[] => [
   ...new Map(
     clients
@@ -132,7 +132,7 @@ export const keptKeys = (clients: readonly ClientSpec[]): readonly KeptKey[] => 
   ).values(),
 ];
 
-/** The cluster slots of those keys. */
+/** Returns the hash slots of the keys that are read back at the end of the run. */
 export const keptSlots = (clients: readonly ClientSpec[]): readonly number[] =>
   keptKeys(clients).map(({ key }) => keySlot(key));
 

@@ -1,11 +1,13 @@
-/** `setAdd` and `register`: unique writes that the ledger follows, each followed by a WAIT if the client is told to. */
+/**
+ * The `setAdd` and `register` workloads: unique writes that the write ledger tracks, each optionally followed by WAIT.
+ */
 import { type Bytes, ErrorReply, type Reply, bytes, micros } from '../../../engine/index.ts';
 import type { ClientSpec, WriteKind } from '../../scenario.ts';
 import type { Operation } from '../history.ts';
 import { type ServerClient, sendBehind } from '../serverClient.ts';
 import type { Errand, ErrandEnd, Work, Worker } from './work.ts';
 
-/** A token ends with a digit, so padding cannot turn one into another. */
+/** The character that pads written values. Unpadded values end with a digit, so padding keeps them unique. */
 const PADDING = '.';
 
 type LedgerSpec = Pick<ClientSpec, 'name' | 'wait' | 'valueBytes' | 'ttlMs'> & { readonly kind: WriteKind };
@@ -84,7 +86,7 @@ class LedgerErrand implements Errand {
   }
 }
 
-/** A server that refuses writes is not the primary we want. */
+/** Returns a write's outcome. Any error counts as `refused`, so that the client looks for another primary. */
 const endOf = (reply: Reply | undefined): ErrandEnd => {
   if (reply === undefined) return 'unknown';
   return reply instanceof ErrorReply ? 'refused' : 'ok';

@@ -1,7 +1,7 @@
 /**
- * `lock`: SET NX PX with a token, some work, then release by WATCH, GET, MULTI, DEL and EXEC. The client believes that
- * it holds the lock from the answer until it sends the release, or until its lease is over by its own clock, counted
- * from the request.
+ * The `lock` workload: acquires a lock with SET NX PX and a token, holds it, then releases it with WATCH, GET, MULTI,
+ * DEL and EXEC. The client assumes that it holds the lock from the reply until it sends the release, or until its lease
+ * expires by its own clock, counted from the request.
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import type { LockSpec } from '../../scenario.ts';
@@ -15,7 +15,7 @@ export const LOCK_DEFAULT: LockSpec = { leaseMs: 5000, holdMs: 2000 };
 interface Hold {
   readonly key: Bytes;
   readonly token: Bytes;
-  /** When its work is done, and when its lease is over. */
+  /** When the client's work under the lock is done. `overAt` is when the lease expires. */
   readonly doneAt: number;
   readonly overAt: number;
 }
@@ -99,7 +99,7 @@ class Release extends CallErrand {
   }
 
   send(client: ServerClient, over: (end: ErrandEnd) => void): void {
-    // Somebody else may hold the lock by now, so it must not be deleted.
+    // Delete the lock only if it still has this token, because another client may hold it by now.
     exchange(client, this.key, (found) => (found === this.token ? [bytes('DEL'), this.key] : null), over);
   }
 

@@ -1,7 +1,7 @@
 /**
- * `multiKey`: writes one value to all keys of a group, by MSET and by MULTI in turn, and reads them all by MGET. For
- * the checkers a group is one register. A read of different values saw half a write; it counts as a value that nobody
- * wrote.
+ * The `multiKey` workload: writes one value to all keys of a group, with MSET or MULTI, and reads them with MGET. The
+ * checkers treat a group as one register. A read of differing values saw a partial write, and counts as a value that no
+ * client wrote.
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import { type ServerClient, pinnedTo } from '../serverClient.ts';

@@ -1,12 +1,12 @@
 /** Fills the placeholders in the commands of a `commands` client. `sim/validate/workFields.ts` documents them. */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
-/** What one operation fills its placeholders from. */
+/** The inputs from which one operation fills its placeholders. */
 export interface Filling {
-  /** Draws an integer from 0 to `count - 1`. */
+  /** Returns a random integer from 0 to `count - 1`. */
   below(count: number): number;
   key(name: string): string;
-  /** Unique to the operation. */
+  /** A value that is unique to the operation. */
   readonly value: string;
   readonly valueBytes: number;
   readonly nowMs: number;
@@ -17,17 +17,17 @@ export interface Filling {
 const MEMBERS = 8;
 const TTLS_MS: readonly number[] = [1, 50, 300, 1000, 3000, 600_000, 600_000];
 const TTLS_SECONDS: readonly number[] = [1, 3, 600];
-/** It is a valid stream ID. */
+/** The value of a `<reply:…>` placeholder before any reply has arrived. It is a valid stream ID. */
 const NO_REPLY = '0-1';
 
 const pick = <Item>(filling: Filling, items: readonly Item[]): Item => items[filling.below(items.length)] as Item;
 
-/** It may be in the past. */
+/** Returns a random absolute expiry time, which may be in the past. */
 const expiryMs = (filling: Filling): number => filling.nowMs + pick(filling, [-MS_PER_SECOND, ...TTLS_MS]);
 
 type Filler = (filling: Filling, argument: string) => string | number | readonly number[];
 
-/** The first pattern that matches applies. The digits of a size are limited, since it is allocated. */
+/** The value generator of each placeholder. The first match applies. Sizes have few digits, to limit allocations. */
 const FILLERS: readonly (readonly [RegExp, Filler])[] = [
   [/^<value>$/, ({ value, valueBytes }) => value.padEnd(valueBytes, '.')],
   [/^<member>$/, (filling) => `m${filling.below(MEMBERS)}`],
@@ -44,7 +44,7 @@ const FILLERS: readonly (readonly [RegExp, Filler])[] = [
   [/^<(.*\|.*)>$/, (filling, words) => pick(filling, words.split('|'))],
 ];
 
-/** The words that replace one word of a command. */
+/** Expands one argument of a command. A placeholder may yield several arguments, and other text is unchanged. */
 export const fillWord = (word: string, filling: Filling): readonly string[] => {
   for (const [pattern, fill] of word.startsWith('<') ? FILLERS : []) {
     const match = pattern.exec(word);

@@ -1,7 +1,7 @@
 /**
- * `queue`: a producer pushes unique elements. A consumer takes them by LPOP or BLPOP, which lose an element if the
- * answer is lost, or by LMOVE to a list of its own. Elements that it finds there without having had an answer are
- * delivered again, so delivery is at least once, not exactly once.
+ * The `queue` workload: a producer pushes unique elements. A consumer takes them with LPOP or BLPOP, which lose an
+ * element if the reply is lost, or with LMOVE to its own processing list. Elements found there after a lost reply are
+ * redelivered, so delivery is at least once, not exactly once.
  */
 import { type Bytes, type Reply, bytes } from '../../../engine/index.ts';
 import type { ClientSpec, QueueSpec } from '../../scenario.ts';
@@ -16,17 +16,17 @@ export class QueueWork implements Work {
   private readonly takesBy: QueueSpec['takesBy'] | null;
   private readonly blockSeconds: Bytes;
   private sent = 0;
-  /** A consumer that blocks, or that must finish what it took, does one thing at a time. */
+  /** Whether a BLPOP or LMOVE consumer has an operation in progress. Such consumers run one at a time. */
   private isBusy = false;
-  /** Queues that may have an element for it in its own list after a lost answer. */
+  /** The queues whose processing list may hold an element for this consumer, because a reply was lost. */
   private readonly inDoubt: Set<Bytes> = new Set();
-  /** Elements that it delivered and has not removed from its own list yet. */
+  /** The delivered element that the consumer has not yet removed from its processing list, if any. */
   private delivered: { readonly queue: Bytes; readonly element: Bytes } | null = null;
 
   constructor(worker: Worker, { queue, timeoutMs }: Pick<ClientSpec, 'queue' | 'timeoutMs'>) {
     this.worker = worker;
     this.takesBy = queue?.side === 'consumer' ? (queue.takesBy ?? 'LPOP') : null;
-    // Half of the client's time limit, so that an empty queue does not look like a lost connection.
+    // BLPOP waits for half of the client's timeout, so that an empty queue does not look like a lost connection.
     this.blockSeconds = bytes(String(timeoutMs / 2 / MS_PER_SECOND));
   }
 
@@ -79,7 +79,7 @@ export class QueueWork implements Work {
   }
 }
 
-/** Takes an element; `ended` gets the outcome and the element. */
+/** An operation that takes an element from a queue. `ended` receives the outcome and the element. */
 class Taking extends SimpleErrand {
   private readonly ended: (end: ErrandEnd, element: CallResult) => void;
 
@@ -101,7 +101,7 @@ class Taking extends SimpleErrand {
   }
 }
 
-/** Removes a delivered element from the consumer's own list. This is no call of the history. */
+/** Removes a delivered element from the consumer's processing list. It is not recorded in the history. */
 class Removal implements Errand {
   readonly key: Bytes;
   private readonly argv: readonly Bytes[];
@@ -122,5 +122,5 @@ class Removal implements Errand {
   }
 }
 
-/** The element in BLPOP's answer, which begins with the key. */
+/** Returns the element from a BLPOP reply, which has the form `[key, element]`. */
 const secondOf = (reply: Reply): Bytes | null => (Array.isArray(reply) ? bulkOf((reply as readonly Reply[])[1]) : null);

@@ -1,5 +1,5 @@
 /**
- * `sharedRegister`: of four operations two are reads, one a write and one a compare-and-set, drawn at random; values
+ * The `sharedRegister` workload: randomly chooses reads, writes and compare-and-sets in the ratio 2:1:1. Written values
  * are unique.
  */
 import { type Bytes, bytes } from '../../../engine/index.ts';
@@ -21,7 +21,7 @@ const CHOICES = 4;
 export class SharedRegisterWork implements Work {
   private readonly worker: Worker;
   private sent = 0;
-  /** EXEC ends every WATCH of its connection, so there is one exchange at a time. */
+  /** Whether a compare-and-set is in progress. Only one can be, because EXEC clears every WATCH of its connection. */
   private isExchanging = false;
 
   constructor(worker: Worker) {

@@ -1,8 +1,8 @@
 /**
- * What each kind of workload must tell the common loop (`workload.ts`): its next operation, and the meaning of answers.
- * Each kind is a class in a file beside this one.
+ * The interface between each kind of workload and the common client loop (`workload.ts`): a workload supplies its next
+ * operation and interprets the replies. Each kind is a class in this folder.
  *
- * Always holds: an errand ends once; it ends as `failed` only if Redis guarantees that nothing was executed.
+ * Invariant: an operation completes exactly once, and is `failed` only if Redis guarantees that nothing was executed.
  */
 import { type Bytes, ErrorReply, type Host, type Reply } from '../../../engine/index.ts';
 import { mix32 } from '../../../engine/core/hash.ts';
@@ -21,26 +21,26 @@ export interface Recorder {
   readonly seed?: number;
 }
 
-/** `refused`: it was not executed, and this server will refuse the next one too. */
+/** The outcome of an operation. `refused` means that it was not executed, and the server would reject the next too. */
 export type ErrandEnd = 'ok' | 'failed' | 'refused' | 'unknown';
 
-/** One operation, recorded already. */
+/** One operation of a workload, ready to be sent. Its invocation has already been recorded. */
 export interface Errand {
   readonly key: Bytes;
-  /** Sends its requests over an open connection; calls `over` once. */
+  /** Sends the operation's requests over an open connection, and calls `over` once with the outcome. */
   send(client: ServerClient, over: (end: ErrandEnd) => void): void;
   /** Records the outcome. Also called if nothing was sent. */
   complete(end: ErrandEnd): void;
 }
 
 export interface Work {
-  /** The next operation for the client's connection with this number; null: nothing to do now. */
+  /** Returns the next operation, or null if there is nothing to do now. `process` is the client's connection number. */
   next(process: number): Errand | null;
-  /** Leaves out the next operation, so that the later ones stay the same. */
+  /** Skips the next operation without changing the operations after it. */
   skip?(): void;
 }
 
-/** How errors begin that say: nothing was executed, and this server is the wrong one or cannot serve now. */
+/** Error codes that mean that nothing was executed, and that the server is the wrong one or cannot serve now. */
 const REFUSALS: ReadonlySet<string> = new Set([
   'READONLY',
   'LOADING',
@@ -54,10 +54,10 @@ const REFUSALS: ReadonlySet<string> = new Set([
   'NOAUTH',
   'OOM',
 ]);
-/** Other errors after which nothing was executed. */
+/** Error codes that mean that nothing was executed, but give no reason to look for another server. */
 const FAILURES: ReadonlySet<string> = new Set(['ERR', 'EXECABORT', 'WRONGTYPE', 'BUSY', 'NOPERM', 'CROSSSLOT']);
 
-/** The outcome by the answer, if the kind of workload has no rule of its own. */
+/** Returns the outcome that a reply implies, for workloads without a rule of their own. */
 export const endOfReply = (reply: Reply | undefined): ErrandEnd => {
   if (reply === undefined) return 'unknown';
   if (!(reply instanceof ErrorReply)) return 'ok';
@@ -65,7 +65,7 @@ export const endOfReply = (reply: Reply | undefined): ErrandEnd => {
   return FAILURES.has(reply.code) ? 'failed' : 'unknown';
 };
 
-/** What every kind needs: the client's name, its Host, and where to record. */
+/** The context of a workload: the client's name, Host, recorder and keys. */
 export interface Worker {
   readonly name: string;
   readonly host: Host;
@@ -73,7 +73,7 @@ export interface Worker {
   readonly keys: readonly Bytes[];
 }
 
-/** An errand that is one call of the history. */
+/** A workload operation that is recorded as one call in the history. */
 export abstract class CallErrand implements Errand {
   readonly key: Bytes;
   protected readonly worker: Worker;
@@ -101,7 +101,7 @@ export abstract class CallErrand implements Errand {
   }
 }
 
-/** A call that is one request; `read` gets the result from an answer without an error. */
+/** An operation that consists of a single request. `read` extracts its result from a non-error reply. */
 export class SimpleErrand extends CallErrand {
   private readonly argv: readonly Bytes[];
   private readonly read: (reply: Reply) => CallResult;
@@ -129,10 +129,13 @@ export class SimpleErrand extends CallErrand {
 
 const nothing = (): null => null;
 
-/** The text of a bulk reply; null: there is none. */
+/** Returns the text of a bulk string reply, or null for any other reply. */
 export const bulkOf = (reply: Reply | undefined): Bytes | null => (typeof reply === 'string' ? reply : null);
 
-/** A choice from 0 to `count` - 1 by its name, so that other clients and operations do not change it. */
+/**
+ * Returns a pseudo-random integer below `count`. It depends only on the seed, the client's name and `ordinal`, so other
+ * clients and operations do not affect it.
+ */
 export const choose = ({ name, recorder }: Worker, ordinal: number, count: number): number => {
   let hash = recorder.seed ?? 0;
   for (let place = 0; place < name.length; place++) hash = mix32(hash ^ name.charCodeAt(place));
