@@ -1,52 +1,57 @@
 /**
- * Follows the primary of each shard, and groups events into episodes: from a sign of trouble until the shard serves
- * again. Restarts and replacements are events within an episode, so those of one shard never overlap.
+ * Tracks each shard's primary, and groups events into episodes. An episode lasts from the first evidence of a failure
+ * until the shard is available again. Restarts and failovers are events within an episode, so a shard's episodes never
+ * overlap.
  *
- * | state  | trouble of the primary               | a promotion                         | proof that it serves |
- * |--------|--------------------------------------|-------------------------------------|----------------------|
- * | open   | joins                                | joins, with a new primary           | served               |
- * | served | opens one; late news reopens the last | opens one; reopens after a verdict |                      |
+ * | episode | a failure of the primary          | a promotion                               | proof of service |
+ * |---------|-----------------------------------|-------------------------------------------|------------------|
+ * | open    | is added                          | is added, with a new primary              | closes it        |
+ * | closed  | opens another; if late, reopens it | opens another; reopens after SDOWN or FAIL |                |
  */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { type LogEvent, isKind, isRoleChange, isVerdict } from '../history/logEvent.ts';
 import type { LogHistory } from '../history/logHistory.ts';
 import { lastUpTo, within } from '../within.ts';
 
-/** A server is its shard's primary from one event until the next tenure. */
+/** A period in which one server is its shard's primary, from the event `since` until the next period begins. */
 export interface Tenure {
   readonly node: string;
   readonly since: LogEvent;
 }
 
 export interface Episode {
-  /** Empty if no log names it. */
+  /** The shard's primary at the start of the episode, or '' if no log names it. */
   readonly primary: string;
   readonly events: [LogEvent, ...LogEvent[]];
   readonly tenures: Tenure[];
-  /** The first evidence of a replacement, and by whom. */
+  /** The first event that shows that the primary was replaced. `successor` is the new primary. */
   replaced: LogEvent | null;
   successor: string;
-  /** The proof that the shard served again. */
+  /** The event that proves that the shard was available again, or null. */
   served: LogEvent | null;
-  /** The episode before it in its shard. */
+  /** The previous episode of the same shard, or null. */
   readonly previous: Episode | null;
-  /** When the next episode of its shard begins. */
+  /** The start time of the shard's next episode, or Infinity. */
   untilMs: number;
 }
 
 interface Shard {
   primary: string;
   last: Episode | null;
-  /** Whether others have marked its primary down, and none has reached it since. */
+  /** Whether peers have marked the shard's primary as down, and none has reached it since. */
   isMissed: boolean;
 }
 
-/** Others may still react to a fault for this long after the primary is back. */
+/** How long peers may still report a failure after the primary has recovered. */
 export const LATE_MS: number = 2 * MS_PER_SECOND;
 export const ELECTION_MS: number = 15 * MS_PER_SECOND;
-/** A primary is taken for a new one that is being set up, if it is demoted this soon after an empty start. */
+/**
+ * A primary that is demoted within this time after starting empty is assumed to be a new server that is being set up.
+ */
 const SETUP_MS = 60 * MS_PER_SECOND;
-/** An episode keeps its first events, which tell how it began, and its last. */
+/**
+ * The maximum number of events per episode. The first events, which show how it began, and the latest event are kept.
+ */
 const EVENTS_MAX = 2000;
 
 const isOwnTrouble = isKind('stopping', 'ended', 'crashed', 'starting', 'MISCONF', 'slowScript');
@@ -55,7 +60,7 @@ const isOfFailover = isKind('agreed', 'candidate', 'elected', 'notElected', 'noG
 
 const isOpen = (episode: Episode | null | undefined): boolean => episode?.served === null;
 
-/** A node that was marked as failed may have no log, which would tell its role. */
+/** Whether the node marked FAIL was a replica, judged by its own log or, without that, by how the mark was cleared. */
 const isKnownReplica = (history: LogHistory, { subject, atMs, node }: LogEvent): boolean => {
   const own = history.isPrimaryAt(subject, atMs);
   if (own !== null) return !own;
@@ -72,7 +77,10 @@ const isKnownReplica = (history: LogHistory, { subject, atMs, node }: LogEvent):
   );
 };
 
-/** Whether a server is told whom to follow right after its first start, with no sign of data. */
+/**
+ * Whether a demotion only sets up a new replica: it directly follows the server's first start, with no evidence of
+ * data.
+ */
 export const isFirstDemotion = (history: LogHistory, event: LogEvent): boolean => {
   const [start, next] = history.all('role', event.node);
   return (
@@ -90,7 +98,7 @@ export const isFirstDemotion = (history: LogHistory, event: LogEvent): boolean =
 class Shards {
   readonly episodes: Episode[] = [];
   private readonly history: LogHistory;
-  /** By the names of their primaries and replicas. */
+  /** The shard of each primary and replica, by server name. */
   private readonly shards: Map<string, Shard> = new Map();
 
   constructor(history: LogHistory) {
@@ -102,14 +110,15 @@ class Shards {
     const own = this.shards.get(node);
     const isPrimary = own === undefined ? event.asPrimary === true : own.primary === node;
     if (kind === 'connecting' && (!isPrimary || !isOpen(own?.last))) this.shards.set(node, this.of(subject));
-    // A replica can have replicas, which call it their primary.
+    // Put a new replica in its upstream server's shard. That server may itself be a replica, though its replicas call
+    // it their primary.
     if (event.kind === 'replicaOnline' && event.other !== '' && !this.shards.get(event.other)?.last)
       this.shards.set(event.other, this.of(node));
     if (kind === 'clusterUp') this.coveredAgain(event);
     if (isRoleChange('promoted')(event)) return this.promoted(event);
     if (event.kind === 'promotionSeen' || event.kind === 'switched') return this.announced(event, event.other);
     if (isPrimary && (isOwnTrouble(event) || isOwnRecovery(event))) return this.ofPrimary(event);
-    // What a primary that has become a replica fails to reach is not the primary of its shard.
+    // Skip the connection errors of a demoted primary: the server that it cannot reach is not its shard's primary.
     if (subject !== '' && !(isPrimary && event.asPrimary === false)) this.ofOthers(event);
     else if (isOfFailover(event) || kind === 'requested') this.ofOthers(event);
   }
@@ -131,12 +140,15 @@ class Shards {
     const isOrdered = event.by !== undefined && event.by !== 'client';
     if (next !== '' && isOpen(shard.last) && (history.isPrimaryAt(next, event.atMs) ?? isOrdered))
       return this.replace(shard, next, event, history.of(next).length === 0);
-    // A restart explains why it was missed. A cluster takes it back only when the others have cleared FAIL.
+    // A restart resolves the down state, except in a cluster, where the other nodes must first clear FAIL.
     if (isRoleChange('started')(event) && !history.isCluster) shard.isMissed = false;
     if (isOwnRecovery(event) && !shard.isMissed) this.serve(shard, event);
   }
 
-  /** A new node of a cluster serves nothing until it has found the cluster up. */
+  /**
+   * Whether the node was already serving before this event. A new cluster node serves nothing until it sees the cluster
+   * up.
+   */
   private hasServed(event: LogEvent): boolean {
     const { history } = this;
     const waiting = history.states.hindrances(event.node, event.atMs - 1).find(({ reason }) => reason === 'cluster');
@@ -175,7 +187,10 @@ class Shards {
     if (kind === 'rebooted' && !shard.isMissed) this.serve(shard, event);
   }
 
-  /** An address that a replica was only told to follow need never have been a primary. */
+  /**
+   * Whether the replica has begun a sync since it was last repointed. Otherwise the address may never have been a
+   * primary.
+   */
   private hasLinked({ node, atMs }: LogEvent): boolean {
     const [toldMs = 0, ...linkedMs] = (['role', 'synced', 'syncBegan'] as const).map(
       (kind) => lastUpTo(this.history.all(kind, node), atMs)?.atMs ?? 0,
@@ -183,7 +198,7 @@ class Shards {
     return Math.max(...linkedMs) >= toldMs;
   }
 
-  /** A verdict that took the cluster down has been overcome when the same node finds it up. */
+  /** Closes the episode of a FAIL that took the cluster down, when the same node sees the cluster up again. */
   private coveredAgain(up: LogEvent): void {
     const { history } = this;
     const downMs = lastUpTo(history.all('clusterDown', up.node), up.atMs)?.atMs ?? -Infinity;
@@ -195,7 +210,10 @@ class Shards {
     }
   }
 
-  /** The logs may lack a failover to a server without a log. A sentinel that has yet to learn of the last one does not show that. */
+  /**
+   * Makes the server that a sentinel reports on the shard's primary, in case the logs lack that failover. Returns false
+   * if, for example, the sentinel has not yet learned of the last failover.
+   */
   private adopts(shard: Shard, { node, subject, instance, atMs, kind }: LogEvent): boolean {
     const switchedMs = lastUpTo(this.history.all('switched', node), atMs - 1)?.atMs ?? -Infinity;
     const isCurrent = instance === 'primary' && switchedMs >= (shard.last?.replaced?.atMs ?? -Infinity);
@@ -210,7 +228,10 @@ class Shards {
     return true;
   }
 
-  /** A failover that a verdict has started may go on although the primary is back. */
+  /**
+   * Whether an event belongs to the last episode, because a failover started by SDOWN or FAIL can continue after the
+   * primary recovers.
+   */
   private lateFor({ last }: Shard, { atMs }: LogEvent): boolean {
     return last?.replaced === null && atMs - (last.served?.atMs ?? atMs) < ELECTION_MS && last.events.some(isVerdict);
   }
@@ -218,7 +239,8 @@ class Shards {
   private promoted(event: LogEvent): void {
     const { node, subject } = event;
     const known = [this.shards.get(node), this.shards.get(subject)];
-    // Outside a cluster, a promotion replaces the primary that is missing, whatever the replica called it.
+    // Outside a cluster, assume that a promotion replaces the only failed primary, whatever name the replica used for
+    // it.
     const isUnknown = !this.history.isCluster && this.history.of(subject).length === 0;
     const [only, other] = isUnknown ? [...new Set(this.shards.values())].filter(({ last }) => isOpen(last)) : [];
     const shard =
@@ -231,7 +253,10 @@ class Shards {
     this.serve(shard, event);
   }
 
-  /** The successor's own log comes first, if it is given. Others may learn of a failover long after the next one. */
+  /**
+   * Handles a promotion reported by another node, unless the new primary's own log is available. Such reports can
+   * arrive after the next failover.
+   */
   private announced(event: LogEvent, successor: string): void {
     const shard = this.of(event.subject);
     if (shard.primary !== event.subject || successor === event.subject) return;
@@ -249,7 +274,7 @@ class Shards {
 
   private join(shard: Shard, event: LogEvent, isLate: boolean): void {
     const { primary, last } = shard;
-    // A failover on request that came to nothing leaves no line of its end.
+    // A manual failover that had no effect logs no end, so treat its episode as over after a while.
     const isStale =
       last !== null &&
       last.events.every((one, index) => one.kind === 'requested' || (index > 0 && isOfFailover(one))) &&
@@ -276,10 +301,13 @@ class Shards {
     this.episodes.push(shard.last);
   }
 
-  /** `isProof`: whether the event shows that the successor was running. */
+  /**
+   * Records that `successor` has replaced the shard's primary. `isProof` means that the event shows the successor
+   * running.
+   */
   private replace(shard: Shard, successor: string, event: LogEvent, isProof: boolean): void {
     const episode = shard.last as Episode;
-    // A node of a cluster that has lost its slots follows the primary of another shard.
+    // A cluster node that has lost its slots becomes a replica of another shard's primary, which is not a failover.
     const wasPromoted = this.history
       .between('role', episode.events[0].atMs - ELECTION_MS, event.atMs + LATE_MS, successor)
       .some(isRoleChange('promoted'));
@@ -313,9 +341,9 @@ export const episodesOf = (history: LogHistory): readonly Episode[] => {
 export const signsOf = ({ events, replaced }: Episode): readonly LogEvent[] =>
   replaced === null ? events : events.slice(0, Math.max(0, events.indexOf(replaced)));
 
-/** When the successor's own log shows its promotion. */
+/** Returns the promotion event from the new primary's own log, if the episode has one. */
 export const promotionIn = ({ events, successor }: Episode): LogEvent | undefined =>
   events.find((event) => isRoleChange('promoted')(event) && event.node === successor);
 
-/** Until when its first primary was that of the shard. */
+/** Returns when the episode's original primary was replaced or available again, or else when the next episode began. */
 export const endOfTenure = ({ replaced, served, untilMs }: Episode): number => (replaced ?? served)?.atMs ?? untilMs;

@@ -1,7 +1,7 @@
 /**
- * Restates events in sentences, and joins those that several servers log, or one repeats.
+ * Describes log events in sentences, merging events that several servers log or that one server repeats.
  *
- * Always holds: a sentence says only what its own lines say, and begins with the name of a server.
+ * Invariant: a sentence says only what its own lines say, and begins with the name of a server.
  */
 import type { Phrase, Wording } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -16,7 +16,7 @@ import { type LogStatement, type LogTopic, type ShownKind, about, advised, names
 
 type Sentence = readonly [kind: ShownKind, sentence: Phrase];
 
-/** Servers that notice one fault log it within this time. */
+/** The time within which different servers log the same fault. */
 const TOGETHER_MS = 5 * MS_PER_SECOND;
 export const UNNAMED = '(unnamed)';
 
@@ -29,10 +29,10 @@ const OF_FAILOVER: readonly ShownKind[] = [
   ...(['resets', 'tilt', 'tooOld', 'voteDenied'] as const),
 ];
 
-/** These get the next step of their message as advice. */
+/** The kinds of statements whose advice is the next step listed for their log message. */
 const ADVISED: readonly ShownKind[] = ['crashed', 'diskError', 'slowScript', 'fileUnsaved', 'syncFailed', 'tooOld'];
 
-/** The server's own words, without their full stop. */
+/** Returns the text that the server logged, without its final full stop. */
 const wordsOf = ({ text = '' }: LogEvent): string => text.replace(/\.+$/, '');
 
 const ofProcess = (event: LogEvent, who: Wording): Sentence | null => {
@@ -75,7 +75,10 @@ const ofProcess = (event: LogEvent, who: Wording): Sentence | null => {
   }
 };
 
-/** A replica in a cluster is ready as a primary, and reads its role a moment later. */
+/**
+ * Describes a role change. A cluster node's start names no role, because a replica starts as a primary and reads its
+ * role later.
+ */
 const ofRole = ({ change, primary, isPrimary, by }: Logged<'role'>, who: Wording, isCluster: boolean): Sentence => {
   const next = primary ?? said`another server`;
   if (change === 'promoted')
@@ -216,7 +219,7 @@ const ofFailover = (event: LogEvent, who: Wording, other: Wording): Sentence | n
   }
 };
 
-/** Null if the event has no sentence. */
+/** Returns the statement kind and sentence that describe an event, or null if the event is not reported. */
 export const sentenceOf = (
   { isCluster, aliases }: LogHistory,
   event: LogEvent,
@@ -240,7 +243,7 @@ const SHARED: readonly ShownKind[] = [
   ...(['agreed', 'announced', 'clusterDown', 'clusterUp', 'following', 'delayed', 'requested', 'voted'] as const),
 ];
 
-/** A promotion that its line does not name. */
+/** Whether a promotion was only inferred, and is not stated in the event's log line. */
 const isImplied = ({ kind, entry }: LogEvent): boolean =>
   kind === 'promotionSeen' && entry.name !== 'shardFailover' && !entry.message.startsWith('+promoted');
 
@@ -251,7 +254,7 @@ const statementOf = (history: LogHistory, same: readonly [LogEvent, ...LogEvent[
   const topic: LogTopic =
     OF_CAUSE.includes(kind) && !isPassing(first) ? 'cause' : OF_FAILOVER.includes(kind) ? 'failover' : 'what';
   const counts = groupBy(same, ({ node }) => node).map((own) =>
-    // A leader logs a promotion twice, and the votes of others too.
+    // Do not count repeats of these kinds: a leader logs a promotion twice, and also logs the other sentinels' votes.
     kind === 'announced' || kind === 'voted' ? 1 : own.reduce((sum, { entry }) => sum + entry.count, 0),
   );
   const untilMs = same.reduce((latest, one) => Math.max(latest, one.untilMs), 0);
@@ -270,7 +273,7 @@ const statementOf = (history: LogHistory, same: readonly [LogEvent, ...LogEvent[
   );
 };
 
-/** Repeats are joined until a server changes its role. */
+/** Converts events to statements. Repeated events are merged until a server changes its role. */
 export const eventStatements = (history: LogHistory, events: readonly LogEvent[]): readonly LogStatement[] => {
   let open = new Map<string, [LogEvent, ...LogEvent[]][]>();
   const groups: [LogEvent, ...LogEvent[]][] = [];

@@ -1,8 +1,9 @@
 /**
- * What failed: the process, its disk or the network, as far as the logs tell. A cause that the primary logged itself is
- * among the events already.
+ * Infers from the logs whether a primary's process, disk or network failed. A cause that the primary logged itself is
+ * already reported as an event.
  *
- * Always holds: silence is not given a cause. A paused process, a lost machine and a partition look alike from outside.
+ * Invariant: no cause is inferred from a lack of replies alone. A paused process, a lost machine and a partition look
+ * alike from outside.
  */
 import type { Wording } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -15,7 +16,10 @@ import { explanationFor } from '../messages/loggedMessages.ts';
 import { BOOT_MS, type Stretch, wasRunning } from './outageBounds.ts';
 import { firstFrom, lastUpTo, within } from '../within.ts';
 
-/** `lost`: it restarted without a shutdown. `silent`: it did not restart. `unreachable`: not even that is known. */
+/**
+ * The cause of a primary's failure. It restarted without a shutdown (`lost`), stopped replying without restarting
+ * (`silent`), or may have done either (`unreachable`).
+ */
 export type FaultKind =
   | ('requested' | 'shutdown' | 'crashed' | 'killed' | 'lost')
   | ('diskError' | 'slowDisk' | 'slowScript' | 'network' | 'silent' | 'unreachable');
@@ -26,9 +30,9 @@ export interface FailureCause {
 }
 
 const { inferred, unknown } = about('cause');
-/** A slow disk that is logged this long before the first sign can be its cause. */
+/** How long before the first evidence of a failure a slow disk can be logged and still count as its cause. */
 const BEFORE_MS = 60 * MS_PER_SECOND;
-/** A server that is reachable again is noticed within this time. */
+/** The maximum time until peers notice that a server is reachable again. */
 const NOTICED_MS = 2500;
 const OWN_FAULTS: Partial<Readonly<Record<LogEvent['kind'], FaultKind>>> = {
   stopping: 'shutdown',
@@ -43,7 +47,7 @@ const OWN_FAULTS: Partial<Readonly<Record<LogEvent['kind'], FaultKind>>> = {
 
 const cause = (fault: FaultKind, ...statements: readonly LogStatement[]): FailureCause => ({ fault, statements });
 
-/** Evidence that the process ended without a word. */
+/** Returns the cause if the logs show that the primary's process ended without logging a shutdown, otherwise null. */
 const endedCause = (
   history: LogHistory,
   episode: Episode,
@@ -74,7 +78,7 @@ const endedCause = (
       : said`The log of ${name} before that time would tell a shutdown from a crash.`,
     sign,
   );
-  // A later refusal counts too, if the primary has logged nothing since the first sign.
+  // A later refused connection counts too, if the primary has logged nothing since the failure began.
   const refusal = [sign, ...(next === undefined ? episode.events : [])].find(
     (one) => isRefusal(one) && one.subject === primary && one.atMs <= endOfTenure(episode),
   );
@@ -88,7 +92,9 @@ const endedCause = (
   return (start ?? reboot) === undefined || wasRunning(history, primary, atMs) === true ? null : cause('lost', how);
 };
 
-/** A line of the primary from a time at which an observer still missed it, also as a replica after the failover. */
+/**
+ * Returns a line that the primary logged while a peer could not reach it, including as a replica after the failover.
+ */
 const lineWhileMissed = (
   history: LogHistory,
   { primary, untilMs }: Episode,
@@ -98,7 +104,7 @@ const lineWhileMissed = (
   const [cleared, again] = (['cleared', 'suspected'] as const).map((kind) =>
     history.between(kind, sign.atMs + 1, untilMs, sign.node).find(({ other }) => other === primary),
   );
-  // After a switch it counts as reachable, until it is marked down as a replica.
+  // After `+switch-master`, the old primary counts as reachable unless it is marked down again as a replica.
   const switched =
     (again?.atMs ?? Infinity) < (cleared?.atMs ?? Infinity)
       ? undefined
@@ -110,7 +116,10 @@ const lineWhileMissed = (
   return line?.kind === 'starting' ? undefined : line;
 };
 
-/** Two sentinels that miss each other are both running. */
+/**
+ * Returns the SDOWN events of sentinels that marked each other down at about the same time, which proves that both were
+ * running.
+ */
 const mutualSuspicions = (history: LogHistory, { atMs }: LogEvent): readonly LogEvent[] => {
   const near = history
     .between('suspected', atMs - NOTICED_MS, atMs + NOTICED_MS)
@@ -161,7 +170,10 @@ const silentCause = (
   return cause('unreachable', unknown('unreachable', doubt, sign));
 };
 
-/** A primary that has become a replica answers PING, so sentinels wait longer than for a dead one. */
+/**
+ * Explains an outage in which the primary ran as a replica. It still replies to PING, so sentinels take longer to fail
+ * over.
+ */
 const wrongRole = (history: LogHistory, stretches: readonly Stretch[], name: Wording): readonly LogStatement[] => {
   const [change] = stretches
     .filter(({ fromMs, toMs }) => toMs - fromMs > NOTICED_MS)
@@ -180,7 +192,7 @@ const wrongRole = (history: LogHistory, stretches: readonly Stretch[], name: Wor
   return advised(inferred('wrongRole', sentence, ['readOnly'], change, dial), isStart ? cure : undefined);
 };
 
-/** `name`: of the primary, for people. */
+/** Determines why an episode's primary failed. `name` is the primary's display name. */
 export const causeOf = (
   history: LogHistory,
   episode: Episode,
@@ -195,7 +207,8 @@ export const causeOf = (
         ? kind in OWN_FAULTS || kind === 'starting'
         : kind !== 'clusterDown' && kind !== 'alive' && subject === episode.primary,
     );
-  // Replicas lose a server that is killed before sentinels miss it, unless a short timeout dates their verdict earlier.
+  // Prefer a refused connection that was logged before the SDOWN, even if the SDOWN's timeout dates the failure
+  // earlier.
   const sign =
     (signs[0] && isVerdict(signs[0])
       ? signs.find((one) => isRefusal(one) && one.atMs < (signs[0]?.atMs ?? 0))

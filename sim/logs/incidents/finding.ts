@@ -1,8 +1,8 @@
 /**
- * What `explain` says about logs.
+ * The incidents and statements that `explain` reports for logs.
  *
- * Always holds: a statement cites its lines. It is `shown` if it only restates them, and names its assumptions if it is
- * `inferred`. Each kind and each assumption has a check in `test/gate/logs`.
+ * Invariant: every statement cites log lines. It is `shown` if it only restates them, and lists its assumptions if it
+ * is `inferred`. Each kind and each assumption has a check in `test/gate/logs`.
  */
 import type { Phrase, Wording } from '../../../engine/core/message.ts';
 import { allOf, said } from '../../../engine/core/said.ts';
@@ -12,7 +12,7 @@ import type { Place, Setting } from '../read/givenSettings.ts';
 import type { LogEvent } from '../history/logEvent.ts';
 import type { Absence } from '../history/logHistory.ts';
 
-/** A line of the input that a statement rests on. */
+/** An input line that a statement cites as evidence. */
 export interface Citation extends Place {
   /** The message without its prefix and without passwords. Empty for a routine line, which only shows that its server ran. */
   readonly text: string;
@@ -20,14 +20,14 @@ export interface Citation extends Place {
 
 /** A sentence with its evidence. */
 export interface CitedStatement extends Statement {
-  /** The lines that it rests on. */
+  /** The input lines that support the statement. */
   readonly lines: readonly Citation[];
 }
 
 /** The question that a statement answers. */
 export type LogTopic = 'what' | 'cause' | 'writes' | 'time' | 'failover' | 'loss' | 'change';
 
-/** The kinds of statement that restate lines. */
+/** The kinds of statement that only restate log lines. */
 export type ShownKind =
   | ('shutdown' | 'shutdownFailed' | 'stopped' | 'crashed' | 'restarted' | 'started' | 'truncated')
   | ('loaded' | 'slowLoad' | 'resumeRefused' | 'voted' | 'ownReplica')
@@ -39,7 +39,7 @@ export type ShownKind =
   | ('manualTimedOut' | 'endedByTimeout' | 'delayed' | 'resets' | 'tilt' | 'unresolved' | 'tooOld' | 'voteDenied')
   | ('clusterDown' | 'clusterUp' | 'priority' | 'barred' | 'replicasDown');
 
-/** The kinds of statement that follow from lines. */
+/** The kinds of statement that are inferred from log lines. */
 export type InferredKind =
   | ('started' | 'announced' | 'outage' | 'paused' | 'phases' | 'transfer' | 'tooFewReplicas')
   | ('killed' | 'lost' | 'ended' | 'network' | 'notRestarted' | 'slowDisk' | 'wrongRole' | 'writeRate' | 'minority')
@@ -47,12 +47,12 @@ export type InferredKind =
   | ('nothing' | 'saved' | 'inSync' | 'lagging' | 'diverged' | 'cutOff' | 'secondPrimary' | 'overwritten')
   | ('snapshot' | 'staleAof' | 'everything');
 
-/** The kinds of statement that say what the logs leave open. */
+/** The kinds of statement that describe what the logs cannot determine. */
 export type UnknownKind =
   | ('disputed' | 'onlyReplicas' | 'neverReached' | 'role' | 'untimed' | 'neverInSync' | 'noFailover' | 'unfit')
   | ('noSentinelLog' | 'unreachable' | 'silent' | 'endedHow' | 'unreplicated');
 
-/** What an inference can rest on, besides its lines. */
+/** The assumptions on which an inference from log lines can depend. */
 export type Assumption =
   | ('complete' | 'served' | 'unreachable' | 'used' | 'readOnly' | 'stopsWrites' | 'slots' | 'allSlots' | 'configured')
   | ('noProxy' | 'onlyFault' | 'noReboot' | 'voteWon' | 'emptyBuffer' | 'noMinReplicas')
@@ -60,23 +60,29 @@ export type Assumption =
 
 /** One statement about an incident. */
 export interface LogStatement extends CitedStatement {
-  /** The question that it answers. */
+  /** The question that the statement answers. */
   readonly topic: LogTopic;
-  /** The kind of statement. Unlike its text, this is stable. Advice has the kind of the statement that it answers. */
+  /** The kind of statement. Unlike the text, it is stable. Advice has the kind of the statement that it addresses. */
   readonly kind: ShownKind | InferredKind | UnknownKind;
-  /** `unknown` says what the logs cannot tell, and `advice` has not been tested. */
+  /**
+   * How the statement is supported: `shown` by the logs, `inferred` from them, `unknown` from them, or untested
+   * `advice`.
+   */
   readonly basis: 'shown' | 'inferred' | 'unknown' | 'advice';
-  /** What an inferred statement assumes. */
+  /** The assumptions of an inferred statement, as text. */
   readonly assumption?: Statement;
-  /** The names of those assumptions. */
+  /** The identifiers of an inferred statement's assumptions. */
   readonly assumes?: readonly Assumption[];
-  /** Set if it is an event: its time, how often one server logged it, and the time of the last repeat. */
+  /**
+   * Present if the statement describes an event: its time, the most times that one server logged it, and the time of
+   * its last repeat.
+   */
   readonly event?: { readonly atMs: number; readonly count: number; readonly untilMs: number };
 }
 
 export type Evidence = readonly (LogEvent | Setting | Absence | undefined)[];
 
-/** Of one server. */
+/** The maximum number of lines that a statement cites per server. */
 const CITATIONS_MAX = 6;
 
 export const assumptionPhrase = (names: readonly Assumption[]): Phrase => {
@@ -105,7 +111,7 @@ export const assumptionPhrase = (names: readonly Assumption[]): Phrase => {
   return allOf(names.map((name) => phrases[name])) as Phrase;
 };
 
-/** `a, b and c`, each once. */
+/** Formats names as `a, b and c`, sorted and without duplicates. */
 export const namesPhrase = (all: readonly string[]): Wording => {
   const names = [...new Set(all)].sort();
   return names.length < 2 || names.length > 3
@@ -131,10 +137,12 @@ const citationsOf = (evidence: Evidence): readonly Citation[] => {
     });
 };
 
-/** The ways to state something about one topic. */
+/** Functions that create statements about one topic. */
 export interface Voice {
   readonly shown: (kind: ShownKind, sentence: Phrase, evidence: readonly (LogEvent | Setting)[]) => LogStatement;
-  /** With an `Absence` among its evidence, it also assumes that the logs are complete. */
+  /**
+   * Creates an inferred statement. If the evidence includes an `Absence`, it also assumes that the logs are complete.
+   */
   readonly inferred: (
     kind: InferredKind,
     sentence: Phrase,
@@ -166,50 +174,56 @@ export const about = (topic: LogTopic): Voice => {
   };
 };
 
-/** A statement, and the advice that answers it. */
+/** Returns the statement `reason`, followed by `sentence` as advice if there is one. */
 export const advised = (reason: LogStatement, sentence: Phrase | undefined): readonly LogStatement[] =>
   sentence === undefined
     ? [reason]
     : [reason, { topic: 'change', kind: reason.kind, basis: 'advice', ...statement(sentence), lines: reason.lines }];
 
-/** The limits of a time. Each is `null` if the logs set none. */
+/** The earliest and latest possible time of an event. Each is `null` if the logs give no such bound. */
 export interface TimeBounds {
   readonly earliestMs: number | null;
   readonly latestMs: number | null;
 }
 
-/** A time in which a shard had no serving primary. Those of one shard never overlap. */
+/** A period in which a shard had no available primary. The outages of one shard never overlap. */
 export interface LoggedOutage {
   readonly began: TimeBounds;
-  /** `null` if the logs do not show its end. */
+  /** When the outage ended, or `null` if the logs do not show its end. */
   readonly ended: TimeBounds | null;
 }
 
-/** `bytes`: at most `bytesMax` of the replication stream. `some`: an amount that the logs do not tell. */
+/**
+ * The data lost in an incident. `bytes` means at most `bytesMax` of the replication stream, and `some` an amount that
+ * the logs do not show.
+ */
 export interface LoggedLoss {
   readonly extent: 'none' | 'bytes' | 'some' | 'everything' | 'unknown';
   readonly bytesMax?: number;
 }
 
-/** Something that went wrong, or a failover. */
+/** A failure or a failover found in the logs. */
 export interface Incident {
-  /** `primary`: it failed or was replaced. `replication`: a replica was not in sync. `server`: another server stopped or failed. */
+  /**
+   * The kind of incident, such as a failed or replaced `primary`, a replica out of sync (`replication`), or another
+   * `server` that stopped or failed.
+   */
   readonly kind: 'primary' | 'replication' | 'cluster' | 'sentinel' | 'disk' | 'server';
-  /** The server that it is about. */
+  /** The server that the incident concerns. */
   readonly node: string;
-  /** The replica that replaced it. */
+  /** The replica that replaced `node` as the primary. */
   readonly successor?: string;
-  /** The time of its first line. All times count from 1970 on the clock of the logs, as if that were UTC. */
+  /** The time of the incident's first log line. All times count from 1970 on the logs' clock, as if that were UTC. */
   readonly fromMs: number;
-  /** The time of its last line. */
+  /** The time of the incident's last log line. */
   readonly toMs: number;
-  /** Absent if the logs show no time without writes. */
+  /** The period in which writes failed. Absent if the logs show none. */
   readonly outage?: LoggedOutage;
-  /** Absent unless it is about a primary. */
+  /** The data loss. Absent unless the incident concerns a primary. */
   readonly loss?: LoggedLoss;
-  /** In the order of their topics. */
+  /** The statements about the incident, ordered by topic. */
   readonly statements: readonly LogStatement[];
-  /** What happened, and how long writes failed. */
+  /** A summary of what happened and how long writes failed. */
   readonly summary: CitedStatement;
 }
 

@@ -1,4 +1,7 @@
-/** The incidents outside the episodes of primaries: those of replicas, sentinels and disks, and a cluster that is down. */
+/**
+ * Finds incidents that are not part of a primary's failure: problems of replicas, sentinels and disks, and a cluster
+ * that is down.
+ */
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { groupBy } from '../../groupBy.ts';
@@ -18,11 +21,11 @@ type Series = readonly [LogEvent, ...LogEvent[]];
 const [what, cause] = [about('what'), about('cause')];
 /** Events that are farther apart than this belong to different incidents. */
 const GAP_MS = 15 * 60 * MS_PER_SECOND;
-/** The nodes of a cluster find it down within this time of each other. */
+/** The time within which all cluster nodes log that the cluster is down. */
 const TOGETHER_MS = 5 * MS_PER_SECOND;
 const LOOP_MIN = 3;
 
-/** Splits events that are sorted by time where there is a gap. */
+/** Splits time-ordered events into series wherever the gap between them exceeds `gapMs`. */
 const seriesOf = (events: readonly LogEvent[], gapMs: number): readonly Series[] => {
   let [number, untilMs] = [0, Infinity];
   return groupBy(events, (event) => {
@@ -45,7 +48,7 @@ const incidentOf = (
   statements,
 });
 
-/** In bytes per second, from how fast the buffer filled. */
+/** Estimates the write rate in bytes per second from how fast a replica's output buffer filled during a full sync. */
 export const fillRateOf = (
   history: LogHistory,
   overflows: readonly Logged<'overflowed'>[],
@@ -59,7 +62,10 @@ export const fillRateOf = (
   return rates.sort((left, right) => left.rate - right.rate)[rates.length >> 1] ?? null;
 };
 
-/** One piece of advice: a full buffer or a timeout explains why the backlog was too small. */
+/**
+ * Returns at most one piece of advice. A buffer overflow or a timeout takes priority, as it explains why the backlog
+ * was too small.
+ */
 const cureOf = (history: LogHistory, events: Series, told: readonly LogStatement[]): readonly LogStatement[] => {
   const overflows = events.filter(isKind('overflowed'));
   const fill = fillRateOf(history, overflows);
@@ -125,7 +131,9 @@ const brokenTransfer = (events: readonly LogEvent[]): readonly LogStatement[] =>
   return [what.inferred('transfer', sentence, ['complete'], failure, { ...failure, entry: transfer })];
 };
 
-/** A sync counts only if no later line shows that the link broke again. */
+/**
+ * Builds the incident for a series of one server's events. A sync ends it only if the link does not break again later.
+ */
 const serverIncident = (
   history: LogHistory,
   node: string,
@@ -166,11 +174,11 @@ const serverIncident = (
   ];
 };
 
-/** The outage is that of the primary which recovered last. */
+/** Builds the incident for a cluster that was down. The outage is measured on the primary that recovered last. */
 const clusterIncident = (history: LogHistory, downs: Series): Findings => {
   const upOf = ({ node, atMs }: LogEvent): LogEvent | undefined => firstFrom(history.all('clusterUp', node), atMs);
   const events = [...new Set([...downs, ...downs.flatMap((one) => upOf(one) ?? [])])].sort((a, b) => a.atMs - b.atMs);
-  // A node that was reset is alone in a cluster without slots.
+  // Ignore a node that was just reset: it is alone in a cluster without slots.
   const members = downs.filter(
     ({ node, atMs }) => history.between('roleDiffers', atMs - MS_PER_SECOND, atMs, node).length === 0,
   );
@@ -194,7 +202,7 @@ const clusterIncident = (history: LogHistory, downs: Series): Findings => {
   };
 };
 
-/** `events`: those that belong to no episode. */
+/** Groups `events`, which belong to no primary's failure or failover, into incidents. */
 export const lesserIncidents = (history: LogHistory, events: readonly LogEvent[]): readonly Findings[] => {
   const downs = events.filter((one) => one.kind === 'clusterDown' && !history.isSetup(one));
   const syncs = new Map(groupBy(history.events.filter(isSync), concerned).map((same) => [concerned(same[0]), same]));

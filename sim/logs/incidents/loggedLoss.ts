@@ -1,9 +1,9 @@
 /**
- * What was lost when a primary was replaced or restarted.
+ * Infers from logs which data was lost when a primary was replaced or restarted.
  *
- * Always holds: "nothing" needs lines that prove it, and none that contradicts it. A number of bytes comes from two
- * replication offsets of one history. The stream also carries the sentinels' messages and unacknowledged writes, so the
- * number is an upper limit.
+ * Invariant: "no loss" requires lines that prove it, and none that contradict it. A byte count is the difference of two
+ * offsets with the same replication ID. The stream also carries sentinel messages and unacknowledged writes, so the
+ * count is an upper bound.
  */
 import type { Wording } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -22,20 +22,20 @@ export interface LossAccount {
   readonly statements: readonly LogStatement[];
 }
 
-/** An episode with all its events, also those of the former primary's return. */
+/** The input for analysing data loss: an episode and all its events, including the former primary's return. */
 interface Case {
   readonly history: LogHistory;
   readonly episode: Episode;
   readonly events: readonly LogEvent[];
-  /** Those that the primary logged. */
+  /** The events that the original primary logged itself. */
   readonly own: readonly LogEvent[];
   readonly name: Wording;
-  /** By when the primary had stopped serving. */
+  /** The time by which the primary had stopped serving. */
   readonly failedMs: number;
 }
 
 const { inferred, unknown } = about('loss');
-/** Both ends of a link log its loss within this time. */
+/** The time within which both ends of a replication link log its loss. */
 const NOTICED_MS = 2 * MS_PER_SECOND;
 
 const account = (extent: LoggedLoss['extent'], ...statements: readonly LogStatement[]): LossAccount => ({
@@ -47,7 +47,7 @@ const grouped = (count: number): string => String(count).replace(/\B(?=(?:\d{3})
 
 const startsIn = (events: readonly LogEvent[]): readonly Logged<'role'>[] => events.filter(isRoleChange('started'));
 
-/** A server that had the data replaced it with a snapshot without keys. */
+/** Detects total loss in which a server that had the data replaced it with an empty snapshot in a full sync. */
 const afterEmptyCopy = ({ episode, events, own }: Case): LossAccount | null => {
   const copy = events.filter(isKind('synced')).find(({ loaded }) => loaded?.keys === 0);
   const isOfData = copy?.node === episode.primary ? !startsIn(own).some(({ isEmpty }) => isEmpty) : own.length === 0;
@@ -56,7 +56,7 @@ const afterEmptyCopy = ({ episode, events, own }: Case): LossAccount | null => {
   return account('everything', inferred('everything', sentence, ['hadData'], copy));
 };
 
-/** A successor that had not synced since it started empty has nothing of the former primary. */
+/** Detects total loss in which an empty replica was promoted before it completed a sync. */
 const afterEmptySuccessor = ({ history, episode, name }: Case): LossAccount | null => {
   const promotion = promotionIn(episode);
   if (promotion === undefined) return null;
@@ -80,7 +80,8 @@ const bytesLost = (
 ): LossAccount => {
   const sentence = said`At most ${grouped(bytes)} bytes of writes are lost, and possibly none: ${name} was that far ahead of ${episode.successor}, but offsets also count other traffic.`;
   const cure = said`Set min-replicas-to-write 1, so that a primary without replicas rejects writes, and have clients ask for the primary again after a timeout. Run two replicas or more for that, or a promoted one rejects writes too.`;
-  // After a requested failover, the old primary can keep replicas, and so go on accepting writes.
+  // `min-replicas-to-write` does not help after a manual failover: the old primary can keep its replicas and still
+  // accept writes.
   const isCure =
     minReplicasIn(history) === null && events.some(isKind('suspected')) && !events.some(isKind('MISCONF', 'requested'));
   const statements = advised(
@@ -90,7 +91,7 @@ const bytesLost = (
   return { loss: { extent: 'bytes', bytesMax: bytes }, statements };
 };
 
-/** The former primary asks its successor to resume its history, and so tells how far that went. */
+/** Determines the loss from the offset at which the former primary requests a partial resync from the new primary. */
 const afterRejoining = (given: Case): LossAccount | null => {
   const { history, episode, events, own, name } = given;
   const { primary, successor, tenures } = episode;
@@ -119,7 +120,7 @@ const afterRejoining = (given: Case): LossAccount | null => {
   return account('none', inferred('nothing', sentence, ['twoServers'], asked, result, noStart));
 };
 
-/** What the successor had not received. */
+/** Estimates the loss from writes that the promoted replica had not received. */
 const unreplicated = ({ history, episode, events, own, name, failedMs }: Case): LossAccount => {
   const { primary, successor } = episode;
   const promotion = promotionIn(episode) ?? (episode.replaced as LogEvent);
@@ -158,7 +159,7 @@ const unreplicated = ({ history, episode, events, own, name, failedMs }: Case): 
   return account(wasBack ? 'unknown' : 'none', inferred('inSync', sentence, [], last, lost, noStart));
 };
 
-/** The time in which the former primary could accept writes beside its successor. */
+/** Reports a split brain: the period in which the former primary could accept writes alongside the new primary. */
 const secondPrimary = ({ history, episode: { replaced, primary }, own, name }: Case): readonly LogStatement[] => {
   const demotion = own.find((one) => isRoleChange('demoted')(one) && one.atMs > (replaced?.atMs ?? Infinity));
   const flush = demotion && own.find(({ kind, atMs }) => kind === 'discarded' && atMs >= demotion.atMs);
@@ -191,7 +192,7 @@ const afterEmptyStart = ({ history, episode, events, name }: Case, start: Logged
   );
 };
 
-/** A server that shuts down in order logs which files it has brought up to date. */
+/** Determines the loss after a primary's restart. A clean shutdown logs which data files it brought up to date. */
 const afterRestart = ({ history, own, name }: Case, start: Logged<'role'>): LossAccount => {
   const { loaded, node, atMs } = start;
   const stop = own.findLast((one) => one.kind === 'stopping' && one.atMs <= atMs);

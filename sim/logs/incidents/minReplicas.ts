@@ -1,4 +1,7 @@
-/** When a primary rejects writes because it has fewer replicas than a given `min-replicas-to-write`. */
+/**
+ * Finds periods in which a primary rejected writes because it had fewer replicas than the configured
+ * `min-replicas-to-write`.
+ */
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { type LogEvent, isKind } from '../history/logEvent.ts';
@@ -7,17 +10,17 @@ import { clockText } from '../logTime.ts';
 import type { Setting } from '../read/givenSettings.ts';
 import { type Findings, type LogStatement, about } from './finding.ts';
 
-/** A replica that reconnects sooner is no incident. */
+/** The minimum time without enough replicas that counts as an incident. */
 const REJECTING_MS = 1.5 * MS_PER_SECOND;
 const JOINS_MAX = 200;
 
-/** Null unless the files agree on a value above 0. */
+/** Returns the `min-replicas-to-write` setting if all given files agree on a value above 0, otherwise null. */
 export const minReplicasIn = (history: LogHistory): Setting | null => {
   const setting = history.given.only('min-replicas-to-write');
   return Number(setting?.value) > 0 ? setting : null;
 };
 
-/** The line by which a primary that had no replicas at `sinceMs` has enough. */
+/** Returns the event at which a primary that had no replicas at `sinceMs` reached `min-replicas-to-write`. */
 export const enoughReplicas = (
   history: LogHistory,
   node: string,
@@ -45,7 +48,7 @@ const rejection = (setting: Setting, first: LogEvent, last?: LogEvent): LogState
   );
 };
 
-/** A promoted server begins without replicas. */
+/** Reports the period in which a newly promoted primary rejected writes, because it starts without replicas. */
 export const rejectionAfter = (history: LogHistory, promotion: LogEvent | undefined): readonly LogStatement[] => {
   const setting = minReplicasIn(history);
   if (setting === null || promotion === undefined) return [];
@@ -70,7 +73,7 @@ export const minReplicasIncidents = (history: LogHistory): readonly Findings[] =
     const events = history.of(name);
     const online = new Set<string>();
     const found: Findings[] = [];
-    // Only after its start does the log show all its replicas.
+    // The full set of replicas is known only if the log includes the server's start.
     let isKnown = false;
     let first: LogEvent | null = null;
     for (const event of events) {

@@ -1,4 +1,7 @@
-/** Why a failover did not happen, or took long, and what would address that. What servers logged of it is among the events. */
+/**
+ * Infers why a failover did not happen or was slow, and gives advice. Reasons that servers logged directly are reported
+ * as events.
+ */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
@@ -12,12 +15,12 @@ import { downAfterOf, givenTimeout } from './timeouts.ts';
 import { lastUpTo } from '../within.ts';
 
 const { shown, inferred, unknown } = about('failover');
-/** A stage of a failover that takes no longer than this is not blocked. */
+/** The time that a failover stage may take before it counts as blocked. */
 const STAGE_MS = 3 * MS_PER_SECOND;
-/** A detection that takes this long is worth a remark. */
+/** The failure detection time from which the report points it out as slow. */
 const SLOW_DETECTION_MS = 10 * MS_PER_SECOND;
 
-/** The time in which a failover was due, and its events. */
+/** The period in which a failover should have happened, and its events. */
 interface Wait {
   readonly history: LogHistory;
   readonly episode: Episode;
@@ -25,7 +28,10 @@ interface Wait {
   readonly toMs: number;
 }
 
-/** The instances of a kind that a sentinel had marked down at a time. */
+/**
+ * Returns the SDOWN events of the replicas or sentinels that a sentinel still saw as down at the time of the given
+ * event.
+ */
 const missedBy = (
   history: LogHistory,
   { node, atMs, monitored }: LogEvent,
@@ -52,7 +58,10 @@ const markedDown = (missed: readonly Logged<'suspected'>[], advice?: Phrase): re
   return advised(shown(first.instance === 'replica' ? 'replicasDown' : 'sentinelsDown', sentence, missed), advice);
 };
 
-/** A sentinel finds the others and the replicas only through a working primary. */
+/**
+ * Reports that a sentinel had not rediscovered its replicas or peers since SENTINEL RESET, for which it needs a working
+ * primary.
+ */
 const forgotten = (
   history: LogHistory,
   { node, atMs }: LogEvent,
@@ -108,7 +117,10 @@ const noReplica = ({ history, signs }: Wait): readonly LogStatement[] => {
   return forgotten(history, abort, 'replicaFound') ?? [...markedDown(missedBy(history, abort, 'replica')), ...reasons];
 };
 
-/** A sentinel demotes only a server that reports itself as a primary. */
+/**
+ * Detects a promotion that a sentinel reverted. Sentinels demote only servers that report being a primary, which proves
+ * the promotion.
+ */
 const undone = ({ history, episode }: Wait): readonly LogStatement[] => {
   const [abort] = history
     .between('timedOut', episode.events[0].atMs, episode.untilMs)
@@ -121,7 +133,7 @@ const undone = ({ history, episode }: Wait): readonly LogStatement[] => {
   return [inferred('promotionUndone', sentence, ['onlyFault'], choice, undoing, abort)];
 };
 
-/** The wait after an earlier attempt may outlast the next failure. */
+/** Detects a failover that was blocked because a sentinel was still waiting after an earlier attempt. */
 const earlierDelay = ({ history, signs }: Wait): readonly LogStatement[] => {
   const verdict = signs.find(isKind('agreed'));
   const delay = verdict && lastUpTo(history.all('delayed', verdict.node), verdict.atMs);
@@ -151,7 +163,10 @@ const noQuorum = ({ history, episode, signs, toMs }: Wait): readonly LogStatemen
   ];
 };
 
-/** A cluster that is down without a verdict lacks the majority which a verdict needs. */
+/**
+ * Infers that a node could not reach a majority of the primaries, if it saw the cluster down without any node marked
+ * FAIL.
+ */
 export const minority = (
   history: LogHistory,
   down: LogEvent | undefined,
@@ -160,7 +175,7 @@ export const minority = (
   if (down?.kind !== 'clusterDown' || down.text === UNSERVED) return [];
   const { node, atMs } = down;
   const isUnjudged = (['failed', 'toldFailed', 'candidate', 'tooOld'] as const).every(
-    // An election follows a verdict, whose line may be missing.
+    // Elections count too: they follow a FAIL, whose log line may be missing.
     (sign) =>
       history.between(sign, atMs - 7 * STAGE_MS, atMs + (sign.endsWith('ailed') ? MS_PER_SECOND : STAGE_MS), node)
         .length === 0,
@@ -171,7 +186,9 @@ export const minority = (
     : [];
 };
 
-/** Such a replica logs that its data is too old, however short its absence was. */
+/**
+ * Detects a replica that has not synced since its start. It logs that its data is too old, however briefly it was down.
+ */
 const neverSynced = ({ history, signs }: Wait): readonly LogStatement[] => {
   const stale = signs.find(isKind('tooOld'));
   const start = stale && lastUpTo(history.all('starting', stale.node), stale.atMs);
