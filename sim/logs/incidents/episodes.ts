@@ -3,10 +3,10 @@
  * until the shard is available again. Restarts and failovers are events within an episode, so a shard's episodes never
  * overlap.
  *
- * | episode | a failure of the primary          | a promotion                               | proof of service |
- * |---------|-----------------------------------|-------------------------------------------|------------------|
- * | open    | is added                          | is added, with a new primary              | closes it        |
- * | closed  | opens another; if late, reopens it | opens another; reopens after SDOWN or FAIL |                |
+ * | episode | a failure of the primary           | a promotion                                | proof of service |
+ * |---------|------------------------------------|--------------------------------------------|------------------|
+ * | open    | is added                           | is added, with a new primary               | closes it        |
+ * | closed  | opens another; if late, reopens it | opens another; reopens after SDOWN or FAIL |                  |
  */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { type LogEvent, isKind, isRoleChange, isVerdict } from '../history/logEvent.ts';
