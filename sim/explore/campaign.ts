@@ -1,8 +1,8 @@
 /**
- * A search over seeds and plans, in rounds of a fixed size. Half of each round are fresh seeds; the other half are new
- * plans, made from those of interesting runs.
+ * A search over seeds and plans, in rounds of a fixed size. Half of each round uses fresh seeds, and the other half
+ * mutates the plans of interesting earlier runs.
  *
- * Always holds: the search depends only on its setup and on the results, which are taken in the order of the
+ * Invariant: the search depends only on its setup and on the results, which are taken in the order of the
  * candidates. So neither the number of workers nor an interruption between two rounds changes it.
  */
 import { assert } from '../../engine/core/errors.ts';
@@ -26,28 +26,30 @@ import { mutatePlan } from './mutatePlan.ts';
 import { type Best, type Interesting, OBJECTIVES, type Objective, interestingOf, remember } from './objectives.ts';
 import type { Excuse, RunSummary } from './runSummary.ts';
 
-/** Large enough that workers rarely wait for the last run of a round, small enough that the search learns quickly. */
+/** The runs per round: enough that workers rarely idle at its end, and few enough that the search adapts quickly. */
 export const ROUND_RUNS = 64;
-/** Failed runs to keep for each group; the others are only counted. */
+/** The maximum number of failed runs stored for each failure group. Further runs are only counted. */
 export const GROUP_RUNS_MAX = 20;
-/** Groups to keep; further failed runs are only counted. */
+/** The maximum number of failure groups stored. Failed runs outside these groups are only counted. */
 export const GROUPS_MAX = 200;
-/** Seeds to keep for each excuse. */
+/** The maximum number of seeds stored for each group of expected violations. */
 export const EXCUSED_SEEDS_MAX = 10_000;
-/** More features than all runs together have, but for errors in somebody's own code. */
+/**
+ * The maximum number of runs kept for being the first with some feature. Only errors in custom code yield this many.
+ */
 export const FIRSTS_MAX = 1000;
 
 export interface CampaignSetup {
   readonly scenario: ResolvedScenario;
   readonly firstSeed: number;
-  /** If a search is shared: this part uses each `shards`-th seed, beginning with the `shard`-th (from 0). */
+  /** The zero-based index of this part of a sharded search. It uses every `shards`-th seed, starting at this offset. */
   readonly shard: number;
   readonly shards: number;
-  /** What makes a run interesting; null: all objectives in turn. */
+  /** The objective that the search favours when it picks runs to mutate, or null to weight all objectives equally. */
   readonly objective: Objective | null;
-  /** Whether plans are changed. If not, every run is a fresh seed. */
+  /** Whether the search mutates plans. If not, every run uses a fresh seed. */
   readonly mutates: boolean;
-  /** `ROUND_RUNS` if missing. Many machines would wait too often for the last run of so few. */
+  /** The runs per round. Default: `ROUND_RUNS`, which is too few to keep many machines busy. */
   readonly roundRuns?: number;
 }
 
@@ -58,7 +60,7 @@ export class Campaign {
   private readonly signatures: Map<string, number>;
   private readonly tallies: Readonly<Record<keyof Tallies, Map<number, number>>>;
 
-  /** Starts a search, or continues from the result of `state`. */
+  /** Starts a search, or resumes it from a saved `state`. */
   constructor(setup: CampaignSetup, state: CampaignState = NEW_CAMPAIGN) {
     this.setup = setup;
     this.known = state;
@@ -73,7 +75,7 @@ export class Campaign {
     };
   }
 
-  /** Everything that a later process needs to continue. */
+  /** The state that a later process needs to resume the search. */
   get state(): CampaignState {
     const { lost, unavailableMs, downtimeMs, failoverMs } = this.tallies;
     return {
@@ -89,7 +91,9 @@ export class Campaign {
     };
   }
 
-  /** The next candidates: a round of them, or fewer if `runsMax` is reached. Null: the search is over. */
+  /**
+   * Returns the next round's candidates, limited so that the total stays within `runsMax`. Empty if the search is over.
+   */
   nextRound(runsMax: number): readonly Candidate[] {
     const { rounds, runs } = this.known;
     const size = Math.min(this.setup.roundRuns ?? ROUND_RUNS, runsMax - runs);
@@ -101,7 +105,7 @@ export class Campaign {
     return round;
   }
 
-  /** Takes the results of a round, in the order of its candidates. */
+  /** Adds the results of a round, which must be in the order of its candidates. */
   absorb(round: readonly Candidate[], results: readonly RunSummary[]): void {
     assert(round.length === results.length, 'a round has as many results as candidates');
     for (const [index, candidate] of round.entries()) this.add(candidate, results[index] as RunSummary);
@@ -115,7 +119,7 @@ export class Campaign {
     return { seed };
   }
 
-  /** A new plan for the seed of an interesting run; null: there is none with a plan yet. */
+  /** Returns an interesting run's seed with a mutated plan, or null if the chosen objective has no run yet. */
   private mutant(index: number): Candidate | null {
     const { scenario, firstSeed, shard, shards } = this.setup;
     const stream = new RandomStream(`${firstSeed}/explore/${shard}/${shards}/${this.known.rounds}/${index}`);
@@ -125,14 +129,14 @@ export class Campaign {
     if (parent === null) return null;
     const own = expandedOf(scenario, parent);
     const other = this.parent(stream.pick(OBJECTIVES), stream);
-    // The steps of another deployment may name nodes that this one lacks.
+    // If each seed generates its own deployment, borrow no steps: they may name nodes that this deployment lacks.
     const mutated = drawsDeployment(scenario)
       ? mutatePlan(own, own.plan, [], stream)
       : mutatePlan(scenario, own.plan, other === null ? [] : expandedOf(scenario, other).plan, stream);
     return { seed: parent.seed, plan: mutated };
   }
 
-  /** Of two that are drawn, the one that was used less often. */
+  /** Picks a run to mutate: the less often used of two random runs from the objective's list. */
   private parent(objective: Objective, stream: RandomStream): Candidate | null {
     const list = this.known.best[objective];
     if (list.length === 0) return null;
@@ -177,7 +181,7 @@ export class Campaign {
   }
 }
 
-/** Without fields that only the search needs. */
+/** Returns only the seed and plan, without the search's bookkeeping fields. */
 export const candidateOf = ({ seed, plan }: Candidate | Interesting): Candidate =>
   plan === undefined ? { seed } : { seed, plan };
 
@@ -185,7 +189,7 @@ const count = <Key>(counts: Map<Key, number>, key: Key): void => {
   counts.set(key, (counts.get(key) ?? 0) + 1);
 };
 
-/** A run belongs to one group: that of its earliest failure. */
+/** Adds a failed run to the group of its earliest failure, which is the only group it belongs to. */
 const addToGroups = (
   groups: readonly FailureGroup[],
   candidate: Candidate,
@@ -212,7 +216,7 @@ const addToGroups = (
   );
 };
 
-/** `excuse` has a class, and says in full what was forgiven and why. */
+/** Counts a violation that is only listed, such as expected unavailability, in the group for its failure class. */
 export const addExcuse = (
   groups: readonly ExcuseGroup[],
   { seed, plan }: Candidate,

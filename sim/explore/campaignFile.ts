@@ -1,6 +1,4 @@
-/**
- * Reads the state file of a search. It may come from someone else, so every field that decides what runs is checked.
- */
+/** Reads the state file of a search. The file is untrusted, so every field that determines what runs is validated. */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { type Field, type Fields, type ObjectField, orNull, hasField } from '../schema/field.ts';
@@ -19,7 +17,7 @@ import { NO_COVERAGE } from './coverage.ts';
 
 const CAMPAIGNS_MAX = 1000;
 
-/** A failure class with further fields, as in `like`. */
+/** Builds the schema of a failure class with additional fields. The arguments are those of `like`. */
 export const classLike = (model: object, required: Fields = {}, optional: Fields = {}): ObjectField =>
   like({ check: '', cause: '', ...model }, required, { code: FREE_TEXT, label: FREE_TEXT, ...optional });
 
@@ -45,8 +43,7 @@ const GROUP: ObjectField = {
     { runs: listOf(candidateLike({}), Infinity, 1) },
     { smallest: candidateLike({ detail: '' }, COMPARED) },
   ),
-  // Earlier builds did not record the smallest run. It is the one with the fewest steps among those kept, and of equal
-  // ones the earliest.
+  // Files from earlier builds lack `smallest`. Use the stored run with the fewest steps, and the earliest in a tie.
   finish: (group: FailureGroup) => ({
     ...group,
     smallest: group.smallest ?? {
@@ -74,7 +71,7 @@ export const STATE: ObjectField = {
     }).fields,
     { excuses: EXCUSES, alreadyInBase: EXCUSES, laterFailures: EXCUSES, firsts: INTERESTING, caveats: TALLY },
   ),
-  // Earlier builds saved none of the optional fields, and no downtimes. Fields keep the order in which they are written.
+  // Fill in the optional fields and downtimes that files from earlier builds lack, keeping the usual field order.
   finish: (state: CampaignState) => ({
     ...NEW_CAMPAIGN,
     ...state,
@@ -83,7 +80,9 @@ export const STATE: ObjectField = {
   }),
 };
 
-/** The metrics that are added up, and the lists that are traversed. */
+/**
+ * The schema of a saved `RunSummary`. It checks the metrics that the search sums and the lists that it iterates over.
+ */
 const SUMMARY = like(
   {
     traceHash: '',
@@ -120,7 +119,7 @@ const campaignsOf = (version: number): Field =>
     CAMPAIGNS_MAX,
   );
 
-/** Takes the result of JSON.parse. Throws a `ScenarioError` that names the file. */
+/** Validates the parsed JSON of a state file. Throws a `ScenarioError` that names the file. */
 export const readCampaignFile = (value: unknown, origin: string): CampaignFile =>
   readingFile(origin, () => {
     if (!hasField(value, 'explore')) throw new ScenarioError(said`not a state file written by explore --resume`);

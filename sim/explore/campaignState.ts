@@ -12,7 +12,7 @@ import type { RunSummary } from './runSummary.ts';
 import { proxiesWithoutOrigins } from '../topology/proxies.ts';
 import { LATER_FIELDS } from '../topology/topology.ts';
 
-/** Version of the file; it changes with the file's content, or when the search would continue differently. */
+/** The version of the state file. It changes with the format, or when a resumed search would behave differently. */
 export const CAMPAIGN_VERSION: number = 2;
 
 export interface FailedRun extends Candidate {
@@ -22,7 +22,7 @@ export interface FailedRun extends Candidate {
 
 /** A failed run, with its own description of the failure. */
 export interface SmallestRun extends FailedRun, Detail {
-  /** With `--against`: why the failure fails the search. */
+  /** With `--against`, the reason why the failure is not attributed to the base binary as well. */
   readonly comparison?: BaseComparison;
 }
 
@@ -34,22 +34,25 @@ export interface FailureGroup extends FailureClass, Detail {
   readonly smallest: SmallestRun;
 }
 
-/** A new failure is never grouped with one that was not compared with the base. */
+/** Returns whether two failures belong in one group: they have the same class, and the same `--against` result. */
 export const sameGroup = (left: FailureClass & Partial<FailureGroup>, right: typeof left): boolean =>
   sameFailure(left, right) && left.smallest?.comparison?.result === right.smallest?.comparison?.result;
 
-/** Runs with the same violation, which is only listed: it is expected, the base has it too, or it follows another. */
+/**
+ * Runs with the same violation that is only listed, because it is expected, also occurs on the base binary, or follows
+ * another failure.
+ */
 export interface ExcuseGroup extends FailureClass, Detail {
   readonly count: number;
-  /** The seeds of such runs whose plan was not mutated. */
+  /** The seeds of the group's runs whose plan was not mutated. */
   readonly seeds: readonly number[];
 }
 
-/** How often each value occurred, by the value in decimal. */
+/** For each metric, how often each value occurred. The keys are the values as decimal strings. */
 export interface Tallies {
   readonly lost: Readonly<Record<string, number>>;
   readonly unavailableMs: Readonly<Record<string, number>>;
-  /** Without the runs of a released state, and those whose downtime was not measured. */
+  /** The counts of downtimes. Excludes runs from older state files, and runs whose downtime was not measured. */
   readonly downtimeMs: Readonly<Record<string, number>>;
   readonly failoverMs: Readonly<Record<string, number>>;
 }
@@ -68,11 +71,13 @@ export interface CampaignState {
   /** How many runs had each caveat. */
   readonly caveats: Readonly<Record<string, number>>;
   readonly best: Best;
-  /** Runs with a feature that no earlier one had. So the first run with the rarest feature of all is among them. */
+  /**
+   * The runs that were the first to show some feature. They therefore include the first run with the rarest feature.
+   */
   readonly firsts: readonly Interesting[];
   readonly groups: readonly FailureGroup[];
   readonly excuses: readonly ExcuseGroup[];
-  /** The failures that the base of `--against` has too. Absent if no run was compared. */
+  /** The failures that also occur on the base binary of `--against`. Absent if no run was compared. */
   readonly alreadyInBase?: readonly ExcuseGroup[];
   /** The crashes, rejected files and differences in data that followed another failure of their run. */
   readonly laterFailures?: readonly ExcuseGroup[];
@@ -104,8 +109,8 @@ export const tallyFrom = (counts: Readonly<Record<string, number>>): Map<number,
   new Map(Object.entries(counts).map(([value, count]) => [Number(value), count]));
 
 /**
- * A hash of the setup without its prose, 16 hex digits: also of the order of its fields, which is that of their
- * descriptions.
+ * Hashes a setup, without its descriptive text, to 16 hex digits. The hash depends on the order of the fields, which
+ * follows the schema.
  */
 export const setupDigest = (
   setup: CampaignSetup,
@@ -134,7 +139,7 @@ export const setupDigest = (
 const textWithout = (setup: unknown, fields: readonly string[]): string =>
   JSON.stringify(setup, (name, value: unknown) => (fields.includes(name) ? undefined : value));
 
-/** Fields of a topology that describe the scope of a result or an application's `localhost`, and change no other run. */
+/** Topology fields that the setup hash ignores. They only describe a result's scope or an application's `localhost`. */
 const OF_SCOPE: readonly string[] = [
   'omissions',
   'chart',
@@ -149,7 +154,7 @@ const OF_SCOPE: readonly string[] = [
 
 const NOT_IN_EARLIER: readonly string[] = [...OF_SCOPE, ...LATER_FIELDS];
 
-/** Whether a state was begun with exactly this setup. Releases 7248f32 and fa176cb hashed the prose too. */
+/** Returns whether a saved digest belongs to this setup. Releases 7248f32 and fa176cb also hashed descriptive text. */
 export const isOfSetup = (digest: string, setup: CampaignSetup, more: readonly string[]): boolean =>
   digest === setupDigest(setup, more) ||
   digest === setupDigest(setup, more, NOT_IN_EARLIER) ||
@@ -161,35 +166,35 @@ const digestOf = (texts: readonly string[]): string => {
   return lanesHex(lanes);
 };
 
-/** The file of one campaign or of several, one for each scenario. */
+/** The contents of a state file, with one campaign for each scenario. */
 export interface CampaignFile {
   readonly explore: number;
   readonly campaigns: readonly SavedCampaign[];
 }
 
-/** Hashes of what a search was given. */
+/** Hashes of a search's inputs: its flags, variables and files. */
 export interface SearchSources {
   readonly flags: string;
   readonly variables: string;
-  /** The file that was named, then those that its import looked for. `hash`: null if it could not be read. */
+  /** The input file, followed by the files that its import looked for. `hash` is null if a file could not be read. */
   readonly files: readonly { readonly file: string; readonly hash: string | null }[];
 }
 
 export interface SavedCampaign {
   readonly scenario: string;
   readonly digest: string;
-  /** Version 1 has neither this nor `run`. */
+  /** The hashes of the search's inputs. Version 1 files have neither this field nor `run`. */
   readonly sources?: SearchSources;
-  /** The scenario, as a saved run. It is validated where it is used. */
+  /** The scenario, in the format of a saved run. It is validated where it is used. */
   readonly run?: unknown;
-  /** The number of runs that came from a state of version 1 whose digest did not match. */
+  /** The number of runs taken over from a version 1 state file whose digest did not match. */
   readonly unverifiedRuns?: number;
   readonly state: CampaignState;
-  /** What is known of the round behind that state, which was not finished; null: a run that is not made yet. */
+  /** The results so far of the unfinished round after `state`. An element is null if its run has not completed. */
   readonly begun?: readonly (RunSummary | null)[];
 }
 
-/** Only the fields of the detail. */
+/** Returns only the `Detail` fields of an object. */
 export const detailIn = ({ detail, detailPhrase }: Detail): Detail => ({
   detail,
   ...(detailPhrase === undefined ? {} : { detailPhrase }),

@@ -1,8 +1,8 @@
 /**
- * What a campaign tries: a seed with the scenario's plan, or with a plan that the search has made.
+ * A candidate is one run that a campaign tries: a seed with the scenario's plan, or with a mutated plan.
  *
- * Failures are judged differently then: a scenario's expectations are for its own plan. If that is a list and the
- * search has changed it, only safety is judged. The expectations of a generated plan hold for any plan.
+ * A scenario's expectations apply to its own plan. If the search mutates an explicit list of steps, only safety is
+ * checked. The expectations of a generated plan hold for any plan.
  */
 import { expandScenario, isExpanded, drawnScenario } from '../fault/expandPlan.ts';
 import { SAFETY_ONLY, SERVED_CHECK } from '../run/judge.ts';
@@ -12,7 +12,7 @@ import { type FailureClass, PLAN_CHECK, failureClasses, followsFromAnother } fro
 
 export interface Candidate {
   readonly seed: number;
-  /** If missing: the scenario's own plan. */
+  /** The mutated plan. If absent, the scenario's own plan is used. */
   readonly plan?: readonly PlanEntry[];
 }
 
@@ -20,18 +20,18 @@ export interface Candidate {
 export const scenarioOf = (scenario: ResolvedScenario, { seed, plan }: Candidate): ResolvedScenario => {
   if (plan === undefined) return scenario;
   if (isExpanded(scenario)) return { ...scenario, plan, expects: SAFETY_ONLY };
-  // A changed plan may strike before clients were served; that is not the deployment's failure.
+  // A mutated plan may inject a fault before any client was served, which is not a failure of the deployment.
   const verdicts = { ...scenario.expects.verdicts, [SERVED_CHECK]: 'any' } as const;
   return { ...drawnScenario(scenario, seed), plan, expects: { ...scenario.expects, verdicts } };
 };
 
-/** The same with its plan as a list, to be saved and shrunk. */
+/** Returns the candidate's scenario with its plan expanded to a list of steps, for saving and shrinking. */
 export const expandedOf = (scenario: ResolvedScenario, candidate: Candidate): ExpandedScenario =>
   expandScenario(scenarioOf(scenario, candidate), candidate.seed);
 
 /**
- * How the candidate failed. If nobody wrote the plan by hand, entries without a target and checks without comparisons
- * are no failures.
+ * Returns how the candidate failed. In a generated or mutated plan, a step without a target is not a failure. In a
+ * mutated plan, neither is an invariant that was not exercised.
  */
 export const candidateFailures = (
   scenario: ResolvedScenario,

@@ -1,7 +1,7 @@
 /**
- * The kind of cause that a message describes, without the names, numbers and places of one run.
+ * Reduces a failure message to its kind of cause, without the names, numbers and addresses of a particular run.
  *
- * Always holds: rewording a message changes neither its `code` nor, if it is in `releasedWords.ts`, its `cause`.
+ * Invariant: rewording a message changes neither its `code` nor, if it is in `releasedWords.ts`, its `cause`.
  */
 import { kindOf, plainFinding } from '../verify/evidence/findings.ts';
 import { lossClass } from '../verify/ledger/lossExplanation.ts';
@@ -21,16 +21,18 @@ export interface Cause {
   readonly label?: string;
 }
 
-/** Longer patterns are truncated. */
+/** The maximum length of a cause's text pattern. Longer patterns are truncated. */
 export const CAUSE_LENGTH_MAX = 160;
-/** Saved runs hold no longer text. */
+/** The maximum length of a cause's code, which is the limit for text in saved runs. */
 const CODE_LENGTH_MAX = 400;
 const PLACES = /\{(\w+)\}/g;
 
-/** Begins the code of a finding about a key or an exit. Older files have another code for the same finding. */
+/**
+ * The prefix of the code of a finding about a key or a process exit. Older files use another code for the same finding.
+ */
 const KIND_PREFIX = 'kind:';
 
-/** Compares the codes if both were made by the same rules, and otherwise the released English. */
+/** Compares two causes by `code` if both codes use the same scheme, and otherwise by their stable English pattern. */
 export const sameCause = (left: Cause, right: Cause): boolean =>
   left.code !== undefined && left.code.startsWith(KIND_PREFIX) === right.code?.startsWith(KIND_PREFIX)
     ? left.code === right.code
@@ -47,14 +49,14 @@ export const findingCauseOf = (finding: Wording, report: RunReport): Cause => {
   );
 };
 
-/** Omits the fields that say nothing. */
+/** Builds a `Cause`, omitting an empty `code` and a `label` that equals `cause`. */
 export const causeWith = (cause: string, code: string, label: string): Cause => ({
   cause,
   ...(code === '' ? {} : { code: code.slice(0, CODE_LENGTH_MAX) }),
   ...(label === cause ? {} : { label }),
 });
 
-/** The cause in the first statement of a message. Plain text, which is a user's own, gets no code. */
+/** Derives a cause from the first statement of a message. Plain text, which comes from custom code, gets no `code`. */
 export const causeOf = (message: Wording, report: RunReport): Cause => {
   const mask = (text: string): string => withoutNames(text, report);
   return causeWith(
@@ -64,18 +66,20 @@ export const causeOf = (message: Wording, report: RunReport): Cause => {
   );
 };
 
-/** The cause of a lost write. All its statements count, except why the platform ended a process. */
+/** Derives the cause of a lost write from its whole message, except the platform's reason for terminating a process. */
 export const lossCauseOf = ({ cause, phrase }: LostWrite): Cause => {
   if (phrase === undefined) return { cause };
   const kind = lossClass(phrase);
   return causeWith(releasedText(kind), codeOf(kind, whole, whole), inWords(kind));
 };
 
-/** Text for a lost write that no rewording changes: the released English, or the code of a later message. */
+/**
+ * Returns a key for a lost write's cause that survives rewording: the released English text, or a newer message's code.
+ */
 export const lossKeyOf = ({ cause, phrase }: LostWrite): string =>
   phrase === undefined ? cause : releasedText(lossClass(phrase), (later) => codeOf(later, whole, whole));
 
-/** The message as the releases rendered it. `later` renders messages that they did not have. */
+/** Renders a message in the wording of earlier releases. `later` renders messages that those releases did not have. */
 const releasedText = (message: Wording | number, later: (message: Phrase) => string = inWords): string => {
   if (typeof message !== 'object') return String(message);
   return (
@@ -86,8 +90,8 @@ const releasedText = (message: Wording | number, later: (message: Phrase) => str
 };
 
 /**
- * `part` selects what counts of a released template; of a later message all values count. Empty: only names and numbers
- * are left.
+ * Builds a stable code from a message and its masked values, or '' if only names and numbers remain. `part` selects the
+ * relevant part of a released template. For a newer message, all values are used.
  */
 const codeOf = (
   message: Wording | number,
@@ -106,9 +110,9 @@ const codeOf = (
     .map((name) => codeOf(message.values[name] ?? '', part, mask))
     .filter((code) => code !== '')
     .join(',');
-  // A message that only joins or extends others adds nothing.
+  // A message that only wraps or joins other messages contributes no code of its own.
   if (template !== null && /^\{\w+\}(?:, \{\w+\})?$/.test(template)) return values;
-  // Messages that differ only in what does not count are one cause.
+  // Messages whose templates differ only outside the selected part share one code.
   const code = Object.entries(RELEASED_WORDS).find(([, other]) => part(other) === template)?.[0] ?? message.code;
   return values === '' ? code : `${code}(${values})`;
 };
@@ -118,7 +122,7 @@ const whole = (text: string): string => text;
 const firstStatement = (text: string): string =>
   text.replace(/ \(and (?:\d+|\{count\}) more\)$/, '').split('; ')[0] ?? '';
 
-/** The first statement of a text, with `*` for names, numbers, identifiers, places, and lists of these. */
+/** Returns a text's first statement, with `*` replacing node names, numbers, IDs, addresses, and lists of these. */
 const withoutNames = (detail: string, report: RunReport): string => {
   const names = [...report.nodes, ...(report.sentinels ?? [])]
     .map(({ name }) => name)

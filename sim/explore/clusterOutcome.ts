@@ -1,7 +1,7 @@
 /**
- * What a cluster serves after some of its primaries failed: all slots, some, or none, according to the living nodes.
- * The run ends when all slots are served again, when the nodes have reached their verdicts and none tries to fail
- * over, or at the horizon.
+ * Measures whether a cluster serves all, some or none of its slots after some primaries fail, according to the
+ * surviving nodes. The run ends when all slots are served again, when the nodes' views are stable and none attempts a
+ * failover, or at the time limit.
  */
 import { NO_BUGS, NO_CLUSTER_BUGS, NO_SENTINEL_BUGS, SLOTS, ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -29,7 +29,7 @@ export interface ClusterQuestion {
   readonly lastStrikeMs: number;
   /** How long to wait after the last fault. */
   readonly horizonMs: number;
-  /** Stop sooner if no election has begun, and no node has changed its mind for this long. */
+  /** Ends the run early if no election has begun, and no node's view of the cluster has changed for this long. */
   readonly quietMs?: number;
 }
 
@@ -43,7 +43,7 @@ const CHANGES: readonly DomainEvent['kind'][] = [
   'clusterUp',
   'clusterDown',
 ];
-/** Time for news to reach all nodes, before their slot maps are compared. */
+/** The time allowed for gossip to reach all nodes before their slot maps are compared. */
 const SPREAD_MS = 5000;
 
 /**
@@ -101,7 +101,7 @@ export const observeCluster = (question: ClusterQuestion, seed: number): Cluster
   };
 };
 
-/** Slots that some living node has by its own map, while it finds the cluster to be ok. */
+/** Counts the slots claimed by running nodes whose cluster state is ok. */
 const servedBy = (views: readonly ClusterView[]): number => {
   const serving = views.filter(({ isAlive, isOk, id }) => isAlive && isOk && id !== null);
   let served = 0;

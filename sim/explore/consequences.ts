@@ -1,7 +1,7 @@
 /**
- * Why each entry of a small plan matters: the first thing that a node says which it does not say in the same run
- * without that entry. What nodes say is their log, since nearly every entry changes some segment or timer at once,
- * which explains nothing.
+ * Shows why each step of a small plan matters, by finding the first log line that differs from the same run without
+ * that step. Logs are compared because nearly every step immediately changes some TCP segment or timer, which explains
+ * nothing.
  */
 import { passApplicationError } from '../app/applicationError.ts';
 import type { ExpandedScenario, PlanEntry } from '../scenario.ts';
@@ -11,11 +11,11 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 /** The effect of one step: how the logs differ from those of the same run without it. */
 export interface Consequence {
-  /** The step. */
+  /** The plan step whose effect is described. */
   readonly entry: PlanEntry;
   /** The first log line that differs, or `null` if none does. */
   readonly first: Said | null;
-  /** The line in its place in the run without the step, or `null` if there is none. */
+  /** The log line at the same position in the run without the step, or `null` if there is none. */
   readonly instead: Said | null;
 }
 
@@ -26,12 +26,14 @@ export interface Said {
   readonly message: string;
 }
 
-/** Each entry costs a run, and of a long plan nobody reads this: it is to be made smaller first. */
+/** The longest plan whose steps are explained. Each step costs a run, and a longer plan should be shrunk first. */
 const ENTRIES_MAX = 4;
-/** The same words that much earlier or later are another event. */
+/** Identical log lines count as the same event only if their times differ by less than this. */
 const SAME_WITHIN_MS = 100;
 
-/** `isOver`: asked before each run, since all this takes time; what is not there then is left out. */
+/**
+ * Reruns the scenario without each step in turn. `isOver` is checked before each run, and skips the remaining steps.
+ */
 export const consequencesOf = (
   scenario: ExpandedScenario,
   run: (scenario: ExpandedScenario, sink: TraceSink) => unknown,
@@ -43,7 +45,7 @@ export const consequencesOf = (
       run({ ...scenario, plan }, { record: (record) => said.push(...logOf(record)) });
     } catch (error) {
       passApplicationError(error);
-      // An internal error may be the very failure: what was said before it counts.
+      // An internal error may be the failure under study, so keep the log lines written before it.
     }
     return said;
   };

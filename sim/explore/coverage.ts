@@ -1,13 +1,13 @@
 /**
- * What a campaign has exercised, and what it has not: marks that were never reached, kinds of faults that never took effect,
- * checks that never had anything to compare. A campaign that tested nothing must not look green.
+ * Tracks what a campaign has and has not exercised: coverage points never reached, fault kinds that never took effect,
+ * and invariants that never had anything to compare. A campaign that tested nothing must not look like a pass.
  *
  *     let coverage = NO_COVERAGE;
  *     for (const report of reports) coverage = addCoverage(coverage, report);
  *     const { marks, kinds, checks } = neverExercised(coverage, scenario);
  *
- * What always holds: adding is associative and does not mind the order, so shards and workers may be added up as they
- * come.
+ * Invariant: adding coverage is associative and commutative, so results from shards and workers can be added in any
+ * order.
  */
 import { MARKS, type MarkName, type MarkNeed } from '../../engine/index.ts';
 import { commandText } from '../schema/commandWords.ts';
@@ -37,7 +37,7 @@ export interface Coverage {
   readonly checks: Counts;
   /** Number of runs in which each `sometimes` assertion was true. Absent if there were no such assertions. */
   readonly sometimes?: Counts;
-  /** How often each pair of a state and a step was reached, such as `syncing: power`. Absent if none was. */
+  /** How often each kind of step hit a node in each state, such as `syncing: power`. Absent if none did. */
   readonly statePairs?: Counts;
   /** Number of runs in which each command was seen to change data. Absent if none was. */
   readonly changedData?: Counts;
@@ -59,7 +59,7 @@ export interface NeverExercised {
   readonly sometimes?: readonly string[];
 }
 
-/** The coverage of no runs, to start a sum with. */
+/** Empty coverage, used as the initial value of a sum. */
 export const NO_COVERAGE: Coverage = { runs: 0, marks: {}, planned: {}, fired: {}, checks: {} };
 
 /** Returns the coverage with one more run added. */
@@ -88,7 +88,7 @@ export const addCoverage = (
     ...(verdicts.some(({ isSometimes }) => isSometimes === true) ? { sometimes: sometimesOf(verdicts) } : {}),
   });
 
-/** By `sometimes` statement of a run: 1 if it was true, else 0. */
+/** Maps each `sometimes` assertion of a run to 1 if it was true, or else 0. */
 export const sometimesOf = (verdicts: RunReport['verdicts']): Counts =>
   Object.fromEntries(
     verdicts.flatMap(({ name, verdict, isSometimes }) =>
@@ -96,7 +96,7 @@ export const sometimesOf = (verdicts: RunReport['verdicts']): Counts =>
     ),
   );
 
-/** Those that were true in no run. */
+/** Lists the `sometimes` assertions that were not true in any run. */
 const neverTrue = (sometimes: Counts = {}): Pick<NeverExercised, 'sometimes'> => {
   const names = Object.keys(sometimes)
     .filter((name) => sometimes[name] === 0)
@@ -137,14 +137,14 @@ export const neverExercised = (coverage: Coverage, scenario: ResolvedScenario): 
   };
 };
 
-/** The marks that a run of this scenario could reach, in the catalogue's order. */
+/** Returns the coverage points that a run of this scenario could reach, in the order of `MARKS`. */
 export const reachableMarks = (scenario: ResolvedScenario): readonly MarkName[] => {
   const offered = offers(scenario);
   return (Object.keys(MARKS) as MarkName[]).filter((name) => MARKS[name].needs.every((need) => offered.has(need)));
 };
 
 const RESHARDING: readonly string[] = ['moveSlots', 'removeNode', 'fixSlots'];
-/** Below this an ordinary workload can reach a limit for replicas' output. */
+/** An ordinary workload can reach a replica output buffer limit only if it is below this size. */
 const SMALL_OUTPUT_BYTES = 64 * 1024 * 1024;
 const OUTPUT_LIMIT_HARD_BYTES_DEFAULT = 256 * 1024 * 1024;
 const BACKLOG_TTL_SECONDS_DEFAULT = 3600;
@@ -193,14 +193,16 @@ const offers = (scenario: ResolvedScenario): ReadonlySet<MarkNeed> => {
   return new Set((Object.keys(offered) as MarkNeed[]).filter((need) => offered[need]));
 };
 
-/** Kinds of workloads that use MULTI, that wait for keys, and that use several keys at once. */
+/**
+ * The workload kinds that use MULTI. The next two lists hold those that block on keys, and those that use several keys.
+ */
 const TRANSACTIONAL: readonly string[] = ['sharedRegister', 'lock', 'multiKey'];
 const BLOCKING: readonly string[] = ['queue'];
 const MULTI_KEY: readonly string[] = ['multiKey'];
 
 /**
- * The kinds in the plan, with commands under the names that chaos has for them. A generator without a list may draw
- * everything that fits.
+ * Returns the kinds of step in the plan, naming commands as the chaos generator does. A generator without a `kinds`
+ * list may use every kind that fits the topology.
  */
 const plannedKinds = ({ plan, topology }: ResolvedScenario): readonly string[] =>
   'generate' in plan ? (plan.kinds ?? chaosKinds(topology)) : (plan as readonly PlanEntry[]).map(kindOf);
@@ -214,7 +216,7 @@ const kindOf = (entry: PlanEntry): string => {
   return words.startsWith('failover') ? 'failover' : words;
 };
 
-/** The hard limit for replicas, the third word after the class. */
+/** Returns a node's hard `client-output-buffer-limit` for replicas, in bytes. */
 const outputLimitBytes = (node: ProcessSpec): number => {
   const words = node.directives.findLast(([name, kind]) => name === 'client-output-buffer-limit' && kind === 'replica');
   const [, amount, unit] = /^(\d+)([kmg]?)b?$/i.exec(words?.[2] ?? '') ?? [];

@@ -1,9 +1,10 @@
 /**
- * Watches one failover from the fault to its outcome: whether the primary was found objectively down, whether a leader
- * was elected, and when the switch came. The run ends then, since tables need thousands of such runs.
+ * Observes one Sentinel failover from the fault to its outcome: whether the primary was marked ODOWN, whether a leader
+ * was elected, and when the switch happened. The run then stops, because quorum tables need thousands of such runs.
  *
- * A run ends at the switch, after a number of tries, when a candidate has lost with the votes of all that are left, or
- * when none tries although all see the primary as down. A try is a round of `+try-failover`; if votes are split, several sentinels try in the same round.
+ * A run ends at the switch, after `triesMax` attempts, when a candidate loses despite the votes of all surviving
+ * sentinels, or when none attempts a failover although all see the primary as down. An attempt is a round of
+ * `+try-failover`. If votes are split, several sentinels try in the same round.
  */
 import { ScenarioError, micros } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -33,11 +34,14 @@ export interface FailoverQuestion {
   readonly triesMax: number;
 }
 
-/** ODOWN comes within down-after and a few questions, so a sentinel that has not begun by then never will. */
+/**
+ * How long to wait for a first failover attempt. ODOWN takes only `down-after-milliseconds` and a few queries, so none
+ * can begin later.
+ */
 const NO_TRY_MS = 15_000;
-/** Sentinels ask each other once a second. */
+/** The time after SDOWN by which a sentinel has queried the others, which it does once a second. */
 const ASKED_MS = 3000;
-/** A round is over when its election has timed out. */
+/** The length of one round of failover attempts, which ends when its election has timed out. */
 const ROUND_MS = 12_000;
 const STEP_MS = 100;
 
@@ -85,11 +89,11 @@ class Observed {
   failoverMs: number | null = null;
   tries = 0;
   private lastTryMs = 0;
-  /** The most votes with which a candidate has lost. */
+  /** The highest number of votes that a losing candidate has received. */
   private votes = 0;
-  /** When each sentinel came to see a primary as down. */
+  /** When each sentinel marked a primary SDOWN. */
   private readonly suspicions: Map<string, number> = new Map();
-  /** How many sentinels and replicas the sentinels have found. */
+  /** How many times a sentinel has discovered another sentinel. `replicas` counts discoveries of replicas. */
   private met = 0;
   private replicas = 0;
   private readonly nowMs: () => number;

@@ -1,7 +1,8 @@
 /**
- * How a run failed: the check, and the kind of its cause. Two runs fail in the same way if these are equal.
+ * Classifies how a run failed, by the failed check and the kind of cause. Two runs fail in the same way if both are
+ * equal.
  *
- * Always holds: rewording a message changes no comparison, and no file name that is made of `check`.
+ * Invariant: rewording a message affects neither the comparison of failures nor file names derived from `check`.
  */
 import { type Failure, failuresOf, plainFailure } from '../run/failures.ts';
 import { FIGURES, type FigureName } from '../outcome/figures.ts';
@@ -39,17 +40,20 @@ export const sameFailure = (left: FailureClass, right: FailureClass): boolean =>
   left.check === right.check &&
   (sameCause(left, right) || coversDifference(left, right) || coversDifference(right, left));
 
-/** Files of 0.10.0 do not record the type of a key that differs, so such a failure matches any difference of today. */
+/**
+ * Returns whether a data mismatch saved by 0.10.0, which did not record the key's type, matches a current one of any
+ * type.
+ */
 const coversDifference = (old: FailureClass, current: FailureClass): boolean =>
   old.code?.startsWith('copy.') === true && current.code?.includes('dataset.ofReplica') === true;
 
-/** The class alone, without the other fields of the object. */
+/** Returns only the `FailureClass` fields of an object. */
 export const classIn = ({ check, cause, code = '', label = cause }: FailureClass): FailureClass => ({
   check,
   ...causeWith(cause, code, label),
 });
 
-/** The class in today's wording, for display. */
+/** Returns a failure class's check and cause in the current wording, for display. */
 export const labelsOf = ({ check, cause, label = cause }: FailureClass): Pick<FailureClass, 'check' | 'cause'> => ({
   check: FIGURES.find(({ name }) => checkOf(name) === check)?.what ?? check,
   cause: label,
@@ -57,10 +61,10 @@ export const labelsOf = ({ check, cause, label = cause }: FailureClass): Pick<Fa
 
 const checkOf = (figure: FigureName): string => RELEASED_FIGURES[figure] ?? figure;
 
-/** The check's name for a run that ended in an internal error. */
+/** The `check` value for a run that ended with an internal error. */
 export const INTERNAL_CHECK = 'internal-error';
 
-/** The class of an error that ended a run. */
+/** Returns the failure class of an exception that ended a run. */
 export const errorClass = (error: unknown): FailureClass => ({
   check: INTERNAL_CHECK,
   cause: messageOf(error).replace(/\d+/g, '*').slice(0, CAUSE_LENGTH_MAX),
@@ -70,9 +74,11 @@ export const errorClass = (error: unknown): FailureClass => ({
 export const messageOf = (error: unknown): string =>
   (error instanceof Error ? `${error.name}: ${error.message}` : String(error)).replace(/\s*\n\s*/g, ' ');
 
-/** The check's name for entries of the plan that did nothing. */
+/** The `check` value for plan steps that had no effect. */
 export const PLAN_CHECK = 'plan';
-/** These report each kind of violation as a failure of its own. Other invariants describe only their first. */
+/**
+ * The invariants that report each kind of violation as a separate failure. Others describe only their first violation.
+ */
 export const REPORT_EACH_KIND: readonly string[] = [
   'no-crash',
   'loads-own-files',
@@ -111,8 +117,8 @@ export const failureClasses = (report: RunReport): readonly FailureClass[] => {
 };
 
 /**
- * Whether this failure is only a consequence of another in the run, and so makes no group of its own.
- * `failureClasses` lists it after its cause, because saved failures may name it.
+ * Returns whether a failure is only a consequence of another in the run, and so forms no group of its own.
+ * `failureClasses` still lists it, after its cause, because saved failures may refer to it.
  */
 export const followsFromAnother = (report: RunReport, failure: FailureClass): boolean =>
   failure.check === LEDGER_CHECK &&
@@ -121,11 +127,13 @@ export const followsFromAnother = (report: RunReport, failure: FailureClass): bo
 /** A human-readable description of a failure, taken from the report. */
 export interface Detail {
   readonly detail: string;
-  /** The same text in localisable form. */
+  /** `detail` in localisable form. */
   readonly detailPhrase?: Wording;
 }
 
-/** What happened in the failure of that class, or else in another of the same check; null if the run has neither. */
+/**
+ * Describes the run's failure of the given class, or else another failure of the same check. Null if there is neither.
+ */
 export const detailOf = (report: RunReport, wanted: FailureClass): Detail | null => {
   const all = failuresOf(report).flatMap((failure, index) => {
     const lines = plainFailure(report.failurePhrases?.[index] ?? failure.text);
@@ -163,7 +171,7 @@ const ofVerdict = (report: RunReport, found: VerdictReport | undefined): readonl
   return [{ check, ...within(causeOf(message, report), (words) => `${verdict}: ${words}`, verdict) }];
 };
 
-/** The first write of each cause. */
+/** Returns the first lost write for each cause of loss that is not expected under the configuration. */
 const unexplainedLosses = ({ ledger }: RunReport): readonly LostWrite[] =>
   byFrequency(ledger.lostWrites.filter(({ permitted }) => !permitted))
     .sort(byKey)
@@ -190,7 +198,7 @@ const ofFigure = ({ ledger }: RunReport, { about, figure, isBelow }: Failure): F
   };
 };
 
-/** A cause as part of a larger one. It gets no code if the part has none. */
+/** Wraps a cause in additional text and an outer code. The result has no code if the inner cause has none. */
 const within = ({ cause, code, label = cause }: Cause, text: (words: string) => string, outer: string): Cause =>
   causeWith(text(cause), code === undefined ? '' : `${outer}(${code})`, text(label));
 
@@ -205,7 +213,7 @@ const permission = ({ permitted }: LostWrite): string => (permitted ? 'permitted
 
 const byKey = (left: Losses, right: Losses): number => (left.key < right.key ? -1 : 1);
 
-/** The most frequent cause comes first. */
+/** Groups lost writes by cause, with the most frequent cause first. */
 const byFrequency = (writes: readonly LostWrite[]): Losses[] => {
   const groups = new Map<string, Losses>();
   for (const write of writes) {

@@ -1,6 +1,6 @@
 /**
- * Statistics over many runs: nearest-rank percentiles, and a small histogram as text. Their order does not matter, so a
- * campaign only counts how often each value occurred.
+ * Statistics over many runs: nearest-rank percentiles, and a small text histogram. The order of the runs does not
+ * matter, so a campaign only counts how often each value occurred.
  */
 
 /** How often each value occurred. Values are whole and not negative. */
@@ -27,7 +27,7 @@ export const distribution = (tally: Tally): Distribution => {
 const sortedEntries = (tally: Tally): readonly (readonly [number, number])[] =>
   [...tally].sort(([left], [right]) => left - right);
 
-/** The smallest value that is not exceeded by at least `percent` of all values. */
+/** Returns the nearest-rank percentile: the smallest value that is at least as large as `percent`% of all values. */
 const rank = (sorted: readonly (readonly [number, number])[], count: number, percent: number): number => {
   let left = Math.max(1, Math.ceil((count * percent) / 100));
   for (const [value, times] of sorted) {

@@ -1,8 +1,8 @@
 /**
- * Makes one state of those of shards, for reports: nobody goes on from it.
+ * Merges the states of a sharded search into one, for reports. The merged state is not meant to be resumed.
  *
- * Always holds: where every run is a fresh seed, it says what a single search over all these seeds would say, since the
- * order of the seeds is that of the runs. Plans that a shard has made of its own runs count as runs of their seeds.
+ * Invariant: if every run used a fresh seed, the result equals that of a single search over all these seeds, because
+ * runs are ordered by seed. A run with a mutated plan is ordered by its seed too.
  */
 import { EXCUSED_SEEDS_MAX, FIRSTS_MAX, GROUPS_MAX, GROUP_RUNS_MAX, ROUND_RUNS } from './campaign.ts';
 import { type CampaignState, type ExcuseGroup, type FailureGroup, NEW_CAMPAIGN, sameGroup } from './campaignState.ts';
@@ -12,7 +12,7 @@ import { type Best, type Interesting, KEPT_MAX, byDowntime } from './objectives.
 
 type Counts = Readonly<Record<string, number>>;
 
-/** In the order of the shards. */
+/** Merges the campaign states of all shards, which must be given in shard order. */
 export const mergeCampaigns = (shards: readonly CampaignState[]): CampaignState => {
   const sum = (of: (state: CampaignState) => number): number => shards.reduce((total, state) => total + of(state), 0);
   const counts = (of: (state: CampaignState) => Counts): Counts => shards.map(of).reduce(addCounts, {});
@@ -58,7 +58,10 @@ const addCounts = (left: Counts, right: Counts): Counts => {
 
 const bySeed = (left: { readonly seed: number }, right: { readonly seed: number }): number => left.seed - right.seed;
 
-/** Of a signature only the shards know which run was the first: rare runs are found by their features. */
+/**
+ * Merges the shards' lists of best runs. `rare` stays empty, because only each shard knows its first run with a
+ * signature. Rare runs are found by their features instead.
+ */
 const mergeBest = (shards: readonly Best[]): Best => ({
   loss: shards
     .flatMap(({ loss }) => loss)
@@ -83,7 +86,7 @@ const firstsOf = (runs: readonly Interesting[]): readonly Interesting[] => {
     .slice(0, FIRSTS_MAX);
 };
 
-/** Those of one class become one, in the order in which they were found. `first`: the seed with which that was. */
+/** Merges groups with the same failure class, in order of discovery. `first` returns a group's first seed. */
 const mergeClasses = <Group extends FailureClass>(
   groups: readonly Group[],
   first: (group: Group) => number,

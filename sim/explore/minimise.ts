@@ -1,14 +1,13 @@
 /**
  * Delta debugging: reduces a list that fails to one that still fails, and from which no single item can be removed.
  *
- * Always holds: the result is a part of the list in the same order, and `fails` was true for it unless it is the list
- * itself. The number of calls is quadratic at most; usually it is near the result's length times the logarithm of the
- * list's.
+ * Invariant: the result is a subsequence of the list, and `fails` was true for it unless it is the whole list. The
+ * number of calls is at most quadratic, and usually near the result's length times the logarithm of the list's length.
  *
  * Source: Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, 2002: ddmin by complements.
  */
 
-/** `fails` may yield whatever runs it needs. */
+/** Tests whether a list still fails. It is a generator, so that it can yield the runs that it needs. */
 type Fails<Item, Asked, Answer> = (items: readonly Item[]) => Generator<Asked, boolean, Answer>;
 
 export function* minimise<Item, Asked, Answer>(
@@ -29,7 +28,9 @@ export function* minimise<Item, Asked, Answer>(
   return items;
 }
 
-/** The list without one of `parts` parts of about the same size; null: each is needed. */
+/**
+ * Splits the list into about equal chunks and returns it without one, if it still fails. Null if every chunk is needed.
+ */
 function* withoutOnePart<Item, Asked, Answer>(
   items: readonly Item[],
   parts: number,

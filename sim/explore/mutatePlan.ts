@@ -1,10 +1,9 @@
 /**
- * Makes a new plan from an interesting one: entries are dropped, repeated, moved, made longer, given other targets, or
- * taken from another plan of the same scenario.
+ * Mutates the plan of an interesting run: steps are dropped, repeated, moved in time, lengthened or shortened, given
+ * other targets, or copied from another plan of the same scenario.
  *
- * Always holds: the same plans and the same random stream give the same result. It has at most `MUTATED_ENTRIES_MAX`
- * entries, all within the run's duration, with targets that exist in this scenario and that chaos itself might have
- * drawn.
+ * Invariant: the same plans and random stream give the same result. It has at most `MUTATED_ENTRIES_MAX` steps, all
+ * within the run's duration, with targets that exist in this scenario and that the chaos generator could have chosen.
  */
 import type { RandomStream } from '../random/streams.ts';
 import { makesSecondVictim, otherTargets } from '../fault/generate/diskRules.ts';
@@ -12,7 +11,7 @@ import type { PlanEntry, PlanTime, ResolvedScenario } from '../scenario.ts';
 import type { Topology } from '../topology/topology.ts';
 
 export const MUTATED_ENTRIES_MAX = 64;
-/** How many changes are made: mostly few, sometimes many. */
+/** The maximum number of mutations applied to one plan. */
 const CHANGES_MAX = 4;
 const STEP_MS = 100;
 const SHIFT_MS_MAX = 10_000;
@@ -23,13 +22,13 @@ interface Surroundings {
   readonly durationMs: number;
   readonly topology: Topology;
   readonly targets: readonly string[];
-  /** Entries of this plan and of the other one. */
+  /** The steps of the plan being mutated, together with those in `other`. */
   readonly drawn: readonly PlanEntry[];
-  /** Entries of another interesting plan. */
+  /** The steps of another interesting run's plan. */
   readonly other: readonly PlanEntry[];
 }
 
-/** `other` gives entries; it may be empty. */
+/** Returns a random mutation of `plan`. Steps may be copied from `other`, which can be empty. */
 export const mutatePlan = (
   scenario: ResolvedScenario,
   plan: readonly PlanEntry[],
@@ -53,7 +52,7 @@ export const mutatePlan = (
 
 type Change = (plan: readonly PlanEntry[], surroundings: Surroundings) => readonly PlanEntry[];
 
-/** Changes one entry; a plan without any stays empty. */
+/** Builds a mutation that applies `change` to one random step. An empty plan stays empty. */
 const onOne =
   (change: (entry: PlanEntry, surroundings: Surroundings) => readonly PlanEntry[]): Change =>
   (plan, surroundings) => {
@@ -72,7 +71,7 @@ const CHANGES: readonly Change[] = [
       : [{ ...entry, forMs: Math.max(FOR_MS_MIN, Math.floor(entry.forMs * stream.pick([0.25, 0.5, 2, 4]))) }],
   ),
   onOne((entry, { stream, targets, drawn, topology }) => {
-    // Only faults of links may strike clients, so further targets come from entries of the same kind.
+    // Only network faults may target clients, so additional targets are taken only from steps of the same kind.
     const alike = drawn.filter((one) => one.do === entry.do).flatMap(({ target }) => target ?? []);
     const choice = otherTargets(entry.do, [...new Set([...alike, ...targets])], topology);
     return [entry.target === undefined || choice.length === 0 ? entry : { ...entry, target: stream.pick(choice) }];
@@ -106,7 +105,7 @@ const SENTINEL_ROLES: readonly string[] = [
   'a minority of the sentinels',
 ];
 
-/** All processes by name, and the roles in this topology. */
+/** Returns the possible fault targets: the roles that exist in this topology, and every process and proxy by name. */
 const targetsOf = ({ processes, proxies = [] }: Topology): readonly string[] => {
   const roles = [
     ...(processes.some(({ kind }) => kind === 'redis') ? DATA_ROLES : []),

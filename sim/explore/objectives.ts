@@ -1,8 +1,8 @@
 /**
- * What makes a run interesting: it lost the most writes, had the longest downtime, or was unlike all others. Each
- * objective keeps a short list of the best runs, which reports show and searches continue from.
+ * The objectives that make a run interesting: most lost writes, longest downtime, or rarest behaviour. Each objective
+ * keeps a short list of its best runs, which reports show and the search mutates.
  *
- * Always holds: among equal runs the earlier one stays, so the lists depend only on the order of the runs.
+ * Invariant: the earlier of two equal runs is kept, so the lists depend only on the order of the runs.
  */
 import type { DowntimeLengths } from '../outcome/availability.ts';
 import type { Caveat } from '../outcome/caveats.ts';
@@ -14,12 +14,12 @@ export const OBJECTIVES = ['loss', 'outage', 'rare'] as const;
 
 export type Objective = (typeof OBJECTIVES)[number];
 
-/** Runs that an objective keeps. */
+/** The number of best runs kept for each objective. */
 export const KEPT_MAX = 16;
 
-/** What released states lack of a run. */
+/** A run's downtime metrics and caveats. They are optional, because state files from earlier releases lack them. */
 export interface Harm extends Partial<DowntimeLengths> {
-  /** What the numbers do not show. Absent if there is nothing. */
+  /** Caveats about effects that the run's metrics do not show. Absent if there are none. */
   readonly caveats?: readonly Caveat[];
 }
 
@@ -31,7 +31,7 @@ export interface Interesting extends Candidate, Harm {
   readonly unavailableMs: number;
   readonly signature: string;
   readonly features: readonly Feature[];
-  /** How often the search has continued from here. */
+  /** How many times the search has picked this run for mutation. */
   readonly tried: number;
 }
 
@@ -39,7 +39,7 @@ export type Best = Readonly<Record<Objective, readonly Interesting[]>>;
 
 export const NOTHING_YET: Best = { loss: [], outage: [], rare: [] };
 
-/** How many runs had its rarest feature. `counts` has all features of all runs so far. */
+/** Returns how many runs had the rarest of `features`. `counts` holds the number of runs so far with each feature. */
 export const rarityOf = (features: readonly Feature[], counts: ReadonlyMap<Feature, number>): number =>
   features.reduce((rarest, feature) => Math.min(rarest, counts.get(feature) ?? 0), Number.MAX_SAFE_INTEGER);
 
@@ -48,20 +48,20 @@ export const interestingOf = (candidate: Candidate, run: RunSummary): Interestin
   return { ...candidate, traceHash, entries, lost, unavailableMs, ...harmIn(run), signature, features, tried: 0 };
 };
 
-/** Only those fields. */
+/** Returns only the downtime and caveat fields of an object. */
 export const harmIn = ({ downtimeMs, cutOffMs, caveats }: Harm): Harm => ({
   ...(downtimeMs === undefined ? {} : { downtimeMs }),
   ...(cutOffMs === undefined ? {} : { cutOffMs }),
   ...(caveats === undefined ? {} : { caveats }),
 });
 
-/** Where the downtime is not known, that of the least affected zone is its lower bound. */
+/** Returns the downtime by which a run is ranked. If it is unknown, uses the least affected zone's as a lower bound. */
 const rankedMs = ({ downtimeMs, unavailableMs }: Interesting): number => downtimeMs ?? unavailableMs;
 
-/** The longest first. */
+/** Orders runs by downtime, longest first. */
 export const byDowntime = (left: Interesting, right: Interesting): number => rankedMs(right) - rankedMs(left);
 
-/** The lists with one more run, whose features are already in `counts`. */
+/** Returns the lists of best runs, updated with one more run. `counts` must already include its features. */
 export const remember = (
   best: Best,
   candidate: Candidate,
@@ -73,14 +73,14 @@ export const remember = (
   return {
     loss: lost === 0 ? best.loss : keep([...best.loss, one], (left, right) => right.lost - left.lost),
     outage: rankedMs(one) === 0 ? best.outage : keep([...best.outage, one], byDowntime),
-    // One run of each signature, so that one unusual course does not fill the list.
+    // Keep one run per signature, so that a single unusual behaviour does not fill the list.
     rare: best.rare.some((known) => known.signature === signature)
       ? best.rare
       : keep([...best.rare, one], (left, right) => rarityOf(left.features, counts) - rarityOf(right.features, counts)),
   };
 };
 
-/** Sorting is stable, so the earlier of two equal runs comes first. */
+/** Returns the best `KEPT_MAX` runs. The sort is stable, so the earlier of two equal runs comes first. */
 const keep = (
   list: readonly Interesting[],
   order: (left: Interesting, right: Interesting) => number,

@@ -1,19 +1,19 @@
-/** How much of what the generator `random` can draw a search has reached. */
+/** Measures how many of the commands and states that the `random` generator can produce a search has covered. */
 import { shapeOf } from '../fault/generate/ground.ts';
 import { statePairsOf } from '../fault/random/stateRows.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import type { Coverage } from './coverage.ts';
 
-/** What a search has reached of a list, and what it has not. */
+/** The items of a list that a search has covered, and those that it has missed. */
 export interface Reached {
   readonly reached: readonly string[];
   readonly missed: readonly string[];
 }
 
 export interface SearchReach {
-  /** The write commands that the binaries describe. One is reached once it has been seen to change data. */
+  /** The coverage of the server binaries' write commands. A command is covered once it has been seen to change data. */
   readonly commands?: Reached;
-  /** The write commands that are left out on purpose. */
+  /** The write commands that the search deliberately excludes. */
   readonly commandsLeftOut?: readonly string[];
   /** Pairs of a node's state and a step that hit it or its peer in that state, such as `syncing: power`. */
   readonly statePairs?: Reached;
@@ -24,7 +24,10 @@ const split = (all: readonly string[], seen: readonly string[]): Reached => ({
   missed: all.filter((name) => !seen.includes(name)),
 });
 
-/** Empty unless the scenario uses `random` in version 2 or later. */
+/**
+ * Returns a search's command and state coverage. Empty unless the scenario uses the `random` generator, version 2 or
+ * later.
+ */
 export const reachOf = (
   { changedData = {}, statePairs = {} }: Coverage,
   { plan, topology }: ResolvedScenario,
@@ -33,7 +36,7 @@ export const reachOf = (
   if (generatorVersion === 1) return {};
   const namesOf = (isSearched: boolean): readonly string[] =>
     serverCommands.filter(({ forms }) => forms.length > 0 === isSearched).map(({ name }) => name);
-  // A client cannot tell a subcommand from an option, as in `BITOP AND`.
+  // Also count the bare command name, because a client cannot tell a subcommand from an option, as in `BITOP AND`.
   const changing = Object.keys(changedData).flatMap((name) => [name, name.replace(/ .*/, '')]);
   return {
     ...(serverCommands.length > 0 && { commands: split(namesOf(true), changing), commandsLeftOut: namesOf(false) }),

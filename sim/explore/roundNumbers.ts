@@ -2,10 +2,10 @@
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
 const STEPS: readonly number[] = [1, 2, 5];
-/** Whole seconds that are rounder than others. */
+/** The durations, in seconds, that count as round. */
 const SECONDS: readonly number[] = [1, 2, 3, 5, 10, 15, 20, 30, 45, 60, 90, 120, 180, 300, 600, 1800, 3600];
 
-/** 1, 2, 5, 10, 20, … below `value`, the smallest first. */
+/** Returns the numbers of the series 1, 2, 5, 10, 20, … that are below `value`, in ascending order. */
 export const rounderBelow = (value: number): readonly number[] => {
   const found: number[] = [];
   for (let power = 1; power < value; power *= 10)

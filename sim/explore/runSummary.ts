@@ -1,6 +1,6 @@
 /**
- * What a campaign keeps of a run: a few figures, how it failed, and what it exercised. Workers send this instead of the
- * report, which can be a thousand times as long.
+ * The summary that a campaign keeps of each run: a few metrics, its failures and its coverage. Workers send it instead
+ * of the report, which can be a thousand times as large.
  */
 import { allOf, inWords } from '../text/phrase.ts';
 import { type DowntimeLengths, downtimeLengths } from '../outcome/availability.ts';
@@ -14,23 +14,23 @@ import { type Coverage, NO_COVERAGE, addCoverage } from './coverage.ts';
 import { type Detail, type FailureClass, REPORT_EACH_KIND, detailOf, errorClass, messageOf } from './failureClass.ts';
 import { type Feature, featuresOf, signatureOf } from './signature.ts';
 
-/** A violated invariant, and why that is expected unavailability. */
+/** A violation that is only listed, such as expected unavailability, with its failure class and explanation. */
 export interface Excuse extends FailureClass, Detail {}
 
-/** `detail`: the report's line about the first failure; empty if there is none. */
+/** The summary of one run. `detail` is the report's line about the first failure, or empty if there is none. */
 export interface RunSummary extends Detail, Partial<DowntimeLengths> {
-  /** Empty if the run did not reach its planned end. */
+  /** The hash of the run's trace. Empty if the run did not reach its planned end. */
   readonly traceHash: string;
-  /** Empty if the run was as expected. The earliest failure comes first. */
+  /** The run's failures, earliest first. Empty if the run met its expectations. */
   readonly failures: readonly FailureClass[];
-  /** Entries of the expanded plan. */
+  /** The number of steps in the expanded plan. */
   readonly entries: number;
   readonly lost: number;
   readonly bugs: number;
   readonly unavailableMs: number;
-  /** Absent if there are none. */
+  /** Caveats about effects that the run's metrics do not show. Absent if there are none. */
   readonly caveats?: readonly Caveat[];
-  /** For each completed failover by sentinels: the time from its begin to the switch. */
+  /** The duration of each completed Sentinel failover, from its start to the switch. */
   readonly failoverMs: readonly number[];
   readonly virtualMs: number;
   readonly events: number;
@@ -38,17 +38,17 @@ export interface RunSummary extends Detail, Partial<DowntimeLengths> {
   readonly coverage: Coverage;
   readonly features: readonly Feature[];
   readonly signature: string;
-  /** What was forgiven in this run. */
+  /** The run's expected unavailability and known server defects, which do not count as failures. */
   readonly excuses: readonly Excuse[];
   /** The crashes, rejected files and differences in data among `failures` after the first. */
   readonly laterFailures?: readonly Excuse[];
-  /** With a base: the failures that it has too. They are not in `failures`. */
+  /** With `--against`, the failures that the base binary has too. They are not in `failures`. */
   readonly alreadyInBase?: readonly Excuse[];
-  /** With a base: why `failures` fail the search. */
+  /** With `--against`, the reason why `failures` are not attributed to the base binary as well. */
   readonly comparison?: BaseComparison;
 }
 
-/** Each with the class of its reason, so that those of many runs can be counted. */
+/** Returns a run's expected violations, each classified by its reason so that they can be counted across runs. */
 export const excusesOf = (report: RunReport): readonly Excuse[] =>
   report.verdicts.flatMap(({ name, detail, phrase = detail, excuse, excusePhrase = excuse }): readonly Excuse[] => {
     if (excuse === undefined || excusePhrase === undefined) return [];
@@ -56,7 +56,7 @@ export const excusesOf = (report: RunReport): readonly Excuse[] =>
     return [{ check: name, ...causeOf(excusePhrase, report), detail: inWords(detailPhrase), detailPhrase }];
   });
 
-/** In place of a check, for the known defects of the servers that a run has met. The cause is the upstream issue. */
+/** The `check` value for known server defects that a run encountered. Their `cause` is the upstream issue. */
 export const KNOWN_DEFECT = 'known-defect';
 
 const defectsOf = ({ defects = [] }: RunReport): readonly Excuse[] =>
@@ -67,11 +67,14 @@ const defectsOf = ({ defects = [] }: RunReport): readonly Excuse[] =>
     detailPhrase: phrase,
   }));
 
-/** The report's line about a failure; empty without one. */
+/** Returns the report's line about a failure, or empty text if there is no failure. */
 const describeFailure = (report: RunReport, failure: FailureClass | undefined): Detail =>
   failure === undefined ? { detail: '' } : (detailOf(report, failure) ?? { detail: report.failures[0] ?? '' });
 
-/** One bug often shows in keys of many types, so only the first such difference is listed. */
+/**
+ * Describes each failure. Only the first of several data mismatches is listed, since one bug often affects many key
+ * types.
+ */
 export const listFailures = (report: RunReport, failures: readonly FailureClass[]): readonly Excuse[] =>
   failures
     .filter(({ check }, index) => !check.endsWith('-data-matches') || failures[index - 1]?.check !== check)
@@ -114,7 +117,7 @@ export const summaryOf = (scenario: ResolvedScenario, candidate: Candidate, repo
   };
 };
 
-/** A run that ended in an internal error. It counts as a failure without any figures. */
+/** Summarises a run that ended with an internal error, as a failure with all metrics at zero. */
 export const summaryOfError = (error: unknown): RunSummary => {
   const failure = errorClass(error);
   const features = [`error:${failure.cause}`];
