@@ -1,4 +1,4 @@
-/** The outcome of a run, in English. */
+/** English message templates for the outcome of a run. */
 export const OUTCOME = {
   'unit.seconds': '{value} s',
   'unit.ms': '{value} ms',
@@ -12,7 +12,7 @@ export const OUTCOME = {
   'summary.untargeted': '{what} at {at}',
   'summary.data': 'Data loss: {loss}',
   'summary.downtime': 'Downtime: {downtime}',
-  // The metrics of an application. An indented one is a part of the one above it.
+  // Labels of an application's metrics. An indented metric is a subset of the metric above it.
   'app.outageMs': 'app downtime',
   'app.beyondDelayMs': 'beyond the failover delay',
   'app.longestCallMs': 'longest call',
@@ -219,7 +219,7 @@ export const OUTCOME = {
   'account.down': '{nodes} stayed down',
   'account.unsynced': '{nodes} stayed out of sync',
 
-  // Only in reports from earlier versions.
+  // These messages appear only in reports from earlier versions.
   'why.phases': 'Phases: {phases}.',
   'phase.endpoint': 'waiting for the managed service {time}',
   'phase.loading': 'loading {time}',

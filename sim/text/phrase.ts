@@ -1,7 +1,7 @@
 /**
- * Messages with named codes, and their English. Reports store them, and failures are identified by them.
+ * Messages with named codes, and their English templates. Reports store the codes, which also identify failures.
  *
- * Always holds: a code and the names of its values never change; its English may.
+ * Invariant: a code and the names of its values never change, but its English text may.
  */
 import { type Phrase, type PhraseTable, type Wording, render } from '../../engine/core/message.ts';
 import { Said, type Sentence } from '../../engine/core/said.ts';
@@ -63,7 +63,7 @@ export type PhraseCode = keyof Phrases;
 
 export type { Phrase, PhraseTable, Wording };
 
-/** The names between braces. */
+/** The names of the `{placeholders}` in a template. */
 type Places<Template extends string> = Template extends `${string}{${infer Name}}${infer Rest}`
   ? ValueOf<Name> | Places<Rest>
   : never;
@@ -74,7 +74,7 @@ type ValueOf<Place extends string> = Place extends `${infer Name}|${string}`
     : Place;
 type PlacesOf<Code extends PhraseCode> = Places<Phrases[Code]>;
 
-/** `phrase('cause.migrated', { cause })`: a value for each place of the template. */
+/** Creates a message from a code and a value for each placeholder, as in `phrase('cause.migrated', { cause })`. */
 export const phrase = <Code extends PhraseCode>(
   code: Code,
   ...[values]: [PlacesOf<Code>] extends [never] ? [] : [Readonly<Record<PlacesOf<Code>, string | number | Phrase>>]
@@ -82,21 +82,21 @@ export const phrase = <Code extends PhraseCode>(
 
 const IN_ENGLISH: PhraseTable = { ...ENGLISH, ...causeTable(CAUSE_WORDS) };
 
-/** In English, or by another language's table. */
+/** Renders a message in English, or in the language of `table`. */
 export const inWords = (message: Wording, table: PhraseTable = IN_ENGLISH): string =>
   render(message, table, IN_ENGLISH);
 
-/** One behind the other, each once; `list` puts commas between them. */
+/** Joins messages without duplicates. The separator is a semicolon, or a comma if `join` is `list`. */
 export const allOf = (said: readonly Wording[], join: 'both' | 'list' = 'both'): Wording => {
   const [first = '', ...others] = new Map(said.map((one) => [inWords(one), one])).values();
   return others.reduce((before, next) => phrase(join, { first: before, second: next }), first);
 };
 
-/** What stands in a report beside the English words; nothing where these are nobody's phrase. */
+/** Returns the `phrase` field that a report stores next to the English text. A plain string has no such field. */
 export const phraseOf = (said: Wording): { readonly phrase?: Phrase } =>
   typeof said === 'string' ? {} : { phrase: said };
 
-/** The phrases of sentences, by their English words. */
+/** Indexes the translatable messages in `sentences` by their English text. Plain strings are skipped. */
 export const phrasesOf = (sentences: readonly Sentence[]): Readonly<Record<string, Phrase>> =>
   Object.fromEntries(
     sentences.flatMap((sentence) => (sentence instanceof Said ? [[inWords(sentence), sentence]] : [])),

@@ -1,6 +1,7 @@
 /**
- * The details of steps as whole sentences, in English. `plain.CODE` restates the message `CODE`, which is written for a
- * cell of a table, and takes its values. It leaves out node IDs, and the keys and values of the built-in workloads.
+ * English templates that give the details of steps as whole sentences. `plain.CODE` restates the message `CODE`, which
+ * is written for a table cell, and takes the same values. These sentences omit node IDs, and the keys and values of the
+ * built-in workloads.
  */
 
 export const PLAIN = {

@@ -1,6 +1,6 @@
 /**
- * What became of the entries of a plan, in English: `strike.` for the entry itself, `admin.` for why a redis-cli gave
- * up, `end.` for why the platform ended a process.
+ * English templates for the outcomes of plan steps. `strike.*` describes the step itself, `admin.*` why redis-cli gave
+ * up, and `end.*` why the platform terminated a process.
  */
 
 export const STEP_OUTCOMES = {
@@ -25,7 +25,7 @@ export const STEP_OUTCOMES = {
   'strike.exited': 'the server exited with status {status}: this command has no reply when it succeeds',
   'strike.sent': 'sent: this command has no reply',
   'strike.cut': 'links cut',
-  // Only in reports from earlier versions.
+  // This message appears only in reports from earlier versions.
   'strike.links': 'links changed',
   'strike.clog': '{ms,} ms of extra latency {links}',
   'strike.jitter': 'up to {ms,} ms of jitter {links}',
@@ -118,7 +118,10 @@ export const STEP_OUTCOMES = {
   'admin.noPrimaryLeft': 'no primary is left for its replica',
 } as const;
 
-/** `unanswered`: a command has no reply yet. `unfinished`: pods are still awaited. `idle`: it changed nothing. */
+/**
+ * The status of a plan step that is incomplete or had no effect. `unanswered`: its command has no reply yet.
+ * `unfinished`: it is still waiting for pods. `idle`: it changed nothing.
+ */
 export type StepStatus = 'unanswered' | 'unfinished' | 'idle';
 
 const STATUSES: Readonly<Record<string, StepStatus>> = {
@@ -129,6 +132,6 @@ const STATUSES: Readonly<Record<string, StepStatus>> = {
   'strike.notEvicted': 'idle',
 } satisfies Partial<Record<keyof typeof STEP_OUTCOMES, StepStatus>>;
 
-/** What programs ask of a step's outcome, in place of its message. Null: it is complete, or was not injected. */
+/** Returns the machine-readable status of a plan step, or null if the step is complete or was not injected. */
 export const statusOf = ({ phrase }: { readonly phrase?: { readonly code: string } }): StepStatus | null =>
   STATUSES[phrase?.code ?? ''] ?? null;

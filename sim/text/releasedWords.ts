@@ -1,12 +1,12 @@
 /**
- * The English by which releases 7248f32 and fa176cb identified failures. Their files have no codes, only this text, so
- * the fields `check` and `cause` are still written with it.
+ * The English text by which releases 7248f32 and fa176cb identified failures. Their saved files have no message codes,
+ * so the fields `check` and `cause` are still written with this text.
  *
- * Always holds: no text here changes. Reword a message in `sim/text`; a new message needs no entry.
+ * Invariant: no text here changes. Reword a message in `sim/text`; a new message needs no entry.
  */
 import type { FigureName } from '../outcome/figures.ts';
 
-/** The value of `check` for a figure that is out of bounds. A figure that is not listed has its name there. */
+/** The `check` field of a failure for each metric that can be out of bounds. Unlisted metrics use their name. */
 export const RELEASED_FIGURES: Readonly<Partial<Record<FigureName, string>>> = {
   acknowledged: 'writes acknowledged',
   lost: 'lost writes',
@@ -22,7 +22,7 @@ export const RELEASED_FIGURES: Readonly<Partial<Record<FigureName, string>>> = {
   violated: 'checks violated',
 };
 
-/** Templates by code, for every message that can be part of a cause. */
+/** The released template of every message that can be part of a failure's cause, by code. */
 export const RELEASED_WORDS: Readonly<Record<string, string>> = {
   both: '{first}; {second}',
   list: '{first}, {second}',
@@ -63,7 +63,7 @@ export const RELEASED_WORDS: Readonly<Record<string, string>> = {
   found: '{count} {what}',
   'found.none': 'no {what}',
   'found.more': '{first} (and {count} more)',
-  // Later releases saved these with codes that contained key names and log lines. Their files match by this text.
+  // Later releases saved these messages with key names and log lines in their codes, so their files match by text.
   'exit.crashed': '{node} crashed at {at} s: {reason}',
   'exit.rejected': '{node} rejected a file that it had written, at {at} s: {reason}',
   'exit.rejects': '{line}',
@@ -315,6 +315,6 @@ export const RELEASED_WORDS: Readonly<Record<string, string>> = {
   'doubt.promotions': '{check} was violated: that its primary was replaced explains nothing',
   'doubt.acceptance': '{check} was violated: the write should not have been accepted',
   'doubt.waits': '{check} was violated: WAIT had acknowledged it without reason',
-  // A later message that only adds to a released one: its cause stays that of the released one.
+  // This newer message only adds detail to a released message, so it renders as the released cause.
   'cause.ended': '{cause}',
 };

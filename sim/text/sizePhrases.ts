@@ -1,4 +1,4 @@
-/** Results at a declared size, in English. */
+/** English templates for the results of a run with a declared dataset size. */
 export const SIZE = {
   'scope.sized': '{software}; {placement}; {data} of data in {keys,} keys, written at {rate}',
   'size.speeds':

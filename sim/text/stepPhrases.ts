@@ -1,7 +1,7 @@
 /**
- * The steps of explanations, in English: `story.CODE` says what happened, and `story.CODE.why` adds a detail or reason.
- * A step of the plan has the name of its kind as its code. `sim/story/plainReason.ts` replaces the details that
- * quote another message, if `plainPhrases.ts` has a sentence for it.
+ * English templates for the steps of an explanation. `story.CODE` describes what happened, and `story.CODE.why` adds a
+ * detail or reason. The code of a plan step is the name of its kind. `sim/story/plainReason.ts` replaces the details
+ * that quote another message, if `plainPhrases.ts` has a sentence for that message.
  */
 import type { Covering, KindName } from '../fault/kindName.ts';
 

@@ -1,22 +1,22 @@
-/** The quantities of an outcome as messages. */
+/** Formats the times, sizes and other quantities of a run's outcome as messages. */
 import { type Phrase, type Wording, allOf, phrase } from './phrase.ts';
 import type { DataLoss, Downtime, Measurement, Redundancy, Scope, SyncLoop } from '../outcome/outcome.ts';
 import { said } from '../../engine/core/said.ts';
 import { msAsSeconds } from '../../engine/core/units.ts';
 
-/** A shorter time is given in ms, so that it does not read as zero. */
+/** The shortest duration shown in seconds. Shorter durations are shown in ms, so that they do not read as zero. */
 const SECONDS_FROM_MS = 100;
-/** More names than this are counted. */
+/** The maximum number of names shown in a list. Further names are only counted. */
 const NAMES_MAX = 3;
 
-/** A time of the run: `20.0 s`. */
+/** Formats a point in time of the run, such as `20.0 s`. */
 export const instant = (ms: number): Phrase => phrase('unit.seconds', { value: msAsSeconds(ms, 1) });
 
-/** `5.5 s`, `40 ms`. */
+/** Formats a duration, such as `5.5 s` or `40 ms`. */
 export const duration = (ms: number): Phrase =>
   ms > 0 && ms < SECONDS_FROM_MS ? phrase('unit.ms', { value: Math.ceil(ms) }) : instant(ms);
 
-/** `20 GB`, `1.6 GB`, `512 KB`. A KB is 1024 bytes, as in Redis. */
+/** Formats a size, such as `20 GB`, `1.6 GB` or `512 KB`. A KB is 1024 bytes, as in Redis. */
 export const amountText = (bytes: number): string => {
   let [value, unit] = [bytes, 'B'];
   for (const larger of ['KB', 'MB', 'GB', 'TB']) if (value >= 1000) [value, unit] = [value / 1024, larger];
@@ -28,17 +28,17 @@ export const rateText = (bytesPerSecond: number): string => `${amountText(bytesP
 export const loopPhrase = ({ node, cause, attempts }: SyncLoop): Phrase =>
   phrase('size.loop', { node, cause: phrase(`size.${cause}`), attempts });
 
-/** `a, b, c and 2 more`. */
+/** Formats a list of at most `max` names, such as `a, b, c and 2 more`. */
 export const listed = (names: readonly Wording[], max: number = NAMES_MAX): Wording =>
   names.length <= max
     ? allOf(names, 'list')
     : phrase('list.more', { names: allOf(names.slice(0, max), 'list'), count: names.length - max });
 
-/** A measurement in words, or why there is none. */
+/** Describes a measured value, or the reason why it could not be measured. */
 export const described = <Value>(measurement: Measurement<Value>, describe: (value: Value) => Phrase): Phrase =>
   measurement.measured ? describe(measurement.value) : phrase('unmeasured', { reason: measurement.reason.phrase });
 
-/** What is gone, as a noun: `the whole dataset`. */
+/** Describes the extent of a data loss as a noun phrase, such as `the whole dataset`. */
 export const extentPhrase = ({ extent, spanMs, rpoMs, node, clients, atSize }: DataLoss): Phrase => {
   const values = { time: duration(rpoMs ?? spanMs), node: node ?? '?', clients: listed(clients) };
   const unbounded = extent === 'isolated' ? 'isolatedThroughout' : extent === 'snapshot' ? 'overdue' : extent;
@@ -86,7 +86,7 @@ export const chartPhrases = ({
 }: Pick<Scope, 'chart' | 'chartVersion' | 'chartAssumed'>): readonly Phrase[] => {
   if (chart === null) return [];
   if (version === undefined) return [phrase('scope.chart', { chart })];
-  // The name of Bitnami's older chart ends with a version of its own.
+  // The name of Bitnami's older chart already ends with a version, which is dropped here.
   const [name = chart] = chart.split(' ');
   return [
     chartAssumed === undefined
@@ -102,7 +102,7 @@ const placementPhrase = ({ machines, containers, zones }: Pick<Scope, 'machines'
     : phrase('scope.containers', { containers, zones });
 };
 
-/** `placement` replaces the count of machines and zones. */
+/** Describes what was simulated: software, placement and load. `placement` defaults to the machine and zone counts. */
 export const scopePhrase = (
   { versions, operationsPerSecond, isOutsideOnly, size, ...scope }: Scope,
   placement: Phrase = placementPhrase(scope),
@@ -114,14 +114,14 @@ export const scopePhrase = (
   return phrase('scope.sized', { software, placement, data: amountText(data), keys, rate: rateText(writeRate) });
 };
 
-/** One line, or none without a size. */
+/** Returns a line that lists the assumed speeds, or no line if no dataset size is declared. */
 export const speedPhrases = ({ size }: Pick<Scope, 'size'>): readonly Phrase[] => {
   if (size === undefined) return [];
   const values = Object.entries(size.speeds).map(([name, speed]) => [name, rateText(speed)] as const);
   return [phrase('size.speeds', Object.fromEntries(values) as Record<keyof typeof size.speeds, string>)];
 };
 
-/** A line for the model of a Kubernetes operator or a managed service, and one for what is not modelled, if there is any. */
+/** Returns lines that describe how an operator or a managed service is modelled, and what is not modelled. */
 export const unmodelledPhrases = ({
   unmodelled = [],
   operator,

@@ -1,12 +1,12 @@
 /**
- * Texts as Secrets hold them. Nothing here has `atob`: Node and browsers have it, the language has not. Source: RFC
- * 4648, section 4; RFC 3629 for the bytes in them.
+ * Base64, as used in Kubernetes Secrets. `atob` is unavailable here because it is not part of ECMAScript. Source: RFC
+ * 4648, section 4; RFC 3629 for UTF-8.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** Null: it is no Base64, or the bytes are no text in UTF-8. */
+/** Decodes Base64. Returns null if the input is invalid or the decoded bytes are not UTF-8. */
 export const fromBase64 = (text: string): string | null => {
   const digits = text.replace(/\s+/g, '').replace(/={0,2}$/, '');
   if (/[^A-Za-z0-9+/]/.test(digits) || digits.length % 4 === 1) return null;
@@ -27,7 +27,7 @@ export const fromBase64 = (text: string): string | null => {
   }
 };
 
-/** With padding. */
+/** Encodes bytes as Base64, with padding. */
 export const toBase64 = (raw: Bytes): string =>
   raw.replace(/.{1,3}/gs, (group) => {
     const bits = (group.charCodeAt(0) << 16) | (group.charCodeAt(1) << 8) | group.charCodeAt(2);

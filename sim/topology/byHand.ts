@@ -1,9 +1,9 @@
 /**
- * Makes a topology of what somebody has written: adds machines, addresses, ports and lines of configuration that go
- * without saying, and tells what does not fit together.
+ * Expands a topology as a user wrote it: adds the implied machines, addresses, ports and directives, and reports
+ * inconsistencies.
  *
- * Always holds: a topology that says all of it comes out as it is; names are unique, addresses too, and every process
- * has its machine.
+ * Invariant: a fully specified topology is returned unchanged. Names and addresses are unique, and every process has a
+ * machine.
  */
 import { SLOTS } from '../../engine/index.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
@@ -37,7 +37,7 @@ type Directives = ProcessSpec['directives'];
 type Optional<Type, Name extends keyof Type> = Omit<Type, Name> & Partial<Pick<Type, Name>>;
 
 export interface WrittenProcess extends Optional<ProcessSpec, 'machine' | 'port' | 'directives' | 'origin'> {
-  /** The name of its primary. */
+  /** The name of the primary that this process replicates from. */
   readonly follows?: string;
   readonly zone?: string;
 }
@@ -49,7 +49,7 @@ export interface WrittenTopology extends Omit<Topology, 'machines' | 'processes'
   readonly processes: readonly WrittenProcess[];
   readonly proxies?: readonly WrittenProxy[];
   readonly cluster?: Optional<ClusterSetup, 'create'>;
-  /** How sentinels watch that have no directives. */
+  /** The monitoring settings for sentinels that have no directives. */
   readonly watch?: {
     readonly name?: string;
     readonly quorum?: number;
@@ -59,7 +59,7 @@ export interface WrittenTopology extends Omit<Topology, 'machines' | 'processes'
   };
 }
 
-/** A process that has its machine and its port. */
+/** A process whose machine and port are filled in. */
 type Placed = WrittenProcess & Pick<ProcessSpec, 'machine' | 'port'>;
 
 export const topologyByHand = (written: WrittenTopology, place: Place): Topology => {
@@ -109,7 +109,10 @@ const checkDistinct = (all: readonly { readonly name: string }[], list: string, 
   }
 };
 
-/** One for each process that names none, and without a list of machines one for each name. */
+/**
+ * Returns a machine for each process or proxy that names none. If the topology lists no machines, also returns those
+ * that are named.
+ */
 const impliedMachines = ({ machines, processes, proxies = [] }: WrittenTopology): readonly WrittenMachine[] => {
   const known = new Set((machines ?? []).map(({ name }) => name));
   return [...processes, ...proxies].flatMap(({ name, machine, zone = ZONE }) => {
@@ -161,11 +164,11 @@ const checkPlaces = (machines: readonly MachineSpec[], processes: readonly Place
 interface Surroundings {
   readonly placed: readonly Placed[];
   readonly machines: readonly MachineSpec[];
-  /** The cluster is created of it and others. */
+  /** Whether the process is one of the nodes from which the cluster is created. */
   readonly isMember: boolean;
 }
 
-/** With the lines that its other fields stand for. Sentinels stay as they are. */
+/** Adds the directives that a data node's other fields imply. Sentinels are returned unchanged. */
 const dataNode = (
   process: Placed,
   { placed, machines, isMember }: Surroundings,
@@ -197,7 +200,7 @@ const dataNode = (
   };
 };
 
-/** A replica must know the password of its primary. */
+/** Returns a replica's `replicaof` directive, with `masterauth` if it still needs the primary's password. */
 const followLines = (primary: Placed, machines: readonly MachineSpec[], knowsPassword: boolean): Directives => {
   const [password] = directiveOf({ directives: primary.directives ?? [] }, 'requirepass') ?? [];
   return [
@@ -211,7 +214,7 @@ const addressOf = ({ machine }: Placed, machines: readonly MachineSpec[]): strin
 
 type Watched = Pick<SentinelConfiguration, 'primaryName' | 'primaryHost' | 'primaryPort' | 'primaryPassword'>;
 
-/** Every primary, as sentinels without directives watch it. */
+/** Returns the name, address and password of every primary, for sentinels without directives to monitor. */
 const watchedIn = (processes: readonly Placed[], machines: readonly MachineSpec[]): readonly Watched[] =>
   processes.flatMap((process) => {
     const { kind, name, port, directives = [] } = process;
@@ -248,7 +251,10 @@ const watching = (
     return index === 0 ? lines : lines.filter(([name]) => name === 'sentinel');
   });
 
-/** Cluster nodes must be on different machines, unless their roles are given: redis-cli would exchange replicas. */
+/**
+ * Validates a cluster setup. Nodes may share a machine only if their roles are explicit, because redis-cli would
+ * otherwise reassign replicas.
+ */
 const clusterOf = (cluster: ClusterSetup, processes: readonly ProcessSpec[], { wrong }: Place): ClusterSetup => {
   const { create, replicas, parts } = cluster;
   const seen = new Set<string>();
@@ -276,7 +282,7 @@ const clusterOf = (cluster: ClusterSetup, processes: readonly ProcessSpec[], { w
   return cluster;
 };
 
-/** One role for each node; each slot belongs to one primary, and replicas follow primaries. */
+/** Checks that each node has a role, that no slot is assigned twice, and that each replica refers to a primary. */
 const checkParts = (parts: readonly ClusterPart[], nodes: number, wrong: Place['wrong']): void => {
   if (parts.length !== nodes) wrong('cluster.parts', said`must have ${nodes} {0|item|items}, one for each node`);
   const taken = new Uint8Array(SLOTS);

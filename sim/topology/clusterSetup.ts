@@ -1,6 +1,6 @@
 /**
- * Which node gets which slots, and which replica follows which primary, when a cluster is created: what `redis-cli
- * --cluster create` decides for nodes on machines of their own.
+ * Assigns slots and replicas to the primaries of a new cluster, as `redis-cli --cluster create` does for nodes on
+ * separate machines.
  *
  * Source: clusterManagerCommandCreate in redis-cli.c of Redis 7.0, read for its behaviour.
  */
@@ -20,16 +20,16 @@ import {
 
 /** redis-cli refuses to create smaller clusters: they would have no majority after a failure. */
 export const CLUSTER_PRIMARIES_MIN = 3;
-/** The default of Redis. */
+/** Redis's default for `cluster-node-timeout`. */
 const NODE_TIMEOUT_MS_DEFAULT = 15_000;
 
-/** The roles and slots of the nodes in the topology's cluster, in their order; empty if it creates none. */
+/** Returns the roles and slots of the cluster's nodes, in order. Empty if the topology creates no cluster. */
 export const partsOf = ({ cluster }: Topology): readonly ClusterPart[] =>
   cluster === undefined ? [] : (cluster.parts ?? clusterParts(cluster.create.length, cluster.replicas));
 
 /**
- * For nodes that share a machine the roles must be given: redis-cli would exchange replicas to get them onto other
- * machines. Throws `ScenarioError` for a cluster whose replicas would never get any data.
+ * Adds explicit roles if cluster nodes share a machine, because redis-cli would otherwise reassign replicas. Throws
+ * `ScenarioError` if the replicas could not authenticate with their primaries.
  */
 export const withParts = (cluster: ClusterSetup, processes: readonly ProcessSpec[]): ClusterSetup => {
   const closed = processes.find(
@@ -49,7 +49,7 @@ export const withParts = (cluster: ClusterSetup, processes: readonly ProcessSpec
     : { ...cluster, parts: clusterParts(cluster.create.length, cluster.replicas) };
 };
 
-/** Roles and slots for so many nodes, in their order. Throws `ScenarioError` if there are too few. */
+/** Returns the role and slots of each node of a new cluster. Throws `ScenarioError` if there are too few nodes. */
 export const clusterParts = (nodes: number, replicas: number): readonly ClusterPart[] => {
   const primaries = Math.floor(nodes / (replicas + 1));
   if (primaries < 1)
@@ -62,7 +62,7 @@ export const clusterParts = (nodes: number, replicas: number): readonly ClusterP
   const others = Array.from({ length: nodes - primaries }, (_, index) => primaries + index);
   const first = others.shift();
   if (first !== undefined) others.push(first);
-  // Each primary takes its replicas in turn; spare nodes are given out in a second round.
+  // Each primary gets its replicas in turn. Spare nodes are assigned in a second round.
   for (const [place, node] of others.entries()) {
     const primary =
       place < primaries * replicas ? Math.floor(place / replicas) : (place - primaries * replicas) % primaries;
@@ -71,7 +71,7 @@ export const clusterParts = (nodes: number, replicas: number): readonly ClusterP
   return parts;
 };
 
-/** Equal shares, with the ends of ranges rounded. */
+/** Returns the slot range of the primary at `index`. Slots are divided equally, with rounded boundaries. */
 const rangeOf = (index: number, primaries: number): ClusterPart => {
   const share = SLOTS / primaries;
   const endOf = (place: number): number =>
@@ -80,8 +80,8 @@ const rangeOf = (index: number, primaries: number): ClusterPart => {
 };
 
 /**
- * For each primary of a new cluster with slots: a hash tag, `{0}`, `{1}`, …, whose keys belong to it, in the order of
- * slots.
+ * Returns a hash tag (`{0}`, `{1}`, …) for each primary that has slots in the new cluster. Keys with that tag belong to
+ * that primary.
  */
 export const rangeKeys = (topology: Topology): readonly string[] => {
   const tags: string[] = [];
@@ -97,7 +97,7 @@ export const rangeKeys = (topology: Topology): readonly string[] => {
 const isIn = (slot: number, ranges: readonly SlotRange[]): boolean =>
   ranges.some(({ first, last }) => slot >= first && slot <= last);
 
-/** `host:port` of the nodes from which the topology's cluster is created; empty if it creates none. */
+/** Returns the `host:port` of the nodes from which the cluster is created. Empty if the topology creates no cluster. */
 export const clusterPlaces = ({ cluster, processes }: Topology): readonly string[] =>
   (cluster?.create ?? []).map((name) => {
     const process = processes.find((one) => one.name === name);
@@ -112,13 +112,13 @@ export const clusterPlaces = ({ cluster, processes }: Topology): readonly string
     return `${name}:${process.port}`;
   });
 
-/** The password of the cluster's nodes; undefined: there is none, or no cluster to create. */
+/** Returns the password of the cluster's nodes, or undefined if they have none or no cluster is created. */
 export const clusterPassword = ({ cluster, processes }: Topology): string | undefined => {
   const first = processes.find(({ name }) => name === cluster?.create[0]);
   return first === undefined ? undefined : (passwordOf(first) ?? undefined);
 };
 
-/** By process: `cluster-node-timeout` of each cluster node. */
+/** Returns the `cluster-node-timeout` of each cluster node, by process name. */
 export const nodeTimeouts = ({ processes }: Topology): ReadonlyMap<string, number> =>
   new Map(
     processes

@@ -14,25 +14,25 @@ import type { ProcessSpec, Topology } from './topology.ts';
 /** How DNS behaves without a fault. */
 export interface Dns {
   /**
-   * How long each machine caches an answer about a server's name, also that it does not exist. Kubernetes Services
-   * are not affected, since their addresses never change. Default: 0.
+   * How long each machine caches the result of looking up a server's name, including a negative result. Kubernetes
+   * Services are not affected, since their addresses never change. Default: 0.
    */
   readonly ttlMs?: number;
-  /** How long the answer takes that a name does not exist. Default: 0. */
+  /** How long the lookup of a name that does not exist takes. Default: 0. */
   readonly unknownNameMs?: number;
 }
 
 const FORWARDED = ['all', 'dotted', 'none'] as const;
 
-/** The DNS of a container in a Docker network. Its own names resolve only while it runs. */
+/** The DNS settings of a container in a Docker network. The container's names resolve only while it runs. */
 export interface DockerDns {
-  /** The names in its `/etc/hosts` (`extra_hosts`), which it never asks DNS for. */
+  /** The names in the container's `/etc/hosts` (`extra_hosts`), which resolve without DNS. */
   readonly hosts?: readonly string[];
   /** The unknown names that Docker forwards to the host's resolver; it denies others immediately. Default: `all`. */
   readonly forwards?: (typeof FORWARDED)[number];
 }
 
-/** The most names in `hosts`. */
+/** The maximum number of names in `DockerDns.hosts`. */
 export const HOSTS_MAX = 512;
 
 export const DNS: ObjectField = object<Dns>('Dns', 'how DNS behaves without a fault', {
@@ -53,11 +53,11 @@ export const DOCKER_DNS: ObjectField = object<DockerDns>(
   },
 );
 
-/** The settings that a process looks names up with. Containers that share a network share them. */
+/** Returns the DNS settings of a process. Containers that share a network have the same settings. */
 export const resolverOf = ({ processes }: Topology, { machine }: ProcessSpec): DockerDns =>
   Object.assign({}, ...processes.filter((one) => one.machine === machine).map(({ dockerDns }) => dockerDns));
 
-/** The names of a process that lead to its own address. Other names of a pod are Services. */
+/** Returns the names that resolve directly to a process's address. The other names of a pod are Services. */
 export const ownNamesOf = (
   { machines }: Topology,
   { name, aliases, machine, services = [] }: ProcessSpec,
@@ -69,6 +69,6 @@ export const ownNamesOf = (
   return pod.keepsAddress === true ? [] : all.filter((one) => isOfPod(one) && !services.includes(one));
 };
 
-/** The topology with these settings in place of its own. */
+/** Returns a copy of the topology with its DNS settings overridden by `dns`. */
 export const withDns = (topology: Topology, dns: Dns | undefined): Topology =>
   dns === undefined || Object.keys(dns).length === 0 ? topology : { ...topology, dns: { ...topology.dns, ...dns } };

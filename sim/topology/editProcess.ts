@@ -1,10 +1,10 @@
-/** Changed copies of a process, for experiments and fixes. */
+/** Functions that return modified copies of a process specification, for experiments and fixes. */
 import { configName } from '../../engine/index.ts';
 import type { ProcessSpec } from './topology.ts';
 
 export type Words = readonly string[];
 
-/** Edits the directives of a process, and those of its next definition. */
+/** Applies `edit` to the directives of a process, and to those of its next definition (`next`). */
 export const editLines = (process: ProcessSpec, edit: (lines: readonly Words[]) => readonly Words[]): ProcessSpec => ({
   ...process,
   directives: edit(process.directives),
@@ -15,11 +15,11 @@ const beginsWith = ([name = '', ...rest]: Words, [wanted = '', ...others]: Words
   configName(name.toLowerCase()) === configName(wanted) &&
   others.every((word, index) => rest[index]?.toLowerCase() === word.toLowerCase());
 
-/** The last line that begins with these words counts, as in a configuration file. */
+/** Returns the last directive that begins with `start`. As in a configuration file, the last one takes effect. */
 export const lineOf = ({ directives }: Pick<ProcessSpec, 'directives'>, start: Words): Words | undefined =>
   directives.findLast((words) => beginsWith(words, start));
 
-/** The new line takes the place of the last one with its `start`, since some directives must precede others. */
+/** Sets a directive. An existing directive is replaced in position, since some directives must precede others. */
 export const withDirective = (process: ProcessSpec, start: Words, values: Words): ProcessSpec =>
   editLines(process, (lines) => {
     const index = lines.findLastIndex((words) => beginsWith(words, start));

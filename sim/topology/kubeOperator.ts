@@ -1,8 +1,8 @@
 /**
- * A Kubernetes operator that manages a deployment, and what it gives the pods that it creates: probes, hooks and the
- * way in which they restart. `sim/operators` has its reconcile loops.
+ * Describes a Kubernetes operator that manages a deployment, and the probes, hooks and restart behaviour of the pods
+ * that it creates. The reconcile loops are in `sim/operators`.
  *
- * Always holds: what a machine or a process specifies stays as it is, so applying the defaults twice changes nothing.
+ * Invariant: what a machine or a process specifies stays as it is, so applying the defaults twice changes nothing.
  * Source, read for its behaviour and not run: spotahome/redis-operator at 632aa3da (`generator.go`);
  * OT-CONTAINER-KIT/redis-operator at 5dd04e17 (`k8sutils/statefulset.go`, `redisreplication_sentinel.go`).
  */
@@ -26,38 +26,42 @@ export interface KubeOperator {
    * - `RedisCluster`: a cluster of OT-CONTAINER-KIT's operator.
    */
   readonly resource: OperatedResource;
-  /** The name of its process and machine, which faults can target. */
+  /** The name of the operator's process and machine, which faults can target. */
   readonly name: string;
-  /** The Service that selects the pods which it has labelled as primary. It is an alias of the first primary. */
+  /**
+   * The Service that selects the pods which the operator has labelled as primary. It is an alias of the first primary.
+   */
   readonly primaryService?: string;
-  /** Settings that it applies with CONFIG SET. A restarted server lacks them until the next pass. */
+  /**
+   * Settings that the operator applies with CONFIG SET. A restarted server lacks them until the next reconcile pass.
+   */
   readonly directives?: ProcessSpec['directives'];
 }
 
-/** The name of an operator that has no other. */
+/** The default name of an operator. */
 export const KUBE_OPERATOR_NAME = 'redis-operator';
 
-/** The time between two passes of a reconcile loop; that of a cluster is shorter while all is well. */
+/** The interval between passes of a reconcile loop. A healthy cluster is reconciled more often. */
 export const RECONCILE_EVERY_MS = 30_000;
 
-/** The operator and the version of its source that was modelled. */
+/** Returns the name of the operator and the version of its source that was modelled. */
 export const operatorSoftware = ({ resource }: Pick<KubeOperator, 'resource'>): string =>
   resource === 'RedisFailover'
     ? 'spotahome/redis-operator 1.3.0-rc (632aa3da)'
     : 'OT-CONTAINER-KIT/redis-operator 0.26 (5dd04e17)';
 
 const GRACE_MS = 30_000;
-/** What the hook of OT-CONTAINER-KIT leaves of the grace period. */
+/** The part of the grace period that OT-CONTAINER-KIT's preStop hook leaves unused. */
 const HEADROOM_MS = 10_000;
 
-/** Kubernetes' default timing. */
+/** Kubernetes' default probe timing. */
 const USUAL = { delayMs: 0, everyMs: 10_000, timeoutMs: 1000, failures: 3, successes: 1 } as const;
 const LATE = { ...USUAL, delayMs: 30_000, timeoutMs: 5000 } as const;
 
 /** The probe that OT-CONTAINER-KIT's operator uses for both liveness and readiness. */
 export const PONG_PROBE: HealthProbe = { ...USUAL, asks: [{ command: ['PING'], wants: ['PONG'] }] };
 
-/** The probes of a RedisFailover's containers. `primaryName`: what its sentinels monitor. */
+/** Returns the probes of a RedisFailover's containers. `primaryName` is the name that its sentinels monitor. */
 export const failoverProbes = (
   kind: ProcessSpec['kind'],
   primaryName: string,
@@ -90,7 +94,7 @@ export const failoverProbes = (
         },
       };
 
-/** Makes the machines the pods that the topology's operator would create. */
+/** Turns the topology's machines into the pods that its operator would create. */
 export const withOperatedPods = <Type extends Pick<Topology, 'machines' | 'processes' | 'operator'>>(
   topology: Type,
 ): Type => {
@@ -136,7 +140,7 @@ const containerOf = (
     ? failoverProbes(process.kind, service?.name ?? '')
     : { liveness: PONG_PROBE, readiness: PONG_PROBE };
   if (process.kind === 'sentinel') {
-    // Clients ask a Service, which leaves out a sentinel that is not ready.
+    // Clients reach the sentinels through a Service, which excludes a sentinel that is not ready.
     if (isFailover) return { configFile: 'ofPod', probes, services: [process.name] };
     return { configFile: 'rewritten', ...(resource === 'RedisSentinel' ? { probes } : {}) };
   }

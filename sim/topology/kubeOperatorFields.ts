@@ -1,4 +1,4 @@
-/** The description of a Kubernetes operator in a scenario, and what a deployment must be like to have one. */
+/** The schema of a Kubernetes operator in a scenario, and the validation of the deployment that it manages. */
 import { said } from '../../engine/core/said.ts';
 import { type ObjectField, type Place, list, needed, object, or } from '../schema/field.ts';
 import { name, text, words } from '../schema/parameters.ts';
@@ -24,7 +24,7 @@ export const KUBE_OPERATOR: ObjectField = object<KubeOperator>(
   },
 );
 
-/** Reports what does not fit the topology's operator, and adds what that operator gives its pods. */
+/** Checks that the topology suits its operator, and adds the operator's pod defaults. */
 export const operatedTopology = (topology: Topology, { wrong }: Place): Topology => {
   const { operator, machines, processes, cluster } = topology;
   const waiting = machines.findIndex(({ pod }) => pod?.update?.strategy === 'operator');

@@ -1,14 +1,15 @@
 /**
- * Which files of a server are lost when its container ends. A simulated server has them all in one directory, wherever
- * they really are.
+ * Determines which files of a server are lost when its container exits. A simulated server keeps all its files in one
+ * directory, regardless of their real paths.
  *
- * Source: Kubernetes, "Volumes": a container restarts with the files of its image, and an `emptyDir` lasts as its pod.
+ * Source: Kubernetes, "Volumes": a container restarts with the files of its image, and an `emptyDir` lasts as long as
+ * its pod.
  */
 import { type ProcessSpec, directiveOf } from './topology.ts';
 
 export const NODES_SETTING = 'cluster-config-file';
 
-/** The directives with nodes.conf in the data directory. */
+/** Strips the directory from `cluster-config-file`, so that nodes.conf is in the data directory. */
 export const withNodesFileInData = (directives: ProcessSpec['directives']): ProcessSpec['directives'] =>
   directives.map((words) =>
     words[0] === NODES_SETTING ? words.map((word) => word.slice(word.lastIndexOf('/') + 1)) : words,
@@ -19,7 +20,10 @@ export interface LostFiles {
   readonly has: (path: string) => boolean;
 }
 
-/** Null: all files are kept. `keepsData`: whether the data is on a lasting volume, which a revision may have changed. */
+/**
+ * Returns the files lost in a restart or replacement, or null if all are kept. `keepsData` is true if the data is on a
+ * persistent volume, which a new revision may have changed.
+ */
 export const lostFiles = (
   spec: ProcessSpec | null,
   event: 'restart' | 'replacement',

@@ -1,5 +1,5 @@
 /**
- * A managed service, as its clients see it: one endpoint that leads to the primary. Providers do not publish how they
+ * A managed service as its clients see it: one endpoint that resolves to the primary. Providers do not publish how they
  * detect a failure, so the time until the endpoint moves is an input.
  */
 import { ConfigError } from '../../engine/core/errors.ts';
@@ -12,7 +12,7 @@ import { type Topology, directiveOf } from './topology.ts';
 export interface Managed {
   /** The DNS name that clients connect to. */
   readonly endpoint: string;
-  /** The assumed time from the loss of the primary until the endpoint leads to another. */
+  /** The assumed time from the loss of the primary until the endpoint resolves to a new primary. */
   readonly delayMs: number;
 }
 
@@ -38,7 +38,7 @@ export const MANAGED: ObjectField = object<Managed>(
   },
 );
 
-/** Reports what does not fit a managed service. */
+/** Checks that the topology suits its managed service, if it has one. */
 export const checkManaged = (topology: Topology, { wrong }: Place): Topology => {
   const { managed, machines, processes, cluster, operator, proxies } = topology;
   if (managed === undefined) return topology;
@@ -57,7 +57,7 @@ export const checkManaged = (topology: Topology, { wrong }: Place): Topology => 
 export const endpointPlace = ({ managed, processes: [first] }: Topology): string | null =>
   managed === undefined || first === undefined ? null : `${managed.endpoint}:${first.port}`;
 
-/** The topology with another delay. Throws `ConfigError` if it is not managed. */
+/** Returns the topology with a different failover delay. Throws `ConfigError` if it is not a managed service. */
 export const withFailoverDelay = (topology: Topology, delayMs: number): Topology => {
   const { managed } = topology;
   if (managed === undefined)

@@ -1,7 +1,7 @@
 /**
- * Sizes of memory as deployment files write them, in bytes.
+ * Parses the memory sizes of deployment files into bytes.
  *
- * Source: Docker, "Resource constraints" (units of 1024, the least limit); Kubernetes, "Quantity" (`m` is a
+ * Source: Docker, "Resource constraints" (units of 1024, the minimum limit); Kubernetes, "Quantity" (`m` is a
  * thousandth).
  */
 import { type ScenarioError, bytes, parseMemory } from '../../engine/index.ts';
@@ -12,9 +12,9 @@ const KIBI = 1024;
 const MEBI: number = 1024 * KIBI;
 const GIBI: number = 1024 * MEBI;
 const TEBI: number = 1024 * GIBI;
-/** Docker starts no container with less. */
+/** The smallest memory limit with which Docker starts a container. */
 const LIMIT_BYTES_MIN: number = 6 * MEBI;
-/** More than any machine has. */
+/** The cap on memory limits, which is more than any machine has. */
 export const LIMIT_BYTES_MAX: number = 1024 * TEBI;
 
 const DOCKER = /^(\d{1,15}(?:\.\d{1,9})?) ?([kmgt]?)(?:i?b)?$/i;
@@ -37,13 +37,13 @@ const QUANTITY_UNITS: Readonly<Record<string, number>> = {
   Ei: 1024 * 1024 * TEBI,
 };
 
-/** `512m`, `1.5g`, `64MB`; null: it is no size. */
+/** Parses a Docker size such as `512m`, `1.5g` or `64MB`. Returns null if it is invalid. */
 export const dockerBytes = (text: string): number | null => {
   const [, number, unit = ''] = DOCKER.exec(text.trim()) ?? [];
   return number === undefined ? null : Math.floor(Number(number) * (DOCKER_UNITS[unit.toLowerCase()] ?? 1));
 };
 
-/** `512Mi`, `1G`, `128e6`; null: it is no quantity. */
+/** Parses a Kubernetes quantity such as `512Mi`, `1G` or `128e6`. Returns null if it is invalid. */
 export const quantityBytes = (text: string): number | null => {
   const [, number, exponent, unit] = QUANTITY.exec(text.trim()) ?? [];
   if (number === undefined) return null;
@@ -53,7 +53,7 @@ export const quantityBytes = (text: string): number | null => {
   );
 };
 
-/** The limit, if the text is one. `wrong` makes the error with its place. */
+/** Validates and caps a memory limit parsed from `text`. `wrong` creates an error with the source location. */
 export const checkMemory = (text: string, size: number | null, wrong: (message: Sentence) => ScenarioError): number => {
   if (size === null) throw wrong(said`'${text}' is not a valid memory size`);
   if (size < LIMIT_BYTES_MIN)
@@ -61,9 +61,9 @@ export const checkMemory = (text: string, size: number | null, wrong: (message: 
   return Math.min(size, LIMIT_BYTES_MAX);
 };
 
-/** A size as redis.conf writes it; null if it is none. */
+/** Parses a size in redis.conf syntax. Returns null if it is invalid. */
 export const directiveBytes = (text: string = ''): number | null => parseMemory(bytes(text));
 
-/** The line `maxmemory` of a server; 0: there is none, or it says so. */
+/** Returns a server's `maxmemory` in bytes, or 0 if it has no limit. */
 export const maxmemoryOf = (process: Pick<ProcessSpec, 'directives'>): number =>
   directiveBytes(directiveOf(process, 'maxmemory')?.[0]) ?? 0;

@@ -1,48 +1,44 @@
 /**
- * What the entrypoint of Bitnami's cluster image does before each start of a node: it looks up the names of all nodes,
- * waits for those that nobody has, and puts new addresses into nodes.conf in the place of old ones. So a cluster
- * survives that all its containers move at once.
+ * Models the entrypoint of Bitnami's cluster image. Before each start of a node, it looks up the names of all nodes,
+ * waits until they resolve, and replaces old addresses in nodes.conf. This lets a cluster survive when all its
+ * containers change address simultaneously.
  *
- * Always holds: old addresses are those of this node's own last start. One that the node has heard of since then is not
- * replaced.
+ * Invariant: only the addresses recorded at this node's last start are replaced, not any that it has learnt since.
  * Source: bitnami/containers, `librediscluster.sh` (redis_cluster_update_ips) and `libnet.sh` (wait_for_dns_lookup),
  * read for their behaviour.
  */
 import { type Bytes, EMPTY, type Host, bytes, ms } from '../../engine/index.ts';
 import type { NodeNames } from './topology.ts';
 
-/** The container in which an entrypoint works. */
+/** An entrypoint's access to the container in which it runs. */
 export interface Container {
   /** The machine's current address. */
   readonly address: Bytes;
-  /** A file in the data directory; null: there is none. */
+  /** Reads a file in the data directory. Returns null if it does not exist. */
   read(file: Bytes): Bytes | null;
-  /** It is on the disk before anything else happens. */
+  /** Writes a file in the data directory. The write is durable immediately. */
   write(file: Bytes, text: Bytes): void;
-  /**
-   * What the sentinel in the same pod has written about its primary in an earlier life; null: there is none, or it
-   * never ran.
-   */
+  /** Returns the configuration that the pod's sentinel wrote when it last ran, or null if no sentinel has run there. */
   sentinelConf(): Bytes | null;
-  /** The configuration file of the data node in the same pod; null: it has not started yet. Missing on real servers. */
-  serverConf?(): Bytes | null;
   /**
-   * The address that a container's name has now; null: nobody has it. `whileRunning`: names go with their containers.
+   * Returns the configuration file of the pod's data node, or null if it has not started yet. Absent on real servers.
    */
+  serverConf?(): Bytes | null;
+  /** Resolves a container's name, or returns null. With `whileRunning`, only names of running containers resolve. */
   addressOf(name: string, whileRunning: boolean): Bytes | null;
-  /** Those of these `host:port` to which a service of the platform hands connections now. */
+  /** Returns the given `host:port` endpoints to which a platform Service currently routes connections. */
   served(places: readonly string[]): readonly string[];
 }
 
 const NODES_FILE = bytes('nodes.conf');
-/** The addresses of the last start: a name and an address a line. */
+/** The file that records the addresses at the last start, with a name and an address on each line. */
 const KNOWN_FILE = bytes('nodes.sh');
 
-/** At the first start of all nodes their names are known, and there is nothing to correct. */
+/** Records the addresses of all nodes at the first start, when all names resolve and nodes.conf needs no update. */
 export const rememberNodes = (container: Container, { names }: NodeNames): void =>
   remember(container, new Map(names.map((name) => [name, container.addressOf(name, false) ?? EMPTY])));
 
-/** Calls `done` when all names are known; if one is not in time, the process ends with status 1. */
+/** Waits until all node names resolve, updates nodes.conf and calls `done`. Exits with status 1 on timeout. */
 export const prepareNodes = (host: Host, container: Container, nodes: NodeNames, done: () => void): void => {
   const found = new Map<string, Bytes>();
   const next = (triesLeft: number): void => {

@@ -21,16 +21,16 @@ export const KUBERNETES_DELAYS: RestartDelays = { firstMs: 0, nextMs: 10_000, ma
 export const ON_STOP = ['forwards', 'ignores', 'exits'] as const;
 export const ON_SERVER_EXIT = ['exits', 'succeeds', 'stays'] as const;
 
-/** The process 1 of a container, such as a shell, where that is not the server. */
+/** A container's PID 1, such as a shell, when the server is not PID 1 itself. */
 export interface Wrapper {
   /**
-   * What it does at the stop signal. `forwards`: it passes the signal on, and waits for the server. `ignores`: the
-   * server runs until it is killed after the grace period. `exits`: the server is killed immediately.
+   * How the wrapper handles the stop signal. `forwards`: it passes the signal on, and waits for the server. `ignores`:
+   * the server runs until it is killed after the grace period. `exits`: the server is killed immediately.
    */
   readonly onStop: (typeof ON_STOP)[number];
   /**
-   * What it does when the server has exited. `exits`: it exits as the server did. `succeeds`: it exits with status 0,
-   * which `on-failure` does not restart. `stays`: the container keeps running, so no restart policy acts.
+   * How the wrapper reacts when the server exits. `exits`: it exits as the server did. `succeeds`: it exits with status
+   * 0, which `on-failure` does not restart. `stays`: the container keeps running, so no restart policy acts.
    */
   readonly onServerExit: (typeof ON_SERVER_EXIT)[number];
 }
@@ -61,7 +61,7 @@ export interface HealthProbe {
   readonly successes: number;
 }
 
-/** From the last answer of a container that hangs until the probe has failed, at least. */
+/** Returns the minimum time from the last reply of a hung container until the probe counts as failed. */
 export const patienceMs = ({ everyMs, timeoutMs, failures }: HealthProbe): number =>
   (failures - 1) * Math.max(everyMs, timeoutMs) + timeoutMs;
 
@@ -97,7 +97,10 @@ export interface HandOver {
   readonly isCoordinated?: boolean;
   /** How long the hook sleeps after it has requested the failover and waited for it. */
   readonly lingerMs?: number;
-  /** Go by the role of the container's own server, and wait for its demotion. Default: go by the sentinel's reply. */
+  /**
+   * Whether the hook checks the role of its own server and waits for its demotion. Default: it relies on the sentinel's
+   * reply.
+   */
   readonly awaitsDemotion?: boolean;
 }
 
@@ -106,13 +109,16 @@ export interface Sidecar {
   readonly everyMs: number;
   /** The time until a disagreement is checked again. */
   readonly recheckMs: number;
-  /** The number of rounds in a row without a sentinel's reply after which it sends SENTINEL RESET. */
+  /** The number of consecutive rounds without a sentinel's reply after which the sidecar sends SENTINEL RESET. */
   readonly resetAfter: number;
 }
 
 export const FAILOVER_SCRIPTS = ['sleep', 'demotion', 'cluster'] as const;
 
-/** The hook of an operator's pod, which orders a failover if its server is a primary. It does not pause writes. */
+/**
+ * The preStop hook of an operator's pod, which requests a failover if its server is a primary. It does not pause
+ * writes.
+ */
 export interface FailoverHook {
   /**
    * - `sleep`: SENTINEL FAILOVER, a sleep of `waitMs`, then SAVE.
@@ -120,7 +126,7 @@ export interface FailoverHook {
    * - `cluster`: CLUSTER FAILOVER on the most advanced replica.
    */
   readonly script: (typeof FAILOVER_SCRIPTS)[number];
-  /** The `host:port` of the sentinels behind the Service that it asks, the primary's name, and their password. */
+  /** The `host:port` of the sentinels behind the Service that the hook queries, with `primaryName` and `password`. */
   readonly sentinels?: readonly string[];
   readonly primaryName?: string;
   readonly password?: string;
@@ -131,7 +137,7 @@ export interface FailoverHook {
 export interface PreStop {
   readonly sleepMs?: number;
   readonly handOver?: HandOver;
-  /** Runs in place of the other fields. */
+  /** An operator's failover hook. If it is set, the other fields are ignored. */
   readonly failover?: FailoverHook;
 }
 
@@ -180,23 +186,25 @@ export interface Pod {
   readonly isSpare?: boolean;
   /** How the set is updated. Default: one pod at a time, as in a StatefulSet. */
   readonly update?: PodUpdate;
-  /** Whether its set is a Deployment, which replaces an evicted pod without waiting for the pod's node. */
+  /** Whether the pod belongs to a Deployment, which replaces an evicted pod without waiting for the pod's node. */
   readonly inDeployment?: boolean;
-  /** Whether it is created again only once all earlier pods of its set are ready (`podManagementPolicy: OrderedReady`). */
+  /**
+   * Whether the pod is recreated only once all earlier pods of its set are ready (`podManagementPolicy: OrderedReady`).
+   */
   readonly isOrdered?: boolean;
   /** How long the pod stays on a lost node before it is evicted (`tolerationSeconds`). Default: five minutes. */
   readonly toleratesMs?: number;
-  /** Whether its volume is attached to one node at a time, so that no successor starts while that node is lost. */
+  /** Whether the pod's volume attaches to one node at a time, so that no replacement starts while that node is lost. */
   readonly holdsVolume?: boolean;
 }
 
-/** A node without heartbeats counts as lost after this (`node-monitor-grace-period`), and its pods as not ready. */
+/** The time without heartbeats after which a node is lost and its pods are not ready (`node-monitor-grace-period`). */
 export const NODE_LOST_MS = 50_000;
 const TOLERATES_MS_DEFAULT = 300_000;
 
-/** Whether another pod takes its place after it is evicted from a lost node. */
+/** Whether the pod is replaced after it is evicted from a lost node. */
 export const leavesLostNode = (pod: Pod | undefined): pod is Pod =>
   pod?.inDeployment === true && pod.holdsVolume !== true;
 
-/** From the last heartbeat of its node until a pod is evicted. */
+/** Returns the time from the last heartbeat of a pod's node until the pod is evicted. */
 export const evictedAfterMs = ({ toleratesMs = TOLERATES_MS_DEFAULT }: Pod): number => NODE_LOST_MS + toleratesMs;

@@ -1,4 +1,4 @@
-/** The description of what the platform does with containers and pods: see `platform.ts`. */
+/** The schema of the container and pod settings in `platform.ts`. */
 import { flag, name, place, text, whole, words } from '../schema/parameters.ts';
 import { type ObjectField, list, needed, object, orNull } from '../schema/field.ts';
 import {
@@ -16,12 +16,12 @@ import {
   UPDATE_STRATEGIES,
 } from './platform.ts';
 
-/** An hour. */
+/** The upper limit of duration fields: one hour. */
 export const MS_MAX = 3_600_000;
 const QUESTIONS_MAX = 8;
 const WANTED_MAX = 8;
 const IN_A_ROW_MAX = 10_000;
-/** A day: longer than any run. */
+/** The upper limit of `toleratesMs`: one day, which is longer than any run. */
 export const TOLERATES_MS_MAX = 86_400_000;
 const PODS_MAX = 256;
 const PORT_MAX = 65_535;
