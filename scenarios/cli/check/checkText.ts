@@ -1,4 +1,7 @@
-/** What `faultline check` prints: the opening, a row for each fault, the findings, and the rows that fixes changed. */
+/**
+ * Formats the output of `faultline check`: the opening summary, a row for each fault, the findings, and the rows that
+ * fixes changed.
+ */
 import { binaryNote } from '../output/runTables.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type CheckTopic, summaryTexts } from '../../check/summary/checkOutcome.ts';
@@ -20,19 +23,19 @@ export interface Printed extends DeploymentCheck {
   readonly opening: readonly OpeningLine[];
   /** The files that `--fix` wrote. */
   readonly written: Written;
-  /** The command that shows one run of a fault, without its seed. */
+  /** Returns the command that shows a run of a fault case. The caller appends `--seed`. */
   readonly show: (cell: string) => string;
   /** The command that checks the same deployment. */
   readonly again: string;
-  /** Whether anything was asked that decides the exit status, or the check has failed. */
+  /** Whether an option that decides the exit status was given, or the check has failed. */
   readonly isGated: boolean;
   readonly locate: Locate;
 }
 
-/** How much is printed. `finding`: the ID of the only finding to show. */
+/** The level of detail of the output. `{ finding }` prints only the finding with that ID. */
 export type Detail = 'quiet' | 'brief' | 'verbose' | { readonly finding: string };
 
-/** `more`: further fields of the document. */
+/** Returns the output of `check --json`, with the fields of `more` appended. */
 export const checkJson = (
   { report, opening, findings, fixed, written, required, requirementSearch, ok, show }: Printed,
   more: object = {},
@@ -122,7 +125,7 @@ const inherentText = (style: Style, { inherent = [] }: CheckReport): string =>
     .join('\n');
 
 const QUALIFYING: readonly CheckTopic[] = ['coverage', 'omissions'];
-/** What the table has no column for, and only those who asked for it get. */
+/** Summary topics that the fault table has no column for. They appear only for checks that requested them. */
 const BEYOND_TABLE: readonly CheckTopic[] = ['applications', 'size'];
 
 const summaryText = (style: Style, { outcome }: CheckReport, isWanted: (topic: CheckTopic) => boolean): string =>
@@ -165,7 +168,7 @@ const totalLines = ({ report: { faults }, findings }: Printed): readonly string[
     : [`${plural(findings.length, 'finding')}: ${findings.map(({ id }) => id).join(', ')}`]),
 ];
 
-/** The requirements and the violated invariants. */
+/** Returns the lines that report the result of the requirements and any violated invariants. */
 const reasonLines = (style: Style, { report: { faults }, required }: Printed): readonly string[] => [
   ...(required === null
     ? []
@@ -178,7 +181,7 @@ const reasonLines = (style: Style, { report: { faults }, required }: Printed): r
   ),
 ];
 
-/** The commands that show the worst of each verdict. */
+/** Returns the commands that replay the worst run for each harmful or unmeasured verdict. */
 const worst = (style: Style, rows: readonly CheckRow[], show: (cell: string) => string): string => {
   const shown = (['loses data', 'needs a hand', 'down meanwhile', 'not measured'] as const).flatMap((verdict) =>
     rows

@@ -34,7 +34,7 @@ export const verdictText = (colours: Colours, row: Pick<CheckRow, 'verdict' | 'o
 export const lossText = ({ outcome }: Pick<CheckRow, 'outcome'>): string => worded(lossLabel(outcome.data));
 export const downtimeText = ({ outcome }: Pick<CheckRow, 'outcome'>): string => worded(downtimeLabel(outcome.downtime));
 
-/** `48 faults: available 40, recovers 4, …` */
+/** Formats the number of faults for each verdict, such as `48 faults: available 40, recovers 4, …`. */
 export const countsText = (rows: readonly CheckRow[]): string =>
   `${plural(rows.length, 'fault')}: ${SHOWN_VERDICTS.flatMap((verdict) => {
     const count = rows.filter((row) => shownVerdict(row) === verdict).length;
@@ -43,7 +43,10 @@ export const countsText = (rows: readonly CheckRow[]): string =>
       : [`${worded(verdictLabel(verdict))} ${count}`];
   }).join(', ')}`;
 
-/** The tables of single faults and of pairs. Without `hasLegend`, only their signs are explained. */
+/**
+ * Returns the tables of single faults and of fault pairs. Without `hasLegend`, only their symbols (`~`, `@`, `+N`) are
+ * explained.
+ */
 export const faultsText = (style: Style, report: CheckReport, hasLegend: boolean): readonly string[] => {
   const { faults, seeds } = report;
   const order: typeof byHarm = (left, right) => byHarm(left, right, report);
@@ -67,11 +70,11 @@ export const faultsText = (style: Style, report: CheckReport, hasLegend: boolean
   ];
 };
 
-/** One line for a row that has just been completed. */
+/** Formats a one-line result for a fault case whose runs have just finished. */
 export const rowLine = (colours: Colours, row: CheckRow): string =>
   say`${row.cell}: ${verdictText(colours, row)}; data loss ${lossText(row)}; downtime ${downtimeText(row)} (${plural(row.runs, 'run')})`;
 
-/** Fewer harmless faults than this are shown one by one. */
+/** The minimum number of harmless faults that are collapsed into one summary line. */
 const FOLDED_MIN = 4;
 
 const section = (style: Style, title: string, rows: readonly CheckRow[], order: typeof byHarm): string => {
@@ -118,7 +121,7 @@ const section = (style: Style, title: string, rows: readonly CheckRow[], order: 
   ].join('\n');
 };
 
-/** What the table has no column for. */
+/** Returns a line with the effects on the application that the table has no column for, if there are any. */
 const harmLines = (style: Style, { cell, app }: CheckRow): readonly string[] => {
   const harms = harmPhrases({ ...app?.harms, duplicates: 0 });
   return harms.length === 0 ? [] : [indent(wrap(style, `${cell}: ${worded(allOf(harms, 'list'))}`, 2))];
@@ -135,7 +138,7 @@ const appTexts = ({ app }: Pick<CheckRow, 'app'>): readonly string[] => {
   ];
 };
 
-/** Clients that the fault did not isolate noticed nothing, and all replicas were in sync in the end. */
+/** Whether a fault had no effect on the clients that it did not isolate, and all replicas ended up in sync. */
 const isHarmless = (row: CheckRow): boolean => {
   const { readOutageMs, app, problems, outcome } = row;
   return (
@@ -149,7 +152,7 @@ const isHarmless = (row: CheckRow): boolean => {
   );
 };
 
-/** `kill`, or `kill + power` of a pair. */
+/** Translates the name of a fault (`kill`) or of a fault pair (`kill + power`). */
 const faultText = (fault: string): string =>
   fault
     .split(' + ')

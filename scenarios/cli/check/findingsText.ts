@@ -1,4 +1,4 @@
-/** Findings in the terminal: each with its severity, its evidence, and its fix as a diff. */
+/** Formats findings for the terminal, each with its severity, its evidence, and its fix as a diff. */
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
 import { type FixWords, fixWords, severityLabel } from '../../check/findings/fixWords.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
@@ -8,13 +8,13 @@ import { listed } from '../../../sim/text/wording.ts';
 
 const FAULTS_MAX = 8;
 
-/** The lines that a finding is about. */
+/** Returns the locations in the user's files that a finding refers to. */
 export type Locate = (finding: Finding) => readonly Location[];
 
 export const findingsText = (style: Style, findings: readonly Finding[], locate: Locate): string =>
   `${style.colours.bold(say`Findings (each reproduced in a run)`)}\n${findings.map((finding) => findingText(style, finding, locate)).join('\n\n')}`;
 
-/** Why `--fix` does not write some fixes. */
+/** Returns a line for each fix that `--fix` does not write because it is rejected or must be made manually. */
 export const unwrittenLines = (findings: readonly Finding[]): readonly string[] =>
   findings.flatMap(({ id, mend, phrases = {} }) =>
     mend?.decision?.kind === 'rejected'
@@ -24,7 +24,7 @@ export const unwrittenLines = (findings: readonly Finding[]): readonly string[] 
         : [],
   );
 
-/** `compose.yaml:3, :13`. */
+/** Formats up to `max` distinct locations without repeating the file name, as in `compose.yaml:3, :13`. */
 export const placesText = (places: readonly Location[], max: number = Infinity): string => {
   const distinct = [...new Map(places.map((place) => [`${place.file}:${place.line}`, place])).values()];
   return [
@@ -56,7 +56,7 @@ export const findingText = (style: Style, finding: Finding, locate: Locate): str
   ].join('\n');
 };
 
-/** `columns`: the indentation. */
+/** Formats the paragraphs and numbered steps of a fix, indented by `columns` spaces. */
 export const fixText = (style: Style, { paragraphs, steps }: FixWords, columns: number): string =>
   [
     ...paragraphs.map((paragraph) => indented(style, worded(paragraph), columns)),
@@ -70,7 +70,7 @@ export const severityText = ({ red, yellow, dim }: Colours, severity: FindingSev
   ({ critical: red, high: red, medium: yellow, low: dim })[severity](worded(severityLabel(severity)));
 
 const diffLine = ({ red, green, dim }: Colours, line: string): string => {
-  // A file may contain escape sequences, which a terminal would obey.
+  // Replace control characters: the user's file may contain escape sequences that a terminal would interpret.
   const text = line.replace(/[^\P{Cc}\t]/gu, '?');
   if (/^(?:---|\+\+\+|@@) /.test(text)) return dim(text);
   return text.startsWith('+') ? green(text) : text.startsWith('-') ? red(text) : text;

@@ -14,14 +14,14 @@ import { styleFor } from '../../node/io/tables.ts';
 import { fixText, unwrittenLines } from './findingsText.ts';
 import { type Deployment, changedFiles, newPlaceFile } from '../../../sim/importers/fix/withFix.ts';
 
-/** Where the results of `--fix` go. */
+/** The paths that `--fix` needs in order to write its results. */
 export interface FixTargets {
   /** The placement file; null if there is none. */
   readonly place: string | null;
   readonly patch: string;
 }
 
-/** What `--fix` wrote. */
+/** The files that `--fix` wrote. */
 export interface Written {
   readonly copies: readonly string[];
   /** The patch file and the command that applies it; null if there is none. */
@@ -35,7 +35,7 @@ const CONTEXT = 3;
 const copyOf = (file: string, extension = extname(file)): string =>
   join(dirname(file), `${basename(file, extname(file))}.mended${extension}`);
 
-/** Throws `ConfigError` if one of the files exists already, or cannot be written. */
+/** Returns the paths for `--fix`. Throws `ConfigError` if an output file already exists or cannot be written. */
 export const fixTargets = (files: readonly string[], place: string | null): FixTargets => {
   const [first = ''] = files;
   const patch = copyOf(first, '.patch');
@@ -47,11 +47,11 @@ export const fixTargets = (files: readonly string[], place: string | null): FixT
   return { place, patch };
 };
 
-/** Writes all of the files or none. */
+/** Writes the fixed copies and the patch, either all or none. Prints a warning if there is no fix to write. */
 export const writeFixed = (before: Deployment, result: DeploymentCheck, targets: FixTargets): Written => {
   const { fixed, report } = result;
   const findings = result.findings.filter(({ mend }) => isUsable(mend) && !mend.isManual);
-  // On the other stream: a JSON document is alone on its own.
+  // Warnings go to stderr, so that with `--json` stdout contains only the JSON document.
   const warn = (line: string): void => void process.stderr.write(`faultline: ${line}\n`);
   if (fixed === null) {
     const unwritten = unwrittenLines(result.findings);
@@ -98,15 +98,18 @@ export const writeFixed = (before: Deployment, result: DeploymentCheck, targets:
   };
 };
 
-/** Whether the file's bytes are its old text. Those of a UTF-16 file are not. */
+/** Whether the bytes on disk match the text from before the fix, so that a patch applies. False for UTF-16 files. */
 const isOnDisk = ({ file, before }: ChangedFile): boolean =>
   existsSync(file) ? before !== null && readFileSync(file).equals(Buffer.from(before)) : before === null;
 
-/** Git does not patch through symbolic links. */
+/** Resolves the symbolic links in a path, because Git does not apply patches through them. */
 const realPath = (path: string): string =>
   existsSync(path) ? realpathSync(path) : join(realpathSync(dirname(path)), basename(path));
 
-/** Git accepts no path that leaves its directory: the current one if it has all files, else the nearest that does. */
+/**
+ * Returns the directory for `git apply`, which rejects paths outside it: the current directory if it contains all the
+ * files, otherwise their closest common ancestor.
+ */
 const baseOf = (files: readonly string[]): string => {
   const hasAll = (directory: string): boolean =>
     files.map((file) => relative(directory, file)).every((path) => !isAbsolute(path) && !path.startsWith(`..${sep}`));

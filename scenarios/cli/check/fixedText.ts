@@ -1,4 +1,4 @@
-/** What `check --fix` prints: the changes that it wrote, how to apply them, and what they make better and worse. */
+/** Formats the output of `check --fix`: the changes written, how to apply them, and which results they change. */
 import { rolloutWords, worseWords, isUsable } from '../../check/findings/fixWords.ts';
 import { NOTHING, SHOWN_VERDICTS, shownVerdict } from '../../check/rowLabels.ts';
 import type { CheckRow } from '../../check/table.ts';
@@ -10,7 +10,7 @@ import { fixText, unwrittenLines } from './findingsText.ts';
 
 type Fixed = NonNullable<Printed['fixed']>;
 
-/** Empty if there is nothing to say, as without `--fix`. */
+/** Returns the `--fix` section of the report. It is empty if there is nothing to report, as without `--fix`. */
 export const fixedText = (style: Style, result: Printed): string => {
   const { fixed, written, requirementSearch } = result;
   const line = (text: string): string => indent(wrap(style, text, 2));
@@ -40,7 +40,10 @@ export const fixedText = (style: Style, result: Printed): string => {
   ].join('\n');
 };
 
-/** Both tables side by side: only rows that changed, and those that are new; of pairs, which are many, only how many. */
+/**
+ * Shows the results before and after the fixes side by side, for changed and new rows only. Fault pairs are only
+ * counted, because there are many.
+ */
 const changesText = (style: Style, { report: before }: Printed, { report }: Fixed): readonly string[] => {
   const words = (row: CheckRow | undefined): readonly string[] =>
     row === undefined ? [NOTHING, '', ''] : [verdictText(style.colours, row), lossText(row), downtimeText(row)];
@@ -74,7 +77,7 @@ const changesText = (style: Style, { report: before }: Printed, { report }: Fixe
   ];
 };
 
-/** Which fixes were written, and how to apply them. */
+/** Returns the lines that list which fixes were written and how to apply them. */
 const appliedText = (
   style: Style,
   { findings, written: { patch }, requirementSearch }: Printed,

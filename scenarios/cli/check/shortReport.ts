@@ -1,6 +1,6 @@
 /**
- * What `faultline check` prints by default: the outcome, a short table, the findings with their places, each caution
- * once, the assumptions, and the next commands.
+ * The default report of `faultline check`: the outcome, a short table, the findings with their locations, deduplicated
+ * cautions, the assumptions, and the commands to run next.
  */
 import { isRoutine } from '../../../sim/importers/warnings.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
@@ -18,13 +18,16 @@ import { severityText, placesText } from './findingsText.ts';
 import { shortTable } from './shortTable.ts';
 
 const WIDTH = 100;
-/** Later findings are set as one paragraph each if the report would be longer. */
+/** The target length of the report, in lines. To fit, later findings are compacted to one paragraph each. */
 const LINES_MAX = 40;
-/** Warnings beyond this number are only counted, unless they are omissions. */
+/** The maximum number of warnings shown; the rest are counted. Warnings of unmodelled parts are always shown. */
 const WARNINGS_MAX = 3;
 const PLACES_MAX = 4;
 
-/** `more`: what was asked for besides, such as the requirements. It does not count towards the length. */
+/**
+ * Returns the sections of the default report. `more` holds extra sections, such as the requirements, which do not count
+ * towards `LINES_MAX`.
+ */
 export const shortReport = (given: Style, result: Printed, more: readonly string[]): readonly string[] => {
   const style = { ...given, width: Math.min(given.width, WIDTH) };
   const { report, findings, opening, topology } = result;
@@ -47,7 +50,7 @@ export const shortReport = (given: Style, result: Printed, more: readonly string
     result.isGated || opening[0]?.tone !== 'bad'
       ? []
       : [style.colours.dim(say`The exit status is 0, since neither --require nor --fail-on was given.`)];
-  // From the longest form to the shortest.
+  // Candidate layouts, from longest to shortest. The first that fits is used.
   const forms = [
     ...ordered.map((_, index) => [partsWith(ordered.length - index), [...status, ...commands]] as const),
     [partsWith(0), [...status, ...commands]] as const,
@@ -105,7 +108,7 @@ const warningLines = (style: Style, { warnings, outcome: { scope }, phrases = {}
     .slice(0, WARNINGS_MAX);
   const left = others.length - shown.length + unmodelledPhrases(scope).length;
   return [
-    // Each pod of a set has the same warnings.
+    // All pods of a set have the same warnings, so show each warning once.
     ...groupBy([...omissions, ...shown], (text) => text.replace(/: pod \S+:/, '')).map(([text]) =>
       inTheirWords(text, phrases),
     ),

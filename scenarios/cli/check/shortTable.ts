@@ -6,10 +6,10 @@ import { type CheckReport, runsIn } from '../../check/table.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, table, wrap } from '../../node/io/tables.ts';
 
-/** Further rows are only counted. */
+/** The maximum number of rows in the table. Further faults are only counted. */
 const ROWS_MAX = 9;
 const EVENTS_WIDTH = 54;
-/** The indent, the gaps and the narrowest last column. */
+/** The width reserved for the indentation, the gaps between columns and the last column at its narrowest. */
 const REST_WIDTH = 22;
 
 export const shortTable = (style: Style, report: CheckReport, topology: Topology): string => {
@@ -26,7 +26,7 @@ export const shortTable = (style: Style, report: CheckReport, topology: Topology
   return [harmTable(style, report, topology), indent(wrap(style, rest, 0))].filter((part) => part !== '').join('\n');
 };
 
-/** The faults that do harm, the likely ones first. Empty if there is none. */
+/** Formats the table of harmful faults, the likely ones first. Returns '' if no fault is harmful. */
 export const harmTable = (style: Style, report: CheckReport, topology: Topology): string => {
   const [head, ...body] = bySubject(faultLines(report, topology).slice(0, ROWS_MAX)).flatMap((own) => [
     [worded(own[0].subject), '', ''],

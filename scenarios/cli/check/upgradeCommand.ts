@@ -1,7 +1,4 @@
-/**
- * `faultline check … --upgrade-to VERSION`: the way of a deployment to another version, with a failure at each step of
- * it.
- */
+/** `faultline check … --upgrade-to VERSION`: simulates a rolling upgrade, with a fault injected at each step. */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { unknownName } from '../../../sim/text/nearest.ts';
@@ -27,10 +24,10 @@ import type { JsonDocuments } from '../output/jsonDocuments.ts';
 import type { OwnModules } from '../../node/runner/ownModules.ts';
 import { CheckDisplay } from './checkDisplay.ts';
 
-/** Each course is long, and differs little from seed to seed. */
+/** The default number of seeds per upgrade case. It is low because runs are long and vary little between seeds. */
 const SEEDS_DEFAULT = 3;
 
-/** `again`: the command without `--show`. */
+/** Runs the upgrade check and returns the exit status. `again` is the command line without `--show`. */
 export const upgradeCommand = async (
   topology: Topology,
   flags: CheckFlags,

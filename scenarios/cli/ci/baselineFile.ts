@@ -28,7 +28,7 @@ import { without } from '../../../sim/topology/editProcess.ts';
 
 /** The inputs of a check, for later comparisons. */
 export interface CheckInputs {
-  /** Identifies the simulated deployment, whatever its files are called. `null` if applications ran. */
+  /** A hash of the simulated deployment that ignores its file names, or `null` if applications ran. */
   readonly fingerprint: string | null;
   readonly firstSeed: number;
   /** The IDs of the findings whose search was completed. */
@@ -37,17 +37,17 @@ export interface CheckInputs {
   readonly known: readonly string[];
 }
 
-/** An earlier check. */
+/** The saved result of an earlier check, with which the current check is compared. */
 export interface Baseline {
   readonly file: string;
   readonly report: CheckReport;
-  /** Whether it predates outcomes. Such a report has fewer kinds of faults, and does not record `--only`. */
+  /** Whether the report predates the `outcome` field. Such reports have fewer fault kinds and omit `--only`. */
   readonly isOlder: boolean;
-  /** Whether it is of the same deployment, of which its release modelled less. */
+  /** Whether the deployment is unchanged, but the release that wrote the baseline modelled less of it. */
   readonly isRemodelled?: boolean;
-  /** The ids of the findings in its files. */
+  /** The IDs of the findings in the baseline's deployment files. */
   readonly findings: readonly string[];
-  /** Those of them whose fix was not safe to deploy directly. */
+  /** The IDs of the baseline's findings whose fix was not safe to deploy directly. */
   readonly hazardous?: readonly string[];
   readonly required: { readonly ok: boolean; readonly line: string } | null;
   readonly inputs: CheckInputs;
@@ -76,7 +76,10 @@ const fingerprintOf = (topology: Topology, ignored: readonly string[] = []): str
   return createHash('sha256').update(json).digest('hex');
 };
 
-/** What is now modelled may have been an omission then. */
+/**
+ * Whether the baseline's fingerprint differs only because this release models more of the same deployment. The baseline
+ * may list the newly modelled parts as omissions.
+ */
 const isRemodelled = ({ inputs, outcome }: Document, topology: Topology): boolean => {
   if (inputs === undefined || !isOfEarlierRules(inputs) || inputs.fingerprint === fingerprintOf(topology)) return false;
   const { omissions } = outcome.scope;
@@ -84,7 +87,7 @@ const isRemodelled = ({ inputs, outcome }: Document, topology: Topology): boolea
   return [topology, earlier].some((one) => fingerprintOf(one, LATER_FIELDS) === inputs.fingerprint);
 };
 
-/** The inputs of a finished check. */
+/** Returns the inputs of a finished check, which its report stores for use as a baseline. */
 export const inputsOf = (
   { topology, report }: Pick<DeploymentCheck, 'topology' | 'report'>,
   { firstSeed = 1, findings, apps = [] }: CheckDeploymentOptions,
@@ -105,7 +108,10 @@ export const inputsOf = (
 
 const words = (all: string): readonly string[] => all.trim().split(/\s+/);
 
-/** The rules of the releases that did not record them: the first one, and the one that added `gist`. */
+/**
+ * The finding rules of releases whose reports did not list them. `FIRST_RULES` belong to the first release;
+ * `SECOND_RULES` came with the release that added `gist`.
+ */
 const FIRST_RULES = words(`
   cluster-without-replicas cluster-without-spare-majority down-after-too-long down-after-too-short empty-password
   min-replicas-needs-every-replica min-replicas-unset no-restart-policy no-sentinels no-volume
@@ -181,7 +187,7 @@ const documentOf = (isOlder: boolean): Field => {
 type Document = CheckReport &
   Partial<Pick<Baseline, 'required' | 'inputs'>> & { readonly findings: readonly Finding[] };
 
-/** `topology`: the deployment that is being checked. Throws `ConfigError` or `ScenarioError`. */
+/** Reads the baseline file for `topology`, the deployment being checked. Throws `ConfigError` or `ScenarioError`. */
 export const readBaseline = (file: string, topology: Topology): Baseline => {
   const found = existsSync(file) ? readTextFile(file).trim() : null;
   // A shell empties the file before the command starts, if it is also the target of `>`.
@@ -192,7 +198,7 @@ export const readBaseline = (file: string, topology: Topology): Baseline => {
   return parseBaseline(file, found, topology);
 };
 
-/** The baseline in a text. Throws `ConfigError` or `ScenarioError`. */
+/** Parses and validates the JSON of a baseline. Throws `ConfigError` or `ScenarioError`. */
 export const parseBaseline = (file: string, json: string, topology: Topology): Baseline => {
   let value: unknown;
   try {
@@ -222,7 +228,7 @@ export const parseBaseline = (file: string, json: string, topology: Topology): B
   };
 };
 
-/** The stored messages are not validated, so they are not used. */
+/** Drops the messages stored in a row's outcome, which are not validated. Unmeasured values get a fixed reason. */
 const withOwnReasons = (row: CheckRow): CheckRow => {
   const { data, downtime } = row.outcome;
   const unknown = notMeasured(phrase('unmeasured.older'));

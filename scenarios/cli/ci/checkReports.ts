@@ -1,4 +1,4 @@
-/** The outputs of `check` that a CI system reads: which are asked for, and their JUnit and annotation forms. */
+/** Writes the requested CI reports of `check`, and renders the JUnit XML and GitHub annotations. */
 import { resolve } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';

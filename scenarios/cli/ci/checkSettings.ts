@@ -1,6 +1,6 @@
 /**
- * What `check` is asked to do: its flags, completed from `faultline.yaml`, and the files that these name or that are
- * found. A flag replaces the file's value; `--env` replaces one variable.
+ * Resolves the settings of `check` from its flags and `faultline.yaml`, and locates the deployment files. A flag
+ * overrides the value in the file; `--env` overrides a single variable.
  */
 import { existsSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -23,13 +23,13 @@ import type { LoadOptions } from '../../check/checkDeployment.ts';
 export interface CheckSettings {
   readonly config: ConfigFile | null;
   readonly paths: DeploymentPaths;
-  /** The given flags, and those that the configuration file stands for. */
+  /** The command-line flags, merged with the equivalent settings from the configuration file. */
   readonly flags: CheckFlags;
-  /** What was chosen without being typed, for standard error. */
+  /** A notice for stderr that names the files that were chosen automatically, or null if none is needed. */
   readonly chosen: string | null;
 }
 
-/** Throws `ConfigError` or `ScenarioError`. */
+/** Merges the command line with `faultline.yaml` and finds the deployment. Throws `ConfigError` or `ScenarioError`. */
 export const checkSettings = (named: readonly string[], given: CheckFlags): CheckSettings => {
   const file = given.config === false ? null : (given.config ?? configHere());
   const config = file === null ? null : readConfig(file);
@@ -72,7 +72,7 @@ export const withFoldersSearched = ({ files, overrides }: DeploymentPaths): Depl
 
 const isFolder = (path: string): boolean => path !== STDIN_ARGUMENT && existsSync(path) && statSync(path).isDirectory();
 
-/** A path of the configuration file that must exist. */
+/** Resolves a path given in the configuration file. Throws `ConfigError` if the path does not exist. */
 const existing = (config: ConfigFile, key: string, path: string): string => {
   const found = pathIn(config, path);
   if (existsSync(found)) return found;
@@ -95,7 +95,7 @@ const flagsOf = (config: ConfigFile, given: CheckFlags): CheckFlags => {
     typeof placement === 'string' && given.place === undefined ? existing(config, 'placement', placement) : undefined;
   const info = given.info ?? config.values.info?.map((path, index) => existing(config, `info[${index}]`, path));
   const { slowDns, dnsTtl, cache, supervised } = config.values;
-  // The same file also serves a check without an application.
+  // Ignore `progress` without `--app`, so that the same file also works for a check with no application.
   const progress = given.app === undefined ? undefined : [config.values.progress ?? []].flat();
   const ofRuns = { progress, profile: profiles, chart, as, place, spread, supervised, within, info, slowDns, dnsTtl };
   const ofGate = {
@@ -114,7 +114,7 @@ const flagsOf = (config: ConfigFile, given: CheckFlags): CheckFlags => {
   );
 };
 
-/** Reads the deployment's files, and standard input if it is one of them. Rejects with what cannot be read. */
+/** Reads the deployment's files, including standard input if it is listed. Rejects if a file cannot be read. */
 export const readDeployment = async ({ files, overrides }: DeploymentPaths): Promise<readonly DeploymentFile[]> => {
   const input = [...files, ...overrides].includes(STDIN_ARGUMENT) ? await readStandardInput() : '';
   return deploymentFiles(files, { file: overrides }, (file) =>
@@ -122,7 +122,7 @@ export const readDeployment = async ({ files, overrides }: DeploymentPaths): Pro
   );
 };
 
-/** The placement from a file of its own or from the configuration file, or `null`. Throws `ScenarioError`. */
+/** Reads the placement from its own file or the configuration file; `null` if there is none. Throws `ScenarioError`. */
 export const readPlacement = ({
   config,
   flags: { place },
@@ -133,17 +133,17 @@ export const readPlacement = ({
     : { file: config.file, text: config.placementText, isExcerpt: true };
 };
 
-/** The size from the flags and the configuration file. A flag replaces one field. Throws `ConfigError`. */
+/** Returns the dataset size from the configuration file, with fields overridden by flags. Throws `ConfigError`. */
 export const sizeIn = ({ config, flags }: CheckSettings): SizeChoice => {
   const choice = sizeChoiceOf(flags);
   const { size: own } = config?.values ?? {};
-  // `--info` is a flag too.
+  // Like any other flag, `--info` takes precedence over the size in the configuration file.
   const isReplaced = flags.info !== undefined && config?.values.info === undefined;
   const speeds = own?.speeds === undefined ? {} : { speeds: { ...own.speeds, ...choice.size?.speeds } };
   return { ...choice, size: { ...(isReplaced ? {} : own), ...choice.size, ...speeds } };
 };
 
-/** The arguments with which another command gets the same configuration file, or none. */
+/** Returns the `--config` or `--no-config` argument that gives another command the same configuration. */
 export const configWords = ({ config, flags }: CheckSettings): readonly string[] => {
   if (config !== null) return [`--config ${quoteArgument(config.file)}`];
   return flags.config === false ? ['--no-config'] : [];

@@ -1,7 +1,7 @@
 /**
  * Compares a check with its baseline: faults, findings and requirements.
  *
- * Always holds: every fault of either report is compared, or listed with the reason why it is not. A deployment that
+ * Invariant: every fault of either report is compared, or listed with the reason why it is not. A deployment that
  * has not changed does not regress because of other seeds.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
@@ -60,7 +60,7 @@ export interface Comparison {
   readonly gaps: readonly Gap[];
 }
 
-/** The present check. */
+/** The current check, which is compared with the baseline. */
 export interface Present extends Pick<DeploymentCheck, 'report' | 'required'> {
   /** The findings in the user's files. */
   readonly findings: readonly Finding[];
@@ -139,7 +139,7 @@ const isResampled = ({ inputs, report }: Baseline, present: Present): boolean =>
   );
 };
 
-/** Why a report has no row for a fault, if the deployment may have that fault. */
+/** Returns why a report skipped a fault, or null if the report would include the fault if its deployment had it. */
 const skipOf = ({ outcome, seeds }: CheckReport, { cell, kinds }: CheckRow): 'notRun' | 'notSelected' | null => {
   if (outcome.coverage.notRun.includes(cell)) return 'notRun';
   return !cell.includes(outcome.coverage.only ?? '') || (kinds.length > 1 && seeds.pairs === 0) ? 'notSelected' : null;
@@ -211,7 +211,7 @@ const sizeText = (size: Scope['size']): Said =>
     ? said`a tiny dataset`
     : said`${amountText(size.data)} in ${size.keys} keys at ${rateText(size.writeRate)}`;
 
-/** Results at different sizes differ even if the deployment does not. */
+/** Reports a difference in dataset size or speeds, which can change results even for an unchanged deployment. */
 const sizeGaps = (then: Scope['size'], now: Scope['size']): readonly Gap[] => {
   if (then?.data !== now?.data || then?.keys !== now?.keys || then?.writeRate !== now?.writeRate) {
     const why = said`The declared size differs, which can change results: ${sizeText(now)} now, and ${sizeText(then)} in the baseline`;
@@ -221,9 +221,9 @@ const sizeGaps = (then: Scope['size'], now: Scope['size']): readonly Gap[] => {
   return gap('size', speeds, said`These speeds differ from those of the baseline, which can change results`);
 };
 
-/** Whether the faults that a finding covers did as much harm in the baseline, which then only lacked a name for it. */
+/** Whether the faults that a finding covers were just as harmful in the baseline, so that only the finding is new. */
 const isOldHarm = ({ covers = [] }: Finding, { report, inputs }: Baseline, { regressions }: Part): boolean => {
-  // With --only, neither table may have the faults.
+  // With `--only`, the covered faults may be missing from both reports.
   const mayOverlook = isOfEarlierRules(inputs);
   return (
     covers.some((name) => mayOverlook || report.faults.some(({ cell }) => cell === name)) &&
@@ -273,7 +273,7 @@ const breaks = (report: CheckReport, part: string, { survives }: Requirements): 
   return judgeRequirements(parseRequirements(part), { ...report, faults }, []).broken.length > 0;
 };
 
-/** Judges the rows of the baseline by the present requirements, one by one: it may have had others, or none. */
+/** Evaluates each current requirement on both reports, since the baseline may have had other requirements or none. */
 const compareRequirements = (baseline: Baseline, { report, required, require }: Present): Part => {
   if (require === null || required === null) return { regressions: [], improvements: [], gaps: [] };
   const all = parseRequirements(require);

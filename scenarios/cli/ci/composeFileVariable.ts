@@ -9,7 +9,9 @@ import { ScenarioError } from '../../../engine/core/errors.ts';
 import { readEnvFile } from '../../../sim/importers/compose/envFile.ts';
 import { readTextFile } from '../../node/io/files.ts';
 
-/** Empty if the variable is not set. The environment takes precedence over the folder's `.env`. */
+/**
+ * Returns the files listed in `COMPOSE_FILE`, if it is set. The environment takes precedence over the folder's `.env`.
+ */
 export const composeFilesOf = (folder: string): readonly string[] => {
   const variables = variablesIn(join(folder, '.env'));
   const valueOf = (name: string): string | undefined => process.env[name] || variables.get(name);
@@ -19,7 +21,7 @@ export const composeFilesOf = (folder: string): readonly string[] => {
     .map((path) => (isAbsolute(path) ? path : join(folder, path)).split(sep).join('/'));
 };
 
-/** The importer reports a file that cannot be read. */
+/** Reads the variables of a `.env` file. Returns none for an unreadable file, which the importer reports later. */
 const variablesIn = (file: string): ReadonlyMap<string, string> => {
   try {
     const text = existsSync(file) ? readTextFile(file) : '';

@@ -133,7 +133,7 @@ const isRefused = (parse: () => unknown): boolean => {
   }
 };
 
-/** Checks the values that have the syntax of a flag. */
+/** Validates the settings that share their syntax with a command-line flag, such as requirements and durations. */
 const checkSyntax = (config: Config, place: Place): Config => {
   const { require = [], within, budget } = config;
   const parts = [require].flat();
@@ -160,7 +160,7 @@ const checkSyntax = (config: Config, place: Place): Config => {
   return config;
 };
 
-/** The description of the whole file. */
+/** The schema of `faultline.yaml`. */
 export const CONFIG: ObjectField = object<Config>(
   'Config',
   'the settings of a deployment check (faultline.yaml)',
@@ -211,7 +211,7 @@ export const CONFIG: ObjectField = object<Config>(
 
 /** The text of `faultline.schema.json`. */
 export const configSchemaText = (): string => {
-  // Unlike the texts of a scenario, a reason may have any length and several lines.
+  // Unlike strings in a scenario, the `reason` of an accepted finding may have any length and several lines.
   const withFreeReason = (key: string, value: unknown): unknown =>
     key === 'reason' ? { type: 'string', pattern: '\\S', description: REASON.says } : value;
   return `${JSON.stringify(schemaOf(CONFIG), withFreeReason, 1)}\n`;

@@ -9,16 +9,16 @@ import { readField } from '../../../sim/schema/readField.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { CONFIG, type Config } from './configFields.ts';
 
-/** The name that `init` writes, and its other spelling. */
+/** The accepted names of the configuration file. `faultline init` writes the first. */
 export const CONFIG_NAMES: readonly [string, string] = ['faultline.yaml', 'faultline.yml'];
 
 /** A valid configuration file. */
 export interface ConfigFile {
   readonly file: string;
   readonly values: Config;
-  /** The line of a key such as `accept.findings[0].id`, or else of the closest key around it. */
+  /** Returns the line number of a key such as `accept.findings[0].id`, or else of its closest enclosing key. */
   readonly lineOf: (key: string) => number;
-  /** An inline placement as the text of a placement file, with each name on its line of `file`. */
+  /** The inline `placement` as the text of a placement file that keeps the line numbers of `file`, or null. */
   readonly placementText: string | null;
 }
 
@@ -30,11 +30,11 @@ export const configHere = (): string | null => {
   return first;
 };
 
-/** A path from the configuration file, as seen from the current folder. Importers expect slashes. */
+/** Resolves a path that is relative to the configuration file. Uses forward slashes, which importers expect. */
 export const pathIn = ({ file }: ConfigFile, path: string): string =>
   (isAbsolute(path) ? path : join(dirname(file), path)).split(sep).join('/');
 
-/** Throws `ScenarioError` with every problem of the file. */
+/** Parses and validates a configuration file. Throws a `ScenarioError` that lists all its problems. */
 export const readConfig = (file: string, text: string = readTextFile(file)): ConfigFile => {
   const tree = readStrictYaml(text, file);
   const lines = new Map(linesIn(tree, ''));
@@ -63,7 +63,10 @@ class PlacedProblems extends Problems {
   }
 }
 
-/** YAML reads `7.0` as 7. The validator's own message would quote the value, which may be a password. */
+/**
+ * Checks that all `env` values are strings, since YAML reads `7.0` as 7. The generic validator is not used, because its
+ * message would quote the value, which may be a password.
+ */
 const checkVariables = (tree: YamlValue, problems: Problems): void => {
   const env = entryAt(tree, 'env')?.value;
   if (env?.kind === 'scalar' && env.value !== null) problems.add('env', said`must be a map of names to values`);
@@ -85,7 +88,7 @@ const linesIn = (value: YamlValue, key: string): readonly (readonly [string, num
   return children.flatMap(([inner, line, child]) => [[inner, line] as const, ...linesIn(child, inner)]);
 };
 
-/** Keys under which a team may have commented out every line. Elsewhere, an empty value is a mistake. */
+/** Keys that may be empty, because a user may comment out all their items. Any other empty value is an error. */
 const MAY_BE_EMPTY: readonly string[] = ['accept', 'findings', 'omissions', 'overrides', 'profiles', 'env'];
 
 const plain = (value: YamlValue): unknown => {
@@ -98,7 +101,9 @@ const plain = (value: YamlValue): unknown => {
   );
 };
 
-/** The value as JSON whose keys and items are on their original lines, so that the importer's errors name those. */
+/**
+ * Serialises YAML as JSON with every key and item on its original line, so that importer errors cite the right line.
+ */
 const onSameLines = (root: YamlValue): string => {
   let reached = 1;
   const downTo = (line: number): string => {

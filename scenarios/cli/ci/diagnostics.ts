@@ -1,6 +1,6 @@
 /**
- * The problems of a check as one list, each with its place in the repository. SARIF, GitHub annotations and the
- * Markdown summary render it. Its texts are in English, like those of all files that the command writes.
+ * Collects the problems of a check in one list, each with its location in the repository. SARIF, GitHub annotations and
+ * the Markdown summary render this list. Messages are in English, as in all files that the command writes.
  */
 import { inWords } from '../../../sim/text/phrase.ts';
 import type { Finding, FindingSeverity } from '../../check/findings/finding.ts';
@@ -16,15 +16,15 @@ import { fixWords } from '../../check/findings/fixWords.ts';
 export interface Diagnostic {
   /** The id of a finding, or a key of `OTHER_RULES`. */
   readonly rule: string;
-  /** Tells it from other problems of its rule, and does not change with lines or measurements. */
+  /** Distinguishes this problem from others of the same rule. Does not depend on line numbers or measurements. */
   readonly subject: string;
   readonly severity: FindingSeverity;
   readonly message: string;
-  /** At least one. Paths are relative to the root of the repository; `STDIN_NAME` is no path. */
+  /** The problem's locations, relative to the repository root. Standard input appears as `STDIN_NAME`. */
   readonly locations: readonly [Location, ...Location[]];
-  /** Whether it fails the check. */
+  /** Whether this problem fails the check. */
   readonly fails: boolean;
-  /** Set for a finding. */
+  /** The finding and its evaluation, if this problem is a finding. */
   readonly judged?: JudgedFinding;
 }
 
@@ -38,7 +38,7 @@ export const OTHER_RULES = {
   'unused-acceptance': 'An accepted finding was not found',
 } as const;
 
-/** Where the problems of a check are looked up. */
+/** The context needed to map the problems of a check to files and lines. */
 export interface Sources {
   readonly locator: Locator;
   readonly config: ConfigFile | null;
@@ -50,7 +50,7 @@ export interface Sources {
 export const findingWords = ({ phrases = {} }: Finding, line: string): string =>
   inWords((Object.hasOwn(phrases, line) ? phrases[line] : undefined) ?? line);
 
-/** What shows a finding, and what to do about it. */
+/** Returns the lines that describe a finding's evidence, its fix and the steps to apply the fix. */
 export const findingDetails = (finding: Finding): readonly string[] => {
   const { proof } = finding;
   const words = (line: string): string => findingWords(finding, line);
@@ -62,7 +62,7 @@ export const findingDetails = (finding: Finding): readonly string[] => {
   ];
 };
 
-/** All problems, those that fail the check first. */
+/** Returns all problems of a check, starting with those that make it fail. */
 export const diagnosticsOf = (
   printed: Printed,
   gate: Gate,
