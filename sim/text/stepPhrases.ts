@@ -446,7 +446,7 @@ export const STEPS = {
 
 type CodeOf<Key> = Key extends `story.${infer Code}.why` ? Code : never;
 
-/** `repair` is told as `injected`. */
+/** The code of a step in an explanation. Every kind of plan step must have a code of the same name. */
 export type StepCode = Covering<CodeOf<keyof typeof STEPS>, KindName>;
 
 export const isStepCode = (code: string): code is StepCode => Object.hasOwn(STEPS, `story.${code}.why`);

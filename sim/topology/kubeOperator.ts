@@ -2,8 +2,8 @@
  * Describes a Kubernetes operator that manages a deployment, and the probes, hooks and restart behaviour of the pods
  * that it creates. The reconcile loops are in `sim/operators`.
  *
- * Invariant: what a machine or a process specifies stays as it is, so applying the defaults twice changes nothing.
- * Source, read for its behaviour and not run: spotahome/redis-operator at 632aa3da (`generator.go`);
+ * Invariant: explicit machine and process settings are kept (except `restart`), so applying the defaults twice changes
+ * nothing. Source, read for its behaviour and not run: spotahome/redis-operator at 632aa3da (`generator.go`);
  * OT-CONTAINER-KIT/redis-operator at 5dd04e17 (`k8sutils/statefulset.go`, `redisreplication_sentinel.go`).
  */
 import { INFO_REPLICATION, SENTINEL_COMMAND } from '../../engine/index.ts';
