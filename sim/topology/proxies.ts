@@ -1,4 +1,4 @@
-/** The proxies of a topology: where they lead, and how clients reach them. */
+/** Queries about a topology's proxies: which servers they forward to, and how clients reach them. */
 import { type Section, backendsOf, noticesWithinMs } from '../proxy/proxyConfig.ts';
 import { readProxyConfig } from '../proxy/readConfig.ts';
 import type { MachineSpec, ProcessSpec, Topology } from './topology.ts';
@@ -6,13 +6,13 @@ import { addressAt, isLoopback } from './addresses.ts';
 
 type Deployed = Pick<Topology, 'processes' | 'proxies'>;
 
-/** The servers, and then the proxies. */
+/** Returns the topology's servers, followed by its proxies. */
 export const allProcesses = ({ processes, proxies = [] }: Deployed): readonly ProcessSpec[] => [
   ...processes,
   ...proxies,
 ];
 
-/** The servers at this port of the machines that have this name or address. */
+/** Returns the servers that listen on `host:port`. The host may be a name or an address. */
 export const serversAt = (
   { machines, processes }: Pick<Topology, 'machines' | 'processes'>,
   { host, port }: { readonly host: string; readonly port: number },
@@ -24,7 +24,7 @@ export const serversAt = (
   return processes.filter((one) => one.port === port && meant.has(one.machine));
 };
 
-/** The backends behind the proxy's port for writes. */
+/** Returns the backends behind the port on which the proxy accepts writes. */
 export const writeBackendsOf = ({ directives, port }: ProcessSpec): readonly Section[] => {
   const config = readProxyConfig(directives);
   return config.frontends.filter(({ ports }) => ports.includes(port)).flatMap((one) => backendsOf(config, one));
@@ -56,7 +56,8 @@ export const portsOf = ({ directives }: ProcessSpec): readonly number[] =>
   readProxyConfig(directives).frontends.flatMap(({ ports }) => ports);
 
 /**
- * The `host:port` that clients use: a name that all proxies share, or else the first proxy. Null: there is no proxy.
+ * Returns the `host:port` at which clients reach the proxies, or null if there are none. The host is an alias that all
+ * proxies share, or else the first proxy's name.
  */
 export const proxyPlace = ({ proxies = [] }: Deployed): string | null => {
   const [first] = proxies;
@@ -67,11 +68,11 @@ export const proxyPlace = ({ proxies = [] }: Deployed): string | null => {
 export const proxiesNoticeWithinMs = ({ proxies = [] }: Deployed): number =>
   Math.max(0, ...proxies.map(({ directives }) => noticesWithinMs(readProxyConfig(directives))));
 
-/** The first alias that all these proxies have. */
+/** Returns the first alias that all the given proxies share. */
 export const sharedName = (proxies: readonly ProcessSpec[]): string | undefined =>
   proxies[0]?.aliases.find((alias) => proxies.every(({ aliases }) => aliases.includes(alias)));
 
-/** The topology with only the proxies that lead to its servers, and only the machines on which something runs. */
+/** Removes the proxies that forward to none of the topology's servers, and the machines on which nothing runs. */
 export const withOwnProxies = (topology: Topology): Topology => {
   const { proxies: all = [], ...rest } = topology;
   const proxies = all.filter((proxy) => serversBehind(topology, proxy).length > 0);
@@ -83,7 +84,7 @@ export const withOwnProxies = (topology: Topology): Topology => {
   };
 };
 
-/** An address for a proxy's machine: the one that it asks for if that is free, or else the first free one. */
+/** Returns an address for a proxy's machine: `wanted` if it is free, or else the first free address. */
 export const freeAddress = (machines: readonly MachineSpec[], wanted: string = addressAt(0)): string => {
   const taken = new Set(machines.map(({ address }) => address));
   let address = wanted;
@@ -91,6 +92,6 @@ export const freeAddress = (machines: readonly MachineSpec[], wanted: string = a
   return address;
 };
 
-/** The proxies without the places where they were defined, for digests. */
+/** Returns the proxies without their `origin`, so that digests do not depend on where they were defined. */
 export const proxiesWithoutOrigins = ({ proxies }: Deployed): { readonly proxies?: readonly object[] } =>
   proxies === undefined ? {} : { proxies: proxies.map(({ origin: _origin, ...proxy }) => proxy) };

@@ -1,4 +1,4 @@
-/** Phrases from a file of unknown origin. What they say is only ever shown; their size and depth are bounded. */
+/** Validates messages from an untrusted file. They are only ever displayed, and their size and depth are bounded. */
 import type { Phrase } from '../text/phrase.ts';
 import { ANYTHING, TEXT, entries, record } from '../schema/stored.ts';
 import { readAs } from '../schema/readField.ts';
@@ -19,7 +19,7 @@ const phraseAt = (depth: number): Field => {
 
 const PHRASES = entries(PHRASES_MAX, phraseAt(0));
 
-/** By their English words. */
+/** Validates a table of messages that is keyed by their English text. */
 export const readPhrases = (value: unknown, path: string): Readonly<Record<string, Phrase>> =>
   Object.fromEntries(
     Object.entries(readAs<Record<string, Phrase>>(PHRASES, value, path)).map(([line, phrase]) => [

@@ -1,18 +1,18 @@
-/** Commands that sentinels need, and that data nodes know under another name or not at all. */
+/** Finds commands that sentinels need but that data nodes have renamed or disabled. */
 import { COMMAND_SLAVEOF } from '../../engine/index.ts';
 import type { ProcessSpec, Topology } from './topology.ts';
 
-/** A failover cannot do without these. */
+/** The commands that a sentinel needs for a failover. */
 const NEEDED: readonly string[] = [COMMAND_SLAVEOF.toUpperCase(), 'CONFIG', 'CLIENT', 'EXEC', 'INFO', 'PING'];
 
 export interface RenamedCommand {
   readonly command: string;
-  /** Its new name, which is a secret; empty if it is disabled. */
+  /** The command's new name, which is a secret. Empty if the command is disabled. */
   readonly to: string;
   readonly nodes: readonly ProcessSpec[];
 }
 
-/** Those that some sentinel has no matching `sentinel rename-command` for. */
+/** Returns the renamed commands for which some sentinel lacks a matching `sentinel rename-command`. */
 export const renamedUnknown = ({ processes }: Topology): readonly RenamedCommand[] =>
   NEEDED.flatMap((command) => {
     const nameOn = ({ directives }: ProcessSpec): string | undefined =>

@@ -1,7 +1,7 @@
-/** When a server takes snapshots by itself. */
+/** Reads a server's `save` directives, which set when it takes snapshots automatically. */
 import type { ProcessSpec } from './topology.ts';
 
-/** Seconds and changes, as Redis has them if no `save` is given. */
+/** Redis's default save points, as pairs of seconds and changes. */
 const SAVE_DEFAULT: readonly number[] = [3600, 1, 300, 100, 60, 10_000];
 
 export const savePointsOf = ({

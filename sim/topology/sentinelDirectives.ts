@@ -1,8 +1,8 @@
 /**
- * Makes a sentinel's configuration in the form that topologies have: a list of words for each line. Importers and
- * scenario scripts all use it, so the order is always the same.
+ * Builds a sentinel's configuration as directives, with a list of arguments for each line. All importers and scenario
+ * scripts use this module, so the order is always the same.
  *
- * Always holds: settings about host names come before the first `sentinel monitor`, since that line already resolves a
+ * Invariant: settings about host names come before the first `sentinel monitor`, since that line already resolves a
  * name.
  * Source: sentinel.conf of Redis 7.0.
  */
@@ -10,7 +10,7 @@ import type { ProcessSpec } from './topology.ts';
 
 type Directives = ProcessSpec['directives'];
 
-/** Redis's defaults in milliseconds. */
+/** Redis's default for `down-after-milliseconds`. */
 export const DOWN_AFTER_MS_DEFAULT = 30_000;
 export const FAILOVER_TIMEOUT_MS_DEFAULT = 180_000;
 export const SENTINEL_PORT = 26_379;
@@ -26,9 +26,9 @@ export interface SentinelConfiguration {
   readonly parallelSyncs: number;
   /** The sentinel's own port. */
   readonly port: number;
-  /** The password that clients need. */
+  /** The password that clients need to connect to the sentinel. */
   readonly password?: string | undefined;
-  /** The password for the data nodes. */
+  /** The user with which the sentinel logs in to the data nodes. `primaryPassword` is the password. */
   readonly primaryUser?: string | undefined;
   readonly primaryPassword?: string | undefined;
   /** Whether host names are resolved, and announced instead of addresses. Both are off by default. */
@@ -36,11 +36,11 @@ export interface SentinelConfiguration {
   readonly announcesNames: boolean;
   readonly announceIp?: string | undefined;
   readonly announcePort?: number | undefined;
-  /** 40 hexadecimal digits; if missing, the first start draws them. */
+  /** The sentinel's ID, 40 hexadecimal digits. By default it is generated at the first start. */
   readonly id?: string;
   readonly knownReplicas?: readonly { readonly host: string; readonly port: number }[];
   readonly knownSentinels?: readonly { readonly host: string; readonly port: number; readonly id: string }[];
-  /** Further lines, added at the end. */
+  /** Extra directives, added at the end. */
   readonly more?: Directives;
 }
 
@@ -72,15 +72,13 @@ export const sentinelDirectives = (wanted: SentinelConfiguration): Directives =>
   ];
 };
 
-/** The primary in `sentinel monitor`. */
+/** Returns the primary's address from the first `sentinel monitor` directive, or null if there is none. */
 export const monitoredServer = (directives: Directives): { readonly host: string; readonly port: number } | null => {
   const words = directives.find(isMonitor);
   return words === undefined ? null : { host: words[3] ?? '', port: Number(words[4]) };
 };
 
-/**
- * The same configuration with the primary at another place. If that was a known replica, the old primary becomes one.
- */
+/** Points `sentinel monitor` at another address. If that was a known replica, the old primary replaces it as one. */
 export const withMonitored = (directives: Directives, host: string, port: number): Directives => {
   const old = monitoredServer(directives);
   return directives.map((words) => {

@@ -1,6 +1,6 @@
 /**
- * What clients must know of a deployment's sentinels: their addresses, and the names under which they monitor
- * primaries. It is read from the configuration, so it works for imported and for built deployments.
+ * Finds the addresses of a deployment's sentinels and the primary names that they monitor, for use by clients. Both are
+ * read from the directives, so imported and built deployments work alike.
  */
 import type { SentinelService } from '../scenario.ts';
 import type { ProcessSpec, Topology } from './topology.ts';

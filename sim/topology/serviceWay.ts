@@ -1,6 +1,6 @@
 /**
- * How a client reaches a deployment's service: finds the right way from the configuration, and tells what is wrong with
- * one that cannot work.
+ * Derives from the configuration how clients connect to a deployment, and explains why a client's connection settings
+ * cannot work.
  */
 import { ScenarioError, protectsWhenBound } from '../../engine/index.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
@@ -12,10 +12,13 @@ import { sentinelServices } from './sentinelService.ts';
 import { type ProcessSpec, type Topology, directiveOf, passwordOf } from './topology.ts';
 import { portsOf, proxyPlace, serversBehind } from './proxies.ts';
 
-/** Names to list at most; further ones are counted. */
+/** The maximum number of names listed in a message. Further names are only counted. */
 const NAMES_SHOWN_MAX = 12;
 
-/** Through its endpoint or proxy, by its sentinels, as a cluster, or directly to its primary. An error if several are possible. */
+/**
+ * Returns how clients connect: as cluster clients, through an endpoint or proxy, through sentinels, or directly to the
+ * primary. Returns an error if there is no primary or the choice is ambiguous.
+ */
 export const serviceWay = (topology: Topology): Locator | ScenarioError => {
   const wrong = (why: Sentence): ScenarioError => new ScenarioError(said`${topology.name}: ${why}`);
   const spares = new Set(topology.machines.filter(({ pod }) => pod?.isSpare === true).map(({ name }) => name));
@@ -42,7 +45,7 @@ export const serviceWay = (topology: Topology): Locator | ScenarioError => {
 
 const placeOf = ({ name, aliases, port }: ProcessSpec): string => `${aliases[0] ?? name}:${port}`;
 
-/** Why the client's way leads to no server of this deployment; null: the configuration shows no error. */
+/** Returns why a client cannot connect to this deployment, or null if the configuration shows no problem. */
 export const wrongWay = (topology: Topology, client: Pick<ClientSpec, 'name'> & Locator): Wording | null => {
   const { name, sentinel, sentinelOnce, cluster, server } = client;
   const service = sentinel ?? sentinelOnce;
@@ -64,19 +67,19 @@ export const wrongWay = (topology: Topology, client: Pick<ClientSpec, 'name'> & 
   );
 };
 
-/** A proxy that listens at this `host:port`. */
+/** Returns the proxy that listens on the given `host:port`, if any. */
 export const proxyAt = (topology: Topology, place: string | undefined): ProcessSpec | undefined =>
   topology.proxies?.find((proxy) =>
     portsOf(proxy).some((port) => placesOf(topology, { ...proxy, port }).includes(place ?? '')),
   );
 
-/** All `host:port` of a process: its names, those of its machine, and its address. */
+/** Returns every `host:port` of a process: one for its name, each alias and its machine's address. */
 const placesOf = ({ machines }: Topology, { name, aliases, machine, port }: ProcessSpec): readonly string[] => {
   const address = machines.find((one) => one.name === machine)?.address;
   return [name, ...aliases, ...(address === undefined ? [] : [address])].map((host) => `${host}:${port}`);
 };
 
-/** A client tries several places in turn, so it is an error only if none of them exists. */
+/** Returns an error message if none of a client's endpoints exists. One is enough, since the client tries each. */
 const strangers = (
   topology: Topology,
   kind: ProcessSpec['kind'],
@@ -93,7 +96,7 @@ const strangers = (
 };
 
 /**
- * Why a server cannot be reached from another machine, or refuses clients from there; null: it can, and accepts them.
+ * Returns why a server is unreachable from other machines or refuses their clients, or null if it accepts them.
  * Source: bind, protected-mode and cluster-announce-ip of Redis 7.0's redis.conf.
  */
 const whyClosed = (topology: Topology, places: readonly string[]): Wording | null => {

@@ -9,18 +9,18 @@ export const SPEED_NAMES = ['network', 'disk', 'save', 'load', 'write', 'flush',
 export type SpeedName = (typeof SPEED_NAMES)[number];
 
 /**
- * How many bytes a second each server can handle:
+ * The throughput of each server, in bytes per second:
  *
- * - `network`: send.
- * - `disk`: write to its disk, or read from it.
- * - `save`, `load`: put into a snapshot, or take from one, in bytes of memory.
- * - `write`: execute as write commands.
- * - `flush`: free.
- * - `fork`: share with a child process.
+ * - `network`: sending over the network.
+ * - `disk`: writing to or reading from its disk.
+ * - `save`, `load`: saving or loading a snapshot, in bytes of memory.
+ * - `write`: executing write commands.
+ * - `flush`: freeing memory.
+ * - `fork`: sharing memory with a forked child process.
  */
 export type Speeds = Readonly<Record<SpeedName, number>>;
 
-/** How much a deployment holds, and how much is written to it. In a cluster, both are divided evenly among the shards. */
+/** The dataset size and write rate of a deployment. In a cluster, both are divided evenly among the shards. */
 export interface DatasetSize {
   /** The memory that all keys use, in bytes. */
   readonly data: number;
@@ -28,19 +28,19 @@ export interface DatasetSize {
   readonly writeRate: number;
   /** The number of keys. Default: one for each KiB. */
   readonly keys?: number;
-  /** The number of write commands a second. Default: each has the size of a key. */
+  /** The number of write commands a second. By default, each write is assumed to have the size of a key. */
   readonly writesPerSecond?: number;
   /** Speeds that differ from the defaults. */
   readonly speeds?: Partial<Speeds>;
 }
 
-/** A size with all defaults filled in. */
+/** A `DatasetSize` with all defaults filled in. */
 export interface SizeModel {
   readonly shards: number;
-  /** Of one shard. */
+  /** The dataset size of one shard. `writeBytesPerSecond` is also per shard. */
   readonly dataBytes: number;
   readonly writeBytesPerSecond: number;
-  /** Of a typical key, and of a typical write. */
+  /** The size of a typical key. `writeBytes` is the size of a typical write. */
   readonly keyBytes: number;
   readonly writeBytes: number;
   readonly speeds: Speeds;
@@ -86,15 +86,15 @@ export const sizeModelOf = (size: DatasetSize, shards: number): SizeModel => {
 export const shardsOf = (topology: Topology): number =>
   Math.max(1, partsOf(topology).filter((part) => part.kind === 'primary' && part.slots.length > 0).length);
 
-/** Null if the topology declares no size. */
+/** Returns the topology's size model, or null if it declares no size. */
 export const sizeModelIn = (topology: Topology): SizeModel | null =>
   topology.size === undefined ? null : sizeModelOf(topology.size, shardsOf(topology));
 
-/** The topology with this size; unchanged if there is none. */
+/** Returns the topology with the given size, or unchanged if `size` is undefined. */
 export const withSize = (topology: Topology, size: DatasetSize | undefined): Topology =>
   size === undefined ? topology : { ...topology, size };
 
-/** Another size and rate of the same kind of data: keys and writes keep their own sizes. */
+/** Scales a dataset to another size and write rate, keeping the size of each key and each write. */
 export const resized = (size: DatasetSize, data: number, writeRate: number): DatasetSize => {
   const { keys, writesPerSecond, ...others } = size;
   return {
@@ -108,30 +108,33 @@ export const resized = (size: DatasetSize, data: number, writeRate: number): Dat
   };
 };
 
-/** The same size on machines that are `factor` times as fast in every respect. */
+/** Returns `size` with every speed multiplied by `factor`. */
 export const atSpeed = (size: DatasetSize, factor: number): DatasetSize => {
   const { speeds } = sizeModelOf(size, 1);
   return { ...size, speeds: Object.fromEntries(SPEED_NAMES.map((name) => [name, Math.ceil(speeds[name] * factor)])) };
 };
 
-/** Estimates for one shard, in ms. They size runs and propose fixes; results come from runs. */
+/** Estimated durations for one shard, in ms. They only serve to plan runs and propose fixes; results come from runs. */
 export interface SizeTimes {
   readonly forkMs: number;
   readonly saveMs: number;
   readonly loadMs: number;
-  /** From the fork until the replica has loaded the snapshot. */
+  /** The duration of a full sync, from the fork until the replica has loaded the snapshot. */
   readonly syncMs: number;
-  /** The same, plus the time to apply what was written meanwhile. */
+  /** `syncMs` plus the time that the replica needs to apply the writes made during the sync. */
   readonly inSyncMs: number;
 }
 
-/** What copy-on-write adds to the memory of a server during one save. */
+/** Returns the bytes that copy-on-write adds to a server's memory during one save. */
 export const copiedInSave = (
   { dataBytes, writeBytesPerSecond, writeBytes }: SizeModel,
   { saveMs }: SizeTimes,
 ): number => copiedBytes(dataBytes, (writeBytesPerSecond / writeBytes) * (saveMs / MS_PER_SECOND));
 
-/** `replicas`: how many sync at the same time. `isDiskless`: the snapshot is sent while it is saved. */
+/**
+ * Estimates fork, save, load and sync times when `replicas` replicas sync simultaneously. With `isDiskless`, the
+ * snapshot is sent while it is being saved.
+ */
 export const sizeTimesOf = (model: SizeModel, replicas: number, isDiskless: boolean): SizeTimes => {
   const { dataBytes, writeBytesPerSecond: rate, speeds } = model;
   const at = (...limits: readonly number[]): number => (dataBytes / Math.min(...limits)) * MS_PER_SECOND;

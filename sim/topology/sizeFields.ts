@@ -1,4 +1,4 @@
-/** How a size is written in scenarios, in `faultline.yaml` and on the command line: `20GB`, `30MB/s`, `10Gbit/s`. */
+/** Parses sizes and rates in scenarios, `faultline.yaml` and command-line options: `20GB`, `30MB/s`, `10Gbit/s`. */
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { BYTES_PER_MIB } from '../../engine/core/units.ts';
 import { type Described, type Field, type ObjectField, type Place, either, needed, object } from '../schema/field.ts';
@@ -11,9 +11,9 @@ export type Amount = number | string;
 /** A dataset size and write rate; see `DatasetSize`. */
 export interface WrittenSize {
   readonly data: Amount;
-  /** Default: 0. */
+  /** The growth of the replication stream, such as `30MB/s`. Default: 0. */
   readonly writeRate?: Amount;
-  /** A count, or a text such as `20M`. */
+  /** The number of keys, as a number or a string such as `20M`. */
   readonly keys?: number | string;
   readonly writesPerSecond?: number;
   readonly speeds?: Readonly<Partial<Record<SpeedName, Amount>>>;
@@ -23,10 +23,10 @@ const AMOUNT = /^(\d{1,15}(?:\.\d{1,9})?) ?([kmgt]?)(bit|bps|i?b?)(\/s)?$/i;
 const AMOUNT_MAX = 1024 * 1024 * 1024 * BYTES_PER_MIB;
 const KEYS_MAX = 1e12;
 const SPEED_MIN = BYTES_PER_MIB;
-/** A key takes at least this much memory, and a command this much of the stream. */
+/** The minimum size of a key in memory, and of a command in the replication stream. */
 const ITEM_BYTES_MIN = 16;
 
-/** In bytes; null if it is no amount, or if it is a rate although `isRate` is false. */
+/** Parses an amount into bytes. Returns null if it is invalid, or if it is a rate and `isRate` is false. */
 export const parseAmount = (amount: Amount, isRate: boolean): number | null => {
   if (typeof amount === 'number') return Math.floor(amount);
   const [, digits, prefix = '', unit = '', perSecond] = AMOUNT.exec(amount.trim()) ?? [];
@@ -39,14 +39,14 @@ export const parseAmount = (amount: Amount, isRate: boolean): number | null => {
   return size > AMOUNT_MAX ? null : Math.floor(size);
 };
 
-/** A count such as `500000`, `500,000` or `20M`; null if the text is none. */
+/** Parses a key count such as `500000`, `500,000` or `20M`. Returns null if it is invalid. */
 const parseKeys = (written: string): number | null => {
   const [, digits, unit = ''] = /^(\d{1,13}(?:\.\d{1,6})?)([km]?)$/i.exec(written.replace(/[,_]/g, '')) ?? [];
   const keys = Math.floor(Number(digits) * ({ k: 1e3, m: 1e6 }[unit.toLowerCase()] ?? 1));
   return keys >= 1 && keys <= KEYS_MAX ? keys : null;
 };
 
-/** `wrong` gets the name of the field. The result is meaningless if it was called. */
+/** Parses a written size. Calls `wrong` for each invalid field, in which case the result is meaningless. */
 export const readSize = (written: WrittenSize, wrong: (name: string, what: Sentence) => void): DatasetSize => {
   const read = (name: string, amount: Amount, isRate: boolean, min: number): number => {
     const size = parseAmount(amount, isRate);
@@ -111,7 +111,7 @@ const SIZE_FIELDS: Described<WrittenSize> = {
   speeds: object('Speeds', 'the speeds of each server, such as 200MB/s', SPEEDS),
 };
 
-/** A size whose other fields come from elsewhere, such as INFO. Its amounts are not read yet. */
+/** The schema of a size whose missing fields come from elsewhere, such as INFO. It leaves amounts unparsed. */
 export const PARTIAL_SIZE: ObjectField = object<Partial<WrittenSize>>('Size', 'the dataset size and write rate', {
   ...SIZE_FIELDS,
   data: DATA,

@@ -1,4 +1,4 @@
-/** Whether a deployment can hold its declared size at all, without any fault. */
+/** Checks whether a deployment can sustain its declared dataset size and write rate, even without faults. */
 import { type Said, said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import { amountText, rateText } from '../text/wording.ts';
@@ -6,7 +6,7 @@ import { directiveBytes, maxmemoryOf } from './memorySizes.ts';
 import { type SizeModel, sizeModelIn, sizeTimesOf } from './size.ts';
 import { type ProcessSpec, type Topology, directiveOf } from './topology.ts';
 
-/** A server needs time for other work too. */
+/** The largest fraction of a server's throughput that writes may use, since it has other work too. */
 const BUSY_SHARE_MAX = 0.9;
 const SYNC_HOURS_MAX = 12;
 const MS_PER_HOUR = 3600 * MS_PER_SECOND;
@@ -21,7 +21,7 @@ export const replicasPerShard = ({ cluster, machines, processes }: Topology): nu
       machines.every(({ name, pod }) => name !== process.machine || pod?.isSpare !== true),
   ).length;
 
-/** Why the size is impossible; null if it is possible, or if none is declared. */
+/** Returns why the deployment cannot sustain its declared size, or null if it can or no size is declared. */
 export const sizeProblem = (topology: Topology): Said | null => {
   const model = sizeModelIn(topology);
   if (model === null) return null;

@@ -1,6 +1,7 @@
 /**
- * Adds pods that are not there yet, with names, addresses and IDs of their own: those to which a set can be scaled up,
- * and those that a Deployment starts while the old ones are still there: in a rolling update, or after an eviction.
+ * Adds spare pods, which do not exist at the start of a run, each with its own name, address and ID. They are used when
+ * a set is scaled up, and when a Deployment starts a new pod while the old one still exists (in a rolling update or
+ * after an eviction).
  *
  * Source: Kubernetes, "StatefulSets: ordinal index", "Scale a StatefulSet" and "Deployments: max surge".
  */
@@ -12,7 +13,7 @@ import type { MachineSpec, ProcessSpec, Topology } from './topology.ts';
 import { allProcesses } from './proxies.ts';
 import { without } from './editProcess.ts';
 
-/** The topology itself if the set has no pods, or their names no ordinals. */
+/** Adds `count` spare pods to a set. Changes nothing if the set has no pods or their names have no ordinals. */
 export const withSparePods = (topology: Topology, set: string, count: number): Topology => {
   const pods = topology.machines.filter(({ pod }) => pod?.set === set);
   const last = pods.at(-1);
@@ -56,7 +57,7 @@ export const withCopies = (topology: Topology, server: ProcessSpec, count: numbe
 
 const SUCCESSOR = '-new';
 
-/** Adds a successor for each pod that may need one, unless its set has spare pods already. */
+/** Adds a spare replacement for each pod that `needsOne` selects, unless its set has spare pods already. */
 export const withSuccessors = (topology: Topology, needsOne: (pod: Pod) => boolean): Topology => {
   const { machines } = topology;
   const hasSpares = new Set(machines.flatMap(({ pod }) => (pod?.isSpare === true ? [pod.set] : [])));
@@ -102,7 +103,7 @@ const withSpares = (
   return { ...topology, machines, processes, ...(proxies.length === 0 ? {} : { proxies }) };
 };
 
-/** A sentinel in another pod has another ID. */
+/** Copies a process's directives for another pod, applying `renamed` and giving a sentinel a new ID. */
 const directivesIn = (
   { directives }: ProcessSpec,
   { name }: MachineSpec,
@@ -112,7 +113,7 @@ const directivesIn = (
     words[0] === 'sentinel' && words[1] === 'myid' ? ['sentinel', 'myid', toHex(sha1(utf8(name)))] : words.map(renamed),
   );
 
-/** The same process in another pod. */
+/** Copies a process into another pod, replacing the old pod's name and address. */
 const likeness = (process: ProcessSpec, from: MachineSpec, to: MachineSpec): ProcessSpec => {
   const own = new RegExp(`(?<![\\w.-])${from.name.replaceAll('.', '\\.')}(?![\\w])`, 'g');
   const renamed = (word: string): string => (word === from.address ? to.address : word.replace(own, to.name));
@@ -125,7 +126,7 @@ const likeness = (process: ProcessSpec, from: MachineSpec, to: MachineSpec): Pro
     aliases: aliases.map(renamed),
     origin: renamed(process.origin),
     directives: directivesIn(process, to, renamed),
-    // It asks the one whose likeness it is, too.
+    // The copy also queries the sentinel in the pod that it was copied from.
     ...(entrypoint === undefined || ask === null
       ? {}
       : {
@@ -134,7 +135,7 @@ const likeness = (process: ProcessSpec, from: MachineSpec, to: MachineSpec): Pro
   };
 };
 
-/** Where the others of the set ask this pod: a name in their domain, or its address. */
+/** Returns the `host:port` of this pod's sentinel, in the form that the other sentinels have: DNS name or address. */
 const placeIn = ({ name, address }: MachineSpec, [other = '']: readonly string[]): string => {
   const [host = '', port = ''] = other.split(':');
   return `${isAddress(host) ? address : name + host.slice(host.indexOf('.'))}:${port}`;

@@ -1,8 +1,8 @@
 /**
- * A user's start script as a topology holds it, so that it runs again at each start: the commands of its containers,
- * what they read, and what the first start left.
+ * A user's start script as stored in a topology, so that it can run at every start: the commands of its containers,
+ * their inputs, and the results of the first start.
  *
- * Always holds: its texts contain no password, only a token for a member of `secrets`.
+ * Invariant: a script's strings contain no passwords, only tokens that refer to elements of `secrets`.
  */
 import { type ObjectField, list, needed, object } from '../schema/field.ts';
 import { type Parameter, address, flag, text, whole, words } from '../schema/parameters.ts';
@@ -10,9 +10,9 @@ import { type Parameter, address, flag, text, whole, words } from '../schema/par
 /** A file of a container. */
 export interface ScriptFile {
   readonly path: string;
-  /** Absent if the file exists, but its text is not known. */
+  /** The file's contents. Absent if the file exists but its contents are unknown. */
   readonly text?: string;
-  /** Whether it is mounted read-only or alone, so that a server cannot replace it. */
+  /** Whether the file is mounted read-only or individually, so that a server cannot replace it. */
   readonly isPinned?: boolean;
 }
 
@@ -21,34 +21,37 @@ const LIFETIMES = ['always', 'pod', 'start'] as const;
 /** A mounted directory. */
 export interface ScriptVolume {
   readonly path: string;
-  /** The volume and the directory in it. Containers of a pod share the files of the same name. */
+  /** Identifies the volume and the directory in it. Mounts with the same name in a pod share their files. */
   readonly name: string;
-  /** How long its files last: always, as long as the pod, or for one start. */
+  /** How long the directory's files last: permanently, as long as the pod, or for one start. */
   readonly lasts: (typeof LIFETIMES)[number];
 }
 
 const IMAGE_SHELLS = ['dash', 'ash', 'alpine'] as const;
 
-/** What `/bin/sh` is: dash in Debian, or the ash of BusyBox, whose other programs the image then has too. `alpine` is ash with musl's regular expressions. */
+/**
+ * The image's `/bin/sh`: Debian's dash, or BusyBox's ash, which implies BusyBox's other programs too. `alpine` is ash
+ * with musl's regular expressions.
+ */
 export type ImageShell = (typeof IMAGE_SHELLS)[number];
 
 /** A container that runs a script. */
 export interface ScriptContainer {
-  /** The key of its command in the deployment's file, for use in messages. */
+  /** The key of the container's command in the deployment file, for use in messages. */
   readonly key: string;
   readonly command: readonly string[];
-  /** Absent if the image is not known. */
+  /** The image's `/bin/sh`. Absent if the image is unknown. */
   readonly sh?: ImageShell;
-  /** The variables that it uses, as `NAME=value`. */
+  /** The environment variables that the script uses, as `NAME=value`. */
   readonly environment: readonly string[];
   readonly files: readonly ScriptFile[];
   readonly directories: readonly string[];
   readonly volumes: readonly ScriptVolume[];
-  /** The directories that may have other files than those in `files`. */
+  /** The directories that may contain files not listed in `files`. */
   readonly unlisted: readonly string[];
-  /** The paths in those directories that are known not to exist. */
+  /** The paths in the `unlisted` directories that are known not to exist. */
   readonly missing: readonly string[];
-  /** The files that its first start wrote. */
+  /** The files that the container wrote at its first start. */
   readonly written: readonly ScriptFile[];
 }
 
@@ -65,7 +68,7 @@ export interface ScriptHost {
    * - `absent`: a name that does not resolve.
    */
   readonly kind: (typeof HOST_KINDS)[number];
-  /** The ports of a Service that lead to another port of its pods. */
+  /** The ports of a Service that forward to a different port of its pods. */
   readonly ports?: readonly ScriptPort[];
 }
 
@@ -85,7 +88,7 @@ export interface StartScript {
   /** The init containers, which run once for each pod. Absent outside Kubernetes. */
   readonly init?: readonly ScriptContainer[];
   readonly container: ScriptContainer;
-  /** The container's host name, and that name with its domain. */
+  /** The container's host name. `fullName` also includes the domain. */
   readonly ownName: string;
   readonly fullName: string;
   /** The server that the image's own entrypoint starts. */
@@ -103,24 +106,26 @@ export interface StartScript {
   readonly directives: readonly (readonly string[])[];
 }
 
-/** In texts: the pod's ordinal, and the container's address. Both are filled in before the script runs. */
+/** A placeholder for the pod's ordinal. Like `OWN_ADDRESS`, it is substituted before the script runs. */
 export const OWN_INDEX = '<faultline:index>';
 export const OWN_ADDRESS = '<faultline:address>';
 
-/** In the results of the first start: the address of a name. */
+/** Returns the placeholder for the address of `name` in the results of the first start. */
 export const addressToken = (name: string): string => `<faultline:address:${name}>`;
 export const ADDRESS_TOKEN: RegExp = /<faultline:address:([^>]+)>/g;
 
-/** A script passes it on like any word. It is filled in only where it reaches a server. */
+/**
+ * Returns the placeholder for a password. Scripts treat it as text; it is substituted only when it reaches a server.
+ */
 export const secretToken = (index: number): string => `FaultlineSecret${index}X`;
 
 export const withSecrets = (word: string, secrets: readonly ScriptSecret[]): string =>
   word
     .replace(/FaultlineSecret(\d+)X/g, (token, index: string) => secrets[Number(index)]?.password ?? token)
-    // An ACL rule gives a hash without the sign of a password.
+    // In an ACL rule, a password hash is written without the `>` prefix.
     .replace(/^>(#[0-9a-f]{64})$/, '$1');
 
-/** The most members of any list of a script. */
+/** The maximum length of any list in a `StartScript`. */
 export const SCRIPT_LIST_MAX = 1024;
 const PORT_MAX = 65_535;
 

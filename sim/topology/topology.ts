@@ -1,6 +1,6 @@
 /**
- * What is deployed, and on which machines: the data that a scenario starts from. Importers make it from Compose files
- * and others; it may also come from JSON.
+ * The model of a deployment: its processes and their machines. A scenario starts from a topology, which is imported
+ * from Compose or other files, or read from JSON.
  */
 import type { DatasetSize } from './size.ts';
 import { ScenarioError, type VersionName, configName } from '../../engine/index.ts';
@@ -22,7 +22,7 @@ export interface MachineSpec {
   /** The IPv4 address. A plan action can change it on a restart. */
   readonly address: string;
   /**
-   * The physical host that it shares with other machines. Containers on one host have different addresses but lose
+   * The physical host that the machine shares with others. Containers on one host have different addresses but lose
    * power together. Default: a dedicated host.
    */
   readonly host?: string;
@@ -42,17 +42,17 @@ export type RestartPolicy = (typeof RESTART_POLICIES)[number];
 
 /** What the image's entrypoint does with the configuration file on a restart. */
 export type ConfigFileKeeping =
-  /** There is no file: all directives are options of the command, and CONFIG REWRITE is refused. */
+  /** There is no configuration file: all directives are command-line options, and CONFIG REWRITE is refused. */
   | 'none'
-  /** It writes a new file at every start, so changes made by the node are lost. */
+  /** The entrypoint writes a new file at every start, so changes made by the node are lost. */
   | 'rewritten'
-  /** It sets its own directives in the existing file, and keeps all others. */
+  /** The entrypoint sets its own directives in the existing file, and keeps all others. */
   | 'set'
-  /** It writes the file once; after that only the node changes it. */
+  /** The entrypoint writes the file once; after that only the node changes it. */
   | 'kept'
   /**
-   * An init container writes it, and does what `entrypoint` says, when the pod is made and when its machine boots. A
-   * container that starts again in its pod finds the file as it was left.
+   * An init container writes the file and runs `entrypoint` when the pod is created and when its machine boots. A
+   * container that restarts within its pod finds the file unchanged.
    */
   | 'ofPod';
 
@@ -97,9 +97,9 @@ export interface AskSentinels {
 }
 
 export interface AskedServers {
-  /** The `host:port` of each. */
+  /** The `host:port` of each data node to query. */
   readonly places: readonly string[];
-  /** How long they are asked again, once a second, until one is a primary. */
+  /** How long the data nodes are polled, once a second, until one reports that it is a primary. */
   readonly waitMs: number;
 }
 
@@ -127,7 +127,7 @@ export interface Entrypoint {
   readonly nodes?: NodeNames;
   /**
    * The primary that a data node replicates from after a restart, as `host:port`, or `null` for none. Use it when the
-   * primary in `directives` stands for a one-off command, such as one sent by an operator. Default: the primary in
+   * primary in `directives` represents a one-off command, such as one sent by an operator. Default: the primary in
    * `directives`.
    */
   readonly follows?: string | null;
@@ -147,7 +147,7 @@ export interface NodeNames {
 
 export interface ProcessSpec {
   readonly name: string;
-  /** `proxy` appears only in a topology's `proxies`. */
+  /** The kind of process. `proxy` appears only in a topology's `proxies`. */
   readonly kind: ProcessKind | 'proxy';
   /** The name of the machine that the process runs on. */
   readonly machine: string;
@@ -173,7 +173,7 @@ export interface ProcessSpec {
    * Whether the data directory is on a volume that outlives the container. Otherwise see `dataDirectory`.
    */
   readonly persistentData: boolean;
-  /** Where the data is if it is not on a lasting volume. By default, it survives restarts and reboots. */
+  /** The data directory, if it is not on a persistent volume. By default, it survives restarts and reboots. */
   readonly dataDirectory?: DataDirectory;
   /** When a cluster node loses its nodes.conf: at each restart, with its container or pod, or never. Default: with its data. */
   readonly nodesFileLostAt?: 'restart' | 'replacement' | 'never';
@@ -182,7 +182,7 @@ export interface ProcessSpec {
    * process that is saving a snapshot keeps running for a while after `kill -9`.
    */
   readonly isContainer?: boolean;
-  /** Its container's process 1. Absent if that is the server, or behaves like it. */
+  /** The container's PID 1. Absent if PID 1 is the server or behaves like the server. */
   readonly wrapper?: Wrapper;
   /** Present for a container in a Docker network, whose names resolve only while it runs. */
   readonly dockerDns?: DockerDns;
@@ -199,24 +199,26 @@ export interface ProcessSpec {
   readonly probes?: HealthProbes;
   readonly preStop?: PreStop;
   readonly sidecar?: Sidecar;
-  /** The time between SIGTERM and SIGKILL when the container is stopped (`stop_grace_period`). A pod has its own. */
+  /**
+   * The time between SIGTERM and SIGKILL when the container is stopped (`stop_grace_period`). Pods use `Pod.graceMs`.
+   */
   readonly graceMs?: number;
   /** The aliases that are platform services. They route to the pod only while it is ready. */
   readonly services?: readonly string[];
-  /** The definition that takes effect when its container or pod is next replaced. Default: it stays the same. */
+  /** The definition that takes effect when the process's container or pod is next replaced. Default: no change. */
   readonly next?: Revision;
 }
 
 /** A data directory that is not on a volume. */
 export interface DataDirectory {
   readonly path: string;
-  /** Where the container has a writable volume instead, if it has one. */
+  /** The mount path of a writable volume that the container has but does not use for its data. */
   readonly unusedMount?: string;
-  /** Whether every restart empties it, as in a pod without a volume. It has no effect with `persistentData`. */
+  /** Whether every restart empties the directory, as in a pod without a volume. Ignored with `persistentData`. */
   readonly isLostAtRestart?: boolean;
 }
 
-/** An image of an unsupported version, such as `redis 5.0.14`, and the nearest version, as which it runs. */
+/** An image of an unsupported version, such as `redis 5.0.14`, and the nearest version, which is simulated instead. */
 export interface SubstitutedImage {
   readonly image: string;
   readonly version: VersionName;
@@ -246,7 +248,7 @@ export interface ClusterSetup {
 /** The role of a node in a new cluster. */
 export type ClusterPart =
   | { readonly kind: 'primary'; readonly slots: readonly SlotRange[] }
-  /** `primary` is the index of its primary in the same list. */
+  /** A replica. `primary` is the index of its primary in the list of roles. */
   | { readonly kind: 'replica'; readonly primary: number };
 
 /** An inclusive range of slots. */
@@ -296,7 +298,7 @@ export type OmissionName = (typeof OMISSION_NAMES)[number];
 /** Something that is not modelled and can affect data loss or downtime. */
 export interface Omission {
   readonly name: OmissionName;
-  /** The warning or note that reports it. */
+  /** The warning or note that reports the unmodelled part. */
   readonly text: string;
 }
 
@@ -338,7 +340,7 @@ export interface Topology {
    * When the TLS certificates expire, measured from the start of the run. Default: they do not expire during the run.
    */
   readonly tlsExpiresMs?: number;
-  /** Default: nothing is cached, and every answer is immediate. */
+  /** The DNS settings. Default: nothing is cached, and lookups take no time. */
   readonly dns?: Dns;
   /** Whether connections to the address of a deleted pod are refused. Default: they are dropped, and time out. */
   readonly refusesOldAddresses?: boolean;
@@ -351,14 +353,16 @@ export interface Topology {
   readonly chart?: string;
   /** The chart's version. */
   readonly chartVersion?: string;
-  /** What the files do not identify: the chart, or only its version. */
+  /** Set if the files do not identify the chart (`chart`) or only its version (`version`), so that it was assumed. */
   readonly chartAssumed?: 'chart' | 'version';
   /**
    * Machines that are containers of one Compose project and have no specified host. Runs treat each as a separate host.
    * `check` also takes down all those in a zone together, as a single Docker host.
    */
   readonly unplaced?: readonly string[];
-  /** Whether the servers accept only clients on their own machine. `check` never separates the two. */
+  /**
+   * Whether the servers accept only clients on their own machine. If so, `check` never separates clients from servers.
+   */
   readonly isLocal?: boolean;
   /** Whether a Compose project publishes a server on all interfaces of its host, or keeps all in its networks. */
   readonly exposure?: 'published' | 'internal';
@@ -385,7 +389,7 @@ export const ASSUMED_PASSWORDS = {
   ofHash: 'given-as-a-hash',
 } as const;
 
-/** The fields that releases up to 0.10 did not derive from the same files, and that their digests therefore lack. */
+/** The fields that releases up to 0.10 did not import, and that the digests of those releases therefore lack. */
 export const LATER_FIELDS: readonly string[] = [
   'isOrdered',
   'holdsVolume',
@@ -419,8 +423,8 @@ export const directiveOf = ({ directives }: Pick<ProcessSpec, 'directives'>, nam
 export const downAfterMsOf = (topology: Topology): number => sentinelTimeoutOf(topology, 'down-after-milliseconds');
 
 /**
- * The longest value that a sentinel has for an option, in ms; 0 without sentinels. As in Redis, a sentinel's last line
- * counts. `monitored` limits the lines to those about one primary.
+ * Returns the largest value of a timeout among the sentinels, in ms, or 0 without sentinels. As in Redis, a sentinel's
+ * last directive takes effect. `monitored` restricts the result to one primary name.
  */
 export const sentinelTimeoutOf = (
   { processes }: Pick<Topology, 'processes'>,
@@ -453,7 +457,7 @@ export const passwordOf = (process: Pick<ProcessSpec, 'directives'>): string | n
   return password === undefined || password === '' ? null : password;
 };
 
-/** ACL rules apply in their order. */
+/** Returns the last password that the ACL rules add, unless a later rule clears the passwords. */
 const passwordIn = (rules: readonly string[]): string | undefined => {
   const last = rules.findLast(
     (rule) => rule.startsWith('>') || ['nopass', 'resetpass', 'reset'].includes(rule.toLowerCase()),

@@ -1,6 +1,6 @@
 /**
- * The description of a topology as a scenario has it. Importers write all of it; who writes one by hand needs names,
- * roles and who follows whom: `byHand.ts` adds the rest.
+ * The schema of a topology in a scenario. Importers fill in every field. A manually written topology needs only names,
+ * roles and each replica's primary; `topologyByHand` adds the rest.
  */
 import { SIZE } from './sizeFields.ts';
 import { SLOTS, VERSION_NAMES } from '../../engine/index.ts';
@@ -62,9 +62,9 @@ const ENTRYPOINT_MS_MAX = 3_600_000;
 const WARNINGS_MAX = 256;
 const RESTARTS_MAX = 1_000_000;
 const PORT_MAX = 65535;
-/** A year. */
+/** The largest clock offset: one year. */
 const CLOCK_OFFSET_MS_MAX = 31_536_000_000;
-/** A day. */
+/** The upper limit of sentinel timeouts and of `tlsExpiresMs`: one day. */
 const WATCH_MS_MAX = 86_400_000;
 const DISTANCES_MAX = 256;
 const DISTANCE_MS_MAX = 60_000;
@@ -254,7 +254,7 @@ const RANGE: ObjectField = object<SlotRange>(
   },
 );
 
-/** All fields of its two forms. */
+/** A `ClusterPart` before validation, with the fields of both a primary and a replica. */
 interface WrittenPart {
   readonly kind: ClusterPart['kind'];
   readonly slots?: readonly SlotRange[];

@@ -1,8 +1,8 @@
 /**
- * Proxies as a scenario file has them. A name is enough: such a proxy sends connections to the data node that reports
- * `role:master`.
+ * Validates and expands the proxies of a scenario file. A proxy that has only a name forwards connections to the data
+ * node that reports `role:master`.
  *
- * Always holds: a line that the simulation does not model is an error here, since nothing could qualify the results.
+ * Invariant: an unmodelled haproxy.cfg line is an error here, since no warning could qualify the results.
  */
 import { type Role, roleWord } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -62,7 +62,7 @@ export const PROXY: ObjectField = object<WrittenProxy>('Proxy', 'an HAProxy betw
   origin: text('where it was defined, for use in messages'),
 });
 
-/** The lines that check whether a server has this role. */
+/** Returns the `tcp-check` lines that test whether a server has the given role. */
 export const roleCheck = (role: Role, password: string | null): Directives => [
   ...pingCheck(password),
   ['tcp-check', 'send', escaped('info replication\r\n')],
@@ -71,7 +71,7 @@ export const roleCheck = (role: Role, password: string | null): Directives => [
   ['tcp-check', 'expect', 'string', '+OK'],
 ];
 
-/** The lines that begin a check: log in, and PING. */
+/** Returns the first lines of a `tcp-check` health check: AUTH if there is a password, then PING. */
 export const pingCheck = (password: string | null): Directives => [
   ['option', 'tcp-check'],
   ...(password === null
@@ -97,7 +97,7 @@ const usualLines = (port: number, servers: readonly ProcessSpec[]): Directives =
   ];
 };
 
-/** The topology with one proxy that checks roles, on a machine of its own in the first zone. */
+/** Returns the topology with a single role-checking proxy, on its own machine in the first zone. */
 export const withProxy = (topology: Topology, called: string): Topology => {
   const { machines, processes } = topology;
   const proxy: ProcessSpec = {
@@ -115,7 +115,7 @@ export const withProxy = (topology: Topology, called: string): Topology => {
   return { ...topology, machines: [...machines, machine], proxies: [proxy] };
 };
 
-/** Completes the proxies, and reports what is wrong with them. */
+/** Fills in the defaults of written proxies, and reports their errors. */
 export const proxiesByHand = (
   written: readonly WrittenProxy[],
   { name: topology, machines, processes: servers }: Pick<Topology, 'name' | 'machines' | 'processes'>,

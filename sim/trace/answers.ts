@@ -1,4 +1,4 @@
-/** The records of clients' calls, one at the end of each, answered or not. */
+/** Adds a trace record whenever a client's call completes, with or without a reply. */
 import { type CauseId, InvariantError } from '../../engine/index.ts';
 import { describeCall, describeResult } from '../client/call.ts';
 import { type History, type Outcome, describeOperation } from '../client/history.ts';

@@ -1,9 +1,9 @@
-/** Redis's words as text for people. */
+/** Formats Redis commands and their arguments for display. */
 
 const CHARACTER =
   /[\u00C2-\u00DF][\u0080-\u00BF]|[\u00E0-\u00EF][\u0080-\u00BF]{2}|[\u00F0-\u00F4][\u0080-\u00BF]{3}|[\u0080-\u00FF]/g;
 
-/** Bytes as UTF-8. Those that are not become U+FFFD. */
+/** Decodes bytes as UTF-8. Invalid sequences become U+FFFD. */
 export const decoded = (word: string): string =>
   word.replaceAll(CHARACTER, (bytes) => {
     try {
@@ -13,11 +13,11 @@ export const decoded = (word: string): string =>
     }
   });
 
-/** Printable ASCII without spaces, quotes and backslashes, as most words are. */
+/** Matches arguments that need no quoting: printable ASCII without spaces, quotes or backslashes. */
 const PLAIN = /^[!#-&(-[\]-~]+$/;
 
 const quoted = (word: string): string => (/^[^\s"'\\\p{C}]+$/u.test(word) ? word : JSON.stringify(word));
 
-/** A command as it would be typed. */
+/** Formats a command as a user would type it. */
 export const commandText = (argv: readonly string[]): string =>
   argv.map((word) => (PLAIN.test(word) ? word : quoted(decoded(word)))).join(' ');

@@ -11,7 +11,7 @@ export interface Frame {
 
 export const NIL = '(nil)';
 
-/** Enough for the replication section of an INFO reply. */
+/** The maximum number of bytes kept of a value, which is enough for the replication section of an INFO reply. */
 const KEPT_BYTES_MAX = 8192;
 const KEPT_WORDS_MAX = 64;
 const SNAPSHOT_START = /^(?:REDIS\d{4}|VALKEY\d{3})/;
@@ -24,14 +24,14 @@ export class FrameReader {
   /** The start of the current line or bulk string, or the last bytes of a snapshot. */
   private partial = '';
   private bulkLeft = 0;
-  /** What ends the snapshot that is being read. */
+  /** The EOF marker of the snapshot being read, or null if no snapshot with a marker is being read. */
   private endMark: string | null = null;
 
   copy(): FrameReader {
     return Object.assign(new FrameReader(), this, { words: [...this.words] });
   }
 
-  /** The frame that has begun but not ended, with its complete words. */
+  /** The partly read frame with the values that are complete so far, or null between frames. */
   get unfinished(): Frame | null {
     if (this.valuesLeft === 0 && this.partial === '') return null;
     return { type: this.typeOf(this.partial), words: this.words };
@@ -73,7 +73,9 @@ export class FrameReader {
     return end;
   }
 
-  /** Empty lines are skipped: they follow bulk strings, and keep a replica's connection alive. */
+  /**
+   * Reads up to the end of a line. Skips empty lines, which follow bulk strings and serve as replication keepalives.
+   */
   private readLine(chunk: string, at: number): number {
     const end = chunk.indexOf('\n', at);
     this.keep(chunk, at, end < 0 ? chunk.length : end);
