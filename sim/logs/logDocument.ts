@@ -1,4 +1,4 @@
-/** A report of logs as `explain --html` writes it into a page. */
+/** The document that wraps a log report when `explain --html` embeds it in an HTML file. */
 import type { LogReport } from './logReport.ts';
 
 export interface LogDocument {

@@ -1,4 +1,4 @@
-/** From collected logs to their report: the incidents, the timeline, and what the logs leave uncertain. */
+/** Builds the report of collected logs: the incidents, the timeline, and what the logs leave uncertain. */
 import type { Phrase } from '../../engine/core/message.ts';
 import { ConfigError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
@@ -19,42 +19,42 @@ import { allIncidents } from './incidents/allIncidents.ts';
 import type { PrimaryIncident } from './incidents/primaryIncident.ts';
 import { type Unexplained, qualified, unexplainedOf, untoldIn } from './unexplained.ts';
 
-/** A server whose log was given. */
+/** A server whose log is part of the input. */
 export interface NodeInLogs {
-  /** Its label in a collector's output, or else the name of its file. */
+  /** The server's label in a log collector's output, or else the name of its log file. */
   readonly name: string;
   readonly kind: 'redis' | 'sentinel';
-  /** The addresses by which other logs know it. */
+  /** The addresses under which the server appears in other logs. */
   readonly addresses: readonly string[];
-  /** How far its clock is ahead of the others. All times in the report are corrected for this. */
+  /** How far the server's clock is ahead of the others. All times in the report are corrected for this. */
   readonly clockAheadMs: number;
-  /** The time of its first line. */
+  /** The time of the server's first log line. */
   readonly fromMs: number;
-  /** The time of its last line. */
+  /** The time of the server's last log line. */
   readonly toMs: number;
-  /** Its roles, sorted by time. Absent for a sentinel. */
+  /** The server's roles, sorted by time. Absent for a sentinel. */
   readonly roles?: readonly LoggedRole[];
 }
 
-/** What logs show. */
+/** The result of analysing Redis logs. */
 export interface LogReport {
-  /** Sorted by time. Empty for healthy logs. */
+  /** The incidents, sorted by time. Empty for healthy logs. */
   readonly incidents: readonly Incident[];
-  /** Warnings, changes of role, flushes, restarts and failures that no statement tells. Empty for healthy logs. */
+  /** Warnings, role changes, flushes, restarts and failures that no statement covers. Empty for healthy logs. */
   readonly unexplained: readonly Unexplained[];
-  /** What its known messages mean. Absent in the reports of 0.10 and earlier. */
+  /** The meanings of the known messages in the logs. Absent in the reports of 0.10 and earlier. */
   readonly messages?: readonly LoggedMessage[];
   /** The servers whose logs were given. */
   readonly nodes: readonly NodeInLogs[];
-  /** Sorted by time. */
+  /** The events of all servers, sorted by time. */
   readonly timeline: readonly TimelineRow[];
   /** How many lines of each kind were read. */
   readonly lines: Readonly<LineCounts>;
-  /** What was assumed or skipped in reading the logs. */
+  /** Notes on what was assumed or skipped while reading the logs. */
   readonly notes: readonly Statement[];
 }
 
-/** The report, with what a reproduction needs. */
+/** A log report, plus the data needed to reproduce its incidents in a simulation. */
 export interface LogAnalysis {
   readonly report: LogReport;
   readonly history: LogHistory;
@@ -62,7 +62,7 @@ export interface LogAnalysis {
 }
 
 const TOPICS: readonly LogTopic[] = ['what', 'cause', 'writes', 'time', 'failover', 'loss', 'change'];
-/** Only the latest are explained. */
+/** The maximum number of primary failures to explain. The latest are kept. */
 const EPISODES_MAX = 500;
 
 const notesOf = (collector: LogCollector, history: LogHistory, hasIncidents: boolean): readonly Phrase[] => {
@@ -118,7 +118,7 @@ const nothingFound = ({ strays }: LogCollector): Said => {
     : said`${place.file}:${place.line}: longer than ${RECORD_LENGTH_MAX} characters, and no other line is of Redis or Valkey; give one log entry per line`;
 };
 
-/** Throws `ConfigError` if no line is a server's. */
+/** Analyses the collected logs. Throws `ConfigError` if they contain no line from Redis or Valkey. */
 export const analyseLogs = (collector: LogCollector): LogAnalysis => {
   const history = new LogHistory(collector.finish(), collector.given);
   if (history.nodes.length === 0 && collector.strays.every(({ row }) => row === undefined))

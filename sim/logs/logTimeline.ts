@@ -1,4 +1,4 @@
-/** The timeline of logs: what each server did, in a few words, with repeats folded. */
+/** Builds the timeline of a log report: a short label for each event of each server, with repeats merged. */
 import type { Phrase } from '../../engine/core/message.ts';
 import { said } from '../../engine/core/said.ts';
 import { type Statement, statement } from '../outcome/outcome.ts';
@@ -11,10 +11,10 @@ export interface TimelineRow extends Statement, Place {
   readonly node: string;
   /** The kind of event, such as `suspected` or `synced`. */
   readonly kind: string;
-  /** How to colour it. */
+  /** Whether the event is good, neutral or bad, which determines the row's colour. */
   readonly tone: 'good' | 'neutral' | 'bad';
   readonly atMs: number;
-  /** The number of repeats, itself included. */
+  /** The number of occurrences, including the first. */
   count: number;
   /** The time of the last repeat. */
   untilMs: number;
@@ -86,7 +86,7 @@ const ofFailover = (event: LogEvent): Phrase | null => {
   }
 };
 
-/** `nodes`: those that tell of themselves. */
+/** Returns an event's timeline label, or null to omit the event. `nodes` are the servers whose logs were given. */
 const labelOf = (event: LogEvent, nodes: ReadonlySet<string>): Phrase | null => {
   const primary = event.subject || said`its primary`;
   switch (event.kind) {
@@ -148,11 +148,11 @@ const NEUTRAL: readonly string[] = [
   ...['starting', 'sentinelUp', 'role', 'syncBegan', 'candidate', 'voted', 'elected', 'selected'],
   ...['promotionSeen', 'switched', 'converted', 'requested'],
 ];
-/** A loop has at most so many different events in one server's log. */
+/** The maximum number of different events in a repeating sequence in one server's log. */
 const LOOP_LENGTH_MAX = 4;
 const LOOP_GAP_MS_MAX = 15 * 60_000;
 
-/** An event is folded into an earlier row only if no server has done anything new since. */
+/** Builds the timeline. A repeat is merged into an earlier row only if no server has done anything new since. */
 export const timelineOf = (events: readonly LogEvent[]): readonly TimelineRow[] => {
   const rows: TimelineRow[] = [];
   const nodes = new Set(events.map(({ node }) => node));
@@ -189,5 +189,5 @@ export const timelineOf = (events: readonly LogEvent[]): readonly TimelineRow[] 
   return rows;
 };
 
-/** These are never folded, and end a loop. */
+/** The event kinds that are never merged, and that end a repeating sequence. */
 const CHANGES: readonly string[] = ['starting', 'sentinelUp', 'role', 'switched', 'cleared', 'clusterUp'];

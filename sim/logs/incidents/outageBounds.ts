@@ -1,8 +1,9 @@
 /**
- * From when to when a shard had no serving primary, and where that time went.
+ * Derives from logs when a shard had no serving primary, and how that time divides into phases.
  *
- * Always holds: from the latest beginning to the earliest end, lines show without a break that it did not serve. The
- * latest end is a proof that it did. Each other limit is null unless a line and a known timeout support it.
+ * Invariant: from an outage's latest start to its earliest end, log lines show without a gap that the shard did not
+ * serve. The latest end comes from proof that it served again. Every other bound is null unless a line and a known
+ * timeout support it.
  */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -33,7 +34,7 @@ import { enoughReplicas, minReplicasIn } from './minReplicas.ts';
 import { downAfterOf, givenTimeout, neverReached } from './timeouts.ts';
 import { firstFrom, lastUpTo, within } from '../within.ts';
 
-/** Evidence that a primary did not serve from `fromMs` to `toMs`. That began no sooner than `earliestMs`. */
+/** Evidence that a primary did not serve from `fromMs` to `toMs`. The outage began no sooner than `earliestMs`. */
 export interface Stretch {
   readonly sign: LogEvent;
   readonly earliestMs: number | null;
@@ -43,11 +44,11 @@ export interface Stretch {
   readonly evidence: Evidence;
 }
 
-/** A line follows its cause within this time, also on a busy machine and with the error of aligned clocks. */
+/** The maximum delay between an event and its log line, allowing for a busy machine and clock alignment errors. */
 const SLACK_MS = 300;
-/** A sentinel sends PING every second, and a replica tries to connect as often. */
+/** The interval between a sentinel's PINGs, or a replica's connection attempts, plus a margin. */
 const PING_MS = MS_PER_SECOND + SLACK_MS;
-/** A leader reads INFO every second, and tells the others within two. */
+/** The time until all sentinels know of a promotion: the leader reads INFO within 1 s, and announces it within 2 s. */
 const ANNOUNCED_MS = 3 * MS_PER_SECOND + SLACK_MS;
 /** A machine that is back from a power loss resets and refuses connections for this long before its server starts. */
 export const BOOT_MS: number = MS_PER_SECOND;
@@ -58,7 +59,10 @@ const SIGNS_MAX = 200;
 
 const { inferred, unknown } = about('writes');
 
-/** A process that ends closes its connections at once. A machine that lost power resets them only when it is back. */
+/**
+ * Returns the event in which a replica lost its link because the primary's process exited, if there is one. An exiting
+ * process closes its connections immediately. A machine that lost power resets them only after it boots.
+ */
 const closing = (history: LogHistory, { subject: primary, node, atMs }: LogEvent): LogEvent | undefined => {
   const lost = history
     .between('linkLost', atMs - 2 * PING_MS, atMs, node)
@@ -73,20 +77,20 @@ const byHindrance = (history: LogHistory, { reason, first, last, end }: Hindranc
   const before = lastUpTo(history.of(node), atMs - 1);
   const isLogged =
     reason === 'role' ? isRoleChange('demoted')(first) : isKind('stopping', 'crashed', 'MISCONF', 'clusterDown')(first);
-  // The first line of a log may be that of a start or a save which failed again.
+  // A failed start or save on the first line of a log may be a repeat, so it does not date the outage.
   const isDated = isLogged && !isFailedStart(first) && (!isKind('crashed', 'MISCONF')(first) || before !== undefined);
   return {
     sign: first,
     earliestMs: isDated ? atMs - SLACK_MS : kind === 'starting' ? (before?.untilMs ?? null) : null,
     fromMs: atMs,
-    // The AOF can recover without a line.
+    // AOF writes can recover without a log line.
     toMs: reason === 'aof' && end?.kind !== 'writable' ? last.untilMs : (end?.atMs ?? Infinity),
     assumes: reason === 'snapshot' ? ['stopsWrites'] : reason === 'role' ? ['used'] : [],
     evidence: [kind === 'starting' ? before : undefined, first],
   };
 };
 
-/** The next line of an observer by which it no longer misses a primary, or else its last line. */
+/** Returns the last time at which an observer's log shows that the observer still could not reach the primary. */
 const missedUntil = (history: LogHistory, { node, subject, atMs, kind }: LogEvent): number => {
   const events = within(history.of(node), atMs, Infinity).slice(1, SIGNS_MAX);
   const isOfLink = kind === 'connectFailed' || kind === 'linkLost';
@@ -104,7 +108,7 @@ const bySuspicion = (history: LogHistory, sign: LogEvent): Stretch => {
   const { node, atMs } = sign;
   const timeout = downAfterOf(history, sign);
   const dueMs = atMs - (timeout?.ms ?? 0);
-  // These delay the verdict, or start its count again. A primary that reports itself as a replica gets 20 s more.
+  // These events delay SDOWN or restart its timer. A primary that reports itself as a replica gets 20 s more.
   const isDelayed =
     history.isPrimaryAt(sign.subject, atMs) === false ||
     history.between('tilt', dueMs - TILT_MS, atMs, node).length > 0 ||
@@ -129,14 +133,14 @@ const bySuspicion = (history: LogHistory, sign: LogEvent): Stretch => {
 };
 
 /**
- * A node is pinged within half the timeout, and the suspicions of the others spread within another half. FAIL stays for
- * some time after the node is back.
+ * Derives an outage period from a cluster's FAIL verdict. A node is pinged within half of `cluster-node-timeout`, and
+ * failure reports spread within another half. The FAIL flag stays for some time after the node is back.
  */
 const byFailure = (history: LogHistory, sign: LogEvent, endMs: number): Stretch => {
   const { node, atMs } = sign;
   const timeout = givenTimeout(history, 'cluster-node-timeout', 1);
   const earliestMs = atMs - 2 * (timeout?.ms ?? 0) - PING_MS;
-  // A verdict waits for a majority, and a node that starts counts from then.
+  // FAIL can be late: it needs a majority, and a node that starts counts the timeout from its start.
   const isDelayed =
     history.states.hindrances(node, earliestMs, atMs - PING_MS).some(({ reason }) => reason !== 'role') ||
     within(history.events, earliestMs - (timeout?.ms ?? 0), atMs - PING_MS).some(
@@ -158,9 +162,9 @@ const byReplica = (history: LogHistory, sign: LogEvent): Stretch => {
   const timeout = kind === 'linkLost' ? givenTimeout(history, 'repl-timeout', MS_PER_SECOND) : null;
   const lost = kind === 'connectFailed' && sign.text !== 'timeout' ? closing(history, sign) : undefined;
   const closed = lost && history.between('resumeAsked', lost.atMs, atMs, node).length === 0 ? lost : undefined;
-  // The last data came at most one period of the primary's PING before the fault.
+  // The replica last received data at most one of the primary's PING intervals before the fault.
   const silentMs = timeout === null ? null : atMs - timeout.ms - 2 * PING_MS;
-  // Only its own log shows that it was no replica itself, and that its process ended rather than its machine returned.
+  // Only the primary's log can show that it was not a replica, and that the link closed by an exit, not a reboot.
   const unseen: readonly Assumption[] = closed ? ['used', 'noReboot'] : ['used'];
   return {
     sign,
@@ -172,14 +176,17 @@ const byReplica = (history: LogHistory, sign: LogEvent): Stretch => {
   };
 };
 
-/** Whether a server's own log shows that its process ran at a time; null if that log does not tell. */
+/** Returns whether a server's own log shows that it was running at `atMs`, or null if the log is inconclusive. */
 export const wasRunning = (history: LogHistory, node: string, atMs: number): boolean | null => {
   const [before, after] = [lastUpTo(history.of(node), atMs), firstFrom(history.of(node), atMs)];
   if (history.states.hindrances(node, atMs).some(({ reason }) => reason === 'process')) return false;
   return before === undefined || after === undefined || after.kind === 'starting' ? null : true;
 };
 
-/** What others logged of a primary. One observer alone may have had a problem of its own. */
+/**
+ * Derives a primary's outage periods from the logs of other servers. Most need confirmation, because a single observer
+ * may have had a problem itself.
+ */
 const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs: number): readonly Stretch[] => {
   const signs = episode.events
     .filter(({ subject, node }) => subject === primary && node !== primary)
@@ -189,7 +196,7 @@ const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs:
     if (kind === 'suspected') return neverReached(history, sign) === undefined ? [bySuspicion(history, sign)] : [];
     const since = { sign, earliestMs: null, fromMs: atMs, toMs: missedUntil(history, sign), evidence: [sign] };
     if (kind === 'converted') return [{ ...since, earliestMs: atMs - SLACK_MS, assumes: ['readOnly'] }];
-    // A log may begin after its own verdict. A replica of a cluster stands for election only while that holds.
+    // A log may begin after its SDOWN or FAIL line. A cluster replica's election implies that its primary is in FAIL.
     const isStanding =
       kind === 'candidate' &&
       history.isCluster &&
@@ -211,7 +218,7 @@ const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs:
     const readyMs = history
       .between('role', fromMs + 1, Infinity, primary)
       .find(({ change }) => change === 'started')?.atMs;
-    // What does not time out at a running primary has failed at the replica's end, as a name that does not resolve.
+    // If the primary is running, an error other than a timeout is on the replica's side, such as a DNS failure.
     if (sign.kind === 'connectFailed' && sign.text !== 'timeout' && isRunning === true) return [];
     if (isRefusal(sign)) {
       const downMs = isRunning === null && history.of(primary).length > 0 ? (next?.atMs ?? Infinity) : toMs;
@@ -231,7 +238,7 @@ const byOthers = (history: LogHistory, episode: Episode, primary: string, endMs:
   });
 };
 
-/** Sorted by time. */
+/** Returns every period of the episode for which the logs show that the primary did not serve, sorted by time. */
 const allStretches = (history: LogHistory, episode: Episode): readonly Stretch[] =>
   episode.tenures
     .flatMap(({ node, since }, index) => {
@@ -246,7 +253,7 @@ const allStretches = (history: LogHistory, episode: Episode): readonly Stretch[]
         const fromMs = sign.atMs - sign.forMs;
         return { sign, earliestMs: fromMs - SLACK_MS, fromMs, toMs: sign.atMs, assumes: [], evidence: [sign] };
       });
-      // News of a promotion comes after it.
+      // Other servers log a promotion only after it has happened, so their lines do not date it.
       const news = episode.tenures[index + 1]?.since;
       const isHeard = news !== undefined && !isRoleChange('promoted')(news);
       const lastMs = isHeard
@@ -268,13 +275,16 @@ const allStretches = (history: LogHistory, episode: Episode): readonly Stretch[]
     })
     .sort((left, right) => left.fromMs - right.fromMs);
 
-/** Empty if no line shows an outage. Two servers that swap their roles within a second leave none. */
+/** Returns the episode's outage periods, if any. Two servers that swap roles within a second cause no outage. */
 export const stretchesOf = (history: LogHistory, episode: Episode): readonly Stretch[] => {
   const all = allStretches(history, episode);
   return all.every(({ sign, fromMs, toMs }) => sign.kind === 'role' && toMs - fromMs < MS_PER_SECOND) ? [] : all;
 };
 
-/** The first stretch sets the latest time. Those that can be about that same moment set the earliest. */
+/**
+ * Returns the bounds of an outage's start. The first period gives the latest time. The periods that may describe the
+ * same moment give the earliest time.
+ */
 const beginOf = (episode: Episode, stretches: readonly Stretch[]): Stretch => {
   const [first] = stretches as [Stretch];
   const { sign } = first;
@@ -286,7 +296,7 @@ const beginOf = (episode: Episode, stretches: readonly Stretch[]): Stretch => {
         (one.earliestMs ?? Infinity) <= first.fromMs,
     )
     .reduce((one, other) => ((other.earliestMs ?? 0) > (one.earliestMs ?? 0) ? other : one), first);
-  // One observer alone proves no outage, but may have been right. A closed link then shows only that a machine is back.
+  // A single observer's earlier complaint may have been right. A closed link then shows only that a machine rebooted.
   const silences = stretches.flatMap((one) => (one.sign.kind === 'suspected' ? (one.earliestMs ?? []) : []));
   const isDoubted =
     sign.node !== episode.primary && Math.min(episode.events[0].atMs, ...silences) < (best.earliestMs ?? 0) - LATE_MS;
@@ -296,7 +306,7 @@ const beginOf = (episode: Episode, stretches: readonly Stretch[]): Stretch => {
   return { ...first, earliestMs, assumes, evidence: [...first.evidence, ...best.evidence] };
 };
 
-/** By when clients could use the primary that the proof is about. Null if it may still have been loading. */
+/** Returns the latest time by which clients could use the primary again, or null if it may still have been loading. */
 const latestEnd = (
   history: LogHistory,
   { tenures, events }: Episode,
@@ -316,7 +326,7 @@ const latestEnd = (
     const last = told.findLast((one) => one.atMs <= (told[0]?.atMs ?? 0) + SPREAD_MS);
     return last === undefined ? [atMs + ANNOUNCED_MS] : [last.atMs, last];
   }
-  // A log that ends at a promotion may have begun while the cluster was down. A demotion may follow old news.
+  // A log that ends at a promotion may have begun while the cluster was down. A demotion may rest on stale gossip.
   const isCut = history.all('clusterUp', node).length === 0 && !history.covers(node, atMs, atMs + PING_MS);
   if (history.isCluster && proof.kind === 'role' && (isCut || !proof.isPrimary)) return [null];
   // The other nodes accept a new primary some seconds before it serves, and a restarted one while it is loading.
@@ -326,10 +336,10 @@ const latestEnd = (
   const ready = history.between('role', atMs - LATE_MS, atMs, primary).at(-1);
   if (ready !== undefined) return [ready.atMs + SLACK_MS, ready];
   if (isLogged) return [atMs];
-  // An excerpt without a start or a sentinel may be from a cluster.
+  // A log excerpt that shows neither a server's start nor a sentinel may be from a cluster.
   const mayBeCluster = !history.hasWatchers && !history.all('role', node).some(isRoleChange('started'));
   if (isSync(proof) || kind === 'syncBegan') return [mayBeCluster ? atMs + SPREAD_MS : atMs];
-  // A server that is loading answers sentinels, but not clients.
+  // Sentinels consider a loading server to be up, but it does not serve clients.
   const reboots = history.between('rebooted', atMs - 2 * SPREAD_MS, atMs + 2 * SPREAD_MS);
   const isRestarted = events.some(isRefusal) || reboots.some(({ other }) => other === primary);
   const sync = history
@@ -338,7 +348,7 @@ const latestEnd = (
   return isRestarted ? [sync === undefined ? null : Math.max(atMs, sync.atMs)] : [atMs];
 };
 
-/** Under a given `min-replicas-to-write`, a promoted or restarted primary accepts writes once it has that many. */
+/** Adjusts an outage's end for `min-replicas-to-write`: a promoted or restarted primary first needs enough replicas. */
 const withReplicas = (
   history: LogHistory,
   node: string,
@@ -360,13 +370,16 @@ export const outward = ({ earliestMs, latestMs }: TimeBounds): TimeBounds => ({
   latestMs: latestMs === null ? null : Math.ceil(latestMs / TENTH_MS) * TENTH_MS,
 });
 
-/** The shortest and the longest time between two others. */
+/** Returns the shortest and the longest possible duration between two uncertain times. */
 export const lengthOf = (from: TimeBounds, to: TimeBounds | null): readonly [number, number | null] => [
   Math.max(0, (to?.earliestMs ?? 0) - (from.latestMs ?? Infinity)),
   to === null || to.latestMs === null || from.earliestMs === null ? null : to.latestMs - from.earliestMs,
 ];
 
-/** Null if neither limit says anything. `isRough`: in whole seconds, minutes or hours. */
+/**
+ * Formats a range of durations, or returns null if neither bound is informative. With `isRough`, it rounds to whole
+ * seconds, minutes or hours.
+ */
 export const lengthPhrase = (
   [shortest, longest]: ReturnType<typeof lengthOf>,
   isRough: boolean = false,
@@ -424,7 +437,9 @@ export interface OutageAccount {
   readonly statements: readonly LogStatement[];
 }
 
-/** `nextMs`: when the next outage of its shard may have begun. */
+/**
+ * Returns an episode's outage and the statements about it. `nextMs` is the earliest start of the shard's next outage.
+ */
 export const outageOf = (
   history: LogHistory,
   episode: Episode,
@@ -443,7 +458,7 @@ export const outageOf = (
     chain.push(one);
   }
   const { served, tenures, events } = episode;
-  // The log of a successor may end before it finds the cluster up.
+  // The new primary's log may end before it reports that the cluster is up.
   const { node: last, since } = tenures.at(-1) as Tenure;
   const isCutShort = served === null && tenures.length > 1 && !history.covers(last, Infinity, since.atMs + SPREAD_MS);
   if (isCutShort) knownMs = Math.min(knownMs, since.atMs);
@@ -488,6 +503,6 @@ export const outageOf = (
   };
 };
 
-/** When an outage may have begun, as its statement has it. */
+/** Returns the earliest possible start of an outage, rounded as in the report, or Infinity if it is unknown. */
 export const earliestOf = (episode: Episode, stretches: readonly Stretch[]): number =>
   outward({ earliestMs: beginOf(episode, stretches).earliestMs, latestMs: null }).earliestMs ?? Infinity;

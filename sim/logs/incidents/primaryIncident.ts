@@ -1,4 +1,6 @@
-/** The account of one episode: what happened to a primary, for how long, at what loss, and last of all why. */
+/**
+ * Builds the incident for one failure of a primary: what happened, the downtime, the data loss and finally the cause.
+ */
 import type { Wording } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
@@ -17,7 +19,7 @@ import { neverReached } from './timeouts.ts';
 import { type Stretch, outageOf } from './outageBounds.ts';
 
 const { unknown, inferred } = about('writes');
-/** A node is assumed to keep its role for this long, unless a line says otherwise. */
+/** A node is assumed to keep its role for this long, unless a log line shows otherwise. */
 const RECENT_MS = 3600 * MS_PER_SECOND;
 
 export interface PrimaryIncident {
@@ -26,7 +28,7 @@ export interface PrimaryIncident {
   readonly fault: FaultKind;
 }
 
-/** A cluster does not log the role of a node that it marks as failed. */
+/** Returns whether the episode's node is known to be a primary. A cluster does not log the role of a failed node. */
 const isPrimaryIn = (history: LogHistory, { primary, events, replaced, served, previous }: Episode): boolean => {
   const [first] = events;
   const isOnlyVerdict = (['failed', 'toldFailed'] as const).every((kind) =>
@@ -45,7 +47,7 @@ const isPrimaryIn = (history: LogHistory, { primary, events, replaced, served, p
   );
 };
 
-/** What is known of writes if no line shows an outage. */
+/** Returns a statement about the availability of writes for an episode in which no log line shows an outage. */
 const withoutOutage = (history: LogHistory, episode: Episode, name: Wording): LogStatement | null => {
   const { events, replaced } = episode;
   const [[first], promotion] = [events, promotionIn(episode)];
@@ -84,7 +86,7 @@ const withoutOutage = (history: LogHistory, episode: Episode, name: Wording): Lo
   );
 };
 
-/** `events`: all that belong to it. `nextMs`: when the next outage of its shard may have begun. */
+/** Builds an episode's incident from all its `events`. `nextMs` is the earliest start of the shard's next outage. */
 export const primaryIncident = (
   history: LogHistory,
   episode: Episode,

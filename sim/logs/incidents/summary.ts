@@ -1,4 +1,4 @@
-/** An incident in a sentence or two, made from its statements. */
+/** Summarises an incident in a sentence or two, based on its statements. */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
@@ -9,11 +9,11 @@ import type { FaultKind } from './failureCause.ts';
 import type { Assumption, CitedStatement, Findings, LogStatement, LoggedOutage } from './finding.ts';
 import { lengthOf, lengthPhrase } from './outageBounds.ts';
 
-/** A beginning that is known less exactly than this is given by its latest time. */
+/** If an outage's start is more uncertain than this, the summary says "by" its latest time instead of "at". */
 const EXACT_MS = MS_PER_SECOND;
 const DOUBTFUL: readonly Assumption[] = ['unreachable', 'used', 'stopsWrites', 'slots', 'noReboot'];
 const MISSED = ['suspected', 'failed', 'unlinked', 'agreed', 'attempted'] as const;
-/** An incident without an outage is named after the first of these that it has. */
+/** The statement kinds that can summarise an incident without an outage, in order of preference. */
 const LEADING: readonly LogStatement['kind'][] = [
   ...(['crashed', 'resumeLoop', 'overflowed', 'transfer', 'syncFailed', 'syncLoop', 'diskError'] as const),
   ...(['tooFewReplicas', 'promotionUndone', 'promoted', 'notPromoted', 'noGoodReplica', 'notElected'] as const),
@@ -27,7 +27,7 @@ export const eventPhrase = ({ phrase, event }: LogStatement): Phrase =>
 
 const secondText = (ms: number): string => clockText(ms).slice(0, -2);
 
-/** Undefined unless an event at the beginning of the outage shows it, or others noticed it later. */
+/** Describes the primary's fault, if an event at the start of the outage shows it or other servers noticed it later. */
 const faultPhrase = ({ node, statements, outage }: Findings, fault: FaultKind): Phrase | undefined => {
   const who = node === UNNAMED ? said`The primary` : said`The primary ${node}`;
   const has = (
@@ -49,7 +49,7 @@ const faultPhrase = ({ node, statements, outage }: Findings, fault: FaultKind): 
   }[fault];
 };
 
-/** With the statement that it rests on, unless that is the outage. */
+/** Returns a sentence about what happened, and the statement that supports it unless that is the outage statement. */
 const happening = (incident: Findings, fault: FaultKind | undefined): readonly [Phrase, LogStatement | undefined] => {
   const { node, successor, outage, statements, fromMs } = incident;
   const events = statements
@@ -101,7 +101,7 @@ const withDowntime = (
   return isDoubtful ? said`${what} Writes likely failed for ${length}.` : said`${what} Writes failed for ${length}.`;
 };
 
-/** `fault`: that of a primary. */
+/** Returns an incident's summary with the log lines that it cites. `fault` is given if a primary failed. */
 export const summaryOf = (incident: Findings, fault?: FaultKind): CitedStatement => {
   const [what, ground] = happening(incident, fault);
   const downtime = incident.statements.find(({ kind }) => kind === 'outage' || kind === 'disputed');

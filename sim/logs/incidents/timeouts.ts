@@ -1,4 +1,4 @@
-/** The timeouts of a deployment, as far as its files or its logs tell them. */
+/** Derives a deployment's timeouts from its configuration files or its logs. */
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Evidence } from './finding.ts';
 import type { LogEvent } from '../history/logEvent.ts';
@@ -22,8 +22,8 @@ export const givenTimeout = (history: LogHistory, name: string, unitMs: number, 
 };
 
 /**
- * After a switch, a sentinel watches the former primary as a new replica. If that is still down, it is marked so exactly
- * down-after-milliseconds later.
+ * Infers a sentinel's down-after-milliseconds from its log. After +switch-master, it monitors the former primary as a
+ * new replica. If that server is still down, it is marked SDOWN exactly one timeout later.
  */
 const measuredDownAfter = (history: LogHistory, node: string, { monitored, atMs }: LogEvent): Timeout | null => {
   for (const change of history.between('switched', atMs, atMs + SEARCH_MS, node).slice(0, 3)) {
@@ -38,7 +38,7 @@ const measuredDownAfter = (history: LogHistory, node: string, { monitored, atMs 
       ...(['tilt', 'reset', 'sentinelUp'] as const).flatMap((kind) =>
         history.between(kind, wasDown.atMs, verdict.atMs, node),
       ),
-      // Each switch restarts the timer.
+      // Each +switch-master restarts the SDOWN timer.
       ...history.between('switched', change.atMs + 1, verdict.atMs, node),
       ...history.between('role', wasDown.atMs, verdict.atMs, change.subject),
     ];
@@ -48,7 +48,7 @@ const measuredDownAfter = (history: LogHistory, node: string, { monitored, atMs 
   return null;
 };
 
-/** The down-after-milliseconds of the sentinel that logged a suspicion. */
+/** Returns the down-after-milliseconds of the sentinel that logged an SDOWN, or null if it is unknown. */
 export const downAfterOf = (history: LogHistory, suspicion: LogEvent): Timeout | null => {
   const { node, atMs, monitored } = suspicion;
   const set = lastUpTo(history.all('downAfterSet', node), atMs);
@@ -56,12 +56,15 @@ export const downAfterOf = (history: LogHistory, suspicion: LogEvent): Timeout |
   return givenTimeout(history, 'down-after-milliseconds', 1, monitored) ?? measuredDownAfter(history, node, suspicion);
 };
 
-/** The start of a sentinel that marked its primary down as soon as it could, and had learnt nothing from it. */
+/**
+ * Returns a sentinel's +monitor event if the sentinel may never have reached its primary: it logged SDOWN as early as
+ * possible, and had discovered no replica or other sentinel.
+ */
 export const neverReached = (history: LogHistory, suspicion: LogEvent): LogEvent | undefined => {
   const { node, atMs } = suspicion;
   const start = lastUpTo(history.all('monitoring', node), atMs);
   const startMs = start?.atMs ?? -Infinity;
-  // Its first verdict on any server came no sooner than the timeout.
+  // The sentinel's first SDOWN of any server came no sooner than the timeout, so it gives an upper bound.
   const [first = suspicion] = history.between('suspected', startMs, atMs, node);
   const dueMs = Math.min(first.atMs, startMs + (downAfterOf(history, suspicion)?.ms ?? DOWN_AFTER_MS_DEFAULT));
   const hasLearnt = (['replicaFound', 'sentinelFound'] as const).some(

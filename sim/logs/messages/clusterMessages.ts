@@ -1,4 +1,4 @@
-/** The messages about Cluster. Each comment names the function of Redis that writes the message. */
+/** Explanations of Redis Cluster's log messages. Each comment names the C function that logs the message. */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { MessageRow } from './messageRow.ts';
@@ -7,7 +7,7 @@ const ELECTION: Phrase = said`The replica's primary was marked as failed, or a m
 const CHECK_VOTERS: Phrase = said`If no replica wins, look for "Failover auth denied" in the primaries' logs, and restore a majority of them. CLUSTER FAILOVER TAKEOVER needs no votes, but can lose writes.`;
 
 export const CLUSTER_MESSAGES: readonly MessageRow[] = [
-  // markNodeAsFailingIfNeeded, clusterProcessPacket
+  // Redis logs this message in markNodeAsFailingIfNeeded and clusterProcessPacket.
   {
     id: 'node-failed',
     names: ['failed', 'toldFailed'],
@@ -20,7 +20,7 @@ export const CLUSTER_MESSAGES: readonly MessageRow[] = [
       next: said`Find the address of ${node} in CLUSTER NODES, and read its log. If it kept running, check its SLOWLOG GET and the network.`,
     }),
   },
-  // clusterUpdateState
+  // Redis logs this message in clusterUpdateState.
   {
     id: 'cluster-down',
     names: ['clusterState'],
@@ -33,7 +33,7 @@ export const CLUSTER_MESSAGES: readonly MessageRow[] = [
       next: said`Look in CLUSTER NODES for primaries with the flag fail or fail?, and check in CLUSTER INFO that all 16384 slots are assigned.`,
     }),
   },
-  // clusterSendFailoverAuthIfNeeded
+  // Redis logs this message in clusterSendFailoverAuthIfNeeded.
   {
     id: 'vote-granted',
     names: ['voteGranted'],
@@ -46,7 +46,7 @@ export const CLUSTER_MESSAGES: readonly MessageRow[] = [
       next: said`Look for "Failover election won" in the log of ${node}, or check its role in CLUSTER NODES.`,
     }),
   },
-  // clusterSendFailoverAuthIfNeeded
+  // Redis logs this message in clusterSendFailoverAuthIfNeeded.
   {
     id: 'vote-denied',
     names: ['voteDenied'],
@@ -59,7 +59,7 @@ export const CLUSTER_MESSAGES: readonly MessageRow[] = [
       next: said`If no replica wins, compare CLUSTER NODES on ${node} and on the voter, and check the bus ports between the nodes.`,
     }),
   },
-  // clusterLogCantFailover. Valkey logs it in successful elections too.
+  // Redis logs this message in clusterLogCantFailover. Valkey logs it in successful elections too.
   {
     id: 'election-waiting',
     names: ['cannotFailOver'],
@@ -72,7 +72,7 @@ export const CLUSTER_MESSAGES: readonly MessageRow[] = [
       next: CHECK_VOTERS,
     }),
   },
-  // clusterLogCantFailover, with the times of clusterHandleSlaveFailover
+  // Redis logs this message in clusterLogCantFailover. The timeouts come from clusterHandleSlaveFailover.
   {
     id: 'election-expired',
     names: ['cannotFailOver'],
@@ -85,7 +85,7 @@ export const CLUSTER_MESSAGES: readonly MessageRow[] = [
       next: CHECK_VOTERS,
     }),
   },
-  // clusterLogCantFailover, with the limit of clusterHandleSlaveFailover
+  // Redis logs this message in clusterLogCantFailover. The limit comes from clusterHandleSlaveFailover.
   {
     id: 'replica-too-stale',
     names: ['cannotFailOver'],
@@ -99,7 +99,7 @@ export const CLUSTER_MESSAGES: readonly MessageRow[] = [
       next: said`Bring the primary back if its data is intact. Otherwise, cluster-replica-validity-factor 0 lets the replica take over, which loses every write that it lacks.`,
     }),
   },
-  // clusterHandleSlaveFailover
+  // Redis logs this message in clusterHandleSlaveFailover.
   {
     id: 'election-won',
     names: ['electionWon'],
@@ -111,7 +111,7 @@ export const CLUSTER_MESSAGES: readonly MessageRow[] = [
       next: said`Read the former primary's log for the cause, and check in CLUSTER NODES that the new primary gets a replica.`,
     }),
   },
-  // clusterUpdateSlotsConfigWith, and CLUSTER SETSLOT
+  // Redis logs this message in clusterUpdateSlotsConfigWith and in CLUSTER SETSLOT.
   {
     id: 'node-reconfigured',
     names: ['reconfigured'],
@@ -125,7 +125,7 @@ export const CLUSTER_MESSAGES: readonly MessageRow[] = [
       next: said`Look in the log of ${node} for the time of a failover. Check whether clients still wrote to the former primary after it.`,
     }),
   },
-  // manualFailoverCheckTimeout, on the replica and on its primary
+  // Redis logs this message in manualFailoverCheckTimeout, on the replica and on its primary.
   {
     id: 'manual-failover-timed-out',
     names: ['manualTimedOut'],
@@ -137,7 +137,7 @@ export const CLUSTER_MESSAGES: readonly MessageRow[] = [
       next: said`Check the roles and offsets in INFO replication on both nodes before you retry. CLUSTER FAILOVER FORCE does not wait for the primary, but can lose writes.`,
     }),
   },
-  // clusterLoadConfig. Valkey 9 reports it as a panic.
+  // Redis logs this message in clusterLoadConfig. Valkey 9 reports it as a panic.
   {
     id: 'cluster-file-corrupt',
     names: ['fatal', 'crashed'],
@@ -150,7 +150,7 @@ export const CLUSTER_MESSAGES: readonly MessageRow[] = [
       next: said`Back up the data directory, and repair the file from another node's CLUSTER NODES. If a replica has taken over, you can add the node again as an empty replica instead.`,
     }),
   },
-  // clusterLockConfig
+  // Redis logs this message in clusterLockConfig.
   {
     id: 'cluster-file-locked',
     words: /^Sorry, the cluster configuration file (\S+) is already used/,

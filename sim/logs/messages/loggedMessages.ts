@@ -1,4 +1,4 @@
-/** The rows of the table of messages that a user's lines have, filled in with their values. */
+/** Matches a user's log lines against the table of known messages, and fills their values into the explanations. */
 import { groupBy } from '../../groupBy.ts';
 import { type Statement, statement } from '../../outcome/outcome.ts';
 import { type LogEvent, isKind, isSync } from '../history/logEvent.ts';
@@ -9,15 +9,18 @@ import { explanationOf, rowOf } from './messageTable.ts';
 import { REPEAT_GAP_MS_MAX, type Stray } from '../read/logCollector.ts';
 import { within } from '../within.ts';
 
-/** What a message means in general. It claims nothing about an incident. */
+/** The general meaning of a log message. It claims nothing about a particular incident. */
 export interface LoggedMessage extends Citation {
-  /** Its entry in the manual's list of log messages. */
+  /** The ID of the message's entry in the manual's list of log messages. */
   readonly id: string;
-  /** `problem`: something failed. `step`: it follows from a problem or an order. `notice`: healthy servers log it too. */
+  /**
+   * The severity: `problem` for a failure, `step` for a consequence of a problem or a command, and `notice` for a
+   * message that healthy servers log too.
+   */
   readonly weight: 'problem' | 'step' | 'notice';
-  /** How often its server logged it. `line` is the first. */
+  /** How often the server logged the message. `line` is the first occurrence. */
   readonly count: number;
-  /** Whether its log ends soon after the last repeat, without a recovery. */
+  /** Whether the server's log ends soon after the last occurrence, without a recovery. */
   readonly isOngoing: boolean;
   readonly meaning: Statement;
   /** The usual causes. */
@@ -56,7 +59,7 @@ const filled = (
   return { id: row.id, weight: row.weight, ...line, ...texts };
 };
 
-/** One for each row and server, sorted by time. Those without a time come last. */
+/** Returns each known message once per server, sorted by time. Messages without a timestamp come last. */
 export const loggedMessages = (
   history: LogHistory,
   events: readonly LogEvent[],

@@ -1,17 +1,18 @@
 /**
  * A row of the table of log messages. Its key is a message and the state of the server that wrote it.
  *
- * Always holds: its texts are facts about Redis, with the values of the line. They claim nothing about an incident.
+ * Invariant: a row's texts are general facts about Redis, filled in with values from the log line. They claim nothing
+ * about a particular incident.
  */
 import type { Phrase, Wording } from '../../../engine/core/message.ts';
 import type { MessageName } from '../../events/logMessages.ts';
 
-/** `starting`: a data node that is not ready yet, in either role. */
+/** The state of the server that logged a message. `starting` is a primary or replica that is not ready yet. */
 export type WriterState = 'starting' | 'primary' | 'replica' | 'sentinel';
 
-/** What the other lines of a log add to a message. */
+/** Context about the server that logged a message, taken from the other lines of its log. */
 export interface Writer {
-  /** "its primary 10.0.0.1:6379" for a replica, or "its primary" if no line names that. */
+  /** The text for a replica's primary: "its primary 10.0.0.1:6379", or "its primary" if no line has the address. */
   readonly itsPrimary: Wording;
 }
 
@@ -19,23 +20,26 @@ export interface Explanation {
   readonly meaning: Phrase;
   /** The usual causes, the most common first. */
   readonly causes: Phrase;
-  /** What to check or do next. It can be read without the other two. */
+  /** Advice on what to check or do next. It must make sense without `meaning` and `causes`. */
   readonly next: Phrase;
 }
 
 export interface MessageRow {
-  /** Stable: reports in JSON have it, and it is the row's anchor in the manual. */
+  /** The row's stable ID, which appears in JSON reports and is the row's anchor in the manual. */
   readonly id: string;
-  /** The decoder's names for the message. Absent if it has none; `words` then begins with `^`. */
+  /** The log decoder's names for the message. Absent if the decoder does not know it; `words` then begins with `^`. */
   readonly names?: readonly MessageName[];
-  /** What the message must match. Of a message without a name, only the match is kept, so it must hold no secret. */
+  /** The pattern that the message must match. Without `names`, only the match is kept, and must contain no secret. */
   readonly words?: RegExp;
-  /** Absent for all states, and for a line whose state is unknown. */
+  /** The server states to which the row applies. If absent, it applies to every state, including an unknown state. */
   readonly states?: readonly WriterState[];
-  /** `problem`: something failed. `step`: it follows from a problem or an order. `notice`: healthy servers log it too. */
+  /**
+   * The severity: `problem` for a failure, `step` for a consequence of a problem or a command, and `notice` for a
+   * message that healthy servers log too.
+   */
   readonly weight: 'problem' | 'step' | 'notice';
   /** A message as a server writes it, without the line's prefix. */
   readonly example: string;
-  /** `groups`: those of `words`; empty where one did not match. */
+  /** Builds the explanation. `groups` are the capture groups of `words`, with '' for a group that did not match. */
   readonly explain: (writer: Writer, ...groups: string[]) => Explanation;
 }

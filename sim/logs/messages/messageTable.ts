@@ -1,4 +1,4 @@
-/** The table of log messages. The first row that matches a line counts, so special rows precede general ones. */
+/** The table of known log messages. The first matching row wins, so specific rows precede general rows. */
 import { said } from '../../../engine/core/said.ts';
 import { decodeMessage } from '../../events/logMessages.ts';
 import { CLUSTER_MESSAGES } from './clusterMessages.ts';
@@ -8,7 +8,7 @@ import { REPLICATION_MESSAGES } from './replicationMessages.ts';
 import { SENTINEL_MESSAGES } from './sentinelMessages.ts';
 import type { Explanation, MessageRow, WriterState } from './messageRow.ts';
 
-/** By the headings of the manual's page. */
+/** The message rows, grouped by their heading in the manual. */
 export const MESSAGE_SECTIONS: Readonly<Record<string, readonly MessageRow[]>> = {
   'Processes and clients': PROCESS_MESSAGES,
   Persistence: PERSISTENCE_MESSAGES,
@@ -17,7 +17,7 @@ export const MESSAGE_SECTIONS: Readonly<Record<string, readonly MessageRow[]>> =
   Cluster: CLUSTER_MESSAGES,
 };
 
-/** So many lines are an excerpt, whose reader asks what they mean. */
+/** Input of up to this many lines is treated as an excerpt, for which the user wants each message explained. */
 export const EXCERPT_LINES_MAX = 100;
 
 const ROWS = Object.values(MESSAGE_SECTIONS).flat();
@@ -25,10 +25,12 @@ const UNNAMED = new RegExp(
   ROWS.flatMap(({ names, words }) => (names === undefined && words !== undefined ? words.source : [])).join('|'),
 );
 
-/** The part of a message that the table knows although the decoder does not. Empty if there is none. */
+/**
+ * Returns the part of a message that matches a row for messages unknown to the decoder, or '' if no such row matches.
+ */
 export const knownPart = (message: string): string => UNNAMED.exec(message)?.[0] ?? '';
 
-/** `state`: null if it is unknown. */
+/** Returns the first table row that matches a log message. `state` is null if the server's state is unknown. */
 export const rowOf = (message: string, state: WriterState | null): MessageRow | undefined => {
   const name = decodeMessage(message)?.name;
   return ROWS.find(
@@ -39,7 +41,7 @@ export const rowOf = (message: string, state: WriterState | null): MessageRow | 
   );
 };
 
-/** `primary`: that of its writer; empty if it is unknown. */
+/** Fills in a row's explanation for a message. `primary` is the primary of the logging server, or '' if unknown. */
 export const explanationOf = ({ words, explain }: MessageRow, message: string, primary: string): Explanation => {
   const groups: readonly (string | undefined)[] = words?.exec(message)?.slice(1) ?? [];
   const itsPrimary = primary === '' ? said`its primary` : said`its primary ${primary}`;

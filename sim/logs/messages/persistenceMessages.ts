@@ -1,8 +1,12 @@
-/** The messages about snapshots and the AOF. Each row names the C function that writes it. */
+/**
+ * Explanations of log messages about snapshots and the AOF. Each comment names the C function that logs the message.
+ */
 import { said } from '../../../engine/core/said.ts';
 import type { Explanation, MessageRow } from './messageRow.ts';
 
-/** From writeCommandsDeniedByDiskError. A failed SAVE or diskless sync does not have this effect. */
+/**
+ * The effect of a failed background save (writeCommandsDeniedByDiskError), but not of a failed SAVE or diskless sync.
+ */
 const MISCONF = said`By default, a failed background save to disk makes writes fail with MISCONF until a save succeeds.`;
 const AOF_GROWS = said`An existing AOF stays valid, but does not shrink until a rewrite succeeds.`;
 
@@ -37,7 +41,7 @@ const CRASH_SIGNALS: Readonly<Record<string, string>> = {
 };
 
 export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
-  // rdbSaveBackground and rdbSaveToSlavesSockets
+  // Redis logs this message in rdbSaveBackground and rdbSaveToSlavesSockets.
   {
     id: 'save-fork-failed',
     names: ['saveFailed'],
@@ -49,7 +53,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       ...ofFork(error),
     }),
   },
-  // rdbSaveInternal and rdbSave
+  // Redis logs this message in rdbSaveInternal and rdbSave.
   {
     id: 'save-in-system-directory',
     names: ['saveError'],
@@ -63,7 +67,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Do not make ${directory} writable. If you did not choose it, close the port, set a password, and inspect the host; back up the old snapshot before you restore dir.`,
     }),
   },
-  // rdbSaveInternal
+  // Redis logs this message in rdbSaveInternal.
   {
     id: 'save-not-permitted',
     names: ['saveError'],
@@ -77,7 +81,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`If ${directory} is the intended data directory, make it writable for the server's user, and send BGSAVE. Otherwise, find out who changed dir.`,
     }),
   },
-  // rdbSaveInternal and rdbSave
+  // Redis logs this message in rdbSaveInternal and rdbSave.
   {
     id: 'save-disk-full',
     names: ['saveError'],
@@ -90,7 +94,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Check the data directory with df -h and df -i, free some space, and send BGSAVE. A restart before that loses the writes that are not on disk.`,
     }),
   },
-  // rdbSave
+  // Redis logs this message in rdbSave.
   {
     id: 'save-rename-failed',
     names: ['saveError'],
@@ -104,7 +108,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Check ${file} with ls -ld, and mount the data directory instead of the file. Before a restart, copy the data out with redis-cli --rdb and repl-diskless-sync yes.`,
     }),
   },
-  // rdbSaveInternal
+  // Redis logs this message in rdbSaveInternal.
   {
     id: 'save-file-error',
     names: ['saveError'],
@@ -117,7 +121,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Check the directory that CONFIG GET dir names, and dmesg. Before a restart, copy the data out with redis-cli --rdb and repl-diskless-sync yes.`,
     }),
   },
-  // backgroundSaveDoneHandlerDisk
+  // Redis logs this message in backgroundSaveDoneHandlerDisk.
   {
     id: 'save-child-killed',
     names: ['saveFailed'],
@@ -130,7 +134,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: CHECK_OOM,
     }),
   },
-  // backgroundSaveDoneHandlerDisk
+  // Redis logs this message in backgroundSaveDoneHandlerDisk.
   {
     id: 'save-child-crashed',
     names: ['saveFailed'],
@@ -143,7 +147,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Look for the child's BUG REPORT earlier in the log, and try BGSAVE again. Once the data is saved, upgrade the server and its modules.`,
     }),
   },
-  // backgroundSaveDoneHandlerDisk
+  // Redis logs this message in backgroundSaveDoneHandlerDisk.
   {
     id: 'save-failed',
     names: ['saveFailed'],
@@ -155,7 +159,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: READ_CHILD,
     }),
   },
-  // rewriteAppendOnlyFileBackground
+  // Redis logs this message in rewriteAppendOnlyFileBackground.
   {
     id: 'rewrite-fork-failed',
     words: /^Can't rewrite append only file in background: fork: ([\w ]+)/,
@@ -166,7 +170,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       ...ofFork(error),
     }),
   },
-  // backgroundRewriteDoneHandler
+  // Redis logs this message in backgroundRewriteDoneHandler.
   {
     id: 'rewrite-child-killed',
     words: /^Background AOF rewrite terminated by signal 9\b/,
@@ -178,7 +182,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: CHECK_OOM,
     }),
   },
-  // backgroundRewriteDoneHandler. SIGUSR1, which is 10 or 30, cancels a rewrite without an error.
+  // Redis logs this in backgroundRewriteDoneHandler. SIGUSR1, which is 10 or 30, cancels a rewrite without an error.
   {
     id: 'rewrite-failed',
     words: /^Background AOF rewrite terminated (?:with error|by signal (?![13]0\b)\d+)/,
@@ -190,7 +194,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: READ_CHILD,
     }),
   },
-  // flushAppendOnlyFile, bioProcessBackgroundJobs and finishShutdown
+  // Redis logs this message in flushAppendOnlyFile, bioProcessBackgroundJobs and finishShutdown.
   {
     id: 'aof-write-failed',
     names: ['aofFailed'],
@@ -202,7 +206,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Check the data directory with df -h, and dmesg. A running server retries a failed write automatically; a restart before that loses the write.`,
     }),
   },
-  // flushAppendOnlyFile
+  // Redis logs this message in flushAppendOnlyFile.
   {
     id: 'aof-write-fatal',
     names: ['fatal'],
@@ -215,7 +219,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Check the data directory with df -h, and dmesg. Start the server when the disk accepts writes again.`,
     }),
   },
-  // flushAppendOnlyFile
+  // Redis logs this message in flushAppendOnlyFile.
   {
     id: 'aof-slow-fsync',
     names: ['slowFsync'],
@@ -228,7 +232,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Watch iostat -x, and aof_delayed_fsync in INFO. Use a faster disk, or set no-appendfsync-on-rewrite yes, which risks more writes in a power loss.`,
     }),
   },
-  // loadSingleAppendOnlyFile
+  // Redis logs this message in loadSingleAppendOnlyFile.
   {
     id: 'aof-truncated',
     names: ['aofTruncated'],
@@ -241,7 +245,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`If the server then became ready, its AOF needs no repair. Check whether the last writes are present, and look in journalctl for why it had stopped.`,
     }),
   },
-  // loadSingleAppendOnlyFile
+  // Redis logs this message in loadSingleAppendOnlyFile.
   {
     id: 'aof-unexpected-end',
     names: ['aofTailRefused'],
@@ -253,7 +257,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Back up the AOF, and repair it with redis-check-aof --fix, or set aof-load-truncated yes. Both discard the incomplete end.`,
     }),
   },
-  // loadSingleAppendOnlyFile
+  // Redis logs this message in loadSingleAppendOnlyFile.
   {
     id: 'aof-corrupt',
     names: ['fatal'],
@@ -267,7 +271,8 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Back up the AOF, and repair it with redis-check-aof --fix. That discards every write after the damage, so prefer an intact replica if there is one.`,
     }),
   },
-  // aofOpenIfNeededOnServerStart, openNewIncrAofForAppend, rewriteAppendOnlyFileBackground, loadSingleAppendOnlyFile
+  // Redis logs this message in aofOpenIfNeededOnServerStart, openNewIncrAofForAppend, rewriteAppendOnlyFileBackground
+  // and loadSingleAppendOnlyFile.
   {
     id: 'aof-open-failed',
     words:
@@ -280,7 +285,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Check the data directory with ls -l and df -h, and give it to the server's user with chown -R. In Kubernetes, set fsGroup in the pod's securityContext.`,
     }),
   },
-  // rdbLoadRioWithLoadingCtx, from loadDataFromDisk
+  // Redis logs this message in rdbLoadRioWithLoadingCtx, when called from loadDataFromDisk.
   {
     id: 'rdb-version-at-start',
     names: ['syncFailed'],
@@ -294,7 +299,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Return to the product and version that wrote the data file. Or move the file away and lose its data; a primary that starts empty also empties its replicas.`,
     }),
   },
-  // rdbLoadRioWithLoadingCtx, from readSyncBulkPayload
+  // Redis logs this message in rdbLoadRioWithLoadingCtx, when called from readSyncBulkPayload.
   {
     id: 'rdb-version-in-sync',
     names: ['syncFailed'],
@@ -308,7 +313,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Upgrade that replica to the product and version of its primary, and do not let it be promoted before it has synced.`,
     }),
   },
-  // rdbLoadRioWithLoadingCtx
+  // Redis logs this message in rdbLoadRioWithLoadingCtx.
   {
     id: 'rdb-version',
     names: ['syncFailed'],
@@ -321,7 +326,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Run the product and version that wrote the snapshot. A server also starts if you move its file away, but then without that data.`,
     }),
   },
-  // rdbLoadRioWithLoadingCtx
+  // Redis logs this message in rdbLoadRioWithLoadingCtx.
   {
     id: 'rdb-signature',
     words: /^Wrong signature trying to load DB from file/,
@@ -333,7 +338,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Run head -c 9 on the snapshot, which should begin with REDIS or VALKEY. On a replica, check that ROLE names a primary of yours.`,
     }),
   },
-  // rdbLoadRioWithLoadingCtx
+  // Redis logs this message in rdbLoadRioWithLoadingCtx.
   {
     id: 'rdb-checksum',
     words: /^Wrong RDB checksum/,
@@ -345,7 +350,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: CHECK_SNAPSHOT,
     }),
   },
-  // rdbLoadRioWithLoadingCtx and rdbReportError
+  // Redis logs this message in rdbLoadRioWithLoadingCtx and rdbReportError.
   {
     id: 'rdb-short-read',
     names: ['fatal'],
@@ -358,7 +363,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: CHECK_SNAPSHOT,
     }),
   },
-  // loadDataFromDisk
+  // Redis logs this message in loadDataFromDisk.
   {
     id: 'load-failed',
     names: ['fatal'],
@@ -371,7 +376,7 @@ export const PERSISTENCE_MESSAGES: readonly MessageRow[] = [
       next: said`Look for the reason in the preceding line, and check the snapshot with ls -l and redis-check-rdb. Deleting the file loses its data.`,
     }),
   },
-  // loadDataFromDisk
+  // Redis logs this message in loadDataFromDisk.
   {
     id: 'data-loaded',
     names: ['loaded'],
