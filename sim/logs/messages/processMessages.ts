@@ -1,4 +1,7 @@
-/** The messages about starts, shutdowns, crashes and clients. Each row names the C function that writes it. */
+/**
+ * Explanations of log messages about starts, shutdowns, crashes and clients. Each comment names the C function that
+ * logs the message.
+ */
 import { said } from '../../../engine/core/said.ts';
 import { amountText } from '../../text/wording.ts';
 import type { MessageRow } from './messageRow.ts';
@@ -7,7 +10,7 @@ const REPORT_CRASH = said`Keep the log from BUG REPORT START on, and search the 
 const KERNEL_DEFAULT = said`The host still has the default setting of its Linux distribution. Containers share this setting with their host.`;
 
 export const PROCESS_MESSAGES: readonly MessageRow[] = [
-  // sigShutdownHandler
+  // Redis logs this message in sigShutdownHandler.
   {
     id: 'shutdown-signal',
     names: ['signalled'],
@@ -23,7 +26,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`To find the sender of the signal, look up its time in kubectl get events, docker events or journalctl.`,
     }),
   },
-  // prepareForShutdown
+  // Redis logs this message in prepareForShutdown.
   {
     id: 'shutdown-requested',
     names: ['shutdownRequested'],
@@ -35,7 +38,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Look for a signal in the lines just before the shutdown. If there is none, look for SHUTDOWN in stop scripts and preStop hooks.`,
     }),
   },
-  // finishShutdown; prepareForShutdown and serverCron before Redis 7
+  // Redis logs this message in finishShutdown, or before Redis 7 in prepareForShutdown and serverCron.
   {
     id: 'shutdown-failed',
     names: ['shutdownFailed'],
@@ -47,7 +50,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Fix the error in the preceding lines, and send SHUTDOWN again. SHUTDOWN NOSAVE and SIGKILL lose the writes that are not on disk.`,
     }),
   },
-  // sigsegvHandler
+  // Redis logs this message in sigsegvHandler.
   {
     id: 'crash-signal',
     names: ['fatal'],
@@ -63,7 +66,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: REPORT_CRASH,
     }),
   },
-  // redisOutOfMemoryHandler
+  // Redis logs this message in redisOutOfMemoryHandler.
   {
     id: 'out-of-memory',
     names: ['fatal', 'crashed'],
@@ -79,7 +82,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Add memory, or set maxmemory well below the host's RAM. At maxmemory, the server evicts keys or rejects writes, depending on maxmemory-policy.`,
     }),
   },
-  // processCommand
+  // Redis logs this message in processCommand.
   {
     id: 'replica-disk-panic',
     names: ['crashed'],
@@ -92,7 +95,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Fix the save error that precedes the crash report. With replica-ignore-disk-write-errors yes, a replica keeps running, but its files fall behind.`,
     }),
   },
-  // _serverAssert and _serverPanic
+  // Redis logs this message in _serverAssert and _serverPanic.
   {
     id: 'assertion-failed',
     names: ['crashed'],
@@ -105,7 +108,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: REPORT_CRASH,
     }),
   },
-  // listenToPort
+  // Redis logs this message in listenToPort.
   {
     id: 'address-in-use',
     words:
@@ -118,7 +121,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Find the process on ${address} with ss -ltnp. Use that server, stop it, or choose another port.`,
     }),
   },
-  // listenToPort. Healthy servers log this for the optional IPv6 address of redis.conf, which is not matched.
+  // Redis logs this in listenToPort. IPv6 is not matched: healthy servers log it for redis.conf's optional address.
   {
     id: 'address-not-local',
     words:
@@ -132,7 +135,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Set bind to addresses that ip addr lists where the server runs.`,
     }),
   },
-  // initListeners and clusterInitLast
+  // Redis logs this message in initListeners and clusterInitLast.
   {
     id: 'listen-failed',
     names: ['fatal'],
@@ -145,7 +148,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Read the reason in the preceding line. Look for port ${port} in ss -ltnp, and compare bind with ip addr.`,
     }),
   },
-  // loadServerConfigFromString
+  // Redis logs this message in loadServerConfigFromString.
   {
     id: 'config-invalid',
     words: /^FATAL CONFIG FILE ERROR/,
@@ -157,7 +160,8 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Read the lines after the configuration error. They give the reason, and usually quote the directive after >>>.`,
     }),
   },
-  // loadServerConfig. The path is not kept: wrong quoting can put a whole command line there, with its password.
+  // Redis logs this in loadServerConfig. The path is not kept: wrong quoting can put a whole command line there, with
+  // its password.
   {
     id: 'config-unreadable',
     words: /^Fatal error, can't open config file/,
@@ -169,7 +173,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Run ls -l on the configuration file as the server's user, inside the container if there is one.`,
     }),
   },
-  // configRewriteCommand
+  // Redis logs this message in configRewriteCommand.
   {
     id: 'config-rewrite-failed',
     words: /^CONFIG REWRITE failed: [\w /-]+/,
@@ -181,7 +185,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Keep the configuration file in a writable directory, and mount that directory instead of the file. Then send CONFIG REWRITE.`,
     }),
   },
-  // main
+  // Redis logs this message in main.
   {
     id: 'no-config-file',
     words: /^Warning: [Nn]o config file specified/,
@@ -194,7 +198,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`If a configuration file should apply, pass its path as the server's first argument.`,
     }),
   },
-  // linuxMemoryWarnings
+  // Redis logs this message in linuxMemoryWarnings.
   {
     id: 'overcommit-disabled',
     words: /^WARNING (?:overcommit_memory is set to 0|Memory overcommit must be enabled)/,
@@ -207,7 +211,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Run sysctl vm.overcommit_memory=1 on the host, and add the setting to /etc/sysctl.conf.`,
     }),
   },
-  // linuxMemoryWarnings
+  // Redis logs this message in linuxMemoryWarnings.
   {
     id: 'transparent-huge-pages',
     words: /^WARNING [Yy]ou have Transparent Huge Pages/,
@@ -219,7 +223,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Write never to /sys/kernel/mm/transparent_hugepage/enabled on the host before the server's next start.`,
     }),
   },
-  // checkTcpBacklogSettings
+  // Redis logs this message in checkTcpBacklogSettings.
   {
     id: 'tcp-backlog',
     words:
@@ -233,7 +237,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`If bursts of connections time out, raise net.core.somaxconn to ${wanted} before the next start. A container usually has its own value.`,
     }),
   },
-  // adjustOpenFilesLimit
+  // Redis logs this message in adjustOpenFilesLimit.
   {
     id: 'maxclients-reduced',
     words: /^Current maximum open files is (\d+)\. maxclients has been reduced to (\d+)/,
@@ -246,7 +250,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`If you need more connections, raise LimitNOFILE in systemd, --ulimit nofile in Docker, or ulimit -n in the shell.`,
     }),
   },
-  // securityWarningCommand
+  // Redis logs this message in securityWarningCommand.
   {
     id: 'http-request',
     words: /^Possible SECURITY ATTACK detected/,
@@ -258,7 +262,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Use redis-cli ping for health checks, and an exporter for metrics. Check that the port is closed to the internet, and that a password is set.`,
     }),
   },
-  // closeClientOnOutputBufferLimitReached
+  // Redis logs this message in closeClientOnOutputBufferLimitReached.
   {
     id: 'subscriber-output-buffer',
     words:
@@ -272,7 +276,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Watch omem in CLIENT LIST TYPE pubsub. Speed up the subscriber, or raise client-output-buffer-limit pubsub, which is 32mb 8mb 60 by default.`,
     }),
   },
-  // closeClientOnOutputBufferLimitReached. The first flag is one that ordinary clients have.
+  // Redis logs this in closeClientOnOutputBufferLimitReached. The first flag must be that of an ordinary client.
   {
     id: 'client-output-buffer',
     words:
@@ -286,7 +290,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Read large values in parts, as with HSCAN, and shorten pipelines. Or raise client-output-buffer-limit normal, which is unlimited by default.`,
     }),
   },
-  // readQueryFromClient. The rest of the line has the bytes of the request, and is not kept.
+  // Redis logs this in readQueryFromClient. The rest of the line has the bytes of the request, and is not kept.
   {
     id: 'query-buffer',
     words: /^Closing client that reached max query buffer length(?:: id=\d+ addr=\S+)?/,
@@ -298,7 +302,7 @@ export const PROCESS_MESSAGES: readonly MessageRow[] = [
       next: said`Send smaller values and batches, or raise client-query-buffer-limit, which is 1gb by default.`,
     }),
   },
-  // scriptInterrupt; luaMaskCountHook before Redis 7
+  // Redis logs this message in scriptInterrupt, or before Redis 7 in luaMaskCountHook.
   {
     id: 'slow-script',
     names: ['slowScript'],

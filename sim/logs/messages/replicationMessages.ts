@@ -1,4 +1,4 @@
-/** The messages about replication. Each comment names the function of Redis that writes the message. */
+/** Explanations of log messages about replication. Each comment names the C function that logs the message. */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { amountText } from '../../text/wording.ts';
@@ -14,7 +14,7 @@ const madeReplica = (primary: string): Phrase =>
   said`A command made this server a replica of ${primary}. By default it rejects writes, and a full sync replaces all its data.`;
 
 export const REPLICATION_MESSAGES: readonly MessageRow[] = [
-  // syncWithMaster, connectWithMaster
+  // Redis logs this message in syncWithMaster and connectWithMaster.
   {
     id: 'primary-refused-connection',
     names: ['connectFailed'],
@@ -27,7 +27,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Check that the primary is running. Compare its bind and port settings with the address in INFO replication on the replica.`,
     }),
   },
-  // connectWithMaster. After a failed DNS lookup, it prints an unrelated errno.
+  // Redis logs this message in connectWithMaster. After a failed DNS lookup, it prints an unrelated errno.
   {
     id: 'primary-address-unusable',
     names: ['connectFailed'],
@@ -40,7 +40,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Resolve the primary's name with getent hosts on the replica's machine. In Kubernetes, a pod has no DNS record by default until it is ready.`,
     }),
   },
-  // replicationCron after repl-timeout; syncWithMaster if the kernel gives up first
+  // Redis logs this message in replicationCron after repl-timeout, or in syncWithMaster if the kernel gives up first.
   {
     id: 'primary-unreachable',
     names: ['connectFailed', 'connectTimedOut'],
@@ -53,7 +53,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: TRY_PING,
     }),
   },
-  // syncWithMaster, receiveSynchronousResponse. Up to Redis 6.2, a failed read is printed as if it were a reply.
+  // Redis logs this in syncWithMaster and receiveSynchronousResponse. Up to 6.2, it prints a failed read like a reply.
   {
     id: 'handshake-broken',
     names: ['connectFailed', 'rejected', 'syncFailed'],
@@ -66,7 +66,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Check tls-replication and the primary's log. If you never configured that primary, this server's port may be open to outsiders: firewall it, and set a password.`,
     }),
   },
-  // syncWithMaster, with the reply of clientAcceptHandler
+  // Redis logs this message in syncWithMaster, quoting the primary's reply from clientAcceptHandler.
   {
     id: 'primary-protected',
     names: ['rejected'],
@@ -79,7 +79,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Set requirepass and masterauth on every data node, and give clients and sentinels the password. Turn protected-mode off only behind a firewall.`,
     }),
   },
-  // syncWithMaster, with the reply of authCommand
+  // Redis logs this message in syncWithMaster, quoting the primary's reply from authCommand.
   {
     id: 'primary-without-password',
     names: ['rejected'],
@@ -93,7 +93,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Set requirepass on the primary, or remove masterauth from the replica.`,
     }),
   },
-  // syncWithMaster, slaveTryPartialResynchronization, readSyncBulkPayload
+  // Redis logs this message in syncWithMaster, slaveTryPartialResynchronization and readSyncBulkPayload.
   {
     id: 'replica-not-authenticated',
     names: ['rejected'],
@@ -106,7 +106,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Set masterauth, and masteruser if there is one, on every data node, including the first primary. An ACL user needs +psync, +replconf and +ping.`,
     }),
   },
-  // syncWithMaster, slaveTryPartialResynchronization
+  // Redis logs this message in syncWithMaster and slaveTryPartialResynchronization.
   {
     id: 'primary-loading',
     names: ['rejected'],
@@ -119,7 +119,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Wait for the load to finish. INFO persistence on the primary estimates the remaining time in loading_eta_seconds.`,
     }),
   },
-  // slaveTryPartialResynchronization, with the reply of syncCommand; syncWithMaster for MASTERDOWN
+  // Redis logs this in slaveTryPartialResynchronization with syncCommand's reply, or in syncWithMaster for MASTERDOWN.
   {
     id: 'primary-is-replica',
     names: ['rejected'],
@@ -133,7 +133,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Run ROLE on every data node. If none is a primary, promote the one with the newest data; writes that it lacks are lost.`,
     }),
   },
-  // syncWithMaster, slaveTryPartialResynchronization, readSyncBulkPayload
+  // Redis logs this message in syncWithMaster, slaveTryPartialResynchronization and readSyncBulkPayload.
   {
     id: 'sync-rejected',
     names: ['rejected'],
@@ -145,7 +145,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Read the primary's log, and fix the error there. The replica retries automatically.`,
     }),
   },
-  // freeClient, which also runs when the replica closes the link
+  // Redis logs this message in freeClient, which also runs when the replica closes the link.
   {
     id: 'primary-link-lost',
     names: ['linkLost'],
@@ -157,7 +157,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: READ_PRIMARY_LOG,
     }),
   },
-  // replicationCron
+  // Redis logs this message in replicationCron.
   {
     id: 'primary-timed-out',
     names: ['linkTimedOut'],
@@ -169,7 +169,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: CHECK_SILENCE,
     }),
   },
-  // readSyncBulkPayload
+  // Redis logs this message in readSyncBulkPayload.
   {
     id: 'transfer-broken',
     names: ['syncFailed'],
@@ -182,7 +182,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: READ_PRIMARY_LOG,
     }),
   },
-  // replicationCron
+  // Redis logs this message in replicationCron.
   {
     id: 'transfer-timed-out',
     names: ['syncFailed'],
@@ -196,7 +196,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: CHECK_SILENCE,
     }),
   },
-  // syncWithMaster, readSyncBulkPayload
+  // Redis logs this message in syncWithMaster and readSyncBulkPayload.
   {
     id: 'transfer-not-stored',
     names: ['syncFailed'],
@@ -209,7 +209,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Run CONFIG GET dir on the replica. Make that directory writable for the server, with space for a second snapshot.`,
     }),
   },
-  // closeClientOnOutputBufferLimitReached
+  // Redis logs this message in closeClientOnOutputBufferLimitReached.
   {
     id: 'replica-buffer-limit',
     names: ['overflowed'],
@@ -223,7 +223,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Raise the hard and soft limits of client-output-buffer-limit replica above the volume of writes during one full sync. The primary needs that much free memory.`,
     }),
   },
-  // replicationCron
+  // Redis logs this message in replicationCron.
   {
     id: 'replica-timed-out',
     names: ['replicaTimedOut'],
@@ -236,7 +236,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Read the log of ${replica} at that time. If it was only busy, raise repl-timeout on both servers.`,
     }),
   },
-  // freeClient. A successful dual-channel sync of Valkey logs it for the snapshot's connection.
+  // Redis logs this in freeClient. Valkey also logs it for the snapshot connection of a successful dual-channel sync.
   {
     id: 'replica-link-lost',
     names: ['replicaLost'],
@@ -249,7 +249,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Check that INFO replication lists ${replica} as online. If it does not, read that replica's log.`,
     }),
   },
-  // masterTryPartialResynchronization
+  // Redis logs this message in masterTryPartialResynchronization.
   {
     id: 'backlog-lacking',
     names: ['backlogLacking'],
@@ -262,7 +262,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Set repl-backlog-size on every data node above the bytes written per second times the longest disconnection that you expect.`,
     }),
   },
-  // masterTryPartialResynchronization. Redis 3.2 compares run IDs.
+  // Redis logs this message in masterTryPartialResynchronization. Redis 3.2 compares run IDs.
   {
     id: 'replication-id-mismatch',
     names: ['resumeRefused'],
@@ -276,7 +276,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`A new replica needs no action. If the primary has just restarted, check its DBSIZE: replicas copy an empty primary too.`,
     }),
   },
-  // masterTryPartialResynchronization
+  // Redis logs this message in masterTryPartialResynchronization.
   {
     id: 'replica-ahead',
     names: ['resumeRefused'],
@@ -290,7 +290,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Check in your application's logs whether it wrote around the failover or restart. Setting min-replicas-to-write limits how long an isolated primary accepts writes.`,
     }),
   },
-  // replicaofCommand, on a connection named by sentinelSetClientName
+  // Redis logs this message in replicaofCommand. The client name comes from sentinelSetClientName.
   {
     id: 'made-replica-by-sentinel',
     names: ['following'],
@@ -304,7 +304,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Look in the sentinels' logs for +switch-master, +convert-to-slave or +fix-slave-config.`,
     }),
   },
-  // replicaofCommand. Many deployments are set up with this command. By default, Valkey hides a sentinel's name.
+  // Redis logs this in replicaofCommand, often during a deployment's setup. By default, Valkey hides a sentinel's name.
   {
     id: 'made-replica',
     names: ['following'],
@@ -317,7 +317,7 @@ export const REPLICATION_MESSAGES: readonly MessageRow[] = [
       next: said`Identify the client by addr= in the line. If ${primary} is not your server, firewall the port, set a password, and check the machine for an intrusion.`,
     }),
   },
-  // replicaofCommand; syncCommand for FAILOVER
+  // Redis logs this message in replicaofCommand, or in syncCommand for FAILOVER.
   {
     id: 'made-primary',
     names: ['promoted'],

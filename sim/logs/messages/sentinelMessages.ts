@@ -1,4 +1,4 @@
-/** The messages about Sentinel. Each comment names the function of Redis that writes the message. */
+/** Explanations of Sentinel's log messages. Each comment names the C function that logs the message. */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { MessageRow } from './messageRow.ts';
@@ -11,7 +11,7 @@ const checkPeer = (address: string, name: string): Phrase =>
   said`Send PING to ${address} from the sentinel's machine. If it is gone for good, run SENTINEL RESET ${name} on each sentinel, 30 s apart, while the primary is up.`;
 
 export const SENTINEL_MESSAGES: readonly MessageRow[] = [
-  // sentinelCheckSubjectivelyDown
+  // Redis logs this message in sentinelCheckSubjectivelyDown.
   {
     id: 'sdown-primary',
     names: ['event'],
@@ -24,7 +24,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Read the log of ${host}:${port}, starting down-after-milliseconds earlier (30 s by default). Check whether the other sentinels logged +sdown too.`,
     }),
   },
-  // sentinelCheckSubjectivelyDown. After a failover, the former primary is listed as a replica.
+  // Redis logs this in sentinelCheckSubjectivelyDown. After a failover, the former primary is listed as a replica.
   {
     id: 'sdown-replica',
     names: ['event'],
@@ -37,7 +37,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: checkPeer(replica, name),
     }),
   },
-  // sentinelCheckSubjectivelyDown; sentinelGetLeader counts all known sentinels
+  // Redis logs this in sentinelCheckSubjectivelyDown. The majority in sentinelGetLeader counts all known sentinels.
   {
     id: 'sdown-sentinel',
     names: ['event'],
@@ -50,7 +50,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: checkPeer(`${host}:${port}`, name),
     }),
   },
-  // sentinelCheckObjectivelyDown
+  // Redis logs this message in sentinelCheckObjectivelyDown.
   {
     id: 'odown',
     names: ['event'],
@@ -63,7 +63,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Look in every sentinel's log for +switch-master or -failover-abort, and in the log of ${host}:${port} for the cause.`,
     }),
   },
-  // sentinelFailoverWaitStart
+  // Redis logs this message in sentinelFailoverWaitStart.
   {
     id: 'not-elected',
     names: ['event'],
@@ -76,7 +76,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Run SENTINEL CKQUORUM ${name}. If it counts sentinels that are gone for good, run SENTINEL RESET on each sentinel, 30 s apart, once a primary is up.`,
     }),
   },
-  // sentinelFailoverSelectSlave, with the conditions of sentinelSelectSlave
+  // Redis logs this message in sentinelFailoverSelectSlave. The conditions come from sentinelSelectSlave.
   {
     id: 'no-good-replica',
     names: ['event'],
@@ -89,7 +89,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Run SENTINEL REPLICAS ${name}, and check the address, flags, slave-priority and master-link-down-time of each replica.`,
     }),
   },
-  // sentinelFailoverSendSlaveOfNoOne, sentinelFailoverWaitPromotion
+  // Redis logs this message in sentinelFailoverSendSlaveOfNoOne and sentinelFailoverWaitPromotion.
   {
     id: 'promotion-timed-out',
     names: ['event'],
@@ -102,7 +102,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Run ROLE on the replica that +selected-slave names, since it may have been promoted anyway. Check its rename-command settings and ACL LOG.`,
     }),
   },
-  // sentinelStartFailoverIfNeeded; sentinelVoteLeader also starts the delay
+  // Redis logs this message in sentinelStartFailoverIfNeeded. A vote in sentinelVoteLeader also starts the delay.
   {
     id: 'failover-delayed',
     names: ['failoverDelayed'],
@@ -115,7 +115,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`If no +switch-master follows, look for -failover-abort in every sentinel's log. A lower failover-timeout shortens the delay.`,
     }),
   },
-  // sentinelFailoverSwitchToPromotedSlave, sentinelProcessHelloMessage
+  // Redis logs this message in sentinelFailoverSwitchToPromotedSlave and sentinelProcessHelloMessage.
   {
     id: 'primary-switched',
     names: ['event'],
@@ -128,7 +128,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Check that clients have moved to ${host}:${port}. Writes that only the former primary has are lost when it becomes a replica.`,
     }),
   },
-  // sentinelRefreshInstanceInfo, which does not compare the two addresses
+  // Redis logs this message in sentinelRefreshInstanceInfo, which does not check that the two addresses differ.
   {
     id: 'own-replica',
     names: ['event'],
@@ -141,7 +141,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Remove the known-replica line for ${host}:${port} from each sentinel's file while that sentinel is stopped. If no server is a primary, send that one REPLICAOF NO ONE.`,
     }),
   },
-  // sentinelRefreshInstanceInfo
+  // Redis logs this message in sentinelRefreshInstanceInfo.
   {
     id: 'converted-to-replica',
     names: ['event'],
@@ -154,7 +154,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Check whether clients wrote to ${replica} while there were two primaries. To change the primary on purpose, use SENTINEL FAILOVER.`,
     }),
   },
-  // sentinelRefreshInstanceInfo
+  // Redis logs this message in sentinelRefreshInstanceInfo.
   {
     id: 'replica-redirected',
     names: ['event'],
@@ -167,7 +167,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`If this repeats, compare replicaof on ${replica} with sentinel monitor on every sentinel, and look for a script that changes it back.`,
     }),
   },
-  // sentinelCheckTiltCondition
+  // Redis logs this message in sentinelCheckTiltCondition.
   {
     id: 'tilt',
     names: ['event'],
@@ -180,7 +180,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`With resolve-hostnames, time a lookup of each name, or use IP addresses. Also check the sentinel's CPU limit, its disk and the log of NTP.`,
     }),
   },
-  // createSentinelAddr
+  // Redis logs this message in createSentinelAddr.
   {
     id: 'hostname-unresolved',
     names: ['unresolved'],
@@ -193,7 +193,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Set sentinel resolve-hostnames yes, and run getent hosts on the sentinel's machine to test the name. Prefer fixed IP addresses, or names that outlive a container.`,
     }),
   },
-  // sentinelFlushConfig, after rename in rewriteConfigOverwriteFile
+  // Redis logs this message in sentinelFlushConfig, after the rename in rewriteConfigOverwriteFile fails.
   {
     id: 'sentinel-file-mounted',
     names: ['fileUnsaved'],
@@ -206,7 +206,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Mount the directory of the file instead of the file itself, or the sentinel forgets the current primary when it restarts.`,
     }),
   },
-  // sentinelFlushConfig
+  // Redis logs this message in sentinelFlushConfig.
   {
     id: 'sentinel-file-unsaved',
     names: ['fileUnsaved'],
@@ -218,7 +218,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Make the file and its directory writable, check the free space, and run SENTINEL FLUSHCONFIG. Otherwise the sentinel forgets the current primary when it restarts.`,
     }),
   },
-  // sentinelCheckConfigFile
+  // Redis logs this message in sentinelCheckConfigFile.
   {
     id: 'sentinel-file-required',
     words:
@@ -231,7 +231,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Copy the file once to a persistent directory that the sentinel can write, and pass that copy as its first argument.`,
     }),
   },
-  // sentinelProcessHelloMessage
+  // Redis logs this message in sentinelProcessHelloMessage.
   {
     id: 'sentinel-address-changed',
     names: ['event'],
@@ -245,7 +245,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`If this repeats, check that sentinel myid differs in every sentinel's file, and set sentinel announce-ip to a stable address.`,
     }),
   },
-  // sentinelProcessHelloMessage
+  // Redis logs this message in sentinelProcessHelloMessage.
   {
     id: 'sentinel-id-changed',
     names: ['event'],
@@ -259,7 +259,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Keep each sentinel's file across restarts, and give each its own address. Check SENTINEL SENTINELS for stale entries, which raise the majority.`,
     }),
   },
-  // sentinelResetMaster, which logs only for SENTINEL RESET
+  // Redis logs this message in sentinelResetMaster, but only for SENTINEL RESET.
   {
     id: 'sentinel-reset',
     names: ['event'],
@@ -272,7 +272,7 @@ export const SENTINEL_MESSAGES: readonly MessageRow[] = [
       next: said`Check that SENTINEL REPLICAS ${name} lists the replicas again. Reset one sentinel at a time, and never while the primary is down.`,
     }),
   },
-  // sentinelCommand
+  // Redis logs this message in sentinelCommand.
   {
     id: 'monitoring-removed',
     names: ['event'],

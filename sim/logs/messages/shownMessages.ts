@@ -1,11 +1,14 @@
-/** Which meanings of messages a report shows, in the terminal and in the web UI. */
+/** Selects the log messages whose explanations a report shows, in the terminal and in the web UI. */
 import { groupBy } from '../../groupBy.ts';
 import type { LoggedMessage } from './loggedMessages.ts';
 import type { LogReport } from '../logReport.ts';
 import type { Place } from '../read/givenSettings.ts';
 import { EXCERPT_LINES_MAX } from './messageTable.ts';
 
-/** A step that is the cause of an incident, such as a shutdown, outranks the problems that follow from it. */
+/**
+ * The base rank of each weight. A step that caused an incident, such as a shutdown, gets a bonus that puts it above the
+ * resulting problems.
+ */
 const RANKS = { notice: 0, step: 4, problem: 5 };
 
 const isAmong = (statements: readonly { readonly lines: readonly Place[] }[]): ((one: Place) => boolean) => {
@@ -15,13 +18,15 @@ const isAmong = (statements: readonly { readonly lines: readonly Place[] }[]): (
 
 const isExcerpt = ({ lines }: LogReport): boolean => lines.understood + lines.notUnderstood <= EXCERPT_LINES_MAX;
 
-/** The report of an excerpt opens with them, unless it is healthy. */
+/**
+ * Returns whether a report begins with its message explanations, as it does for a short excerpt that shows a problem.
+ */
 export const opensWithMessages = (report: LogReport): boolean =>
   isExcerpt(report) && report.incidents.length + report.unexplained.length > 0;
 
 /**
- * The most telling first, and each row once. Longer logs get only those that their incidents leave open: the lines that
- * no statement tells, and the lesser problems that are still going on.
+ * Returns the messages to explain, each once, the most relevant first. Unless `isVerbose` is set, logs longer than an
+ * excerpt get only the lines that no incident statement covers, and minor problems that are still ongoing.
  */
 export const shownMessages = (report: LogReport, isVerbose: boolean): readonly LoggedMessage[] => {
   const { incidents, unexplained, messages = [] } = report;

@@ -1,4 +1,4 @@
-/** Copies of strings. A slice of a string keeps all of that string in memory. */
+/** Copies substrings, because a slice keeps its whole parent string in memory. */
 
-/** The runtime has to join the two parts before it can slice them. */
+/** Returns a copy that does not retain its parent string. Slicing a concatenation forces the runtime to copy it. */
 export const detached = (text: string): string => ` ${text}`.slice(1);

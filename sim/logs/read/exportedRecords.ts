@@ -2,28 +2,28 @@
  * Splits the text of a file into records, by its structure: the objects of a JSON document, the rows of a CSV file
  * with a header, or else lines.
  *
- * Always holds: the text may come in any pieces, and no more than one record of `RECORD_LENGTH_MAX` is held.
+ * Invariant: the text may arrive in arbitrary chunks, and at most one record of `RECORD_LENGTH_MAX` is buffered.
  */
 import { type Fields, fieldsIn, isMessageField } from './recordFields.ts';
 
 export const RECORD_LENGTH_MAX = 65_536;
 
-/** `line`: the number of the line on which the record begins. */
+/** Receives the records of a file. `line` is the number of the line on which a record begins. */
 export interface RecordSink {
   readonly text: (text: string, line: number) => void;
-  /** Returns whether it was a log entry. */
+  /** Receives a JSON object or a CSV row. Returns whether the record was a log entry. */
   readonly fields: (fields: Fields, line: number) => boolean;
   readonly overlong: (line: number) => void;
 }
 
-/** The format is told from so many characters. */
+/** The number of leading characters used to detect the file's format. */
 const HEAD_LENGTH = 2000;
 /**
- * An array of objects, an object with a line break after its brace, or one that holds an array of objects. Fences,
- * comments and commands may precede it.
+ * Matches the start of a JSON document: an array of objects, an object with a line break after its brace, or an object
+ * that holds an array of objects. Code fences, comments and shell commands may precede it.
  */
 const DOCUMENT = /^\s*(?:(?:```|#|\/\/|\$ ).*\s+){0,5}(?:\[\s*\{\s*"|\{\s*\n\s*"|\{"[^\n]*?":\s*\[\s*\{)/;
-/** Titles may precede the header of a table. */
+/** The last line on which a CSV header is looked for. Title lines may precede the header. */
 const HEADER_LINE_MAX = 10;
 const SEPARATORS: readonly string[] = [',', '\t', ';'];
 const COLUMN = /^[\w@ .()/-]{0,60}$/;
@@ -40,7 +40,7 @@ class Table {
   private readonly separator: string;
   private readonly columns: readonly string[];
   private readonly messageAt: number;
-  /** The lines so far of a row whose quoted cell has line breaks. */
+  /** The text read so far of an unfinished row, whose quoted cell has line breaks. */
   private open: { readonly text: string; readonly line: number } | null = null;
 
   constructor(separator: string, columns: readonly string[]) {
@@ -76,7 +76,10 @@ class Table {
   }
 }
 
-/** An object that has begun. `from`: its place in the held text; negative if it is too long, or holds entries. */
+/**
+ * A JSON object that is not closed yet. `from` is its offset in the buffered text, and is negative if the object is too
+ * long or contains log entries.
+ */
 interface Opened {
   from: number;
   readonly line: number;
@@ -85,18 +88,18 @@ interface Opened {
 
 const JSON_MARKS = /["\\{}[\]\n]/g;
 
-/** Finds the objects of a JSON document that are items of an array, or stand alone. */
+/** Finds the objects of a JSON document that are array items or at the top level. */
 class JsonDocument {
   private held = '';
   private line = 1;
   private isInString = false;
-  /** The place in the held text of a character that a backslash escapes. */
+  /** The offset in the buffered text of the last character that a backslash escapes. */
   private escaped = -1;
-  /** Null for an array. */
+  /** The stack of open JSON objects and arrays. An array is represented by null. */
   private readonly opened: (Opened | null)[] = [];
   /** The last object that was dropped for its length, unless an entry was found inside it. */
   private lost: Opened | null = null;
-  /** Entries that share a line are numbered as if each had its own. */
+  /** The line number given to the last entry. Entries that share a line get consecutive numbers. */
   private number = 0;
   hasSharedLines = false;
 
@@ -141,7 +144,7 @@ class JsonDocument {
 
 export class Records {
   private readonly sink: RecordSink;
-  /** The first text, until there is enough to tell the format. */
+  /** The start of the text, buffered until it is long enough to detect the format. Null afterwards. */
   private head: string | null = '';
   private format: JsonDocument | Table | null = null;
   private line = 0;
@@ -157,7 +160,7 @@ export class Records {
     else if ((this.head += piece).length >= HEAD_LENGTH) this.readHead();
   }
 
-  /** Returns whether the numbers of records count entries instead of lines. */
+  /** Ends the input. Returns whether the records were numbered by entry instead of by line. */
   end(): boolean {
     this.readHead();
     if (this.unfinished !== '' || this.isOverlong) this.endLine('');

@@ -1,20 +1,20 @@
-/** What configuration files and the output of INFO, CLUSTER NODES and SENTINEL say about a deployment. */
+/** Collects a deployment's settings from configuration files and the output of INFO, CLUSTER NODES and SENTINEL. */
 import { INSTANCE_WORD } from '../../../engine/index.ts';
 import { Redactor } from '../../secrets/redactor.ts';
 import { REDACTED } from '../../secrets/secretNames.ts';
 import { detached } from './detached.ts';
 
-/** A line of the input. */
+/** The location of a line in the input. */
 export interface Place {
   readonly file: string;
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
 }
 
 export interface Setting extends Place {
   readonly name: string;
   readonly value: string;
-  /** Of a sentinel's setting: the name of the primary. */
+  /** The name of the monitored primary, for a Sentinel setting. Empty otherwise. */
   readonly monitored: string;
 }
 
@@ -22,11 +22,11 @@ export interface Setting extends Place {
 export interface Member {
   readonly id: string;
   readonly address: string;
-  /** A primary that has been replaced keeps its flag, without slots. */
+  /** Whether the node owns slots. A replaced primary keeps its `master` flag, but has no slots. */
   readonly hasSlots: boolean;
 }
 
-/** Only these are kept, so that no password is. */
+/** Matches the settings to keep. It is an allow-list, so that no password is kept as a setting. */
 const SETTING =
   /^[\s>-]{0,20}(?:sentinel (down-after-milliseconds|failover-timeout) (\S+)|(cluster-node-timeout|cluster-require-full-coverage|cluster-(?:replica|slave)-(?:validity-factor|no-failover)|(?:replica|slave)-priority|repl-timeout|min-(?:replicas|slaves)-(?:to-write|max-lag)|client-output-buffer-limit (?:replica|slave)|stop-writes-on-bgsave-error|appendfsync|appendonly|save(?= +"?\d+ \d))) +"?([\w ]{1,40}?)"?$/i;
 const SECRET =
@@ -34,7 +34,7 @@ const SECRET =
 const KNOWN = /^sentinel known-sentinel (\S+) (\S+) (\d+) (\w{40})/;
 const MEMBER = /^(\w{40}) ([^\s@,]+:\d+)\S* (\S+) /;
 const INFO = /^((?:replica|slave)_priority|used_memory):(\d+)$/;
-/** An error reply can quote the command that it rejects, and that can be AUTH. */
+/** Matches the arguments that an error reply quotes. The rejected command can be AUTH, with a password. */
 const QUOTED_ARGUMENTS = /(with args beginning with: ).*/;
 
 const ITEMS_MAX = 2000;
@@ -45,7 +45,7 @@ export class GivenSettings {
   readonly members: Map<string, Member> = new Map();
   readonly secrets: Set<string> = new Set();
 
-  /** Returns whether the line was used. */
+  /** Reads a setting, a password or a CLUSTER NODES row from a line. Returns whether the line was used. */
   read(text: string, place: Place): boolean {
     if (text.length > LINE_LENGTH_MAX) return false;
     const keep = (name: string, value: string, monitored: string = ''): void => {
@@ -70,18 +70,18 @@ export class GivenSettings {
     return true;
   }
 
-  /** Removes the passwords from a message. */
+  /** Returns a function that removes the passwords from a message. */
   redactor(): (text: string) => string {
     const redactor = new Redactor(this.secrets);
     return (text) => redactor.text(text.replace(QUOTED_ARGUMENTS, `$1${REDACTED}`));
   }
 
-  /** All lines that set it. */
+  /** Returns every occurrence of the named setting in the input. */
   all(name: string, monitored: string = ''): readonly Setting[] {
     return this.settings.filter((one) => one.name === name && (monitored === '' || one.monitored === monitored));
   }
 
-  /** Null unless the files agree on it. */
+  /** Returns the named setting if all files that set it agree on its value, and null otherwise. */
   only(name: string, monitored: string = ''): Setting | null {
     const last = [...new Map(this.all(name, monitored).map((one) => [one.file, one])).values()];
     return last.every(({ value }) => value === last[0]?.value) ? (last[0] ?? null) : null;

@@ -1,7 +1,7 @@
 /**
- * Takes logs line by line, and keeps what an explanation needs.
+ * Reads logs line by line, and keeps the entries needed to explain them.
  *
- * Always holds: memory is bounded, however long the input is. Repeats are folded, and beyond `ENTRIES_MAX` the entries
+ * Invariant: memory is bounded, however long the input is. Repeats are merged, and beyond `ENTRIES_MAX` the entries
  * that are farthest from the time of interest are dropped.
  */
 import { hashText } from '../../../engine/core/hash.ts';
@@ -17,14 +17,17 @@ import { Records } from './exportedRecords.ts';
 import { type Labels, type ServerLine, linesIn, readFields, readLine } from './readLine.ts';
 import { isAlarm, kindOfUnknown } from './routine.ts';
 
-/** A line of a server, with its repeats. */
+/** A server's log line, merged with its repeats. */
 export interface Entry extends Place, Pick<ServerLine, 'label' | 'pid' | 'role' | 'message'> {
-  /** `routine`: it shows only that its process was running. `warning`: an unknown one; its group is a hash of its words. */
+  /**
+   * The decoded message's name. A `routine` line shows only that the process was running. `warning` is an unknown
+   * warning, whose only group is a hash of its text.
+   */
   readonly name: MessageName | 'routine' | 'warning';
   readonly groups: readonly string[];
-  /** Whether its time has only whole seconds. */
+  /** Whether the timestamp has only whole seconds. */
   readonly isCoarse: boolean;
-  /** Whether text of no server precedes it. */
+  /** Whether the line is preceded by text that no server wrote. */
   readonly followsText: boolean;
   line: number;
   ms: number;
@@ -39,25 +42,28 @@ export interface TimeWindow {
 
 /** How many lines of each kind were read. */
 export interface LineCounts {
-  /** Lines of servers that were understood. */
+  /** The number of server log lines that were understood. */
   understood: number;
-  /** Lines of servers that were not. */
+  /** The number of server log lines that were not understood. */
   notUnderstood: number;
-  /** Lines of configuration files and of commands' output that were used. */
+  /** The number of lines that were used from configuration files and command output. */
   settings: number;
-  /** Lines of other text. Empty ones are not counted. */
+  /** The number of other non-empty lines. */
   other: number;
-  /** Lines that were skipped for their length. */
+  /** The number of lines that were skipped because they were too long. */
   overlong: number;
 }
 
-/** Lines that may matter, but that have no place in the order of events. */
+/** A line that may matter, but is not part of the time-ordered list of events. */
 export interface Stray extends Place {
-  /** `message`: a notice, or an error or a known message without a time. `signal`: its line has only the time in UTC. */
+  /**
+   * The kind of line. `message` is a notice, or an error or known message without a timestamp. `signal` is a signal
+   * handler's line, which has only a UTC time.
+   */
   readonly kind: 'overlong' | 'message' | 'signal';
   readonly message?: string;
   readonly row?: MessageRow;
-  /** Of a signal: its name and time. */
+  /** The signal's name and time, if `kind` is `signal`. */
   readonly signal?: { readonly name: string; readonly ms: number };
   count: number;
 }
@@ -66,39 +72,41 @@ const STRAYS_MAX = 100;
 export const ENTRIES_MAX = 60_000;
 const MESSAGE_LENGTH_MAX = 1000;
 const SOURCES_MAX = 2000;
-/** With the prefix of `docker compose logs`, or none. */
+/** Matches the `==> file <==` header of `tail`, with or without the prefix of `docker compose logs`. */
 const TAIL_HEADER = /^(\S+ +\| |)==> (?:\S*\/)?([^\s/]+) <==$/;
-/** What may remain before a pasted message that has lost its time: a collector's label, the pid and the level. */
+/** Matches the prefix of a pasted message that has lost its timestamp: a collector's label, the pid and the level. */
 const UNDATED_PREFIX = /^(?:\S+ +\|)?[\s>`"]*(?:\S+:[MSCX] +)?(?:[\d:.]+ +)?(?:[#*]+ +)?/;
 const TAILED_MAX = 50;
-/** So many entries of one millisecond are compared for copies. */
+/** The maximum number of entries with the same timestamp that are compared to find duplicates. */
 const SAME_TIME_MAX = 200;
 
-/** Servers repeat these for as long as a state lasts. */
+/** The messages that servers repeat for as long as a condition lasts. */
 const REPEATED: ReadonlySet<Entry['name']> = new Set<Entry['name']>([
   ...(['connecting', 'handshake', 'connectFailed', 'connectTimedOut', 'rejected', 'resumeAsked', 'syncAsked'] as const),
   ...(['saveFailed', 'aofFailed', 'slowFsync', 'unresolved', 'fileUnsaved', 'cannotFailOver', 'votesCounted'] as const),
   'warning',
 ]);
 export const REPEAT_GAP_MS_MAX = 130_000;
-/** Routine lines are folded only while they show that their process kept running. */
+/** The longest gap across which routine lines are merged. A longer gap would not show that the process kept running. */
 const ROUTINE_GAP_MS_MAX = 2500;
 const REPEATS_MAX = 16;
 
 interface Source {
-  /** By message: the entries since the last one that is not repeated. */
+  /** The entries into which repeats are merged, by message. Cleared by a message of a non-repeating kind. */
   readonly repeats: Map<string, Entry>;
   last: Entry | null;
-  /** How many of its last entries are routine. */
+  /** The number of consecutive routine entries at the end of this source. */
   routines: number;
   hasFailedSave: boolean;
-  /** Of children: why a snapshot failed. Their parent logs only that it did. */
+  /** The reason that a child process logged for a failed snapshot. The parent logs only the failure. */
   saveError: { readonly text: string; readonly ms: number; readonly line: number } | null;
-  /** A signal handler's line, which waits for a line with the local time. */
+  /** A signal handler's line, held until a later line supplies the local time. */
   signal: (ServerLine & Place) | null;
 }
 
-/** The text of a line that is not understood is not kept: it could hold anything. */
+/**
+ * Returns the part of a message that is safe to keep. Unrecognised text is dropped, since it could contain anything.
+ */
 const keptPart = (text: string, isDecoded: boolean = isMessage(text)): string =>
   detached(isDecoded ? text.slice(0, MESSAGE_LENGTH_MAX) : knownPart(text.slice(0, MESSAGE_LENGTH_MAX)));
 
@@ -106,9 +114,9 @@ export class LogCollector {
   readonly given: GivenSettings = new GivenSettings();
   readonly counts: LineCounts = { understood: 0, notUnderstood: 0, settings: 0, other: 0, overlong: 0 };
   readonly window: TimeWindow;
-  /** What the reader of the files has skipped. */
+  /** Notes for the report on what was skipped while reading the files. */
   readonly notes: Said[] = [];
-  /** The first of each row of the table, and of each other kind in each file. */
+  /** The lines outside the order of events: the first for each known message, and for each other kind in each file. */
   readonly strays: Stray[] = [];
 
   /** Entries outside these times were dropped. */
@@ -118,7 +126,7 @@ export class LogCollector {
   private readonly labels: Labels = new Map();
   /** Routine entries between two others of their source, which are the first to be dropped. */
   private readonly idle: Set<Entry> = new Set();
-  /** By the prefix of their lines: the file that `tail` has last announced. */
+  /** The file that `tail` last announced in a header, by line prefix. */
   private readonly tailed: Map<string, string> = new Map();
   private file = '';
   private line = 0;
@@ -129,18 +137,18 @@ export class LogCollector {
     this.window = window;
   }
 
-  /** The following text is that of another file. */
+  /** Ends the current file. The text that is written next belongs to `file`. */
   begin(file: string): void {
     this.endFile();
     this.file = file;
   }
 
-  /** A piece of the file's text, which may end anywhere. */
+  /** Reads a chunk of the current file's text, which may end in the middle of a line. */
   write(piece: string): void {
     this.records.write(piece);
   }
 
-  /** In the order of the input. */
+  /** Ends the input, and returns the entries in input order, without duplicates. */
   finish(): readonly Entry[] {
     this.endFile();
     this.entries = withoutCopies(this.entries);
@@ -203,7 +211,7 @@ export class LogCollector {
     }
   }
 
-  /** One container may print the logs of several servers with `tail`. */
+  /** Adds the file that `tail` announced to a line's label, since one container may print several servers' logs. */
   private withTailed(line: ServerLine, text: string): ServerLine {
     for (const [prefix, file] of this.tailed)
       if (prefix === '' ? line.label === '' : text.startsWith(prefix))
@@ -216,7 +224,7 @@ export class LogCollector {
   }
 
   private sourceOf({ label, pid, role }: ServerLine): Source {
-    // A child has a pid of its own, but the lines of a starting server have the same role.
+    // Lines with role C share one source: each child has a new pid, and a starting server logs with that role too.
     const key = role === 'C' ? label : `${label} ${pid}`;
     let source = this.sources.get(key);
     if (source === undefined) {
@@ -249,7 +257,7 @@ export class LogCollector {
       return;
     }
     this.addSignal(source, line);
-    // A save succeeds all the time. It is news after a failure, and at a shutdown, whose lines may come newest first.
+    // A successful save matters only after a failed save, or at a shutdown, whose lines may come newest first.
     const isAtExit = source.last?.name === 'finalSave' || source.last?.name === 'exiting';
     const isNews = decoded !== null && (name !== 'saveSucceeded' || source.hasFailedSave || isAtExit);
     if (name === 'saveFailed' || name === 'saveSucceeded') source.hasFailedSave = name === 'saveFailed';
@@ -262,7 +270,7 @@ export class LogCollector {
     this.followsText = false;
   }
 
-  /** That of a child counts as its parent's. */
+  /** Records a warning that the decoder does not know. A child process's warning is attributed to its parent. */
   private addWarning(line: ServerLine, text: string, message: string): void {
     const parent =
       line.role === 'C' ? [...this.sources.values()].findLast(({ last }) => last?.label === line.label) : undefined;
@@ -272,7 +280,10 @@ export class LogCollector {
     this.keep(parent ?? this.sourceOf(own), own, message, { name: 'warning', groups }, this.line);
   }
 
-  /** The server acts on a signal within a tick, and logs that with the local time. Without such a line, it has none. */
+  /**
+   * Records the pending signal handler's line, with the local time of a neighbouring line: the server acts on a signal
+   * within a tick, and logs that. Without such a line, the signal is recorded outside the order of events.
+   */
   private addSignal(source: Source, next: ServerLine | null): void {
     const { signal, last } = source;
     if (signal === null) return;
@@ -344,7 +355,7 @@ export class LogCollector {
     if (this.entries.push(entry) >= ENTRIES_MAX) this.makeRoom();
   }
 
-  /** Leaves at most three quarters of the entries, so that the time for this is linear in the input. */
+  /** Drops entries until at most 3/4 of `ENTRIES_MAX` remain, which keeps the total cost linear in the input. */
   private makeRoom(): void {
     this.entries = withoutCopies(this.entries.filter((entry) => !this.idle.has(entry)));
     this.idle.clear();
@@ -366,7 +377,10 @@ export class LogCollector {
   }
 }
 
-/** A log may be given twice, or overlap with its rotated copy. Servers in containers can log the same line at once. */
+/**
+ * Removes duplicate entries, since a log may be given twice or overlap with its rotated copy. Entries from unrelated
+ * files are kept, since servers in containers can log identical lines simultaneously.
+ */
 const withoutCopies = (entries: readonly Entry[]): Entry[] => {
   const byTime = new Map<number, Entry[]>();
   return entries.filter((entry) => {
@@ -387,7 +401,7 @@ const withoutCopies = (entries: readonly Entry[]): Entry[] => {
   });
 };
 
-/** A file's path without what rotation and compression add, and without its extension. */
+/** Returns a file's path without its extension and without the suffixes that rotation and compression add. */
 export const stemOf = (file: string): string =>
   file
     .replace(/\.gz$/i, '')

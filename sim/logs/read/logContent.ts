@@ -1,12 +1,12 @@
-/** Tells text from other content by the start of a file. */
+/** Detects from a file's first bytes whether it is text, gzip or binary. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { encodingOf } from '../../importers/textEncoding.ts';
 
 export const HEAD_BYTES = 512;
-/** A log may have a stray control character, but not this share of them. */
+/** The largest fraction of control characters that a text file may have. */
 const CONTROLS_MAX = 0.03;
 
-/** Not a tab, a line break or an escape. */
+/** Returns whether a byte is a control character other than a tab, a line break or ESC. */
 const isControl = (byte: number): boolean => byte < 9 || (byte > 13 && byte < 32 && byte !== 27);
 
 export const contentOf = (head: Uint8Array): 'text' | 'gzip' | 'binary' => {
@@ -19,10 +19,12 @@ export const contentOf = (head: Uint8Array): 'text' | 'gzip' | 'binary' => {
 
 export const notText = (file: string): Said => said`${file}: not a text file or a gzip of one; unpack archives first`;
 
-/** So many are no part of a character, in any encoding. */
+/** A run of this many zero bytes cannot be part of a character, in any encoding. */
 const ZEROS_MIN = 4;
 
-/** A log that was truncated while its server wrote to it begins with zero bytes, as many as it had before. */
+/**
+ * Counts the zero bytes at the start of a log. Truncating a log while its server writes leaves zeros for the old data.
+ */
 export const leadingZeros = (head: Uint8Array): number => {
   const count = head.findIndex((byte) => byte !== 0);
   return count < 0 ? head.length : count < ZEROS_MIN ? 0 : count;

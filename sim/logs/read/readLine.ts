@@ -1,5 +1,5 @@
 /**
- * Finds a server's line inside whatever a log collector has put around it. What stands before the line names its source.
+ * Extracts a server's log line from a log collector's wrapping. The text before the line identifies its source.
  *
  * Sources: server.c serverLogRaw of Redis 2.8 to 8 and Valkey 9, and the output of the collectors in docs/guides/explain.md.
  */
@@ -13,12 +13,12 @@ import { MONTHS, NO_YEAR, dayMs, monthOf, timeOfDayMs } from '../logTime.ts';
 export interface ServerLine {
   /** The collector's name for the source; empty if it has none. */
   readonly label: string;
-  /** 0 if the line has none. */
+  /** The process ID, or 0 if the line has none. */
   readonly pid: number;
-  /** `M`, `S`, `C` or `X`; empty if the line has none. */
+  /** The role letter: `M`, `S`, `C` or `X`. Empty if the line has none. */
   readonly role: string;
   readonly ms: number;
-  /** `seconds`: the time has no fraction. `unix`: nor is it local, since a signal handler wrote it. */
+  /** The timestamp's precision. `unix` is a signal handler's time, which is in whole seconds and not local. */
   readonly precision: 'ms' | 'seconds' | 'unix';
   readonly isWarning: boolean;
   readonly message: string;
@@ -28,7 +28,7 @@ const raw = String.raw;
 const TIME = raw`\d\d:\d\d:\d\d`;
 const DATE = raw`(\d\d?) (${MONTHS}) (?:(\d{4}) )?(${TIME}(?:\.\d+)?)`;
 const ISO = raw`(\d{4})-(\d\d)-(\d\d)[T ](${TIME}(?:[.,]\d+)?)(?:Z|[-+]\d\d:?\d\d)?`;
-/** Markdown escapes a level, or takes it for markup and drops it. */
+/** Matches the log level character. Markdown may have escaped it, or dropped it as markup. */
 const LEVEL = raw`(?: UTC)? +(?:\\?[-.*#] +)?`;
 
 const USUAL = new RegExp(raw`(?:(?<!\d)(\d{1,10}):|\b)([MSCX]) ${DATE}${LEVEL}`);
@@ -36,9 +36,9 @@ const OLD = new RegExp(raw`\[(\d{1,10})\]() ${DATE}${LEVEL}`);
 const OTHER_DATE = new RegExp(raw`\b(\d{1,10}):([MSCX]) (${ISO}|\d{13})${LEVEL}`);
 const SIGNAL = /\b(\d{1,10}):signal-handler \((\d{10})\) /;
 const LOGFMT = /\bpid=(\d{1,10}) role=(\S{1,12}) timestamp="([^"]{1,40})" level=\w+ message="(.*)"$/;
-/** What remains if a collector has replaced the server's own date. */
+/** Matches the rest of a line's prefix if a log collector has replaced the server's timestamp. */
 const UNDATED = /(?:\[(\d{1,10})\]: |(?<= )(\d{1,10}):([MSCX]) )(?:[-.*#] )?/;
-/** A line whose pid and role were cut off. */
+/** Matches a line whose pid and role were cut off. */
 const BARE = new RegExp(raw`()()\b${DATE} \\?[-.*#] +`);
 const WHOLE_DATE = new RegExp(`^${DATE}`);
 const ISO_TIME = new RegExp(ISO);
@@ -47,11 +47,11 @@ const KLOG_TIME = new RegExp(raw`\b[IWEF](\d\d)(\d\d) (${TIME}\.\d+)`);
 
 const ROLES: Readonly<Record<string, string>> = { primary: 'M', replica: 'S', sentinel: 'X', M: 'M', S: 'S', X: 'X' };
 
-/** The parts of a prefix that are the same for no two lines, or for all. */
+/** Matches the parts of a prefix that do not identify the source, such as timestamps and stream names. */
 const NO_NAME = new RegExp(
   [
     ISO,
-    // A zone's offset, and its abbreviation. A zone without one repeats the offset.
+    // A time zone's offset and abbreviation. A zone without an abbreviation repeats the offset.
     raw`(?<=\d)(?: [-+]\d\d(?::?\d\d)?\b){1,2}`,
     raw`(?<=[-+]\d\d:?\d\d )(?:[A-Z]{2,4}T|ChST|MSK|WIB|WITA)(?![\w./-])`,
     raw`\b[IWEF]\d{4} ${TIME}\.\d+(?: +\d+ \S+\])?`,
@@ -71,9 +71,9 @@ const LABEL_LENGTH_MAX = 100;
 
 /** Valkey writes this to standard error without a line break. */
 const STRAY = /monotonic: .*/;
-/** A server that logs to a terminal writes after the shell's prompt. */
+/** Matches a shell prompt, which precedes the output of a server that logs to a terminal. */
 const PROMPT = /^(?:\(\S+\) )?\[?[\w.-]+@[\w.-]+[: ].*[$#%] /;
-/** More words than this are prose. */
+/** The maximum number of words in a source's name. A longer prefix is treated as prose. */
 const NAME_PARTS_MAX = 5;
 
 const labelIn = (before: string): string => {
@@ -85,7 +85,7 @@ const labelIn = (before: string): string => {
   return parts.length > NAME_PARTS_MAX ? '' : parts.join('/').slice(0, LABEL_LENGTH_MAX);
 };
 
-/** The labels of recent prefixes, which saves most of the time of a line. */
+/** A cache of labels by line prefix. It saves most of the time needed to parse a line. */
 export type Labels = Map<string, string>;
 
 const LABELS_MAX = 1000;
@@ -106,7 +106,7 @@ const cachedLabel = (labels: Labels, prefix: string): string => {
 const dateMs = ([day, month = '', year, time = '']: readonly (string | undefined)[]): number =>
   dayMs(year === undefined ? NO_YEAR : Number(year), monthOf(month), Number(day)) + timeOfDayMs(time);
 
-/** The first time in a text, in any of the formats; null if there is none. */
+/** Returns the first timestamp in a text, in any supported format, or null if there is none. */
 const timeIn = (text: string): Pick<ServerLine, 'ms' | 'precision'> | null => {
   if (/^\d{13,19}$/.test(text)) return { ms: Number(text.slice(0, 13)), precision: 'ms' };
   const [own, iso, syslog, klog] = [WHOLE_DATE, ISO_TIME, SYSLOG_TIME, KLOG_TIME].map((one) => one.exec(text));
@@ -174,7 +174,7 @@ const read = (given: string, labels: Labels, depth: number): ServerLine | null =
   return line !== null && (line.role !== '' || /redis|valkey|sentinel/i.test(line.label)) ? line : null;
 };
 
-/** The end of a table's row, of a quotation, or of bold text. */
+/** The characters that end a table row, a quotation or bold text around a pasted message. */
 const FRAME = ' |`"*';
 
 const withoutFrame = (message: string): string => {
@@ -183,19 +183,19 @@ const withoutFrame = (message: string): string => {
   return message.slice(0, end).replace(/^\*+/, '');
 };
 
-/** Null if it is no entry of a server. */
+/** Reads a server's log line from a structured record. Returns null if no server wrote the record. */
 export const readFields = (fields: Fields, labels: Labels): ServerLine | null =>
   ofFields(fields, '', labels, NESTING_MAX);
 
-/** Null if no server wrote the line. */
+/** Parses a log line. Returns null if no server wrote it. */
 export const readLine = (text: string, labels: Labels = new Map()): ServerLine | null =>
   read(text, labels, NESTING_MAX);
 
 const NEXT_LINE = new RegExp(raw`\s(?=\d{1,10}:[MSCX] \d\d? (?:${MONTHS}) )`);
-/** A shorter message cannot hold another line. */
+/** The minimum length of a message that can have another log line joined to it. */
 const JOINED_LENGTH_MIN = 60;
 
-/** Pasted text may have lost its line breaks. */
+/** Splits a line into the log lines that it contains, since pasted text may have lost its line breaks. */
 export const linesIn = (line: ServerLine): readonly ServerLine[] => {
   if (line.message.length < JOINED_LENGTH_MIN || !NEXT_LINE.test(line.message)) return [line];
   const [message = '', ...others] = line.message.split(NEXT_LINE);
