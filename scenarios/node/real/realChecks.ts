@@ -1,7 +1,7 @@
 /**
- * The checks that real processes can be judged by: those that need the clients' history, the final read, the nodes'
- * answers at the end or their logs, and nothing of what goes on inside. Each says what it needs; every other check that
- * a scenario names is `not observable` here, and never said to hold.
+ * The invariants that can be verified on real processes. They use only the client history, the final read, the nodes'
+ * final replies and the logs, and each declares which of these it needs. Any other invariant that a scenario names is
+ * reported as `not observable`, never as holding.
  */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { History } from '../../../sim/client/history.ts';
@@ -14,17 +14,17 @@ import type { Expectations } from '../../../sim/scenario.ts';
 import { type LoggedLine, eventOf, wordsBehind } from './eventLog.ts';
 import type { NodeAnswer } from './observer.ts';
 
-/** What a check must be able to see. */
+/** A source of information that an invariant needs. */
 export type Observation = 'history' | 'final read' | 'answers of the nodes' | 'logs' | 'notes';
 
 /** A node at the end of the run. */
 export interface EndNode {
   readonly name: string;
   readonly isAlive: boolean;
-  /** `address:port`, and by every name of its machine. */
+  /** The node's endpoints as `host:port`, for its address, its name and each alias. */
   readonly places: readonly string[];
   readonly answer: NodeAnswer | null;
-  /** Keys whose value is another one than the final read's; null: it could not be asked. */
+  /** The keys whose values differ from the final read, or null if the node could not be queried. */
   readonly differingKeys: readonly string[] | null;
 }
 
@@ -33,9 +33,9 @@ export interface EndOfRun {
   readonly read: FinalReadResult;
   readonly ledger: LedgerReport;
   readonly nodes: readonly EndNode[];
-  /** What each living sentinel holds to be the primary's place; null: it does not say. */
+  /** The primary's endpoint as reported by each running sentinel. `place` is null if it reports none. */
   readonly beliefs: readonly { readonly sentinel: string; readonly place: string | null }[];
-  /** The slots as each living node has them. */
+  /** The slot map of each running node. */
   readonly slotMaps: readonly { readonly node: string; readonly map: readonly string[] | null }[];
   readonly lines: readonly LoggedLine[];
   /** Zones whose probes still fail. */
@@ -48,7 +48,7 @@ export interface RealCheck {
   readonly name: string;
   readonly isSafety: boolean;
   readonly needs: readonly Observation[];
-  /** Null: this run has nothing that it is about. */
+  /** Verifies the invariant. Returns null if it does not apply to this run. */
   judge(end: EndOfRun): CheckResult | null;
 }
 
@@ -57,13 +57,13 @@ const violated = (detail: string): CheckResult => ({ verdict: 'violated', detail
 const notExercised = (detail: string): CheckResult => ({ verdict: 'not exercised', detail });
 const notObservable = (detail: string): CheckResult => ({ verdict: 'not observable', detail });
 
-/** The nodes that take writes. */
+/** Returns the nodes that served the final read, which are those that accept writes. */
 export const servingNodes = ({ nodes, read }: EndOfRun): readonly EndNode[] => {
   const places = new Set<string>([...(read.server === null ? [] : [read.server]), ...read.servers.values()]);
   return nodes.filter((node) => node.places.some((place) => places.has(place)));
 };
 
-/** What keeps a node from agreeing with its primary; null: nothing does. */
+/** Returns why a node has not converged with its primary, or null if it has. */
 const disagreement = (node: EndNode, all: readonly EndNode[], serving: readonly EndNode[]): string | null => {
   const { name, answer, differingKeys } = node;
   if (!node.isAlive) return null;
@@ -82,7 +82,7 @@ const disagreement = (node: EndNode, all: readonly EndNode[], serving: readonly 
     : `${name} is at offset ${answer.offset}, expected ${above.answer.offset}`;
 };
 
-/** Why the nodes do not agree yet, a line each. */
+/** Returns the reasons why the nodes have not converged yet, one line per node. */
 export const disagreements = (end: EndOfRun): readonly string[] => {
   const serving = servingNodes(end);
   return end.nodes.flatMap((node) => disagreement(node, end.nodes, serving) ?? []);
@@ -146,7 +146,7 @@ const slotMapsAgree: RealCheck['judge'] = ({ slotMaps, isCluster }) => {
     : violated(`${other.node} and ${first.node} have different slot maps`);
 };
 
-/** In each epoch a sentinel votes for one: `+vote-for-leader ID EPOCH`. */
+/** Verifies that each sentinel votes for one leader per epoch, from its `+vote-for-leader ID EPOCH` log lines. */
 const oneVotePerEpoch: RealCheck['judge'] = ({ lines, hasSentinels }) => {
   if (!hasSentinels) return null;
   const votes = new Map<string, string>();
@@ -161,7 +161,7 @@ const oneVotePerEpoch: RealCheck['judge'] = ({ lines, hasSentinels }) => {
   return votes.size === 0 ? notExercised('no votes') : holds(`${votes.size} votes`);
 };
 
-/** A sentinel that is elected was elected in the epoch that it last spoke of: `+new-epoch EPOCH`. */
+/** Verifies that each epoch has at most one leader. A leader's epoch is taken from its last `+new-epoch` log line. */
 const oneLeaderPerEpoch: RealCheck['judge'] = ({ lines, hasSentinels }) => {
   if (!hasSentinels) return null;
   const epochs = new Map<string, string>();
@@ -185,7 +185,7 @@ const ledgerNoBugs: RealCheck['judge'] = ({ ledger }) => {
     : notObservable(`${ledger.lost} lost; the cause is not observable`);
 };
 
-/** In the order of their names in reports. */
+/** The invariants of a real run, in the order in which reports list them. */
 const REAL_CHECKS: readonly RealCheck[] = [
   { name: 'convergence', isSafety: false, needs: ['final read', 'answers of the nodes'], judge: convergence },
   {
@@ -208,7 +208,9 @@ export interface JudgedCheck extends CheckResult {
   readonly isSafety: boolean;
 }
 
-/** What each check of a run needs to see; those that are not observable need the notes of the processes. */
+/**
+ * Returns the sources of information that each invariant needs. Unobservable invariants need instrumentation events.
+ */
 export const needsOf = (judged: readonly JudgedCheck[]): Readonly<Record<string, readonly Observation[]>> =>
   Object.fromEntries(
     judged.map(({ name, verdict }) => {
@@ -217,7 +219,7 @@ export const needsOf = (judged: readonly JudgedCheck[]): Readonly<Record<string,
     }),
   );
 
-/** Every check that can be judged, and every other one that the scenario names. */
+/** Verifies all observable invariants. Other invariants that the scenario names are reported as `not observable`. */
 export const judgeReal = (end: EndOfRun, expected: Expectations['verdicts']): readonly JudgedCheck[] => {
   const judged = REAL_CHECKS.flatMap(({ name, isSafety, judge }): JudgedCheck[] => {
     const result = judge(end);

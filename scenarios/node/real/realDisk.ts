@@ -1,11 +1,10 @@
 /**
- * The disk of a machine whose power, or whose disk, a plan may strike: a file system of its own in a file. What that
- * file holds at the instant of the power loss is what had reached the disk (synced, or written back by the kernel), so
- * that is what the machine finds at its next boot, after the file system has replayed its journal. A real file system
- * tells what a power loss leaves; nothing is guessed.
+ * The disk of a machine in a real run. If the plan has power or disk faults, it is a separate file system in an image
+ * file. At a power loss the image holds exactly the data that had reached the disk (synced, or written back by the
+ * kernel). The machine finds that data at its next boot, after the journal is replayed. A real file system therefore
+ * decides what survives.
  *
- * Machines of other plans have a plain directory, and so have those of a run without root: there a power loss leaves
- * what was written.
+ * With other plans, or without root, the disk is a plain directory, and all written data survives a power loss.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,13 +14,13 @@ const IMAGE_MEGABYTES = 192;
 const BLOCK_BYTES = 4096;
 
 export class RealDisk {
-  /** Where processes of the machine have their data directories. */
+  /** The parent of the data directories of the machine's processes. */
   readonly directory: string;
   private readonly image: string;
   private readonly isOwn: boolean;
   private losses = 0;
 
-  /** `isOwn`: a file system of its own. */
+  /** Creates a disk that is a separate file system if `isOwn` is true, and a plain directory otherwise. */
   constructor(parent: string, machine: string, isOwn: boolean) {
     this.directory = join(parent, `${machine}.disk`);
     this.image = join(parent, `${machine}.image`);
@@ -36,12 +35,12 @@ export class RealDisk {
     await this.mount();
   }
 
-  /** Call when all processes are dead. Until `powerOn` nothing is mounted. */
+  /** Discards data that has not reached the disk, and unmounts it until `powerOn`. All processes must be dead. */
   async losePower(): Promise<void> {
     if (!this.isOwn) return;
     const before = this.image;
     const left = `${before}.${++this.losses}`;
-    // What is written to the file system by its being let go comes too late: it goes into the file that is thrown away.
+    // Copy the image first, so that data flushed by the unmount goes to the file that is discarded.
     await run('cp', ['--sparse=always', before, left]);
     await run('umount', ['-l', this.directory]);
     rmSync(before, { force: true });
@@ -53,7 +52,8 @@ export class RealDisk {
   }
 
   /**
-   * Leaves room for so many bytes, or little more: a file system keeps some blocks to itself, so the last are felt for.
+   * Fills the disk until about `roomBytes` are free. The file system reserves some blocks, so the size of the filler is
+   * found by trial.
    */
   async fill(roomBytes: number): Promise<void> {
     const free = Number((await run('df', ['--output=avail', '-B1', this.directory])).trim().split('\n').at(-1));

@@ -1,6 +1,6 @@
 /**
- * What a plan's entry does to real processes, machines and links; and what it cannot do, with the reason. Strikes are
- * made at their time by the wall clock; what takes longer (taking a disk back, a new namespace) goes on beside the run.
+ * Executes plan steps on real processes, machines and links, or reports why a step is unsupported. Faults are injected
+ * on time by the wall clock. Slow work, such as reverting a disk or creating a namespace, continues in the background.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -21,54 +21,54 @@ import type { RealProcess } from './realProcess.ts';
 import type { WorldNetwork } from './net/worldNetwork.ts';
 import type { KindName } from '../../../sim/fault/kindName.ts';
 
-/** What a step did. */
+/** The result of an executed plan step. */
 export interface RealInjection {
   readonly resolved: string;
   readonly outcome: string;
   readonly undo?: () => void;
 }
 
-/** Why this world cannot do it. */
+/** The reason why a plan step cannot be executed in a real run. */
 export interface NotDone {
   readonly notDone: string;
 }
 
-/** `nobody`: the target had nobody. */
+/** The result of trying a plan step. `nobody` means that its target matched nothing. */
 export type InjectionResult = RealInjection | NotDone | 'nobody';
 
-/** What faults act on. */
+/** The processes, machines and network that faults act on. */
 export interface FaultParts {
   processes(target: string): readonly RealProcess[] | null;
-  /** The same, and applications. */
+  /** Resolves a target to processes, including applications as well as servers. */
   everyProcess(target: string): readonly LivingProcess[] | null;
-  /** Of clients' machines the names alone. */
+  /** Resolves a target to machine names. A client's machine has only a name, so `machine` does not return it. */
   machineNames(target: string): readonly string[] | null;
   machine(name: string): RealMachineState | undefined;
   /** All machines and clients. */
   readonly everyone: readonly string[];
   addEffect(from: readonly string[], to: readonly string[], effect: LinkEffect): () => void;
   readonly network: Pick<WorldNetwork, 'names' | 'reset' | 'hasOwnDisks'>;
-  /** Sends one command as the operator, who says the password first; `done` gets what came of it. */
+  /** Sends a command from the operator's client, which authenticates first. `done` receives the outcome. */
   operate(process: RealProcess, words: readonly string[], password: string | null, done: Report): void;
-  /** In its cluster; null: it has none, or has not told it yet. */
+  /** Returns the process's cluster node ID, or null if it has none or has not reported it yet. */
   nodeIdOf(process: RealProcess): string | null;
-  /** Starts a redis-cli of the plan; the answer is its name. */
+  /** Starts a redis-cli for a plan step and returns its name. */
   startTool(task: AdminTask): string;
-  /** Ends the redis-cli of that name, if there is one. */
+  /** Kills the redis-cli with this name, if it exists. */
   killTool(name: string): boolean;
   readonly clusterPassword: string | undefined;
 }
 
 type Strike = (parts: FaultParts, entry: PlanEntry, report: Report) => InjectionResult;
 
-/** For a kind that no real process, kernel or disk can be made to show here. */
+/** Returns a handler that skips a fault that cannot be injected in a real run, with the given reason. */
 const unable =
   (notDone: string): Strike =>
   () => ({ notDone });
 
 const simulatedOnly: Strike = (_parts, entry) => ({ notDone: `'${entry.do}' is supported only in the simulation` });
 
-/** Faults that are the environment's, and end with settling. */
+/** Returns whether the step is an environment fault, which ends when the recovery phase starts. */
 export const endsWithSettling = (entry: PlanEntry): boolean => findKind(entry.do)?.isFault === true;
 
 export const isHealed = (entry: PlanEntry): boolean => findKind(entry.do)?.isHealed === true;
@@ -120,7 +120,10 @@ const namesOf = (parts: FaultParts, words: readonly string[]): readonly string[]
 
 const isNotDone = (value: object): value is NotDone => 'notDone' in value;
 
-/** A machine that two words mean stands in the first of their groups; whoever stands in none may be a group too. */
+/**
+ * Resolves the groups of a partition to machine names. A machine that matches several groups joins the first. A group
+ * with `THE_OTHERS` gets all remaining machines.
+ */
 const groupsOf = (
   parts: FaultParts,
   words: readonly (readonly string[])[],
@@ -185,7 +188,7 @@ const reset: Strike = (parts, entry) => {
   return { resolved: sides.from.join(' '), outcome: parts.network.reset(sides.from, sides.to) };
 };
 
-/** Without `with.to` nobody has that name. */
+/** Makes a DNS name resolve to the machine `with.to`, or to nothing if `with.to` is absent. */
 const wrongName: Strike = (parts, entry) => {
   const name = String(entry.with?.['name'] ?? '');
   const target = entry.with?.['to'];
@@ -384,7 +387,7 @@ const FAULTS: Readonly<Record<KindName, Strike>> = {
   repair: simulatedOnly,
 };
 
-/** Does what the entry says, now. */
+/** Executes a plan step immediately. */
 export const inject = (parts: FaultParts, entry: PlanEntry, report: Report): InjectionResult => {
   const kind = findKind(entry.do);
   return (kind === undefined ? simulatedOnly : FAULTS[kind.name])(parts, entry, report);

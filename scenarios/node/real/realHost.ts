@@ -1,6 +1,6 @@
 /**
- * The Host of one of the simulator's own programs (client, probe, entrypoint) in the real world: `NodeHost`, at an
- * address of its own, and with the run's names in the place of the system's.
+ * The Host for the simulator's own programs (clients, probes, entrypoints) in a real run. It is a `NodeHost` with its
+ * own address, and it resolves names from the run's DNS records instead of the system's.
  */
 import type {
   Bytes,
@@ -18,14 +18,14 @@ import { NodeHost } from '../../../engine/node/nodeHost.ts';
 import type { LookedUp } from './net/nameBook.ts';
 
 export interface RealHostOptions {
-  /** Connections come from here, so that the switch knows whose they are. */
+  /** The source address of connections, by which the switch identifies their owner. */
   readonly address: string;
-  /** What a name means now, and when that is known; no addresses: it is unknown. */
+  /** Returns a name's current addresses and the delay of the lookup. An unknown name has no addresses. */
   lookUp(name: string): LookedUp;
-  /** False: the program has been ended from outside, and its timers no longer fire. */
+  /** Returns false once the program has been terminated from outside. Its timers then no longer fire. */
   isAlive?(): boolean;
   noted?(note: Note): void;
-  /** The program ends itself. */
+  /** Called when the program exits. */
   exited?(status: number): void;
 }
 
@@ -72,7 +72,7 @@ export class RealHost extends NodeHost implements Host {
     });
   }
 
-  /** Ends the program as a kill does: its kernel closes the connections, and nothing of it runs any more. */
+  /** Kills the program: its connections are closed and none of its code runs again. */
   kill(): void {
     this.isDead = true;
     for (const connection of this.connections) connection.close();

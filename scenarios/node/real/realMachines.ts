@@ -1,10 +1,11 @@
 /**
- * A machine of a real run: its namespace, its disk, its processes, and whether it has power.
+ * A machine in a real run: its namespace, disk, processes and power state.
  *
- *     on --losePower--> off (silent at once; processes, disk and namespace follow, and those of the next boot are made ready) --powerOn--> on
+ * `losePower` silences the machine immediately. It then tears down the processes, disk and namespace, and prepares the
+ * next boot. `powerOn` turns the machine on again.
  *
- * Always holds: what must come after another (a disk after the processes, a boot after the loss) does, however fast a
- * plan is.
+ * Invariant: operations keep their order however fast the plan is. The disk is reverted after the processes are killed,
+ * and a boot waits for the power loss to complete.
  */
 import type { LinkRules } from './net/linkRules.ts';
 import type { RealDisk } from './realDisk.ts';
@@ -16,9 +17,9 @@ export interface MachineParts {
   readonly rules: LinkRules;
   readonly network: WorldNetwork;
   readonly disk: RealDisk;
-  /** No machine has it. */
+  /** Returns whether no machine has this address. */
   isFree(address: string): boolean;
-  /** A tool of the system failed: the run cannot go on. */
+  /** Called when a system tool fails, so that the run cannot continue. */
   failed(error: unknown): void;
 }
 
@@ -41,7 +42,7 @@ export class RealMachineState {
     return this.isOn;
   }
 
-  /** `address`: where it will be when it comes back, if elsewhere. */
+  /** Cuts the machine's power. If `address` is given, the machine comes back at that address. */
   losePower(address: string | null = null): void {
     if (!this.isOn) return;
     const { rules, network, disk } = this.parts;
@@ -52,10 +53,9 @@ export class RealMachineState {
     this.enqueue(async () => {
       await network.removeMachine(this.real);
       await disk.losePower();
-      // Until it may speak nobody sees of it; made at the boot they would take longer than a machine's kernel takes to
-      // answer.
+      // Prepare the disk and namespace while the machine is silenced. Doing so at boot would be unrealistically slow.
       await disk.powerOn();
-      // Somebody else may have it by now: the machine keeps its own.
+      // If another machine has taken the new address by now, this machine keeps its old address.
       if (address !== null && this.parts.isFree(address)) {
         network.names.move(this.real.address, address);
         this.real.address = address;
@@ -64,7 +64,7 @@ export class RealMachineState {
     });
   }
 
-  /** `by hand`: every process is started; `by itself`: those whose restart policy says so. */
+  /** Powers the machine on. `by hand` starts every process; `by itself` follows each process's restart policy. */
   powerOn(how: 'by hand' | 'by itself'): void {
     this.enqueue(() => {
       if (!this.isOn) {
@@ -83,7 +83,7 @@ export class RealMachineState {
     this.enqueue(() => this.disk.fill(roomBytes));
   }
 
-  /** Without power there is no disk to be emptied: it stays full, as what is on it stays. */
+  /** Frees the space that `fillDisk` took. If the machine is off, its disk stays full. */
   emptyDisk(): void {
     this.enqueue(async () => {
       if (this.isOn) await this.disk.empty();

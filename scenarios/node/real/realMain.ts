@@ -1,6 +1,6 @@
 /**
- * The process of one real run: it lives in the run's world namespace, gets its task from the process that started it
- * and answers with progress and the report. When that process goes, it clears the run away and ends.
+ * The child process that executes one real run, inside the run's main network namespace. It receives its task from the
+ * parent and sends back progress and the report. If the parent exits, it cleans up the run and exits too.
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { expandScenario } from '../../../sim/index.ts';
@@ -26,7 +26,7 @@ export interface RealTask {
 export type RealMessage =
   | { readonly kind: 'progress'; readonly ms: number }
   | { readonly kind: 'report'; readonly report: RealReport }
-  /** `isOurs`: a fault of the program, not of what it was given. */
+  /** The run failed. `isOurs` is true for an internal error, and false for invalid input. */
   | { readonly kind: 'failed'; readonly message: string; readonly isOurs: boolean };
 
 const tell = (message: RealMessage): Promise<void> =>
@@ -61,7 +61,7 @@ let names: RunNames | null = null;
 let isOver = false;
 let isAbandoned = false;
 
-// The terminal's Ctrl-C reaches us too: who started us decides, and takes us away.
+// Ignore the terminal's Ctrl-C: the parent process handles it and terminates this process.
 process.on('SIGINT', () => undefined);
 process.on('SIGTERM', () => undefined);
 process.on('disconnect', () => {
@@ -72,7 +72,7 @@ process.on('disconnect', () => {
 process.once('message', (task: RealTask) => {
   ({ names } = task);
   void work(task).finally(() => {
-    // What was killed under the run while it is cleared away ends it too.
+    // Cleanup kills the run's processes, which also ends the run. The cleanup handler exits when it is done.
     if (isAbandoned) return;
     isOver = true;
     process.disconnect();

@@ -1,6 +1,6 @@
 /**
- * Injects the entries of a plan on real processes: by the wall clock, or when a log tells of what the entry waits for.
- * Keeps what each did, and which could not be done.
+ * Executes the steps of a plan on real processes, at a wall-clock time or when a log shows the awaited event. Records
+ * the outcome of each step, and which steps could not be executed.
  */
 import { SENTINEL_EVENT, type StepNote } from '../../../engine/index.ts';
 import { targetsIn } from '../../../sim/fault/targetsIn.ts';
@@ -13,9 +13,9 @@ import { type RealInjection, endsWithSettling, isHealed, inject } from './realFa
 import type { RealWorld } from './realWorld.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
-/** Nodes are asked who they are so long before an entry strikes. */
+/** How long before a plan step the nodes are queried for their roles. */
 const LOOK_MS = 40;
-/** The kind of pattern that waits for a step of a redis-cli. */
+/** The kind of event pattern that matches a step of a redis-cli operation. */
 const STEP = 'note.step';
 
 /** A step that could not be performed on real processes. */
@@ -30,7 +30,7 @@ interface Step {
   atMs: number | null;
   endedMs: number | null;
   resolved: string | null;
-  /** Null: nothing came of it yet. */
+  /** The step's outcome, or null if it has none yet. */
   outcome: string | null;
   isRefused: boolean;
   notDone: string | null;
@@ -41,12 +41,12 @@ export class RealPlan {
   private readonly world: RealWorld;
   private readonly steps: readonly Step[];
   private readonly timers: Set<NodeJS.Timeout> = new Set();
-  /** Strikes come one after the other, in the order of their times. */
+  /** The most recently queued injection. Steps are chained to it so that they run in time order. */
   private last: Promise<void> = Promise.resolve();
   private isSettled = false;
-  /** Of the events that the scenario expects in an order, as far as they are heard of. */
+  /** Checks the expected order of the events that are observable in a real run. */
   readonly order: EventOrder;
-  /** The others. */
+  /** The events of the expected order that are not observable in a real run. */
   readonly unheard: readonly EventPattern[];
 
   constructor(world: RealWorld) {
@@ -79,7 +79,7 @@ export class RealPlan {
     this.world.stepped = (tool, note) => this.stepped(tool, note);
   }
 
-  /** The environment's faults end. */
+  /** Starts the recovery phase: cancels pending steps and ends the environment faults. */
   settle(): void {
     this.isSettled = true;
     for (const timer of this.timers) clearTimeout(timer);
@@ -107,7 +107,7 @@ export class RealPlan {
     if (event !== null) this.happened(node, (after) => eventFor(after) === event);
   }
 
-  /** A redis-cli of the plan tells its steps itself. */
+  /** Called when a redis-cli started by the plan reports one of its steps. */
   private stepped(tool: string, note: StepNote): void {
     const told: Readonly<Record<string, unknown>> = { ...note };
     this.happened(
@@ -164,7 +164,7 @@ export class RealPlan {
 
   private struck(step: Step, { resolved, outcome, undo }: RealInjection): void {
     step.resolved = resolved;
-    // An operator's answer may have come before.
+    // The reply to an operator's command may already have set the outcome.
     step.outcome ??= outcome;
     step.undo = undo ?? null;
     if (step.entry.do === 'heal') for (const other of this.steps) if (isHealed(other.entry)) this.end(other);
@@ -187,10 +187,10 @@ export class RealPlan {
   }
 }
 
-/** Whether somebody outside of the simulator hears of it. */
+/** Returns whether events that match the pattern are observable in a real run. */
 const isHeard = (pattern: EventPattern): boolean => pattern.kind === STEP || eventFor(pattern) !== null;
 
-/** The event of a log that stands for a note of the simulator's; null: none does. */
+/** Returns the log event that corresponds to an instrumentation event, or null if there is none. */
 const eventFor = ({ kind, fields }: EventPattern): string | null => {
   switch (kind) {
     case 'failover':

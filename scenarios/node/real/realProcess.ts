@@ -26,10 +26,10 @@ import { type ScriptPlatform, ScriptedStart } from '../../../sim/startup/scripte
 import { isLoopback } from '../../../sim/topology/addresses.ts';
 
 export interface RealProcessParts extends ProcessPlace {
-  /** Where the machine's disk is. */
+  /** The directory of the machine's disk. */
   readonly directory: string;
   readonly programs: Programs;
-  /** Address for the questions of its entrypoint. */
+  /** The source address for the queries that the entrypoint sends. */
   readonly entrypointAddress: string;
   readonly scripts: ScriptState;
   /** Whether a machine of the run has this address. */
@@ -37,19 +37,19 @@ export interface RealProcessParts extends ProcessPlace {
   lookUp(name: string): LookedUp;
   readonly addressOf: Container['addressOf'];
   logged(line: string): void;
-  /** It ended, and nobody had asked for it. */
+  /** Called when the process exits without being asked to. */
   endedByItself(status: number | null, signal: string | null): void;
 }
 
-/** A server that ends within so long of its first start was given what it cannot use. */
+/** A server that exits within this time of its first start is assumed to be misconfigured. */
 const FIRST_BREATH_MS = 1500;
 const LINES_KEPT = 20;
 
 export class RealProcess extends LivingProcess {
   readonly spec: ProcessSpec;
-  /** The last lines that it logged, for those who ask why it ended. */
+  /** The server's last log lines, kept to explain why it exited. */
   readonly lastLines: string[] = [];
-  /** What its start script has done that is not modelled. */
+  /** Warnings about actions of the start script that are not modelled. */
   readonly omissions: Set<string> = new Set();
   private readonly parts: RealProcessParts;
 
@@ -59,7 +59,7 @@ export class RealProcess extends LivingProcess {
     this.parts = parts;
   }
 
-  /** It ended as soon as it was first started: a mistake of the set-up, and not what the scenario is about. */
+  /** Whether the server has only just been started for the first time, so that an exit is a setup error. */
   get diedAtBirth(): boolean {
     return this.starts === 1 && performance.now() - this.startedAt < FIRST_BREATH_MS;
   }
@@ -171,8 +171,8 @@ export class RealProcess extends LivingProcess {
   }
 
   /**
-   * The topology's port, where the directives say none; and what clients of another machine need of a Redis without a
-   * password.
+   * Adds defaults to the directives: the topology's port, and `protected-mode no` so that remote clients can connect
+   * without a password.
    */
   private withOwn(given: ProcessSpec['directives']): ProcessSpec['directives'] {
     const has = (name: string): boolean => given.some(([first]) => first === name);
@@ -202,8 +202,8 @@ export class RealProcess extends LivingProcess {
 }
 
 /**
- * As an image's file is on the disk before anything runs: the file, its name and that of its directory outlive a power
- * loss.
+ * Writes a file so that it survives a power loss, like a file in a container image. Fsyncs the file and the two
+ * directories above it.
  */
 const writeDurably = (file: string, text: string): void => {
   writeFileSync(file, text, { encoding: 'latin1', flush: true });

@@ -1,7 +1,4 @@
-/**
- * What a run on real processes says at its end: the document of `faultline run`, with what this world cannot know left
- * empty.
- */
+/** The report of a run on real processes. It has the format of `faultline run`, with unobservable fields left empty. */
 import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
 import { judgeReads, staleness } from '../../../sim/verify/consistency/staleReads.ts';
 import type { FigureName, Measured } from '../../../sim/outcome/figures.ts';
@@ -47,18 +44,18 @@ export interface RealReport extends RunReport {
   readonly versions: Programs['versions'];
   /** How the machines were connected. */
   readonly network: NetworkKind;
-  /** How that differs from a network of real machines. */
+  /** The ways in which the run's network differs from a network of real machines. */
   readonly limits: readonly string[];
   /** The steps of the plan that could not be performed on real processes, and why. */
   readonly notDone: readonly UndoneEntry[];
-  /** What the disks keep after a power loss. */
+  /** A description of which data the disks keep after a power loss. */
   readonly disks: string;
   readonly figures: Figures;
   /** The downtime, as far as clients and the final read show it. */
   readonly availability: Availability;
   /** The longest time for which machine load stalled the run's network switch and clients. */
   readonly stallMs: number;
-  /** What each invariant must be able to observe, by its name. */
+  /** The sources of information that each invariant needs, by invariant name. */
   readonly needs: ReturnType<typeof needsOf>;
   /** The output of the applications. */
   readonly applications?: readonly RealAppReport[];
@@ -74,7 +71,7 @@ export interface RealEnd extends EndOfRun {
   readonly zones: readonly ZoneOutage[];
   readonly apps: readonly RealAppReport[];
   readonly states: ReadonlyMap<string, NodeReport['state']>;
-  /** What start scripts have done that is not modelled. */
+  /** Warnings about actions of start scripts that are not modelled. */
   readonly omissions: readonly string[];
   readonly ranMs: number;
   readonly stallMs: number;
@@ -88,7 +85,7 @@ const POWER_WITHOUT_DISKS =
 const POWER =
   'after a power loss, a machine keeps only what had reached the disk: synced data and whatever the kernel had written back; the file system journal is replayed at boot';
 
-/** What a run knows besides what happened in it. */
+/** The setup of a real run, as included in its report. */
 export interface RealRunFacts {
   readonly versions: Programs['versions'];
   readonly seed: number;
@@ -204,13 +201,13 @@ const endingOf = (
     end.lines.filter((line) => line.message.includes(text) && (node === undefined || line.node === node)).length,
 });
 
-/** Nobody hears of a failover from outside. */
+/** The metrics that cannot be measured from outside the servers. */
 const UNSEEN: readonly string[] = ['failovers', 'failoverMs'] satisfies readonly FigureName[];
 const LOSSES: readonly string[] = ['lost', 'waitedLost'] satisfies readonly FigureName[];
 
 /**
- * A register shows its last value only: what is superseded may have been lost first, so the true count lies between
- * two.
+ * Checks the expected bounds of a real run's metrics. A register shows only its last value, so a superseded write may
+ * have been lost first. Such writes may therefore count towards a minimum of lost writes.
  */
 const boundsOfReal = (run: Measured, expects: Expectations): readonly BoundReport[] =>
   boundsOf(run, expects)
@@ -221,7 +218,10 @@ const boundsOfReal = (run: Measured, expects: Expectations): readonly BoundRepor
         : { ...bound, value: Math.min(bound.min, bound.value + run.ledger.superseded) },
     );
 
-/** Nobody hears a PSYNC's answer from outside; replicas log what they were granted, primaries what they refused. */
+/**
+ * Counts syncs from the logs, since PSYNC replies are not observable. Replicas log the syncs that they were granted,
+ * and primaries log refusals.
+ */
 const syncsOf = (lines: readonly LoggedLine[]): SyncsReport => {
   const count = (event: string): number => lines.filter(({ message }) => eventOf(message) === event).length;
   return { full: count('full-sync'), partialOk: count('partial-sync'), partialRefused: count('partial-refused') };

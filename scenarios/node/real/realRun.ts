@@ -1,6 +1,6 @@
 /**
- * One run on real processes, from the first machine to the report: faults, settling, the final read, the verdicts. The
- * same phases as `sim/run/run.ts`, by the wall clock.
+ * Executes one run on real processes: setup, faults, recovery, the final read, the verdicts and the report. The phases
+ * are those of `sim/run/run.ts`, timed by the wall clock.
  */
 import { mkdirSync } from 'node:fs';
 import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
@@ -38,7 +38,7 @@ import type { NetworkKind, WorldNetwork } from './net/worldNetwork.ts';
 import { MICROS_PER_MS, NANOS_PER_MS } from '../../../engine/core/units.ts';
 
 const FINAL_READ_MS = 10_000;
-/** How long nodes may be apart at the end: a PING of the stream may just be under way. */
+/** How long to wait for the nodes to converge at the end, since a replication PING may be in flight. */
 const AGREEMENT_MS = 2000;
 const STEP_MS = 50;
 const IPV4 = /^[0-9]{1,3}(?:\.[0-9]{1,3}){3}$/;
@@ -48,18 +48,18 @@ const STALL_RESOLUTION_MS = 20;
 export interface RealRunOptions {
   readonly scenario: ExpandedScenario;
   readonly apps: readonly AppSpec[];
-  /** That the plan was drawn from, where it was drawn. */
+  /** The seed from which the plan was generated, if it is a random plan. */
   readonly seed: number;
   readonly programs: Programs;
   readonly names: RunNames;
   readonly network: NetworkKind;
-  /** The command that runs this again. */
+  /** The command that repeats this run. */
   readonly replay: string;
   /** Called about once a second with the milliseconds of the run so far. */
   onProgress(ms: number): void;
 }
 
-/** Rejects with a `ConfigError` when the run is worth nothing. Whoever called clears the run away. */
+/** Runs a scenario on real processes. Rejects with a `ConfigError` if the run is invalid. The caller cleans up. */
 export const realRun = async (options: RealRunOptions): Promise<RealReport> => {
   const { apps, seed, programs, names, replay } = options;
   mkdirSync(names.directory, { recursive: true });
@@ -67,7 +67,7 @@ export const realRun = async (options: RealRunOptions): Promise<RealReport> => {
   const failure = new Promise<never>((_, reject) => {
     fail = reject;
   });
-  // Whoever waits hears of it; without anybody it is no error of its own.
+  // Prevent an unhandled rejection when nothing is awaiting `failure`.
   failure.catch(() => undefined);
   const failed = (error: unknown): void => fail(error);
   const { scenario, network, rules, faces } = await groundOf(
@@ -101,7 +101,7 @@ export const realRun = async (options: RealRunOptions): Promise<RealReport> => {
   }
 };
 
-/** The network, and the scenario with the addresses that its machines have there. */
+/** Creates the network, and returns it with the scenario translated to that network's addresses. */
 const groundOf = async (
   { scenario, names, network: kind }: RealRunOptions,
   failed: (error: unknown) => void,
@@ -201,10 +201,7 @@ const endNodes = (world: RealWorld, read: FinalReadResult): Promise<readonly End
       }),
   );
 
-/**
- * Keys that the node has in another state than the final read found them. Keys of another node's are nobody's business
- * here.
- */
+/** Returns the keys whose values on this node differ from the final read. Keys owned by other nodes are ignored. */
 const differingKeys = async (
   world: RealWorld,
   process: RealProcess,
@@ -252,7 +249,7 @@ const slotMapsOf = async (world: RealWorld): Promise<RealEnd['slotMaps']> => {
   );
 };
 
-/** What is wrong with a scenario for this world, before anything is started; null: nothing. */
+/** Returns why the scenario cannot run on real processes, or null if it can. */
 export const whyNotReal = ({ topology }: ExpandedScenario): string | null => {
   const wrong = topology.machines.find(
     ({ address }) => !IPV4.test(address) || address.startsWith('127.') || address.startsWith('169.254.'),

@@ -1,6 +1,6 @@
 /**
- * Starts real runs and takes them away again: whatever happens (the end, an error, Ctrl-C, a crash), no process,
- * namespace, mount or file of theirs is left.
+ * Starts real runs and cleans up after them. However a run ends (normally, an error, Ctrl-C, a crash), it leaves no
+ * process, namespace, mount or file behind.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
@@ -20,28 +20,31 @@ import { whyNotReal } from './realRun.ts';
 import { makeGround } from './net/realNetwork.ts';
 import type { NetworkKind } from './net/worldNetwork.ts';
 
-/** The user asked for an end: everything is cleared away, and nothing is reported. */
+/** Thrown when a run is interrupted. The run is cleaned up and produces no report. */
 export class Interrupted extends ConfigError {}
 
 export interface RealJob {
   readonly scenario: ResolvedScenario;
-  /** Applications that take part; none when absent. */
+  /** The applications to run. Defaults to none. */
   readonly apps?: readonly AppSpec[];
   readonly seed: number;
   readonly programs: Programs;
   readonly replay: string;
   readonly network: NetworkKind;
-  /** Milliseconds of the run so far. */
+  /** Called periodically with the elapsed time of the run, in milliseconds. */
   onProgress(ms: number): void;
-  /** Where the servers' logs of this run are kept; null: they are not. Without a report the run came to no end. */
+  /**
+   * Returns the directory in which to keep the server logs, or null to discard them. `report` is null if the run did
+   * not finish.
+   */
   readonly logsFor?: (report: RealReport | null) => string | null;
 }
 
-/** What a process has said is read within so long of its end. */
+/** How long to wait for the child process's last messages after it exits. */
 const LAST_WORDS_MS = 2000;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** Throws `ConfigError` where there can be no real run; clears away what earlier ones left. */
+/** Throws `ConfigError` if this system cannot execute real runs. Also cleans up the leftovers of earlier runs. */
 export const checkGround = async (network: NetworkKind): Promise<void> => {
   if (process.platform !== 'linux')
     throw new ConfigError(said`--world real: requires Linux, for network namespaces or multiple loopback addresses`);
@@ -73,9 +76,9 @@ export class RealRunner {
     for (const signal of SIGNALS) process.on(signal, this.onSignal);
   }
 
-  /** Rejects with `ConfigError` or `ScenarioError` when there was no run, or with `Interrupted`. */
+  /** Executes a real run. Rejects with `ConfigError` or `ScenarioError` if it cannot, or with `Interrupted`. */
   async run(job: RealJob): Promise<RealReport> {
-    // Once one is to end, no other begins.
+    // Do not start a new run after an interruption.
     await Promise.race([this.interrupted, null]);
     if (job.scenario.topology.dns !== undefined)
       throw new ScenarioError(said`topology.dns: is supported only in the simulation`);
@@ -116,7 +119,7 @@ export class RealRunner {
     }
   }
 
-  /** Ends every run that is under way: each rejects, and clears itself away. */
+  /** Interrupts all runs in progress. Each run rejects and cleans up after itself. */
   stop(): void {
     this.interrupt(new Interrupted('another run failed'));
   }
@@ -127,8 +130,8 @@ export class RealRunner {
 }
 
 /**
- * So many times at the same time, `work` makes runs, one after the other. The first that fails ends all others; they
- * are waited for, since they clear away what is theirs.
+ * Runs `parallel` instances of `work` concurrently. The first failure interrupts the other instances, which are awaited
+ * so that they can clean up.
  */
 export const runTogether = async (parallel: number, work: (runner: RealRunner) => Promise<void>): Promise<void> => {
   const runner = new RealRunner();
@@ -143,8 +146,8 @@ export const runTogether = async (parallel: number, work: (runner: RealRunner) =
 };
 
 /**
- * Lets a process in the run's namespace, or in its directory, do it. That process is killed with the namespace, or the
- * directory.
+ * Executes the task in a child process inside the run's namespace or directory. Cleaning up that namespace or directory
+ * kills the child.
  */
 const drive = (
   { scenario, apps, seed, programs, names, replay, network }: RealTask,
@@ -165,7 +168,7 @@ const drive = (
       else reject(message.isOurs ? new Error(message.message) : new ConfigError(message.message));
     });
     child.on('exit', (status, signal) => {
-      // On a busy machine its end is known before its last words are read.
+      // On a busy machine, the exit event can arrive before the child's last message.
       setTimeout(
         () => reject(new ConfigError(said`the run's process exited (${signal ?? `status ${status ?? 'none'}`})`)),
         LAST_WORDS_MS,

@@ -1,10 +1,10 @@
 /**
- * A scenario on real processes: the machines, the simulator's own clients over real sockets, and what is heard of both.
- * Runs in the run's world namespace, where the switch is.
+ * The environment of a real run: the machines, the simulator's clients on real sockets, and the observations of both.
+ * It runs in the run's main network namespace, which holds the switch.
  *
- * Always holds: times are microseconds since the servers answered first, by the monotonic clock, for clients, strikes
- * and logs alike; what was logged before was logged at 0. A server's own start is no part of a scenario: one takes ten
- * milliseconds for it, another a second.
+ * Invariant: the times of clients, faults and logs are monotonic microseconds since all servers first responded.
+ * Earlier log lines have time 0. Server start-up is not part of a scenario, because it varies from ten milliseconds to
+ * a second.
  */
 import { ConfigError, InvariantError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -43,13 +43,13 @@ const START_STEP_MS = 5;
 
 export interface RealWorldOptions {
   readonly scenario: ExpandedScenario;
-  /** They have machines in the scenario. */
+  /** The applications to run. `scenario` already includes their machines. */
   readonly apps: readonly AppSpec[];
   readonly programs: Programs;
   readonly names: RunNames;
   readonly network: WorldNetwork;
   readonly rules: LinkRules;
-  /** Something happened that no plan asked for, and the run is worth nothing. */
+  /** Called when an unplanned event invalidates the run. */
   failed(error: unknown): void;
 }
 
@@ -73,14 +73,14 @@ export class RealWorld {
   private readonly clients: Map<string, RealHost> = new Map();
   private readonly answers: Map<string, NodeAnswer> = new Map();
   private readonly claims: Map<string, SlotClaim> = new Map();
-  /** Kept when a node dies, as nodes.conf keeps them. */
+  /** Cluster node IDs by process name. As in nodes.conf, an ID is kept when its node dies. */
   private readonly nodeIds: Map<string, string> = new Map();
   private readonly operator: Operator = new Operator();
   private observer: Observer | null = null;
   private programs: (readonly [string, (host: Host) => void])[] = [];
-  /** Makes the cluster; clients come when it is up. Null: there is none to be made. */
+  /** The program that creates the cluster before the clients start, or null if there is no cluster to create. */
   private creator: ((host: Host) => void) | null = null;
-  /** Null until all servers answer. */
+  /** The start time of the run, or null until all servers respond. */
   private startedAt: number | null = null;
   private toolsStarted = 0;
   private leader: string | null = null;
@@ -94,7 +94,7 @@ export class RealWorld {
     this.probes = this.scenario.workload.probes.map((spec) => newProbeRecord(spec));
   }
 
-  /** Ends the run as worth nothing. */
+  /** Aborts the run as invalid. */
   fail(error: unknown): void {
     this.options.failed(error);
   }
@@ -103,7 +103,7 @@ export class RealWorld {
     return this.startedAt === null ? 0 : Math.floor((performance.now() - this.startedAt) * MICROS_PER_MS);
   }
 
-  /** Machines, disks, names and the clients' addresses. Nothing runs yet. */
+  /** Sets up the machines, disks, DNS names and client addresses, without starting any process. */
   async prepare(): Promise<void> {
     const { topology, plan } = this.scenario;
     await this.network.open();
@@ -133,7 +133,7 @@ export class RealWorld {
     this.setDistances();
   }
 
-  /** Starts all servers, and rejects when one does not answer. */
+  /** Starts all servers. Rejects if a server does not respond. */
   async startServers(): Promise<void> {
     for (const process of this.processes.values()) process.start();
     const until = performance.now() + START_MS_MAX;
@@ -150,7 +150,7 @@ export class RealWorld {
     }
   }
 
-  /** The first instant: clients come. */
+  /** Starts the run's clock and the clients. */
   begin(): void {
     this.startedAt = performance.now();
     this.startProgram('operator', this.operator.program);
@@ -158,13 +158,13 @@ export class RealWorld {
     else this.startProgram('cluster-creator', this.creator);
   }
 
-  /** Ends the network; processes are ended by whoever clears the run away. */
+  /** Closes the network and the logs. The processes are killed later, when the run is cleaned up. */
   close(): void {
     this.network.close();
     this.logs.close();
   }
 
-  /** A further client, with an address of its own. */
+  /** Starts an additional client with its own address. */
   async run(name: string, program: (host: Host) => void): Promise<void> {
     await this.addHost(name);
     this.startProgram(name, program);
@@ -179,7 +179,7 @@ export class RealWorld {
     return { address: process.machine.address, port: process.spec.port, password: passwordOf(process.spec) };
   }
 
-  /** Asks every data node that lives what it is. */
+  /** Queries each running data node for its state, and each running sentinel for its primary. */
   async look(): Promise<void> {
     await Promise.all(
       [...this.processes.values()].map(async (process) => {
@@ -198,7 +198,7 @@ export class RealWorld {
     );
   }
 
-  /** What a dead node owned is known still. */
+  /** Records a cluster node's ID and slots. The slots of a dead node stay recorded. */
   private async lookAtSlots(process: RealProcess): Promise<void> {
     const member = await this.observing.member(this.placeOf(process));
     const claim = member?.claim ?? null;
@@ -211,7 +211,7 @@ export class RealWorld {
     return this.answers.get(process.name) ?? null;
   }
 
-  /** What faults act on, by what is known now; `look` makes it fresh. */
+  /** Returns the objects that faults act on, based on the last known node states. `look` refreshes those states. */
   faultParts(): FaultParts {
     const known = this.roster();
     return {
@@ -303,7 +303,7 @@ export class RealWorld {
     this.processes.set(spec.name, process);
   }
 
-  /** What the runtime's name server tells the entrypoint of a container. */
+  /** Resolves a name as the container runtime's DNS server would for an entrypoint. */
   private addressOf(name: string, whileRunning: boolean): Bytes | null {
     const { names } = this.network;
     const isRunning = (address: string): boolean =>
@@ -347,7 +347,7 @@ export class RealWorld {
     );
   }
 
-  /** The plan has a server crash itself. */
+  /** Whether the plan sends a DEBUG command, which may crash a server on purpose. */
   private get mayCrash(): boolean {
     return this.scenario.plan.some((entry) => entry.do === 'command' && /debug/i.test(String(entry.with?.['argv'])));
   }
@@ -450,8 +450,8 @@ export class RealWorld {
   }
 }
 
-/** Plans with one of these need disks that can lose what was not synced, or be full. */
+/** The faults that need a disk that can lose unsynced data or fill up. */
 const OF_THE_DISK: readonly string[] = ['power', 'newAddress', 'fullDisk'];
 
-/** The plan's redis-cli processes, in the order of their starts: names as in the virtual world. */
+/** Returns the name of the nth redis-cli that the plan starts. The names match those in the simulation. */
 const toolName = (ordinal: number): string => (ordinal === 1 ? 'redis-cli' : `redis-cli-${ordinal}`);

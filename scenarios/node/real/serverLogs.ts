@@ -1,6 +1,6 @@
 /**
- * What the servers of a real run write, a file for each, in the run's own directory. That goes when the run is over:
- * whoever wants the files takes them before.
+ * Writes one log file per server into the directory of a real run. That directory is deleted after the run, so
+ * `takeLogs` must copy the files first to keep them.
  */
 import { closeSync, cpSync, existsSync, mkdirSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +18,7 @@ export class ServerLogs {
     mkdirSync(this.directory, { recursive: true });
   }
 
-  /** Written at once, so that nothing is missing however the run ends. */
+  /** Appends a log line synchronously, so that no line is lost however the run ends. */
   line(node: string, text: string): void {
     let file = this.files.get(node);
     if (file === undefined) this.files.set(node, (file = openSync(join(this.directory, `${node}.log`), 'a')));
@@ -31,7 +31,7 @@ export class ServerLogs {
   }
 }
 
-/** Throws `ConfigError` where the files cannot be written there. */
+/** Copies the server logs to the directory `to`. Throws `ConfigError` if they cannot be written. */
 export const takeLogs = (runDirectory: string, to: string): void => {
   const from = directoryIn(runDirectory);
   if (!existsSync(from)) return;

@@ -1,11 +1,12 @@
-/** Runs the system's own tools for namespaces, devices and disks: beside us, so that the switch goes on switching. */
+/**
+ * Runs system tools for namespaces, devices and disks. They run asynchronously, so that the switch keeps forwarding
+ * frames.
+ */
 import { spawn } from 'node:child_process';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 
-/**
- * Runs one program to its end with `input`; answers with its standard output. Rejects with a `ConfigError` of one line.
- */
+/** Runs a program with `input` on stdin and returns its stdout. Rejects with a one-line `ConfigError` on failure. */
 export const run = (program: string, words: readonly string[], input: string = ''): Promise<string> =>
   new Promise((resolve, reject) => {
     const child = spawn(program, [...words], { stdio: ['pipe', 'pipe', 'pipe'] });
@@ -35,12 +36,12 @@ export const run = (program: string, words: readonly string[], input: string = '
           ),
         );
     });
-    // A program that ends before it has read everything is judged by its status.
+    // Ignore write errors: if the program exits before reading all input, its exit status decides the result.
     child.stdin.on('error', () => undefined);
     child.stdin.end(input);
   });
 
-/** Commands of `ip`, one a line, in the namespace; all or an error. */
+/** Runs a batch of `ip` commands in the namespace. Rejects if any command fails. */
 export const ip = async (namespace: string | null, commands: readonly string[]): Promise<void> => {
   if (commands.length === 0) return;
   await run('ip', [...(namespace === null ? [] : ['-n', namespace]), '-batch', '-'], `${commands.join('\n')}\n`);

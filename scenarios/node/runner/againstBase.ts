@@ -1,4 +1,4 @@
-/** The runs of `explore --against`: each that fails is compared with the base at once, by the same worker. */
+/** The runs of `explore --against`. The worker that finds a failing run immediately compares it with the base. */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { passApplicationError } from '../../../sim/app/applicationError.ts';
@@ -25,7 +25,10 @@ import type { RunReport } from '../../../sim/report.ts';
 import type { Wording } from '../../../sim/text/phrase.ts';
 import type { Runner } from './runWith.ts';
 
-/** `failures`: those of `run`, at least one. `runBase` reruns its expanded scenario on the base. */
+/**
+ * Returns the `failures` of `run` (at least one) that the base does not reproduce. `runBase` reruns the expanded
+ * scenario on the base.
+ */
 export const compareWithBase = async (
   run: RunReport,
   failures: readonly FailureClass[],
@@ -54,7 +57,7 @@ export const compareWithBase = async (
   return left;
 };
 
-/** The summary of a run, whose `failures` are only those that fail the search. */
+/** Runs a candidate and returns its summary, whose `failures` exclude those that the base also has. */
 export const comparedSummary = async (
   runner: Runner,
   base: Runner,
@@ -78,8 +81,9 @@ export const comparedSummary = async (
 };
 
 /**
- * Runs for shrinking. A smaller run counts as passed unless `failure` keeps its `result` against the base, so that a new
- * failure never shrinks into a known one. It also counts as passed if the time is over before that is known.
+ * Returns the run function for shrinking. A smaller run counts as passed unless comparing `failure` with the base still
+ * gives `result`, so a new failure never shrinks into a known one. It also counts as passed if time runs out before the
+ * comparison ends.
  */
 export const keepingResult = (
   runner: Runner,
@@ -93,7 +97,7 @@ export const keepingResult = (
   return async (scenario, seed) => {
     const report = await runner.run(scenario, seed);
     const failures = failureClasses(report).filter((one) => one.check !== PLAN_CHECK || isTarget(one));
-    // The search has compared the first run.
+    // The search has already compared the first run with the base.
     if (runs++ === 0 || !failures.some(isTarget)) return report;
     const left = await compareWithBase(report, failures, (other) =>
       isOver() ? Promise.reject(new Error('the budget is spent')) : base.run(scenario, other),

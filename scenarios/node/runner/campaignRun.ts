@@ -14,22 +14,22 @@ export interface CampaignRun {
   readonly seed: number;
   readonly ok: boolean;
   readonly virtualMs: number;
-  /** Those that there was something to measure for: none where the run ended in an error. */
+  /** The metrics that could be measured. Empty if the run ended in an error. */
   readonly figures: Readonly<Partial<Record<FigureName, number>>>;
-  /** The metrics of all applications together, by the keys of `APP_FIGURES`; null: not measured. */
+  /** The combined metrics of all applications, by the keys of `APP_FIGURES`. An unmeasured metric is null. */
   readonly apps?: Readonly<Record<string, number | null>>;
   /** Names of the checks that were violated, whether that was expected or not. */
   readonly violated: readonly string[];
-  /** What the figures do not show; missing in shard reports of earlier versions. */
+  /** Caveats that the metrics do not show. Absent in shard reports from earlier versions. */
   readonly caveats?: readonly Caveat[];
   readonly traceHash: string;
   /** The reasons why the result is not `ok`, one line each. */
   readonly failures: readonly string[];
-  /** The same text in localisable form. */
+  /** The `failures` in localisable form. */
   readonly failurePhrases?: readonly Wording[];
   /** Violations that are expected unavailability. */
   readonly excuses: readonly Excuse[];
-  /** By `sometimes` statement: 1 if it was true, else 0. */
+  /** The result of each `sometimes` assertion: 1 if it was ever true, otherwise 0. */
   readonly sometimes?: Readonly<Record<string, number>>;
 }
 
@@ -37,7 +37,7 @@ const figuresOf = (report: RunReport): CampaignRun['figures'] =>
   Object.fromEntries(
     FIGURES.flatMap(({ name, of }) => {
       const value = of(report);
-      // To microseconds, which is as fine as virtual time is.
+      // Round to microseconds, the resolution of virtual time.
       return value === null ? [] : [[name, Math.round(value * 1000) / 1000]];
     }),
   );
@@ -50,7 +50,7 @@ const appFiguresOf = (apps: readonly AppReport[]): NonNullable<CampaignRun['apps
     }),
   );
 
-/** `verify` repeats the run, and returns how the repetition differed. */
+/** Executes one run of a campaign. `verify` repeats the run and returns any differences. */
 export const campaignRun = async (
   seed: number,
   run: () => Promise<RunReport>,

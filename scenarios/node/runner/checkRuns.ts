@@ -1,4 +1,4 @@
-/** Makes the runs of a check on worker threads, within a budget of time. */
+/** Executes the runs of `check` on worker threads, within a time budget. */
 import type { CheckPhase, CheckRunner } from '../../check/runs.ts';
 import { Budget } from '../io/budget.ts';
 import { NOTHING_OWN, type OwnModules } from './ownModules.ts';
@@ -13,7 +13,7 @@ export interface RunsProgress {
 export interface CheckRunsOptions {
   readonly workers: number;
   readonly progress?: RunsProgress;
-  /** For all runs together; null: as long as they take. */
+  /** The time budget for all runs together, or null for no limit. */
   readonly budgetMs: number | null;
   readonly own?: OwnModules;
   readonly usesStore?: boolean;
@@ -32,7 +32,7 @@ export class CheckRuns {
     this.budget = new Budget(budgetMs);
   }
 
-  /** However small the budget is, the baseline and one fault are run. */
+  /** Runs a batch of jobs. The baseline and one fault are run however small the budget is. */
   readonly runner: CheckRunner = async (jobs, phase, done) => {
     const { budget, progress } = this;
     const needsOne = phase !== 'findings' && phase !== this.phase;
