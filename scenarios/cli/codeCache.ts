@@ -2,8 +2,8 @@
  * Keeps V8's compiled form of the command's large files in the user's cache folder. Only Node 20 needs it: later releases
  * have a cache of their own, which `bin/built.js` enables.
  *
- * Always holds: V8, which trusts what it is given, gets an entry only if its checksum matches the entry's bytes, the
- * source, its path and this Node.js. An entry is made before its code runs, so it has no data of the user's.
+ * Invariant: V8 trusts cached code, so a cache entry is used only if its checksum matches the entry's bytes, the
+ * source, its path and this Node.js. An entry is created before its code runs, so it contains no user data.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -13,10 +13,10 @@ import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
 import { attempt, cacheFolder, claimFolder } from '../node/io/cacheFolder.ts';
 
-/** Smaller files are parsed about as fast as an entry is read. */
+/** The minimum size of a file worth caching. Smaller files parse about as fast as a cache entry is read. */
 const SOURCE_BYTES_MIN = 30_000;
 const CHECKSUM_BYTES = 32;
-/** An entry's name omits the bundler's hash, so a new build replaces the entries of the last one. */
+/** Matches the bundler's hash in a file name. Cache entries omit it, so a new build overwrites the old entries. */
 const BUILD_SUFFIX = /-[\w-]{8}\.cjs$/;
 
 /** Compiles a CommonJS module to a script that returns its function. */
@@ -32,18 +32,18 @@ export const compileCached = (folder: string, filename: string, source: Buffer):
   const script = new Script(code, { filename, lineOffset: -1, ...(isIntact && { cachedData }) });
   if (script.cachedDataRejected !== false) {
     const data = script.createCachedData();
-    // Concurrent commands may tear an entry. It then fails its checksum, and is written again.
+    // Concurrent commands may corrupt a cache entry. It then fails its checksum and is rewritten.
     attempt(() => writeFileSync(path, Buffer.concat([checksumOf(data), data]), { mode: 0o600 }));
   }
   return script;
 };
 
-/** Applies to the files alongside `program` that this thread loads from now on. */
+/** Enables the code cache for the files in the folder of `program` that this thread loads from now on. */
 export const useCodeCache = (program: string): void => {
   const folder = attempt(() => join(cacheFolder(), 'code'));
   if (folder === undefined || !claimFolder(dirname(folder)) || !claimFolder(folder)) return;
   const [load, directory] = [createRequire(program), dirname(program)];
-  // It loads `.cjs` files too.
+  // The `.js` loader also handles `.cjs` files.
   const usual = load.extensions['.js'];
   load.extensions['.js'] = (loaded, filename): unknown => {
     const isLarge = dirname(filename) === directory && statSync(filename).size >= SOURCE_BYTES_MIN;

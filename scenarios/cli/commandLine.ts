@@ -1,8 +1,8 @@
 /**
- * The command line of `faultline`: runs the program and turns what it answers or throws into an exit status. Wrong usage and
- * unreadable input are a line for each problem and status 2; an error of our own is one line with how to report it, and
- * status 1; no stack is shown unless FAULTLINE_DEBUG is 1. An error in the user's own modules keeps the part of its
- * stack that is theirs.
+ * Runs the `faultline` command line and turns its result or exception into an exit status. Usage errors and unreadable
+ * input print one line per problem and exit with 2. An internal error prints one line on how to report it and exits
+ * with 1; its stack is shown only if FAULTLINE_DEBUG is 1. An error in the user's modules is shown with the user's
+ * stack frames.
  */
 import { CommanderError } from 'commander';
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
@@ -22,7 +22,7 @@ const statusOf = async (error: unknown, argv: readonly string[]): Promise<number
     return status;
   };
   if (error instanceof CommanderError) {
-    // Bare `faultline` prints the help as an answer to wrong usage.
+    // `faultline` without arguments prints the help, but counts as a usage error.
     if (HELP_CODES.includes(error.code)) return error.exitCode === 0 ? 0 : 2;
     return fail((await import('./usageErrors.ts')).usageSentence(oneLine(error.message)), 2);
   }
@@ -51,8 +51,8 @@ const statusOf = async (error: unknown, argv: readonly string[]): Promise<number
 };
 
 /**
- * A server starts without loading what the other commands need: that takes several times as long as all the rest of its
- * start.
+ * Dispatches the command. `server` skips the modules of the other commands, which take several times as long to load as
+ * the rest of its start-up.
  */
 const command = async (given: readonly string[]): Promise<number> => {
   const argv =
@@ -65,10 +65,10 @@ const command = async (given: readonly string[]): Promise<number> => {
     return 0;
   }
   (await import('../../engine/node/serverMain.ts')).runServer(argv.slice(1), 'faultline server');
-  // It runs on after this returns; a wrong configuration has set the status already.
+  // The server keeps running after this returns. An invalid configuration has already set the exit code.
   return Number(process.exitCode ?? 0);
 };
 
-/** Resolves with the exit status. */
+/** Runs the command line, prints any error, and resolves with the exit status. */
 export const runCommandLine = (argv: readonly string[]): Promise<number> =>
   command(argv).catch((error: unknown) => statusOf(error, argv));

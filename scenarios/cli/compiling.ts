@@ -1,25 +1,24 @@
 /**
- * How V8 compiles what runs simulations. A world is made of hundreds of small functions, none of which takes much of
- * the time. By itself V8 interprets each for long, and then copies so many of them into each other that a campaign of a
- * few dozen runs spends a third of its processor time on compiling: in each worker anew, and on the cores that the
- * workers run on.
+ * Tunes V8's compiler for simulations, which consist of hundreds of small functions with no hot spot. By default V8
+ * interprets each function for a long time and then inlines heavily. A campaign of a few dozen runs then spends a third
+ * of its CPU time compiling, separately in each worker and on the cores that the workers need.
  *
- * Always holds: no result depends on it.
+ * Invariant: these V8 flags affect no simulation result.
  */
 import { setFlagsFromString } from 'node:v8';
 
-/**
- * Compile each function plainly at once; of others it may take in so much bytecode later, where V8's own limit is 920.
- */
+/** Compile every function with the baseline compiler immediately, and lower the inlining budget from V8's 920. */
 const FLAGS: readonly string[] = ['--always-sparkplug', '--max-inlined-bytecode-size-cumulative=400'];
-/** With a few dozen runs for each thread, these save another 5 %. With hundreds, they cost 10 % (measured). */
+/** Extra V8 flags that save another 5 % with a few dozen runs per thread, but cost 10 % with hundreds (measured). */
 const FEW_RUNS_FLAGS: readonly string[] = ['--max-inlined-bytecode-size-cumulative=150', '--no-turbo-loop-peeling'];
-/** From Node 24 on V8 has a compiler between the two, and is a sixth faster without them (measured). */
+/**
+ * The last Node.js version to tune. From Node 24, V8 has a mid-tier compiler and is a sixth faster untuned (measured).
+ */
 const NODE_MAX = 22;
 
 /**
- * From now on, for this process with all its workers: not for the library, which is a guest in somebody's own process.
- * A campaign of 24 runs takes a fifth less processor time, a long one no more (measured).
+ * Sets the V8 flags for this process and all its workers. The library must not call this, because it runs in the user's
+ * process. A campaign of 24 runs uses a fifth less CPU time, and a long one is no slower (measured).
  */
 export const compileLightly = (hasFewRuns: boolean = false): void => {
   if (Number.parseInt(process.versions.node, 10) > NODE_MAX) return;

@@ -1,7 +1,7 @@
 /**
- * Finds the deployment among the files of one folder. Of those in subfolders, it only gives the names.
+ * Finds the deployment among the files of one folder. Candidates in subfolders are only listed by name.
  *
- * Always holds: of several deployments none is chosen, and the copies that `--fix` writes are never considered.
+ * Invariant: if the folder has several deployments, none is chosen. The copies that `--fix` writes are ignored.
  * Source: compose-go, the default names of a project's file and of its override file, in order of preference.
  */
 import { existsSync, readdirSync } from 'node:fs';
@@ -27,7 +27,7 @@ export interface DeploymentPaths {
 interface Candidate {
   readonly files: readonly DeploymentFile[];
   readonly overrides?: readonly DeploymentFile[];
-  /** Whether it appears to run Redis. One that does not is chosen only if there is no other. */
+  /** Whether the candidate appears to run Redis. Unlikely candidates are considered only if there is no likely one. */
   readonly isLikely: boolean;
 }
 
@@ -48,11 +48,14 @@ const CONF_NAME = /redis|valkey|sentinel|^nodes\b/i;
 const CONF_LINE = /^\s*(?:replicaof|slaveof|sentinel monitor|appendonly|cluster-enabled|requirepass|maxmemory)\s/im;
 const LISTED_MAX = 6;
 
-/** The paths as arguments of a command. */
+/** Formats the deployment's paths as quoted command-line arguments. */
 export const pathWords = ({ files, overrides }: DeploymentPaths): string =>
   [...files.map(quoteArgument), ...overrides.map((path) => `-f ${quoteArgument(path)}`)].join(' ');
 
-/** A file that Compose would read by default: one of `COMPOSE_FILE`, or the override of a file with a default name. */
+/**
+ * Returns a file that `docker compose` would read but that is not among the paths: a file listed in `COMPOSE_FILE`, or
+ * the default override file.
+ */
 export const unreadOverride = ({ files, overrides }: DeploymentPaths): string | undefined => {
   const [file = '', ...others] = [...files, ...overrides];
   const given = [file, ...others].map((path) => resolve(path));
@@ -62,7 +65,7 @@ export const unreadOverride = ({ files, overrides }: DeploymentPaths): string | 
   return OVERRIDE_NAMES.map((name) => join(dirname(file), name).split(sep).join('/')).find((path) => existsSync(path));
 };
 
-/** Throws `ConfigError` if the folder has no deployment, or several. */
+/** Returns the paths of the deployment in `folder`. Throws `ConfigError` if there is none, or more than one. */
 export const findDeployment = (folder: string): DeploymentPaths => {
   const [base, ...changes] = composeFilesOf(folder);
   if (base !== undefined) return { files: [base], overrides: changes };
@@ -108,7 +111,7 @@ const DEPTH_MAX = 3;
 const FOLDERS_MAX = 200;
 const NOT_SEARCHED = /^(?:\..*|node_modules|vendor|venv|target|dist)$/;
 
-/** The nearest first. */
+/** Lists the files in subfolders of `top` that appear to describe Redis, shallowest first. */
 const filesBelow = (top: string): readonly string[] => {
   const folders = [{ path: top, depth: 0 }];
   const found: string[] = [];
@@ -127,7 +130,7 @@ const filesBelow = (top: string): readonly string[] => {
             .map(({ file }) => file),
         );
     } catch (error) {
-      // A folder that cannot be read is somebody's data, such as a mounted volume.
+      // Skip unreadable folders. They usually hold data, such as a mounted volume.
       if (!(error instanceof ConfigError) && !(error instanceof Error && 'code' in error)) throw error;
     }
   }
@@ -140,7 +143,10 @@ const isRedisConf = ({ file, text }: DeploymentFile): boolean =>
 const describesRedis = (file: DeploymentFile): boolean =>
   isRedisConf(file) || /^\s*(?:- )?(?:image|chart|kind):.*(?:redis|valkey)/im.test(file.text);
 
-/** An unrelated file that cannot be read must not stop the search. A chosen file is read again, with its errors. */
+/**
+ * Returns `otherwise` if `read` throws a `ScenarioError`, so that an unrelated broken file does not stop the search.
+ * The chosen files are read again later, and their errors are reported then.
+ */
 const orElse = <Value>(otherwise: Value, read: () => Value): Value => {
   try {
     return read();
@@ -182,12 +188,15 @@ const composeIn = (all: readonly DeploymentFile[]): readonly Candidate[] => {
       .map((file) => ({ files: [file], isLikely: mentionsRedis([file]) })),
   ];
   if (named.some(({ isLikely }) => isLikely)) return named;
-  // Next to a usual name, a file such as `compose.prod.yaml` is a variant that Compose does not load either.
+  // Try other names only as a fallback. Next to a standard file, Compose also ignores `compose.prod.yaml`.
   const others = all.filter((file) => /^services\s*:/m.test(file.text) && mentionsRedis([file]));
   return [...named, ...others.map((file) => ({ files: [file], isLikely: true }))];
 };
 
-/** Each file is a candidate: only the user knows whether `values.prod.yaml` is meant to override `values.yaml`. */
+/**
+ * Returns each Helm values file as a separate candidate, because only the user knows whether `values.prod.yaml` is
+ * meant to override `values.yaml`.
+ */
 const valuesIn = (all: readonly DeploymentFile[]): readonly Candidate[] =>
   all
     .filter(({ file }) => NAMED_VALUES.test(basename(file)))
@@ -195,7 +204,7 @@ const valuesIn = (all: readonly DeploymentFile[]): readonly Candidate[] =>
 
 const kubernetesIn = (all: readonly DeploymentFile[], manifests: readonly DeploymentFile[]): readonly Candidate[] => {
   const kustomization = all.find(isKustomization);
-  // Its resources may be in other folders, so its own text does not show whether it runs Redis.
+  // Assume that a kustomization runs Redis: its resources may be in other folders, so its text does not show this.
   if (kustomization !== undefined) return [{ files: [kustomization], isLikely: true }];
   return manifests.length === 0 ? [] : [{ files: manifests, isLikely: mentionsRedis(manifests) }];
 };

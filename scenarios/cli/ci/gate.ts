@@ -2,8 +2,8 @@
  * Decides whether a check passes: from its requirements, the severity of its findings, the accepted findings and the
  * baseline. The terminal and every CI format render this decision.
  *
- * Always holds: what was not run is no evidence, so it does not pass. With a baseline, what already failed there does
- * not fail.
+ * Invariant: a check cannot pass if runs that the decision needs were skipped. With a baseline, problems that the
+ * baseline already had do not fail the check.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
@@ -16,39 +16,39 @@ import { type Comparison, compareChecks } from './compareChecks.ts';
 import type { Acceptance } from './configFields.ts';
 import type { GateResults } from '../output/jsonDocuments.ts';
 
-/** What decides the result, apart from the options of the check itself. */
+/** The rules that decide whether a check passes, in addition to the options of the check itself. */
 export interface GateRules {
-  /** The lowest severity that fails, or `null` if findings do not fail. */
+  /** The lowest severity of a finding that fails the check, or `null` if there is no such threshold. */
   readonly failOn: FindingSeverity | null;
   readonly acceptances: readonly Acceptance[];
   readonly baseline: Baseline | null;
 }
 
-/** A finding in the user's files, and what it means for the result. */
+/** A finding in the user's files, with its severity and whether it is accepted or fails the check. */
 export interface JudgedFinding {
   readonly finding: Finding;
   readonly severity: FindingSeverity;
-  /** The reason why it is accepted, or `null`. */
+  /** The user's reason for accepting the finding, or `null` if it is not accepted. */
   readonly accepted: string | null;
   readonly fails: boolean;
 }
 
-/** An acceptance that matches no finding. `index` is its position in the configuration file. */
+/** An entry of `accept.findings` that matches no finding. `index` is its position in that list. */
 export interface UnusedAcceptance extends Statement {
   readonly id: string;
   readonly index: number;
 }
 
-/** The decision about a check. */
+/** The pass or fail decision for a check, with its reasons. */
 export interface Gate {
   readonly ok: boolean;
   readonly failOn: FindingSeverity | null;
-  /** The most severe first. */
+  /** The evaluated findings, most severe first. */
   readonly findings: readonly JudgedFinding[];
   readonly comparison: Comparison | null;
-  /** Whether the requirements are not met, and that fails the check. */
+  /** Whether unmet requirements fail the check. */
   readonly failsRequirements: boolean;
-  /** Whether they are not met, and the baseline excuses that. */
+  /** Whether the requirements are unmet, but are tolerated because the baseline did not meet them either. */
   readonly isUnmetAsBefore: boolean;
   /** The faults whose results fail the check. */
   readonly failingFaults: readonly string[];
@@ -65,7 +65,7 @@ const severityOf = (id: string): FindingSeverity => FINDING_RULES.find((rule) =>
 const reaches = (severity: FindingSeverity, failOn: FindingSeverity | null): boolean =>
   failOn !== null && urgencyOf(severity) <= urgencyOf(failOn);
 
-/** Judges a finished check. `asked`: the options that it ran with. */
+/** Decides whether a finished check passes. `asked` holds the options that the check ran with. */
 export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOptions, rules: GateRules): Gate => {
   const { report, required } = result;
   const { failOn, acceptances, baseline } = rules;
@@ -82,7 +82,7 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
     .map((finding): JudgedFinding => {
       const { id, severity = severityOf(id) } = finding;
       const reason = acceptances.find((one) => one.id === id)?.reason ?? null;
-      // A baseline that could have looked for a finding, and did not, cannot excuse it.
+      // If the baseline's release knew this finding but skipped the search for it, judge it by its severity instead.
       const isCovered =
         baseline !== null &&
         (baseline.findings.includes(id) || baseline.inputs.rules.includes(id) || !baseline.inputs.known.includes(id));
@@ -127,7 +127,7 @@ export const judgeCheck = (result: DeploymentCheck, asked: CheckDeploymentOption
   };
 };
 
-/** Whether the baseline already had the violation of an invariant in this fault. */
+/** Whether this fault case already violated an invariant in the baseline. */
 const isExcused = (cell: string, comparison: Comparison | null): boolean =>
   comparison !== null &&
   !comparison.regressions.some(({ kind, subject }) => kind === 'invariant' && subject === cell) &&
@@ -174,7 +174,7 @@ const missingEvidence = (
 export const gateJson = ({ findings }: DeploymentCheck, gate: Gate): GateResults => ({
   findings: findings.map((finding) => {
     const reason = gate.findings.find((one) => one.finding === finding)?.accepted ?? null;
-    // `afterMends` is a released field. A problem that only a fix brings up is now in `mend.folded`.
+    // `afterMends` is kept for compatibility. Problems that appear only after a fix are listed in `mend.folded`.
     return { afterMends: false, ...finding, ...(reason === null ? {} : { accepted: { reason } }) };
   }),
   inputs: gate.inputs,

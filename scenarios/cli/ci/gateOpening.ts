@@ -1,11 +1,11 @@
-/** The opening of a report, with the decision of the gate as its verdict. */
+/** Builds the opening summary of a report, with the CI gate's pass or fail decision as its verdict. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { allOf } from '../../../sim/text/phrase.ts';
 import type { DeploymentCheck } from '../../check/checkDeployment.ts';
 import { type OpeningFacts, type OpeningLine, openingOf } from '../../check/summary/opening.ts';
 import type { Gate } from './gate.ts';
 
-/** `require`: the requirements as they were given. */
+/** Returns the report's opening lines. `require` is the text of the requirements as the user gave it. */
 export const gateOpening = (result: DeploymentCheck, gate: Gate, require: string | undefined): readonly OpeningLine[] =>
   openingOf({
     ...result,

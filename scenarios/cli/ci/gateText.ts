@@ -14,11 +14,11 @@ const CHANGES_MAX = 12;
 /** Explains why unmet requirements do not fail the check. */
 export const UNMET_AS_BEFORE: Said = said`The deployment of the baseline does not meet these requirements either`;
 
-/** What was compared, and how exactly. */
+/** Describes how many faults were compared with the baseline, and with what tolerance. */
 export const comparedSentence = ({ file, compared, tolerance }: Comparison): Said =>
   said`${compared} {0|fault|faults} compared with ${file}; tolerance: ${duration(tolerance.downtimeMs)} of downtime or ${duration(tolerance.lossMs)} of lost writes, plus ${tolerance.share * PER_CENT} %`;
 
-/** The decision in one sentence. */
+/** Returns the sentence that states whether the check passed, and why. */
 const verdictSentence = ({ ok, reasons, comparison, failOn }: Gate): Said => {
   if (!ok) return said`Failed: ${allOf(reasons.map(({ phrase }) => phrase))}`;
   if (comparison !== null)
@@ -28,10 +28,12 @@ const verdictSentence = ({ ok, reasons, comparison, failOn }: Gate): Said => {
   return failOn === null ? said`Passed` : said`Passed: no unaccepted finding has the severity ${failOn} or higher`;
 };
 
-/** Empty if nothing but the requirements decides, since the report already ends with them. */
+/**
+ * Formats the pass or fail decision. Returns '' if only the requirements decide, as the report already ends with them.
+ */
 export const gateText = (style: Style, gate: Gate): string => {
   const { comparison, failOn, findings, unused } = gate;
-  // Wrapping can move any word to the start of a line, where GitHub looks for `::`. It obeys `##[` anywhere.
+  // Prevent GitHub workflow commands: wrapping can move `::` to the start of a line, and `##[` works anywhere.
   const line = (text: string): string =>
     shown(wrap(style, shown(text).replace(/\s+/g, ' ').replaceAll('##[', '## ['), 2));
   const changes = (title: string, tone: 'good' | 'bad', all: readonly Statement[]): readonly string[] =>

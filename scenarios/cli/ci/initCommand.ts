@@ -1,7 +1,7 @@
 /**
  * `faultline init`: writes `faultline.yaml` into the current folder, and a GitHub Actions workflow into its repository.
  *
- * Always holds: it writes all files or none, and replaces a file only with `--force`.
+ * Invariant: the command writes all files or none, and replaces a file only with `--force`.
  */
 import { existsSync, lstatSync, mkdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -29,7 +29,7 @@ export interface InitFlags {
 const WORKFLOW = '.github/workflows/faultline.yml';
 const SCHEMA = 'node_modules/faultline/faultline.schema.json';
 
-/** Returns the exit status. Throws `ConfigError` or `ScenarioError`; nothing has been written then. */
+/** Runs `init` and returns the exit status. If it throws `ConfigError` or `ScenarioError`, nothing was written. */
 export const initCommand = (named: readonly string[], { file = [], workflow, force }: InitFlags): number => {
   // The first of several `-f` files is the one that the others override.
   const [files, overrides] = named.length > 0 ? [named, file] : [[file[0] ?? '.'], file.slice(1)];
@@ -58,7 +58,7 @@ export const initCommand = (named: readonly string[], { file = [], workflow, for
   return 0;
 };
 
-/** Where the workflow gets Faultline, and what it lacks for that. */
+/** Returns lines that explain where the workflow installs Faultline from, and what the user must still set up. */
 const sourceLines = (source: InstallSource | null, workflow: string): readonly string[] => {
   const remedy =
     (source?.npmFolder ?? null) === null
@@ -88,7 +88,7 @@ const sourceLines = (source: InstallSource | null, workflow: string): readonly s
   }
 };
 
-/** The schema in the project's own copy of Faultline, whose path is the same for the whole team. */
+/** Returns the path of the JSON Schema in the project's `node_modules`, which is the same for the whole team. */
 const schemaPath = (): string => {
   const installed = foldersAbove().map((folder) => join(folder, SCHEMA));
   const path = shownPath(installed.find((one) => existsSync(one)) ?? SCHEMA);

@@ -3,14 +3,17 @@ import { FAULTLINE } from '../../../sim/text/command.ts';
 import type { DeploymentPaths } from './findDeployment.ts';
 import { type InstallSource, LOCKED } from './installSource.ts';
 
-/** A path as a YAML scalar. One without a dot or a slash could be read as a number or a boolean. */
+/**
+ * Formats a path as a YAML scalar. Quotes it unless it is clearly a file name, so it is not read as a number or
+ * boolean.
+ */
 const scalar = (path: string): string =>
   /^(?:[A-Za-z_]|\.\.\/)[\w./-]*\.[A-Za-z]+$/.test(path) ? path : JSON.stringify(path);
 
 const listUnder = (key: string, paths: readonly string[]): string =>
   paths.length === 0 ? '' : `${key}:\n${paths.map((path) => `  - ${scalar(path)}\n`).join('')}`;
 
-/** `faultline.yaml`. `schema` is the path of its JSON Schema, for editors. */
+/** Returns the initial text of `faultline.yaml`. `schema` is the path of its JSON Schema, for editors. */
 export const configText = ({ files, overrides }: DeploymentPaths, schema: string): string =>
   `# yaml-language-server: $schema=${schema}
 # Settings for \`${FAULTLINE} check\`. Flags override them, and paths are relative to this file.
@@ -37,10 +40,13 @@ failOn: high
 const workingIn = (folder: string): string =>
   folder === '' ? '' : `\n        working-directory: ${JSON.stringify(folder)}`;
 
-/** Faultline alone is installed there, whatever the project's language and package manager. */
+/** The npm prefix where the workflow installs Faultline, independent of the project's language and package manager. */
 const PREFIX = '$RUNNER_TEMP/faultline';
 
-/** npm's lock file is read in each run, so that an upgrade needs no second edit. */
+/**
+ * Returns the workflow step that installs Faultline. In an npm project, the step reads the source from
+ * `package-lock.json`, so an upgrade needs no edit of the workflow.
+ */
 const installStep = (source: InstallSource | null): string => {
   const install = `npm install --prefix "${PREFIX}" --no-audit --no-fund`;
   const allowed = `
@@ -59,7 +65,7 @@ const installStep = (source: InstallSource | null): string => {
           FAULTLINE_SOURCE: ${JSON.stringify(isUsable ? source.spec : '')}${allowed}`;
 };
 
-/** The GitHub Actions workflow. `check`: the folder of `faultline.yaml` from the root of the repository, which is ''. */
+/** Returns the GitHub Actions workflow. `check` is the folder of `faultline.yaml`, relative to the repository root. */
 export const workflowText = (check: string, source: InstallSource | null): string => `name: Faultline
 
 on:

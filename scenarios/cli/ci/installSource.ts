@@ -2,7 +2,7 @@
  * Where a project gets Faultline from, and whether a CI runner can get it there too. It reads the files of npm, pnpm
  * and Yarn, and contacts no host.
  *
- * Always holds: no credentials of a URL are returned.
+ * Invariant: returned URLs never contain credentials.
  */
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, resolve } from 'node:path';
@@ -12,16 +12,17 @@ import { parseJson } from '../../node/io/parseJson.ts';
 /** The source of a project's dependency on Faultline. */
 export interface InstallSource {
   /**
+   * The kind of source:
    *   https      a git repository or a tarball; it may be private
    *   ssh        a git repository that needs a key
    *   tarball    a file in the repository
-   *   local      only this machine has it, or it is a folder that is not built
-   *   registry   a version, and so whatever has this name on the registry
+   *   local      a source that exists only on this machine, or an unbuilt folder
+   *   registry   a version, which resolves to whichever package has this name on the npm registry
    */
   readonly kind: 'https' | 'ssh' | 'tarball' | 'local' | 'registry';
-  /** As npm installs it in the root of the repository. */
+  /** The package specifier for `npm install`, run from the repository root. */
   readonly spec: string;
-  /** The folder of the `package-lock.json` that has it, from the root of the repository; null: there is none. */
+  /** The folder of the `package-lock.json` that lists Faultline, relative to the repository root, or null. */
   readonly npmFolder: string | null;
 }
 
@@ -34,7 +35,10 @@ const textIn = (file: string, ...path: readonly string[]): string | undefined =>
   return typeof found === 'string' ? found : undefined;
 };
 
-/** `folders`: the current one and those above it, up to the root of the repository. Null: no project depends on Faultline. */
+/**
+ * Finds the source of the Faultline dependency, or returns null if there is none. `folders` lists the current folder
+ * and its parents, up to the repository root.
+ */
 export const installSource = (folders: readonly string[]): InstallSource | null => {
   const root = folders.at(-1) ?? '.';
   for (const folder of folders) {
@@ -52,16 +56,16 @@ export const installSource = (folders: readonly string[]): InstallSource | null 
 
 const GIT = /^(?:git[+@:]|ssh:|(?:github|gitlab|bitbucket):)|\.git(?:#|$)|^\w[\w-]*\/[\w.-]+(?<!\.tgz|\.gz)(?:#|$)/;
 
-/** The lock files of pnpm and Yarn have the commit on the package's first line, or within the next two. */
+/** Matches Faultline's commit in a pnpm or Yarn lock file, on the package's first line or the next two. */
 const COMMIT = /^\s*["']?faultline@.*?(?:\n.*?){0,2}?\b([0-9a-f]{40})\b/m;
 
-/** A git source with the commit of its lock file. */
+/** Pins a git dependency to the commit in the pnpm or Yarn lock file. Other specifiers are returned unchanged. */
 const pinned = (declared: string, folders: readonly string[]): string => {
   if (!GIT.test(declared)) return declared;
   const [commit] = folders
     .flatMap((folder) => ['pnpm-lock.yaml', 'yarn.lock'].map((name) => join(folder, name)))
     .flatMap((lock) => (existsSync(lock) ? (COMMIT.exec(readTextFile(lock))?.[1] ?? []) : []));
-  // Yarn takes a URL for a git repository by its ending.
+  // Add the `git+` prefix, which Yarn does not need because it recognises git URLs by their ending.
   const spec = declared.replace(/^(?=https?:|ssh:)/, 'git+');
   return commit === undefined ? spec : `${spec.replace(/#.*/s, '')}#${commit}`;
 };
@@ -72,7 +76,7 @@ const classified = (given: string, folder: string, root: string): Pick<InstallSo
     return { kind: 'registry', spec };
   if (/^git\+file:|^[\w+]+:\/\/(?:[^/]*@)?(?:localhost|127\.[\d.]+|\[::1\])[:/]/.test(spec))
     return { kind: 'local', spec };
-  // npm writes SSH addresses for these hosts, and tries HTTPS first.
+  // GitHub, GitLab and Bitbucket need no key: npm records SSH addresses for them, but tries HTTPS first.
   if (/^(?:git\+ssh:\/\/|git@)(?!(?:git@)?(?:github\.com|gitlab\.com|bitbucket\.org)[:/])/.test(spec))
     return { kind: 'ssh', spec };
   const written = spec.replace(/^file:/, '');

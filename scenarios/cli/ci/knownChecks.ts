@@ -10,7 +10,7 @@ import { UNEXPLAINED } from '../../check/findings/unexplained.ts';
 /** The IDs of all findings and the names of all invariants of this release. */
 export const KNOWN_NOW: readonly string[] = [...FINDING_RULES.map(({ id }) => id), ...CHECKS.map(({ name }) => name)];
 
-/** Those of 0.9.0, the last release whose reports do not record them. */
+/** The finding IDs and invariant names of 0.9.0, the last release whose reports do not list them. */
 export const KNOWN_BEFORE: readonly string[] = `
   backlog-too-small cluster-without-replicas cluster-without-spare-majority disruption-budget-too-wide
   down-after-too-long down-after-too-short empty-password failover-timeout-too-long forgotten-sentinels
@@ -32,7 +32,7 @@ export const KNOWN_BEFORE: readonly string[] = `
   .trim()
   .split(/\s+/);
 
-/** Whether a baseline is of a release up to 0.10, whose rules could overlook a harm. */
+/** Whether a baseline was written by release 0.10 or earlier, which could leave a harmful fault without a finding. */
 export const isOfEarlierRules = ({ known = KNOWN_BEFORE }: { readonly known?: readonly string[] }): boolean =>
   !known.includes(UNEXPLAINED.loss.id);
 

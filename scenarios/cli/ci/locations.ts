@@ -1,6 +1,6 @@
 /**
- * The file and line of a finding. Its `where` names a file, and a Compose service or a pod in it. The line is that of
- * the setting which the rule is about, if the file has it, and otherwise the start of the service or workload.
+ * Maps a finding to a file and line. A finding's `where` names a file, and a Compose service or a pod in it. The line
+ * is that of the relevant setting if the file has it, and otherwise the start of the service or workload.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
@@ -13,7 +13,7 @@ export interface Location {
   readonly line: number;
 }
 
-/** The settings that rules are about, in the spellings of directives, variables and chart values. */
+/** Maps finding IDs to a pattern for the relevant setting, as a directive, environment variable or chart value. */
 const SETTINGS: readonly (readonly [rule: RegExp, setting: RegExp])[] = [
   [/^quorum-/, /quorum|sentinel\s+monitor/i],
   [/^down-after-/, /down.?after/i],
@@ -47,19 +47,22 @@ interface Section extends DeploymentFile {
 const ORIGIN = /^(.*?)(?:: (?:services\.(\S+)|pod (\S+)))?$/s;
 const WORKLOAD = /^(?:StatefulSet|Deployment|Pod|Redis\w*|HelmRelease|Application|HelmChart)$/;
 
-/** Resolves origins, as findings and processes have them, to lines. */
+/** Resolves the origin strings of findings and processes to a file and line. */
 export class Locator {
   private readonly files: readonly DeploymentFile[];
   private readonly read: ReadText;
   private readonly documents: Map<string, readonly YamlValue[]> = new Map();
 
-  /** `read` provides the files that `files` refer to. */
+  /** `read` loads any further files that the deployment's `files` refer to. */
   constructor(files: readonly DeploymentFile[], read: ReadText) {
     this.files = files;
     this.read = read;
   }
 
-  /** `rule`: the id of a finding. An origin that names no readable file gives the start of the deployment. */
+  /**
+   * Returns the location of `origin`, preferring the setting that the finding with the ID `rule` is about. Falls back
+   * to the deployment's first file if the origin names no readable file.
+   */
   locate(origin: string, rule: string = ''): Location {
     const [, path = '', service, pod] = ORIGIN.exec(origin) ?? [];
     const named = this.fileNamed(path);
@@ -76,7 +79,7 @@ export class Locator {
 
   private fileNamed(path: string): DeploymentFile {
     const known = (name: string): DeploymentFile | undefined => this.files.find(({ file }) => file === name);
-    // A node of a cluster has two files: its nodes.conf, then its redis.conf.
+    // The origin of a cluster node lists two files: its nodes.conf, then its redis.conf.
     const given = known(path) ?? known(path.split(', ').at(-1) ?? '');
     if (given !== undefined) return given;
     try {
@@ -87,7 +90,7 @@ export class Locator {
     }
   }
 
-  /** The definitions of a service, the one that takes precedence first. */
+  /** Returns the definitions of a Compose service in the base and override files, highest precedence first. */
   private serviceSections(named: DeploymentFile, service: string): readonly Section[] {
     const later = this.files.slice(this.files.indexOf(named) + 1);
     const end = later.findIndex(({ isChange }) => isChange !== true);
@@ -101,7 +104,10 @@ export class Locator {
     });
   }
 
-  /** The manifest of a pod's workload and then its whole file; or all files of chart values, the last one first. */
+  /**
+   * Returns the sections to search for a pod's settings: its workload's manifest and then the whole file, or else all
+   * chart values files in reverse order.
+   */
   private podSections(named: DeploymentFile, pod: string | undefined): readonly Section[] {
     const whole = (file: DeploymentFile): Section => ({ ...file, from: 1, to: Infinity });
     const documents = pod === undefined ? [] : this.documentsOf(named);
@@ -123,7 +129,7 @@ export class Locator {
   }
 }
 
-/** How well a workload's name fits a pod. The pods of a rendered chart are named without the release. */
+/** Scores how well a workload's name matches a pod's. Pods of a rendered chart are named without the release name. */
 const fitOf = (name: string, pod: string): number => {
   const set = pod.replace(/-\d+$/, '');
   if (name === set || name === pod) return Infinity;

@@ -1,7 +1,7 @@
 /**
  * A check as Markdown, for a job summary or a comment on a pull request.
  *
- * Always holds: all text that may come from the user's files is escaped or fenced, so none of it becomes markup.
+ * Invariant: all text that may come from the user's files is escaped or fenced, so none of it becomes markup.
  * Source: "GitHub Flavored Markdown Spec".
  */
 import { inWords } from '../../../sim/text/phrase.ts';
@@ -15,10 +15,10 @@ import type { Gate } from './gate.ts';
 import { UNMET_AS_BEFORE, comparedSentence } from './gateText.ts';
 import { byHarm } from '../../check/summary/harms.ts';
 
-/** The most rows of a table or a list. GitHub drops a job summary above 1 MiB. */
+/** The maximum number of rows in a table or list. GitHub drops a job summary above 1 MiB. */
 const ROWS_MAX = 200;
 
-/** Text on one line, with a backslash before everything that starts markup, a link, a mention or an emoji. */
+/** Puts text on one line, and escapes every character that would start markup, a link, a mention or an emoji. */
 const escaped = (text: string): string =>
   shown(text.replace(/\s+/g, ' ').trim())
     .replace(/[\\`*_[\]<>|~&$#@]|:(?=\/\/|[\w+-]+:)|(?<=www)\./gi, '\\$&')
@@ -50,7 +50,7 @@ const folded = (title: string, blocks: readonly string[]): readonly string[] => 
   '</details>',
 ];
 
-/** The whole summary. */
+/** Renders the full Markdown summary of a check. */
 export const markdownText = (printed: Printed, gate: Gate, diagnostics: readonly Diagnostic[]): string => {
   const { report, required } = printed;
   const [verdict, ...opening] = printed.opening;

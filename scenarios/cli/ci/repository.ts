@@ -1,4 +1,4 @@
-/** The git repository around the current folder. CI systems expect paths and workflows relative to its root. */
+/** Finds the git repository that contains the current folder. CI systems expect paths relative to its root. */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 

@@ -13,13 +13,16 @@ import { FAULTLINE } from '../../../sim/text/command.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
-/** Code scanning fails a pull request on an `error`, so only what fails the check is one. It ignores suppressions. */
+/**
+ * Returns the SARIF level. Only problems that fail the check get `error`, because code scanning fails a pull request on
+ * any error, even a suppressed one.
+ */
 const levelOf = ({ fails, severity, judged }: Diagnostic): string =>
   fails ? 'error' : severity === 'low' || (judged?.accepted ?? null) !== null ? 'note' : 'warning';
 
 /**
- * Code scanning reads only `primaryLocationLineHash`. Without it, the upload hashes the text at the location, and an edit
- * there reopens a dismissed alert.
+ * Returns stable fingerprints for an alert. Code scanning reads only `primaryLocationLineHash`. Without it, the upload
+ * hashes the text at the location, and an edit there reopens a dismissed alert.
  */
 const fingerprintsOf = ({ rule, subject, locations: [{ file }] }: Diagnostic): object => {
   const hash = createHash('sha256')
@@ -28,14 +31,14 @@ const fingerprintsOf = ({ rule, subject, locations: [{ file }] }: Diagnostic): o
   return { 'faultline/v1': hash, primaryLocationLineHash: hash };
 };
 
-/** In a message, `[text](target)` is a link and `{0}` a placeholder. */
+/** Builds a SARIF message. Escapes brackets and braces, since `[text](target)` is a link and `{0}` a placeholder. */
 const message = (text: string): { readonly text: string } => ({
   text: shown(text)
     .replace(/[[\]]/g, '\\$&')
     .replace(/\{\d+\}/g, '{$&}'),
 });
 
-/** Standard input has no path, but code scanning requires one. */
+/** Returns the URI of a file. Standard input becomes `stdin`, because code scanning requires a path. */
 const uriOf = (file: string): string =>
   file === STDIN_NAME ? 'stdin' : file.split('/').map(encodeURIComponent).join('/');
 
@@ -84,7 +87,7 @@ const resultOf = (diagnostic: Diagnostic, ruleIndex: number): object => {
   };
 };
 
-/** The SARIF log. `version`: that of Faultline. */
+/** Renders the diagnostics as a SARIF log. `version` is Faultline's version. */
 export const sarifText = (diagnostics: readonly Diagnostic[], version: string): string => {
   const firsts = diagnostics.filter(({ rule }, index) => diagnostics.findIndex((one) => one.rule === rule) === index);
   const results = diagnostics.map((diagnostic) =>

@@ -1,4 +1,4 @@
-/** A deployment on standard input: `helm template … | npx faultline check -`. */
+/** Reads a deployment from standard input, as in `helm template … | npx faultline check -`. */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
@@ -6,15 +6,18 @@ import { decodeText, reasonOf } from '../../node/io/files.ts';
 
 /** The argument that stands for standard input. */
 export const STDIN_ARGUMENT = '-';
-/** Its name in messages and reports. */
+/** The name of standard input in messages and reports. */
 export const STDIN_NAME = '<stdin>';
 
 const BYTES_MAX = 16 * 1024 * 1024;
 
-/** What some versions of Helm print before the manifests of a chart from an OCI registry. */
+/** Matches the notice that some Helm versions print before the manifests of a chart from an OCI registry. */
 const PULL_NOTICE = /^\uFEFF?Pulled: \S+\r?\nDigest: \S+/;
 
-/** All of the input, decoded like a file. Rejects with `ConfigError` for a terminal, and for no or too much input. */
+/**
+ * Reads all of standard input and decodes it like a file. Rejects with `ConfigError` if it is a terminal, empty or too
+ * large.
+ */
 export const readStandardInput = async (
   input: AsyncIterable<Uint8Array> & { readonly isTTY?: boolean } = process.stdin,
 ): Promise<string> => {

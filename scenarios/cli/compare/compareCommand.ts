@@ -1,7 +1,7 @@
 /**
- * `faultline compare`: the same scenarios in the virtual world and on real processes, side by side. Exit status 1 where
- * a verdict, an order of events or a median differs, or the virtual runs tested nothing; 2 where there could be no real
- * run.
+ * `faultline compare`: runs the same scenarios in the simulation and on real processes, and compares the results. Exits
+ * with 1 if a verdict, an order of events or a median differs, or if the simulated runs tested nothing. Exits with 2 if
+ * no real run was possible.
  */
 import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -45,17 +45,17 @@ const SEEDS_DEFAULT = 20;
 const SEEDS_MAX = 100_000;
 const PARALLEL_MAX = 32;
 
-/** What is compared, and how often. */
+/** The environments to compare, and the number of runs in each. */
 export interface CompareOptions {
   readonly runs: number;
   readonly seeds: readonly number[];
-  /** Real runs at the same time. */
+  /** The number of real runs that execute concurrently. */
   readonly parallel: number;
   readonly workers: number;
   readonly network: NetworkKind;
-  /** The worlds of real processes, by name. */
+  /** The environments that run real processes, each with its name and server programs. */
   readonly worlds: readonly { readonly name: string; readonly programs: Programs }[];
-  /** Seconds of real runs that are over. */
+  /** Reports progress, as the seconds completed so far across all real runs. */
   onProgress(seconds: number): void;
 }
 
@@ -98,7 +98,7 @@ export const compareCommand = async (targets: readonly string[], flags: CompareF
   return comparisons.every(({ ok }) => ok) ? 0 : 1;
 };
 
-/** This package's own server on real TCP. */
+/** Returns the programs that run Faultline's own server on real TCP sockets. */
 export const ownPrograms = (): Programs => {
   const main = builtProgram('main');
   return findPrograms(`${process.execPath} ${main} server`, null);
@@ -109,7 +109,7 @@ const lengthSeconds = ({ durationMs, settlingMs }: Input['scenario']): number =>
 
 /** One comparison for each input, in their order. */
 const compareInputs = async (inputs: readonly Input[], options: CompareOptions): Promise<readonly Comparison[]> => {
-  // Before the real runs, which a busy machine would disturb.
+  // Finish the simulated runs first, because CPU load would disturb the real runs.
   const virtual = await virtualRuns(inputs, options);
   const jobs = inputs.flatMap((input) =>
     options.worlds.flatMap((world) => Array.from({ length: options.runs }, () => ({ input, world }))),
@@ -128,7 +128,7 @@ const compareInputs = async (inputs: readonly Input[], options: CompareOptions):
   });
 };
 
-/** For each input the runs of all seeds. */
+/** Simulates every input with every seed, and returns the measurements grouped by input. */
 export const virtualRuns = async (
   inputs: readonly Input[],
   { seeds, workers }: Pick<CompareOptions, 'seeds' | 'workers'>,
@@ -175,7 +175,7 @@ const realRuns = async (
   return results;
 };
 
-/** What is compared of a real run. */
+/** Extracts the results to compare from the report of a real run. */
 export const measured = ({ verdicts, figures, notDone }: RealReport): MeasuredRun => ({
   verdicts: Object.fromEntries(verdicts.map(({ name, verdict }) => [name, verdict])),
   figures,

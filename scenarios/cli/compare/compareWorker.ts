@@ -1,6 +1,5 @@
 /**
- * A worker thread of `faultline compare`: gets a scenario and a seed at a time, answers each with a virtual run's
- * measures.
+ * A worker thread of `faultline compare`. Simulates one scenario and seed per message, and returns the measurements.
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import { InvariantError } from '../../../engine/core/errors.ts';
@@ -8,7 +7,7 @@ import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { measureVirtual } from './measureVirtual.ts';
 
 export interface VirtualJob {
-  /** Of the scenario among those that the worker was started with. */
+  /** The index of the scenario in the list that the worker was started with. */
   readonly place: number;
   readonly seed: number;
 }

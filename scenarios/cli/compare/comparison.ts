@@ -1,29 +1,29 @@
 /**
- * Two worlds side by side: verdicts, figures and the order of events of many runs of one scenario, and whether they
- * differ.
+ * Compares the verdicts, metrics and event order of many runs of one scenario across environments, such as the
+ * simulation and real Redis.
  *
- * A verdict differs when a world shows one that the first never showed; what a world cannot observe, or had no occasion
- * to judge, contradicts nothing. A figure differs when the medians are further apart than the tolerance, by share and
- * by amount. An order differs when one world always has an event before another and the other world always after it, or
- * when every run of one world has an event and no run of the other.
+ * A verdict differs if an environment produces one that the first environment never did. `not observable` is ignored,
+ * and `not exercised` counts as `holds`. A metric differs if its medians are further apart than both the relative and
+ * the absolute tolerance. An event order differs if two events always occur in opposite orders in the two environments,
+ * or if an event occurs in every run of one environment and in no run of the other.
  */
 import type { Tolerance, Verdict } from '../../../sim/scenario.ts';
 import type { Figures } from '../../node/real/figures.ts';
 import { type PartOrders, partsOf, orderDifferences } from './orders.ts';
 import { type SlowRuns, slowRunsLine, slowRunsOf } from './slowRuns.ts';
 
-/** What is compared of one run. */
+/** The results of one run that are compared between environments. */
 export interface MeasuredRun {
   readonly verdicts: Readonly<Record<string, Verdict>>;
   readonly figures: Figures;
-  /** What the plan names and this world could not do. */
+  /** The plan steps that this environment could not perform. */
   readonly notDone: readonly string[];
-  /** What it did not test, though it should have: virtual runs know that. */
+  /** The things that the run should have tested but did not. Only simulated runs report them. */
   readonly untested?: readonly string[];
 }
 
 export interface Column {
-  /** `virtual`, `real`, … */
+  /** The name of the environment, such as `virtual` or `real`. */
   readonly world: string;
   readonly runs: readonly MeasuredRun[];
 }
@@ -69,7 +69,7 @@ export interface Comparison {
   readonly verdicts: readonly VerdictRow[];
   /** One row for each metric. */
   readonly figures: readonly FigureRow[];
-  /** Only if the scenario sets `slowMs`. The durations in `figures` then leave out the slow runs. */
+  /** Counts of slow runs, if the scenario sets `slowMs`. The durations in `figures` then exclude those runs. */
   readonly slowRuns?: SlowRuns;
   /** The order of events for each role, by environment. */
   readonly orders: readonly { readonly part: string; readonly orders: Readonly<Record<string, readonly string[]>> }[];
@@ -83,7 +83,7 @@ export interface Comparison {
   readonly ok: boolean;
 }
 
-/** Where the scenario does not say otherwise. */
+/** The default tolerance, which a scenario can override. */
 const TOLERANCE: Margins = { percent: 20, ms: 500, points: 1 };
 
 export const marginsOf = (stated: Tolerance): Margins => {
@@ -112,7 +112,7 @@ const FIGURES: readonly {
   },
 ];
 
-/** The first column is what the others are held against. */
+/** Compares the runs of each environment with those of the first environment in `columns`. */
 export const compareWorlds = (scenario: string, columns: readonly Column[], stated: Tolerance = {}): Comparison => {
   const { slowMs } = stated;
   const tolerance = marginsOf(stated);
@@ -176,7 +176,7 @@ export const compareWorlds = (scenario: string, columns: readonly Column[], stat
   };
 };
 
-/** The runs that have a metric, and the columns that have such runs. */
+/** Keeps only the runs that have a given metric, and drops columns left empty, except the first. */
 const having = (columns: readonly Column[], isIn?: (figures: Figures) => boolean): readonly Column[] =>
   isIn === undefined
     ? columns
@@ -213,10 +213,7 @@ const verdictRows = (columns: readonly Column[]): readonly VerdictRow[] => {
   });
 };
 
-/**
- * What a verdict says that another world's can contradict. A check that had nothing to judge found nothing wrong. Null:
- * nothing.
- */
+/** Normalises a verdict for comparison: `not exercised` counts as `holds`, and `not observable` returns null. */
 const comparable = (verdict: string): string | null => {
   if (verdict === 'not observable') return null;
   return verdict === 'not exercised' ? 'holds' : verdict;
@@ -241,7 +238,7 @@ const figureRow = (
     spreads[world] = spread;
     if (index === 0) continue;
     if (spread === null || base === null) {
-      // It never came about in one world, and in every run of the other.
+      // The metric differs if one environment never measured it and the other measured it in every run.
       differs ||=
         (spread === null) !== (base === null) &&
         (own.length === columns[index]?.runs.length || first.length === columns[0]?.runs.length);
@@ -263,7 +260,7 @@ const spreadOf = (values: readonly number[]): Spread | null => {
   return min === undefined || max === undefined ? null : { runs: values.length, min, median: medianOf(values), max };
 };
 
-/** `values` are sorted. */
+/** Returns the median of `values`, which must be sorted. */
 export const medianOf = (values: readonly number[]): number => {
   const middle = (values.length - 1) / 2;
   return ((values[Math.floor(middle)] ?? 0) + (values[Math.ceil(middle)] ?? 0)) / 2;
@@ -284,8 +281,8 @@ export const isWithin = (
 const NORMAL_95 = 1.96;
 
 /**
- * How far the true median may lie from that of these runs, 19 times of 20: by order statistics, of which few runs have
- * none but the outermost.
+ * Returns the margin of error of the median at 95 % confidence, from order statistics. With few runs, the bounds are
+ * the minimum and the maximum.
  */
 const uncertainty = (values: readonly number[]): number => {
   const count = values.length;

@@ -1,4 +1,4 @@
-/** A comparison of worlds as text: figures side by side, verdicts, orders of events, and what differs. */
+/** Formats a comparison of environments: metrics side by side, verdicts, event orders and the differences. */
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, table, wrap } from '../../node/io/tables.ts';
 import { type Comparison, type FigureRow, type Spread, rounded } from './comparison.ts';

@@ -1,4 +1,4 @@
-/** A virtual run, measured as real runs are: by what clients saw and servers logged, and by nothing else. */
+/** Measures a simulated run in the same way as a real run: only from what clients saw and servers logged. */
 import { InvariantError } from '../../../engine/core/errors.ts';
 import type { FinalReadResult } from '../../../sim/verify/ledger/finalRead.ts';
 import { observedLedger } from '../../../sim/verify/ledger/observedLedger.ts';
@@ -11,7 +11,7 @@ import type { LoggedLine } from '../../node/real/eventLog.ts';
 import { figuresOf } from '../../node/real/figures.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
-/** What a server logs by default. */
+/** The log levels that a server writes by default. */
 const LEVELS: readonly unknown[] = ['notice', 'warning'];
 
 export const measureVirtual = (scenario: ResolvedScenario, seed: number): MeasuredRun => {

@@ -1,21 +1,21 @@
 /**
- * The order of events on nodes that play the same part: which sentinel leads differs from run to run, what a leader
- * goes through does not.
+ * Compares the order of events by role rather than by node. Which sentinel leads varies between runs, but the leader's
+ * sequence of events does not.
  */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 
-/** The orders of all nodes that played one part. */
+/** The event sequences of all nodes that had one role, such as the leading sentinel. */
 export interface PartOrders {
   readonly part: string;
-  /** One for each node and run. */
+  /** One sequence of events for each node and run. */
   readonly orders: readonly (readonly string[])[];
-  /** For each run, what some node in that part logged. */
+  /** For each run, the events that any node in this role logged. */
   readonly perRun: readonly ReadonlySet<string>[];
-  /** The commonest order. */
+  /** The most common sequence of events. */
   readonly usual: readonly string[];
 }
 
-/** What makes a part, the first that fits: an event that only it has. */
+/** Pairs of an event and the only role that logs it. The first match decides a node's role. */
 const PARTS: readonly (readonly [string, string])[] = [
   [SENTINEL_EVENT.electedLeader, 'leading sentinel'],
   ['election-won', 'elected replica'],
@@ -27,7 +27,7 @@ const partOf = (order: readonly string[]): string =>
   PARTS.find(([event]) => order.includes(event))?.[1] ??
   (order.some((event) => SENTINEL.test(event)) ? 'other sentinel' : 'other node');
 
-/** Fewer observations of a pair say nothing about its order. */
+/** The minimum number of observations needed to draw a conclusion about the order or presence of events. */
 const OBSERVATIONS_MIN = 3;
 
 export const partsOf = (runs: readonly Readonly<Record<string, readonly string[]>>[]): readonly PartOrders[] => {
@@ -58,7 +58,7 @@ const commonest = (orders: readonly (readonly string[])[]): readonly string[] =>
   return best === '' ? [] : best.split(' ');
 };
 
-/** What one world has and the other contradicts, a line each. */
+/** Returns one line for each difference between the event orders of two environments. */
 export const orderDifferences = (left: readonly PartOrders[], right: readonly PartOrders[]): readonly string[] =>
   left.flatMap((one) => {
     const other = right.find(({ part }) => part === one.part);
@@ -77,7 +77,7 @@ const contradictions = (left: PartOrders, right: PartOrders): readonly string[] 
   );
 };
 
-/** `before` or `after` in every run; null: either, or too seldom seen together. */
+/** Returns whether `first` always comes before or after `second`; null if it varies or there are too few samples. */
 const precedence = ({ orders }: PartOrders, first: string, second: string): 'before' | 'after' | null => {
   const both = orders.filter((order) => order.includes(first) && order.includes(second));
   const before = both.filter((order) => order.indexOf(first) < order.indexOf(second)).length;
@@ -85,7 +85,7 @@ const precedence = ({ orders }: PartOrders, first: string, second: string): 'bef
   return before > 0 ? 'before' : 'after';
 };
 
-/** Events that every run of one world has, and none of the other. */
+/** Reports the events that occur in every run of one environment and in no run of the other. */
 const missing = (having: PartOrders, lacking: PartOrders): readonly string[] => {
   if (having.perRun.length < OBSERVATIONS_MIN || lacking.perRun.length < OBSERVATIONS_MIN) return [];
   const all = [...(having.perRun[0] ?? [])].filter((event) => having.perRun.every((run) => run.has(event)));

@@ -1,10 +1,10 @@
 /**
- * Compares how often runs are slow, for scenarios whose median says little because a run either loses an election or
- * does not. Two shares differ if Fisher's exact test (two-sided) rejects a common share at the 5 % level.
+ * Compares how often runs are slow, for scenarios whose median is uninformative because a run either loses an election
+ * or does not. Two proportions differ if Fisher's exact test (two-sided) is significant at the 5 % level.
  */
 
 const SIGNIFICANCE = 0.05;
-/** Tables whose probabilities differ only by rounding count as equally likely. */
+/** The relative tolerance within which Fisher's test treats two contingency tables as equally likely. */
 const ROUNDING = 1e-9;
 
 export interface SlowCount {
@@ -51,7 +51,7 @@ const logChoose = (count: number, chosen: number): number => {
   return sum;
 };
 
-/** The probability of a split of the slow runs at most as likely as this one, if both have the same share. */
+/** Returns the two-sided p-value of Fisher's exact test that both samples have the same proportion of slow runs. */
 export const fisherP = (one: SlowCount, other: SlowCount): number => {
   const slow = one.slow + other.slow;
   const all = logChoose(one.runs + other.runs, slow);
