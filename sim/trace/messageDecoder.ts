@@ -1,8 +1,8 @@
 /**
- * Says in one line what each segment of a run contains: commands, replies, the replication stream, Sentinel's hellos
- * and votes, or messages of the cluster bus. The lines are in the words of the protocol, so they are not translated.
+ * Describes each network segment of a run in one line: commands, replies, the replication stream, Sentinel's hellos and
+ * votes, or cluster bus messages. The lines quote the protocol, so they are not translated.
  *
- * Always holds: a value is shown only once its whole frame has arrived, and is redacted before it is shortened. So no
+ * Invariant: a value is shown only once its whole frame has arrived, and is redacted before it is shortened. So no
  * part of a password appears, wherever the network splits the stream.
  */
 import { ballastBytes } from '../../engine/core/ballast.ts';
@@ -32,12 +32,12 @@ interface Direction {
 }
 
 interface Connection {
-  /** The end that has sent the first bytes. */
+  /** The side of the connection that sent the first bytes. */
   readonly client: unknown;
   readonly isBus: boolean;
   readonly requests: Direction;
   readonly replies: Direction;
-  /** Decides how an array from the server reads. */
+  /** The connection's use, which determines how an array from the server is interpreted. */
   purpose: 'commands' | 'replication' | 'votes';
 }
 
@@ -51,12 +51,12 @@ export class MessageDecoder {
   private readonly redactor: Redactor;
   private readonly learned: Set<string> = new Set();
 
-  /** `secrets` are redacted in values too, like the passwords that clients send. */
+  /** Creates a decoder that redacts `secrets`, and any passwords that clients send, even inside values. */
   constructor(secrets: Iterable<string>) {
     this.redactor = new Redactor(secrets);
   }
 
-  /** Takes the detail and the payload of each segment of a trace, in order. */
+  /** Returns a one-line description of a segment. Must be called for every segment of the trace, in order. */
   decode({ connection: id, from, dropped, fin }: TraceDetail, payload: string): string {
     if (payload === '') return fin === true ? 'FIN' : '';
     const connection = this.connections.get(id) ?? {
@@ -69,7 +69,7 @@ export class MessageDecoder {
     this.connections.set(id, connection);
     const isRequest = connection.client === from;
     const own = isRequest ? connection.requests : connection.replies;
-    // These bytes are sent again.
+    // A dropped segment will be retransmitted, so decode it on a copy of the reader's state.
     const direction = dropped === 'cut' || dropped === 'down' ? { frames: own.frames.copy(), bus: own.bus } : own;
     const texts = connection.isBus
       ? this.readBus(direction, payload)
@@ -132,7 +132,9 @@ export class MessageDecoder {
     return 'redacted';
   }
 
-  /** The search for URLs would take most of the time of decoding. */
+  /**
+   * Redacts secrets. Only text with an `@` is searched for URLs, since that search would dominate the decoding time.
+   */
   private redacted(text: string): string {
     return text.includes('@') ? this.redactor.text(text) : this.redactor.known(text, 'redacted');
   }

@@ -1,13 +1,13 @@
 /**
- * The schema of a trace: a header, then one record for each event and for each note that was made in one.
+ * The schema of a trace: a header, then one record for each event and for each instrumentation event within it.
  *
- * Ids count 1, 2, 3… without a gap; a parent's id is smaller than its child's (0: it has no parent). Removing a field
+ * IDs count 1, 2, 3… without gaps. A parent's ID is smaller than its child's, and 0 means no parent. Removing a field
  * or changing its meaning needs a new version; new fields and new kinds do not.
  */
 import type { DataPreview, ServerStatus } from '../../engine/index.ts';
 import type { KindName } from '../time/kinds.ts';
 
-/** A run with more cannot be shown in a browser, whose memory it would not leave. */
+/** The maximum number of events that the web UI shows. A larger run would exhaust the browser's memory. */
 export const SHOWN_EVENTS_MAX = 4_000_000;
 
 /** The version of the trace format. */
@@ -39,23 +39,28 @@ export interface TraceRecord {
   readonly payload?: string;
 }
 
-/** A state that no record reports. Reading it does not affect the simulation. */
+/** A polled view of state that no trace record reports. Reading it does not affect the simulation. */
 export interface Gauge {
-  /** `pod`: the status of the pod `name`. `blocked`: non-empty while the process `name` is in one long turn. */
+  /**
+   * `pod` gauges give the pod's status. `blocked` gauges are non-empty while the process is in a long event loop turn.
+   */
   readonly kind: 'pod' | 'blocked';
   readonly name: string;
   readonly read: () => string;
 }
 
-/** The data of the process `name`. The first three functions return `null` unless the engine runs a data server in it. */
+/**
+ * A polled view of the data of the process `name`. `digest`, `read` and `status` return `null` unless the process is a
+ * data server run by the built-in engine.
+ */
 export interface DataGauge {
   readonly kind: 'data';
   readonly name: string;
-  /** A number that changes with the data. */
+  /** Returns a number that changes whenever the data does. */
   readonly digest: () => number | null;
   readonly read: (onlyExpiring: boolean) => DataPreview | null;
   readonly status?: () => ServerStatus | null;
-  /** The path and size of each file in its data directory. */
+  /** Returns the path and size of each file in the process's data directory. */
   readonly files?: () => readonly (readonly [path: string, bytes: number])[];
 }
 
@@ -64,7 +69,7 @@ export interface TraceSink {
   record(record: TraceRecord): void;
   /** Receives each gauge that is created while the sink is attached. */
   watch?(gauge: Gauge): void;
-  /** The same for the data of each process. */
+  /** Receives each process's data gauge that is created while the sink is attached. */
   watchData?(gauge: DataGauge): void;
   /** Receives the replication position of each write that the ledger counts as acknowledged. */
   acknowledge?(id: string, offset: number): void;

@@ -1,6 +1,6 @@
 /**
- * Whether clients stand where there is something, and ask for somebody who is there. Only for scenarios that somebody
- * writes: saved runs go on as they were.
+ * Checks that clients are in existing zones and connect to existing hosts. Only user-written scenarios are checked, so
+ * that saved runs still replay.
  */
 import { said } from '../../engine/core/said.ts';
 import { Problems } from '../schema/problems.ts';
@@ -9,14 +9,14 @@ import type { ClientSpec, ProbeSpec, ResolvedScenario } from '../scenario.ts';
 import { isAddress } from '../topology/addresses.ts';
 import type { ProcessSpec } from '../topology/topology.ts';
 
-/** Throws `ScenarioError` with all that is wrong. */
+/** Checks the zones and hosts of a scenario's clients. Throws a `ScenarioError` that lists every problem. */
 export const checkClientPlaces = (scenario: ResolvedScenario): void => {
   const problems = new Problems();
   findClientPlaces(scenario, problems);
   problems.throwAll();
 };
 
-/** The same for those who look for other problems too. */
+/** Checks the zones and hosts of a scenario's clients, and adds any errors to `problems`. */
 export const findClientPlaces = (
   {
     topology: { machines, processes, proxies = [], distances = [], managed },
@@ -25,9 +25,9 @@ export const findClientPlaces = (
   }: Pick<ResolvedScenario, 'topology' | 'workload' | 'plan'>,
   problems: Problems,
 ): void => {
-  // Whoever measures a zone without machines means it.
+  // A zone without machines is valid if it has an availability probe.
   const zones = [...new Set([...machines, ...workload.probes].map(({ zone }) => zone))];
-  // An operator may give names during the run.
+  // Plan steps may create DNS names during the run.
   const given = Array.isArray(plan)
     ? plan.flatMap((entry) => (typeof entry.with?.['name'] === 'string' ? [entry.with['name']] : []))
     : [];
@@ -62,7 +62,7 @@ export const findClientPlaces = (
   }
 };
 
-/** The distinct primaries whose names these clients ask sentinels for, as `host port`. */
+/** Returns the distinct primaries that these clients look up through sentinels, as `host port`. */
 const primariesAskedFor = (
   processes: readonly ProcessSpec[],
   specs: readonly (ClientSpec | ProbeSpec)[],
@@ -84,7 +84,7 @@ const primariesAskedFor = (
   ];
 };
 
-/** `host:port` of all that it is told of. */
+/** Returns every `host:port` in a client's connection settings. */
 const placesOf = ({ server, sentinel, sentinelOnce, cluster }: ClientSpec | ProbeSpec): readonly string[] => [
   ...(server === undefined ? [] : [server]),
   ...((sentinel ?? sentinelOnce)?.sentinels ?? []),

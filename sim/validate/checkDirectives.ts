@@ -1,6 +1,6 @@
 /**
- * Finds the directives of an inline topology that no version accepts, and names them by their place in the scenario.
- * One that only some versions accept is refused when its server starts, since `--as` may choose the version.
+ * Reports the directives of an inline topology that no version accepts, with their path in the scenario. A directive
+ * that only some versions accept is checked when its server starts, since `--as` may choose the version.
  */
 import {
   Config,
@@ -19,7 +19,7 @@ import { type ProcessKind, VERSION_DEFAULT } from '../topology/topology.ts';
 
 type Lines = readonly (readonly string[])[];
 
-/** A process as it was written, once its form has been validated. */
+/** The directives of a process as the user wrote them, after schema validation. */
 export interface WrittenLines {
   readonly kind?: ProcessKind;
   readonly version?: VersionName;
@@ -27,7 +27,7 @@ export interface WrittenLines {
   readonly next?: { readonly directives: Lines };
 }
 
-/** The reason for each line that this version does not accept, by its index. */
+/** Returns the reason for each directive that `version` rejects, by line index. */
 export const refusedDirectives = (
   kind: ProcessKind | undefined,
   lines: Lines,
@@ -51,10 +51,10 @@ export const checkDirectives = (processes: readonly WrittenLines[], problems: Pr
   }
 };
 
-/** The reasons by the index of the line. */
+/** A function that returns the reason for each rejected directive, by line index. */
 type Refusals = (lines: Lines, version: VersionName) => ReadonlyMap<number, string>;
 
-/** A list with more wrong lines than this is reported in parts. */
+/** The maximum number of rejected directives reported for one list. */
 const REFUSALS_MAX = 8;
 
 const serverRefusals: Refusals = (lines, version) => {
@@ -67,7 +67,7 @@ const serverRefusals: Refusals = (lines, version) => {
   return found;
 };
 
-/** The lines of a sentinel depend on each other, so only the first wrong one is known. */
+/** Returns only the first rejected directive of a sentinel, because later directives depend on earlier ones. */
 const sentinelRefusals: Refusals = (lines, version) => {
   try {
     trySentinel(

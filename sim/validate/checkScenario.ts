@@ -5,8 +5,8 @@ import type { ExpandedScenario, ResolvedScenario } from '../scenario.ts';
 import { World } from '../run/world.ts';
 
 /**
- * The scenario as its first seed makes it. Throws `ScenarioError` if no run can be set up. `own`: names from the user's
- * modules that its plan may use.
+ * Sets up the scenario with seed 1 and returns it expanded. Throws `ScenarioError` if that fails. `own` holds the
+ * custom definitions from the user's modules that the plan may refer to.
  */
 export const checkScenario = (scenario: ResolvedScenario, own: OwnParts = {}): ExpandedScenario =>
   new World(scenario, 1, NO_ENGINE_BUGS, null, own).scenario;

@@ -1,4 +1,4 @@
-/** The description of what a scenario expects: verdicts of checks, and bounds for figures of the run. */
+/** The schema of a scenario's expectations: verdicts of invariants, and bounds on the run's metrics. */
 import { CHECKS } from '../verify/checkRows.ts';
 import { name, text, whole } from '../schema/parameters.ts';
 import { FIGURES, type FigureName } from '../outcome/figures.ts';
@@ -19,7 +19,7 @@ const ERRORS_MAX = 64;
 const LOGS_MAX = 64;
 const PRIMARIES_MAX = 512;
 const ORDER_MAX = 64;
-/** Of a tolerance in milliseconds, percent or points. */
+/** The largest tolerance, whether in milliseconds, percent or percentage points. */
 const TOLERANCE_MAX = 1_000_000;
 
 const VERDICTS: readonly ExpectedVerdict[] = ['holds', 'violated', 'unknown', 'not exercised', 'not observable', 'any'];

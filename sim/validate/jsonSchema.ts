@@ -1,6 +1,6 @@
 /**
- * The description of scenarios as JSON Schema (draft 2020-12): editors complete and check files by it. Rules between
- * fields are left out.
+ * Generates the JSON Schema (draft 2020-12) of scenarios, for completion and validation in editors. Constraints between
+ * fields are omitted.
  */
 import { SLOTS } from '../../engine/index.ts';
 import { PATTERNS, type Parameter, WORDS_MAX, TEXT_MAX } from '../schema/parameters.ts';
@@ -10,7 +10,7 @@ import type { Field, ObjectField, Variant, Variants } from '../schema/field.ts';
 export type Schema = Readonly<Record<string, unknown>>;
 
 const NAMES = { pattern: '^[A-Za-z][A-Za-z0-9._-]{0,62}$' } as const;
-/** Roles that hold no name or number. */
+/** The target roles that take no name or number as a parameter. */
 const PLAIN_ROLES: readonly string[] = TARGETS.map(({ name }) => name).filter((name) => !/\b(?:N|K|NAME)\b/.test(name));
 
 export const schemaOf = (field: ObjectField): Schema => {
@@ -55,7 +55,7 @@ const formSchema = (field: Field, parts: Map<string, Schema>): Schema => {
       return {};
     case 'object': {
       if (!parts.has(field.name)) {
-        // Its name is taken before its fields are looked at, so that it may hold itself.
+        // Reserve the name before visiting the fields, so that the type can be recursive.
         parts.set(field.name, {});
         parts.set(field.name, objectSchema(field, parts));
       }
@@ -85,7 +85,7 @@ const objectSchema = ({ fields, variants }: ObjectField, parts: Map<string, Sche
   };
 };
 
-/** A choice that editors explain. */
+/** Returns the schema of a discriminator field, with a description of each value for editors to show. */
 const choiceSchema = ({ says, otherwise }: Field, { rows }: Variants): Schema => ({
   description: says,
   ...(otherwise === undefined ? {} : { default: otherwise }),

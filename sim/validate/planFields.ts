@@ -1,4 +1,4 @@
-/** The description of a plan: when something happens, what, to whom, and for how long. */
+/** The schema of a plan: the time, kind, target and duration of each step. */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { VERSION_NAMES } from '../../engine/index.ts';
@@ -31,7 +31,7 @@ import { GENERATOR_VERSION } from '../fault/random/generatorVersion.ts';
 import { COMMANDS } from './workFields.ts';
 
 export const PLAN_ENTRIES_MAX = 1000;
-/** One virtual day. */
+/** The upper limit of times and durations in a scenario: one simulated day. */
 export const DURATION_MS_MAX = 86_400_000;
 const PARAMETERS_MAX = 16;
 const PATTERN_FIELDS_MAX = 16;
@@ -123,14 +123,14 @@ export const ENTRY: ObjectField = object<PlanEntry>(
 );
 
 const ID_OF = record({ idOf: TEXT });
-/** Only a command may contain an object. */
+/** A list of strings. Only the arguments of a command may also include `{ idOf }` objects. */
 const WORDS = listOf(
   either('', [TEXT, ID_OF], (word) => (typeof word === 'object' ? ID_OF : TEXT)),
   WORDS_MAX,
 );
 const GROUPS = listOf(listOf(TEXT, WORDS_MAX), WORDS_MAX);
 
-/** A parameter, whatever its kind will make of it: texts are bounded. */
+/** Reads a step's parameter without regard to the kind of step, checking only its shape and size. */
 const readValue = (value: unknown, path: string): PlanValue => {
   if (typeof value === 'boolean') return value;
   if (typeof value === 'number') {

@@ -1,4 +1,4 @@
-/** The description of a whole scenario. */
+/** The schema of a whole scenario. */
 import { fileName, flag, text, whole } from '../schema/parameters.ts';
 import type { Expectations, Plan, Scenario } from '../scenario.ts';
 import { DNS } from '../topology/dns.ts';
@@ -24,7 +24,7 @@ const DEPLOYMENT: EitherField = either('the deployment to simulate', [TOPOLOGY, 
   hasField(value, 'file') ? FILE : TOPOLOGY,
 );
 
-/** As somebody writes it. */
+/** A scenario as a user writes it, before the workload's defaults are filled in. */
 export interface WrittenScenario extends Omit<Scenario, 'workload'> {
   readonly $schema?: string;
   readonly workload?: WrittenWorkload;

@@ -1,8 +1,8 @@
 /**
- * A scenario from a file, a link or a program, checked and bounded before it runs. The result is built anew from the
- * fields that were read, so nothing unchecked travels along.
+ * Validates and bounds a scenario from a file, a link or a program before it runs. The result is rebuilt from the
+ * validated fields, so it contains no unchecked data.
  *
- * All that is wrong comes in one `ScenarioError`: `origin: path.of.the.field: message`.
+ * All problems are reported in one `ScenarioError`, each as `origin: path.of.the.field: message`.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { allOf, said } from '../../engine/core/said.ts';
@@ -25,9 +25,9 @@ import { withSize } from '../topology/size.ts';
 import type { Topology } from '../topology/topology.ts';
 import { World } from '../run/world.ts';
 
-/** Of all clients over the whole run. */
+/** The maximum number of operations of all clients over the whole run. */
 const OPERATIONS_MAX = 5_000_000;
-/** Of all values that a run writes: it keeps them. */
+/** The maximum total size of the values that a run writes, since it keeps them all in memory. */
 const VALUES_BYTES_MAX = 134_217_728;
 
 /**
@@ -37,13 +37,13 @@ const VALUES_BYTES_MAX = 134_217_728;
 export const validateScenario = (value: unknown, origin: string): Scenario =>
   inOrigin(origin, (problems) => read(value, { problems, isSaved: false }).scenario);
 
-/** The same of a saved run: its plan may have parameters that once had no effect. */
+/** Validates the scenario of a saved run. Its plan may have parameters that earlier releases ignored. */
 export const validateSaved = (value: unknown, origin: string): Scenario =>
   inOrigin(origin, (problems) => read(value, { problems, isSaved: true }).scenario);
 
 /**
- * A scenario that somebody has written in a file. `deployed`: what the file that it names holds; null: it has its
- * topology itself. `isAlone`: nothing takes part that the scenario does not know.
+ * Validates a user's scenario file. `deployed` is the topology of the deployment file that it refers to, or null if its
+ * topology is inline. `isAlone` means that the run includes only what the scenario defines.
  */
 export const validateWritten = (
   value: unknown,
@@ -60,7 +60,7 @@ export const validateWritten = (
       findClientPlaces({ topology, workload, plan: scenario.plan ?? [] }, problems);
       const { expects } = scenario;
       if (expects !== undefined) problems.during(() => checkExpected({ expects, workload, topology }));
-      // Where all else is well, whoever sets the run up finds them.
+      // If there are no other problems, invalid targets are reported later, when the run is set up.
       if (problems.count > 0 && isAlone)
         findTargets({ ...scenario, topology, workload, plan: [], expects: { verdicts: {} } }, value, problems);
     }
@@ -76,7 +76,7 @@ const inOrigin = <Kind>(origin: string, check: (problems: Problems) => Kind): Ki
   });
 
 interface Read {
-  /** Where there are problems, fields may be missing. */
+  /** The scenario that was read. Fields may be missing if problems were reported. */
   readonly scenario: Scenario;
   readonly topology: Topology | null;
 }
@@ -87,7 +87,7 @@ const read = (value: unknown, reading: Reading, deployed: Topology | null = null
   const given = written.topology;
   const topology =
     given === undefined || 'file' in given ? deployed && withSize(withDns(deployed, given?.dns), given?.size) : given;
-  // What is there and was not read is wrong, and was told.
+  // A field that is present but was not read is invalid, and has already been reported.
   const isUnread = (name: 'topology' | 'workload'): boolean =>
     written[name] === undefined && (name === 'topology' || hasField(value, name));
   const workload =
@@ -96,7 +96,9 @@ const read = (value: unknown, reading: Reading, deployed: Topology | null = null
   return { scenario: { ...written, workload } as Scenario, topology };
 };
 
-/** With what goes without saying where the topology is known; undefined: something is wrong. */
+/**
+ * Fills in the workload's defaults from the topology, if that is known. Returns undefined after reporting a problem.
+ */
 const workloadOf = (
   { clients, probes, apps = [], outside }: WrittenWorkload,
   topology: Topology | null,
@@ -144,7 +146,7 @@ const usualOf = (topology: Topology | null, part: string, problems: Problems): W
   return usual;
 };
 
-/** The way to the server, where a client says none: that of the deployment's only service. */
+/** Returns default connection settings for a client that specifies none: those of the deployment's only service. */
 const wayOf = (client: WrittenWay, topology: Topology | null, path: string, problems: Problems): WrittenWay => {
   if (WAYS.some((way) => client[way] !== undefined)) return {};
   const way = topology === null ? null : serviceWay(topology);
@@ -159,7 +161,7 @@ const wayOf = (client: WrittenWay, topology: Topology | null, path: string, prob
   return {};
 };
 
-/** What all clients ask for is bounded. */
+/** Checks the clients' start and rate-change times, and the limits on total operations and bytes written. */
 const checkAmount = ({ clients, outside }: WorkloadSpec, durationMs: number, problems: Problems): void => {
   for (const [index, { fromMs = 0, rates = [] }] of clients.entries()) {
     const times = [
@@ -167,7 +169,7 @@ const checkAmount = ({ clients, outside }: WorkloadSpec, durationMs: number, pro
       ...rates.map(({ atMs }, place) => [`rates[${place}].atMs`, atMs] as const),
     ];
     for (const [field, ms] of times) {
-      // An interactive run ends when its user says so.
+      // An interactive run has no fixed duration: its user ends it.
       if (ms >= durationMs && outside === undefined)
         problems.add(
           `workload.clients[${index}].${field}`,
@@ -185,7 +187,7 @@ const checkAmount = ({ clients, outside }: WorkloadSpec, durationMs: number, pro
   }
 };
 
-/** Targets that nobody in this world can be, in those entries of the plan that are well otherwise. */
+/** Reports targets that cannot match anything in the deployment, in plan steps that are otherwise valid. */
 const findTargets = (scenario: ResolvedScenario, value: unknown, problems: Problems): void => {
   const { plan } = value as { readonly plan?: unknown };
   if (!Array.isArray(plan)) return;

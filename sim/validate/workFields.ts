@@ -1,6 +1,4 @@
-/**
- * The description of what clients do: the kinds of workloads, the fields of each, and where a client connects.
- */
+/** The schema of workloads: the kinds of clients, the fields of each kind, and how a client connects. */
 import { said } from '../../engine/core/said.ts';
 import { OUTSIDE, OUTSIDE_CLIENTS_MAX } from '../app/outside/arrivals.ts';
 import { TAPE } from '../app/readTape.ts';
@@ -41,7 +39,7 @@ import { readAs } from '../schema/readField.ts';
 const CLIENTS_MAX = 64;
 const PROBES_MAX = 16;
 const APPS_MAX = 100;
-/** Of one client. */
+/** The maximum request rate of one client. */
 const OPERATIONS_PER_SECOND_MAX = 1000;
 const VALUE_BYTES_MAX = 1_048_576;
 const READER_SERVERS_MAX = 16;
@@ -52,13 +50,13 @@ const WAIT_REPLICAS_MAX = 512;
 const KEYS_MAX = 1024;
 const RATES_MAX = 64;
 const COMMANDS_MAX = 256;
-/** A day. */
+/** The upper limit of times within a run: one day. */
 const RUN_MS_MAX = 86_400_000;
 
 interface WorkloadRow {
   /** A one-sentence description. */
   readonly says: string;
-  /** The fields that not every kind has. */
+  /** The kind-specific fields that this kind of workload accepts. */
   readonly fields: readonly (keyof ClientWork)[];
 }
 
@@ -98,7 +96,7 @@ const WORKLOADS: Readonly<Record<WorkloadKind, WorkloadRow>> = {
 };
 
 const KINDS = Object.keys(WORKLOADS) as readonly WorkloadKind[];
-/** Fields that not every kind has. */
+/** All client fields that are specific to some kinds of workload. */
 const WORK_FIELDS: readonly (keyof ClientWork)[] = [
   ...new Set(Object.values(WORKLOADS).flatMap(({ fields }) => fields)),
 ];
@@ -159,10 +157,10 @@ const LOCATOR: Described<Locator> = {
   password: { ...text('the AUTH password of the data nodes'), min: 1 },
 };
 
-/** The way to a server, which may go without saying. */
+/** A client's connection settings as written. All are optional, since they can be inferred from the deployment. */
 export type WrittenWay = { readonly [Name in keyof Locator]?: Locator[Name] };
 
-/** A client as it is written: its zone may go without saying, too. */
+/** A client or availability probe as written, where the zone and connection settings are optional. */
 export type Written<Spec extends ClientSpec | ProbeSpec> = Omit<Spec, keyof Locator | 'zone'> &
   Partial<Pick<Spec, 'zone'>> &
   WrittenWay;
@@ -307,7 +305,7 @@ const checkClient = (client: Written<ClientSpec>, at: Place): void => {
     wrong('readsFrom', said`requires sentinel, which provides the list of replicas`);
 };
 
-/** A change that comes before the last one is over, or when the client is gone, is none. */
+/** Checks that each rate change starts after the previous change has finished and before the client stops. */
 const checkRates = ({ rates = [], thinkMs, untilMs = Infinity }: Written<ClientSpec>, { wrong }: Place): void => {
   if (rates.length > 0 && thinkMs !== undefined)
     wrong('rates', said`conflicts with thinkMs, which also sets the request rate`);

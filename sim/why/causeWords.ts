@@ -1,4 +1,4 @@
-/** Experiments as sentences. Every figure is that of a run with the original seed. */
+/** Describes the experiments of `--why` in sentences. Every number comes from a run with the original seed. */
 import { said } from '../../engine/core/said.ts';
 import { type Statement, statement } from '../outcome/outcome.ts';
 import { type Phrase, type Wording, allOf } from '../text/phrase.ts';
@@ -52,7 +52,7 @@ const effectOn = (harm: Harm, before: Observation, after: Observation): Phrase =
 const together = (parts: readonly Wording[]): Wording =>
   parts.length < 2 ? (parts[0] ?? '') : said`${allOf(parts.slice(0, -1), 'list')}, and ${parts.at(-1) ?? ''}`;
 
-/** `Without X on n2 (redis.conf:14), writes return after 4.2 s instead of never.` */
+/** Describes an experiment: `Without X on n2 (redis.conf:14), writes return after 4.2 s instead of never.` */
 export const describeExperiment = (
   changes: readonly Change[],
   located: readonly { readonly places: readonly string[] }[],
@@ -77,7 +77,9 @@ export const describeExperiment = (
 
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** `worse`: the harms that it makes worse, as far as they are to be told. */
+/**
+ * Describes the downsides of an experiment's changes, or returns null. `worse` lists the worsened results to mention.
+ */
 export const describePrice = (
   changes: readonly Change[],
   before: Observation,
@@ -103,7 +105,7 @@ const nameOf = (harm: Harm): Phrase =>
     ? said`the violation of ${harm.name}`
     : { loss: said`the data loss`, downtime: said`the downtime`, redundancy: said`the lost redundancy` }[harm.kind];
 
-/** For a harm without a cause. */
+/** Explains why no cause was found for a harm, such as data loss or downtime. */
 export const describeNothing = (
   { harm, isSteady, seeds, harmed, unconfirmed }: Finding,
   hasTried: boolean,

@@ -1,4 +1,7 @@
-/** Finds what the harms of a run depend on, by experiment. `docs/guides/why.md` describes the method. */
+/**
+ * Finds the causes of a run's harms (data loss, downtime, lost redundancy and violated invariants) by rerunning it with
+ * changes. `docs/guides/why.md` describes the method.
+ */
 import { said } from '../../engine/core/said.ts';
 import type { DeploymentFile } from '../importers/deployment/importDeployment.ts';
 import { groupBy } from '../groupBy.ts';
@@ -15,63 +18,66 @@ import { type Harm, type Observation, amountOf, harmsIn, isClearlyLess, observe,
 import { type Finding, Search } from './search.ts';
 import { placesOf } from './settingPlaces.ts';
 
-/** One change of an experiment. */
+/** One change that an experiment makes to the scenario. */
 export interface ChangeReport {
-  /** Its name for `--change`. */
+  /** The ID that selects this change with `--change`. */
   readonly id: string;
   readonly kind: ChangeKind;
-  /** What it changes, in English. */
+  /** A description of the change, in English. */
   readonly text: string;
-  /** Where the deployment's files have the setting, as `file:line`. Empty if that is not known. */
+  /** The locations of the setting in the deployment's files, as `file:line`. Empty if unknown. */
   readonly places: readonly string[];
-  /** Its name in a table. Absent in reports of earlier versions. */
+  /** A short label for tables. Absent in reports of earlier versions. */
   readonly label?: Wording;
-  /** The steps of the plan that it removes, as indexes. */
+  /** The indexes of the plan steps that the change removes. */
   readonly planIndexes?: readonly number[];
   /** The result of this change alone, with the original seed. Absent if that was not run. */
   readonly result?: Observation;
 }
 
-/** The same run with a few changes, each of which is needed, and with clearly less harm. */
+/** A rerun with a minimal set of changes that clearly reduces a harm, such as data loss or downtime. */
 export interface Experiment extends Statement {
   readonly changes: readonly ChangeReport[];
-  /** The harms that it reduces. */
+  /** The harms, such as data loss or downtime, that the experiment reduces. */
   readonly reduces: readonly Harm[];
-  /** The seeds with which it was confirmed for at least one of them. */
+  /** The seeds with which the experiment was confirmed for at least one item of `reduces`. */
   readonly seeds: readonly number[];
-  /** Its result with the original seed. */
+  /** The experiment's result with the original seed. */
   readonly result: Observation;
-  /** What gets worse in the run, and what a fix gives up. `null` if neither is known. */
+  /** The downsides of the changes: results that get worse, and the trade-offs of a fix. `null` if none is known. */
   readonly cost: Statement | null;
-  /** The same without the lost writes and the downtime, which `result` has. Absent if nothing is left. */
+  /** Like `cost`, but without lost writes and downtime, which are in `result`. Absent if there is no other downside. */
   readonly price?: Statement;
-  /** The command that repeats it, or `null` if there is none. */
+  /** The command that repeats the experiment, or `null` if there is none. */
   readonly replay: string | null;
 }
 
-/** What the experiments showed about one harm. */
+/** The results of the experiments for one harm, such as data loss or downtime. */
 export interface HarmReport {
   readonly harm: Harm;
-  /** The seeds that were run unchanged. `harmedSeeds` are those that have this harm. */
+  /** The seeds that were run without changes. `harmedSeeds` lists the seeds in which this harm occurred. */
   readonly seeds: readonly number[];
   readonly harmedSeeds: readonly number[];
-  /** The experiments that reduce it, as indexes. */
+  /** The indexes in `Causes.experiments` of the experiments that reduce this harm. */
   readonly experiments: readonly number[];
-  /** Why there are none. Absent if there are some. */
+  /** The reason why no experiment reduces this harm. Absent if `experiments` is not empty. */
   readonly note?: Statement;
 }
 
-/** What the harms of a run depend on. */
+/** The causes of a run's data loss, downtime and other harms, as found by experiment. */
 export interface Causes {
-  /** The run that is explained. */
+  /** The result of the run being explained. */
   readonly original: Observation;
-  /** Empty if nothing went wrong. */
+  /** One report for each harm in the original run, such as data loss. Empty if nothing went wrong. */
   readonly harms: readonly HarmReport[];
   /** The confirmed experiments: settings first, the most effective at the top, and then steps of the plan. */
   readonly experiments: readonly Experiment[];
   /** The other changes that were run, and did not clearly help in all seeds. */
   readonly tried: readonly ChangeReport[];
-  /** The changes that could not be run, that the budget had too few runs for, or that helped with a harm that few seeds have. */
+  /**
+   * The changes without a conclusion: they could not be run, the budget ran out, or they helped with a harm that occurs
+   * in few seeds.
+   */
   readonly undecided: readonly ChangeReport[];
   /** The number of runs, without the original. `runsMax` is the budget. */
   readonly runs: number;
@@ -79,13 +85,13 @@ export interface Causes {
 }
 
 export interface CauseOptions {
-  /** The files that the scenario was made from, in which settings are located. */
+  /** The deployment files behind the scenario, used to locate settings. */
   readonly files?: readonly DeploymentFile[];
   /** The command that repeats the run. Default: the one in its report. */
   readonly replay?: string | null;
   /** Maximum number of runs. Default: 40, and up to 120 if there are more than 22 changes to try. */
   readonly runsMax?: number;
-  /** Try only these changes, each alone. */
+  /** A filter for the changes to try. If it is set, changes are tried only individually. */
   readonly only?: (change: Change) => boolean;
   /** The IDs of changes that are not to be tried. */
   readonly untried?: readonly string[];
@@ -93,11 +99,11 @@ export interface CauseOptions {
   readonly onBudget?: (runsMax: number) => void;
 }
 
-/** With the original run, they make 40 and 120. */
+/** The default run budgets. Including the original run, they total 40 and 120. */
 const RUNS = { small: 39, large: 119 } as const;
 const SMALL_CHANGES_MAX = 22;
 
-/** `scenario` must have the plan that `report` ran. */
+/** Searches for the causes of what went wrong in `report`. `scenario` must have the plan that the report ran. */
 export function* searchCauses(
   scenario: ExpandedScenario,
   report: RunReport,
@@ -189,7 +195,10 @@ interface Confirmed {
   readonly helped: readonly Finding[];
 }
 
-/** Specific settings, blunt ones, and steps; among each, those that help with the gravest harm, make nothing worse, and leave the least of it. */
+/**
+ * Sorts confirmed experiments: specific settings first, then broad settings, then plan steps. Within each group it
+ * prefers those that reduce the most serious harm, make nothing worse, and remove that harm entirely.
+ */
 const ranked = (
   findings: readonly Finding[],
   original: Observation,

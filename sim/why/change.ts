@@ -15,7 +15,7 @@ import type { Words } from '../topology/editProcess.ts';
  */
 export type ChangeKind = 'step' | 'setting' | 'fix';
 
-/** A directive that all data nodes or all sentinels get. `directive` is the words that identify its line. */
+/** A directive that is set on all data nodes or all sentinels. `directive` is its line without the value. */
 export interface Setting {
   readonly process: 'data' | 'sentinels';
   readonly directive: string;
@@ -23,33 +23,33 @@ export interface Setting {
 }
 
 export interface Change {
-  /** What `--change` calls it. It depends only on the scenario. */
+  /** The ID that selects this change with `--change`. It depends only on the scenario. */
   readonly id: string;
   readonly kind: ChangeKind;
-  /** It begins with "without" or "with". */
+  /** A description of the change that begins with "without" or "with". */
   readonly label: Wording;
-  /** What a table calls it, if that is shorter. */
+  /** A shorter label for tables. */
   readonly short?: Wording;
-  /** The steps of the plan that it removes. */
+  /** The indexes of the plan steps that the change removes. */
   readonly planIndexes?: readonly number[];
-  /** The lines that it removes or replaces, as far as they can be searched for in the deployment's files. */
+  /** The configuration lines that the change removes or replaces, used to locate it in the deployment's files. */
   readonly lines?: readonly Words[];
   /** The default that applies in place of a removed setting. */
   readonly fallback?: string;
-  /** What a fix gives up, whatever the run shows. */
+  /** The trade-off of a fix, regardless of what the run shows. */
   readonly cost?: Sentence;
-  /** Set if that is all that it does. */
+  /** The directive that the change sets, if it does nothing else. */
   readonly setting?: Setting;
-  /** Its removal usually does harm, which would hide the effect of other changes. So it is tried only alone. */
+  /** Whether the change removes a safeguard. It is then tried only alone, as the damage would mask other changes. */
   readonly isProtective?: boolean;
-  /** It helps in many runs, whatever went wrong, so it ranks below more specific changes. */
+  /** Whether the change helps in many runs, whatever went wrong. If so, it ranks below more specific changes. */
   readonly isBlunt?: boolean;
-  /** Whether it is worth a run, given what happened. Default: always. */
+  /** Whether the change is worth trying, given what happened in the original run. Default: always. */
   readonly fits?: (evidence: Evidence) => boolean;
   readonly apply: (scenario: ExpandedScenario) => ExpandedScenario;
 }
 
-/** What selects the fixes that are tried. Only their runs decide whether they help. */
+/** Facts about the original run that select which fixes to try. Only running a fix shows whether it helps. */
 export interface Evidence {
   readonly report: RunReport;
   has(...harms: readonly Harm['kind'][]): boolean;
@@ -63,7 +63,7 @@ export const editTopology =
   (edit: (topology: Topology) => Topology): Change['apply'] =>
   (scenario) => ({ ...scenario, topology: edit(scenario.topology) });
 
-/** Edits the servers and proxies with these names, as earlier changes have left them. */
+/** Returns an edit that applies to the given servers and proxies. It matches by name, so earlier changes are kept. */
 export const editProcesses = (
   meant: readonly ProcessSpec[],
   edit: (process: ProcessSpec) => ProcessSpec,

@@ -1,4 +1,4 @@
-/** All changes that experiments can make to a scenario, and the scenario with some of them. */
+/** Lists the changes that experiments can make to a scenario, and applies a selection of them. */
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import { SAFETY_ONLY } from '../run/judge.ts';
@@ -12,7 +12,7 @@ import { platformChanges } from './platformChanges.ts';
 import { proxyChanges } from './proxyChanges.ts';
 import { stepChanges } from './stepChanges.ts';
 
-/** In the order in which they are applied: removals before fixes. No two have the same ID. */
+/** Returns all possible changes, with unique IDs, in the order in which they apply: removals before fixes. */
 export const changesOf = (scenario: ExpandedScenario): readonly Change[] => {
   const { topology } = scenario;
   const all = [
@@ -31,7 +31,10 @@ export const changesOf = (scenario: ExpandedScenario): readonly Change[] => {
   });
 };
 
-/** The scenario's expectations are about the original, so only safety is judged. Its invariants still run. */
+/**
+ * Applies changes to a scenario. Its expectations describe the original, so only safety invariants can fail the run;
+ * the other invariants are still evaluated.
+ */
 export const withChanges = (scenario: ExpandedScenario, changes: readonly Change[]): ExpandedScenario => {
   const named = Object.keys(scenario.expects.verdicts).map((name) => [name, 'any'] as const);
   return {
@@ -42,7 +45,7 @@ export const withChanges = (scenario: ExpandedScenario, changes: readonly Change
   };
 };
 
-/** Throws `ConfigError` for an ID that this scenario does not have. */
+/** Returns the changes with the given IDs. Throws `ConfigError` for an ID that this scenario does not have. */
 export const changesCalled = (scenario: ExpandedScenario, ids: readonly string[]): readonly Change[] => {
   const all = changesOf(scenario);
   const known = all.map(({ id }) => id);

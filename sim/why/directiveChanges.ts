@@ -1,7 +1,7 @@
 /**
- * Experiments on the directives of servers and sentinels: each is removed from all processes that have the same lines.
+ * Experiments that remove a directive from all servers or sentinels on which it has the same value.
  *
- * Always holds: a label has no password, and no secret name of a command.
+ * Invariant: a label never contains a password or the secret name of a renamed command.
  */
 import {
   Config,
@@ -20,12 +20,12 @@ import { type Change, editProcesses, namesOf } from './change.ts';
 import { dataNodesOf, sentinelsOf } from '../importers/roles.ts';
 import { type Words, editLines } from '../topology/editProcess.ts';
 
-/** They say what the deployment is. Without them it would be another one. */
+/** Directives that are not removed, because they define the deployment's structure. */
 const DEFINING: readonly string[] = [
   ...['port', 'tls-port', 'dir', 'replicaof', 'cluster-enabled', 'sentinel monitor', 'sentinel myid'],
   'sentinel resolve-hostnames',
 ];
-/** Without effect in a simulation. */
+/** Directives that have no effect in a simulation. */
 const INERT: ReadonlySet<string> = new Set([
   ...Object.values(HARMLESS_SETTINGS).flat(),
   ...['loglevel', 'logfile', 'pidfile', 'daemonize', 'always-show-logo', 'set-proc-title', 'proc-title-template'],
@@ -37,9 +37,9 @@ const SENTINEL_DEFAULTS: Readonly<Record<string, string>> = {
   'sentinel failover-timeout': String(FAILOVER_TIMEOUT_MS_DEFAULT),
   'sentinel parallel-syncs': '1',
 };
-/** Their second word is part of their identity. */
+/** Directives that are identified by their name together with their first argument. */
 const QUALIFIED: readonly string[] = ['sentinel', 'rename-command', 'client-output-buffer-limit', 'user'];
-/** If more processes have values of their own, such as addresses, the directive is removed from all at once. */
+/** A directive with more distinct values than this, such as addresses, is removed from all processes in one change. */
 const VARIANTS_MAX = 2;
 
 const keyOf = ([first = '', second = '']: Words): string => {
@@ -47,7 +47,7 @@ const keyOf = ([first = '', second = '']: Words): string => {
   return QUALIFIED.includes(name) ? `${name} ${name === 'rename-command' ? second.toUpperCase() : second}` : name;
 };
 
-/** The words of a line up to its first secret. */
+/** Returns the part of a directive that precedes its first secret. */
 const publicWords = (words: Words): Words => {
   const mapped = mapDirective(words, (password) => `${password}?`);
   const secrets = [
@@ -74,7 +74,7 @@ export const directiveChanges = (topology: Topology): readonly Change[] => [
   ),
 ];
 
-/** What the run may not show, for lack of a crash or an intruder. */
+/** Returns the downside of removing a directive, which a run without a crash or an intruder would not show. */
 const costOf = (key: string, lines: readonly (readonly string[])[]): Pick<Change, 'cost'> => {
   if (key === 'appendonly') return { cost: said`A server that crashes loses all writes since its last snapshot.` };
   if (/^(?:user |requirepass$|protected-mode$|aclfile$)/.test(key))
@@ -85,7 +85,7 @@ const costOf = (key: string, lines: readonly (readonly string[])[]): Pick<Change
   return isDurable ? { cost: said`A crash or power loss can then lose more writes.` } : {};
 };
 
-/** An ID that was copied to another sentinel defines nothing. */
+/** Whether `key` is `sentinel myid` and several sentinels share an ID, in which case it may be removed. */
 const isSharedId = (key: string, processes: readonly ProcessSpec[]): boolean => {
   if (key !== 'sentinel myid') return false;
   const ids = processes.flatMap(({ directives }) => directives.findLast((words) => keyOf(words) === key)?.[2] ?? []);
@@ -122,7 +122,7 @@ const removals = (key: string, processes: readonly ProcessSpec[]): readonly Chan
           ? short
           : said`${short} on ${namesOf(meant)}`,
       ...(usual === '' ? {} : { fallback: quoted([usual.split(' ')]) }),
-      // Without their values, the lines of other processes look the same.
+      // With the secret hidden, the other variant's lines look the same, so these lines cannot be located.
       lines: isSecret && variants.length === VARIANTS_MAX ? [] : lines,
       isProtective: PROTECTIVE.test(key),
       ...costOf(key, lines),
@@ -134,7 +134,7 @@ const removals = (key: string, processes: readonly ProcessSpec[]): readonly Chan
 const valueIn = (config: Config, name: string | undefined): string | undefined =>
   [...config.present()].find(({ parameter }) => configName(parameter.name) === name)?.value;
 
-/** What applies without the directive; undefined if it has several kinds of lines, or no value. */
+/** Returns a directive's default, or undefined if it has no single default value. */
 const defaultOf = (key: string, process: ProcessSpec): string | undefined =>
   SENTINEL_DEFAULTS[key] ?? valueIn(defaultsOf(process), key);
 
@@ -154,7 +154,7 @@ const isDefault = (key: string, { process, lines }: Holder): boolean => {
   );
 };
 
-/** Each difference between a process's definition and its next one is undone. */
+/** Returns a change that reverts each directive that differs between a process's current and next definition. */
 const revisionChanges = (processes: readonly ProcessSpec[]): readonly Change[] => {
   const differences = processes.flatMap((process) => {
     const { next } = process;

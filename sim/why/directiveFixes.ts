@@ -14,7 +14,7 @@ import { type Words, lineOf, withDirective } from '../topology/editProcess.ts';
 
 type Fits = (evidence: Evidence) => boolean;
 
-/** Below this, a healthy primary is replaced whenever it is briefly busy. */
+/** The shortest timeout to propose. With less, a healthy primary is replaced whenever it is briefly busy. */
 const TIMEOUT_MS_MIN = 1000;
 const TIMEOUT_MS_USUAL = 5000;
 const NODE_TIMEOUT_MS_DEFAULT = 15_000;
@@ -38,7 +38,9 @@ export const directiveFixes = (topology: Topology): readonly Change[] => [
   ...dataFixes(topology),
 ];
 
-/** No change if all the processes have these values already. `otherwise` is the default. */
+/**
+ * Returns a fix that sets a directive, or none if all processes have that value already. `otherwise` is the default.
+ */
 const setTo = (
   processes: readonly ProcessSpec[],
   start: Words,
@@ -201,7 +203,9 @@ const STALLS = /^(?:pause|command\.slow)$/;
 
 const isMonitor = ([name, option]: Words): boolean => name === 'sentinel' && option === 'monitor';
 
-/** Replicas and sentinels get the password of the data nodes, if these share one. */
+/**
+ * Returns fixes that give replicas and sentinels the data nodes' password, if all data nodes have the same password.
+ */
 const passwordFixes = (topology: Topology): readonly Change[] => {
   const [password = null, ...others] = new Set(dataNodesOf(topology).map(passwordOf));
   if (password === null || others.length > 0) return [];
@@ -230,7 +234,10 @@ const passwordFixes = (topology: Topology): readonly Change[] => {
   ];
 };
 
-/** Sentinels that share a password send it to each other. They do that by themselves only with `requirepass`. */
+/**
+ * Returns a fix that sets `sentinel-pass` to the sentinels' shared password. Without it, sentinels authenticate with
+ * each other only through `requirepass`.
+ */
 const peerPasswordFixes = (sentinels: readonly ProcessSpec[]): readonly Change[] => {
   const [password = null, ...others] = new Set(sentinels.map(passwordOf));
   const start = ['sentinel', 'sentinel-pass'];
@@ -247,7 +254,7 @@ const peerPasswordFixes = (sentinels: readonly ProcessSpec[]): readonly Change[]
   ];
 };
 
-/** Sentinels learn the new names of the commands that all data nodes have renamed. */
+/** Returns a fix that adds `sentinel rename-command` for the commands that all data nodes have renamed. */
 const renameFixes = (topology: Topology): readonly Change[] => {
   const renamed = renamedUnknown(topology).filter(
     ({ to, nodes }) => to !== '' && nodes.length === dataNodesOf(topology).length,

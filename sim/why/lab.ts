@@ -1,7 +1,7 @@
 /**
- * Makes and remembers the runs of a search for causes, within its budget.
+ * Requests and caches the runs of a search for causes, within its run budget.
  *
- * Always holds: which runs are made depends only on their results, not on how many are made at the same time.
+ * Invariant: the choice of runs depends only on their results, not on how many run in parallel.
  */
 import type { ExpandedScenario } from '../scenario.ts';
 import type { Change } from './change.ts';
@@ -14,8 +14,8 @@ export interface Trial {
 }
 
 /**
- * Work that yields runs, which may be made in parallel, and is resumed with their results. A result is `null` if the
- * scenario could not be run.
+ * A generator that yields batches of runs, which may execute in parallel, and is resumed with their results. A result
+ * is `null` if the scenario could not be run.
  */
 export type Trials<Result> = Generator<readonly Trial[], Result, readonly (Observation | null)[]>;
 
@@ -31,7 +31,7 @@ export class Lab {
   private readonly order: readonly Change[];
   private readonly results: Map<string, Observation | null> = new Map();
 
-  /** `order`: all changes, in the order in which they apply. `original`: the run to explain. */
+  /** `order` lists all changes in the order in which they apply. `original` is the result of the run to explain. */
   constructor(
     scenario: ExpandedScenario,
     order: readonly Change[],
@@ -49,12 +49,12 @@ export class Lab {
     return this.runsMax - this.runs;
   }
 
-  /** Undefined: it has not been run. */
+  /** Returns a cached result: undefined if the run has not been tried, and null if it could not be run. */
   result(wanted: Wanted): Observation | null | undefined {
     return this.results.get(this.keyOf(wanted));
   }
 
-  /** Makes those runs that are new, from the first on, and leaves `reserve` runs of the budget. */
+  /** Runs the requested experiments that are not cached, in order, leaving `reserve` runs of the budget unused. */
   *run(wanted: readonly Wanted[], reserve: number = 0): Trials<void> {
     const fresh = [...new Map(wanted.map((one) => [this.keyOf(one), one]))]
       .filter(([key]) => !this.results.has(key))
