@@ -1,4 +1,7 @@
-/** The lines that may matter, and that no statement tells. While one bears on an incident, nothing reassures about it. */
+/**
+ * Finds the log lines that may matter, but that no statement of the report covers. If such a line is close to an
+ * incident, the report does not claim that no data was lost.
+ */
 import type { Phrase } from '../../engine/core/message.ts';
 import { said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
@@ -15,15 +18,18 @@ import type { Place } from './read/givenSettings.ts';
 import type { Stray } from './read/logCollector.ts';
 import { lastBefore, lastUpTo, within } from './within.ts';
 
-/** A line that no statement tells, with those of its server that are like it. The words of an unknown one are not kept. */
+/**
+ * A log line that the report does not explain, grouped with similar lines of the same server. The text of an unknown
+ * message is not kept.
+ */
 export interface Unexplained extends Statement, Place {
-  /** How many there are. `line` is the first. */
+  /** The number of similar lines. `line` is the first of them. */
   readonly count: number;
 }
 
-/** A line bears on an incident of its server if it is this close to it. */
+/** A log line is relevant to an incident of its server if the two are within this time of each other. */
 const NEAR_MS = 60 * MS_PER_SECOND;
-/** So many earlier lines are looked at for repeats that last into it. */
+/** The number of lines before an incident that are checked for repeats that last into the incident. */
 const EARLIER_MAX = 200;
 const HEALTHY: readonly string[] = [
   ...OF_START,
@@ -50,25 +56,31 @@ const strayPhrase = ({ kind, signal }: Stray): Phrase => {
     : said`This line has over ${RECORD_LENGTH_MAX} characters, and was skipped.`;
 };
 
-/** An assertion or a signal makes a server log a long report, for which its fatal error stands. */
+/** Returns whether a warning is part of the long report after an assertion or signal, which the crash event covers. */
 const isOfCrashReport = (history: LogHistory, { kind, node, atMs }: LogEvent): boolean =>
   kind === 'warning' &&
   history
     .between('crashed', atMs - MS_PER_SECOND, atMs + MS_PER_SECOND, node)
     .some(({ entry, reason }) => entry.name === 'crashed' || reason.includes('signal'));
 
-/** A log that begins with an empty start may be that of a replaced container. The replica's own log would tell. */
+/**
+ * Returns whether a server that started empty, perhaps in a replaced container, may have emptied a replica whose log is
+ * missing.
+ */
 const mayHaveEmptied = (history: LogHistory, event: LogEvent): boolean => {
   if (event.kind !== 'otherHistory' || history.covers(event.other, event.atMs, event.atMs)) return false;
   const role = lastUpTo(history.all('role', event.node), event.atMs);
   return role?.change === 'started' && role.isEmpty && history.isSetup(role) && event.atMs - role.atMs < NEAR_MS;
 };
 
-/** What a healthy server logs at any time. */
+/** Returns whether a healthy server may log this event at any time. */
 const isHealthy = (event: LogEvent): boolean =>
   HEALTHY.includes(event.entry.name) || /^\+(?:monitor|set|slave|sentinel) /.test(event.entry.message);
 
-/** `told`: the events of all incidents. If there are none, every line counts that is not known to be healthy. */
+/**
+ * Returns the notable events that are not in `told`, the events of all incidents. If there are no incidents, `told` is
+ * null, and every event counts that is not known to be healthy.
+ */
 export const untoldIn = (
   history: LogHistory,
   events: readonly LogEvent[],
@@ -79,7 +91,7 @@ export const untoldIn = (
     return (isOpen || mayHaveEmptied(history, event)) && !history.isSetup(event) && !isOfCrashReport(history, event);
   });
 
-/** Sorted by time, with those last that have none. */
+/** Returns the report's unexplained lines, sorted by time. Lines without a timestamp come last. */
 export const unexplainedOf = (
   history: LogHistory,
   untold: readonly LogEvent[],
@@ -102,7 +114,7 @@ export const unexplainedOf = (
     .map((stray) => ({ file: stray.file, line: stray.line, count: stray.count, ...statement(strayPhrase(stray)) })),
 ];
 
-/** Withdraws the reassurance that an unexplained line may contradict. */
+/** Removes an incident's claims that no data was lost, if an unexplained log line may contradict them. */
 export const qualified = (incident: Findings, untold: readonly LogEvent[]): Findings => {
   const { node, successor, fromMs, toMs, statements, loss } = incident;
   const isDoubted = [...lastBefore(untold, fromMs, EARLIER_MAX), ...within(untold, fromMs, toMs + NEAR_MS)].some(

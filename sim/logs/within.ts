@@ -4,7 +4,7 @@ interface Timed {
   readonly atMs: number;
 }
 
-/** The number of items up to a time. */
+/** Returns the number of items before `atMs`, including the items at `atMs` if `isInclusive` is set. */
 const countUpTo = (items: readonly Timed[], atMs: number, isInclusive: boolean): number => {
   let [low, high] = [0, items.length];
   while (low < high) {
@@ -16,7 +16,7 @@ const countUpTo = (items: readonly Timed[], atMs: number, isInclusive: boolean):
   return low;
 };
 
-/** Both limits are included. */
+/** Returns the items from `fromMs` to `toMs`, both inclusive. */
 export const within = <Item extends Timed>(items: readonly Item[], fromMs: number, toMs: number): readonly Item[] =>
   items.slice(countUpTo(items, fromMs, false), countUpTo(items, toMs, true));
 
@@ -26,7 +26,7 @@ export const lastUpTo = <Item extends Timed>(items: readonly Item[], atMs: numbe
 export const firstFrom = <Item extends Timed>(items: readonly Item[], atMs: number): Item | undefined =>
   items[countUpTo(items, atMs, false)];
 
-/** At most `count`, up to a time. */
+/** Returns the last `count` items at or before `atMs`. */
 export const lastBefore = <Item extends Timed>(
   items: readonly Item[],
   atMs: number,

@@ -1,11 +1,11 @@
 /**
  * Finds the starts at which a server does not read the AOF that it last wrote, because its version changed. Redis 6.2
- * ignores the directory of later versions. These adopt its single file, but only if they find no directory.
+ * ignores the AOF directory of later versions. Later versions adopt a single-file AOF only if they find no directory.
  */
 import { type VersionName, splitsAof } from '../../engine/index.ts';
 
 export class AofLayout {
-  /** The times of those starts, in simulated microseconds. */
+  /** The times of the starts that ignored the latest AOF, in simulated microseconds. */
   readonly ignoredAt: number[] = [];
   private wasSplit: boolean | null = null;
   private hasDirectory = false;

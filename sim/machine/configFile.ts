@@ -2,14 +2,14 @@
  * A process's configuration file on disk, and what its image's entrypoint does with it at each start. Whether changes
  * made by the node (a new primary, for example) are still there after a restart depends on the deployment.
  *
- * Always holds: what the entrypoint writes is on the disk before the server starts, and takes no time.
+ * Invariant: what the entrypoint writes is on the disk before the server starts, and takes no time.
  * Source for `set`: `redis_conf_set` of the Bitnami images, which replaces existing lines and adds none.
  */
 import { type Bytes, EMPTY, bytes, lower } from '../../engine/index.ts';
 import type { DataDirectory } from '../disk/dataDirectory.ts';
 import { type ConfigFileKeeping, type ProcessSpec, configFileOf } from '../topology/topology.ts';
 
-/** What is done with the file at this start. `isNewPod`: not only the container is started again. */
+/** Returns how the configuration file is treated at this start. `isNewPod` is false if only the container restarts. */
 export const keepingAt = (spec: ProcessSpec, isNewPod: boolean): Exclude<ConfigFileKeeping, 'ofPod'> => {
   const keeping = configFileOf(spec);
   return keeping !== 'ofPod' ? keeping : isNewPod ? 'rewritten' : 'kept';
@@ -17,14 +17,14 @@ export const keepingAt = (spec: ProcessSpec, isNewPod: boolean): Exclude<ConfigF
 
 type Keeping = Exclude<ConfigFileKeeping, 'none' | 'ofPod'>;
 
-/** Its path relative to the data directory. */
+/** The path of the configuration file, relative to the data directory. */
 export const CONFIG_FILE: Bytes = bytes('redis.conf');
 
-/** One directive per line, as in the topology. */
+/** Formats directives as the text of a configuration file, one per line. */
 export const configText = (directives: readonly (readonly string[])[]): Bytes =>
   bytes(directives.map((words) => `${words.map(quoteWord).join(' ')}\n`).join(''));
 
-/** Does what the entrypoint does before the server starts, and returns the text that the server will read. */
+/** Prepares the configuration file as the entrypoint would, and returns the text that the server will read. */
 export const prepareConfigFile = (
   directory: DataDirectory,
   keeping: Keeping,
@@ -37,7 +37,9 @@ export const prepareConfigFile = (
   return text;
 };
 
-/** The text that the entrypoint makes from the one of the last start; null: there was none. */
+/**
+ * Returns the configuration text for this start. `present` is the existing file's text, or null if there is no file.
+ */
 export const preparedText = (
   present: Bytes | null,
   keeping: Keeping,
@@ -47,7 +49,7 @@ export const preparedText = (
   return keeping === 'kept' ? present : withDirectives(present, directives);
 };
 
-/** The file is on the disk at once. */
+/** Writes and syncs a file without taking any simulated time. */
 export const writeAtStart = (directory: DataDirectory, path: Bytes, text: Bytes): void => {
   const inode = directory.open(path, true);
   inode.truncate(0);
@@ -57,8 +59,8 @@ export const writeAtStart = (directory: DataDirectory, path: Bytes, text: Bytes)
 };
 
 /**
- * Puts the directives in the place of the first line with their name, and removes all others with it. If there is none,
- * nothing is set.
+ * Replaces the first line with each directive's name, and removes later lines with that name. A directive that has no
+ * line in the file is not added.
  */
 const withDirectives = (text: Bytes, directives: readonly (readonly string[])[]): Bytes => {
   const wanted = new Map<string, (readonly string[])[]>();

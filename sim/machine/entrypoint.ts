@@ -1,9 +1,9 @@
 /**
- * What an image's entrypoint does over the network before its process starts: it asks sentinels for the primary, and
+ * Models the network steps of an image's entrypoint before its server starts: it asks sentinels for the primary, and
  * waits until the primary's port is open. The result is the directives for this start.
  *
- * Always holds: `start` is called once at most. If it is not called, the process has ended with status 1, and its
- * restart policy decides. This does not happen at the first start, which uses the topology's directives as they are.
+ * Invariant: `start` is called at most once. If it is not called, the process has exited with status 1, and its restart
+ * policy applies. The first start never fails, since it uses the topology's directives unchanged.
  *
  * Source: bitnami/containers, `libredis.sh` (REDIS_SENTINEL_HOST, wait-for-port); bitnami/charts, `start-node.sh` and
  * `start-sentinel.sh` of the chart `redis`, read for their behaviour.
@@ -21,7 +21,7 @@ type Directives = ProcessSpec['directives'];
 
 /** Pause between two attempts to reach the primary's port. */
 const WAIT_FOR_PORT_EVERY_MS = 1000;
-/** How long a primary that sentinels name may take to answer. */
+/** How long the primary that the sentinels report may take to accept a connection. */
 const ANSWERS_WITHIN_MS = 1000;
 
 const INIT_BACKOFF_MS = 10_000;
@@ -29,7 +29,8 @@ const INIT_BACKOFF_MS = 10_000;
 const REPLICAOF = 'replicaof';
 
 /**
- * `isPrepared`: it is the first start of the process, or another one in a pod whose init container has done all this.
+ * Runs the entrypoint, and calls `start` with the resulting directives. `isPrepared` skips the work: it is set for a
+ * process's first start, and for a restart in a pod whose init container has already run.
  */
 export const runEntrypoint = (
   host: Host,
@@ -73,8 +74,8 @@ export const runEntrypoint = (
 };
 
 /**
- * The init container of redis-ha runs once for the pod, and again if it fails: the data node runs it, and the sentinel
- * starts with its result.
+ * Runs redis-ha's init container once per pod, and again if it fails. The data node runs it, and the sentinel starts
+ * with the result.
  */
 const initPod = (
   host: Host,
@@ -102,7 +103,7 @@ const initPod = (
   }
 };
 
-/** `primary`: undefined leaves the one that is there. */
+/** Returns the directives with `replicaof` set to `primary`. Null removes it, and undefined leaves it unchanged. */
 export const withPrimary = (directives: Directives, primary: string | null | undefined): Directives => {
   if (primary === undefined) return directives;
   const server = primary === null ? null : parseServerName(primary);
@@ -117,7 +118,9 @@ const fail = (host: Host, reason: string): void => {
   host.exit(1);
 };
 
-/** Null: no sentinel has answered; `dead`: the primary that they name has not. */
+/**
+ * The primary that the sentinels report, `dead` if it is unreachable, or null if no sentinel has reported a primary.
+ */
 type Answer = ServerName | 'dead' | null;
 
 const findPrimary = (
@@ -139,7 +142,7 @@ const findPrimary = (
   );
 };
 
-/** Each of so many questions is asked until it has an answer, or all tries are over; the last answer counts. */
+/** Asks the sentinels for the primary `questions` times, each time with retries. The last result is used. */
 const askPrimary = (
   host: Host,
   ask: AskSentinels,
@@ -178,13 +181,13 @@ const askOnce = (
   });
 };
 
-/** The one that a service chooses; none: nobody is ready, and the connection is refused. */
+/** Picks one address at random, as a Service does. Returns none if no pod is ready: the connection is refused. */
 const oneOf = (host: Host, places: readonly string[]): readonly string[] => {
   const chosen = places.length === 0 ? undefined : places[host.entropy(1).charCodeAt(0) % places.length];
   return chosen === undefined ? [] : [chosen];
 };
 
-/** The directives if the primary is at `server`. */
+/** Returns the process's directives for the case that the primary is at `server`. */
 const toldOf = (spec: ProcessSpec, address: Bytes, server: ServerName): Directives => {
   if (spec.kind === 'sentinel') return withMonitored(spec.directives, server.host, server.port);
   const others = spec.directives.filter(([name]) => name !== REPLICAOF);
@@ -194,13 +197,16 @@ const toldOf = (spec: ProcessSpec, address: Bytes, server: ServerName): Directiv
 const isOwn = (spec: ProcessSpec, address: Bytes, server: ServerName): boolean =>
   server.port === spec.port && [address, spec.name, ...spec.aliases].includes(server.host);
 
-/** The start scripts of the charts look for it in the sentinel's file, which is as old as the pod. */
+/**
+ * Reads the previous primary from the sentinel's file, as the charts' start scripts do. The file lives as long as the
+ * pod.
+ */
 const earlierPrimary = (container: Container): ServerName | null => {
   const [, host, port] = /^sentinel monitor \S+ (\S+) (\d+)/m.exec(container.sentinelConf() ?? '') ?? [];
   return host === undefined ? null : parseServerName(`${host}:${port}`);
 };
 
-/** If a sentinel finds no primary, it takes the data node on its own machine, under the name that this announces. */
+/** Returns this machine's data node, the fallback if no primary is found. A sentinel uses the announced host name. */
 const ownServer = (spec: ProcessSpec, address: Bytes): ServerName => {
   if (spec.kind === 'redis') return { host: address, port: spec.port };
   const announced = spec.directives.find(([, word]) => word === 'announce-ip')?.[2];
@@ -212,7 +218,7 @@ const followed = (directives: Directives): ServerName | null => {
   return words === undefined ? null : parseServerName(`${words[1]}:${words[2]}`);
 };
 
-/** Tries to connect until the port is open (true) or the time is over (false). */
+/** Tries to connect until the port is open or `limitMs` has passed, and reports to `done` whether it opened. */
 const waitForPort = (host: Host, server: ServerName, limitMs: number, done: (isOpen: boolean) => void): void => {
   let attempt: { cancel(): void } | null = null;
   let retry: Timer | null = null;
@@ -245,5 +251,5 @@ const waitForPort = (host: Host, server: ServerName, limitMs: number, done: (isO
   knock();
 };
 
-/** It only connects, and reads nothing. */
+/** Connection handlers that ignore everything, for a connection that only tests whether a port is open. */
 const DEAF = Object.freeze({ onData: (): void => {}, onWritable: (): void => {}, onClose: (): void => {} });

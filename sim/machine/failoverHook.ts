@@ -23,11 +23,11 @@ const LOOK_EVERY_MS = 1000;
 export interface HookPod {
   readonly host: Host;
   readonly address: Bytes;
-  /** Those of these `host:port` whose pods are ready. */
+  /** Filters `host:port` addresses, keeping those whose pods are ready. */
   served(places: readonly string[]): readonly string[];
 }
 
-/** Calls `done` when the script ends. */
+/** Runs an operator's preStop script, and calls `done` when the script ends. */
 export const runFailoverHook = (pod: HookPod, spec: ProcessSpec, hook: FailoverHook, done: () => void): void => {
   const own = bytes(`${LOOPBACK}:${spec.port}`);
   adminProgram({
@@ -44,7 +44,7 @@ export const runFailoverHook = (pod: HookPod, spec: ProcessSpec, hook: FailoverH
   })(pod.host);
 };
 
-/** Each command goes through the sentinels' Service, which picks a ready pod. */
+/** Sends a SENTINEL subcommand through the sentinels' Service, which picks a ready pod for each command. */
 function* askSentinel({ host, served }: HookPod, hook: FailoverHook, command: string): ReturnType<typeof ask> {
   const ready = served(hook.sentinels ?? []);
   const chosen = ready[host.entropy(1).charCodeAt(0) % ready.length];

@@ -1,13 +1,13 @@
 /**
- * The init script of the chart redis-ha, which decides whom a new pod replicates from. Its sidecar runs it too.
+ * Models the init script of the redis-ha chart, which chooses a new pod's primary. The chart's sidecar runs it too.
  *
  *     ask a ready sentinel, three times --no reply--> defaults: pod 0 is the primary
  *         '--> PING that primary, three times --PONG--> follow it
  *                  '--> SENTINEL FAILOVER --NOGOODSLAVE--> defaults
  *                           '--> wait 10 s, ask again --> follow that one, or fail
  *
- * Always holds: the forced failover needs no quorum. The pod follows the address that it was told, even its own; and
- * although each further PING goes to the primary of that moment, a PONG confirms the first one.
+ * Invariant: the forced failover needs no quorum. The pod replicates from the address that a sentinel reported, even if
+ * that is its own. Each retried PING goes to the current primary, but a PONG confirms the first address.
  *
  * Source: DandyDeveloper/charts, redis-ha 4.39, `_configs.tpl` (`find_master`), read for its behaviour.
  */
@@ -25,10 +25,12 @@ const FAILOVER_MS = 10_000;
 /** The script's redis-cli has no timeout. A host that is silent for this long is assumed to be reported unreachable. */
 const UNREACHABLE_MS = 3000;
 
-/** How often the pod's containers look whether the script has finished. */
+/** How often the pod's containers check whether the init script has finished. */
 export const INIT_DONE_EVERY_MS = 100;
 
-/** `defaults`: as at the first start. `failed`: the script exits with status 1. */
+/**
+ * The init script's result: the primary, `defaults` for the first start's directives, or `failed` for exit status 1.
+ */
 export type Decision = ServerName | 'defaults' | 'failed';
 
 export class HaScript {
@@ -38,7 +40,7 @@ export class HaScript {
   private readonly served: Container['served'];
   private readonly client: Operator = new Operator();
 
-  /** `spec`: the pod's data node. */
+  /** Creates the script for the pod whose data node is `spec`. */
   constructor(host: Host, spec: ProcessSpec, ask: AskSentinels, served: Container['served']) {
     this.host = host;
     this.spec = spec;
@@ -54,7 +56,7 @@ export class HaScript {
     });
   }
 
-  /** Null: no sentinel has named one in three attempts. */
+  /** Asks the sentinels for the primary. Passes null to `done` if three attempts fail. */
   findPrimary(done: (primary: ServerName | null) => void, pauses: readonly number[] = PAUSES_MS): void {
     const [pauseMs, ...later] = pauses;
     if (pauseMs === undefined) done(null);
@@ -75,7 +77,7 @@ export class HaScript {
       );
   }
 
-  /** `done` gets the reply, or why there is none. */
+  /** Sends a command to a server, and passes the reply or the reason for the failure to `done`. */
   send(
     server: ServerName,
     password: string | null,
@@ -95,7 +97,9 @@ export class HaScript {
     this.host.setTimer(ms(delayMs), then);
   }
 
-  /** The headless Service lists the ready pods, in any order. */
+  /**
+   * Returns the addresses of the ready sentinels from a random starting point, since a headless Service has no order.
+   */
   private ready(): readonly string[] {
     const places = this.served(this.ask.sentinels);
     const first = places.length === 0 ? 0 : this.host.entropy(1).charCodeAt(0) % places.length;
@@ -132,7 +136,7 @@ export class HaScript {
   }
 }
 
-/** The data node's directives after the script has decided. One that fails leaves a file without a primary. */
+/** Returns the data node's directives after the init script. A failed script leaves them without `replicaof`. */
 export const decidedDirectives = ({ directives }: ProcessSpec, decision: Decision): ProcessSpec['directives'] =>
   decision === 'defaults'
     ? directives

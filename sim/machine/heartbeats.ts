@@ -1,10 +1,12 @@
 /**
- * What the control plane knows of the nodes. It goes by heartbeats, so it cannot tell a power loss from a partition.
+ * The Kubernetes control plane's view of the nodes. It relies on heartbeats, so it cannot distinguish a power loss from
+ * a partition.
  *
  *     heard --power loss, partition--> silent --50 s--> lost --toleration, 300 s--> evicted
  *       '----------------------- the next heartbeat ------------------------------------'
  *
- * The control plane is where the plan's `operator` machine is: a node is silent while a partition separates the two.
+ * The control plane shares the network position of the `operator` machine, which runs the plan's commands. A node is
+ * silent while a partition separates it from that machine.
  *
  * Source: Kubernetes, "Nodes: heartbeats" (`node-monitor-grace-period`, as of 1.32) and "Taints and Tolerations: taint
  * based evictions".
@@ -14,14 +16,14 @@ import { NODE_LOST_MS, type Pod, evictedAfterMs } from '../topology/platform.ts'
 import type { Machine } from './machine.ts';
 
 interface Silence {
-  /** In simulated microseconds. */
+  /** When the node's heartbeats stopped, in simulated microseconds. */
   readonly since: number;
-  /** The readiness of the pod that its node reported last. */
+  /** Whether the pod was ready in its node's last report. */
   readonly wasReady: boolean;
 }
 
 export class Heartbeats {
-  /** The machine on whose side of a partition the control plane is. */
+  /** The machine that represents the control plane in network partitions. */
   controlPlane: Machine | null = null;
   private readonly silences: Map<Machine, Silence> = new Map();
 
@@ -42,7 +44,7 @@ export class Heartbeats {
     this.silences.delete(machine);
   }
 
-  /** The readiness that the control plane assumes for a pod on a silent node; null: the node is not silent. */
+  /** Returns the readiness that the control plane assumes for a pod whose node sends no heartbeats, or else null. */
   assumedReady(machine: Machine): boolean | null {
     const silence = this.silences.get(machine);
     return silence === undefined ? null : silence.wasReady && !this.isSilentFor(machine, NODE_LOST_MS);

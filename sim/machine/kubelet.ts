@@ -1,11 +1,10 @@
 /**
- * The platform's agent on a machine: it probes the containers there, ends those that fail, and runs hooks before a
- * container gets SIGTERM. Like everybody it asks over the virtual network, so a server that hangs or is slow fails its
- * probes as a real one does.
+ * The platform's agent on a machine. It probes the containers, terminates failing containers, and runs hooks before
+ * SIGTERM. Probes use the simulated network, so a hanging or slow server fails them as a real server would.
  *
  *     started --startup succeeds--> probed --liveness fails--> ending (hook, SIGTERM, SIGKILL) --> dead; its restart policy decides
  *
- * Always holds: one probe of a kind asks at a time, and nothing is asked of a container that is ending.
+ * Invariant: only one probe of each kind runs at a time, and a terminating container is not probed.
  *
  * Source: Kubernetes, "Configure Liveness, Readiness and Startup Probes", "Container Lifecycle Hooks", "Pod Lifecycle:
  * termination of Pods".
@@ -25,10 +24,10 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { startSidecar } from './splitBrainSidecar.ts';
 import { INIT_DONE_EVERY_MS } from './haInit.ts';
 
-/** What is left of the grace period for SIGTERM, however long the hook took. */
+/** The minimum time between SIGTERM and SIGKILL, however much of the grace period the preStop hook used. */
 export const SHUTDOWN_MS_MIN = 2000;
 
-/** One start of a container, as the agent knows it. */
+/** The kubelet's state for one start of a container. */
 interface Watched {
   readonly process: SimProcess;
   readonly spec: ProcessSpec;
@@ -41,7 +40,7 @@ interface Watched {
 
 type ProbeKind = 'startup' | 'liveness' | 'readiness';
 
-/** As the agent logs it. */
+/** Returns the text that the kubelet logs for a probe that timed out. */
 const timedOut = (timeoutMs: number): string => `no answer within ${timeoutMs} ms`;
 
 export class Kubelet {
@@ -53,7 +52,7 @@ export class Kubelet {
   private readonly containers: Map<SimProcess, Watched> = new Map();
   private host: Host | null = null;
 
-  /** `graceMs`: how long a container may take to end, unless it has its own grace period. */
+  /** `graceMs` is the termination grace period for containers that do not set their own. */
   constructor(machine: Machine, graceMs: number, served: HookPod['served']) {
     this.machine = machine;
     this.served = served;
@@ -68,13 +67,13 @@ export class Kubelet {
     });
   }
 
-  /** Looks after a container from its next start on. */
+  /** Starts monitoring a container from its next start. */
   watch(process: SimProcess, spec: ProcessSpec): void {
     process.hasLivenessProbe = spec.probes?.liveness !== undefined;
     process.onStart = () => this.started(process, { ...spec, ...process.revision });
   }
 
-  /** Without a readiness probe a container is ready as soon as it runs. */
+  /** Returns whether a container is ready. Without a readiness probe, it is ready as soon as it has started. */
   isReady(process: SimProcess): boolean {
     const watched = this.containers.get(process);
     return (
@@ -88,8 +87,7 @@ export class Kubelet {
   }
 
   /**
-   * Runs the container's hook, then SIGTERM, and SIGKILL when the grace period is over. `ended` is called when it is
-   * dead.
+   * Terminates a container: preStop hook, SIGTERM, then SIGKILL after the grace period. Calls `ended` when it exits.
    */
   end(process: SimProcess, ended: () => void, termination?: Termination): void {
     const watched = this.containers.get(process);
@@ -112,7 +110,7 @@ export class Kubelet {
         terminate();
         return;
       }
-      // A hook that hangs is left to itself.
+      // A hook that outlasts the grace period is abandoned.
       this.host.setTimer(ms(graceMs), terminate);
       const { failover } = watched.spec.preStop;
       const place = { host: this.host, client: this.client, address: this.machine.address };
@@ -123,7 +121,7 @@ export class Kubelet {
 
   private started(process: SimProcess, spec: ProcessSpec): void {
     const { startup, liveness, readiness } = spec.probes ?? {};
-    // What is there when a run begins has been there for long.
+    // A container that exists when the run begins counts as started and ready.
     const isOld = process.starts === 1 && process.kernel.now === 0;
     const watched: Watched = {
       process,
@@ -169,7 +167,7 @@ export class Kubelet {
         successes = failure === null ? successes + 1 : 0;
         if (successes >= probe.successes) this.succeeded(watched, kind);
         else if (failure !== null && failures >= probe.failures) this.failed(watched, kind, failure, probe);
-        // One that was due in the meantime is not left out.
+        // Run the probe that became due while the last probe was running.
         if (isDue && !isOver()) ask();
       });
     };
@@ -180,7 +178,7 @@ export class Kubelet {
       if (isAsking) isDue = true;
       else ask();
     };
-    // Probes are due at times of their own, which have nothing to do with the start of a container.
+    // The probe's schedule has a random phase, which is independent of the container's start.
     const { process } = watched;
     this.host?.setTimer(
       ms(probe.delayMs + process.kernel.streams.named(`probes/${process.name}`).below(probe.everyMs)),
@@ -218,7 +216,7 @@ export class Kubelet {
     this.host?.setTimer(ms(process.wrapper?.onStop === 'ignores' ? (process.graceMs ?? this.graceMs) : 0), ended);
   }
 
-  /** `done` hears the first failure; null: all were answered as wanted. */
+  /** Runs a probe's commands in order. Passes the first failure to `done`, or null if every reply was as expected. */
   private askAll(watched: Watched, { asks, timeoutMs }: HealthProbe, done: (failure: string | null) => void): void {
     let cancel = (): void => {};
     let isOver = false;

@@ -33,7 +33,7 @@ export class Machine {
   readonly network: Network;
   readonly name: string;
   readonly zone: string;
-  /** The index among the kernel's nodes. */
+  /** The machine's index among the simulation kernel's nodes. */
   readonly node: number;
   readonly stack: NetStack;
   readonly clock: MachineClock;

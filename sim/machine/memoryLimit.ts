@@ -1,6 +1,6 @@
 /**
- * The memory limit of a container: the kernel kills the server that needs more, as with `kill -9`, and its children
- * with it. What follows is the restart policy's.
+ * Enforces a container's memory limit. The kernel kills a server that exceeds it, and the server's children, as with
+ * `kill -9`. The restart policy then applies.
  *
  * Source: Linux, "Memory Resource Controller"; Kubernetes, "Resource Management for Pods and Containers"; Docker,
  * "Resource constraints".
@@ -12,10 +12,10 @@ import { Later } from '../time/simEvent.ts';
 import type { SimProcess } from './simProcess.ts';
 import { MICROS_PER_SECOND } from '../../engine/core/units.ts';
 
-/** One that is close to its limit is looked at more often. */
+/** The interval between memory checks for a process that is close to its limit. */
 const MICROS_WHEN_CLOSE = 100_000;
 
-/** A child matters, because each page that the server changes meanwhile is copied. */
+/** Returns the message code for an OOM kill. It names any running child, since copy-on-write increases memory use. */
 const reasonOf = ({
   childTarget,
 }: SimProcess): 'end.memory' | 'end.memoryInSync' | 'end.memoryInRewrite' | 'end.memoryInSave' => {
@@ -24,7 +24,7 @@ const reasonOf = ({
   return childTarget.temporaryPath.endsWith('.aof') ? 'end.memoryInRewrite' : 'end.memoryInSave';
 };
 
-/** For the present start of the process. */
+/** Checks the process's memory periodically until it exits, and kills it if it exceeds `bytesMax`. */
 export const limitMemory = (
   host: Pick<Host, 'log'>,
   process: SimProcess,

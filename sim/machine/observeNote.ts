@@ -1,4 +1,4 @@
-/** Turns a note into a record: which of its integers are part of the trace hash, and its fields in a trace. */
+/** Turns an instrumentation event into a trace record, and selects which of its values enter the trace hash. */
 import { hashText } from '../../engine/core/hash.ts';
 import type {
   EvictedNote,
@@ -22,8 +22,8 @@ const LOGGED_HASH: Readonly<Record<LoggedNote['state'], number>> = Object.freeze
 });
 
 /**
- * Returns the record's ID. `because`: its causes, for the trace only. Offsets and digests are hashed completely; of
- * rare notes their texts are too.
+ * Records an instrumentation event, and returns the record's ID. The causes in `because` appear only in the trace.
+ * Offsets and digests enter the trace hash in full, as do the texts of rare events.
  */
 export const observeNote = (kernel: Kernel, node: number, note: Note, because: readonly CauseId[]): CauseId => {
   let a = 0;
@@ -103,7 +103,7 @@ export const observeNote = (kernel: Kernel, node: number, note: Note, because: r
   );
 };
 
-/** The hash of notes about slots, about keys that are moved or evicted, and about migrations and look-ups. */
+/** Returns the two integers to hash for events about slots, moved or evicted keys, migration steps and redirects. */
 const integersOf = (note: SlotsNote | MovedNote | EvictedNote | StepNote | RedirectNote): readonly [number, number] => {
   switch (note.kind) {
     case 'slots':

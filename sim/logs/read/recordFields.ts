@@ -1,5 +1,5 @@
 /**
- * The fields of a log store's record: a JSON object or a row of a CSV file. Names are compared in lower case.
+ * Extracts the known fields from a log store's record: a JSON object or a CSV row. Names are compared in lower case.
  *
  * Sources: the documentation of Docker, journald, Loki, CloudWatch, ElastiCache, Cloud Logging and Elastic's common schema.
  */
@@ -8,7 +8,9 @@ export type Fields = Readonly<Record<string, unknown>>;
 
 type FieldName = 'message' | 'time' | 'source' | 'part' | 'role' | 'pid' | 'level';
 
-/** Of each list, the first field that is present counts. A name also matches the end of a path, as in `labels.pod`. */
+/**
+ * The accepted names of each field, in order of preference. A name also matches the end of a path, as in `labels.pod`.
+ */
 const NAMES: Readonly<Record<FieldName, readonly string[]>> = {
   message: ['log', 'message', 'line', 'msg', 'textpayload', '_msg', '@message', 'body'],
   time: ['timestamp', '__realtime_timestamp', 'time', '@timestamp', 'ts'],
@@ -33,7 +35,7 @@ const isFields = (value: unknown): value is Fields => typeof value === 'object' 
 
 export const isMessageField = (name: string): boolean => RANKS.get(name.toLowerCase())?.[0] === 'message';
 
-/** Null unless the text is a JSON object. */
+/** Parses the text as a JSON object, or returns null. */
 export const fieldsIn = (text: string): Fields | null => {
   try {
     const parsed: unknown = JSON.parse(text);
@@ -43,7 +45,7 @@ export const fieldsIn = (text: string): Fields | null => {
   }
 };
 
-/** The known fields of a record. Only names of sources are looked for in its labels and metadata. */
+/** Returns the known fields of a record. Nested labels and metadata are searched only for the name of the source. */
 export const knownFields = (record: Fields): Partial<Record<FieldName, string>> => {
   const [found, ranks]: [Partial<Record<FieldName, string>>, Partial<Record<FieldName, number>>] = [{}, {}];
   const visit = (fields: Fields, outer: string, depth: number): void => {

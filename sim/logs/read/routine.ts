@@ -1,6 +1,9 @@
-/** Sorts the messages that `decodeMessage` does not know: most say nothing about an outage, but a warning may. */
+/**
+ * Classifies the messages that `decodeMessage` does not know. Most are irrelevant to an outage, but warnings may
+ * matter.
+ */
 
-/** The beginnings of messages that are harmless, or only accompany one that is known. */
+/** Matches the start of messages that are harmless, or that only accompany a known message. */
 const ROUTINE: RegExp = new RegExp(
   `^(?:${[
     String.raw`\d+ changes in \d+ seconds|BGSAVE done|Fork CoW|(?:RDB|AOF rewrite): \d+ MB|RDB (?:memory|has|is|transfer)`,
@@ -19,7 +22,7 @@ const ROUTINE: RegExp = new RegExp(
   ].join('|')})`,
 );
 
-/** These are harmless although they sound otherwise. Most are about the machine, and come with every start. */
+/** Matches harmless messages that sound like problems. Most are about the machine, and appear at every start. */
 const BENIGN: RegExp = new RegExp(
   `^(?:${[
     'Warning: (?:Could not create server TCP listening socket ::|32 bit)|Could not create server TCP .* ::',
@@ -34,7 +37,7 @@ const BENIGN: RegExp = new RegExp(
 const FAILURE =
   /\b(?:error|fail(?!over)|unable|can't|cannot|could not|abort|refus|denied|corrupt|deleting keys|received (?:sig|shutdown)|exiting now)/i;
 
-/** `warning`: its level or its words show that something went wrong. */
+/** Classifies a message that the decoder does not know. It is a `warning` if its level or text shows a failure. */
 export const kindOfUnknown = (message: string, isWarning: boolean): 'routine' | 'warning' | 'other' => {
   const isRoutine = ROUTINE.test(message);
   if (isRoutine && !isWarning) return 'routine';
@@ -43,6 +46,6 @@ export const kindOfUnknown = (message: string, isWarning: boolean): 'routine' | 
   return isRoutine ? 'routine' : isWarning && /\w/.test(message) ? 'warning' : 'other';
 };
 
-/** Text without a server's prefix which shows that a server did not start, or crashed. */
+/** Returns whether text without a server's log prefix shows that a server failed to start, or crashed. */
 export const isAlarm = (text: string): boolean =>
   /FATAL CONFIG FILE ERROR|Fatal error, can't open config|Killed process \d+ \((?:redis|valkey)|OOMKilled/.test(text);

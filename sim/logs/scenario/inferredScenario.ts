@@ -1,4 +1,4 @@
-/** A scenario file for the failure of a primary: the deployment that its logs show, and a fault that fits them. */
+/** Infers a scenario file from a primary's logged failure: the deployment that the logs show, and a matching fault. */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
@@ -22,15 +22,15 @@ export interface InferredScenario {
   readonly file: object;
   readonly incident: Findings;
   readonly comparison: Comparison;
-  /** What was chosen because the logs do not tell it. */
+  /** The values that were assumed because the logs do not show them. */
   readonly assumptions: readonly Phrase[];
-  /** The changes of `--why` that would only undo a device of the scenario. */
+  /** The changes that `--why` must not try, because they would only undo an artificial setting of this scenario. */
   readonly untried?: readonly string[];
 }
 
 const FAULT_AT_MS = 20 * MS_PER_SECOND;
 const AFTER_MS = 40 * MS_PER_SECOND;
-/** A longer fault is shortened to this. */
+/** The maximum duration of a simulated fault. A longer logged fault is shortened. */
 const FAULT_MS_MAX = 600 * MS_PER_SECOND;
 const DEFAULTS = { downAfterMs: 30_000, failoverTimeoutMs: 180_000, nodeTimeoutMs: 15_000 } as const;
 const SERVERS_MAX = 9;
@@ -60,12 +60,12 @@ class Draft {
     this.signs = signsOf(found.episode);
     const { earliestMs, latestMs } = found.incident.outage?.began ?? {};
     const lastMs = latestMs ?? found.incident.fromMs;
-    // A fault that nobody marked down was short, however long its server had logged nothing.
+    // If no server marked the primary down, the fault was short, however long the gap in the primary's log.
     const firstMs = Math.max(earliestMs ?? lastMs, this.signs.some(isVerdict) ? 0 : lastMs - MS_PER_SECOND);
     this.beganMs = (firstMs + lastMs) / 2;
   }
 
-  /** A name that scenarios allow, and that is no address. */
+  /** Maps a server's logged name to a name that is valid in a scenario and is not an address. */
   name(logged: string): string {
     const plain = logged
       .replace(/[^A-Za-z0-9]+/g, '-')
@@ -83,7 +83,7 @@ class Draft {
   }
 }
 
-/** The newest modelled version that is not newer than the logged one. */
+/** Returns the newest modelled version that is not newer than the version in the logs. */
 export const versionIn = (history: LogHistory, assumptions: Phrase[]): VersionName => {
   const isValkey = history.events.some(({ entry }) => /\bPRIMARY\b/.test(entry.message));
   const [product = isValkey ? 'Valkey' : '', number = ''] =
@@ -107,14 +107,14 @@ const replicasIn = ({ history, found: { episode }, beganMs }: Draft): readonly s
     .filter(({ subject }) => subject === primary)
     .map(({ other = '' }) => other);
   const served = history.between('replicaOnline', 0, beganMs, primary).map(({ other }) => other);
-  // After its switch, a sentinel lists the replicas again.
+  // After +switch-master, a sentinel lists the replicas again.
   const switched = episode.events.find(isKind('switched'));
   const moved = history
     .between('replicaFound', switched?.atMs ?? Infinity, (switched?.atMs ?? 0) + MS_PER_SECOND, switched?.node)
     .filter(({ subject, other }) => subject === successor && other !== primary)
     .map(({ other = '' }) => other);
   const after = moved.length === 0 ? [] : [successor, ...moved];
-  // One replica may have several addresses, so the sources are not added up.
+  // One replica may have several addresses, so the longest list is used instead of the union.
   const [most = []] = [own, listed, served, after]
     .map((names) => [...new Set(names)])
     .sort((a, b) => b.length - a.length);
@@ -145,7 +145,10 @@ const persistenceIn = (draft: Draft): readonly string[][] => {
   return [['save', '']];
 };
 
-/** A file that is named after a server is that server's. The others are everyone's where they agree, as all are in a cluster. */
+/**
+ * Returns a server's directives from the user's files. A file named after a server applies to that server. Other files,
+ * and all files of a cluster, apply to every server where they agree.
+ */
 const settingsOf = ({ history, found }: Draft, server: string): readonly string[][] =>
   COPIED.flatMap((setting) => {
     const lines = history.given.all(setting);
@@ -165,7 +168,7 @@ const settingsOf = ({ history, found }: Draft, server: string): readonly string[
     return line === null ? [] : [[line.name, line.value]];
   });
 
-/** From a delay that a sentinel logged after its vote. */
+/** Returns failover-timeout: as configured, or else inferred from the delay that a sentinel logged after its vote. */
 const failoverTimeoutIn = (draft: Draft): number => {
   const { history, found } = draft;
   const delay = history.between('delayed', found.incident.fromMs, found.episode.untilMs)[0];
@@ -183,12 +186,15 @@ const failoverTimeoutIn = (draft: Draft): number => {
 interface Watchers {
   readonly processes: readonly { readonly name: string; readonly kind: 'sentinel' }[];
   readonly watch?: { readonly quorum: number; readonly downAfterMs: number; readonly failoverTimeoutMs: number };
-  /** Those that were down before the primary, and those that were lost with it. */
+  /** The sentinels that were down before the primary failed. `lost` lists the sentinels that failed with it. */
   readonly gone: readonly string[];
   readonly lost: readonly string[];
 }
 
-/** One sentinel may have several names, and several one address. So each source gives a number, and the largest counts. */
+/**
+ * Infers the sentinels' names. One sentinel may have several names, and several may share an address, so each kind of
+ * evidence gives a count and the largest is used.
+ */
 const sentinelsIn = (draft: Draft, observer: string | undefined, ofOthers: readonly LogEvent[]): Set<string> => {
   const { history, signs, beganMs, found } = draft;
   const { aliases, nodes } = history;
@@ -210,10 +216,10 @@ const sentinelsIn = (draft: Draft, observer: string | undefined, ofOthers: reado
     listed,
     new Set(voters.filter((id) => id !== ownId)).size + absent.length + 1,
     signs.find(isKind('agreed'))?.of ?? 0,
-    // One more could supply the majority that the logged election lacked.
+    // If an election failed, assume two sentinels: a third could supply the majority that the election lacked.
     isListed ? 0 : signs.some(isKind('notElected')) ? 2 : 3,
   );
-  // The plan names those that were marked down, so they come first.
+  // The plan refers to the sentinels that were marked down, so they come first.
   const missed = ofOthers.filter(isKind('suspected')).map(({ other }) => other);
   const names = [observer ?? [], ...missed, ...logged, ...named, ...voters.map((id) => aliases.name(id))].flat();
   const known = new Set([...new Set(names)].slice(0, count));
@@ -265,7 +271,7 @@ const watchersIn = (draft: Draft): Watchers => {
   };
 };
 
-/** How long the fault lasted; null if the logs show no end of it. */
+/** Returns how long the fault lasted, or null if the logs do not show its end. */
 const lengthOf = ({ history, found: { episode, incident }, beganMs }: Draft, timeoutMs: number): number | null => {
   const { primary, untilMs } = episode;
   const [end] = [
@@ -274,12 +280,12 @@ const lengthOf = ({ history, found: { episode, incident }, beganMs }: Draft, tim
     ...history.between('cleared', incident.fromMs, untilMs).filter(({ other }) => other === primary),
     ...history.between('role', incident.fromMs, untilMs, primary),
   ].sort((left, right) => left.atMs - right.atMs);
-  // Without the timeout, the time of the first verdict stands for the beginning.
+  // If the outage's start is unknown, `beganMs` is the time of the first SDOWN or FAIL, so add the timeout.
   const hiddenMs = incident.outage?.began.earliestMs === null ? timeoutMs : 0;
   return end === undefined ? null : Math.min(FAULT_MS_MAX, seconds(end.atMs - beganMs + hiddenMs));
 };
 
-/** A primary that went on after it was replaced may have had a client that stayed with it. */
+/** Returns whether to simulate a client that stays with the old primary, which kept running after it was replaced. */
 const hasWaitingClient = ({ found, history }: Draft): boolean =>
   found.incident.loss?.extent === 'bytes' && !history.isCluster;
 
@@ -344,7 +350,10 @@ const faultSteps = (draft: Draft, { processes, lost }: Watchers, forMs: number |
   }
 };
 
-/** A replica that was marked down while the failover was due is killed before the fault, until it was seen again. */
+/**
+ * Returns the plan steps for replicas that were down when the failover was due. Each is killed before the primary's
+ * fault, and restarted when the logs show it back.
+ */
 const replicaSteps = (draft: Draft, replicas: readonly string[]): readonly object[] => {
   const { history, beganMs, signs } = draft;
   const verdict = signs.find(isKind('suspected', 'failed', 'toldFailed'));
@@ -355,7 +364,7 @@ const replicaSteps = (draft: Draft, replicas: readonly string[]): readonly objec
     const down = [lastUpTo(own, verdict.atMs), ...within(own, verdict.atMs, verdict.atMs + VERDICTS_MS)].find(
       (one) => one !== undefined && one.kind !== 'cleared',
     );
-    // Only the first replica of a cluster's shard can be named.
+    // In a cluster, a plan step can target only the first replica of a shard.
     if (down === undefined || (history.isCluster && replicas.length > 1)) return [];
     const back = own.find(({ kind, atMs }) => kind === 'cleared' && atMs > down.atMs);
     const leadMs = Math.min(FAULT_AT_MS / 4, seconds(verdict.atMs - down.atMs));
@@ -369,7 +378,7 @@ const replicaSteps = (draft: Draft, replicas: readonly string[]): readonly objec
   });
 };
 
-/** The changes of role that a client ordered after the fault. */
+/** Returns the plan steps for the role changes that a client requested after the fault. */
 const manualSteps = (draft: Draft): readonly { readonly when: { readonly atMs: number } }[] => {
   const { episode } = draft.found;
   const whenOf = (atMs: number): { readonly atMs: number } => ({
@@ -396,7 +405,7 @@ const manualSteps = (draft: Draft): readonly { readonly when: { readonly atMs: n
   return [...requests, ...changes];
 };
 
-/** A verdict comes after one to two timeouts. */
+/** Returns cluster-node-timeout: as configured, or else estimated, given that FAIL comes after one to two timeouts. */
 const nodeTimeoutIn = (draft: Draft): number => {
   const { history, signs, found, beganMs } = draft;
   const verdict = signs.find(isKind('failed', 'toldFailed'));
@@ -406,7 +415,9 @@ const nodeTimeoutIn = (draft: Draft): number => {
   return givenTimeout(history, 'cluster-node-timeout', 1)?.ms ?? draft.assumed('cluster-node-timeout', fittingMs);
 };
 
-/** Null if the logs show no fault that a plan can express. */
+/**
+ * Infers a scenario from a primary's logged failure. Returns null if the logs show no fault that a plan can express.
+ */
 export const failureScenario = (
   analysis: LogAnalysis,
   found: PrimaryIncident,

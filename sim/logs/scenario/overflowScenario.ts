@@ -1,4 +1,4 @@
-/** A scenario file for a replica whose full syncs overflow the output buffer. */
+/** Infers a scenario file for a replica whose full syncs overflow the output buffer. */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
@@ -11,7 +11,7 @@ import { overflowComparison } from './reproduction.ts';
 const START_AT_MS = 20_000;
 const DATA_ASSUMED = '1GB';
 
-/** Null unless the buffer filled during a full sync. */
+/** Infers a scenario from a logged output buffer overflow. Returns null unless the buffer filled during a full sync. */
 export const overflowScenario = (history: LogHistory, incident: Findings, name: string): InferredScenario | null => {
   const overflows = history
     .between('overflowed', incident.fromMs, incident.toMs)

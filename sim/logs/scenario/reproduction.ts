@@ -1,7 +1,8 @@
 /**
- * Whether a run repeats an incident. The run's servers write logs too, and both sets of logs are read in the same way.
+ * Checks whether a simulated run reproduces a logged incident. The simulated servers write logs too, and both sets of
+ * logs are analysed in the same way.
  *
- * Always holds: only what the given logs could show is compared, and a run never decides what the fault was.
+ * Invariant: only what the given logs could show is compared, and a run never decides what the fault was.
  */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -81,13 +82,13 @@ const stageOf = (event: LogEvent): Stage | null => {
 };
 
 const OF_PRIMARY: readonly Stage[] = ['MISCONF', 'restarted', 'emptied', 'demoted'];
-/** After a promotion, these are the late reactions of other sentinels. */
+/** The stages of detection and election. After a promotion, they are only late reactions of other sentinels. */
 const OF_DETECTION: readonly Stage[] = ['suspected', 'agreed', 'notElected', 'noGoodReplica', 'timedOut', 'tooOld'];
 
-/** An excerpt may begin with an election that had expired this long before the next. */
+/** The longest time between an expired election and its retry. A log excerpt may begin with the expired election. */
 const RETRY_MS_MAX = 60 * MS_PER_SECOND;
 
-/** Each stage once, in the order in which they first occur. */
+/** Returns the stages of a primary's failure, each once, in order of first occurrence. */
 const stagesOf = ({ history, primaries }: LogAnalysis, found: PrimaryIncident): readonly Stage[] => {
   const { events, primary, untilMs, replaced } = found.episode;
   const all = [...events, ...history.between('role', events[0]?.atMs ?? 0, untilMs, primary)].sort(
@@ -97,7 +98,7 @@ const stagesOf = ({ history, primaries }: LogAnalysis, found: PrimaryIncident): 
     const stage = stageOf(event);
     return stage === null || (OF_DETECTION.includes(stage) && event.atMs > (replaced?.atMs ?? Infinity)) ? [] : [stage];
   });
-  // In a cluster, the primaries vote for each other's successors.
+  // In a cluster, an overlapping failure of another primary matters, because primaries vote in elections.
   const isJoint =
     history.isCluster &&
     primaries.some(
@@ -106,7 +107,7 @@ const stagesOf = ({ history, primaries }: LogAnalysis, found: PrimaryIncident): 
         incident.fromMs < (replaced?.atMs ?? found.incident.toMs) &&
         found.incident.fromMs < (episode.replaced?.atMs ?? incident.toMs),
     );
-  // One that begins the incident is its fault, which the scenario has.
+  // A failover request that starts the incident is skipped: it is the fault that the scenario injects.
   const isHelped = history
     .between('requested', (events[0]?.atMs ?? 0) + MS_PER_SECOND, (replaced?.atMs ?? 0) + 1)
     .some(({ node, subject }) => subject === primary || node === found.episode.successor);
@@ -125,33 +126,33 @@ const stagesOf = ({ history, primaries }: LogAnalysis, found: PrimaryIncident): 
 
 /** The comparison of a run with the logs. */
 export interface Reproduction {
-  /** The seed that came closest. */
+  /** The seed whose run came closest to the logs. */
   readonly seed: number;
-  /** Whether that run went through the logged stages, in their order, and through no others between them. */
+  /** Whether the run went through the logged stages in order, with no other stages between them. */
   readonly isReproduced: boolean;
   /** The stages in the logs, such as `suspected` and `promoted`. */
   readonly logged: readonly string[];
   /** The stages of the run that the given logs could have shown. */
   readonly simulated: readonly string[];
-  /** The result in words. */
+  /** A sentence that describes the result. */
   readonly result: Statement;
 }
 
-/** Elections depend on chance. */
+/** The seeds to try. Several are needed because elections are random. */
 const SEEDS: readonly number[] = [1, 2, 3, 4, 5];
 
-/** What to look for in the logs of a run. */
+/** The criteria for comparing the logs of a simulated run with the user's logs. */
 export interface Comparison {
   readonly logged: readonly Stage[];
-  /** Only those that the given logs could have shown. */
+  /** Returns the stages of a run, limited to stages that the user's logs could have shown. */
   readonly stagesIn: (analysis: LogAnalysis) => readonly Stage[];
-  /** A run may go on after the logs have ended, but it must not fail over if they show that nothing did. */
+  /** Whether the logs rule out a later promotion. The run may outlast the logs, but must then not fail over. */
   readonly excludesPromotion: boolean;
   /** Whether the logs show the loss of all data, which the run must then have too. */
   readonly losesAll: boolean;
 }
 
-/** `primary`: the name that the failed primary has in the scenario. */
+/** Returns the criteria for reproducing a primary's failure. `primary` is the failed primary's name in the scenario. */
 export const failureComparison = (analysis: LogAnalysis, found: PrimaryIncident, primary: string): Comparison => {
   const { history } = analysis;
   const logged = stagesOf(analysis, found);
@@ -179,7 +180,7 @@ export const failureComparison = (analysis: LogAnalysis, found: PrimaryIncident,
 const overflowStages = (count: number): readonly Stage[] =>
   (['overflowed', 'overflowedAgain'] as const).slice(0, count);
 
-/** `fromMs`: when the replica starts in the scenario. */
+/** Returns the criteria for reproducing buffer overflows. `fromMs` is when the scenario restarts the replica. */
 export const overflowComparison = (count: number, fromMs: number): Comparison => ({
   logged: overflowStages(count),
   stagesIn: ({ history }) =>

@@ -1,4 +1,4 @@
-/** Which failures of primaries a scenario can repeat. */
+/** Decides which logged failures of primaries a scenario can reproduce. */
 import type { Phrase } from '../../../engine/core/message.ts';
 import { said } from '../../../engine/core/said.ts';
 import { isFailedStart, isKind } from '../history/logEvent.ts';
@@ -7,7 +7,7 @@ import type { PrimaryIncident } from '../incidents/primaryIncident.ts';
 /** Whether the logs show a failure with its consequences. */
 export const hasScenario = ({ incident }: PrimaryIncident): boolean => incident.loss !== undefined;
 
-/** Its fault, if no step of a plan has that effect. */
+/** Describes the incident's fault if no plan step can simulate it. Returns null otherwise. */
 export const unsimulated = ({ incident, episode: { events }, fault }: PrimaryIncident): Phrase | null => {
   const { text = '' } = (fault === 'diskError' && events.find(isKind('MISCONF'))) || {};
   if (/: |by signal/.test(text) && !text.includes('No space left')) return said`the error "${text}"`;
@@ -17,7 +17,7 @@ export const unsimulated = ({ incident, episode: { events }, fault }: PrimaryInc
   return events.some(isFailedStart) && incident.successor === undefined ? said`a start that fails` : null;
 };
 
-/** Whether the logs tell enough to suggest a scenario: the kind or the time of the fault, and what came of it. */
+/** Returns whether the logs show enough to suggest a scenario: the kind or the time of the fault, and its outcome. */
 export const isWorthTrying = (found: PrimaryIncident, servers: number): boolean => {
   const { fault, incident } = found;
   const isKnown = fault !== 'unreachable' || (incident.outage?.began.earliestMs ?? null) !== null;
