@@ -1,4 +1,4 @@
-/** The jobs of `faultline explore`: run a candidate and return what a campaign keeps of it, or shrink a failure. */
+/** The jobs of `faultline explore`: run a candidate and return its summary, or shrink a failure. */
 import { said } from '../../../engine/core/said.ts';
 import { passApplicationError } from '../../../sim/app/applicationError.ts';
 import { type BaseComparison, comparisonOf } from '../../../sim/explore/baseComparison.ts';
@@ -13,7 +13,7 @@ import { placedMessage } from '../app/js/ownErrors.ts';
 import { comparedSummary, keepingResult } from './againstBase.ts';
 import type { Runner } from './runWith.ts';
 
-/** `scenario` is the place in the setup's list. */
+/** A job for a worker of `explore`. `scenario` is an index into the setup's list of scenarios. */
 export type ExploreJob =
   | { readonly kind: 'run'; readonly scenario: number; readonly candidate: Candidate }
   | {
@@ -21,9 +21,9 @@ export type ExploreJob =
       readonly scenario: number;
       readonly candidate: Candidate;
       readonly failure: FailureClass;
-      /** With a base: the result that the shrunk failure must keep. */
+      /** The comparison with the `--against` base, whose result the shrunk failure must keep. */
       readonly comparison?: BaseComparison | undefined;
-      /** When it has to end with what it has, by the wall clock; null: never. */
+      /** The wall-clock time at which shrinking stops with its best result so far, or null for no limit. */
       readonly endsAtWall: number | null;
     };
 
@@ -35,12 +35,13 @@ type ShrinkJob = Extract<ExploreJob, { kind: 'shrink' }>;
 
 export type ExploreResult =
   | { readonly kind: 'run'; readonly summary: RunSummary }
-  /** Null: it did not fail again. */
+  /** The result of shrinking. `shrunk` is null if the failure did not reproduce. */
   | { readonly kind: 'shrink'; readonly shrunk: ShrunkFailure | null };
 
 /**
- * The summary of a run that may end once it has converged. Null if the full run is needed: a written plan or a bound
- * may be about its end, and a failure is saved with the hash that `replay` gets, and compared with the base.
+ * Runs a candidate only until it converges and returns its summary. Returns null if the full run is needed: a written
+ * plan or a bound may depend on the end of the run, and a failure must be saved with the trace hash that `replay`
+ * computes, and compared with the base.
  */
 const earlySummary = (
   { runEarly, base }: Runner,
@@ -94,7 +95,7 @@ const shrinkFailure = async (
     };
   } catch (error) {
     passApplicationError(error);
-    // Its expanded plan does not fail in this way: the report then shows the run as it was.
+    // The expanded plan does not reproduce the failure, so the report shows the original run.
     return null;
   }
 };

@@ -1,6 +1,6 @@
 /**
- * What a failure is written as: a saved run, which `faultline replay` and `faultline run` take, and beside it a
- * regression test. The names follow from scenario, seed and check, so the same search writes the same files.
+ * Writes a failure as two files: a saved run for `faultline replay` and `faultline run`, and a regression test. File
+ * names derive from the scenario, seed and invariant, so the same search writes the same files.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, linkSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -30,20 +30,23 @@ export interface SavedFailure extends FailureClass {
 }
 
 export interface FailureFiles {
-  /** The saved run. */
+  /** The path of the saved run. */
   readonly file: string;
   readonly test: string;
   readonly replay: string;
 }
 
-/** A part of a file's name. */
+/** Converts text to a form that is safe to use in a file name. */
 export const safeName = (text: string): string =>
   text
     .replace(/[^A-Za-z0-9-]+/g, '-')
     .replace(/^-+|-+$/g, '')
     .slice(0, 60);
 
-/** Writes both into `directory`, which it makes. `ordinal` tells failures of the same check and seed apart; 0: none. */
+/**
+ * Writes the saved run and its regression test, creating `directory`. A non-zero `ordinal` distinguishes failures with
+ * the same invariant and seed.
+ */
 export const writeFailure = async (
   directory: string,
   failure: SavedFailure,
@@ -52,7 +55,7 @@ export const writeFailure = async (
   ordinal: number = 0,
 ): Promise<FailureFiles> => {
   const { scenario, seed, traceHash } = failure;
-  // Who looks at a whole run has nothing to say of one that was cut down to another failure.
+  // A property judges a whole run, so it does not apply to a run that was shrunk for a different failure.
   const own = failure.check === PROPERTY_CHECK ? all : { ...all, property: null };
   const name = `${safeName(scenario.name)}-seed${seed}-${safeName(failure.check)}${ordinal === 0 ? '' : `-${ordinal + 1}`}`;
   const file = join(directory, `${name}.json`);
@@ -85,7 +88,7 @@ export const writeFailure = async (
   return { file, test, replay };
 };
 
-/** A run that is worth seeing again, and did not fail. */
+/** Saves a run that did not fail but is worth replaying, and returns the file's path. */
 export const writeInteresting = async (
   directory: string,
   name: string,
@@ -109,7 +112,10 @@ export const writeInteresting = async (
   return file;
 };
 
-/** Applications are on their tapes. */
+/**
+ * Returns the command that replays a saved run. It has no `--app` flags, because applications are replayed from their
+ * recordings.
+ */
 export const replayFile = (file: string, own: OwnModules = NOTHING_OWN): string =>
   [`${FAULTLINE} replay`, quoteArgument(file), ...ownFlags({ ...own, apps: [] })].join(' ');
 
@@ -122,8 +128,8 @@ export const makeDirectory = (directory: string): void => {
 };
 
 /**
- * Saves a run of a test in `directory`, which it creates, and returns the file. If another run has the usual name, the
- * name gets a hash of the contents, so that tests never overwrite each other's failures.
+ * Saves a test's run in `directory`, which it creates, and returns the file's path. If another run has the usual name,
+ * the name gets a hash of the contents, so that tests never overwrite each other's failures.
  */
 export const saveUnderFreeName = (directory: string, saved: SavedRun): string => {
   const text = savedRunText(saved);

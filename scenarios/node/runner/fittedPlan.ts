@@ -1,11 +1,11 @@
-/** Fits a generated plan to the code that a run loads. */
+/** Adapts a generated plan to the binaries and applications that a run loads. */
 import { aimedAt } from '../../../sim/fault/expandPlan.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { instanceNames } from '../app/appSpec.ts';
 import { withBinaryVersions } from '../binary/binaryVersions.ts';
 import type { OwnModules } from './ownModules.ts';
 
-/** The plan gets the versions of the binaries, and aims at the instances of the applications. */
+/** Returns the scenario with a plan that uses the binaries' versions and can target the application instances. */
 export const withFittedPlan = (
   scenario: ResolvedScenario,
   { binaries, apps = [] }: Pick<OwnModules, 'binaries' | 'apps'>,

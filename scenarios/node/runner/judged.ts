@@ -1,4 +1,4 @@
-/** Evaluates a property of any form, in the same way on every thread. */
+/** Evaluates a user's property, synchronous or asynchronous, in the same way on every thread. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
@@ -8,10 +8,15 @@ import { ownFrames } from '../app/js/ownErrors.ts';
 import { withOrigin } from './reproducible.ts';
 import { isThenable } from '../../../sim/client/synchronous.ts';
 
-/** Without a limit, a promise that never settles would hang a worker, or let the process exit without a verdict. */
+/**
+ * The timeout for a property's promise. Without it, a promise that never settles would hang a worker, or let the
+ * process exit without a verdict.
+ */
 const SETTLING_MS_MAX = 60_000;
 
-/** The location follows a semicolon, so it is not part of the failure's class. */
+/**
+ * Formats an error with its source location. The location follows a semicolon, which keeps it out of the failure class.
+ */
 const placedText = (error: unknown): string =>
   [
     thrownText(error),
@@ -20,7 +25,10 @@ const placedText = (error: unknown): string =>
       .map((frame) => `at ${frame}`),
   ].join('; ');
 
-/** The report with the property's failures. Rejects with `ScenarioError` if the property gives no usable result. */
+/**
+ * Returns the report with the property's failures added. Rejects with `ScenarioError` if the property's result is
+ * unusable.
+ */
 export const judged = async (
   property: AnyProperty | null,
   report: RunReport,

@@ -1,6 +1,6 @@
 /**
- * What is in the files of the user's own code, as hashes: machines that share a search compare these, and never send
- * the code itself. A file counts with what it imports by relative paths; packages are the lockfile's affair.
+ * Hashes the user's custom code. Machines that share a search compare these hashes and never send the code itself. A
+ * file's hash covers its relative imports; packages are left to the lockfile.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
@@ -17,7 +17,7 @@ import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { redactedEnv } from '../app/js/appSecrets.ts';
 
 export interface OwnCode {
-  /** As a shell takes it: `--module own.mjs`. */
+  /** The command-line flag that names the code, quoted for a shell, such as `--module own.mjs`. */
   readonly flag: string;
   readonly hash: string;
 }
@@ -35,14 +35,17 @@ export const ownCode = ({ checks, workloads, property, apps = [], binaries, base
   ...baseCode(base),
 ];
 
-/** The flags that name the base. Their hashes differ from those of the same files as `--binary`. */
+/** Returns the `--against` flags and their hashes, which differ from the hashes of the same files as `--binary`. */
 export const baseCode = (base: Binaries | undefined): readonly OwnCode[] =>
   (base === undefined ? [] : binaryCode(base)).map(({ flag, hash }) => ({
     flag: flag.replace('--binary', '--against'),
     hash: `${hash} base`,
   }));
 
-/** A server's hash ends with the process or version that it runs. Its path may differ between machines. */
+/**
+ * Returns the flags and hashes of binaries, whose paths may differ between machines. A server's hash ends with the name
+ * of the process or version that it runs.
+ */
 const binaryCode = ({ servers, modules }: Binaries): readonly OwnCode[] =>
   binaryFlags({
     servers: servers
@@ -51,7 +54,10 @@ const binaryCode = ({ servers, modules }: Binaries): readonly OwnCode[] =>
     modules,
   });
 
-/** Null if both have the same binaries and modules. Otherwise the flags of each, with the beginnings of their SHA-256. */
+/**
+ * Returns null if both lists have the same binaries and modules. Otherwise returns each list's flags with SHA-256
+ * prefixes.
+ */
 export const differentBinaries = (
   one: readonly OwnCode[],
   other: readonly OwnCode[],
@@ -74,16 +80,16 @@ const codeOf = (flag: string, file: string): OwnCode => ({
   hash: hashOf(textsFrom(file)),
 });
 
-/** Of the sources: what Vite makes of them may name the directory. */
+/** Returns an application's flag and hash. It hashes the sources, because Vite's output may contain the directory. */
 export const appCode = ({ file, standIns, service }: AppSpec): OwnCode => ({
   flag: `--app ${service === undefined ? '' : `${service.name}=`}${quoteArgument(shownPath(file))}`,
   hash: hashOf([...textsFrom(file), ...(standIns === undefined ? [] : textsFrom(standIns.file))]),
 });
 
-/** What an application is given beside its code. It is plain data, and may travel. */
+/** An application's settings without its code. They are plain data, so they can be sent to other machines. */
 export type AppSettings = Omit<AppSpec, keyof AppModule | 'standIns'>;
 
-/** With placeholders for its secrets: those of the scenarios that it takes part in. */
+/** Returns an application's settings, with placeholders for its secrets and for those of `scenarios`. */
 export const appSettings = (app: AppSpec, scenarios: readonly ResolvedScenario[] = []): AppSettings => {
   const { name, instances, zone, restart, service, progress } = app;
   const inFile =
@@ -91,7 +97,7 @@ export const appSettings = (app: AppSpec, scenarios: readonly ResolvedScenario[]
   return { name, instances, zone, env: redactedEnv(app, scenarios), restart, ...inFile, ...(progress && { progress }) };
 };
 
-/** A hash of these settings, and the flags behind them. */
+/** Returns a hash of the applications' settings, with the flags that set them. */
 export const settingsOf = ({ apps = [] }: OwnModules): readonly OwnCode[] =>
   apps.length === 0
     ? []
@@ -106,12 +112,12 @@ export const settingsOf = ({ apps = [] }: OwnModules): readonly OwnCode[] =>
 
 const hashOf = (texts: readonly string[]): string => {
   const hash = createHash('sha256');
-  // Git may have given them other line ends here.
+  // Normalise line endings, which Git may have converted on this machine.
   for (const text of texts) hash.update(text.replaceAll('\r\n', '\n')).update('\0');
   return hash.digest('hex').slice(0, DIGITS);
 };
 
-/** Of the file and of all that it reaches, in the order in which they are named. */
+/** Returns the contents of a file and of its transitive relative imports, in the order of discovery. */
 const textsFrom = (first: string): readonly string[] => {
   const files = [first];
   const texts: string[] = [];
@@ -121,7 +127,7 @@ const textsFrom = (first: string): readonly string[] => {
     texts.push(text);
     for (const [, , path = ''] of text.matchAll(RELATIVE)) {
       const named = resolve(dirname(file), path);
-      // TypeScript may name what will be made of a module.
+      // A TypeScript import may name the compiled `.js` file of a `.ts` module.
       const found = [...ENDINGS.map((ending) => `${named}${ending}`), named.replace(/js$/, 'ts')].find(isFile);
       if (found !== undefined && !files.includes(found)) files.push(found);
     }

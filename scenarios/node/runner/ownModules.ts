@@ -1,8 +1,8 @@
 /**
- * Modules of the user's own: each exports `check`, `workload`, `property`, or several of these, by these names. They
- * are known by their addresses (`file:` URLs), so that every worker can load them for itself.
+ * Loads the user's custom modules. Each exports one or more of `check`, `workload` and `property`. Modules are
+ * identified by `file:` URLs, so that every worker can load them itself.
  *
- * Always holds: what is loaded here was named on the command line, or in a test; never by a file that was read.
+ * Invariant: a module is loaded only if the command line or a test names it, never because an input file does.
  */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -15,12 +15,12 @@ import type { Binaries } from '../binary/binaries.ts';
 import { shownPath } from '../io/files.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 
-/** Addresses of modules, by what is taken from them. */
+/** The URLs of custom modules, grouped by the export that is used. */
 export interface OwnModules {
   readonly checks: readonly string[];
   readonly workloads: readonly string[];
   readonly property: string | null;
-  /** Applications that take part. */
+  /** The applications that run in the simulation. */
   readonly apps?: readonly AppSpec[];
   /** Real servers that run in place of the engine. */
   readonly binaries?: Binaries;
@@ -31,16 +31,16 @@ export interface OwnModules {
 export const NOTHING_OWN: OwnModules = { checks: [], workloads: [], property: null };
 
 export interface LoadedOwn {
-  /** What takes part in a run. */
+  /** The custom invariants, workloads and real servers that a run uses. */
   readonly parts: OwnParts & Required<Pick<OwnParts, 'checks' | 'workloads'>>;
   readonly property: AnyProperty | null;
-  /** What replaces the real servers of `parts` in a run on the base. */
+  /** The real servers that replace those of `parts` in a run on the `--against` base. */
   readonly base?: Pick<OwnParts, 'realServers'>;
 }
 
 /**
- * What is taken from the files of `--module` (checks and workloads) and `--property`. Rejects with a `ScenarioError`
- * where one is of no use.
+ * Classifies the files of `--module` (checks and workloads) and `--property` by their exports. Rejects with a
+ * `ScenarioError` if a file is unusable.
  */
 export const ownModules = async (files: readonly string[], propertyFile: string | null): Promise<OwnModules> => {
   const checks: string[] = [];
@@ -58,12 +58,14 @@ export const ownModules = async (files: readonly string[], propertyFile: string 
     );
   }
   const own = { checks, workloads, property: propertyFile === null ? null : pathToFileURL(resolve(propertyFile)).href };
-  // What is no function is found here, not by every worker.
+  // Load the modules now, so that an export that is not a function is reported once, not by every worker.
   await loadOwn(own);
   return own;
 };
 
-/** Rejects with a `ScenarioError` for a module that cannot be loaded, or lacks what it is named for. */
+/**
+ * Loads the custom modules. Rejects with a `ScenarioError` if a module cannot be loaded or lacks the expected export.
+ */
 export const loadOwn = async ({
   checks,
   workloads,
@@ -85,7 +87,9 @@ const serversOf = async (binaries: Binaries): Promise<Pick<OwnParts, 'realServer
   realServers: (await import('../binary/realServers.ts')).realServers(binaries),
 });
 
-/** A run without applications does not pay for loading their runtime. */
+/**
+ * Returns the applications' workloads. Their runtime is imported lazily, so runs without applications do not load it.
+ */
 const workloadsOf = async (apps: readonly AppSpec[]): Promise<readonly WorkloadFactory[]> => {
   if (apps.length === 0) return [];
   const { appWorkloads } = await import('../app/js/appWorkload.ts');
@@ -116,14 +120,14 @@ const loadModule = async (address: string): Promise<Partial<Readonly<Record<Expo
   }
 };
 
-/** Why, in one line, and the way out where there is one. */
+/** Explains in one line why a module failed to load, with a remedy if there is one. */
 const reason = (failure: unknown, path: string): Sentence => {
-  // Not by its class: under Jest it comes from another realm.
+  // Avoid `instanceof`: under Jest the error comes from another realm.
   const code = typeof failure === 'object' && failure !== null && 'code' in failure ? failure.code : null;
   if (code === 'ERR_UNKNOWN_FILE_EXTENSION' && /\.[cm]?ts$/.test(path)) {
     return said`Node.js ${process.version} cannot run TypeScript here; use Node.js 22.18 or newer, or compile the file and specify the JavaScript output; in a test, you can import it and pass its exports`;
   }
-  // Jest runs a test's modules in a context of its own.
+  // Jest runs a test's modules in a separate VM context.
   if (typeof code === 'string' && code.startsWith('ERR_VM_DYNAMIC_IMPORT')) {
     return said`this test runner does not allow dynamic imports; import the module in the test and pass its exports, or start Node.js with --experimental-vm-modules`;
   }

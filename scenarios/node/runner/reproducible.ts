@@ -1,16 +1,16 @@
 /**
- * How to reproduce a run behind a result, for matchers that fail on it. It is attached to the result under a symbol, so
- * that it appears neither in JSON nor in comparisons.
+ * Lets a failing matcher explain how to reproduce the run that produced a result. The information is attached to the
+ * result under a symbol, so that it appears neither in JSON nor in comparisons.
  */
 import type { Measurement } from '../../../sim/index.ts';
 import type { OmissionName } from '../../../sim/topology/topology.ts';
 
 export interface Origin {
-  /** Saves the run if that is needed, and returns the lines that say how to reproduce it. */
+  /** Saves the run if necessary, and returns instructions for reproducing it. */
   reproduce(seed: number, measurement?: Measurement<unknown>): readonly string[];
-  /** Of a deployment check: the seed of the run in which a row's value was measured. */
+  /** Returns the seed of the run in which a row's value was measured. Present only for a deployment check. */
   seedOf?(measurement: Measurement<unknown>): number | undefined;
-  /** Of a deployment check: its `accept` option. */
+  /** The `accept` option of a deployment check. */
   readonly accepted?: readonly OmissionName[];
 }
 
@@ -19,5 +19,5 @@ const ORIGIN = Symbol.for('faultline.origin');
 export const withOrigin = <Result extends object>(result: Result, origin: Origin): Result =>
   Object.defineProperty(result, ORIGIN, { value: origin, configurable: true });
 
-/** Undefined for a copy of a result, and for a result that the library did not make. */
+/** Returns a result's origin, or undefined if the result is a copy or did not come from the library. */
 export const originOf = (result: object): Origin | undefined => (result as { readonly [ORIGIN]?: Origin })[ORIGIN];

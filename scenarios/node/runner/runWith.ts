@@ -1,6 +1,6 @@
 /**
- * How runs of a command are made besides scenario and seed: with bugs planted in the engine, and with checks, workloads
- * and a property of the user's own. The same here and in every worker.
+ * The inputs of a run other than its scenario and seed: bugs injected into the engine, and custom invariants, workloads
+ * and a property. The main thread and all workers use the same inputs.
  */
 import type { RunReport } from '../../../sim/report.ts';
 import { runScenario, runUntilConverged } from '../../../sim/run/run.ts';
@@ -9,24 +9,24 @@ import type { TraceSink } from '../../../sim/trace/traceEvent.ts';
 import { judged } from './judged.ts';
 import { type OwnModules, loadOwn, type LoadedOwn } from './ownModules.ts';
 
-/** Plain data: it goes to workers. */
+/** The injected bugs and custom modules of a run, as plain data that can be sent to workers. */
 export interface RunWith {
-  /** Names of bugs: see `PlantedBugs`, `SentinelBugs` and `ClusterBugs`. */
+  /** The names of the injected bugs: see `PlantedBugs`, `SentinelBugs` and `ClusterBugs`. */
   readonly planted: readonly string[];
   readonly own: OwnModules;
 }
 
 export interface Runner {
-  /** A run, judged by the property too. */
+  /** Runs a scenario and evaluates the user's property on its report. */
   readonly run: (scenario: ResolvedScenario, seed: number) => Promise<RunReport>;
   /**
-   * A run that ends once it has converged. Null on the engine, whose runs are cheap, and with custom code, which may
-   * count what the rest of the run adds.
+   * Runs a scenario only until it converges. Null for the built-in engine, whose runs are cheap, and with custom code,
+   * which may depend on the rest of the run.
    */
   readonly runEarly: ((scenario: ResolvedScenario, seed: number) => RunReport) | null;
-  /** A run without the property. `sink` gets the trace. */
+  /** Runs a scenario without evaluating the property, and sends the trace to `sink`. */
   readonly trace: (scenario: ResolvedScenario, seed: number, sink: TraceSink) => RunReport;
-  /** The same runs on the base of `--against`; null without one. */
+  /** The runner for the `--against` base, or null if there is no base. */
   readonly base: Runner | null;
 }
 
@@ -42,5 +42,5 @@ export const runnerOf = ({ parts, property, base }: LoadedOwn, bugs: readonly st
   base: base === undefined ? null : runnerOf({ parts: { ...parts, ...base }, property }, bugs),
 });
 
-/** Rejects with a `ScenarioError` where a module cannot be used. */
+/** Loads the custom modules and returns a runner. Rejects with a `ScenarioError` if a module is unusable. */
 export const runnerFor = async ({ planted, own }: RunWith): Promise<Runner> => runnerOf(await loadOwn(own), planted);

@@ -1,6 +1,6 @@
 /**
- * What a saved run says of the user's own modules, and what a command was given of them. A file loads no code: it names
- * what it was made with, and whoever plays it again names that on the command line.
+ * Matches the custom modules recorded in a saved run with those given to a command. A saved run never loads code: it
+ * only lists its modules, and the user must name them again on the command line to replay it.
  */
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,7 +16,7 @@ import { pathFrom, shownPath } from '../io/files.ts';
 import type { OwnModules } from './ownModules.ts';
 import { envFlag } from '../io/replayLine.ts';
 
-/** As a file in `directory` names them. */
+/** Returns the module names to record in a saved run, with paths relative to `directory`. */
 export const namesFrom = (
   directory: string,
   { checks, workloads, property, apps = [], binaries }: OwnModules,
@@ -31,7 +31,7 @@ export const namesFrom = (
   };
 };
 
-/** The flags that name these files, as a shell in this directory takes them; each file once. */
+/** Returns the flags that load these modules from the current directory, quoted for a shell and without duplicates. */
 export const ownFlags = ({ checks, workloads, property, apps = [], binaries }: OwnModules): readonly string[] => [
   ...flagsOf(
     [...checks, ...workloads].map((address) => shownPath(fileURLToPath(address))),
@@ -42,8 +42,8 @@ export const ownFlags = ({ checks, workloads, property, apps = [], binaries }: O
 ];
 
 /**
- * What the command line said of all applications alike; what a deployment file says of a service stands there. Secrets
- * are only named.
+ * Returns the command-line flags for the applications. Settings that come from a deployment file are omitted, and
+ * secrets appear by name only.
  */
 export const appFlags = (apps: readonly AppSpec[]): readonly string[] => {
   const said = apps.map(({ env, instances, service }) => ({
@@ -86,9 +86,9 @@ const flagsOf = (modules: readonly string[], property: string | null): readonly 
 ];
 
 /**
- * What is loaded for a saved run: of a module that it names, what it had of it, and all of any other. Throws
- * `ConfigError` where a module is missing that it was made with: it would be another run, or nobody would judge it.
- * Files count by their names alone, since they may lie elsewhere here.
+ * Selects the modules to load for a saved run. A module that the run lists contributes only the exports that the run
+ * used; any other module contributes all of its exports. Throws `ConfigError` if a listed module is missing, because
+ * the run would differ or go unchecked. Files are matched by base name, since they may have moved.
  */
 export const ownFor = (path: string, names: OwnNames, given: OwnModules): OwnModules => {
   const { checks = [], workloads = [], property = null } = names;
@@ -115,10 +115,7 @@ export const ownFor = (path: string, names: OwnNames, given: OwnModules): OwnMod
 
 const isCalled = (address: string, name: string): boolean => basename(fileURLToPath(address)) === basename(name);
 
-/**
- * Why nobody can say here whether a run is as it must be: functions judged it that are in no file, and nothing given
- * stands for them.
- */
+/** Returns a warning if the saved run was checked by inline functions that no given module replaces, otherwise null. */
 export const unjudged = ({ checks = [], property }: OwnNames, given: OwnModules, seed: number): Said | null => {
   const lacks = [
     ...(checks.includes(null) && given.checks.length === 0 ? [{ what: said`an invariant`, flag: '--module' }] : []),
@@ -140,8 +137,8 @@ const binariesText = (binaries: readonly SavedBinary[] = []): Sentence =>
         .join(', ');
 
 /**
- * Says that a run was saved with other binaries than those given; null if they are the same. Throws `ConfigError` if it
- * needs some and none are given.
+ * Returns a warning if the run was saved with different binaries from those given, otherwise null. Throws `ConfigError`
+ * if the run needs binaries and none are given.
  */
 export const otherBinaries = (path: string, { binaries: saved = [] }: OwnNames, given: OwnModules): Said | null => {
   const { binaries: now = [] } = namesFrom('.', given);

@@ -1,7 +1,7 @@
 /**
  * The pool of `check` and `--why`, whose jobs each have their own scenario. It decides which runs use the result store.
  *
- * Always holds: what is removed from a job is missing from the run as well as from the key, so it cannot reach a stored
+ * Invariant: a field removed from a job is missing from both the run and the store key, so it cannot affect a stored
  * result.
  */
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
@@ -15,14 +15,14 @@ export type ScenarioPool<Task extends 'check' | 'trial'> = JobPool<SeedTasks[Tas
 
 export interface ScenarioPoolOptions extends RunWith {
   readonly workers: number;
-  /** Whether results are read from the store and written to it. Only the command sets it. */
+  /** Whether results are read from the store and written to it. Only the CLI sets this option. */
   readonly usesStore?: boolean;
 }
 
-/** No key covers the user's code or binaries. */
+/** Returns whether a run uses custom code or binaries, which the keys of the result store do not cover. */
 const hasOwn = (own: OwnModules): boolean => Object.values(own).flat().some(Boolean);
 
-/** Recordings of applications keep their original passwords. */
+/** Returns whether the scenario has recordings of applications, which still contain the original passwords. */
 const hasRecordings = ({ workload }: ResolvedScenario): boolean =>
   workload.apps !== undefined || workload.outside !== undefined;
 
@@ -42,7 +42,7 @@ const essential = (scenario: ResolvedScenario): ResolvedScenario => {
   return { ...scenario, topology: { ...topology, warnings: [] } };
 };
 
-/** `wrap` may do jobs without the workers. It never gets those with the user's code or binaries. */
+/** Creates the pool. `wrap` may run jobs without the workers; it is not used with custom code or binaries. */
 export const scenarioPool = <Task extends 'check' | 'trial'>(
   { planted, own, workers, usesStore = false }: ScenarioPoolOptions,
   wrap: (threads: ScenarioPool<Task>) => ScenarioPool<Task> = (threads) => threads,

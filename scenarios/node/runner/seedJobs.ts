@@ -1,4 +1,4 @@
-/** The jobs of `seedPool.ts`, as each of its workers does them. */
+/** Executes the jobs of `seedPool.ts` inside a worker. */
 import { verifyScenario } from '../../../sim/run/run.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { runFaultCase } from '../../check/caseRun.ts';
@@ -14,7 +14,7 @@ import { describeDifference } from './verify.ts';
 
 export type SeedTask = SeedTasks[keyof SeedTasks];
 
-/** `own`: the modules of `setup`, loaded. */
+/** Executes one job. `own` holds the setup's custom modules, already loaded. */
 export const runSeedJob = (
   { scenarios, planted, own: modules }: SeedSetup,
   own: LoadedOwn,

@@ -12,7 +12,7 @@ import type { ExploreJob, ExploreResult } from './exploreJob.ts';
 import type { RunWith } from './runWith.ts';
 import type { SeedResult } from './seedResult.ts';
 
-/** What every worker starts with. Jobs name a scenario by its index, so that it is copied only once. */
+/** The initial data of every worker. Jobs refer to a scenario by index, so that it is copied only once. */
 export interface SeedSetup extends RunWith {
   readonly scenarios: readonly ResolvedScenario[];
 }
@@ -22,7 +22,7 @@ interface OfSeed {
   readonly seed: number;
 }
 
-/** Each use of the pool, with its jobs and their results. */
+/** The job and result types for each use of the pool. */
 export interface SeedTasks {
   readonly campaign: {
     readonly job: OfSeed & { readonly kind: 'campaign'; readonly verify: boolean; readonly gate?: RunGate | null };

@@ -1,9 +1,8 @@
 /**
- * One run of the library, on whichever thread: the scenario from a seed, with the checks and workloads of the user's
- * modules.
+ * Runs a scenario with one seed for the library API, on any thread, with the user's custom invariants and workloads.
  *
- * What always holds: a run that ends in an error is a failed run with that error as its failure; it does not end the
- * search. Only an `ApplicationError` does.
+ * Invariant: an error in a run becomes that run's failure and does not end the search. Only an `ApplicationError` ends
+ * it.
  */
 import { passApplicationError } from '../../../sim/app/applicationError.ts';
 import type { OwnParts, RunReport } from '../../../sim/index.ts';
@@ -12,10 +11,10 @@ import { messageOf } from '../../../sim/explore/failureClass.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { ownFrames } from '../app/js/ownErrors.ts';
 
-/** What comes back from a seed: the report, or why there is none. */
+/** The result of one seed: its report, or the error that prevented a report. */
 export type SeedResult =
   | { readonly seed: number; readonly report: RunReport }
-  /** `frames`: where it was thrown, if that was in code of the user's own. */
+  /** The run threw an error. `frames` holds the stack frames that are in the user's code. */
   | { readonly seed: number; readonly error: string; readonly frames: readonly string[] };
 
 export const runSeed = (

@@ -1,13 +1,16 @@
 /**
- * A pool for `--why` that starts its workers only for a round of runs that is worth it. A new worker must load and
- * compile the simulator, which this thread has done for the original run.
+ * A pool for `--why` that runs small rounds on the current thread and starts workers only for large rounds. A new
+ * worker must load and compile the simulator, which this thread has already done for the original run.
  *
- * Always holds: the results are those that the workers would return.
+ * Invariant: the results are those that the workers would return.
  */
 import { setImmediate } from 'node:timers/promises';
 import type { JobPool } from '../io/workerPool.ts';
 
-/** `run` does a job on this thread, until a round has more than `jobsMax` jobs or a time limit. */
+/**
+ * Returns a pool that executes jobs on this thread with `run`, until a round has a time limit or more than `jobsMax`
+ * jobs.
+ */
 export const smallRoundsHere = <Job, Result>(
   workers: JobPool<Job, Result>,
   run: (job: Job) => Promise<Result>,

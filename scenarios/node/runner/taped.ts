@@ -1,6 +1,6 @@
 /**
- * Scenarios as they are saved: with tapes of the applications that took part, so that the run can be made again without
- * them.
+ * Adds recordings of applications to a scenario before it is saved, so that the run can be replayed without the
+ * applications.
  */
 import { passApplicationError } from '../../../sim/app/applicationError.ts';
 import { Tapes } from '../../../sim/app/tapeRecorder.ts';
@@ -12,13 +12,13 @@ import type { RunWith } from './runWith.ts';
 export const withTapes = <Kind extends ResolvedScenario>(scenario: Kind, { all }: Tapes): Kind =>
   all.length === 0 ? scenario : { ...scenario, workload: { ...scenario.workload, apps: all } };
 
-/** For the program itself, which is named beside a saved run. */
+/** Removes the application recordings, for rerunning a saved run with the application itself. */
 export const withoutTapes = <Kind extends ResolvedScenario>(scenario: Kind): Kind => {
   const { apps, ...workload } = scenario.workload;
   return apps === undefined ? scenario : { ...scenario, workload };
 };
 
-/** Makes the run again to record it, where applications take part. */
+/** Repeats a run to record its applications, if it has any, and returns the scenario with the recordings. */
 export const taped = async (
   scenario: ExpandedScenario,
   seed: number,
@@ -26,7 +26,7 @@ export const taped = async (
 ): Promise<ExpandedScenario> =>
   (own.apps ?? []).length === 0 ? scenario : tapedWith(scenario, seed, (await loadOwn(own)).parts, planted);
 
-/** The same with code that is loaded already. */
+/** Like `taped`, but with custom code that is already loaded. */
 export const tapedWith = (
   scenario: ExpandedScenario,
   seed: number,
@@ -38,7 +38,7 @@ export const tapedWith = (
     runScenario(scenario, seed, { ...parts, bugs, tapes });
   } catch (error) {
     passApplicationError(error);
-    // The failure itself may be an error: what led to it is on the tapes.
+    // The failure being saved may be this error. The recordings hold the events that led to it.
   }
   return withTapes(scenario, tapes);
 };

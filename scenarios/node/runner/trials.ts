@@ -1,4 +1,4 @@
-/** Makes the runs of a search for causes. */
+/** Executes the trial runs of a search for causes (`--why`). */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { passApplicationError } from '../../../sim/app/applicationError.ts';
 import type { AsyncRun } from '../../../sim/explore/shrink.ts';
@@ -14,7 +14,7 @@ interface TrialOptions extends ScenarioPoolOptions {
   readonly runsHereMax?: number;
 }
 
-/** Null: the changed scenario cannot be set up. */
+/** Runs a trial and returns its observation, or null if the modified scenario cannot be set up. */
 export const observeTrial = async (run: AsyncRun, { scenario, seed }: Trial): Promise<Observation | null> => {
   try {
     return observe(await run(scenario, seed));
@@ -34,7 +34,10 @@ const trialPool = (options: TrialOptions): ScenarioPool<'trial'> =>
     ),
   );
 
-/** On worker threads, or with `run` on this one. `onRun` gets the number of runs that are complete. */
+/**
+ * Runs the trials on worker threads, or on this thread if `run` is given. `onRun` receives the number of completed
+ * runs.
+ */
 export const runTrials = async <Result>(
   trials: Trials<Result>,
   where: TrialOptions | { readonly run: AsyncRun },

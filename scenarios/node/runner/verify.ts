@@ -1,4 +1,4 @@
-/** The words for a run that was not the same twice. */
+/** Describes how two runs with the same seed differed. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Verification } from '../../../sim/index.ts';
 import type { TapedCall } from '../../../sim/app/tape.ts';
@@ -11,7 +11,7 @@ type Difference = Extract<Verification, { readonly equal: false }>;
 
 const CALL_SHOWN_MAX = 200;
 
-/** `apps`: those that took part. */
+/** Returns the message for a non-deterministic run. `apps` are the applications that ran in it. */
 export const describeDifference = (
   { firstDifference: { event, atMs, first, second }, appDifference = null }: Difference,
   apps: readonly AppSpec[] = [],

@@ -1,4 +1,4 @@
-/** How the clients of a script find the deployment. Passwords are placeholders that the servers accept. */
+/** The connection details that a script's clients use. Passwords are placeholders that the servers accept. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { parseServerName } from '../../../sim/client/redisClient.ts';
 import { allProcesses } from '../../../sim/topology/proxies.ts';

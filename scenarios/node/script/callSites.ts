@@ -20,7 +20,7 @@ const LOADER =
 /** Whether the frame belongs to the module loader of Node.js, Vitest or Jest. */
 export const isInLoader = (site: NodeJS.CallSite): boolean => LOADER.test(site.getFileName() ?? '');
 
-/** Gives the error these lines as its stack. */
+/** Replaces the frames of the error's stack with `frames`. */
 export const withFrames = <Failure extends Error>(error: Failure, frames: readonly string[]): Failure =>
   Object.assign(error, { stack: [`${error.name}: ${error.message}`, ...frames].join('\n') });
 

@@ -1,8 +1,8 @@
 /**
- * The random faults of `sim.chaos`, from the generator of chaos plans.
+ * Generates the random faults of `sim.chaos`, using the chaos plan generator.
  *
- * Always holds: a fault and its delay depend only on the seed, its number and the arguments. So leaving some out, as
- * shrinking does, changes no other.
+ * Invariant: a fault and its delay depend only on the seed, the fault's number and the arguments. Shrinking can
+ * therefore omit faults without changing the others.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -19,11 +19,14 @@ import type { EventLoop } from './eventLoop.ts';
 import type { ChaosKind, ChaosOptions } from './simulation.ts';
 
 const KINDS_DEFAULT: readonly ChaosKind[] = ['kill', 'power', 'pause', 'partition', 'clog', 'reset'];
-/** The other rows count events from the start of a run, or change the deployment for good. */
+/**
+ * The chaos kinds available to scripts. The rest count events from the start of a run, or change the deployment
+ * permanently.
+ */
 const ROWS = CHAOS_ROWS.filter(
   (row) => FAULT_ROWS.includes(row) || ['sentinelFailover', 'clusterFailover'].includes(row.name),
 );
-/** A run records 1,000 steps, and a fault can take several. */
+/** The maximum number of faults in one call. A run records 1,000 steps, and a fault can take several. */
 const COUNT_MAX = 200;
 const FIRST_MS = 100;
 const MEAN_GAP_MS = 3000;
@@ -37,19 +40,19 @@ export class Chaos {
   private drawn = 0;
   private hasBegun = false;
 
-  /** `kept`: the numbers of the faults to inject, or null for all. */
+  /** `kept` lists the numbers of the faults to inject, or is null to inject all. */
   constructor(loop: EventLoop, kept: readonly number[] | null) {
     this.loop = loop;
     this.kept = kept;
   }
 
-  /** A body that ends before its first fault has not tested what its author meant. */
+  /** Throws if the test body ended before its first random fault, since it then did not test what was intended. */
   checkBegun(): void {
     if (this.drawn > 0 && !this.hasBegun)
       throw new ScenarioError('sim.chaos: the body ended before the first fault; await the result of sim.chaos()');
   }
 
-  /** Schedules the faults, and returns the ms after which all have ended. */
+  /** Schedules the faults, and returns the time in milliseconds until all have ended. */
   schedule(count: number, options: ChaosOptions): number {
     const { world } = this.loop.run;
     const { streams } = world.kernel;
@@ -63,7 +66,7 @@ export class Chaos {
     checkOptions('sim.chaos', options, { kinds: listOf(kind, Infinity, 1), killTasks: FLAG });
     const { kinds = KINDS_DEFAULT, killTasks = false } = options;
     const clients = world.applications.outside.map(({ name }) => name);
-    // The first machine is that of the body.
+    // Skip the first machine, which runs the test body.
     const apps = clients.slice(1);
     const ground: Ground = {
       ...base,
@@ -80,7 +83,7 @@ export class Chaos {
   private scheduleFault(number: number, rows: readonly ChaosRow[], ground: Ground): number {
     const random = this.loop.run.world.kernel.streams.named(`chaos/${number}`);
     const entries = random.pick(rows).draw(random, ground);
-    // Round times would always meet a task's timers in the same phase.
+    // Add a random offset: faults at round times would always hit a task's timers in the same phase.
     const shiftMicros = random.below(FIRST_MS * MICROS_PER_MS);
     const ends = entries.map((entry) => {
       const atMs = 'atMs' in entry.when ? entry.when.atMs : 0;
@@ -102,7 +105,10 @@ export class Chaos {
       this.loop.schedule(forMs * MICROS_PER_MS + 1, () => this.restart(number, report.targets ?? []));
   }
 
-  /** Without a restart policy, a few faults would leave no server. */
+  /**
+   * Restarts the servers that a fault left dead. Without a restart policy, a few faults would otherwise kill every
+   * server.
+   */
   private restart(number: number, targets: readonly string[]): void {
     const { run } = this.loop;
     for (const { name, machine, state } of run.world.servers)

@@ -1,4 +1,4 @@
-/** Tells the code of a script from all other code of the process, across promises and callbacks. */
+/** Distinguishes a script's code from all other code in the process, across promises and callbacks. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { ScriptProcess } from './scriptProcess.ts';
 
@@ -7,7 +7,7 @@ const storage = new AsyncLocalStorage<ScriptProcess | undefined>();
 /** The simulated process whose code is running, or undefined outside a script. */
 export const currentProcess = (): ScriptProcess | undefined => storage.getStore();
 
-/** Runs `call`, and all that it starts, as code of this process. */
+/** Runs `call`, and all asynchronous work that it starts, as code of the simulated `process`. */
 export const inside = <Result>(process: ScriptProcess, call: () => Result): Result => storage.run(process, call);
 
 /** Runs `call` with the real clock and network. */

@@ -1,10 +1,12 @@
-/** Finds where two runs of one seed part. The simulation is deterministic, so it is at something that the script did. */
+/**
+ * Finds where two runs of one seed diverge. The simulation is deterministic, so the cause is an action of the script.
+ */
 import { MICROS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { Arrival } from '../../../sim/app/outside/arrivals.ts';
 import type { ExpandedScenario } from '../../../sim/index.ts';
 import { describeTarget } from '../../authoring/describeEntry.ts';
 
-/** Characters that are quoted from the start of a command, and around the first that differs. */
+/** The number of characters quoted from the start of a command, and around the first difference. */
 const QUOTED_MAX = 60;
 
 interface Action {
@@ -41,7 +43,7 @@ const quote = (action: Action | undefined, other: Action | undefined): string =>
   return `at ${atMicros / MICROS_PER_SECOND} s, ${excerpt.slice(0, 2 * QUOTED_MAX)}${excerpt.length > 2 * QUOTED_MAX ? '…' : ''}`;
 };
 
-/** The first action that differs, as each run has it. Null if the scripts did the same. */
+/** Returns the first differing action as it appears in each run, or null if the script behaved identically. */
 export const firstDifference = (one: ExpandedScenario, other: ExpandedScenario): readonly [string, string] | null => {
   const [first, second] = [actionsOf(one), actionsOf(other)];
   for (let index = 0; index < Math.max(first.length, second.length); index++) {

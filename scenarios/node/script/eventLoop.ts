@@ -2,7 +2,7 @@
  * The event loop of a script. Each turn of the real event loop either runs one of the script's callbacks, or advances
  * the simulation until one is due. Node.js runs the resulting ticks and microtasks between two turns.
  *
- * Always holds: simulated time stands still while the script can do anything, and while it waits for a module or a file.
+ * Invariant: simulated time does not advance while the script has work to do, or while it waits for a module or a file.
  * The script's timers are not events of the run, so a recording replays without them.
  */
 import timers from 'node:timers';
@@ -13,9 +13,9 @@ import { EventQueue } from '../../../sim/time/eventQueue.ts';
 import { KIND } from '../../../sim/time/kinds.ts';
 import { Later } from '../../../sim/time/simEvent.ts';
 
-/** Real time in which no module or file arrives, after which the script is taken to hang. */
+/** How long, in real time, the script may wait for a module or file before it is assumed to hang. */
 const STALL_MS_MAX = 30_000;
-/** The promises and clock readings of one turn, beyond which the script is taken to be in an endless loop. */
+/** The maximum number of promises and clock reads in one turn. Beyond it, the script is assumed to loop forever. */
 const STEPS_PER_TURN_MAX = 1_000_000;
 
 interface Waiter {
@@ -27,14 +27,14 @@ export class EventLoop {
   readonly run: InteractiveRun;
   /** The first failure. It is wrapped, because a script can throw `undefined`. */
   failure: { readonly error: unknown } | null = null;
-  /** `ending`: the body has returned or something has failed, and the current turn is the last. */
+  /** The state of the loop. `ending` means that the test body has returned or failed, and this turn is the last. */
   state: 'running' | 'ending' | 'ended' = 'running';
-  /** They are called after each turn, and fail the script by throwing. */
+  /** Callbacks that run after each turn. They fail the script by throwing. */
   readonly watchers: (() => void)[] = [];
   /** The unsettled promises of `import()`, and the unfinished requests to the file system. */
   readonly imports: Set<object> = new Set();
   readonly fileRequests: Set<object> = new Set();
-  /** False between turns, when only a module that is being loaded, or the callback of a file, can run. */
+  /** Whether a turn is in progress. Between turns, only a loading module or a file callback can run. */
   isInTurn = false;
   /** The number of `require` calls on the stack. */
   requireDepth = 0;
@@ -64,7 +64,7 @@ export class EventLoop {
     return () => void this.queue.cancel(event);
   }
 
-  /** Calls `call` once, as soon as the condition holds. It is tested after every event, so it must be cheap. */
+  /** Calls `call` once, as soon as `isMet` returns true. `isMet` runs after every event, so it must be cheap. */
   when(isMet: () => boolean, call: () => void): void {
     this.waiters.push({ isMet, call });
   }
@@ -84,7 +84,7 @@ export class EventLoop {
     return error;
   }
 
-  /** Calls code of the script, which fails if that throws. */
+  /** Calls script code, and fails the script if the code throws. */
   guard(call: () => void): void {
     try {
       call();
@@ -129,7 +129,10 @@ export class EventLoop {
     });
   }
 
-  /** Yields wherever microtasks must run. A watcher can resolve promises too. */
+  /**
+   * Runs the turns, yielding wherever microtasks must run. That includes after the watchers, which can resolve
+   * promises.
+   */
   private *turns(): Generator<void, void> {
     try {
       while (this.state === 'running') {
@@ -178,7 +181,7 @@ export class EventLoop {
     else event.fire();
   }
 
-  /** Advances until a callback is due, or the watchers have something new to see. */
+  /** Advances the simulation until a callback is due, or there is a new event or sample for the watchers. */
   private advance(): void {
     const { run, queue, waiters } = this;
     const { nextSampleMicros, world, events } = run;

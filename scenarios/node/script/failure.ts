@@ -31,7 +31,7 @@ export interface FailureSetup extends ScriptSetup {
   readonly modules: OwnModules;
 }
 
-/** An account names the flags of the command. */
+/** Notes that explain to a test's author the CLI flags that a run's account may mention. */
 const FLAG_NOTES = [
   ['--progress', '--progress is the option progress of simulate().'],
   ['--verbose', `--verbose is a flag of '${FAULTLINE} replay', for the recording.`],
@@ -39,7 +39,10 @@ const FLAG_NOTES = [
 
 const timeText = (ms: number): string => inWords(instant(ms));
 
-/** Equal for runs that fail in the same way: at one place of the test, or else with one message apart from numbers. */
+/**
+ * Returns a key that is equal for runs that fail in the same way: at the same location in the test, or else with the
+ * same message apart from numbers.
+ */
 const signatureOf = ({ failure, report }: ScriptResult): string | null => {
   if (failure === null) return null;
   if (failure.isInvariant === true) return failureClasses(report)[0]?.check ?? '';
@@ -73,7 +76,7 @@ const determinismLines = (first: ScriptResult, second: ScriptResult): readonly s
   ];
 };
 
-/** Returns a run that fails in the same way, and no longer does without any one of its random faults. */
+/** Returns a run that fails in the same way with a minimal subset of the random faults. */
 const shrink = async (setup: ScriptSetup, failed: ScriptResult): Promise<ScriptResult> => {
   let smallest = failed;
   const search = minimise<number, readonly number[], boolean>([...failed.randomFaults.keys()], function* (faults) {
@@ -116,7 +119,7 @@ const shrinkLines = (
 const saveLines = ({ saveTo, modules, servers }: FailureSetup, result: ScriptResult): readonly string[] => {
   const { recording, report, failure, steps, endedMicros } = result;
   if (saveTo === null || recording === null) return [];
-  // A replay cannot evaluate the test's assertions, and says so, as it does for a property that is a function.
+  // A replay cannot evaluate the test's assertions. It reports that, as it does for an inline property.
   const isOwn = failure?.isInvariant !== true;
   const test = steps.save(endedMicros, isOwn ? { text: messageOf(failure?.error), origin: failure?.error } : null);
   const message = thrownText(test.failure?.text.split('\n\n')[0]);
@@ -138,7 +141,7 @@ const saveLines = ({ saveTo, modules, servers }: FailureSetup, result: ScriptRes
 
 const messageOf = (thrown: unknown): string => String((thrown as Partial<Error> | null)?.message ?? inspect(thrown));
 
-/** Test runners print the message or the stack, so both get the text. */
+/** Appends text to an error's message and to its stack, since test runners may print either. */
 const withText = (thrown: unknown, text: string): Error => {
   const isError = typeof (thrown as Partial<Error> | null)?.stack === 'string' && Object.isExtensible(thrown);
   const error = isError ? (thrown as Error) : new Error(messageOf(thrown), { cause: thrown });
@@ -146,15 +149,15 @@ const withText = (thrown: unknown, text: string): Error => {
   const stack = [`${error.name}: ${message}`, ...framesOf(error)].join('\n');
   for (const [name, value] of Object.entries({ message, stack }))
     Reflect.defineProperty(error, name, { value, writable: true, configurable: true });
-  // Jest drops the message of a failed `node:assert` unless it is the author's own.
+  // Jest drops the message of a failed `node:assert` if it is marked as generated.
   if ('generatedMessage' in error) error.generatedMessage = false;
   return error;
 };
 
-/** Returns the test's own error, with the seed, the account of the run and the way to its recording. */
+/** Returns the test's error, extended with the seed, an account of the run and the command that opens its recording. */
 export const explainFailure = async (setup: FailureSetup, failed: ScriptResult): Promise<Error> => {
   const { seed } = failed.report;
-  // A body that has switched fake timers on cannot run again.
+  // A test body that has enabled fake timers cannot be rerun.
   const again = hasFakeTimers() ? null : await runScript(setup, seed, { faults: null });
   const isRepeatable = again !== null && signatureOf(again) === signatureOf(failed);
   const result = isRepeatable ? await shrink(setup, failed) : failed;
@@ -164,7 +167,7 @@ export const explainFailure = async (setup: FailureSetup, failed: ScriptResult):
   const paragraphs = [
     [seedLine(result), ...(isRepeatable ? shrinkLines(failed, result) : [])],
     again === null ? [] : determinismLines(failed, again),
-    // A matcher quotes the account itself, and without a fault or a command there is nothing to tell.
+    // Omit the account if a matcher has already quoted it, or if there was no fault or command to describe.
     messageOf(error).includes(account) || strikes.length + apps.length === 0 ? [] : [account],
     result.failure?.isInvariant === true ? [quotedEvidence(result.report)].filter(Boolean) : [],
     FLAG_NOTES.flatMap(([flag, note]) => (account.includes(flag) ? [note] : [])),

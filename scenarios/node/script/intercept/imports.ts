@@ -1,18 +1,18 @@
 /**
- * `import()` in a script. It cannot be replaced, and may wait for a thread or another process, which no hook shows. But its
- * promise can be recognised by the function that creates it.
+ * Tracks `import()` in a script. It cannot be replaced, and it may wait for a thread or another process, which no hook
+ * reveals. However, its promise can be recognised by the function that creates it.
  *
- * Always holds: the importing code continues in a turn of its own, in the order of the calls, whether or not the module
+ * Invariant: the importing code continues in a turn of its own, in the order of the calls, whether or not the module
  * was cached.
  */
 import { callSites, isInLoader } from '../callSites.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
-/** The creator of a promise may be below the dispatcher of hooks. */
+/** The number of stack frames needed to find a promise's creator, which may be below the hook dispatcher. */
 const CREATOR_FRAMES = 2;
 const FRAMES_MAX = 50;
 
-/** The functions of Node.js, Vite's module runner, vite-node and Vitest, each with its file. */
+/** Matches the name and file of the functions that implement `import()` in Node.js, Vite, vite-node and Vitest. */
 const IMPORTER =
   /^(?:importModuleDynamicallyCallback node:|dynamicRequest .*module-runner|request .*vite-node|import(?:Actual|Mock) .*vitest)/;
 
@@ -23,7 +23,7 @@ export const divert = (promise: Promise<unknown>, other: Promise<unknown>): void
   // oxlint-disable-next-line unicorn/no-thenable
   void Object.assign(promise, { constructor: undefined, then: other.then.bind(other) });
 
-/** Call it from `hook` for each new promise without a parent. */
+/** Tracks a promise if it comes from `import()`. Must be called from `hook` for each new promise without a parent. */
 export const watchImport = (
   process: ScriptProcess,
   promise: Promise<unknown>,

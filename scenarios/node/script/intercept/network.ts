@@ -1,7 +1,7 @@
 /**
- * The sockets of a script.
+ * Redirects a script's sockets to the simulated network.
  *
- * Always holds: a script reaches no real socket, and no other code reaches one with a simulated address.
+ * Invariant: a script never uses a real socket, and other code never connects a real socket to a simulated address.
  */
 import dgram from 'node:dgram';
 import http from 'node:http';
@@ -16,7 +16,10 @@ import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
 
 const MOCK_IT = 'mock it, or call it before or after simulate()';
 
-/** `net.connect` passes its arguments to `socket.connect` as one list. */
+/**
+ * Connects a real socket unless the address is simulated. The arguments are flattened because `net.connect` passes them
+ * to `socket.connect` as one array.
+ */
 const connectUnlessSimulated = ({ self, args, real }: Invocation): unknown => {
   const { host, port } = connectOptionsOf(args.flat());
   if (!isSimulatedAddress(String(host), Number(port))) return real(...args);
@@ -61,7 +64,7 @@ const interceptSockets = (): void => {
 
 export const interceptNetwork = (): void => {
   interceptSockets();
-  // Functions with another source than that of Node.js are the test's own mocks.
+  // A function whose source differs from Node.js's is a mock installed by the test, and is left alone.
   for (const [protocol, owner] of Object.entries({ http, https }))
     for (const name of ['get', 'request'] as const)
       if (

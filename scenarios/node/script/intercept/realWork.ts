@@ -15,13 +15,16 @@ const NEVER = new Promise(() => {});
 const FILE_REQUEST = /^(?:FSREQ|FILEHANDLECLOSEREQ)/;
 const TIMER = /^(?:Timeout|Immediate)$/;
 const HANDLE = /^(?:WORKER|FSEVENTWRAP|STATWATCHER)$/;
-/** Synchronous calls create these too, so they count only when they call back. */
+/**
+ * Matches the resource types of thread pool jobs. Synchronous calls create them too, so they count only when they call
+ * back.
+ */
 const JOB = /^(?:ZLIB|[A-Z\d]+REQUEST)$/;
 
-/** What to do when a resource calls back. */
+/** The action to run when each asynchronous resource calls back. */
 const completions = new WeakMap<object, () => unknown>();
 
-/** Names the function of Node.js that was called, and has the stack of its caller. */
+/** Returns the error for real asynchronous work. It names the Node.js function and carries the caller's stack. */
 const refusal = (type: string, sites: readonly NodeJS.CallSite[]): Error => {
   const caller = sites.findIndex((site) => !(site.getFileName() ?? 'node:').startsWith('node:'));
   const call = type === 'ZLIB' ? 'zlib' : (sites[caller - 1]?.getFunctionName() ?? type);
@@ -62,7 +65,7 @@ const resourceHook = createHook({ init: onResource, before: () => void completio
 let stopPromiseHook: (() => void) | null = null;
 let scripts = 0;
 
-/** The hooks slow down all promises of the process, so they are enabled only while a script runs. */
+/** Runs a script with the async hooks enabled. They slow down all promises, so they are on only while a script runs. */
 export const watchRealWork = async (runScript: () => Promise<void>): Promise<void> => {
   if (scripts++ === 0) {
     resourceHook.enable();

@@ -1,9 +1,9 @@
-/** Replaces a function of Node.js by one that behaves differently in a script, and as before anywhere else. */
+/** Replaces a Node.js function with a proxy that behaves differently in a script, and normally elsewhere. */
 import { runInThisContext } from 'node:vm';
 import { currentProcess } from '../context.ts';
 import type { ScriptProcess } from '../scriptProcess.ts';
 
-/** Jest gives a test a copy of `process`, on which Node.js emits nothing. */
+/** The real `process` object. Jest gives a test a copy, on which Node.js emits no events. */
 export const realProcess = runInThisContext('process') as NodeJS.Process;
 
 export type AnyFunction = (...args: readonly unknown[]) => unknown;
@@ -16,8 +16,8 @@ export interface Invocation {
 }
 
 /**
- * Jest loads this module anew for each test file, but shares the modules of Node.js. A library may hold the proxy of an
- * earlier file, so a later one keeps that proxy and takes over its traps.
+ * The key that identifies an installed proxy. Jest reloads this module for each test file, but shares Node.js's
+ * modules. A library may still hold an earlier file's proxy, so later files reuse that proxy and replace its traps.
  */
 const REPLACEMENT = Symbol.for('faultline.replacement');
 
@@ -32,11 +32,11 @@ interface Replaced extends AnyFunction {
   readonly _isMockFunction?: boolean;
 }
 
-/** The source text of a function, or of the one that it replaces. */
+/** Returns the source text of a function, or of the original if the function is a replacement. */
 export const sourceOf = (call: unknown): string =>
   String((call as Replaced | undefined)?.[REPLACEMENT]?.original ?? call);
 
-/** Puts a proxy in the place of `owner[name]`, unless that is missing or is a mock of the test. */
+/** Replaces `owner[name]` with a proxy, unless the function is missing or the test has mocked it. */
 export const replace = (owner: object, name: string, traps: ProxyHandler<AnyFunction>): void => {
   const current = Reflect.get(owner, name) as Replaced | undefined;
   if (typeof current !== 'function' || current._isMockFunction === true) return;
@@ -51,7 +51,7 @@ export const replace = (owner: object, name: string, traps: ProxyHandler<AnyFunc
   Reflect.set(owner, name, proxy);
 };
 
-/** Makes a script call `inScript` in place of `owner[name]`, and other code `elsewhere` if that is given. */
+/** Redirects calls of `owner[name]` to `inScript` inside a script, and to `elsewhere`, if given, outside it. */
 export const intercept = (
   owner: object,
   name: string,
@@ -67,7 +67,7 @@ export const intercept = (
     },
   });
 
-/** Makes a script call the functions of the same names in a simulated module. */
+/** Redirects a script's calls of the named functions to their counterparts in a simulated module. */
 export const redirect = (
   owner: object,
   names: readonly string[],

@@ -1,8 +1,8 @@
 /**
- * The DNS of a script. A library may keep a function of `node:dns` from before Faultline was loaded, as ioredis does with
- * `lookup`. So the guard is in the binding that all those functions use.
+ * Redirects a script's DNS lookups to the simulation. A library may keep a `node:dns` function from before Faultline
+ * was loaded, as ioredis does with `lookup`, so the guard is in the binding that all these functions use.
  *
- * Always holds: a script reaches no real resolver, and no other code reaches one with a simulated name.
+ * Invariant: a script never queries a real resolver, and other code never sends a simulated name to a real resolver.
  */
 import dns from 'node:dns';
 import { isIP } from 'node:net';
@@ -17,7 +17,7 @@ import { isSimulatedAddress, onlySimulated } from './simulatedAddresses.ts';
 const EAI_NONAME = -3008;
 
 interface Request {
-  /** Absent in the requests of `dns.promises`. */
+  /** The caller's callback. Absent in requests from `dns.promises`. */
   readonly callback?: AnyFunction;
   oncomplete(status: number, addresses: readonly string[]): void;
 }
@@ -30,14 +30,14 @@ const CALLS = {
 
 const binding = (realProcess as unknown as { binding(name: string): object }).binding('cares_wrap');
 
-/** Node.js sets `hostname` on each request before it sends it. */
+/** Guards DNS requests with a setter for `hostname`, which Node.js sets on each request before sending it. */
 const guardRequests = (type: string, call: string): void => {
   const isLookup = call === CALLS.GetAddrInfoReqWrap;
   Object.defineProperty((Reflect.get(binding, type) as { prototype: object }).prototype, 'hostname', {
     configurable: true,
     set(this: Request, value: string) {
       Object.defineProperty(this, 'hostname', { value, writable: true, enumerable: true, configurable: true });
-      // Such a request goes on to `getaddrinfo`, which is replaced.
+      // A lookup with a callback continues to `getaddrinfo`, which is intercepted separately.
       if (isLookup && this.callback !== undefined) return;
       const wayOut = isLookup
         ? "import 'faultline/test' before the library that calls it"
@@ -48,7 +48,7 @@ const guardRequests = (type: string, call: string): void => {
   });
 };
 
-/** Looking up an IP address asks no resolver. */
+/** Performs a real lookup unless the name is simulated. IP addresses are allowed, since they need no resolver. */
 const lookUpUnlessSimulated = ({ args, real }: Invocation, host: string, done: unknown): unknown =>
   isSimulatedAddress(host) && isIP(host) === 0
     ? void setImmediate(done as AnyFunction, onlySimulated('dns.lookup', host))
@@ -65,7 +65,7 @@ export const interceptResolver = (): void => {
       ),
     (call) => lookUpUnlessSimulated(call, String(call.args[1]), (call.args[0] as Request).callback),
   );
-  // A test's own ban on real lookups must not see the simulated ones.
+  // Intercept `dns.lookup` too, so that a test's own ban on real lookups does not block simulated lookups.
   intercept(
     dns,
     'lookup',

@@ -1,4 +1,7 @@
-/** The names and addresses of all deployments that this process has simulated. A client may keep one beyond its run. */
+/**
+ * The names and addresses of all deployments that this process has simulated. A client may still use them after its
+ * run.
+ */
 import type { World } from '../../../../sim/run/world.ts';
 import { isLoopback } from '../../../../sim/topology/addresses.ts';
 import { endpointsOf } from '../../live/endpoints.ts';
@@ -11,7 +14,7 @@ export const addSimulatedAddress = (host: string, port: number): void => {
   if (!isLoopback(name) && name !== 'localhost') portsByHost.set(name, (portsByHost.get(name) ?? new Set()).add(port));
 };
 
-/** Call it again after the run, in which machines can get new addresses. */
+/** Registers a deployment's addresses. Call it again after the run, since machines can get new addresses. */
 export const addDeployment = (world: World): void => {
   const { topology } = world.scenario;
   for (const { kind, name, port } of endpointsOf(topology)) {
@@ -21,7 +24,7 @@ export const addDeployment = (world: World): void => {
   }
 };
 
-/** Without `port`, whether the host is simulated with any port. */
+/** Returns whether the host and port are simulated. If `port` is omitted, any port matches. */
 export const isSimulatedAddress = (host: string, port?: number): boolean => {
   const ports = portsByHost.get(host.toLowerCase());
   return ports !== undefined && (port === undefined || ports.has(port));

@@ -1,4 +1,4 @@
-/** The randomness, files, output and uncaught errors of a script. */
+/** Intercepts a script's randomness, file access, output and uncaught errors. */
 import childProcess from 'node:child_process';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
@@ -33,7 +33,7 @@ const interceptRandomness = (): void => {
   redirect(crypto.webcrypto, ['getRandomValues', 'randomUUID'], (script) => script.crypto);
 };
 
-/** What Node.js leaves to threads is done immediately, so that it completes in the order of the calls. */
+/** Makes thread pool operations run synchronously, so that they complete in the order of the calls. */
 const interceptThreadPool = (): void => {
   const compressors = Object.keys(zlib).filter((name) => `${name}Sync` in zlib);
   redirect(zlib, compressors, ({ realm }) => zlibOf(realm));
@@ -45,7 +45,7 @@ const interceptThreadPool = (): void => {
     );
   }
   intercept(fs, 'open', ({ realm }, { args }) => answer(realm, args, () => invoke(fs, 'openSync', args.slice(0, -1))));
-  // Streams use the form with all six arguments.
+  // Streams call `fs.read` with all six arguments.
   intercept(fs, 'read', ({ realm }, { args, real }) => {
     const [, buffer, , , , done] = args;
     if (typeof done !== 'function') return real(...args);
@@ -57,7 +57,10 @@ const interceptThreadPool = (): void => {
   );
 };
 
-/** A module loader may compile in a child process, and keep a cache. */
+/**
+ * Forbids a function in a script, except while a module loads: a loader may compile in a child process and write a
+ * cache.
+ */
 const refuse = (owner: object, name: string, ...refusal: Parameters<ScriptProcess['refuse']>): void =>
   intercept(owner, name, (script, { args, real }) =>
     script.loop.imports.size + script.loop.requireDepth > 0 ? outside(() => real(...args)) : script.refuse(...refusal),
@@ -75,7 +78,7 @@ const refuseSideEffects = (): void => {
   );
 };
 
-/** Test runners collect output with real timers and channels. */
+/** Writes a script's output outside the simulation, because test runners collect it with real timers and channels. */
 const interceptOutput = (): void => {
   for (const name of CONSOLE)
     intercept(console, name, ({ loop }, { args, real }) => (loop.isSilent ? undefined : outside(() => real(...args))));
@@ -108,7 +111,7 @@ export const interceptSystem = (): void => {
   refuseSideEffects();
   interceptOutput();
   interceptUncaughtErrors();
-  // A test runner may give its tests an imitation of this module.
+  // Use the real `node:module`, since a test runner may give its tests a substitute.
   intercept(realProcess.getBuiltinModule('node:module').prototype, 'require', ({ loop }, { args, real }) => {
     loop.requireDepth++;
     try {
