@@ -1,6 +1,6 @@
 /**
- * The words of the wire, for scenarios that ask servers and read their answers: where it says "master" and "slave" they
- * use these names. Apart from `index.ts`, so that a scenario's data do not bring the simulator along.
+ * Re-exports the protocol strings that contain "master" or "slave", for scenarios that query servers. This is separate
+ * from `index.ts`, so that importing a scenario does not load the simulator.
  */
 export {
   COMMAND_SLAVEOF,

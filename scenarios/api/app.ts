@@ -1,4 +1,4 @@
-/** An application as a workload of a test. */
+/** Lets a test run the user's application as a workload. */
 import { said } from '../../engine/core/said.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { PROGRESS } from '../../sim/app/progress.ts';
@@ -16,7 +16,7 @@ export interface TestAppOptions extends AppOptions {
   readonly mocks?: FilePath;
 }
 
-/** One pattern of `--progress`, or a list. */
+/** The schema of the `progress` option: one `--progress` pattern or a list of them. */
 export const PATTERNS: Field = made('', (value, path) => readAs(PROGRESS, [value].flat(), path));
 
 const OPTIONS: Readonly<Record<keyof TestAppOptions, Field>> = {

@@ -1,12 +1,11 @@
 /**
- * fast-check's arbitraries for deployments and plans (`faultline/arbitraries`), for properties of one's own:
+ * fast-check arbitraries for deployments and plans (`faultline/arbitraries`), for custom property tests:
  *
  *     fc.assert(fc.property(scenarios({ durationMs: 20_000 }), fc.nat(1000), (scenario, seed) =>
  *       runScenario(scenario, seed).ledger.bugs === 0), { numRuns: 20 });
  *
- * What always holds: a topology can be laid out and a plan can strike it; both shrink to fewer nodes, fewer and earlier
- * entries. The same fast-check seed gives the same scenario. Needs fast-check 4, which whoever imports this has
- * installed.
+ * Every generated topology is valid, and its plan can be applied to it. They shrink to fewer nodes, and to fewer and
+ * earlier steps. The same fast-check seed gives the same scenario. Requires fast-check 4 to be installed.
  */
 import fc from 'fast-check';
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';

@@ -1,4 +1,4 @@
-/** The invariants, workloads and applications of a test, which it gives as functions or as files. */
+/** Loads a test's custom invariants, workloads and applications, which may be functions or files. */
 import { fileURLToPath } from 'node:url';
 import { said } from '../../engine/core/said.ts';
 import type { CheckFactory, WorkloadFactory } from '../../sim/index.ts';
@@ -44,7 +44,7 @@ export const BINARY_OPTIONS: Described<BinaryOptions> = {
   binaryModules: listOf(FREE_TEXT),
 };
 
-/** Throws `ConfigError` if a binary cannot be used. */
+/** Resolves the real server binaries that the options name. Throws `ConfigError` if a binary cannot be used. */
 const binariesIn = ({ binary = [], binaryModules = [] }: BinaryOptions): Pick<OwnModules, 'binaries'> =>
   [binary, binaryModules].flat().length === 0 ? {} : { binaries: testedBinaries([binary].flat(), binaryModules) };
 
@@ -62,19 +62,19 @@ export const CUSTOM_CODE: Described<CustomCode> = {
 
 /** Custom code that is ready to run. */
 export interface Loaded {
-  /** As the test gave it. */
+  /** The custom code options as the test passed them. */
   readonly given: CustomCode;
-  /** The files among it, which worker threads and replay commands can load too. */
+  /** The custom code that is in files, which worker threads and replay commands can load too. */
   readonly modules: OwnModules;
-  /** All of it, for this thread. */
+  /** All custom code, both files and functions, loaded in this thread. */
   readonly parts: LoadedOwn['parts'];
 }
 
-/** Addresses of the modules among `parts`. */
+/** Returns the file URLs of the items that are module paths. */
 export const addressesOf = (parts: readonly unknown[]): readonly string[] =>
   parts.filter(isPath).map((part) => urlOf(part).href);
 
-/** Rejects with `ScenarioError` if a file cannot be used. */
+/** Loads a test's custom code. Rejects with `ScenarioError` if a file cannot be used. */
 export const loadCode = async (given: CustomCode): Promise<Loaded> => {
   const { checks = [], workloads = [] } = given;
   const apps = await Promise.all(
@@ -96,7 +96,9 @@ export const loadCode = async (given: CustomCode): Promise<Loaded> => {
   return { given, modules, parts };
 };
 
-/** The same without waiting; null if there are files to load. */
+/**
+ * A synchronous `loadCode` for custom code that consists only of functions. Returns null if there are files to load.
+ */
 export const inlineCode = (given: CustomCode): Loaded | null => {
   const { checks = [], workloads = [] } = given;
   if (!checks.every(isFunction) || !workloads.every(isFunction)) return null;

@@ -25,7 +25,7 @@ export const deployment = (...files: readonly FilePath[]): Topology => {
   checkArgument('deployment', 'files', files, listOf(PATH, Infinity, 1));
   const paths = files.map(pathOf);
   const [first = ''] = paths;
-  // Names in messages are short where there is one file.
+  // A single file is identified by its base name, to keep messages short.
   if (paths.length === 1)
     return importDeployment([{ file: basename(first), text: readTextFile(first) }], readerBeside(dirname(first)));
   return importDeployment(

@@ -1,10 +1,10 @@
 /**
  * Runs a scenario with many seeds, for a test.
  *
- * Each worker thread loads custom invariants and workloads for itself. Functions cannot be sent to a worker: with any of
- * these all runs use this thread, and `notes` says so. A property always runs here.
+ * Each worker thread loads the custom invariants and workloads itself. Functions cannot be sent to a worker, so if any
+ * is passed, all runs use the calling thread and `notes` reports that. A property always runs in the calling thread.
  *
- * Always holds: results are in the order of their seeds, whatever the number of workers.
+ * Invariant: results are in the order of their seeds, whatever the number of workers.
  */
 import { guarded, unguarded } from '../../sim/text/command.ts';
 import { availableParallelism } from 'node:os';
@@ -72,7 +72,7 @@ export interface Exploration {
   readonly failed: readonly FailedRun[];
   /** Data loss and downtime of every run. `outcome` is `null` if the run ended with an error. */
   readonly outcomes?: readonly { readonly seed: number; readonly outcome: RunOutcome | null }[];
-  /** What no run exercised. Use it to detect a search that passed without testing anything. */
+  /** The behaviour that no run exercised. Use it to detect a search that passed without testing anything. */
   readonly never: NeverExercised;
   /** Notes on how the runs were executed. */
   readonly notes: readonly string[];
@@ -87,7 +87,7 @@ export class FoundFailure extends Error {
     const cause = exploration.failed.find((run) => run.cause !== undefined)?.cause;
     super(failureText(exploration), cause === undefined ? {} : { cause });
     this.exploration = exploration;
-    // Test runners print enumerable fields, and this one has the outcome of every run.
+    // Hide `exploration`, which holds the outcome of every run, because test runners print enumerable fields.
     Object.defineProperty(this, 'exploration', { enumerable: false });
   }
 }
@@ -117,7 +117,7 @@ export const explore = async (options: ExploreOptions): Promise<Exploration> => 
   const { checks = [], workloads = [], saveTo = SAVED_IN } = options;
   const chosen = chosenScenario(options);
   const seeds = seedsOf(options.seeds);
-  // A workload may be meant by its name in the plan.
+  // The plan may refer to a custom workload by name, so it can be checked now only if there is none.
   if (workloads.length === 0) checkScenario(chosen);
   const property = await propertyOf(options);
   const code = await loadCode(options);
@@ -223,13 +223,13 @@ const runAll = async (
   for (const seed of seeds) {
     results.push(runSeed(scenario, seed, parts, bugs));
     onProgress(results.length);
-    // Other pending work gets a turn.
+    // Yield to other pending promises.
     await Promise.resolve();
   }
   return results;
 };
 
-/** The result with the property's failures, and what the property threw. */
+/** Evaluates the property on a run. Returns the result with the property's failures added, and any error it threw. */
 const withVerdict = async (
   result: SeedResult,
   property: AnyProperty | null,

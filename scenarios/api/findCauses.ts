@@ -1,4 +1,4 @@
-/** `findCauses`: what the loss or downtime of a run depends on, by experiment. */
+/** `findCauses` finds the causes of a run's data loss or downtime by experiment. */
 import { availableParallelism } from 'node:os';
 import { drawnScenario } from '../../sim/fault/expandPlan.ts';
 import { redactSecrets, runScenario } from '../../sim/index.ts';

@@ -1,6 +1,6 @@
 /**
- * What `import 'faultline'` gives on Node.js. `docs/reference/library.md` is the manual. Most tests need only `simulate` from
- * `faultline/test`, or these functions:
+ * The exports of `faultline` on Node.js, documented in `docs/reference/library.md`. Most tests need only `simulate`
+ * from `faultline/test`, or these functions:
  *
  * - `explore` runs a scenario with many seeds, and `expectHolds` throws if one of them failed.
  * - `runScenario` runs it once, and `findCauses` finds what its loss or downtime depends on.
@@ -9,7 +9,7 @@
  * - `up` serves a deployment on real ports, for tests that make their own connections.
  * - `defineScenario` describes a scenario of your own.
  *
- * `faultline/vitest` and `faultline/matchers` have matchers for their results.
+ * `faultline/vitest` and `faultline/matchers` provide matchers for run reports, explorations and deployment checks.
  */
 export { explore, expectHolds } from './explore.ts';
 export { runScenario } from './runScenario.ts';
@@ -20,7 +20,7 @@ export { checkDeployment } from './libraryCheck.ts';
 export { up } from './up.ts';
 export { defineScenario } from '../index.ts';
 
-// Their options and results.
+// The options and results of the main functions.
 export { type Exploration, type ExploreOptions, FoundFailure } from './explore.ts';
 export { App, type TestAppOptions } from './app.ts';
 export type { AppOptions } from '../node/app/js/loadApp.ts';

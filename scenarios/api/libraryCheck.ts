@@ -83,7 +83,10 @@ export const checkDeployment = async (
 const withText = (file: FilePath | DeploymentFile): DeploymentFile =>
   isPath(file) ? { file: pathOf(file), text: readTextFile(pathOf(file)) } : file;
 
-/** A row's worst loss and worst downtime may come from different seeds, so each measurement is traced to its own run. */
+/**
+ * Wraps a runner to record which run produced each measurement. A fault's worst loss and worst downtime may come from
+ * different seeds.
+ */
 const remembering = (inner: CheckRunner, code: Loaded): { readonly runner: CheckRunner; readonly origin: Origin } => {
   const made = new WeakMap<Measurement<unknown>, CheckJob>();
   return {

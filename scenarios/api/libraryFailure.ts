@@ -1,4 +1,4 @@
-/** What a failed exploration says: enough to see what happened, and to see it again. */
+/** Formats the failures of an exploration: what happened in each failed run, and how to reproduce it. */
 import type { NeverExercised } from '../../sim/explore/coverage.ts';
 import type { RunOutcome } from '../../sim/outcome/outcome.ts';
 import type { PlanEntry, PlanTime } from '../../sim/scenario.ts';
@@ -19,11 +19,11 @@ export interface FailedRun {
   readonly failures: readonly string[];
   /** The run's data loss and downtime. Absent if the run ended with an error. */
   readonly outcome?: RunOutcome;
-  /** What happened in the run. Absent like `outcome`. */
+  /** An account of what happened in the run. Absent if the run ended with an error. */
   readonly account?: RunAccount;
-  /** If your code threw an error: its stack frames, innermost first. */
+  /** The stack frames of an error that your code threw, innermost first. Empty if it threw none. */
   readonly frames: readonly string[];
-  /** If the property threw: what it threw, such as a failed assertion. */
+  /** The value that the property threw, if any, such as a failed assertion. */
   readonly cause?: unknown;
   /** The command that replays the run, or `null` if the run was not saved. */
   readonly replay: string | null;
@@ -41,7 +41,7 @@ interface Told {
   readonly never: Pick<NeverExercised, 'sometimes'>;
 }
 
-/** Runs that are told in full; of the others only the seeds. */
+/** The number of failed runs described in full. Further runs are listed only by seed. */
 const TOLD_MAX = 3;
 
 export const failureText = ({ scenario, runs, failed, notes, never: { sometimes = [] } }: Told): string => {
@@ -73,7 +73,7 @@ const runLines = ({
   '  plan:',
   ...plan.map((entry) => `    ${planLine(entry)}`),
   ...(replay === null ? [] : [`  reproduce: ${guarded(replay)}`]),
-  // Without functions that took part nobody could say whether a smaller run still fails.
+  // The shrink command lacks the test's inline functions, so it could not judge whether a smaller run still fails.
   ...(replay === null || hasOwn || frames.length > 0 ? [] : [`  shrink: ${shrinkLine(guarded(replay), appFlags)}`]),
   ...(hasOwn || replay === null ? [`  to reproduce in this test, with your custom code: seeds: [${seed}]`] : []),
 ];

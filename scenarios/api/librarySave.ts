@@ -1,6 +1,6 @@
 /**
- * A run of the library as a file, and the command that replays it. Functions cannot be saved: the file only records that
- * they took part.
+ * Saves a run made through the library, and builds the command that replays it. Functions cannot be saved: the file
+ * only records that they were used.
  */
 import { errorClass, failureClasses } from '../../sim/explore/failureClass.ts';
 import { type ExpandedScenario, type ResolvedScenario, expandScenario, redactSecrets } from '../../sim/index.ts';
@@ -18,7 +18,7 @@ import { ownFlags } from '../node/runner/savedOwn.ts';
 /** Where runs are saved by default. */
 export const SAVED_IN = 'faultline-failures';
 
-/** A workload that is a function is in no file, and without it the replay would be another run. */
+/** Whether a run can be saved. A workload passed as a function cannot be, and the replay would differ without it. */
 export const canBeSaved = ({ given: { workloads = [] } }: Loaded): boolean => !workloads.some(isFunction);
 
 /** Writes the run into `directory`, which it creates, and returns the replay command. `result` includes the property's verdict. */
@@ -49,7 +49,7 @@ export const saveSeed = (
   return replayFile(file, { ...modules, property: addressesOf([property])[0] ?? null });
 };
 
-/** What runs were made of. */
+/** The inputs needed to repeat and save a run. */
 export interface Setup {
   readonly scenario: ResolvedScenario;
   /** The scenario's name if it is built in, or null. */
@@ -58,7 +58,10 @@ export interface Setup {
   readonly saveTo: string | null;
 }
 
-/** The command that reproduces a run that was not saved, which is repeated and saved if that is needed. Null if there is none. */
+/**
+ * Returns the command that reproduces an unsaved run, first repeating and saving the run if necessary. Returns null if
+ * no command can reproduce it.
+ */
 export const commandFor = ({ scenario, builtIn, code, saveTo }: Setup, seed: number): string | null => {
   const { checks = [], workloads = [], bugs = [] } = code.given;
   if (builtIn !== null && checks.length + workloads.length + bugs.length === 0)

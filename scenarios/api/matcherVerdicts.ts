@@ -16,9 +16,9 @@ import { failureText } from './libraryFailure.ts';
 export type Result = RunReport | Exploration | DeploymentCheck;
 
 export interface Verdict {
-  /** Null: there is no evidence either way. */
+  /** Whether the assertion is met, or null if there is no evidence either way. */
   readonly isMet: boolean | null;
-  /** The explanation. It may save a run, so it is produced only for a failed assertion. */
+  /** Returns the lines of the explanation. This may save a run, so it is called only for a failed assertion. */
   lines(): readonly string[];
 }
 
@@ -40,7 +40,7 @@ export interface Bound<Value> {
 interface Case {
   readonly name: string;
   readonly seed: number;
-  /** Null: the run has no outcome, because it ended with an error. */
+  /** The data loss and downtime, or null if the run ended with an error. */
   readonly quantities: Quantities | null;
 }
 
@@ -52,7 +52,7 @@ const RESULT = fitting(said`the result of runScenario, explore or checkDeploymen
   ].some((names) => names.every((name) => hasField(value, name))),
 );
 
-/** Throws `ScenarioError` for any other value. */
+/** Checks that a matcher received a run report, an exploration or a deployment check. Throws `ScenarioError` if not. */
 export const resultOf = (matcher: string, received: unknown): Result => {
   checkArgument(matcher, 'received', received, RESULT);
   return received as Result;
@@ -72,20 +72,24 @@ const casesOf = (result: Result, quantity: Bound<unknown>['quantity']): readonly
       seed,
       quantities: quantitiesOf(outcome),
     }));
-  // A twin has no runs of its own. As with `--require`, no failover can answer the loss of the only host.
+  // Skip faults that reuse another fault's runs. Like `--require`, ignore downtime when the only host is lost, since no
+  // failover could help.
   return result.report.faults
     .filter(({ sameAs, isSharedHost }) => sameAs === undefined && (quantity !== 'downtime' || isSharedHost !== true))
     .map(({ cell, seed, outcome }) => ({ name: cell, seed, quantities: outcome }));
 };
 
-/** Why a check is no evidence about all its faults, or null. */
+/** Returns why a deployment check does not cover all its faults, or null if it does. */
 const gapIn = ({ report: { unserved, outcome } }: DeploymentCheck): string | null => {
   if (unserved !== undefined) return `the deployment serves no clients even without faults: ${unserved}`;
   const missing = [...outcome.coverage.notRun, ...outcome.coverage.partlyRun];
   return missing.length === 0 ? null : `these faults were not run with all their seeds: ${missing.join(', ')}`;
 };
 
-/** As with `--require`, what is not modelled must be accepted. Storage affects only data loss. */
+/**
+ * Returns a message if the deployment has unmodelled parts that were not accepted, as `--require` does. Unmodelled
+ * storage affects only data loss.
+ */
 const omittedIn = (check: DeploymentCheck, quantity: Bound<unknown>['quantity']): string | null => {
   const accepted = originOf(check)?.accepted ?? [];
   const names = [...new Set(check.report.outcome.scope.omissions.map(({ name }) => name))].filter(
@@ -96,13 +100,13 @@ const omittedIn = (check: DeploymentCheck, quantity: Bound<unknown>['quantity'])
     : `the deployment has parts that are not modelled; to judge it without them, pass accept: ${JSON.stringify(names)}`;
 };
 
-/** A check keeps no accounts, and an exploration only those of its failed runs. */
+/** Returns the account of what happened in a run. Explorations keep this only for failed runs, and checks never do. */
 const accountIn = (result: Result, seed: number): RunAccount | undefined => {
   if ('traceHash' in result) return result.explanation?.account;
   return 'failed' in result ? result.failed.find((run) => run.seed === seed)?.account : undefined;
 };
 
-/** The seed, what happened, and the replay command. */
+/** Returns the lines that describe one run: its seed, what happened, and the replay command. */
 const caseLines = (
   result: Result,
   { name, seed: shown }: Case,
@@ -120,7 +124,7 @@ const caseLines = (
   ];
 };
 
-/** Whether every run is within the bound. The explanation is about the worst one. */
+/** Judges whether every run is within the bound. The explanation describes the worst run. */
 export const isWithin = <Value>(result: Result, bound: Bound<Value>): Verdict => {
   const gap = 'findings' in result ? (gapIn(result) ?? omittedIn(result, bound.quantity)) : null;
   if (gap !== null) return unknown(gap);
@@ -178,7 +182,7 @@ const checkHolds = (check: DeploymentCheck): Verdict => {
   );
   const rowLines = (): readonly string[] => {
     if (row === undefined) return [];
-    // The row's own seed is that of its worst run, and a problem names its seed.
+    // Prefer the seed that the problem names, because the row's seed is that of its worst run.
     const seed = Number(
       row.problemPhrases?.flatMap((one) => (typeof one === 'string' ? [] : [one.values['seed']]))[0] ?? row.seed,
     );

@@ -4,7 +4,7 @@
  *     expect.extend(matchers);
  *     expect(await explore({ scenario: 'sentinel/primary-killed', seeds: 10 })).toRecoverWithin('10s');
  *
- * Always holds: a matcher passes only on evidence. What was not measured fails it, with or without `.not`.
+ * Invariant: a matcher passes only on evidence. What was not measured fails it, with or without `.not`.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -20,15 +20,21 @@ import { type Bound, type Verdict, holds, isWithin, resultOf } from './matcherVe
 /** A length of simulated time, such as `500ms`, `10s` or `2m`. */
 export type Duration = `${number}${'ms' | 's' | 'm'}`;
 
-/** The matchers, as `expect(result)` has them. Each fails if there were no runs, also under `.not`. */
+/** The matchers available on `expect(result)`. Each fails if there were no runs, even under `.not`. */
 export interface FaultlineMatchers<Result = void> {
-  /** Every run satisfied its invariants, expectations and property; or the check is `ok`. */
+  /** Asserts that every run satisfied its invariants, expectations and property, or that a deployment check is `ok`. */
   toHold(): Result;
-  /** No run lost an acknowledged write. Fails if data loss was not measured. */
+  /** Asserts that no run lost an acknowledged write. Fails if data loss was not measured. */
   toLoseNoWrites(): Result;
-  /** Every loss is limited to the writes of this period, like `--require 'rpo<=1s'`. Fails if data loss was not measured. */
+  /**
+   * Asserts that no loss covers more than `period` of writes, like `--require 'rpo<=1s'`. Fails if data loss was not
+   * measured.
+   */
   toLoseAtMost(period: Duration): Result;
-  /** Service returned automatically, after no more downtime than this, like `--require 'rto<=10s'`. Fails if downtime was not measured. */
+  /**
+   * Asserts that service returned automatically within `downtime`, like `--require 'rto<=10s'`. Fails if downtime was
+   * not measured.
+   */
   toRecoverWithin(downtime: Duration): Result;
 }
 
@@ -77,7 +83,7 @@ const matcher = (
     if (!takesTime && expected.length > 0) throw new ScenarioError(said`${name}: takes no arguments`);
     const { isMet, lines } = judge(resultOf(name, received), takesTime ? msOf(name, expected[0]) : 0);
     const call = `expect(result)${isNot ? '.not' : ''}.${name}(${takesTime ? `'${String(expected[0])}'` : ''})`;
-    // The runner inverts `pass` under `.not`.
+    // The test runner inverts `pass` under `.not`, so `isNot` makes an unmeasured result fail either way.
     return { pass: isMet ?? isNot, message: () => [call, '', ...lines()].join('\n') };
   };
 

@@ -1,4 +1,4 @@
-/** Files that a test names. */
+/** Validates and converts the file paths and URLs that tests pass to the library. */
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { said } from '../../engine/core/said.ts';
@@ -16,7 +16,7 @@ export const isPath = (value: unknown): value is FilePath =>
 
 export const PATH: Field = fitting(said`a path or a file URL`, isPath);
 
-/** A relative path stays relative, so that messages show it as it was written. */
+/** Converts a file URL to a path. A relative path stays relative, so that messages show it as it was written. */
 export const pathOf = (file: FilePath): string =>
   typeof file === 'string' && !file.startsWith('file:') ? file : fileURLToPath(file);
 

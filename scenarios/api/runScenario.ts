@@ -1,4 +1,7 @@
-/** The functions of the simulator that take one scenario, for a test: they also take its name, and check their arguments. */
+/**
+ * Public wrappers of the simulator's single-scenario functions. They also accept a scenario's name, and validate their
+ * arguments.
+ */
 import { said } from '../../engine/core/said.ts';
 import {
   type AsyncRun,
@@ -146,7 +149,9 @@ export function shrink(
   run: Run,
   options?: ShrinkOptions,
 ): Shrunk;
-/** The same with a `run` that returns a promise, as it does with an application or an asynchronous property. */
+/**
+ * Shrinks a failing run with an asynchronous `run` function, as needed for an application or an asynchronous property.
+ */
 export function shrink(
   scenario: ScenarioSource,
   seed: number,

@@ -1,7 +1,8 @@
 /**
- * What an experiment keeps of a run, the harms in it, and whether one run is clearly better than another.
+ * Extracts the results of a run that experiments compare, lists what went wrong in it, and decides whether one run is
+ * clearly better than another.
  *
- * Always holds: a run in which a fault missed, writes went unverified or clients were not served shows no gain.
+ * Invariant: a run is no improvement if a fault missed its target, writes went unverified or clients were not served.
  */
 import { downtimeLengths, probesLostMs, worstGroup } from '../outcome/availability.ts';
 import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
@@ -23,7 +24,10 @@ export interface Observation {
   readonly unverified: number;
   /** The time from the first lost write to the last. */
   readonly lossSpanMs: number;
-  /** The deployment's downtime, or `null` if it was not measured. An endless one counts until the end of the run. */
+  /**
+   * The deployment's downtime, or `null` if it was not measured. An outage that never ends counts to the end of the
+   * run.
+   */
   readonly downtimeMs: number | null;
   /** Whether the downtime never ended. */
   readonly isEndless: boolean;
@@ -46,12 +50,12 @@ export type Harm =
   | { readonly kind: 'loss' | 'downtime' | 'redundancy' }
   | { readonly kind: 'invariant'; readonly name: string };
 
-/** A gain leaves at most this share of a harm. */
+/** The largest fraction of the data loss or downtime that may remain for a change to count as an improvement. */
 const LEFT_MAX = 2 / 3;
-/** Timing alone moves a loss by a few writes, so a smaller one must vanish. */
+/** The fewest saved writes that count as an improvement, unless the loss vanishes. Timing alone can save a few. */
 const WRITES_MIN = 10;
 
-/** A server that is still shutting down has not yet lost what it will. */
+/** Step outcomes that count as unfinished: a server that is still shutting down may yet lose data. */
 const UNFINISHED: readonly string[] = ['strike.terminating'];
 
 export const observe = (report: RunReport): Observation => {
@@ -85,7 +89,9 @@ export const observe = (report: RunReport): Observation => {
   };
 };
 
-/** How much of a harm a run has: writes, ms or replicas, and 1 for a violated invariant. */
+/**
+ * Returns the size of a harm in a run: lost writes, ms of downtime, missing replicas, or 1 for a violated invariant.
+ */
 export const amountOf = (run: Observation, harm: Harm): number => {
   switch (harm.kind) {
     case 'loss':
@@ -99,7 +105,7 @@ export const amountOf = (run: Observation, harm: Harm): number => {
   }
 };
 
-/** The harms of a run, the gravest first. */
+/** Returns what went wrong in a run, the most serious first. */
 export const harmsIn = (run: Observation): readonly Harm[] => {
   const measured: readonly Harm[] = run.isEndless
     ? [{ kind: 'downtime' }, { kind: 'loss' }]
@@ -112,14 +118,14 @@ export const harmsIn = (run: Observation): readonly Harm[] => {
   ].filter((harm) => amountOf(run, harm) >= (harm.kind === 'downtime' ? LATE_MS : 1));
 };
 
-/** Whether the second amount is smaller by more than a change of timing explains. */
+/** Whether `after` is smaller than `before` by more than timing differences could explain. */
 export const isClearlyLess = ({ kind }: Harm, before: number, after: number): boolean => {
   if (after >= before) return false;
   if (kind === 'downtime') return after <= before * LEFT_MAX && before - after >= LATE_MS;
   return kind !== 'loss' || after === 0 || (after <= before * LEFT_MAX && before - after >= WRITES_MIN);
 };
 
-/** The harms that the second run clearly has more of. A loss that could not be verified before is not new. */
+/** Returns the harms, such as data loss or downtime, that are clearly larger in `after` than in `before`. */
 export const worsened = (before: Observation, after: Observation): readonly Harm[] =>
   harmsIn(after).filter(
     (harm) =>
@@ -136,14 +142,14 @@ export const isComparable = (before: Observation, after: Observation): boolean =
   (before.isEndless || !after.isEndless);
 
 /**
- * Whether a setting may be advised at this price. Rejecting writes is better than losing them, but not for longer than
- * the saved writes took. A shorter downtime is never worth a clearly larger loss.
+ * Whether a setting's side effects are small enough to recommend it. Rejecting writes is better than losing them, but
+ * not for longer than the period of the writes that it saves. Less downtime never justifies a clearly larger loss.
  */
 export const isAffordable = (before: Observation, after: Observation): boolean => {
   const savedMs = before.lost === 0 ? 0 : before.lossSpanMs * (1 - after.lost / before.lost);
   return worsened(before, after).every((harm) => {
     if (harm.kind === 'downtime') return amountOf(after, harm) - amountOf(before, harm) <= savedMs;
-    // Any failover can lose the last writes, which a run without one has left unverified.
+    // Any failover can lose the last writes. Accept that if the original run could not verify all its writes.
     return harm.kind === 'loss' && before.unverified > 0 && after.lossSpanMs <= 2 * LATE_MS;
   });
 };

@@ -1,7 +1,7 @@
 /**
  * Experiments on placement: processes leave shared machines, machines spread over zones, and sentinels are added.
  *
- * Always holds: no machine is added to a plan with a partition, whose sides would not include it.
+ * Invariant: no machine is added to a plan with a partition, whose sides would not include it.
  */
 import { said } from '../../engine/core/said.ts';
 import { costOfFix } from '../importers/fix/fix.ts';
@@ -29,7 +29,9 @@ const withMachine = (machines: readonly MachineSpec[], name: string, beside: str
   { name, zone: machines.find((one) => one.name === beside)?.zone ?? '', address: freeAddress(machines) },
 ];
 
-/** A primary stays, since other processes refer to its address. */
+/**
+ * Returns a fix that gives co-located processes their own machines. A primary stays, as others refer to its address.
+ */
 const apart = (topology: Topology): readonly Change[] => {
   const rankOf = (process: ProcessSpec): number =>
     process.kind === 'sentinel' ? 2 : Number(directiveOf(process, 'replicaof') !== null);
@@ -48,7 +50,7 @@ const apart = (topology: Topology): readonly Change[] => {
   ];
 };
 
-/** Clients then reach the process by its own name. */
+/** Moves a process to a new machine, and makes clients address it by its process name. */
 const moveOut = (scenario: ExpandedScenario, { name, machine, port }: ProcessSpec): ExpandedScenario => {
   const { topology, workload } = scenario;
   const own = `${name}-machine`;
@@ -69,7 +71,7 @@ const moveOut = (scenario: ExpandedScenario, { name, machine, port }: ProcessSpe
   };
 };
 
-/** Copies of the last sentinel, without the directives that identify it. */
+/** Returns a fix that adds sentinels up to three: copies of the last sentinel, without its identifying directives. */
 const moreSentinels = (topology: Topology): readonly Change[] => {
   const sentinels = sentinelsOf(topology);
   const model = sentinels.at(-1);
@@ -110,7 +112,10 @@ const moreSentinels = (topology: Topology): readonly Change[] => {
   ];
 };
 
-/** The data nodes take the zones in turn, and so do the sentinels. In a cluster, each layer of replicas is shifted. */
+/**
+ * Returns a fix that spreads data nodes, and separately sentinels, over the zones in turn. Each round is shifted by one
+ * zone, to separate a cluster's replicas from their primaries.
+ */
 const zones = (topology: Topology): readonly Change[] => {
   const names = [...new Set([...topology.machines.map(({ zone }) => zone), 'added-zone-1', 'added-zone-2'])];
   const zoneOf = new Map<string, string>();

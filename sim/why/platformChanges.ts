@@ -1,4 +1,4 @@
-/** Experiments on what surrounds the servers: containers, Kubernetes probes, versions, DNS and the size of the data. */
+/** Experiments on the servers' environment: containers, Kubernetes probes, versions, DNS and the dataset size. */
 import { said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import { costOfFix } from '../importers/fix/fix.ts';
@@ -10,7 +10,7 @@ import { type Change, editProcesses, editTopology, namesOf } from './change.ts';
 import { dataNodesOf, sentinelsOf } from '../importers/roles.ts';
 import { without } from '../topology/editProcess.ts';
 
-/** A change of all processes that have something. */
+/** A rule for a change that applies `edit` to every process for which `has` is true. */
 interface OfProcesses extends Pick<Change, 'id' | 'kind' | 'cost' | 'isProtective' | 'fits'> {
   readonly has: (process: ProcessSpec) => boolean;
   readonly label: (names: Wording) => Wording;

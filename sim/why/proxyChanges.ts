@@ -20,7 +20,7 @@ const FLAGS: readonly string[] = ['backup', 'disabled'];
 const OPTIONS: readonly string[] = ['inter', 'fastinter', 'downinter', 'rise', 'fall', 'weight', 'port'];
 const CLOSING: readonly string[] = ['on-marked-down', 'shutdown-sessions'];
 const FAST: readonly string[] = ['inter', '500', 'fastinter', '500', 'downinter', '500', 'rise', '1', 'fall', '1'];
-/** Checks that notice a change within this time are fast enough. */
+/** Health checks that detect a server's change of state within this time need not be made faster. */
 const NOTICE_MS = 3000;
 
 export const proxyChanges = (topology: Topology): readonly Change[] => {
@@ -85,7 +85,7 @@ export const proxyChanges = (topology: Topology): readonly Change[] => {
   ];
 };
 
-/** Without `resolvers`, HAProxy looks a server's name up only when it starts. */
+/** Returns a fix that adds `resolvers`, without which HAProxy looks up server names only at start-up. */
 const resolverFix = (proxies: readonly ProcessSpec[]): readonly Change[] => {
   const servers = proxies.flatMap(writeBackendsOf).flatMap((backend) => backend.servers);
   if (servers.every(({ host, resolvers }) => isAddress(host) || resolvers !== null)) return [];
@@ -118,7 +118,7 @@ const withoutOption = (line: Words, option: Words): Words => {
   return index < 0 || !SERVER_LINES.includes(line[0] ?? '') ? line : line.toSpliced(index, option.length);
 };
 
-/** For the servers that get writes. Later options override earlier ones. */
+/** Appends options to the server lines of the write backends. Later options override earlier ones. */
 const withServerOptions = (proxy: ProcessSpec, options: Words): readonly Words[] => {
   const meant = new Set(writeBackendsOf(proxy).flatMap(({ servers }) => servers.map(({ line }) => line)));
   return proxy.directives.map((words, index) => (meant.has(index) ? [...words, ...options] : words));
@@ -129,7 +129,7 @@ const checksRole = (backend: Section): boolean =>
   (backend.servers.every(({ isChecked }) => isChecked) &&
     JSON.stringify(stepsOf(backend)).includes(roleWord('primary')));
 
-/** The new check comes before the first server of each backend for writes, and replaces that backend's own. */
+/** Replaces the health check of each write backend with a role check, inserted before its first server. */
 const withRoleCheck = (proxy: ProcessSpec, password: string | null): readonly Words[] => {
   const backends = writeBackendsOf(proxy);
   const { lines } = readProxyConfig(proxy.directives);

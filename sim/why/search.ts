@@ -2,8 +2,8 @@
  * The search for causes: runs the same seed again with one thing changed, then with groups of changes, and confirms
  * what helped on other seeds.
  *
- * Always holds: a set of changes is a cause of a harm only if it helps in every compared seed, by more than those seeds
- * differ among themselves, and if no member can be left out.
+ * Invariant: a set of changes counts as a cause only if it helps in every compared seed, by more than those seeds
+ * differ among themselves, and if every change in the set is needed.
  */
 import { LATE_MS } from '../outcome/spans.ts';
 import { minimise } from '../explore/minimise.ts';
@@ -11,24 +11,30 @@ import type { Change } from './change.ts';
 import type { Lab, Trials } from './lab.ts';
 import { type Harm, type Observation, amountOf, isAffordable, isClearlyLess, isComparable } from './observation.ts';
 
-/** The original seed and the next ones. */
+/** The maximum number of consecutive seeds to run unchanged, starting with the original seed. */
 const SEEDS_MAX = 7;
-/** The seeds with a harm must outnumber those without by this many. Otherwise any change of timing might remove it. */
+/**
+ * The margin by which seeds that show a problem must outnumber those that do not. Otherwise any change of timing might
+ * remove the problem.
+ */
 const LEAD_MIN = 3;
-/** Seeds are compared if they have at least this share of the harm, or, if too few do, any of it. */
+/**
+ * A seed is compared if it has at least this fraction of the original loss, downtime or other harm. If too few seeds
+ * do, any amount qualifies.
+ */
 const SIMILAR = 1 / 4;
-/** The runs that single changes leave for confirmation, and the runs that groups leave. */
+/** The number of runs reserved for confirmation while trying single changes, and while trying groups. */
 const RESERVE = { singles: 12, groups: 6 } as const;
 const GROUP_MAX = 4;
 
 export interface Finding {
   readonly harm: Harm;
-  /** The seeds that were run unchanged, and those of them that have the harm. */
+  /** The seeds that were run without changes. `harmed` lists the seeds in which `harm` occurred. */
   readonly seeds: readonly number[];
   readonly harmed: readonly number[];
   readonly isSteady: boolean;
   readonly causes: readonly (readonly Change[])[];
-  /** They helped with the original seed, and the budget ended before they were confirmed. */
+  /** The sets of changes that helped with the original seed, but were not confirmed before the budget ran out. */
   readonly unconfirmed: readonly (readonly Change[])[];
 }
 
@@ -45,7 +51,9 @@ export class Search {
     this.seed = seed;
   }
 
-  /** `changes`: those to try, the most promising first. `triesGroups`: also several at once. */
+  /**
+   * Finds the causes of each harm by trying `changes`, the most promising first. `triesGroups` also tries combinations.
+   */
   *find(harms: readonly Harm[], changes: readonly Change[], triesGroups: boolean): Trials<readonly Finding[]> {
     const { lab, seed } = this;
     if (harms.length === 0 || changes.length === 0) return [];
@@ -93,37 +101,40 @@ export class Search {
     }
   }
 
-  /** Whether the run with these changes is evidence, and has clearly less of the harm than any unchanged run. */
+  /** Whether the run with these changes is comparable, and has clearly less of `harm` than every unchanged run. */
   private helps({ harm, harmed }: Open, changes: readonly Change[], seed: number): boolean {
     const [before, after] = [this.unchanged(seed), this.lab.result({ changes, seed }) ?? null];
     if (before === null || after === null || !this.isEvidence(changes, before, after)) return false;
-    // Fewer writes may have been made, but none was saved.
+    // A total loss is no improvement: the count is lower only because fewer writes were made.
     if (harm.kind === 'loss' && after.isTotalLoss) return false;
     // The loss has only moved to a time when the clients have stopped.
     if (harm.kind === 'loss' && after.probesLostMs > after.lossSpanMs + LATE_MS) return false;
-    // It rejects writes until the replicas have synced, which shifts the clients' calls past a race.
+    // `min-replicas-to-write` rejects writes until replicas have synced, which can merely shift calls past a race.
     const shiftsClients = changes.some(({ id }) => id.startsWith('min-replicas-to-write='));
     if (harm.kind === 'invariant' && shiftsClients && after.lost >= before.lost) return false;
     const least = Math.min(...harmed.map((one) => amountOf(this.unchanged(one) ?? before, harm)));
-    // A setting without which there is no failover also keeps the replicas as they were.
+    // Check side effects for redundancy too: a change that prevents the failover also keeps the replicas in sync.
     const isPriced = changes.some(({ kind }) => kind === 'fix' || (kind !== 'step' && harm.kind === 'redundancy'));
     return isClearlyLess(harm, least, amountOf(after, harm)) && (!isPriced || isAffordable(before, after));
   }
 
-  /** Without one step, later ones may find no target. With other settings, every step must still take effect. */
+  /**
+   * Whether a changed run is a valid comparison. No further plan step may miss, unless the change removes a step, which
+   * can leave later steps without a target.
+   */
   private isEvidence(changes: readonly Change[], before: Observation, after: Observation): boolean {
     return (
       isComparable(before, after) && (after.misses <= before.misses || changes.some(({ kind }) => kind === 'step'))
     );
   }
 
-  /** Two sufficient causes hide each other, so changes that did not help alone are tried together. */
+  /** Tries combinations of the changes that did not help alone, because two sufficient causes mask each other. */
   private *groups(open: Open, changes: readonly Change[]): Trials<readonly (readonly Change[])[]> {
     const before = this.unchanged(this.seed) as Observation;
     const neutral = changes.filter((change) => {
       const after = this.lab.result({ changes: [change], seed: this.seed });
       if (change.isProtective === true || after === null || this.helps(open, [change], this.seed)) return false;
-      // A plan without any of its steps is harmless, even if it does more harm without one of them.
+      // Always include steps: removing all of them helps, even if removing just one makes the run worse.
       if (change.kind === 'step') return true;
       return after === undefined || (this.isEvidence([change], before, after) && isAffordable(before, after));
     });
@@ -138,7 +149,7 @@ export class Search {
     return found;
   }
 
-  /** Null: the budget has ended. */
+  /** Runs the changes with the original seed and returns whether they help, or null if the budget has run out. */
   private *tries(open: Open, changes: readonly Change[]): Trials<boolean | null> {
     const wanted = { changes, seed: this.seed };
     yield* this.lab.run([wanted], RESERVE.groups);
@@ -146,8 +157,8 @@ export class Search {
   }
 
   /**
-   * The fewest of these changes that help together; null if there are none, or the budget ends. Bisection finds each
-   * member in a logarithmic number of runs, and delta debugging then shows that each is needed.
+   * Returns a minimal subset of `pool` that helps, or null if there is none or the budget runs out. Bisection finds
+   * each member in a logarithmic number of runs, and delta debugging then shows that each is needed.
    */
   private *smallest(
     pool: readonly Change[],

@@ -1,9 +1,9 @@
-/** Finds the lines of a deployment's files that spell a directive: in a configuration file, a command or a JSON list. */
+/** Locates a directive in a deployment's files, whether in a configuration file, a command line or a JSON list. */
 import { configAlias, configName } from '../../engine/index.ts';
 import type { DeploymentFile } from '../importers/deployment/importDeployment.ts';
 import type { Words } from '../topology/editProcess.ts';
 
-/** What may stand between two words: spaces, quotes, and the commas and dashes of lists. */
+/** Matches the separators between two arguments: spaces, quotes, and the commas and dashes of lists. */
 const BETWEEN = `(?:[ \\t"',]+|["']?,?[ \\t]*\\r?\\n[ \\t]*(?:-[ \\t]+["']?|["']))`;
 
 const escaped = (word: string): string => word.replace(/[^\w\s]/g, '\\$&');
@@ -15,7 +15,7 @@ const patternOf = ([first = '', ...values]: Words): RegExp => {
   return new RegExp(`(?<![\\w-])(?:--)?(?:${names})${rest}(?![\\w.-])`, 'gi');
 };
 
-/** As `file:line`. Comments do not count. */
+/** Returns the `file:line` of each occurrence of the directives in `files`, ignoring comments. */
 export const placesOf = (lines: readonly Words[], files: readonly DeploymentFile[]): readonly string[] => [
   ...new Set(
     lines

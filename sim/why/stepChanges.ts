@@ -1,4 +1,7 @@
-/** Experiments on the plan: each step is removed. Equal steps at one time, such as both directions of a link, are one. */
+/**
+ * Experiments that each remove one plan step. Equal simultaneous steps, such as both directions of a link, are removed
+ * together.
+ */
 import { said } from '../../engine/core/said.ts';
 import { findKind } from '../fault/kinds.ts';
 import { targetPhrase } from '../fault/targetWords.ts';
@@ -9,12 +12,12 @@ import type { Wording } from '../text/phrase.ts';
 import { instant } from '../text/wording.ts';
 import type { Change } from './change.ts';
 
-/** Of a command. */
+/** The maximum number of words of a command shown in a step's label. */
 const WORDS_MAX = 4;
 
 const keyOf = (step: PlanEntry): string => JSON.stringify([step.when, step.do, step.target, step.with?.['argv']]);
 
-/** The event that a step waits for may have been caused by the step that is removed. */
+/** Marks an event-triggered step as `mayMiss`, since the removed step may have caused its event. */
 const optional = (step: PlanEntry): PlanEntry => ('after' in step.when ? { ...step, mayMiss: true } : step);
 
 export const stepChanges = ({ plan }: ExpandedScenario): readonly Change[] =>
@@ -34,7 +37,10 @@ export const stepChanges = ({ plan }: ExpandedScenario): readonly Change[] =>
     }),
   }));
 
-/** A step that has its time to itself is called by that time, as in the account. */
+/**
+ * Returns a short label that identifies a step by its time, as the run's account does, if no other step is near that
+ * time.
+ */
 const shortOf = ({ when, do: kind }: PlanEntry, others: readonly PlanEntry[]): Pick<Change, 'short'> => {
   if (!('atMs' in when) || others.some((other) => 'atMs' in other.when && Math.abs(other.when.atMs - when.atMs) < 100))
     return {};
