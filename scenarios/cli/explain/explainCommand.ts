@@ -1,4 +1,4 @@
-/** `faultline explain`: logs in, incidents out. The exit status is 1 only if `--scenario` does not reproduce them. */
+/** `faultline explain`: reports the incidents in logs. Exits with 1 only if `--scenario` does not reproduce them. */
 import { resolve } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -30,7 +30,7 @@ export interface ExplainFlags {
   readonly quiet?: boolean;
 }
 
-/** Longer paths would make the suggested command wider than a terminal. */
+/** The maximum length of the arguments repeated in the suggested command, so that it fits in a terminal. */
 const WORDS_LENGTH_MAX = 39;
 
 const windowOf = (flags: ExplainFlags): TimeWindow =>

@@ -1,4 +1,7 @@
-/** The report of logs as text: what its messages mean, the gravest incident with its evidence, the others, and what is not explained. */
+/**
+ * Formats the report of `explain`: the meanings of log messages, the most serious incident with its evidence, the other
+ * incidents, and the unexplained lines.
+ */
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import { groupBy } from '../../../sim/groupBy.ts';
@@ -29,7 +32,10 @@ const WIDTH_MAX = 100;
 const TIME_WIDTH = 10;
 const GAP = '  ';
 const EVIDENCE_WIDTH_MAX = 32;
-/** The first of these with which the report has no more lines is used. `rows`: of other incidents, and of lines not explained. */
+/**
+ * Report sizes, largest first. The first that fits the line limit is used. `rows` limits the lists of other incidents
+ * and of unexplained lines.
+ */
 const SIZES = [
   { events: 10, rows: 5, messages: 3 },
   { events: 7, rows: 3, messages: 3 },
@@ -38,7 +44,7 @@ const SIZES = [
 ] as const;
 const SENTENCES_MAX = 3;
 const LINES_MAX = 26;
-/** With the meanings of messages, it may have so many more. */
+/** The extra lines allowed for a report that includes explanations of log messages. */
 const MESSAGE_LINES = 10;
 const WHOLE = { events: Infinity, rows: Infinity, messages: Infinity };
 
@@ -54,11 +60,14 @@ type Row = readonly [first: string, text: string, evidence: readonly Place[]];
 
 const narrowed = (style: Style): Style => ({ ...style, width: Math.min(style.width, WIDTH_MAX) });
 
-/** Words that are longer than a line, such as addresses and paths, are broken too. */
+/** Wraps text to `width`, also breaking words that are longer than a line, such as addresses and paths. */
 const linesOf = (style: Style, text: string, width: number): readonly string[] =>
   wrapAnsi(wrap({ ...style, width: width + GAP.length }, text), width, { hard: true }).split('\n');
 
-/** A short report cites one line. Evidence that is too wide for its column gets a line of its own. */
+/**
+ * Formats rows with a column of log citations. The short report cites one log line per row. A citation that is too wide
+ * for the column goes on its own line.
+ */
 const tableText = (
   { style, folder, size }: Layout,
   rows: readonly Row[],
@@ -93,7 +102,7 @@ const tableText = (
     .join('\n');
 };
 
-/** Each day but `knownDay` has a heading. */
+/** Formats timestamped rows under a heading for each day. The first heading is omitted if it is `knownDay`. */
 const byDay = (
   layout: Layout,
   rows: readonly (readonly [atMs: number, text: string, evidence: readonly Place[]])[],
@@ -113,7 +122,7 @@ const byDay = (
     GAP,
   );
 
-/** A short report has one paragraph for each topic, without evidence. */
+/** Formats an incident's events and conclusions. The short report has one paragraph per topic, without citations. */
 const incidentText = (layout: Layout, incident: Incident): readonly string[] => {
   const { style, size, headline, messages } = layout;
   const elsewhere = [...headline, ...messages.slice(0, size.messages).map(({ next }) => next)];
@@ -139,7 +148,7 @@ const incidentText = (layout: Layout, incident: Incident): readonly string[] => 
   ];
 };
 
-/** `count`: of all, of which `text` may have only some. */
+/** Formats a titled section and notes how many items are hidden. `count` is the total; `text` may show fewer. */
 const section = ({ style, size }: Layout, title: string, text: string, count: number): string => {
   const rest =
     count > size.rows
@@ -153,7 +162,7 @@ const messageText = (layout: Layout, message: LoggedMessage, previous: LoggedMes
   const place = `${shown(citationsText([message], folder))}${message.count === 1 ? '' : ` ${say`(${message.count} times)`}`}`;
   const room = Math.max(style.width / 2, style.width - stringWidth(place) - GAP.length);
   const whole = shown(message.text).replaceAll(/\b([\da-f]{8})[\da-f]{32}\b/g, '$1');
-  // The start and the end of a long message identify it.
+  // Shorten a long message in the middle, since its start and end identify it.
   const words = whole.length <= room ? whole : `${whole.slice(0, room / 2 - 1)}…${whole.slice(-room / 2)}`;
   const labels = { meaning: say`Meaning`, causes: say`Usual causes`, next: say`Next step` };
   const rows = (['meaning', 'causes', 'next'] as const).map((part): Row => {
@@ -174,7 +183,7 @@ const messagesText = (layout: Layout): string => {
   ].join('\n\n');
 };
 
-/** It cites its first line. */
+/** Formats a statement as a bold heading, followed by a citation of its first supporting log line. */
 const headingText = ({ style, folder }: Layout, { phrase, lines }: CitedStatement): string => {
   const evidence =
     lines.length === 0 ? '' : ` ${style.colours.dim(`[${shown(citationsText(lines.slice(0, 1), folder))}]`)}`;
@@ -218,7 +227,7 @@ export const reportText = (given: Style, report: LogReport, isVerbose: boolean):
   return texts.find((text) => text.split('\n').length <= linesMax) ?? texts.at(-1) ?? '';
 };
 
-/** `more`: sentences that follow in the same paragraph. */
+/** Formats the paragraph on the limits of the analysis, with the sentences in `more` appended. */
 export const limitsText = (style: Style, report: LogReport, more: readonly string[]): string =>
   linesOf(style, [...limitPhrases(report).map((one) => worded(one)), ...more].join(' '), narrowed(style).width).join(
     '\n',

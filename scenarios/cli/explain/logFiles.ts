@@ -16,9 +16,9 @@ import { progressBar } from '../output/progress.ts';
 
 interface LogFile {
   readonly path: string;
-  /** 0 for a pipe. */
+  /** The size of the file, or 0 for a pipe. */
   readonly bytes: number;
-  /** A file that the user has named must be readable. One in a folder may be anything. */
+  /** Whether the user named the file, so that a read error is fatal. Unreadable files found in a folder are skipped. */
   readonly isNamed: boolean;
 }
 
@@ -48,7 +48,7 @@ const filesOf = (paths: readonly string[]): readonly LogFile[] => {
   return found;
 };
 
-/** The same bytes without leading zeros, with enough of them in the first chunk to tell what they are. */
+/** Yields the stream without its leading zero bytes, with a first chunk large enough to detect the content type. */
 async function* withHead(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let head: Buffer | null = Buffer.alloc(0);
   for await (const chunk of chunks) {
@@ -73,7 +73,7 @@ async function* counted(chunks: AsyncIterable<Buffer>, onBytes: (count: number) 
   }
 }
 
-/** Returns false if the bytes are not text. */
+/** Decodes a stream into the collector, decompressing gzip. Returns false if the content is not text. */
 const collect = async (
   given: AsyncIterable<Buffer>,
   collector: LogCollector,
@@ -88,7 +88,7 @@ const collect = async (
     yield head;
     yield* chunks;
   })();
-  // An error of the source reaches the reader of the last stream.
+  // The callback can ignore errors, because `pipeline` passes them on to the reader of the last stream.
   if (content === 'gzip')
     return collect(
       pipeline(Readable.from(all), createGunzip(), () => undefined),
@@ -100,7 +100,7 @@ const collect = async (
   return true;
 };
 
-/** Rejects with `ConfigError` for a named file that cannot be read. */
+/** Reads all logs into the collector. Rejects with `ConfigError` if an explicitly named file cannot be read. */
 export const readLogs = async (paths: readonly string[], collector: LogCollector, quiet: boolean): Promise<void> => {
   if (paths.includes(STDIN_ARGUMENT) && process.stdin.isTTY)
     throw new ConfigError(

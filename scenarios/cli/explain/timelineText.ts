@@ -12,7 +12,7 @@ import { type Style, toned } from '../../node/io/tables.ts';
 const TIME_WIDTH = 10;
 const GAP = '  ';
 const COLUMN_WIDTH = { min: 14, max: 34 } as const;
-/** Of a file or a pipe, which has no width of its own. */
+/** The line width used when the output is a file or a pipe rather than a terminal. */
 const UNBOUNDED_WIDTH = 220;
 
 export const padded = (text: string, width: number): string =>
@@ -48,7 +48,7 @@ const columnsText = (
   ]);
 };
 
-/** For more servers than there is room for. */
+/** Formats the timeline as a plain list, for when there are too many servers to give each a column. */
 const listText = (style: Style, rows: readonly TimelineRow[]): readonly string[] => {
   const width = Math.max(...rows.map(({ node }) => stringWidth(shown(node))));
   return groupBy(rows, ({ atMs }) => dayText(atMs)).flatMap((ofDay) => [

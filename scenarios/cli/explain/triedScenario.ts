@@ -31,13 +31,13 @@ export interface TriedScenario {
   readonly text: string;
 }
 
-/** Of its outage, if it has one. */
+/** Returns the duration of an incident's outage in milliseconds, or 0 if it had none. */
 const lengthOf = ({ fromMs, toMs, outage }: Findings): number =>
   outage === undefined
     ? 0
     : (outage.ended?.latestMs ?? outage.ended?.earliestMs ?? toMs) - (outage.began.latestMs ?? fromMs);
 
-/** Of the longest outage, or else of a sync loop. */
+/** Infers a scenario from the longest outage that can be simulated, or else from a full sync loop. */
 const scenarioOf = (analysis: LogAnalysis, name: string): InferredScenario | null => {
   const { history, primaries, report } = analysis;
   const [found] = primaries
@@ -47,7 +47,7 @@ const scenarioOf = (analysis: LogAnalysis, name: string): InferredScenario | nul
   return report.incidents.flatMap((incident) => overflowScenario(history, incident, name) ?? []).at(-1) ?? null;
 };
 
-/** Rejects with `ConfigError` if the logs show nothing that a plan can express. */
+/** Writes and runs the scenario inferred from the logs. Rejects with `ConfigError` if no incident can be simulated. */
 export const tryScenario = async (analysis: LogAnalysis, path: string, flags: ExplainFlags): Promise<TriedScenario> => {
   const options = parseRunFlags({
     ...(flags.workers === undefined ? {} : { workers: flags.workers }),

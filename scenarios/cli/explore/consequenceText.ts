@@ -1,9 +1,9 @@
-/** Why the entries of a shrunk plan matter, in words. */
+/** Describes the effect of each step of a shrunk plan. */
 import type { Consequence, Said } from '../../../sim/explore/consequences.ts';
 import { say, targetText } from '../../node/io/language.ts';
 import { seconds } from '../../node/io/tables.ts';
 
-/** A line for each entry that says more than that something was done. */
+/** Returns a line for each plan step, with the first difference in the logs between runs with and without it. */
 export const consequenceLines = (consequences: readonly Consequence[]): readonly string[] =>
   consequences.map(({ entry, first, instead }) => {
     const target = targetText(entry);
@@ -12,7 +12,7 @@ export const consequenceLines = (consequences: readonly Consequence[]): readonly
     return say`first log difference from '${what}': ${told(first)}; without it, ${told(instead)}`;
   });
 
-/** Some lines of a log are paragraphs; --json has them whole. */
+/** The number of characters at which log messages are truncated. `--json` prints them in full. */
 const MESSAGE_SHOWN_MAX = 120;
 
 const told = (one: Said | null): string => {

@@ -1,6 +1,6 @@
 /**
- * `faultline explore`: searches seeds and plans for violations, and for the worst that can happen; shrinks what it
- * finds. Exit status 1 where some run failed, 130 where it was interrupted.
+ * `faultline explore`: searches seeds and plans for invariant violations and worst cases, and shrinks the failures.
+ * Exits with 1 if a run failed, or 130 if interrupted.
  */
 import { excusesIn } from '../options/deploymentFlags.ts';
 import { sizeFlagsIn } from '../options/sizeFlags.ts';
@@ -21,7 +21,7 @@ import { ExploreProgress } from '../output/progress.ts';
 import { baseOf } from '../options/againstFlags.ts';
 import { binariesOf } from '../options/binaryFlags.ts';
 
-/** As a shell says of a program that SIGINT ended. */
+/** The exit status that shells report for a process terminated by SIGINT. */
 const INTERRUPTED_STATUS = 130;
 
 export const exploreCommand = async (targets: readonly string[], flags: ExploreFlags): Promise<number> => {
@@ -85,7 +85,7 @@ export const exploreCommand = async (targets: readonly string[], flags: ExploreF
   });
 };
 
-/** Null where the user had enough of it: the workers are ended in the middle of their runs. */
+/** Runs the search. On SIGINT, terminates the workers mid-run and returns null. */
 const untilInterrupted = async (exploration: Exploration): Promise<readonly Explored[] | null> => {
   let interrupt: () => void = () => undefined;
   const interrupted = new Promise<null>((resolve) => {
@@ -96,7 +96,7 @@ const untilInterrupted = async (exploration: Exploration): Promise<readonly Expl
   try {
     const result = await Promise.race([exploring, interrupted]);
     if (result !== null) return result;
-    // What it was doing is given up: that its workers end under it is no news.
+    // The abandoned search is expected to reject when its workers are terminated, so ignore that error.
     exploring.catch(() => undefined);
     await exploration.close();
     return null;

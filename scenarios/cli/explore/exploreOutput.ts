@@ -1,4 +1,4 @@
-/** Prints what a search found, and writes the files that go with it: for `explore`, and for `merge` of its shards. */
+/** Prints the results of a search and writes its output files. Used by `explore` and `merge`. */
 import { githubLines, junitText } from '../output/ciReports.ts';
 import type { Search } from '../options/exploreOptions.ts';
 import { type ExploreReport, exploreReport } from './exploreReport.ts';
@@ -9,16 +9,13 @@ import { neverTrueText } from '../output/neverTrueText.ts';
 import type { Outputs } from '../../node/io/outputs.ts';
 import { styleFor } from '../../node/io/tables.ts';
 
-/**
- * Runs that this process has made, and how long it took; runs of an earlier one, which it went on from, are not among
- * them.
- */
+/** The number of runs that this process executed, and their wall time. Runs from before a `--resume` are excluded. */
 export interface Pace {
   readonly wallMs: number;
   readonly runs: number;
 }
 
-/** Answers with the exit status. `pace`: null: the runs were made elsewhere. */
+/** Prints the search reports and returns the exit status. `pace` is null if the runs were executed elsewhere. */
 export const printExplored = async (
   explored: readonly Explored[],
   options: Search,
@@ -52,7 +49,7 @@ export const printExplored = async (
         .join('\n\n'),
     );
   }
-  // Standard output holds the document alone.
+  // With `--json`, annotations go to stderr so that stdout contains only the JSON document.
   if (options.github)
     for (const line of githubLines(reports)) (options.json ? process.stderr : process.stdout).write(`${line}\n`);
   return outputs.finish(reports.every(({ ok }) => ok) ? 0 : 1);

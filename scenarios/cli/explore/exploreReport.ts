@@ -1,6 +1,6 @@
 /**
- * What a search says: the JSON document that others build on. Everything in it follows from the runs, nothing from the
- * clock.
+ * The JSON report of `explore`, from which its other outputs are rendered. It depends only on the runs, never on wall
+ * time.
  */
 import type { BaseComparison } from '../../../sim/explore/baseComparison.ts';
 import { type CampaignState, detailIn, tallyFrom } from '../../../sim/explore/campaignState.ts';
@@ -41,7 +41,7 @@ import { unmodelledOf } from '../../../sim/outcome/unmodelled.ts';
 
 export interface FailedRow extends FailureClass, Detail {
   readonly seed: number;
-  /** The number of runs that failed in this way. `seeds` has the first of their seeds. */
+  /** The number of runs that failed in this way. `seeds` lists the seeds of the first few. */
   readonly runs: number;
   readonly seeds: readonly number[];
   /**
@@ -55,7 +55,7 @@ export interface FailedRow extends FailureClass, Detail {
   readonly test: string;
   /** The number of steps in the plan of `file`. */
   readonly entries: number;
-  /** The number of steps in the plan that was found. */
+  /** The number of steps in the failing plan before shrinking. */
   readonly entriesFound: number;
   readonly processes: number;
   readonly clients: number;
@@ -96,11 +96,11 @@ export interface ExploreReport extends SearchReach {
   readonly ok: boolean;
   /** The number of failed runs. With `--against`, a run whose failures are all in the base does not count. */
   readonly failedRuns: number;
-  /** One for each way of failing, in the order in which they were found. */
+  /** One row for each distinct kind of failure, in the order in which they were found. */
   readonly failed: readonly FailedRow[];
   /** The crashes, rejected files and differences in data that were seen only after another failure of the same run. */
   readonly laterFailures?: readonly ExcuseGroup[];
-  /** With `--against`: the failures that the base has too. They do not fail the search. */
+  /** With `--against`: the failures that also occur on the base binary. They do not fail the search. */
   readonly alreadyInBase?: readonly ExcuseGroup[];
   /** The worst run for each objective. */
   readonly worst: Readonly<Record<Objective, WorstRow | null>>;
@@ -118,7 +118,9 @@ export interface ExploreReport extends SearchReach {
   readonly lost: Distribution;
   /** How long the least affected zone had no write acknowledged. */
   readonly unavailableMs: Distribution;
-  /** The downtime per run. Runs that were resumed from a state of an earlier release are not in it. Absent if no run measured it. */
+  /**
+   * The downtime per run, excluding runs resumed from an earlier release's state file. Absent if no run measured it.
+   */
   readonly downtimeMs?: Distribution;
   readonly failoverMs: Distribution;
   /** The number of runs whose loss or downtime was not measured, or whose clients never recovered. */
@@ -135,14 +137,14 @@ export interface ExploreReport extends SearchReach {
   readonly shard?: ShardPart;
 }
 
-/** Makes the report, and writes the files that it names. */
+/** Builds the report of a search, and writes the saved runs and tests that it refers to. */
 export const exploreReport = async (explored: Explored, options: Search, outputs: Outputs): Promise<ExploreReport> => {
   const {
     input: { scenario },
     state,
   } = explored;
   const { marks, kinds, checks, sometimes = [] } = neverExercised(state.coverage, scenario);
-  // Where other shards search too, one of them may have such a run.
+  // In a sharded search, a `sometimes` assertion that was never true here may be true in another shard.
   const untested = options.shard.count > 1 ? [] : sometimes;
   const downtimes = tallyFrom(state.tallies.downtimeMs);
   const used = new Map<string, number>();
@@ -164,7 +166,7 @@ export const exploreReport = async (explored: Explored, options: Search, outputs
     ...(options.own.base === undefined ? {} : { alreadyInBase: state.alreadyInBase ?? [] }),
     worst: worst as ExploreReport['worst'],
     notExercised: [
-      // A real server shows few coverage points.
+      // Omit missed coverage points with `--binary`, because few of them can be observed on a real server.
       ...(options.own.binaries === undefined ? marks : []).map(({ name, means }): NotExercised => ({
         kind: 'mark',
         name,
@@ -201,7 +203,7 @@ export const exploreReport = async (explored: Explored, options: Search, outputs
 interface Writing {
   readonly options: Search;
   readonly outputs: Outputs;
-  /** How many failures of a check and seed have a file already. */
+  /** The number of failure files written so far for each invariant and seed. */
   readonly used: Map<string, number>;
 }
 
@@ -212,7 +214,7 @@ const failedRow = async (
 ): Promise<FailedRow> => {
   const { check, smallest: run } = group;
   const said = detailIn(run);
-  // Of an error in somebody's own code the search knows the place.
+  // For an error in custom code, keep the detail from the search, which includes the error's location.
   const saved =
     shrunk !== null
       ? { ...shrunk, ...(check === INTERNAL_CHECK ? said : {}) }
@@ -249,7 +251,10 @@ const failedRow = async (
   };
 };
 
-/** A seed as it is runs again by its number; a plan of the search's own, a stored scenario and planted bugs need a file. */
+/**
+ * Returns the worst run for an objective, with its replay command. The run is saved to a file if the seed alone cannot
+ * reproduce it, as with a plan made by the search, a stored scenario or injected bugs.
+ */
 const worstRow = async (
   { input, state }: Explored,
   objective: Objective,
@@ -295,7 +300,7 @@ const worstRow = async (
   };
 };
 
-/** Whatever was rare while the search went on: what counts is how often it occurred in all of it. */
+/** Returns the top run for an objective. Rarity is recomputed from the final counts of the whole search. */
 const worstOf = ({ best, firsts, features }: CampaignState, objective: Objective): Interesting | undefined => {
   if (objective !== 'rare') return best[objective][0];
   const [first, ...others] = firsts;

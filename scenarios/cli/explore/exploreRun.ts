@@ -1,10 +1,11 @@
 /**
- * A campaign of `faultline explore` over worker threads: round after round until the seeds or the budget are used up,
- * the state saved after each round; then one run of each group of failures is shrunk. The budget is for both.
+ * Runs the campaigns of `faultline explore` on worker threads. Rounds continue until the seeds or the time budget run
+ * out, and the state is saved after each round. Then one run of each failure group is shrunk. The budget covers both
+ * phases.
  *
- * Always holds: the state file is whole. A round that was not finished is in it as it was before, with the results that
- * are known: who goes on makes the other runs, and comes to what an uninterrupted search would have found. Wall time
- * decides when a search ends, never what it runs.
+ * Invariant: the state file is always consistent. For an unfinished round it holds the state before that round and the
+ * results so far, so a resumed search finds the same as an uninterrupted one. Wall time decides only when a search
+ * ends, never what it runs.
  */
 import { Campaign, type CampaignSetup } from '../../../sim/explore/campaign.ts';
 import type { Candidate } from '../../../sim/explore/candidate.ts';
@@ -21,24 +22,24 @@ import { type ExploreJob, type ExploreResult } from '../../node/runner/exploreJo
 import { type SeedSetup, seedPool } from '../../node/runner/seedPool.ts';
 import type { SearchStart } from './resumeSearch.ts';
 
-/** One campaign, at its end. */
+/** The result of a finished campaign. */
 export interface Explored {
   readonly input: Input;
-  /** Null: it was put together from those of its shards. */
+  /** The campaign's setup, or null if the result was merged from shards. */
   readonly setup: CampaignSetup | null;
   readonly state: CampaignState;
-  /** One for each group of failures, in the same order. */
+  /** One result for each failure group in `state`, in the same order. */
   readonly failures: readonly ExploredFailure[];
 }
 
-/** What workers are started with. */
+/** Returns the setup that workers receive at start: the scenarios, injected bugs and custom code. */
 export const exploreSetup = (starts: readonly SearchStart[], { planted, own }: Search): SeedSetup => ({
   scenarios: starts.map(({ setup }) => setup.scenario),
   planted,
   own,
 });
 
-/** The state before it, and what is known of its runs. */
+/** An unfinished round: the campaign state before the round, and the results of its completed runs. */
 interface BegunRound {
   readonly state: CampaignState;
   readonly results: readonly (RunSummary | null)[];
@@ -49,14 +50,16 @@ export class Exploration {
   private readonly options: Search;
   private readonly progress: ExploreProgress;
   private readonly campaigns: readonly Campaign[];
-  /** By campaign: the round that was not finished. */
+  /** The unfinished round of each campaign, or null. */
   private readonly begun: (BegunRound | null)[];
   private readonly pool: JobPool<ExploreJob, ExploreResult>;
 
-  /** A search goes on if its state cannot be written, and says so at the end. */
+  /**
+   * The writer of output files. If the state cannot be saved, the search continues and reports the error at the end.
+   */
   readonly outputs: Outputs = new Outputs();
 
-  /** `elsewhere`: makes the runs in the place of threads of this process. */
+  /** If `elsewhere` is given, that pool executes the runs instead of local worker threads. */
   constructor(
     starts: readonly SearchStart[],
     options: Search,
@@ -71,13 +74,13 @@ export class Exploration {
     this.pool = elsewhere ?? seedPool<'explore'>(exploreSetup(starts, options), options.workers);
   }
 
-  /** Runs that are finished, of all campaigns. */
+  /** The number of finished runs across all campaigns. */
   get runs(): number {
     return this.campaigns.reduce((sum, campaign) => sum + campaign.state.runs, 0);
   }
 
   async run(): Promise<readonly Explored[]> {
-    // A file that cannot be written is found now, not after the first round.
+    // Save now, so that an unwritable state file is detected before the first round.
     this.save();
     const { budgetMs } = this.options;
     const startedAt = performance.now();
@@ -103,7 +106,7 @@ export class Exploration {
     }
   }
 
-  /** Ends the workers, whatever they do. */
+  /** Terminates the workers, even in the middle of a run. */
   close(): Promise<void> {
     return this.pool.close();
   }
@@ -111,7 +114,7 @@ export class Exploration {
   private async explore(place: number, campaign: Campaign, budget: Budget): Promise<void> {
     const { options } = this;
     const { index, count } = options.shard;
-    // Of all runs those whose number falls to this shard.
+    // The number of the search's runs that belong to this shard.
     const runsMax = Math.floor((options.seeds - index) / count) + 1;
     this.progress.start(this.starts[place]?.saved.scenario ?? '', runsMax, budget.ms);
     let isStopped = false;
@@ -135,7 +138,7 @@ export class Exploration {
     this.progress.stop();
   }
 
-  /** The results of a round, as far as it came: null where a run was not made. */
+  /** Runs a round until it ends or is stopped. Returns each candidate's result, or null if it did not run. */
   private async runRound(
     place: number,
     round: readonly Candidate[],
@@ -162,12 +165,13 @@ export class Exploration {
           this.progress.update(++done, failed);
         },
         isOver: () => budget.isSearchOver(failed > 0) || (this.options.stopsAtFirst && firstFailure < round.length),
-        // A new failure takes longest to compare, so it would be the most likely run to be given up.
+        // No hard deadline with `--against`: new failures take longest to compare, so they would be abandoned most
+        // often.
         endsAt: this.options.own.base === undefined ? budget.givenUpAt : null,
         needsOne: runs === 0,
       },
     );
-    // What other workers had begun behind it depends on their number.
+    // Discard results after the first failure, because which of them exist depends on the number of workers.
     return this.options.stopsAtFirst ? results.map((result, at) => (at > firstFailure ? null : result)) : results;
   }
 

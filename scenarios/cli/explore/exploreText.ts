@@ -1,7 +1,4 @@
-/**
- * What a search says, as text: failures by the way in which they fail, distributions, the most interesting runs, what
- * was not tried.
- */
+/** Formats the report of a search: failures by kind, distributions, notable runs, and what was never exercised. */
 import { type BaseComparison, NOT_IN_BASE } from '../../../sim/explore/baseComparison.ts';
 import { labelsOf, sameFailure } from '../../../sim/explore/failureClass.ts';
 import { tallyFrom } from '../../../sim/explore/campaignState.ts';
@@ -147,7 +144,7 @@ const failureText = (
     ...(comparison?.reason === NOT_IN_BASE.reason && alreadyInBase.some((known) => sameFailure(known, row))
       ? [indent(wrap(style, say`The base fails in this way in other runs, so this may be the same bug.`, 2))]
       : []),
-    // A pattern has only English words.
+    // Failure patterns are not translated, so omit them when the detail is shown in another language.
     ...(verbose && (isEnglish() || row.detailPhrase === undefined)
       ? [indent(wrap(style, say`pattern: ${`${check}: ${cause}`}`))]
       : []),
@@ -160,7 +157,8 @@ const failureText = (
     ...consequenceLines(row.consequences).map((line) => indent(wrap(style, line, 2))),
     indent(say`test: ${row.test}`),
     indent(say`reproduce: ${row.replay}`),
-    // The command `shrink` has no base, so it could turn a new failure into a known one.
+    // Do not suggest `shrink` with `--against`: it ignores the base binary, and could turn a new failure into a known
+    // one.
     ...(row.shrunk === null && comparison === undefined ? [indent(say`shrink: ${shrinkLine(row.replay, apps)}`)] : []),
   ].join('\n');
 };
@@ -191,7 +189,7 @@ const interestingText = (style: Style, { worst }: ExploreReport): string => {
             grouped(row.rarity),
           ]),
         ),
-        // Below the table: its columns break lines, and nobody could paste these.
+        // Print the commands below the table, where they are not wrapped and can be pasted.
         ...found.map(({ title, row }) => indent(say`${title}, reproduce: ${row.replay}`)),
       ].join('\n');
 };

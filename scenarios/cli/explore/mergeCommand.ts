@@ -1,6 +1,6 @@
 /**
- * `faultline merge`: makes of the reports of all shards of a search the one report that a single machine would have
- * printed. Runs are made only where one machine would have shrunk another failure than the shards did.
+ * `faultline merge`: combines the reports of all shards into the report that a single machine would have printed. It
+ * runs simulations only to shrink a failure that a single machine would have chosen and no shard has shrunk.
  */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -81,7 +81,7 @@ export const mergeCommand = async (files: readonly string[], flags: MergeFlags):
   return printExplored(await mergeAll(searches, search), search, new Outputs(), null);
 };
 
-/** The deployment that was searched, if its file is here too. It shows which variables hold its passwords. */
+/** Loads the searched deployment if its file is available, to find out which variables hold its passwords. */
 const deployedAt = (target: string): readonly Topology[] => {
   try {
     return [loadInput(target).scenario.topology];
@@ -91,7 +91,7 @@ const deployedAt = (target: string): readonly Topology[] => {
   }
 };
 
-/** Files load no code: whoever merges names it, as for the search. */
+/** Checks that `merge` was given the same custom code as the search. A report file never causes code to be loaded. */
 const checkOwn = ({ file, own }: Told<ShardPart>, given: readonly OwnCode[]): void => {
   const hashes = (code: readonly OwnCode[]): string => code.map(({ hash }) => hash).join();
   if (hashes(own) === hashes(given)) return;
@@ -145,7 +145,7 @@ const mergeAll = async (searches: readonly Shards[], search: Search): Promise<re
   }
 };
 
-/** Null: no shard has shrunk the run that stands for the group now. */
+/** Returns a shard's shrunk version of the merged group's smallest run, or null if no shard shrank that run. */
 const shrunkIn = (shards: Shards, group: FailureGroup): ShrunkFailure | null => {
   for (const { state, shrunk } of shards) {
     const place = state.groups.findIndex((one) => sameGroup(one, group) && one.smallest.seed === group.smallest.seed);

@@ -1,4 +1,4 @@
-/** `faultline merge` of shards of `run --seeds`: all runs in the order of their seeds, and one report of them. */
+/** `faultline merge` for shards of `run --seeds`: sorts all runs by seed and combines them into one report. */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { printCampaign } from '../run/campaignOutput.ts';
@@ -7,7 +7,7 @@ import type { ExploreOptions } from '../options/exploreOptions.ts';
 import { readRunsPart } from '../run/runsPart.ts';
 import { type ShardDocument, shardsOf } from '../run/shardReports.ts';
 
-/** Answers with the exit status. */
+/** Merges the shards' runs, prints the report and returns the exit status. */
 export const mergeRuns = (
   documents: readonly (readonly ShardDocument[])[],
   { json, quiet, verbose, junit, github }: ExploreOptions,
@@ -17,7 +17,7 @@ export const mergeRuns = (
   const reports: CampaignReport[] = [];
   for (const [place, shards] of shardsOf(documents, readRunsPart).entries()) {
     const runs = shards.flatMap((shard) => shard.runs).sort((left, right) => left.seed - right.seed);
-    // Side by side they took as long as the slowest.
+    // The shards ran in parallel, so the wall time is that of the slowest.
     const report = campaignReport(shards[0]?.scenario ?? '', runs, Math.max(...shards.map(({ wallMs }) => wallMs)));
     reports.push(report);
     if (json) continue;

@@ -1,4 +1,4 @@
-/** Says how many commands and states a search has reached. With `--verbose`, it names the others. */
+/** Reports how many commands and node states a search reached. With `--verbose`, it lists those that were missed. */
 import type { Reached, SearchReach } from '../../../sim/explore/reach.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { say } from '../../node/io/language.ts';

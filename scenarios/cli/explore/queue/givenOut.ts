@@ -1,16 +1,16 @@
 /**
- * Jobs that were given out together, and what has come back of them.
+ * Tracks a batch of queued jobs and the results received for them.
  *
- * Always holds: it ends as if the jobs had begun one after the other. Where it is to stop early, those in front of a
- * result that is there are still waited for, and those behind are given up.
+ * Invariant: a batch ends as if its jobs had started in order. On an early stop, it waits for the jobs before the last
+ * one that has a result, and abandons those after it.
  */
 import type { Stop } from '../../../node/io/workerPool.ts';
 import type { ExploreResult } from '../../../node/runner/exploreJob.ts';
 
 export class GivenOut {
-  /** Settles with all that came. */
+  /** Resolves with the results when the batch ends. Jobs without a result are `undefined`. */
   readonly results: Promise<readonly (ExploreResult | undefined)[]>;
-  /** By id: the places of the jobs that have no result. Two plans may have become the same one. */
+  /** The indexes of the pending jobs, by job ID. Jobs with identical plans share an ID. */
   readonly open: Map<string, readonly number[]> = new Map();
   private readonly known: (ExploreResult | undefined)[];
   private readonly stop: Stop<ExploreResult>;
@@ -29,7 +29,7 @@ export class GivenOut {
     this.look();
   }
 
-  /** Nothing has come. */
+  /** Whether no result has arrived yet. */
   get isEmpty(): boolean {
     return this.last < 0;
   }
@@ -57,7 +57,7 @@ export class GivenOut {
     this.reject(error);
   }
 
-  /** Asks whether it is over: when something has come, and now and then. */
+  /** Resolves `results` if the batch is over. Called after each result, and periodically. */
   look(): void {
     if (this.isOver) this.resolve(this.known);
   }

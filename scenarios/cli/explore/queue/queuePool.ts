@@ -1,13 +1,12 @@
 /**
- * The workers of a search that are elsewhere: its jobs go to BullMQ, and `faultline worker` takes them from there.
+ * A job pool of remote workers. The search adds jobs to a BullMQ queue, and `faultline worker` executes them.
  *
- *     add ──> waiting ──> under way ──> result
- *                ^            │
- *                └── its worker is gone: BullMQ gives the run out again
+ *     add ──> waiting ──> active ──> result
+ *                ^          │
+ *                └── the worker died: BullMQ requeues the job
  *
- * Always holds: results stand in the order of their jobs, whoever made them. A job is known by what it is, so whoever
- * asks for the same run again, since it was interrupted, finds the result that is there already. What Redis has
- * forgotten is added again.
+ * Invariant: results are returned in job order, whichever worker produced them. A job's ID is a hash of its content, so
+ * a resumed search reuses existing results. Jobs that Redis has lost are added again.
  */
 import { createHash } from 'node:crypto';
 import { Queue, QueueEvents } from 'bullmq';
@@ -39,11 +38,11 @@ import {
 import { type ExploreJob, type ExploreResult } from '../../../node/runner/exploreJob.ts';
 import type { SeedSetup } from '../../../node/runner/seedPool.ts';
 
-/** Often enough that nobody takes the search for dead. */
+/** The search's heartbeat interval, short enough that workers never consider the search dead. */
 const BEAT_MS = 5000;
-/** A run that ends so many workers' threads ends the search. */
+/** The number of attempts per job. A run that crashes this many worker threads fails the search. */
 const ATTEMPTS = 3;
-/** What is missed of them is looked up. */
+/** The maximum length of BullMQ's event stream. Results whose events were missed are found by polling. */
 const EVENTS_KEPT = 1000;
 const ID_DIGITS = 32;
 
@@ -62,14 +61,14 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   private readonly progress: ExploreProgress;
   private readonly absence: Absence;
   private readonly beat: NodeJS.Timeout;
-  /** What was said already. */
+  /** The messages already printed, so that each is printed only once. */
   private readonly told: Set<string> = new Set();
   private jobs: readonly ExploreJob[] = [];
   private round: GivenOut | null = null;
-  /** Ids whose results are known: they stay until the search has written them down. */
+  /** The IDs of completed jobs. These jobs stay in Redis until the search has saved their results. */
   private done: readonly string[] = [];
   private machines = 0;
-  /** Nothing has come since the last beat. */
+  /** Whether no result has arrived since the last heartbeat. */
   private isQuiet = false;
 
   constructor(address: RedisAddress, client: Redis, setup: SeedSetup, progress: ExploreProgress) {
@@ -82,7 +81,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     const options = { connection: client, prefix: PREFIX };
     this.queue = new Queue(queueName(this.able), { ...options, streams: { events: { maxLen: EVENTS_KEPT } } });
     this.events = new QueueEvents(queueName(this.able), options);
-    // Connections come back by themselves, and `onBeat` ends it where they do not.
+    // Ignore connection errors: clients reconnect automatically, and `onBeat` fails the round if they cannot.
     this.queue.on('error', () => undefined);
     this.events.on('error', () => undefined);
     this.events.on('completed', ({ jobId, returnvalue }) => {
@@ -93,7 +92,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     this.beat = setInterval(() => void this.onBeat().catch(() => undefined), BEAT_MS);
   }
 
-  /** Before the first run. */
+  /** Waits for the event stream and announces the search. Must be called before the first run. */
   async begin(): Promise<void> {
     await this.events.waitUntilReady();
     await this.tell();
@@ -103,7 +102,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     jobs: readonly ExploreJob[],
     stop: Stop<ExploreResult>,
   ): Promise<readonly (ExploreResult | undefined)[]> {
-    // Whoever asks for more has written down what was known.
+    // The caller has saved the previous results by now, so their jobs can be removed.
     await this.forget(this.done);
     const ids = jobs.map((job) => this.idOf(job));
     const round = new GivenOut(ids, stop);
@@ -115,7 +114,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     try {
       if (!round.isOver)
         this.giveOut(round, jobs).catch((error: unknown) => {
-          // `onBeat` gives out again what was aborted.
+          // If a lost connection aborted the commands, `onBeat` enqueues the jobs again.
           if (!isAborted(error)) round.fail(explained(error, this.address));
         });
       return await round.results;
@@ -135,18 +134,18 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     this.client.disconnect();
   }
 
-  /** Otherwise a command would wait until the server is back. */
+  /** Whether the server accepts writes. While it does not, any command would block until it is back. */
   private get isWritable(): boolean {
     return !this.absence.isAway;
   }
 
   private idOf(job: ExploreJob): string {
-    // When it has to end is no part of it.
+    // Exclude the deadline from the job's ID.
     const what = JSON.stringify(job, (name, value: unknown) => (name === 'endsAtWall' ? undefined : value));
     return createHash('sha256').update(setupName(this.setup)).update(what).digest('hex').slice(0, ID_DIGITS);
   }
 
-  /** Adds what is not there, and takes the results that are. */
+  /** Enqueues the pending jobs that Redis does not have yet, and collects the results of jobs already finished. */
   private async giveOut(round: GivenOut, jobs: readonly ExploreJob[]): Promise<void> {
     const setup = setupName(this.setup);
     await this.queue.addBulk(
@@ -171,7 +170,9 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     );
   }
 
-  /** The first run is waited for, but not for workers that never come. */
+  /**
+   * Called at the deadline. Fails the round if it has no result and no worker is connected, instead of waiting forever.
+   */
   private onEnd(round: GivenOut): void {
     if (this.machines === 0 && round.isEmpty)
       round.fail(new ConfigError(said`--budget: time ran out before any worker connected to ${this.address.shown}`));
@@ -187,7 +188,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
     );
   }
 
-  /** Runs that are under way cannot be taken back: their results come, and nobody wants them. */
+  /** Removes jobs from the queue. Active jobs cannot be removed; their results are ignored when they arrive. */
   private async forget(ids: readonly string[]): Promise<void> {
     if (this.isWritable) await Promise.allSettled(ids.map((id) => this.queue.remove(id)));
   }
@@ -199,7 +200,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
       round?.fail(new ConfigError(said`${overdue}; with --resume FILE, a search continues from its last round`));
     if (!this.isWritable) return;
     await this.tell();
-    // Events may be lost, and so may all that Redis knows: whoever hears nothing looks.
+    // Events can be lost, and so can all data in Redis. After a silent interval, re-add the jobs and poll for results.
     if (round !== null && this.round === round && this.isQuiet) await this.giveOut(round, jobs);
     this.isQuiet = true;
     round?.look();
@@ -223,7 +224,7 @@ export class QueuePool implements JobPool<ExploreJob, ExploreResult> {
   }
 }
 
-/** `target`: the value of `--queue`. Rejects with a `ConfigError` where Redis cannot be used. */
+/** Opens a job pool on `target`, the address given to `--queue`. Rejects with `ConfigError` if Redis is unusable. */
 export const openQueue = async (target: string, setup: SeedSetup, progress: ExploreProgress): Promise<QueuePool> => {
   const address = parseRedisAddress(target, '--queue');
   const pool = new QueuePool(address, await connectTo(address), setup, progress);

@@ -1,8 +1,9 @@
 /**
- * The Redis that machines share a search by. Its address may hold a password, so no message repeats it.
+ * Connects to the Redis server that coordinates a distributed search. The address may contain a password, so messages
+ * never quote it in full.
  *
- * Always holds: what is wrong at the beginning is one line at once. Later it may be away for a while, and is waited
- * for.
+ * Invariant: a problem with the first connection fails immediately, with a one-line error. During later outages the
+ * client waits for a limited time.
  */
 import { isIP } from 'node:net';
 import { Redis, type RedisOptions } from 'ioredis';
@@ -14,7 +15,7 @@ import { PREFIX } from './sharedSearch.ts';
 import { withoutCredentials } from '../../../node/io/credentials.ts';
 
 export interface RedisAddress {
-  /** Without user and password: `redis://host:6379`. */
+  /** The address without credentials, for messages: `redis://host:6379`. */
   readonly shown: string;
   readonly options: RedisOptions;
 }
@@ -22,14 +23,14 @@ export interface RedisAddress {
 const PORT_DEFAULT = 6379;
 const CONNECT_MS_MAX = 10_000;
 const RETRY_MS = 500;
-/** Longer than a failover or a restart takes. */
+/** How long to wait for an unavailable server. This exceeds the duration of a failover or a restart. */
 const AWAY_MS_MAX = 120_000;
-/** The event of a client whose server has refused a write as a replica. */
+/** The event emitted on a client when its server rejects a write with READONLY. */
 const DEMOTED = 'demoted';
 /** What ioredis's `reconnectOnError` returns to reconnect and retry the command. */
 const RECONNECT_AND_RETRY = 2;
 
-/** `redis://[user:password@]host[:port][/database]`, or `rediss://` for TLS. Throws `ConfigError`. */
+/** Parses `redis://[user:password@]host[:port][/database]`, or `rediss://` for TLS. Throws `ConfigError`. */
 export const parseRedisAddress = (text: string, flag: string): RedisAddress => {
   const url = URL.canParse(text) ? new URL(text) : null;
   const database = /^\/?(\d{0,4})$/.exec(url?.pathname ?? '')?.[1];
@@ -61,7 +62,7 @@ export const parseRedisAddress = (text: string, flag: string): RedisAddress => {
   };
 };
 
-/** A password may have a percent sign that stands for itself. */
+/** Percent-decodes a credential. Returns it unchanged if that fails, since a password may contain a literal `%`. */
 const decoded = (text: string): string => {
   try {
     return decodeURIComponent(text);
@@ -70,7 +71,7 @@ const decoded = (text: string): string => {
   }
 };
 
-/** Rejects with a `ConfigError` where it cannot be used. */
+/** Connects to the server and checks that it accepts writes. Rejects with `ConfigError` otherwise. */
 export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis> => {
   let isThere = false;
   let problem: unknown = null;
@@ -87,7 +88,7 @@ export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis
       return RECONNECT_AND_RETRY;
     },
   });
-  // Later ones are followed by another attempt.
+  // Only errors of the first connection matter. After later errors, the client reconnects.
   client.on('error', (error: unknown) => (problem ??= error));
   await client
     .connect()
@@ -101,13 +102,13 @@ export const connectTo = async ({ shown, options }: RedisAddress): Promise<Redis
   return client;
 };
 
-/** The keys are in different slots, as those of a search are, so a cluster refuses them. */
+/** Tests that the server accepts writes. Like a search, it uses keys in different slots, so a cluster rejects it. */
 const tryWrite = (client: Redis): Promise<number> => client.del(`${PREFIX}:writable`, `${PREFIX}:unsharded`);
 
 /** Whether the connection was lost in the middle of a pipeline, whose other commands ioredis does not repeat. */
 export const isAborted = (error: unknown): boolean => error instanceof Error && error.name === 'AbortError';
 
-/** An error reply becomes a `ConfigError` that names the server. */
+/** Converts a Redis error reply to a `ConfigError` that names the server. Returns other errors unchanged. */
 export const explained = (error: unknown, { shown }: RedisAddress): unknown =>
   error instanceof Error && error.name === 'ReplyError' ? new ConfigError(said`${shown}: ${reasonOf(error)}`) : error;
 
@@ -150,7 +151,7 @@ export class Absence {
     return this.since !== null;
   }
 
-  /** The reason to give up; null until the absence has lasted for `AWAY_MS_MAX`. */
+  /** The reason to give up once the server has been unavailable for `AWAY_MS_MAX`, or null until then. */
   get overdue(): Sentence | null {
     if (this.since === null || performance.now() - this.since <= AWAY_MS_MAX) return null;
     const seconds = AWAY_MS_MAX / MS_PER_SECOND;

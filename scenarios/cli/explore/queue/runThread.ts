@@ -1,4 +1,4 @@
-/** One thread of a worker, with what it has loaded for one search. */
+/** One thread of `faultline worker`. It keeps the setup of one search loaded between runs. */
 import { UnrecoverableError } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { ApplicationError } from '../../../../sim/app/applicationError.ts';
@@ -20,7 +20,7 @@ export class RunThread {
     this.own = own;
   }
 
-  /** Not twice at the same time. Rejects where the run has ended the thread. */
+  /** Executes a job, and rejects if the run crashes the thread. Calls must not overlap. */
   async run({ setup, job }: QueuedJob): Promise<ExploreResult> {
     this.isFree = false;
     try {
@@ -29,14 +29,14 @@ export class RunThread {
       return result as ExploreResult;
     } catch (error) {
       await this.close();
-      // Another worker would fare no better.
+      // Do not retry an application error: it would recur on any other worker.
       throw error instanceof ApplicationError ? new UnrecoverableError(`${OF_APPLICATION}${error.message}`) : error;
     } finally {
       this.isFree = true;
     }
   }
 
-  /** In the middle of a run if need be. The next one gets another thread. */
+  /** Terminates the thread, even in the middle of a run. The next run starts a new thread. */
   async close(): Promise<void> {
     const { pool } = this;
     this.pool = null;

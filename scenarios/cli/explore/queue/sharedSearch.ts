@@ -1,13 +1,13 @@
 /**
- * What the machines of a search tell each other through Redis, beside the jobs of BullMQ: what is searched, and who
- * cannot take part.
+ * The Redis keys that coordinate a distributed search alongside BullMQ's jobs: the active searches, their setups, and
+ * the rejected workers.
  *
- *     faultline:searches          by queue: the build and the code that its workers need, renewed while somebody searches
- *     faultline:setup:HASH        the scenarios, by the hash that jobs name
- *     faultline:refused:QUEUE     workers that were refused, until the search has told its user
+ *     faultline:searches          for each queue, the build and code that workers need; renewed during a search
+ *     faultline:setup:HASH        the scenarios, under the hash that jobs refer to
+ *     faultline:refused:QUEUE     rejected workers, until the search has reported them to its user
  *
- * Always holds: code and binaries never travel. Each machine names its own, and both sides compare hashes. A queue belongs to one
- * build and one set of code, so nobody else can take from it.
+ * Invariant: code and binaries are never sent through Redis. Each machine loads its own copy, and both sides compare
+ * hashes. Each build and set of custom code has its own queue, so mismatched workers never get its jobs.
  */
 import { createHash } from 'node:crypto';
 import type { Redis } from 'ioredis';
@@ -25,15 +25,15 @@ import { made } from '../../../../sim/schema/field.ts';
 
 export const PREFIX: string = 'faultline';
 const SEARCHES: string = `${PREFIX}:searches`;
-/** A search that has not said for so long that it goes on is none. */
+/** A search or worker without a heartbeat for this long is considered gone. */
 const SILENT_MS_MAX = 30_000;
-/** Somebody may go on tomorrow. */
+/** How long setups and results stay in Redis, so that a search can be resumed the next day. */
 export const KEPT_SECONDS: number = 24 * 3600;
 const REFUSED_SECONDS = 600;
 const DIGITS = 16;
 const LIST_MAX = 1000;
 
-/** Who can make the runs of a search. */
+/** The Faultline build and custom code that a worker has, or that a search requires. */
 export interface Able {
   readonly build: string;
   readonly own: readonly OwnCode[];
@@ -51,17 +51,17 @@ const hashes = (own: readonly OwnCode[]): readonly string[] =>
 
 const nowOf = async (client: Redis): Promise<number> => Number((await client.time())[0]) * 1000;
 
-/** Says that the search goes on. */
+/** Sends the search's heartbeat, which tells workers that it is active and what it requires. */
 export const announce = async (client: Redis, able: Able): Promise<void> => {
   await client.hset(SEARCHES, queueName(able), JSON.stringify({ ...able, at: await nowOf(client) }));
 };
 
-/** Says that it is over. Another one with the same workers says within seconds that it goes on. */
+/** Unregisters the search. Any other search on the same queue registers again with its next heartbeat. */
 export const withdraw = async (client: Redis, able: Able): Promise<void> => {
   await client.hdel(SEARCHES, queueName(able));
 };
 
-/** What the searches need that go on, by their queues. */
+/** Returns the requirements of the active searches by queue name, and removes searches whose heartbeat expired. */
 export const searchesOn = async (client: Redis): Promise<ReadonlyMap<string, Able>> => {
   const now = await nowOf(client);
   const all = Object.entries(await client.hgetall(SEARCHES)).map(
@@ -74,7 +74,7 @@ export const searchesOn = async (client: Redis): Promise<ReadonlyMap<string, Abl
 
 const workersKey = (queue: string): string => `${PREFIX}:workers:${queue}`;
 
-/** A worker's heartbeat. CLIENT LIST would show workers too, but managed servers and ACLs often forbid it. */
+/** Sends a worker's heartbeat. CLIENT LIST would show workers too, but managed servers and ACLs often forbid it. */
 export const attend = async (client: Redis, queue: string, machine: string): Promise<void> => {
   const now = await nowOf(client);
   await client.zadd(workersKey(queue), now, machine);
@@ -93,7 +93,7 @@ export const refuse = async (client: Redis, queue: string, worker: string): Prom
     .exec();
 };
 
-/** Each is told once. It uses no transaction, which a failover would abort instead of repeating it. */
+/** Returns and removes the messages about rejected workers. Avoids MULTI, which is not retried after a failover. */
 export const refusedBy = async (client: Redis, queue: string): Promise<readonly string[]> => {
   const key = `${PREFIX}:refused:${queue}`;
   const workers = await client.lrange(key, 0, -1);
@@ -101,7 +101,7 @@ export const refusedBy = async (client: Redis, queue: string): Promise<readonly 
   return workers;
 };
 
-/** A setup without its code: what `publish` writes. */
+/** Serialises the setup of a search for `publish`, without its custom code. */
 export const setupText = ({ scenarios, planted, own: { apps = [] } }: SeedSetup): string =>
   JSON.stringify({
     scenarios: scenarios.map((scenario) => saveRun(scenario, 0, '')),
@@ -109,14 +109,14 @@ export const setupText = ({ scenarios, planted, own: { apps = [] } }: SeedSetup)
     apps: apps.map((app) => ({ code: appCode(app).hash, settings: appSettings(app, scenarios) })),
   });
 
-/** The name that jobs give it. */
+/** Returns the hash by which jobs refer to a serialised setup. */
 export const setupName = (text: string): string => digest(text);
 
 export const publish = async (client: Redis, text: string): Promise<void> => {
   await client.set(`${PREFIX}:setup:${setupName(text)}`, text, 'EX', KEPT_SECONDS);
 };
 
-/** With the worker's own code. Rejects with a `ScenarioError` where it is of no use. */
+/** Fetches a setup and attaches the worker's custom code. Rejects with `ScenarioError` if it is expired or unusable. */
 export const fetchSetup = async (client: Redis, name: string, own: OwnModules): Promise<SeedSetup> => {
   const text = await client.get(`${PREFIX}:setup:${name}`);
   if (text === null) throw new ScenarioError(said`the search has expired after a day of inactivity`);
@@ -143,5 +143,5 @@ export const fetchSetup = async (client: Redis, name: string, own: OwnModules): 
 
 const APP = like({ code: '', settings: { name: '', instances: 0, zone: '', env: {}, restart: '' } });
 
-/** Begins the reason of a job that has failed with an `ApplicationError`. */
+/** The prefix of the failure reason of a job that threw an `ApplicationError`. */
 export const OF_APPLICATION = 'application: ';

@@ -1,6 +1,6 @@
 /**
- * `faultline worker`: makes the runs of searches that come through Redis, until it is told to end. A run whose worker
- * dies is given to another one; SIGINT and SIGTERM let the runs end that are under way.
+ * `faultline worker`: executes runs from a Redis queue until it is stopped. If a worker dies, its runs go to another
+ * worker. On SIGINT or SIGTERM it finishes its active runs first.
  */
 import { hostname } from 'node:os';
 import { Worker } from 'bullmq';
@@ -25,10 +25,10 @@ export type WorkerFlags = Pick<
   'workers' | 'module' | 'property' | 'app' | 'standIns' | 'quiet' | 'binary' | 'binaryModule'
 >;
 
-/** So long after a worker's death its runs are given out again, and a little more. */
+/** The duration of BullMQ's job lock. A dead worker's runs are requeued shortly after the lock expires. */
 const LOCK_MS = 6000;
 const LOOK_FOR_DEAD_MS = 3000;
-/** It is no fault of a run that workers come and go. */
+/** How often a job may stall. This is effectively unlimited, because losing a worker must not fail a run. */
 const DEATHS_MAX = 1_000_000;
 const BEAT_MS = 2000;
 
@@ -55,19 +55,19 @@ export const workerCommand = async (target: string, flags: WorkerFlags): Promise
       maxStalledCount: DEATHS_MAX,
     },
   );
-  // Connections come back by themselves; a run that was given to somebody else meanwhile is answered by both.
+  // Ignore errors: clients reconnect automatically, and a run that was reassigned meanwhile is just executed twice.
   worker.on('error', () => undefined);
   tell(say`accepting runs from ${address.shown} with ${plural(workers, 'thread')}`);
   try {
-    // Who closes a connection that begins hears of it too late.
+    // Wait for the connection, because closing it while it is still opening raises an error too late to handle.
     await worker.waitUntilReady();
     await untilEnded(client, able, () => threads.every(({ isFree }) => isFree), address);
     tell(say`finishing current runs before exiting; interrupt again to exit immediately`);
-    // Nobody listens for a second signal, so that ends the process.
+    // No handler remains for a second signal, so it terminates the process immediately.
     await worker.close();
     return 0;
   } finally {
-    // Before the threads: a run that is cut off here is to be given out again, not to count as one that failed.
+    // Close the worker before its threads, so that an interrupted run is requeued and does not count as failed.
     await worker.close(true);
     await Promise.all(threads.map((thread) => thread.close()));
     client.disconnect();
@@ -79,7 +79,10 @@ const signalled = (): Promise<void> =>
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
   });
 
-/** Rejects with a `ConfigError` where this worker can do nothing for the searches that there are. */
+/**
+ * Sends heartbeats until SIGINT or SIGTERM. Rejects with `ConfigError` if this worker matches none of the active
+ * searches, or if Redis becomes unusable.
+ */
 const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, address: RedisAddress): Promise<void> => {
   const absence = new Absence(client, address.shown, (text) => process.stderr.write(`faultline: ${worded(text)}\n`));
   const look = async (): Promise<void> => {
@@ -111,7 +114,7 @@ const untilEnded = async (client: Redis, able: Able, isIdle: () => boolean, addr
   }
 };
 
-/** What keeps a worker from a search. */
+/** Describes how a worker's build, binaries or custom code differ from those that a search requires. */
 const difference = (able: Able, wanted: Able): Sentence => {
   if (able.build !== wanted.build) return said`it runs build ${able.build}, but the search requires ${wanted.build}`;
   const binaries = differentBinaries(able.own, wanted.own);
