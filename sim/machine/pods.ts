@@ -1,9 +1,9 @@
 /**
- * Pods that are deleted and made anew, or added and taken away: their containers end, as the agent of their machine
- * does it, and a new pod with the same name and volumes starts at a new address. A machine that is no pod is treated as
- * one that belongs to no set, with the usual grace period.
+ * Deletes, recreates and scales pods. The kubelet terminates a pod's containers, and a new pod with the same name and
+ * volumes starts at a new address. A machine that is not a pod is treated as a pod outside any set, with the default
+ * grace period.
  *
- * Always holds: a pod is replaced once at a time, and its processes start again only with the new one.
+ * Invariant: a pod has at most one replacement in progress, and its processes restart only in the new pod.
  *
  * Source: Kubernetes, "Pod Lifecycle", "StatefulSets: rolling updates", "Safely Drain a Node", "Disruptions" and
  * "Nodes: heartbeats".
@@ -25,22 +25,22 @@ import type { SimProcess } from './simProcess.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 const GRACE_MS_DEFAULT = 30_000;
-/** A controller looks so often whether a pod is ready. */
+/** The interval at which a controller checks whether a pod is ready. */
 const LOOK_EVERY_MS = 1000;
-/** A sandbox, volumes and containers from images that are there: seconds. */
+/** The time to set up a pod's sandbox, volumes and containers, with the images already pulled. */
 export const POD_START_MS = 2000;
-/** An eviction that the disruption budget forbids is tried again after this. */
+/** The retry interval for an eviction that the disruption budget forbids. */
 const EVICT_EVERY_MS = 5000;
 
 interface Member {
   readonly machine: Machine;
   readonly spec: MachineSpec;
-  /** Null: nothing on this machine has probes, hooks or init containers. */
+  /** The machine's kubelet, or null if the machine has no probes, hooks, sidecars or init containers. */
   readonly kubelet: Kubelet | null;
-  /** The DNS names of its processes. */
+  /** The DNS names of the pod's processes. */
   readonly names: readonly string[];
   isAway: boolean;
-  /** Whether the pod is no part of its set now: it is spare, was scaled away, or has a successor. */
+  /** Whether the pod is currently outside its set: it is a spare, was scaled away, or has a successor. */
   isSpare: boolean;
   /** When the current pod was created, in simulated microseconds. */
   createdAt: number;
@@ -49,19 +49,19 @@ interface Member {
 
 interface Service {
   members: readonly Member[];
-  /** The addresses that it routes to. */
+  /** The addresses that the Service routes to, joined by commas. */
   listed: string;
   readonly isByLabel?: true;
 }
 
 /** A pod as the API server shows it. */
 export interface PodStatus {
-  /** A pod on a lost node stays `running` until it is evicted, and then `terminating` until the node is back. */
+  /** The pod's phase. On a lost node, it is `running` until eviction, then `terminating` until the node is back. */
   readonly phase: 'pending' | 'running' | 'terminating';
   readonly isReady: boolean;
-  /** Whether an update has yet to replace it. */
+  /** Whether an update has yet to replace the pod. */
   readonly isOutdated: boolean;
-  /** In simulated microseconds. */
+  /** When the pod was created, in simulated microseconds. */
   readonly createdAt: number;
   /** The addresses that the pods of this name have had. */
   readonly addresses: readonly Bytes[];
@@ -74,9 +74,9 @@ export class Pods {
   /** The pods, in topology order. */
   private readonly members: readonly Member[];
   private readonly services: Map<string, Service> = new Map();
-  /** The pods that an update has yet to replace, when it began, and how long its pods take to start. */
+  /** The pods that an update has yet to replace, with the update's start time and the time a new pod takes to start. */
   private readonly outdated: Map<Machine, { readonly since: number; readonly startMs: number }> = new Map();
-  /** By set: the number of pods that it was scaled to. */
+  /** The number of pods that each set was scaled to, by set name. */
   private readonly sizes: Map<string, number> = new Map();
   private readonly refusesOldAddresses: boolean;
   private addresses = 0;
@@ -145,12 +145,12 @@ export class Pods {
     }
   }
 
-  /** The readiness that the control plane knows: it notices a silent node only after a delay. */
+  /** Returns a pod's readiness as the control plane sees it, which notices a lost node only after a delay. */
   private seemsReady({ machine }: Member): boolean {
     return this.heartbeats.assumedReady(machine) ?? this.isReady(machine);
   }
 
-  /** Call it whenever a machine may have lost or regained its power or its links. */
+  /** Updates the nodes' heartbeat state. Call it whenever a machine may have lost or regained its power or links. */
   noticeNodes(): void {
     const { heartbeats } = this;
     for (const member of this.members) {
@@ -171,7 +171,7 @@ export class Pods {
     }
   }
 
-  /** A Deployment starts a new pod while the evicted one, if it has power, keeps running. */
+  /** Starts a Deployment's new pod on another node. The evicted pod keeps running if it has power. */
   private replaceElsewhere(old: Member): void {
     const { heartbeats } = this;
     if (old.isSpare || !heartbeats.isEvicted(old.machine, old.spec.pod)) return;
@@ -190,7 +190,7 @@ export class Pods {
     );
   }
 
-  /** The pod as the API server shows it; null: there is no such pod now. */
+  /** Returns the pod's status as the API server shows it, or null if the pod does not currently exist. */
   statusOf(machine: Machine): PodStatus | null {
     const member = this.memberOf(machine);
     if (member === null) return null;
@@ -334,12 +334,12 @@ export class Pods {
     return this.removeForNow(machine, startMs, (create) => create(replaced));
   }
 
-  /** Replaces a pod for the update that waits for it, as an operator does. */
+  /** Replaces a pod to apply its pending update, as an operator does. */
   replaceOutdated(machine: Machine): boolean {
     return this.replace(machine, this.outdated.get(machine)?.startMs ?? POD_START_MS, () => {});
   }
 
-  /** Once the pod is removed, `gone` gets a function that creates it again. */
+  /** Removes a pod, and then calls `gone` with a function that recreates the pod. */
   private removeForNow(machine: Machine, startMs: number, gone: Parameters<Controller['remove']>[1]): boolean {
     const starting = machine.processes.filter(({ isStoppedByHand }) => !isStoppedByHand);
     return this.remove(machine, (member) =>
@@ -357,7 +357,7 @@ export class Pods {
     );
   }
 
-  /** With `OrderedReady`, a StatefulSet creates a missing pod only while all pods before it are ready. */
+  /** Returns whether a missing pod may be created. With `OrderedReady`, all pods before it must be ready. */
   private hasTurn(member: Member): boolean {
     const set = member.spec.pod?.isOrdered === true ? this.inSet(member.spec.pod.set) : [];
     return set.slice(0, set.indexOf(member)).every((one) => one.isSpare || this.seemsReady(one));
@@ -491,7 +491,7 @@ export class Pods {
         const member = memberOf(pod);
         if (member.isAway) return false;
         this.remove(pod, () => {});
-        // If its node has no power, nothing starts there again.
+        // Prevent the processes from restarting, even if the node has no power now and boots later.
         for (const process of pod.processes) process.isStoppedByHand = true;
         this.heartbeats.hear(pod);
         member.isAway = true;
@@ -503,7 +503,7 @@ export class Pods {
     };
   }
 
-  /** Makes the pod's names lead to it unless it is spare, and no longer to spare pods if they lead to another. */
+  /** Points a pod's DNS names to it unless it is spare. Removes spare pods from them if another address remains. */
   private publish(set: readonly Member[], member: Member): void {
     const { names } = this.network;
     const gone = set.filter(({ isSpare }) => isSpare).map(({ machine }) => machine.address);
@@ -519,7 +519,7 @@ export class Pods {
     this.route();
   }
 
-  /** Whether the disruption budget of its set allows no eviction even when all pods are ready. */
+  /** Returns whether the pod's disruption budget allows no eviction even when all pods are ready. */
   isPinned(machine: Machine): boolean {
     return this.memberOf(machine)?.spec.pod?.awayMax === 0;
   }
@@ -553,7 +553,7 @@ export class Pods {
     this.noticeNodes();
   }
 
-  /** An address is not reused while unused ones remain. */
+  /** Returns an address for a new pod. An address is not reused while unused addresses remain. */
   private freeAddress(machine: Machine): Machine['address'] {
     for (;;) {
       const address = bytes(addressAt(this.members.length + this.addresses++));

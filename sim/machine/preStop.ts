@@ -1,11 +1,10 @@
 /**
- * What a container's hook does before the container gets SIGTERM: it waits, or sees to it that another server is the
- * primary.
+ * Models a container's preStop hook, which runs before SIGTERM. It sleeps, or fails over to another server.
  *
  *     is it the primary, and does the sentinel beside it say so? --no--> done
  *         '--yes--> pause writes --> order the failover --> wait until the sentinel names another one --> done
  *
- * The hook of redis-ha asks only its own server, and so waits until the sentinels have demoted it.
+ * The hook of redis-ha queries only its own server, and so waits until the sentinels have demoted that server.
  *
  * Source: bitnami/charts, `prestop-redis.sh` and `prestop-sentinel.sh` of the chart `redis`; DandyDeveloper/charts,
  * `trigger-failover-if-master.sh` of `redis-ha`, read for their behaviour.
@@ -17,19 +16,19 @@ import { inWords } from '../text/phrase.ts';
 import type { HandOver, PreStop } from '../topology/platform.ts';
 import { type ProcessSpec, passwordOf } from '../topology/topology.ts';
 
-/** It looks so often whether the failover is over. */
+/** The interval at which the hook checks whether the failover has finished. */
 const LOOK_EVERY_MS = 1000;
-/** A hook's redis-cli waits for a server for as long as the kernel tries. */
+/** Disables the connect timeout: a hook's redis-cli waits for as long as the kernel keeps trying. */
 const PATIENTLY = 0;
 
-/** The pod in which it runs. */
+/** The pod in which a preStop hook runs. */
 export interface HookPlace {
   readonly host: Host;
   readonly client: Operator;
   readonly address: Bytes;
 }
 
-/** `done` is never called if a server does not answer: the caller's grace period is over then. */
+/** Runs a preStop hook. If a server does not reply, `done` is never called, and the caller's grace period expires. */
 export const runPreStop = (
   place: HookPlace,
   spec: ProcessSpec,
@@ -107,7 +106,9 @@ class Handing {
     else this.ifOurs(wait);
   }
 
-  /** Goes on while the sentinel names the server of this pod, or nobody. */
+  /**
+   * Calls `goOn` if the sentinel reports this pod's server as the primary, or reports none. Otherwise ends the hook.
+   */
   private ifOurs(goOn: () => void): void {
     this.ask(
       this.sentinel,

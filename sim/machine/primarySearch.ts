@@ -1,7 +1,7 @@
 /**
- * What start scripts do with the sentinels' answer before they use it. If there is none, they ask the data nodes, or
- * keep the last role. If it names the starting server itself, they wait for a failover, since that server may have lost
- * writes that its replicas have.
+ * Models how start scripts choose the primary after asking the sentinels. Without a reply, they ask the data nodes, or
+ * keep the last role. If the reply names the starting server itself, they wait for a failover, since that server may
+ * have lost writes that its replicas have.
  *
  * Source: CloudPirates-io/helm-charts, the sentinel's command in `redis` and `valkey`; valkey-io/valkey-helm,
  * `docs/internals.md`; read for their behaviour.
@@ -27,7 +27,7 @@ export interface Starting {
 
 type Done = (primary: ServerName | null) => void;
 
-/** `answer`: the primary that the sentinels report, or null. */
+/** Chooses the primary for a starting server. `answer` is the primary that the sentinels report, or null. */
 export const searchPrimary = (starting: Starting, answer: ServerName | null, done: Done): void => {
   const { servers, keepsRole, failoverWaitMs = 0 } = starting.ask;
   const orLast: Done = (found) => done(found ?? (keepsRole === true ? lastPrimary(starting) : null));
@@ -83,7 +83,7 @@ const askServers = (starting: Starting, { places, waitMs }: AskedServers, index:
   client.open(server);
 };
 
-/** With the credentials that the process itself uses for data nodes. */
+/** Returns the AUTH commands with the credentials that the process itself uses for data nodes. */
 const loginOf = (spec: ProcessSpec): ReturnType<typeof authGreetings> => {
   const valueOf = (own: string, ofSentinel: string): string | undefined =>
     directiveOf(spec, own)?.[0] ??
@@ -94,7 +94,7 @@ const loginOf = (spec: ProcessSpec): ReturnType<typeof authGreetings> => {
   );
 };
 
-/** The primary in the configuration that the server has left; null: it has left none. */
+/** Returns the primary according to the server's existing configuration file, or null if there is no file. */
 const lastPrimary = ({ container, spec }: Starting): ServerName | null => {
   const text = container.read(CONFIG_FILE);
   if (text === null) return null;

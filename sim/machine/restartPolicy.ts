@@ -15,7 +15,7 @@ import { RestartBackoff } from './restartBackoff.ts';
 
 export interface RestartState {
   readonly policy: RestartPolicy;
-  /** How often it was started again after an end, and how often it may be; null: always. */
+  /** The number of restarts so far. `restartsMax` is the limit, or null if there is none. */
   readonly restarts: number;
   readonly restartsMax: number | null;
 }
@@ -28,20 +28,22 @@ export class RestartPolicies {
     this.kernel = kernel;
   }
 
-  /** `restartsMax`: null: there is no limit. */
+  /** Sets a process's restart policy. `restartsMax` is null for unlimited restarts. */
   set(process: SimProcess, policy: RestartPolicy, restartsMax: number | null = null, delays?: RestartDelays): void {
     this.watched.set(process, new RestartBackoff(policy, restartsMax, delays));
     process.onContainerEnd = () => this.ended(process, { kind: 'kill' });
   }
 
-  /** A process ended. Without power nothing happens until the machine boots. */
+  /**
+   * Schedules the restart of a process that has exited. After a power loss, nothing happens until the machine boots.
+   */
   ended(process: SimProcess, end: ProcessEnd): void {
     const watched = this.watched.get(process);
     if (watched === undefined || end.kind === 'power' || process.isStoppedByHand || process.lingers) return;
     this.startAfter(process, watched.ended(isFailure(process, end), this.kernel.now));
   }
 
-  /** A machine booted by itself: starts the processes that its policies start. */
+  /** Called after an unattended boot. Starts the machine's processes according to their restart policies. */
   booted(machine: Machine): void {
     for (const process of machine.processes)
       if (!process.isStoppedByHand)

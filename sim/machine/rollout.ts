@@ -8,7 +8,7 @@
  * | `recreate`              | all pods are terminated, and then all are created again                       |
  * | `operator`              | a pod is updated whenever it is deleted, which is left to the operator        |
  *
- * Always holds: a rolling update never terminates an available pod if more than `unavailableMax` would be missing.
+ * Invariant: a rolling update never terminates an available pod if more than `unavailableMax` would be missing.
  *
  * Source: Kubernetes, "StatefulSets" (update strategies, minimum ready seconds) and "Deployments" (strategy).
  */
@@ -16,7 +16,7 @@ import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { PodUpdate } from '../topology/platform.ts';
 import type { Machine } from './machine.ts';
 
-/** What a controller can observe of pods, and do to them. */
+/** The operations with which a controller observes and changes pods. */
 export interface Controller {
   isReady(pod: Machine): boolean;
   /** Whether the pod has not been created again since the update began. */
@@ -27,9 +27,9 @@ export interface Controller {
   remove(pod: Machine, gone: (create: (started: () => void) => void) => void): void;
   /** Creates `fresh` as the successor of `old`. */
   add(fresh: Machine, old: Machine, started: () => void): void;
-  /** Makes the names of a ready pod lead to it. */
+  /** Points a ready pod's DNS names to its address. */
   publish(pod: Machine): void;
-  /** Terminates the pod for good. Returns `false` if it is being replaced. */
+  /** Terminates the pod permanently. Returns `false` if it is being replaced. */
   retire(pod: Machine): boolean;
   /** Calls `then` as soon as the controller sees that the condition holds. */
   when(holds: () => boolean, then: () => void): void;
@@ -52,7 +52,9 @@ export class Rollout {
     this.readySince = new Map(pods.map((pod) => [pod, -Infinity]));
   }
 
-  /** Starts the update, and returns the pods that it will replace. `spares`: absent pods that a surge can use. */
+  /**
+   * Starts the update, and returns the pods that it will replace. `spares` are the unused pods available for a surge.
+   */
   start(spares: readonly Machine[]): readonly Machine[] {
     const { strategy, partition = 0, surgeMax = 0 } = this.update;
     if (strategy === 'onDelete') return [];
@@ -136,7 +138,7 @@ export class Rollout {
     );
   }
 
-  /** Pods that are terminating do not count against the surge. */
+  /** Replaces pods by starting their successors first. Terminating pods do not count against `surgeMax`. */
   private surge(outdated: readonly Machine[], spares: readonly Machine[], surgeMax: number): void {
     const { controller } = this;
     const availableMin = outdated.length - (this.update.unavailableMax ?? 0);

@@ -1,9 +1,9 @@
 /**
- * One start of a process, from its first turn to its end: the queue of its turns and the time that they take.
+ * One incarnation of a process, from its start to its exit: the queue of its event loop turns, and their durations.
  *
- * A turn is the callbacks of one piece of work, then the program's turn-end handler. It happens at one instant of the
- * kernel and lasts as long as its costs; what it sent leaves at its end. Work that falls due meanwhile waits in due
- * order and is taken up, one turn each, when the process is free.
+ * A turn runs the callbacks of one piece of work, then the program's turn-end handler. It executes at a single
+ * simulated instant, but keeps the process busy for the sum of its costs, and its output is sent at the end. Work that
+ * becomes due meanwhile is queued in order, and gets one turn each when the process is free.
  *
  *     free --submit--> turn --> busy until its end --> next waiting turn, or free
  *     paused: everything waits; on resume timers that fell due come first (or last), each kind in due order
@@ -23,7 +23,7 @@ import type { SimChild } from './simChild.ts';
 import type { SimProcess } from './simProcess.ts';
 import type { SimTimer } from './simTimer.ts';
 
-/** The queue is compacted when it has so many empty places at its head. */
+/** The work queue is compacted when it has more than this many consumed slots at its head. */
 const EMPTY_PLACES_MAX = 256;
 /** A turn of at least this length blocks the process noticeably. */
 const LONG_TURN_MICROS = 100_000;
@@ -240,7 +240,7 @@ export class Running implements Owner {
   }
 }
 
-/** A callback that the Host owes the program. It becomes due as an event and runs as a turn. */
+/** A pending callback from the Host to the program. It is scheduled as an event, and runs as an event loop turn. */
 export class Callback extends SimEvent implements Work {
   declare readonly isTimer: boolean;
   declare cause: CauseId;
@@ -261,7 +261,7 @@ export class Callback extends SimEvent implements Work {
     this.running.submit(this);
   }
 
-  /** It will not be called. */
+  /** Prevents the callback from being called. */
   cancel(): void {
     this.isCancelled = true;
   }

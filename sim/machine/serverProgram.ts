@@ -43,24 +43,24 @@ export const NO_ENGINE_BUGS: Bugs = { ...NO_BUGS, ...NO_SENTINEL_BUGS, ...NO_CLU
 /** A sentinel's configuration file, in its data directory. */
 const SENTINEL_FILE: Bytes = bytes('sentinel.conf');
 
-/** A topology's server listens for others by default; its own directives come later and have precedence. */
+/** Turns protected mode off by default. The server's own directives come later and take precedence. */
 const UNPROTECTED: Directive = { name: bytes('protected-mode'), values: [bytes('no')], place: 'the virtual world' };
 
 type Directives = ProcessSpec['directives'];
 
 /** What the platform knows when a container starts. */
 export interface Platform extends Pick<Container, 'addressOf' | 'served'> {
-  /** The process as its start script sets it up now. */
+  /** Returns the process's specification as its start script would configure it now. */
   configured(): ProcessSpec;
-  /** It was added to a deployment that ran already, so its first start is like a later one. */
+  /** Whether the process was added to a running deployment. If so, its first start behaves like a restart. */
   readonly isAdded: boolean;
-  /** False: the nodes of this run may differ in the expiry times of their keys. */
+  /** Whether all nodes of this run have identical expiry times for their keys. */
   readonly hasExactExpiry?: boolean;
   readonly binaries?: BinaryRun | null;
   readonly timers?: Timers;
 }
 
-/** Throws `ConfigError` for directives that a configuration file cannot have. */
+/** Returns the program that starts a server. Throws `ConfigError` if its directives cannot be parsed. */
 export const serverProgram = (
   first: ProcessSpec,
   bugs: Bugs,
@@ -148,11 +148,11 @@ const scriptPlatform = (process: SimProcess, spec: ProcessSpec): ScriptPlatform 
   };
 };
 
-/** The process's port, unless its directives set one. */
+/** Adds the process's `port` to the directives, unless they already set a port. */
 const withPort = (spec: ProcessSpec, directives: Directives): Directives =>
   directives.some(([name]) => name === 'port') ? directives : [['port', String(spec.port)], ...directives];
 
-/** What all servers of a run have in common. */
+/** The options shared by all servers of a run. */
 interface RunWide {
   readonly bugs: Bugs;
   readonly hasExactExpiry: boolean;
@@ -160,11 +160,11 @@ interface RunWide {
   readonly timers: Timers;
 }
 
-/** What is known about the directives of one start. */
+/** Where the directives for one start of a server come from. */
 interface Origin {
-  /** They include all that the server has saved in its configuration file. */
+  /** Whether the directives include everything that the server has saved in its configuration file. */
   readonly isSaved: boolean;
-  /** They are the topology's own, so an error in them ends the run. */
+  /** Whether the directives come from the topology, so that an error in them aborts the run. */
   readonly isChecked: boolean;
 }
 
@@ -201,8 +201,8 @@ const run = (
     process.server = server;
     if (spec.memoryBytesMax !== undefined) limitMemory(host, process, spec.memoryBytesMax, server);
   } catch (failure) {
-    // Wrong directives in the topology end the run at the first start. A file that was damaged later ends only the
-    // process.
+    // Invalid directives in the topology abort the run at the first start. A file that was damaged later only makes the
+    // process exit.
     if (!(failure instanceof ConfigError)) throw failure;
     if (isGiven && isChecked) throw refusal(spec, failure);
     host.log('warning', failure.message);
@@ -210,7 +210,7 @@ const run = (
   }
 };
 
-/** The number of the line would be that in a file which the user has never seen. */
+/** Rewords a configuration error without its line number, which refers to a file that the user has never seen. */
 const refusal = ({ origin, version = VERSION_DEFAULT }: ProcessSpec, error: ConfigError): ConfigError =>
   error.line === null
     ? error

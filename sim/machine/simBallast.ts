@@ -1,17 +1,20 @@
-/** What ballast costs a running process, at the declared speeds. During the warm-up it costs nothing. */
+/**
+ * Charges a process for work on ballast, the placeholder data that represents a dataset's declared size. The costs
+ * follow the declared speeds, and are zero during the warm-up.
+ */
 import { type Ballast, type BallastWork, type Bytes, type Ms, ballastBytes, ms } from '../../engine/index.ts';
 import { MICROS_PER_MS, MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../engine/core/units.ts';
 import type { RunSize } from '../net/network.ts';
 import { Bandwidth } from '../time/bandwidth.ts';
 import type { Running } from './running.ts';
 
-/** The kernel accepts writes that the disk needs this long for, and then blocks the writer. */
+/** The kernel buffers writes until the disk is this far behind, and then blocks the writer. */
 const WRITE_BEHIND_MICROS = 2 * MICROS_PER_SECOND;
 
 export class SimBallast implements Ballast {
   private readonly running: Running;
   private readonly size: RunSize;
-  /** Shared by the process and its children. */
+  /** The disk's bandwidth, which the process shares with its children. */
   private readonly disk: Bandwidth;
 
   constructor(running: Running, size: RunSize) {
@@ -36,13 +39,17 @@ export class SimBallast implements Ballast {
     return Math.floor(size / this.size.writeBytes);
   }
 
-  /** The time that a child takes for this part of a snapshot. `isForFile`: it also goes to the disk. */
+  /**
+   * Returns the time that a child needs for this chunk of a snapshot, including the disk write if `isForFile` is set.
+   */
   childNanos(chunk: Bytes, isForFile: boolean): number {
     const size = ballastBytes(chunk);
     return (isForFile ? this.micros('save', size) : this.cpuMicros('save', size)) * NANOS_PER_MICRO;
   }
 
-  /** The process has appended this to a file. Snapshots are accounted for by their writers. */
+  /**
+   * Charges the disk for a chunk that the process appended to a file. Snapshots are charged by their writers instead.
+   */
   appended(chunk: Bytes): void {
     this.disk.stream(ballastBytes(chunk, 'written'), this.running.currentMicros());
     this.waitForDisk(WRITE_BEHIND_MICROS);
@@ -54,7 +61,7 @@ export class SimBallast implements Ballast {
     if (waitMicros > 0) this.running.costExact(waitMicros * NANOS_PER_MICRO);
   }
 
-  /** CPU and disk work at the same time. */
+  /** Returns the duration of the work: the longer of its CPU time and its disk time, since the two overlap. */
   private micros(work: BallastWork, size: number): number {
     const now = this.running.currentMicros();
     const usesDisk = work === 'save' || work === 'load' || work === 'store';

@@ -1,13 +1,14 @@
 /**
- * A snapshot child: works its iterator off in slices that take time, beside its parent.
+ * Simulates a forked child that writes a snapshot. It consumes its iterator in timed slices, in parallel with its
+ * parent.
  *
  *     draining --(slice)--> draining                     file: appended to the temporary file
  *        |                                               pipe: handed to the parent as a turn; the next slice waits for it
  *        +--(iterator done)--> syncing (file) --> renamed, syncing (directory) --> done
  *        +--(kill, disk error)--> failed                 the temporary file stays, as it does when a real child is killed
  *
- * Its parent may be killed while it works. It notices that at its next report to it, or at its next write to the pipe,
- * and ends; if it has finished its file before that, the file has its final name.
+ * If the parent is killed, the child notices at its next progress report or pipe write, and exits. A file that it
+ * finishes before then still gets its final name.
  */
 import { type Bytes, join } from '../../engine/core/bytes.ts';
 import { sizeOf } from '../../engine/core/ballast.ts';
@@ -29,7 +30,7 @@ import { Callback, type Running } from './running.ts';
 import type { SimBallast } from './simBallast.ts';
 import type { SimProcess } from './simProcess.ts';
 
-/** redis-server's child looks at the clock every 1024 keys, and reports once a second. */
+/** A redis-server child checks the clock every 1024 keys, and reports its progress once a second. */
 const REPORT_CHUNKS = 1024;
 const REPORT_MICROS = 1_000_000;
 
@@ -148,10 +149,7 @@ export class SimChild implements Child {
     }
   }
 
-  /**
-   * The child checks the clock at intervals of keys, and reports to its parent if enough time has passed since the last
-   * report.
-   */
+  /** Returns whether the child reports to its parent now, as it does once enough keys and time have passed. */
   private reports(): boolean {
     const { now } = this.running.kernel;
     if (this.written - this.writtenAtReport < REPORT_CHUNKS || now - this.reportedAt < REPORT_MICROS) return false;
@@ -228,7 +226,7 @@ export class SimChild implements Child {
     }
     disk.touch(null);
     if (this.target.skipsDirectorySync === true) return this.finish({ ok: true });
-    // Until this ends, a power loss may bring the old file back. If the sync fails, the new one stays anyway.
+    // Until the directory is synced, a power loss may restore the old file. If the sync fails, the new file stays.
     disk.sync(this.directory, null, this.running.kernel.now, (failed) => {
       if (!this.isOver) this.finish(failed === null ? { ok: true } : { ok: false, reason: failed });
     });

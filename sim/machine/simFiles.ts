@@ -1,6 +1,6 @@
 /**
- * The files of a running process, in its data directory on the machine's disk. Writes go to the kernel at once; only
- * syncs take time.
+ * The files of a running process, in its data directory on the machine's disk. Writes reach the page cache immediately,
+ * and only fsync waits for the disk.
  */
 import { firstGrain, sizeOf } from '../../engine/core/ballast.ts';
 import type { Bytes } from '../../engine/core/bytes.ts';
@@ -26,7 +26,7 @@ export class SimFiles implements Files {
     this.directory = running.process.directory;
   }
 
-  /** A process has one data directory. */
+  /** Always fails, since a simulated process has only one data directory. */
   changeDirectory(path: Bytes): Bytes {
     throw fileError('notFound', path);
   }
@@ -69,7 +69,7 @@ export class SimFiles implements Files {
     this.holdForSync(path, null);
   }
 
-  /** A write waits for running syncs of its file. */
+  /** Blocks the process before a write until the running fsyncs of the file have finished. */
   holdForWrite(inode: Inode): void {
     if (inode.syncsRunning === 0) return;
     const { running } = this;
@@ -79,7 +79,7 @@ export class SimFiles implements Files {
     else if (until > from) running.costExact((until - from) * 1000);
   }
 
-  /** A sync that blocks the process. Throws if the disk fails it. */
+  /** Performs an fsync that blocks the process. Throws if the disk reports an error. */
   holdForSync(path: Bytes, inode: Inode | null): void {
     const { running } = this;
     const from = running.currentMicros();

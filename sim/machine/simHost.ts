@@ -1,6 +1,6 @@
 /**
- * The Host for programs in the virtual world: a thin layer over `Running`, machine and disk. Each start has its own; it
- * does nothing once the process is dead.
+ * The Host for simulated programs: a thin layer over `Running`, the machine and the disk. Each start of a process gets
+ * a new Host, which does nothing once the process has exited.
  */
 import type { Obstacle } from '../../engine/core/obstacles.ts';
 import { type Bytes } from '../../engine/core/bytes.ts';
@@ -38,7 +38,7 @@ import { SimScripts } from './simScripts.ts';
 import { SimTimer } from './simTimer.ts';
 import { HANDSHAKE_NANOS, type TlsParty, acceptTls, connectTls } from './tls.ts';
 
-/** A real server does nothing else during a lookup, so one that takes longer is like a pause. */
+/** A real server blocks during a DNS lookup, so a lookup that takes longer than this counts as a pause. */
 const BLOCKING_LOOKUP_MICROS = 100_000;
 
 const NO_IDS: readonly CauseId[] = [];
@@ -64,7 +64,7 @@ export class SimHost implements Host {
       isInTime: () => this.wallMicros() < running.kernel.startMicros + running.machine.network.certificatesEndMicros,
       work: () => running.cost(HANDSHAKE_NANOS),
     };
-    // Certificates are taken to be right, wherever they are.
+    // Certificate files are not read, and are assumed to be correct.
     this.tls = {
       configure: () => null,
       listen: (address, port, accept, listening) =>
@@ -136,7 +136,7 @@ export class SimHost implements Host {
     this.callBack(KIND.listening, result instanceof SimListener ? result.port : 0, 0, () => listening(result));
   }
 
-  /** Nobody connects over a Unix socket in the virtual world, so it only has to exist. */
+  /** Pretends to listen on a Unix socket. No simulated client connects to it. */
   listenUnix(
     _path: Bytes,
     _mode: number,
@@ -158,7 +158,7 @@ export class SimHost implements Host {
     // A cluster node may announce a name instead of an address, which is then resolved at each connection.
     const found = isAddress(address) ? address : (running.machine.resolver.lookup(address).addresses[0] ?? address);
     const { stack } = running.machine;
-    // Clients are set up as the server wants it.
+    // Unless the options specify it, a client uses TLS exactly if the server's port does.
     const secured =
       (options.isTls ?? stack.network.stackAt(stack, found)?.listenerAt(found, port)?.isTls === true)
         ? connectTls(handlers, opened, this.party)
