@@ -1,6 +1,6 @@
 /**
- * The address bar: it names the run that is shown, its forks and the view as soon as the page rests, and what it names
- * is opened. Whether the run is the same bytes as where the link was made, its hash tells.
+ * Keeps the URL and the web UI in sync. When the UI is idle, the current run, its forks and the view are written to the
+ * URL; a run in the URL is opened. The trace hash shows whether a link reproduced its run exactly.
  */
 import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import {
@@ -28,7 +28,7 @@ export interface AddressBarParts {
   readonly stage: Stage;
   readonly session: Session;
   readonly forking: Forking;
-  /** Which messages are drawn now. */
+  /** Returns the current filter for the messages on the timeline. */
   filter(): Filter;
   refilter(filter: Filter): void;
 }
@@ -36,11 +36,11 @@ export interface AddressBarParts {
 export class AddressBar {
   private readonly parts: AddressBarParts;
   private rest = 0;
-  /** How many runs are being opened. Until then, the address says more than is shown. */
+  /** The number of runs being opened. While it is above zero, the URL is ahead of the display. */
   private openings = 0;
-  /** The address of what is shown, without a page over it. */
+  /** The URL of the displayed run, without any overlay page. */
   private written = withPage(null);
-  /** The root as a saved run, for links; of a named one nothing is needed. */
+  /** The root run serialised as a saved run, cached for links. A built-in scenario does not need it. */
   private rootText: { readonly root: Branch; readonly text: Promise<string> } | null = null;
 
   constructor(parts: AddressBarParts) {
@@ -48,13 +48,13 @@ export class AddressBar {
     addEventListener('popstate', () => void this.follow());
   }
 
-  /** What is shown has changed: the address says so when it rests. */
+  /** Called when the view changes. Updates the URL once the changes stop. */
   moved(): void {
     clearTimeout(this.rest);
     this.rest = window.setTimeout(() => void this.write(), REST_MS);
   }
 
-  /** Opens what the address names, or else the file that the page was given. A lesson opens itself. */
+  /** Opens the run in the URL, or else the file supplied to the web UI. Lessons are opened elsewhere. */
   async start(given: Opened | null = null): Promise<void> {
     const { searchParams } = new URL(location.href);
     if (searchParams.has('lesson')) return;
@@ -65,7 +65,7 @@ export class AddressBar {
     });
   }
 
-  /** Opens a run as a new entry of the browser's history. If that fails, the address is that of the former page again. */
+  /** Opens a run as a new browser history entry. If that fails, the previous URL is restored. */
   async open(opened: Opened): Promise<void> {
     const address = new URL(pageAddress(location.pathname));
     if (opened.kind === 'named') {
@@ -99,14 +99,17 @@ export class AddressBar {
     stage.show(await session.open(opened));
   }
 
-  /** The address of the run that is shown, at the moment that is, whatever the bar says; null: none can hold it. */
+  /** Returns an up-to-date URL for the displayed run and playback time, or null if no link can encode the run. */
   address(): Promise<string | null> {
     return this.link()
       .then((link) => (link === null ? null : addressOf(link, location.href)))
       .catch(() => null);
   }
 
-  /** Writes the address of what is shown. Null if no link can hold the run: the address then has only the view. */
+  /**
+   * Writes the displayed run's URL to the address bar. If no link can encode the run, writes only the view and returns
+   * null.
+   */
   async write(): Promise<string | null> {
     const before = location.href;
     const isOurs = (): boolean =>
@@ -186,7 +189,9 @@ export class AddressBar {
     return this.rootText?.text ?? Promise.resolve('');
   }
 
-  /** Back, Forward, or another fragment. What is no run, such as the first screen, is loaded anew. */
+  /**
+   * Handles Back, Forward and fragment changes. A URL that names no run, such as the start screen, reloads the page.
+   */
   private async follow(): Promise<void> {
     const { stage } = this.parts;
     if (this.openings > 0) stage.client.stop();

@@ -1,4 +1,4 @@
-/** Has the worker try remedies for the run that is shown, between other questions, and shows what it finds. */
+/** Asks the worker to try remedies for the displayed run, in between other requests, and shows the result. */
 import type { Remedy } from '../model/remedy.ts';
 import type { RunView } from '../model/runStore.ts';
 import { type AdviceState, incidentSources, remedyBox } from '../panels/remedyBox.ts';
@@ -12,11 +12,13 @@ export interface AdvisingParts {
   inject(): void;
 }
 
-/** Repeating a longer run several times would keep the computer busy for too long. */
+/**
+ * The largest run, in trace records, for which remedies are tried automatically. Larger runs take too long to repeat.
+ */
 const RECORDS_MAX = 300_000;
 
 export const showAdvice = async (run: RunView, { stage, session, compare, inject }: AdvisingParts): Promise<void> => {
-  // The stage copies the run when it shows another slot's owners.
+  // Compare reports rather than runs, because the stage copies the run when it shows another slot's owners.
   const isShown = (): boolean => stage.current()?.report === run.report;
   const sources = session.source?.kind === 'named' ? incidentSources(run.report.scenario) : [];
   const show = (state: AdviceState): void => {
@@ -32,7 +34,7 @@ export const showAdvice = async (run: RunView, { stage, session, compare, inject
       if (turn === 0) show('searching');
     }
   };
-  // The search would run without the injected bugs, and take their absence for a remedy.
+  // Skip runs with injected bugs: the search would run without the bugs, and mistake their absence for a remedy.
   if (run.origin.kind === 'traceAlone' || run.planted.length > 0) return;
   if (run.records > RECORDS_MAX) show('onRequest');
   else await search();

@@ -1,6 +1,6 @@
 /**
- * What can be done with a run beside looking at it: forks by menu and by a changed setting, comparison, search, the
- * list of events, filters, keys, the address bar, files. The parts know nothing of each other; here they meet.
+ * Wires together the independent components that act on a run: forks, comparison, search, the event list, filters,
+ * keyboard shortcuts, the address bar and files.
  */
 import { KIND_NAMES } from '../../sim/time/kinds.ts';
 import { AddressBar } from './addressBar.ts';
@@ -57,7 +57,7 @@ export class AppController {
   private readonly stage: Stage;
   private readonly choice: Choice;
   private readonly dock: Dock;
-  /** The form of a changed setting, in the panel that compares. */
+  /** The form for forking with a changed setting, in the comparison panel. */
   private readonly setting = element('section', { id: 'setting', 'aria-label': text('tool.setting') });
   private readonly menu: Menu;
   private readonly searching: SearchPanel;
@@ -68,7 +68,7 @@ export class AppController {
   private readonly sheet: HTMLDialogElement;
   private filter: Filter = NO_FILTER;
   private hit: Hit | null = null;
-  /** Takes what is dropped on the page. */
+  /** The deployment check page, which receives files dropped on the web UI. */
   testing: Testing | null = null;
   logs: LogsSheet | null = null;
   claims: ClaimsLoader | null = null;
@@ -166,13 +166,13 @@ export class AppController {
     this.moved();
   }
 
-  /** Time, window or choice have changed. */
+  /** Called when the playback time, the visible range or the selection changes. */
   moved(): void {
     this.list.seek(this.player.now, this.timeline.selected?.row ?? null);
     this.address.moved();
   }
 
-  /** One event back or on: from the one that is open, or from the time that is shown. */
+  /** Moves to the previous or next event, from the selected event or else from the playback time. */
   async step(by: 1 | -1): Promise<void> {
     const run = this.session.current?.view;
     if (run === undefined) return;
@@ -193,7 +193,7 @@ export class AppController {
     await selection.openRecord(row, 'seek');
   }
 
-  /** The picture, a lane's name or a key asks for the menu. `x` and `y`: in the window. */
+  /** Opens the context menu for the diagram, a lane label or a key press. `x` and `y` are window coordinates. */
   openMenu(hit: Hit, x: number, y: number): void {
     const scene = this.timeline.scene();
     if (scene === null || this.isCovered) return;
@@ -239,7 +239,7 @@ export class AppController {
     ]);
   }
 
-  /** Below the story: what would have helped. */
+  /** Shows, below the run's story, which remedy would have helped. */
   private fillRemedy(run: RunView): Promise<void> {
     return showAdvice(run, {
       stage: this.stage,
@@ -298,7 +298,7 @@ export class AppController {
         press: (key) => player.seek(key === 'Home' ? 0 : (this.session.current?.view.endAt ?? 0)),
       },
       { keys: [',', '.'], shown: ', .', says: 'key.step', press: (key) => void this.step(key === ',' ? -1 : 1) },
-      // A presenter's remote sends the latter two.
+      // Presentation remotes send PageDown and PageUp.
       {
         keys: ['n', 'p', 'PageDown', 'PageUp'],
         shown: 'n p',
@@ -320,7 +320,7 @@ export class AppController {
     ];
   }
 
-  /** A lesson asks what will happen: nothing may tell before it is answered. */
+  /** Whether the rest of the run is hidden until the user answers a lesson's question. */
   private get isCovered(): boolean {
     return this.timeline.coveredFrom !== null;
   }
@@ -341,7 +341,7 @@ export class AppController {
     else void this.stage.selection.openEvidence('loss-0');
   }
 
-  /** A panel came into sight. */
+  /** Fills or focuses a panel when it becomes visible. */
   private fill(name: PanelName): void {
     if (this.session.current === null) return;
     if (name === 'forks') {
@@ -366,7 +366,7 @@ export class AppController {
     this.address.moved();
   }
 
-  /** A lesson of somebody's own about the run that is shown. */
+  /** The editor for a custom lesson about the displayed run. */
   readonly editor: LessonEditor = new LessonEditor({
     here: () => {
       const at = Math.round(this.player.now);
@@ -391,7 +391,10 @@ export class AppController {
       }),
   });
 
-  /** The address of the run with this lesson; null: nothing is shown, or it is too long for a link, which is said. */
+  /**
+   * Returns the URL of the run with this lesson. Shows a notice and returns null if there is no run or it is too large
+   * for a link.
+   */
   private async lessonAddress(lesson: OwnLesson | null): Promise<string | null> {
     const address = await this.address.address();
     if (address === null) this.stage.say(text('files.noLink'));
@@ -406,8 +409,8 @@ export class AppController {
   };
 
   /**
-   * A file of any kind that `source.ts` reads. `seed`: for one that brings none along; without it the one that is
-   * shown.
+   * Opens a file in any format that `source.ts` reads. `seed` applies if the file has none, and defaults to the
+   * displayed run's seed.
    */
   async openFile(
     name: string,
@@ -465,13 +468,13 @@ export class AppController {
   }
 }
 
-/** Loads the page at an address that may differ from this one by its fragment alone. */
+/** Reloads the page at a new URL, even if only the fragment differs. */
 const openAnew = (address: string): void => {
   history.pushState(null, '', address);
   location.reload();
 };
 
-/** A message is a link between two nodes; elsewhere a lane, or only a time. */
+/** Returns the menu target for a click: the link that a message crossed, a lane's node, or only a time. */
 const placeOf = ({ arrow, lane, at }: Hit, { run }: Scene): Place => {
   if (arrow) return { at, what: 'link', node: '', from: arrow.from, to: arrow.to };
   const kind = run.lanes.find(({ name }) => name === lane)?.kind;

@@ -1,6 +1,6 @@
 /**
- * What is seen of a run at a time without asking the worker: the whiteboard with its caption. So a
- * recorded run can be shown while the engine is still being loaded.
+ * Plays a run on the whiteboard, with its caption, without querying the worker. A recorded run can therefore be shown
+ * while the engine is still loading.
  */
 import { element, find } from '../ui/dom.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
@@ -13,12 +13,12 @@ import { BoardView } from '../board/board.ts';
 
 export interface BoardPlayerEvents {
   pause(): void;
-  /** A node or a client was chosen. */
+  /** Called when the user selects a node or a client. */
   chosen(name: string): void;
   menu(name: string | null, x: number, y: number): void;
 }
 
-/** The moment that the story is at: the last that has begun. Null: none has. */
+/** Returns the index of the last story moment that has begun by `now`, or -1 if none has. */
 export const momentAt = (story: readonly StoryMoment[], now: number): number =>
   story.findLastIndex(({ at }) => at <= now + 1);
 
@@ -27,10 +27,10 @@ export class BoardPlayer {
   private readonly caption = new Caption();
   private readonly both = element('div', { class: 'both' });
   private readonly pause: () => void;
-  /** The stages of two runs that take the place of the whiteboard. */
+  /** The side-by-side views that replace the whiteboard while two runs are compared. */
   private compared: readonly OneStage[] = [];
   private story: readonly StoryMoment[] = [];
-  /** Of the lesson, for each run that is shown from now on. */
+  /** The current lesson's diagram, applied to every run shown from now on. */
   diagram: BoardSource['diagram'];
 
   constructor(events: BoardPlayerEvents) {
@@ -46,7 +46,7 @@ export class BoardPlayer {
     this.board.show({ ...source, ...(this.diagram && { diagram: this.diagram }) });
   }
 
-  /** Shows these runs side by side; with none, the whiteboard again. */
+  /** Shows these runs side by side. An empty list restores the whiteboard. */
   compare(runs: readonly Staged[]): void {
     this.compared = runs.map((run) => {
       const stage = new OneStage(this.pause);
@@ -66,14 +66,14 @@ export class BoardPlayer {
     this.board.follow(write);
   }
 
-  /** `rate`: virtual seconds in one of the viewer's. */
+  /** Draws the run at time `now`. `rate` is the playback speed, in simulated seconds per real second. */
   seek(now: number, rate: number): void {
     this.board.draw(now, rate);
     this.caption.show(this.story[momentAt(this.story, now)]);
     for (const stage of this.compared) stage.seek(now, rate);
   }
 
-  /** Nothing behind this time may be seen, or told of; null: everything. */
+  /** Hides everything after the time `from`. Null hides nothing. */
   cover(from: number | null): void {
     this.board.isCovered = from !== null;
   }

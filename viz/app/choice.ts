@@ -1,4 +1,4 @@
-/** Explore: a search over all scenarios, and the seed from which one is run. The cards are loaded on demand. */
+/** The scenario picker of the Explore page: a search box and a seed field. The scenario cards are loaded on demand. */
 import type { ScenarioCards } from '../explore/scenarioCards.ts';
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
@@ -53,12 +53,12 @@ export class Choice {
     });
   }
 
-  /** `run` gets each choice that is made, with a seed that is one. */
+  /** Sets the callback that receives each chosen scenario and its validated seed. */
   listen(run: (scenario: string, seed: number) => void): void {
     this.run = run;
   }
 
-  /** The run that is seen: its card is marked. Null: it came from a file, and no card is it, whatever its name. */
+  /** Marks the card of the displayed run. `name` is null for a run from a file, which has no card. */
   show(name: string | null, seed: number): void {
     this.seed.value = String(seed);
     this.shown = name;

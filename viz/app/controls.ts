@@ -1,9 +1,9 @@
-/** The toolbar of the timeline: from event to event, zooming, the clock. */
+/** The timeline's toolbar: stepping between events, zoom, search and the clock mode. */
 import { button, find } from '../ui/dom.ts';
 import type { Stage } from './stage.ts';
 import { text } from '../texts/text.ts';
 
-/** `step` goes an event back or on. */
+/** Creates the toolbar's elements. `step` moves to the previous or next event. */
 export const controls = (stage: Stage, step: (by: 1 | -1) => void): readonly HTMLElement[] => {
   const { timeline } = stage;
   find('all', HTMLElement).addEventListener('click', () => timeline.showAll());

@@ -1,6 +1,6 @@
 /**
- * The dock at the right: one panel at a time, always in view. Its tabs are what people ask for most; what is rarely
- * used has its place behind "More", and a tab while it is open.
+ * The dock on the right, which always shows exactly one panel. Common panels have permanent tabs. The rest are in the
+ * "More" menu, and have a tab only while open.
  */
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
@@ -19,7 +19,7 @@ export type PanelName =
   | 'own'
   | 'legend';
 
-/** `lanes`: on a phone the timeline is a panel too. */
+/** The panels with a permanent tab. `lanes` is the timeline, which is a panel on phones. */
 const TABS: readonly PanelName[] = ['story', 'why', 'ledger', 'forks', 'node', 'lanes'];
 const FURTHER: readonly PanelName[] = ['search', 'events', 'filters', 'files', 'own', 'legend'];
 const ALL: readonly PanelName[] = [...TABS, ...FURTHER];
@@ -29,7 +29,7 @@ export class Dock {
   private readonly panels: ReadonlyMap<PanelName, HTMLElement>;
   private readonly greeting = element('section', { id: 'welcome' });
   private shown: PanelName = 'story';
-  /** Hears which panel is in sight now. */
+  /** Called when a panel becomes visible. */
   opened: (name: PanelName) => void = () => undefined;
 
   constructor(root: HTMLElement) {
@@ -98,18 +98,18 @@ export class Dock {
     this.opened(name);
   }
 
-  /** In the place of all panels, until there is a run. */
+  /** Shows welcome content instead of the panels until a run is opened. */
   greet(content: readonly HTMLElement[]): void {
     this.greeting.replaceChildren(...content);
     document.body.dataset['first'] = '';
   }
 
-  /** The first tab says what stands there. */
+  /** Changes the label of a panel's tab. */
   rename(name: PanelName, said: string): void {
     (this.tabs.get(name) as HTMLButtonElement).textContent = said;
   }
 
-  /** Arrows go from tab to tab. */
+  /** Moves between tabs with the arrow keys. */
   private key(event: KeyboardEvent): void {
     const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
     if (step === 0) return;

@@ -1,6 +1,6 @@
 /**
- * Forks of a run: made, shown where their parent was looked at, listed as a tree, and held against each other; by the
- * menu or by a changed setting.
+ * Creates forks of a run, from the menu or from a changed setting. Shows each fork at its parent's playback position,
+ * lists the forks as a tree, and compares them.
  */
 import type { PlanEntry } from '../../sim/scenario.ts';
 import { element } from '../ui/dom.ts';
@@ -20,10 +20,10 @@ import { isDeployed } from '../model/lanes.ts';
 export interface ForkingParts {
   readonly stage: Stage;
   readonly session: Session;
-  /** Where the tree and the form stand. */
+  /** The container of the fork tree. `setting` is the container of the settings form. */
   readonly tree: HTMLElement;
   readonly setting: HTMLElement;
-  /** The tree is to be seen. */
+  /** Brings the fork tree into view. */
   readonly reveal: () => void;
 }
 
@@ -36,10 +36,10 @@ export class Forking {
     this.parts = parts;
   }
 
-  /** The tree as it is now. */
+  /** Redraws the fork tree. */
   fillTree(): void {
     const { session, tree } = this.parts;
-    // Another root: nothing of the old one is compared any more.
+    // A new root run has been opened, so clear the old comparison.
     if (session.branches.length === 1) this.comparison.replaceChildren();
     tree.replaceChildren(
       ...forkTree(session.branches, session.current, this.comparison, {
@@ -49,7 +49,7 @@ export class Forking {
     );
   }
 
-  /** The form of a changed setting, for the run that is shown. */
+  /** Renders the form for forking the displayed run with a changed setting. */
   async fillSetting(): Promise<void> {
     const {
       session,
@@ -65,7 +65,7 @@ export class Forking {
     }
   }
 
-  /** The fork is shown where its parent was looked at, and compared with it. */
+  /** Creates a fork, shows it at its parent's playback position, and compares it with the parent. */
   async fork(change: ForkChange, shown?: () => void): Promise<void> {
     const { session, reveal, stage } = this.parts;
     const parent = session.current;
@@ -80,7 +80,7 @@ export class Forking {
     await this.compare(parent, branch);
   }
 
-  /** Forks with these steps, and plays on from the moment after them. */
+  /** Forks the run with these plan steps added, and resumes playback from the last of them. */
   async inject(entries: readonly PlanEntry[]): Promise<void> {
     const { player } = this.parts.stage;
     await this.fork({ kind: 'plan', entries }, () => {
@@ -143,7 +143,7 @@ export class Forking {
     this.comparison.replaceChildren(...comparePanel(...sides, difference, () => this.watch(left, right)));
   }
 
-  /** What goes wrong is said. */
+  /** Lets `work` continue in the background, and shows its error if it fails. */
   private start(work: Promise<void>): void {
     work.catch(async (error: unknown) => this.parts.stage.say(await messageOf(error)));
   }

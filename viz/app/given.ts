@@ -1,18 +1,19 @@
 /**
- * The run that the page is given to open at once: by `faultline run --html`, which writes it into the page, or by
- * `faultline view FILE`, whose server has the file beside the page. An address that names a run goes before both: it
- * holds what was done since.
+ * The run that the web UI opens at start-up. `faultline run --html` embeds it in the page, and `faultline view FILE`
+ * serves it next to the page. A run in the URL takes precedence, because it includes the user's later changes.
  */
 
 export interface Given {
-  /** Empty for the run of an HTML report. */
+  /** The file name, or an empty string for the run of an HTML report. */
   readonly name: string;
   readonly text: string;
 }
 
-/** The element of the page that `scenarios/cli/output/singlePage.ts` writes. */
+/** The ID of the element in which `scenarios/cli/output/singlePage.ts` embeds the run. */
 const ELEMENT = 'given';
-/** What `scenarios/cli/view/pageServer.ts` has the file at, and the parameter that says its name. */
+/**
+ * The path at which `scenarios/cli/view/pageServer.ts` serves the file. The query parameter `PARAMETER` holds its name.
+ */
 const OPENED = './opened';
 const PARAMETER = 'open';
 const NAME_LENGTH_MAX = 255;
@@ -22,7 +23,9 @@ const unpacked = (base64: string): Promise<string> => {
   return new Response(new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'))).text();
 };
 
-/** Null: the page begins with nothing, or with what its address says. Rejects with one line. */
+/**
+ * Returns the run to open at start-up, or null if there is none or the URL names one. Rejects with a one-line error.
+ */
 export const givenRun = async (href: string): Promise<Given | null> => {
   const { searchParams, hash } = new URL(href);
   if (['scenario', 'lesson'].some((name) => searchParams.has(name)) || new URLSearchParams(hash.slice(1)).has('run'))

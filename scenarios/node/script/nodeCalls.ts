@@ -1,4 +1,6 @@
-/** The commands of `sim.node(name).call(…)`. A connection is used again, so that `MULTI`, `WAIT` and `READONLY` work. */
+/**
+ * Sends the commands of `sim.node(name).call(…)`. Connections are reused, so that `MULTI`, `WAIT` and `READONLY` work.
+ */
 import { type Bytes, type Reply, bytes, ms } from '../../../engine/index.ts';
 import { authGreetings } from '../../../sim/client/greetings.ts';
 import { RedisClient } from '../../../sim/client/redisClient.ts';
@@ -38,7 +40,7 @@ const connect = ({ host }: ScriptProcess, server: SimProcess, { port, password }
   });
 
 export class NodeCalls {
-  /** By the starts of the processes at both ends. */
+  /** Idle connections, keyed by the name and start count of the processes at both ends. */
   private readonly idle: Map<string, RedisClient> = new Map();
 
   async call(

@@ -27,7 +27,7 @@ export const outlivingConnection = (
   const reject = (chunk: Bytes): void => {
     commands.push(chunk);
     try {
-      // A hook that cleans up may still send QUIT.
+      // A test's cleanup hook may still send QUIT.
       for (let argv = commands.next(); argv !== undefined; argv = commands.next())
         reply(/^quit$/i.test(String(argv)) ? '+OK' : `-ERR ${PROBLEM}`);
     } catch (error) {

@@ -1,4 +1,4 @@
-/** Runs a script with one seed, and judges the run. */
+/** Runs a script with one seed, and checks the run's invariants. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import {
   type ExpandedScenario,
@@ -23,29 +23,32 @@ import type { Simulation } from './simulation.ts';
 import { BODY_MACHINE, Tasks } from './tasks.ts';
 import { TestSteps } from './testSteps.ts';
 
-/** A healthy deployment only has to replicate the last writes, and sync them to disk. */
+/** The length of the recovery phase for a healthy deployment, which only has to replicate and fsync the last writes. */
 const HEALTHY_SETTLING_MS = 3000;
 
 export interface ScriptSetup {
-  /** An open scenario, whose first outside client is the machine of the body. */
+  /** A scenario for an interactive run. Its first outside client is the machine that runs the test body. */
   readonly scenario: ResolvedScenario;
   readonly body: (sim: Simulation) => unknown;
   readonly limitMs: number;
   readonly servers: Pick<RunOptions, 'realServers' | 'bugs'>;
 }
 
-/** A further run of a seed, which prints nothing. */
+/** Options for repeating a seed. The repeated run prints nothing. */
 export interface Rerun {
   /** The numbers of the random faults to inject, or null for all. */
   readonly faults: readonly number[] | null;
 }
 
 export interface ScriptResult {
-  /** Null if the seed has passed. `isInvariant`: the script has finished, but a built-in invariant is violated. */
+  /**
+   * The failure, or null if the seed passed. `isInvariant` means that the script finished but a built-in invariant was
+   * violated.
+   */
   readonly failure: { readonly error: unknown; readonly isInvariant?: true } | null;
   readonly endedMicros: number;
   readonly report: RunReport;
-  /** Null if the run has outgrown the limit of recordings. */
+  /** The recording of the run, or null if the run exceeded the size limit for recordings. */
   readonly recording: ExpandedScenario | null;
   readonly randomFaults: Chaos['injected'];
   readonly sometimes: ReadonlyMap<string, boolean>;
@@ -54,7 +57,10 @@ export interface ScriptResult {
   readonly redact: (text: string) => string;
 }
 
-/** Rejects with `ScenarioError` if the deployment cannot be set up. A failure of the script is part of the result. */
+/**
+ * Runs a script with one seed. A failure of the script is part of the result. Rejects with `ScenarioError` if the
+ * deployment cannot be set up.
+ */
 export const runScript = async (setup: ScriptSetup, seed: number, rerun?: Rerun): Promise<ScriptResult> => {
   rejectFakeTimers();
   interceptNode();
@@ -72,7 +78,7 @@ export const runScript = async (setup: ScriptSetup, seed: number, rerun?: Rerun)
 const warmUp = (run: InteractiveRun, limitMs: number): void => {
   const { probes, applications, scenario } = run.world;
   const isServing = run.warmUp(limitMs) || limitMs < Infinity || probes.some(({ write }) => write.successes > 0);
-  // The clients of a cluster start when it has been created.
+  // In a cluster, clients start only after the cluster has been created.
   if (isServing && applications.outside.every(({ running }) => running.state !== 'dead')) return;
   const account = quotedAccount(run.finish().explanation?.account);
   throw new ScenarioError(`simulate: '${scenario.name}' accepts no writes before the body starts\n\n${account}`);
@@ -94,7 +100,7 @@ const runBody = async (run: InteractiveRun, setup: ScriptSetup, rerun?: Rerun): 
   const replay = (): RunReport => {
     checkTracked(run);
     const report = runScenario(run.recording() as ExpandedScenario, run.world.kernel.seed, setup.servers);
-    // If a matcher fails, the failure of the test says how to reproduce it.
+    // A failing matcher needs no reproduction lines, because the test's error already includes them.
     return withOrigin({ ...report, replay: `FAULTLINE_SEED=${report.seed}` }, { reproduce: () => [] });
   };
   const steps = new TestSteps(() => run.nowMicros, redactor);

@@ -1,4 +1,4 @@
-/** The implementation of `Simulation`. Its methods are bound, so that a body can destructure them. */
+/** The implementation of `Simulation`. Its methods are bound, so that a test body can destructure them. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { MICROS_PER_MS, MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { CLUSTER_KINDS } from '../../../sim/fault/clusterKinds.ts';
@@ -28,7 +28,7 @@ const AWAITED_ACTIONS = new Set(['command', 'promote', 'follow', ...CLUSTER_KIND
 const BOOLEAN = fitting('true or false', (value) => typeof value === 'boolean');
 const DURATION = fitting('a number of milliseconds', (value) => Number.isFinite(value) && (value as number) >= 0);
 
-/** The step has not been validated yet. */
+/** Returns a label for a plan step, which may not have been validated yet. */
 const stepText = (step: Step | undefined): string => [step?.do, step?.target].join(' ').trim();
 
 export interface ScriptParts {
@@ -36,7 +36,7 @@ export interface ScriptParts {
   readonly tasks: Tasks;
   readonly chaos: Chaos;
   readonly steps: TestSteps;
-  /** Receives whether each `sometimes` has been true. */
+  /** The map in which the script records whether each `sometimes` assertion has been true. */
   readonly sometimes: Map<string, boolean>;
   /** Replays the run so far. */
   readonly replay: () => RunReport;
@@ -140,7 +140,7 @@ export class Script extends Faults implements Simulation {
     const { timeoutMs = TIMEOUT_MS } = options;
     const error = new ScenarioError(`sim.until: the condition did not become true in ${timeoutMs / MS_PER_SECOND} s`);
     const timeout = this.#sleep(timeoutMs).then(() => Promise.reject(error));
-    // It also fires after the condition has held or thrown.
+    // Prevent an unhandled rejection: the timeout still fires after the condition has held or thrown.
     timeout.catch(() => {});
     const end = this.#begin('until', error);
     try {
@@ -179,7 +179,7 @@ export class Script extends Faults implements Simulation {
     return outside(this.#parts.replay);
   };
 
-  /** Unlike `sleep`, this is no step of the test. */
+  /** Waits like `sleep`, but is not recorded as a step of the test. */
   #sleep(ms: number): Promise<void> {
     return new Promise((resolve) => void this.#caller().timers.set(ms, resolve));
   }

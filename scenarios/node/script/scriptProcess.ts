@@ -1,8 +1,8 @@
 /**
- * One start of the process on a script's machine: its clocks, timers, randomness and connections, which its tasks share.
- * The run sees it as an outside client.
+ * One incarnation of the process on a script's machine. Its tasks share its clocks, timers, randomness and connections.
+ * The run treats it as an outside client.
  *
- * Always holds: its callbacks wait while it is paused, and are never called once it has been killed.
+ * Invariant: callbacks are delayed while the process is paused, and are never called once it has been killed.
  */
 import { AsyncResource } from 'node:async_hooks';
 import stream from 'node:stream';
@@ -22,7 +22,7 @@ import type { EventLoop } from './eventLoop.ts';
 import { outlivingConnection } from './outlivingConnection.ts';
 import { addSimulatedAddress } from './intercept/simulatedAddresses.ts';
 
-/** Enough to reach from a library's call of `Math.random` to the loader that evaluates it. */
+/** Enough stack frames to reach from a library's `Math.random` call to the module loader that evaluates the library. */
 const FRAMES_MAX = 50;
 
 interface ScriptTimer extends Timer {
@@ -78,7 +78,9 @@ export class ScriptProcess implements SocketWorld {
     return (this.cryptoModule ??= cryptoOf(this));
   }
 
-  /** Reads a clock of its machine. Throws in a loop that waits for the clock, which would never end. */
+  /**
+   * Reads one of the machine's clocks. Throws if the script busy-waits on the clock, since that loop would never end.
+   */
   readClock(clock: 'wallMicros' | 'monotonicMicros'): number {
     const failure = this.loop.countStep();
     if (failure !== null) throw failure;
@@ -117,7 +119,7 @@ export class ScriptProcess implements SocketWorld {
   private createHost(): RuntimeHost {
     const { run } = this.loop;
     const { name, machine } = this.simulated;
-    // A replay makes no lookups, so they must not fill the cache of the machine's own resolver.
+    // Use a separate resolver: a replay makes no DNS lookups, so these must not fill the machine's resolver cache.
     const resolver = new Resolver(run.world.kernel, run.world.network.names);
     return {
       setTimer: (delayMs, call): ScriptTimer => ({
@@ -152,7 +154,10 @@ export class ScriptProcess implements SocketWorld {
     };
   }
 
-  /** Only the first run evaluates a module, so what that draws must not shift the values of the script. */
+  /**
+   * Returns seeded random bytes. Modules are evaluated only in the first run, so they use a separate stream that does
+   * not shift the script's values.
+   */
   private entropy(count: number): Bytes {
     const { run, imports, isInTurn, requireDepth } = this.loop;
     const isLoading =

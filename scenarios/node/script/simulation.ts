@@ -1,11 +1,11 @@
-/** What the body of `simulate` is given. */
+/** The API that `simulate` passes to a test body. */
 import type { FaultName } from '../../../sim/fault/kindName.ts';
 import type { LiveEvent, LiveState, RunReport, StrikeReport } from '../../../sim/index.ts';
 import type { Strike } from '../../../sim/validate/planInput.ts';
 import type { FaultTarget, Faults } from '../live/faults.ts';
 import type { WaitOptions, WaitedFor } from '../live/waits.ts';
 
-/** Where a server listens. `url` includes the password. */
+/** The address at which a server listens. `url` includes the password. */
 export interface NodeAddress {
   readonly name: string;
   readonly host: string;
@@ -26,7 +26,7 @@ export interface SimulatedNode extends NodeAddress {
   call<Reply = NodeReply>(command: string, ...args: readonly (string | number | Uint8Array)[]): Promise<Reply>;
 }
 
-/** The sentinels, as the options of ioredis and iovalkey. */
+/** The Sentinel connection settings, in the option format of ioredis and iovalkey. */
 export interface SentinelAccess {
   readonly name: string;
   readonly sentinels: { host: string; port: number }[];
@@ -56,27 +56,33 @@ export interface Simulation extends Faults {
   readonly seed: number;
   /** The URL of a single server, of a primary without sentinels, or of the endpoint in front of the servers. */
   readonly url: string;
-  /** For `new Redis(sim.sentinel)`. */
+  /** The Sentinel connection options, for `new Redis(sim.sentinel)`. */
   readonly sentinel: SentinelAccess;
   /** The data nodes, for `new Redis.Cluster(sim.nodes)`. */
   readonly nodes: NodeAddress[];
-  /** The server that has this name or role now. */
+  /** Returns the server that currently has this name or role. */
   node(target: FaultTarget): SimulatedNode;
-  /** The servers with their roles, and the active faults. */
+  /** Returns the servers with their roles, and the active faults. */
   state(): LiveState;
   /** Injects any step. Commands and changes to a cluster resolve when they are complete, and reject if they fail. */
   inject(step: TypedStep): Promise<StrikeReport>;
-  /** Injects `count` random faults, about one in 3 s. Resolves when they have ended and the deployment is healthy, or a minute after they have ended. */
+  /**
+   * Injects `count` random faults, about one every 3 s. Resolves when they have ended and the deployment is healthy, or
+   * a minute after they have ended.
+   */
   chaos(count: number, options?: ChaosOptions): Promise<void>;
-  /** Runs a task on one of the `machines`. Resolves to its result, or to undefined if it is killed. Its error fails the test. */
+  /**
+   * Runs a task on one of the `machines`. Resolves to its result, or to undefined if it is killed. If the task throws,
+   * the test fails.
+   */
   spawn<Result>(machine: string, task: () => Result): Promise<Awaited<Result> | undefined>;
-  /** Lets time pass. */
+  /** Waits for `ms` milliseconds of simulated time. */
   sleep(ms: number): Promise<void>;
   /** Waits for `healthy`, or for an event since the last fault, such as `failover`. Rejects after the timeout. */
   wait(event: WaitedFor, options?: WaitOptions): Promise<LiveEvent | null>;
   /** Calls `condition` every 50 ms, and resolves to its first truthy result. Rejects if it throws, or after 60 s. */
   until<Value>(condition: () => Value, options?: { readonly timeoutMs?: number }): Promise<NonNullable<Awaited<Value>>>;
-  /** Fails the test if the condition is false. A function is evaluated again and again, until the body ends. */
+  /** Fails the test if the condition is false. A function is evaluated repeatedly until the test body ends. */
   always(name: string, condition: boolean | (() => boolean), detail?: string): void;
   /** Fails the test unless the condition is true at least once, in any seed. */
   sometimes(name: string, condition: boolean): void;

@@ -1,11 +1,11 @@
-/** The body and the tasks of a script, on their machines. */
+/** Runs a script's test body and its spawned tasks on their machines. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import type { SimProcess } from '../../../sim/machine/simProcess.ts';
 import { outside } from './context.ts';
 import type { EventLoop } from './eventLoop.ts';
 import { ScriptProcess } from './scriptProcess.ts';
 
-/** The machine on which the body runs. */
+/** The name of the machine that runs the test body. */
 export const BODY_MACHINE = 'test';
 
 export class Tasks {

@@ -1,7 +1,7 @@
 /**
  * Records the calls of `sim` for the timeline. Stacks are formatted and source files are read only for a failure.
  *
- * Always holds: no text of a saved step contains a secret of the run, or a password that the test's source spells out.
+ * Invariant: a saved step never contains a secret of the run, or a password literal from the test's source.
  */
 import { readFileSync } from 'node:fs';
 import { passwordsInText } from '../../../sim/importers/secrets/findSecrets.ts';
@@ -11,12 +11,14 @@ import type { SavedTest, TestStep } from '../../authoring/savedRun.ts';
 import { ownFrames } from '../app/js/ownErrors.ts';
 import { BODY_MACHINE } from './tasks.ts';
 
-/** The limit is for each kind of step, so that the calls of a busy loop do not displace a fault. */
+/**
+ * The maximum number of recorded steps of each kind. The limit is per kind so that a busy loop cannot displace a fault.
+ */
 const STEPS_OF_KIND_MAX = 50;
 const CODE_LENGTH_MAX = 200;
 const TEXT_LENGTH_MAX = 1000;
 const PLACE = /^(?:.+? \((.+):(\d+):\d+\)|(.+):(\d+):\d+)$/;
-/** `password: 'x'`, `const API_TOKEN = "x"` or `.auth('user', 'x')`. */
+/** Matches secrets in source code, such as `password: 'x'`, `const API_TOKEN = "x"` or `.auth('user', 'x')`. */
 const LITERAL_SECRET =
   /(?:(?:pass(?:word|wd|phrase)?|pwd|secret|token|api_?key)['"]?(?::\s*string)?\s*(?:[:=]|\?\?|\|\|)|\.auth\((?:[^,()\n]{1,100},)?)\s*(['"`])(.{1,400}?)\1/gi;
 
@@ -42,7 +44,7 @@ export class TestSteps {
     this.redactor = redactor;
   }
 
-  /** The first word of `text` is the kind of step. Returns the function that ends it. */
+  /** Records the start of a step and returns a function that ends it. The first word of `text` is the kind of step. */
   begin(machine: string, text: string, origin: Error): () => void {
     const call: Call = { number: this.count++, machine, from: this.now(), to: null, text, origin };
     const [kind = ''] = text.split(' ', 1);
@@ -57,7 +59,7 @@ export class TestSteps {
   save(endAt: number, failure: { readonly text: string; readonly origin: unknown } | null): SavedTest {
     const calls = [...this.calls.values()].flat().sort((left, right) => left.number - right.number);
     const failed = failure && { ...failure, number: this.count, machine: BODY_MACHINE, from: endAt, to: endAt };
-    // All files are read first, since one may reveal that a word in another is a password.
+    // Read all source files first, since one file may reveal that a string in another is a password.
     for (const call of [...calls, failed]) this.sourceOf(call?.origin);
     const stepOf = ({ machine, from, to, text, origin }: Call): TestStep => ({
       machine,
@@ -88,7 +90,9 @@ export class TestSteps {
     return lines;
   }
 
-  /** Assertion libraries cut long values off with an ellipsis, which may leave the start of a secret. */
+  /**
+   * Removes secrets from text, including the start of a secret that an assertion library truncated with an ellipsis.
+   */
   private redact(text: string): string {
     return withoutAnsi(text)
       .replace(
@@ -101,7 +105,7 @@ export class TestSteps {
   }
 }
 
-/** A source map may name a file that does not exist. The step then has its place, but no code. */
+/** Reads a source file, or returns '' if it cannot be read. A source map may name a file that does not exist. */
 const readSource = (file: string): string => {
   try {
     return readFileSync(file, 'utf8');

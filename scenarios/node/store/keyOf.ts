@@ -1,7 +1,8 @@
 /**
- * The hash of any data that can be sent to a worker.
+ * Hashes any data that can be sent to a worker.
  *
- * JSON would confuse values such as `Infinity` and `null`. V8's own format has several encodings of one value.
+ * The encoding is custom: JSON confuses values such as `Infinity` and `null`, and V8's format has several encodings of
+ * one value.
  */
 import { createHash } from 'node:crypto';
 import { serialize } from 'node:v8';
@@ -17,5 +18,5 @@ const textOf = (value: unknown): string => {
   return kind + textOf(value instanceof Map || value instanceof Set ? [...value] : serialize(value).toString('hex'));
 };
 
-/** Returns 64 hex digits. */
+/** Returns the SHA-256 hash of a value as 64 hex digits. */
 export const keyOf = (value: unknown): string => createHash('sha256').update(textOf(value)).digest('hex');

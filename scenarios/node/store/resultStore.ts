@@ -1,10 +1,10 @@
 /**
- * Results on disk, by their keys. A file has a checksum of its key and its value, and then the value in the format in
- * which workers send it.
+ * An on-disk store of run results, with one file per key. A file holds a checksum of the key and value, followed by the
+ * value in V8's serialisation format.
  *
- * Always holds: `read` returns exactly what was written under that key, or nothing. Nothing here throws. A file appears
- * by a rename, so commands need no lock. Each of the 256 subfolders has an equal part of the size limit, so a write
- * looks at a few dozen files to keep it.
+ * Invariant: `read` returns exactly what was written under the key, or nothing, and no method throws. Files are renamed
+ * into place, so no lock is needed. Each of the 256 subfolders has an equal share of the size limit, so a write
+ * inspects only a few dozen files to enforce it.
  */
 import { createHash, randomUUID } from 'node:crypto';
 import {
@@ -26,11 +26,11 @@ import { PRIVATE_FOLDER, attempt, cacheFolder, claimFolder } from '../io/cacheFo
 const STORE_BYTES_MAX = 64 * BYTES_PER_MIB;
 const SUBFOLDER_DIGITS = 2;
 const SUBFOLDER_BYTES_MAX = STORE_BYTES_MAX / 16 ** SUBFOLDER_DIGITS;
-/** A file takes whole blocks of the disk. */
+/** The disk block size, to which file sizes are rounded up. */
 const BLOCK_BYTES = 4096;
 const CHECKSUM_BYTES = 32;
 const PRIVATE_FILE = 0o600;
-/** A result, or what a command that was killed has left of one. */
+/** Matches the name of a result file, or of a partial file left by a killed command. */
 const FILE_NAME = /^[0-9a-f]{64}/;
 
 const checksumOf = (key: string, body: Buffer): Buffer => createHash('sha256').update(key).update(body).digest();
@@ -56,7 +56,7 @@ export class ResultStore {
     this.folder = folder;
   }
 
-  /** The user's store, unless it cannot be created or another user could have written to it. */
+  /** Opens the user's store. Returns undefined if it cannot be created or another user could have written to it. */
   static open(): ResultStore | undefined {
     return attempt(() => {
       const folder = join(cacheFolder(), 'results');

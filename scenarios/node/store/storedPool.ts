@@ -1,22 +1,24 @@
 /**
  * A pool that takes results from the store, and passes only the other jobs to its workers.
  *
- * Always holds: a key covers everything that a worker gets: the built code, its setup and the whole job. A result is
- * stored as soon as it arrives. A job that throws or is given up leaves nothing.
+ * Invariant: a key covers all of a worker's inputs: the built code, the setup and the whole job. A result is stored as
+ * soon as it arrives. Nothing is stored for a job that throws or is abandoned.
  */
 import { buildName } from '../io/buildName.ts';
 import type { JobPool, Stop } from '../io/workerPool.ts';
 import { keyOf } from './keyOf.ts';
 import { ResultStore } from './resultStore.ts';
 
-/** So many jobs are looked up ahead. A budget must not be spent on looking up jobs that it will never reach. */
+/** The number of jobs looked up in the store at a time, so that no time budget is spent on jobs that will never run. */
 const BATCH_JOBS = 1000;
 
-/** `setup`: what decides the results besides the built code and the job. */
+/**
+ * Wraps a pool with the result store. `setup` is everything that affects results besides the built code and the job.
+ */
 export const storedPool = <Job, Result>(pool: JobPool<Job, Result>, setup: unknown): JobPool<Job, Result> => {
   const store = ResultStore.open();
   if (store === undefined) return pool;
-  // The format of the files is that of V8.
+  // The key includes V8's version, because results are stored in V8's serialisation format.
   const common = keyOf([buildName(), process.versions.v8, setup]);
 
   const runSome = async (jobs: readonly Job[], stop: Stop<Result>): Promise<readonly (Result | undefined)[]> => {

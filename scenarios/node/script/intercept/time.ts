@@ -1,4 +1,4 @@
-/** The clocks and timers of a script. */
+/** Redirects a script's clocks and timers to simulated time. */
 import { createRequire } from 'node:module';
 import { performance as nodePerformance } from 'node:perf_hooks';
 import timers from 'node:timers';
@@ -14,7 +14,7 @@ import { type Invocation, intercept, redirect, replace } from './replace.ts';
 const SETTERS = ['setTimeout', 'setInterval', 'setImmediate'];
 const CLEARERS = ['clearTimeout', 'clearInterval', 'clearImmediate'];
 
-/** Applications have these too. They are built on the global timers. */
+/** The `timers/promises` implementation that applications also use. It is built on the global timers. */
 const { timers: promising } = createRequire(import.meta.url)(insidePath('promises')) as {
   readonly timers: { readonly scheduler: object };
 };
@@ -22,7 +22,10 @@ const { timers: promising } = createRequire(import.meta.url)(insidePath('promise
 const wallMs = (process: ScriptProcess): number => Math.floor(process.readClock('wallMicros') / MICROS_PER_MS);
 const monotonicMicros = (process: ScriptProcess): number => process.readClock('monotonicMicros');
 
-/** Vitest and Jest give their fakes a `clock`; `vi.setSystemTime` and `node:test` are known by the names of theirs. */
+/**
+ * Detects a fake timer or `Date`. Vitest and Jest fakes have a `clock`; the fakes of `vi.setSystemTime` and `node:test`
+ * are recognised by name.
+ */
 const isFake = (call: { readonly name: string }): boolean =>
   'clock' in call || 'isMock' in call || /^MockDate$|#createTimer|#set[A-Z]/.test(call.name);
 
@@ -35,7 +38,7 @@ export const rejectFakeTimers = (): void => {
     );
 };
 
-/** A timer can be cleared by other code than that which set it. */
+/** Clears a simulated or a real timer. Either kind may be cleared from inside or outside the script. */
 const clear = ({ args: [timer], real }: Invocation): void =>
   void (timer instanceof AppTimer ? timer.stop() : real(timer));
 
