@@ -1,4 +1,4 @@
-/** The scenario that a test means by a name, a file or an object. */
+/** Resolves a scenario that a test specifies by name, as a file or as an object. */
 import { dirname } from 'node:path';
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -23,10 +23,13 @@ export const SCENARIO: Field = fitting(
   (value) => isPath(value) || (isObject(value) && !isThenable(value) && hasField(value, 'topology')),
 );
 
-/** A scenario without one of these is in the form of a file, which has defaults. */
+/** The fields of a complete scenario. An object that lacks any of them is read like a scenario file, with defaults. */
 const COMPLETE: readonly (keyof Scenario)[] = ['workload', 'plan', 'durationMs', 'settlingMs', 'expects'];
 
-/** `isAlone`: the test adds no workloads. Throws `ScenarioError` that names `caller` or the file. */
+/**
+ * Resolves a scenario source. `isAlone` means that the test adds no workloads. Throws a `ScenarioError` that names
+ * `caller` or the file.
+ */
 export const scenarioOf = (caller: string, source: ScenarioSource, isAlone: boolean = true): ResolvedScenario => {
   checkArgument(caller, 'scenario', source, SCENARIO);
   if (source instanceof URL || (typeof source === 'string' && /\.json$/i.test(source))) {
@@ -44,6 +47,6 @@ export const scenarioOf = (caller: string, source: ScenarioSource, isAlone: bool
   return isComplete ? resolve(found, readerIn(null)) : readScenario(found, caller, readerIn(null), isAlone);
 };
 
-/** The name under which the command knows this scenario; null if it is not built in. */
+/** Returns the name of a built-in scenario, or null if the source is not built in. */
 export const builtInName = (source: ScenarioSource | undefined): string | null =>
   scenarios.find((scenario) => scenario === source || scenario.name === source)?.name ?? null;

@@ -1,6 +1,7 @@
 /**
- * `faultline/test`: a test with ordinary Redis clients, in simulated time. docs/guides/scenarios.md is its guide.
- * Importing it replaces the timers, sockets and randomness of Node.js by versions that differ only inside a body.
+ * `faultline/test`: tests that use ordinary Redis clients in simulated time. See docs/guides/scenarios.md. Importing it
+ * replaces Node.js's timers, sockets and randomness with versions that behave differently only inside the body of
+ * `simulate`.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import type { VersionName } from '../../engine/versions.ts';
@@ -49,9 +50,12 @@ export interface SimulateOptions extends BinaryOptions {
   readonly seeds?: number | readonly number[];
   /** Up to 15 machines for `sim.spawn`, each as `NAME` or `NAME@ZONE`. The body runs on a machine named `test`. */
   readonly machines?: readonly string[];
-  /** The simulated time in which the body must finish, besides that of `sim.chaos`. Default: 5 minutes. */
+  /** The simulated time in which the test body must finish, excluding the time of `sim.chaos`. Default: 5 minutes. */
   readonly limitMs?: number;
-  /** The work whose successes decide the downtime in `sim.report()`: a command and a key pattern, such as `SET order:*`, or a list of them. */
+  /**
+   * The commands whose successes determine the downtime in `sim.report()`: a command and a key pattern, such as `SET
+   * order:*`, or a list of them.
+   */
   readonly progress?: string | readonly string[];
   /** The directory for the recording of a failure, or null for none. Default: `faultline-failures`. */
   readonly saveTo?: FilePath | null;
@@ -88,7 +92,7 @@ const integerVariable = (name: string, min: number): number | undefined => {
   return Number(text);
 };
 
-/** `FAULTLINE_SEED` alone is one seed; with `FAULTLINE_SEEDS`, it is the first of them. */
+/** Yields the seeds to run. `FAULTLINE_SEED` alone selects one seed; with `FAULTLINE_SEEDS`, it sets the first seed. */
 function* seedsOf(option: number | readonly number[], first?: number, count?: number): Generator<number> {
   const wanted = count ?? (first === undefined ? option : 1);
   if (typeof wanted !== 'number') yield* wanted;
@@ -148,7 +152,7 @@ export const simulate = async (options: SimulateOptions, body: (sim: Simulation)
     for (const [name, wasTrue] of result.sometimes) sometimes.set(name, wasTrue || sometimes.get(name) === true);
   }
   const never = [...sometimes].flatMap(([name, wasTrue]) => (wasTrue ? [] : [`'${name}'`]));
-  // One repeated seed need not reach what the others do.
+  // When a single seed is replayed, it need not satisfy every `sometimes` assertion.
   if (never.length > 0 && (first === undefined || count !== undefined))
     throw new Error(
       `sim.sometimes: never true in any seed: ${never.join(', ')}. Add seeds, or faults that bring it about`,

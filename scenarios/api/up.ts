@@ -46,7 +46,10 @@ const OPTIONS: Described<UpOptions> = {
   holdsPlan: FLAG,
 };
 
-/** `change` is applied before the availability probes are set up. Throws `ScenarioError` that names `caller` or the file. */
+/**
+ * Resolves the target of `up` or `simulate` to a scenario. `change` is applied before the availability probes are set
+ * up. Throws a `ScenarioError` that names `caller` or the file.
+ */
 export const scenarioAt = (
   caller: string,
   target: UpTarget,

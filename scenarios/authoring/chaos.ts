@@ -1,7 +1,7 @@
 /**
- * What the scenarios of chaos have in common: each seed draws another plan of faults and actions
- * (`sim/fault/expandPlan.ts`). What must come out whatever is drawn: no promise is broken, every loss is explained, and
- * where there is no service in the end, or no agreement, there is a proof that there could be none.
+ * Settings shared by the chaos scenarios, in which each seed generates its own plan (`sim/fault/expandPlan.ts`). For
+ * any plan, no guarantee may be broken and every loss must be explained. If service or agreement is missing at the end,
+ * it must be provably impossible.
  */
 import type { Scenario, Verdict } from '../../sim/scenario.ts';
 

@@ -1,7 +1,7 @@
 /**
- * Chaos on somebody's own deployment: the clients that fit it, and a plan that each seed draws anew.
+ * Builds a chaos scenario for a user's deployment, with suitable clients and a random plan for each seed.
  *
- * Always holds: what is expected is what must hold on any deployment, whatever it is configured to lose.
+ * Invariant: the scenario expects only what must hold on any deployment, whatever loss its configuration allows.
  */
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { Topology } from '../../sim/topology/topology.ts';

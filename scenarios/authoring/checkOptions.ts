@@ -1,7 +1,7 @@
 /**
  * Checks the arguments of library functions by name and by type, because JavaScript callers have no compiler.
  *
- * Always holds: a misspelled option is an error, so that no test passes by testing less than its author wrote. An option
+ * Invariant: a misspelled option is an error, so that no test passes by testing less than its author wrote. An option
  * that is `undefined` counts as absent.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
@@ -17,20 +17,20 @@ import { isThenable } from '../../sim/client/synchronous.ts';
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** A value in a message. */
+/** Formats an argument for an error message. */
 export const shownArgument = (value: unknown): Sentence => {
   if (isThenable(value)) return said`a promise (is an await missing?)`;
   return typeof value === 'function' ? said`a function` : shownValue(value);
 };
 
-/** A value for which `fits` is true. `what` completes "must be". */
+/** Returns a field that accepts the values for which `fits` is true. Its error reads "must be", followed by `what`. */
 export const fitting = (what: Sentence, fits: (value: unknown) => boolean): Field =>
   made('', (value, path) => {
     if (fits(value)) return value;
     throw new ScenarioError(said`${path}: ${said`must be ${what}, not ${shownArgument(value)}`}`);
   });
 
-/** One of `names`. Others are answered with the most similar ones. */
+/** Returns a field that accepts one of `names`. Its error message suggests the most similar names. */
 export const named = (what: Sentence, names: readonly string[]): Field =>
   made('', (value, path) => {
     const name = readAs<string>(FREE_TEXT, value, path);
@@ -58,7 +58,7 @@ export const VARIABLES: Field = made('', (value, path) => {
   );
 });
 
-/** Throws one `ScenarioError` that names `caller` and every wrong option. */
+/** Validates an options object. Throws one `ScenarioError` that names `caller` and every invalid option. */
 export const checkOptions = (caller: string, options: unknown, fields: Fields): void =>
   readingFile(caller, () => {
     readAs(
@@ -74,6 +74,6 @@ export const checkOptions = (caller: string, options: unknown, fields: Fields): 
     problems.throwAll();
   });
 
-/** The same for the positional argument `name`. */
+/** Validates the positional argument `name`. Throws a `ScenarioError` that names `caller`. */
 export const checkArgument = (caller: string, name: string, value: unknown, field: Field): void =>
   readingFile(caller, () => void readAs(field, value, name));

@@ -1,4 +1,4 @@
-/** What the arguments of `checkDeployment` may be, in Node.js and in a browser. */
+/** Validates the arguments of `checkDeployment`, in Node.js and in a browser. */
 import { PARTIAL_SIZE } from '../../sim/topology/sizeFields.ts';
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { type Described, type Field, type Fields } from '../../sim/schema/field.ts';

@@ -1,8 +1,11 @@
-/** A plan entry's target in words: the target, what its parameters say, and for how long. */
+/** Describes a plan step's target, parameters and duration as text. */
 import { commandText } from '../../sim/schema/commandWords.ts';
 import type { PlanEntry } from '../../sim/scenario.ts';
 
-/** `lasting` says how long it lasts, `named` a role, or a name as it is, and `parted` into how many groups. */
+/**
+ * Describes a step's target, parameters and duration. The callbacks format a duration (`lasting`), a role or name
+ * (`named`) and a partition's number of groups (`parted`).
+ */
 export const describeTarget = (
   entry: PlanEntry,
   lasting: (seconds: number) => string = (seconds) => `for ${seconds} s`,

@@ -1,4 +1,4 @@
-/** What scenarios commonly expect of the checks of `sim/verify`. */
+/** Common sets of expected verdicts for the invariants of `sim/verify`. */
 import type { Verdict } from '../../sim/scenario.ts';
 
 /**
@@ -15,7 +15,7 @@ export const everythingHolds: Readonly<Record<string, Verdict>> = {
 };
 
 /**
- * What must come out on any deployment: it serves in the end, nothing is lost without a reason, and what stalls had to.
+ * Expected verdicts for any deployment: service is restored, every loss is explained, and any stall was unavoidable.
  */
 export const serviceHolds: Readonly<Record<string, Verdict>> = {
   'ledger-no-bugs': 'holds',
@@ -24,7 +24,7 @@ export const serviceHolds: Readonly<Record<string, Verdict>> = {
   'stall-is-excusable': 'holds',
 };
 
-/** Where no client writes what the ledger follows. */
+/** The expected verdict for a scenario in which no client makes writes that the write ledger tracks. */
 export const noLedger = { 'ledger-no-bugs': 'not exercised' } as const;
 
 /**
@@ -43,14 +43,14 @@ export const sentinelsHold: Readonly<Record<string, Verdict>> = {
   'one-writable-primary': 'holds',
 };
 
-/** The same where no leader finds a replica that it may promote. */
+/** Like `sentinelsHold`, for a scenario in which no leader finds a replica that it may promote. */
 export const nobodyChosen: Readonly<Record<string, Verdict>> = {
   ...sentinelsHold,
   'priority-zero-never-promoted': 'not exercised',
   'only-listed-replicas-promoted': 'not exercised',
 };
 
-/** The same where nobody wins a vote, or where an operator makes a sentinel lead without one. */
+/** Expected verdicts when no sentinel wins an election, or an operator forces a failover without an election. */
 const noElections = {
   'one-leader-per-epoch': 'not exercised',
   'failover-needs-quorum-and-majority': 'not exercised',
@@ -60,7 +60,7 @@ export const nobodyElected: Readonly<Record<string, Verdict>> = { ...nobodyChose
 
 export const failoverForced: Readonly<Record<string, Verdict>> = { ...sentinelsHold, ...noElections };
 
-/** The same where no sentinel even asks for a vote. */
+/** Like `sentinelsHold`, for a scenario in which no sentinel even requests a vote. */
 export const nothingNoticed: Readonly<Record<string, Verdict>> = {
   ...nobodyElected,
   'one-vote-per-epoch': 'not exercised',
@@ -81,7 +81,7 @@ export const clusterHolds: Readonly<Record<string, Verdict>> = {
   'slot-maps-agree': 'holds',
 };
 
-/** The same where nobody is elected, because nobody could be or nobody need be: no slot gets another owner. */
+/** Like `clusterHolds`, for a scenario in which no replica is elected and no slot changes owner. */
 export const clusterUnelected: Readonly<Record<string, Verdict>> = {
   ...clusterHolds,
   'one-cluster-vote-per-epoch': 'not exercised',
@@ -89,7 +89,7 @@ export const clusterUnelected: Readonly<Record<string, Verdict>> = {
   'slot-epochs-never-go-back': 'not exercised',
 };
 
-/** The same where slots get other owners without an election: an operator moves them, or orders a takeover. */
+/** Like `clusterHolds`, for a scenario in which slots change owner by resharding or takeover, without an election. */
 export const slotsChangeHands: Readonly<Record<string, Verdict>> = {
   ...clusterUnelected,
   'slot-epochs-never-go-back': 'holds',

@@ -1,6 +1,6 @@
 /**
- * Helpers that build plan entries: one function for each fault and action, so that a plan reads like a script and a
- * wrong parameter does not compile. They build plain data and nothing else; `sim/fault` says what each does.
+ * Helpers that build plan steps: one function for each fault and action, so that a plan reads like a script and a wrong
+ * parameter does not compile. They only build plain data; `sim/fault` implements the steps.
  */
 import type {
   ClientSpec,

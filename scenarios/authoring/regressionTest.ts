@@ -1,15 +1,15 @@
 /**
- * A failure as a Vitest test that people can read and keep: the deployment, the workload and the plan as plain data,
- * the seed, the modules of the user's own that it was found with, and what must come out. It passes once the failure is
- * fixed, and cannot pass without those modules.
+ * Generates a readable Vitest regression test from a failure. The test contains the deployment, workload and plan as
+ * plain data, the seed, the user's custom modules and the assertion. It passes once the failure is fixed, and cannot
+ * pass without those modules.
  */
 import type { FailureClass } from '../../sim/explore/failureClass.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
 import type { OwnNames } from './savedRun.ts';
 
-/** An application that took part. */
+/** An application that ran in the failed simulation. */
 export interface TestedApp {
-  /** Its path from where the test lies. */
+  /** The application's path, relative to the test file. */
   readonly file: string;
   readonly instances: number;
   readonly progress?: readonly string[];
@@ -19,15 +19,15 @@ export interface TestedApp {
 export interface RegressionTest extends FailureClass {
   readonly scenario: ExpandedScenario;
   readonly seed: number;
-  /** What the report said when it failed. */
+  /** The failure message from the run's report. */
   readonly detail: string;
-  /** The one command that runs it again. */
+  /** The command that replays the run. */
   readonly replay: string;
   readonly planted: readonly string[];
-  /** By their paths from where the test lies. */
+  /** The custom modules that the run used, as paths relative to the test file. */
   readonly own: OwnNames;
   readonly apps: readonly TestedApp[];
-  /** As the options `binary` and `binaryModules` take them. */
+  /** The real servers, in the form that the `binary` option takes. */
   readonly binary?: readonly string[];
   readonly binaryModules?: readonly string[];
 }
@@ -35,7 +35,7 @@ export interface RegressionTest extends FailureClass {
 const LINE_MAX = 100;
 const INDENT = 2;
 
-/** The source of the test file. */
+/** Returns the source code of the regression test. */
 export const regressionTestText = ({
   scenario,
   seed,
@@ -98,12 +98,12 @@ const appCall = ({ file, instances, env, progress }: TestedApp): string => {
 const nameOf = (index: number): string => (index === 0 ? 'own' : `own${index + 1}`);
 
 const importLines = (path: string, index: number): readonly string[] => [
-  // Plain JavaScript has no types, which a strict compiler would complain of.
+  // A strict compiler would reject the import of a JavaScript module, which has no types.
   ...(/\.[cm]?js$/.test(path) ? ['// @ts-ignore'] : []),
   `import * as ${nameOf(index)} from ${quoted(path.startsWith('.') ? path : `./${path}`)};`,
 ];
 
-/** Nothing in a scenario may end the comment, or begin a line of its own. */
+/** Sanitises text for a block comment, so that it can neither close the comment nor start a new line. */
 const commentSafe = (text: string): string => text.replaceAll('*/', '* /').replace(/\s+/g, ' ');
 
 const quoted = (text: string): string =>
@@ -115,7 +115,7 @@ const quoted = (text: string): string =>
     .replaceAll('\u2028', '\\u2028')
     .replaceAll('\u2029', '\\u2029')}'`;
 
-/** A value of JSON as source: on one line where it fits. */
+/** Formats a JSON value as source code, on one line if it fits. */
 const literal = (value: unknown, depth: number): string => {
   const flat = flatLiteral(value);
   const room = LINE_MAX - depth * INDENT;
@@ -138,7 +138,7 @@ const flatLiteral = (value: unknown): string => {
     : `{ ${fields.map(([name, item]) => `${property(name)}: ${flatLiteral(item)}`).join(', ')} }`;
 };
 
-/** Written plainly, `__proto__` would name no field but what the object inherits from. */
+/** Formats a property key. `__proto__` must be a computed key, or it would set the object's prototype. */
 const property = (name: string): string => {
   if (name === '__proto__') return `[${quoted(name)}]`;
   return /^[A-Za-z_$][\w$]*$/.test(name) ? name : quoted(name);

@@ -1,7 +1,4 @@
-/**
- * How a scenario gets its topology: apart from the list of scenarios, since it brings the importers of deployment files
- * along.
- */
+/** Loads the topology of a scenario. This is separate from the scenario list because it depends on the importers. */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { Expectations, PlanEntry, ResolvedScenario, Scenario, WorkloadSpec } from '../../sim/scenario.ts';
@@ -69,7 +66,9 @@ export const readScenario = (
   return validateWritten(value, origin, deployed, isAlone);
 };
 
-/** What `kill` and the other builders return. A literal step has a literal `Name`, and so is checked as a `Strike`. */
+/**
+ * A step returned by `kill` or another builder. An object literal has a literal `Name`, so is checked as a `Strike`.
+ */
 type BuiltStep<Name> = Omit<PlanEntry, 'do'> & { readonly do: Name } & (string extends Name ? unknown : never);
 
 /** A scenario file whose parts may also come from the builders, such as `sentinelTopology` and `kill`. */

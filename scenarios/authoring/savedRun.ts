@@ -1,7 +1,6 @@
 /**
- * A saved run: everything that `faultline replay` and the browser need to run it again, bit for bit, the hash it must
- * come to, and for a failure the way in which it fails. It is plain JSON and may come from strangers, so it is
- * validated like any scenario.
+ * A saved run holds everything that `faultline replay` and the web UI need to reproduce a run exactly, its trace hash,
+ * and how it failed, if it did. It is plain JSON and may be untrusted, so it is validated like any scenario.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
@@ -23,7 +22,7 @@ const OWN_MAX = 256;
 const TEST_STEPS_MAX = 10_000;
 
 /**
- * The user modules that a run used, as paths relative to the saved run's directory. `null` stands for a function that
+ * The user modules that a run used, as paths relative to the saved run's directory. `null` represents a function that
  * was passed directly.
  *
  * The paths are only displayed and compared. A saved run is untrusted input, so no module is ever loaded because a
@@ -44,9 +43,9 @@ export interface OwnNames {
 
 /** A binary or module that a run used. */
 export interface SavedBinary {
-  /** The process or version that it ran, if it was named for one. */
+  /** The process or version that the binary was assigned to, if any. */
   readonly name?: string;
-  /** Its file name, without the directory. */
+  /** The binary's file name, without the directory. */
   readonly file: string;
   readonly sha256: string;
 }
@@ -55,24 +54,24 @@ export interface SavedBinary {
 export interface TestStep {
   /** The machine that made the call. */
   readonly machine: string;
-  /** The simulated times of its start and its end, in microseconds. */
+  /** The simulated start time of the call, in microseconds. `to` is its end time. */
   readonly from: number;
   readonly to: number;
-  /** What the call did, or the message of the failure. */
+  /** A description of the call, or the message of the failure. */
   readonly text: string;
-  /** The file and the line, as `failover.test.ts:12`. It is only displayed: the file is never opened. */
+  /** The source location, such as `failover.test.ts:12`. It is only displayed: the file is never opened. */
   readonly place?: string;
-  /** The code on that line, without secrets. */
+  /** The source code at `place`, with secrets removed. */
   readonly code?: string;
 }
 
-/** What a test of `simulate` did, for the timeline. */
+/** The recorded calls of a `simulate` test, for the timeline. */
 export interface SavedTest {
-  /** Sorted by their start. */
+  /** The test's calls, sorted by start time. */
   readonly steps: readonly TestStep[];
-  /** Number of earlier steps that were left out. */
+  /** The number of earlier steps that were omitted. */
   readonly omitted: number;
-  /** Absent if the test failed only by a built-in invariant. */
+  /** The test's own failure. Absent if only a built-in invariant failed. */
   readonly failure?: TestStep;
 }
 
@@ -97,7 +96,7 @@ export interface SavedRun extends SavedExtras {
    * kill, where it had no effect.
    */
   readonly killsLast?: true;
-  /** The timers that it ran with. A file without this field ran with `aligned` ones. */
+  /** The timer mode of the run. A file without this field ran with `aligned` timers. */
   readonly timers?: Timers;
   /** The seed of the run. */
   readonly seed: number;
@@ -156,14 +155,14 @@ export const savedRunText = (saved: SavedRun): string => {
 
 const RECORDINGS: readonly string[] = ['starts', 'arrivals', 'heard'];
 
-/** Stands for a tape meanwhile. Texts of a scenario hold no control characters. */
+/** A placeholder for a recording during serialisation. It is unambiguous: scenario text has no control characters. */
 const TAPE = '\u0001';
 
 /** Returns whether a JSON value identifies itself as a saved run. */
 export const isSavedRun = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && Object.hasOwn(value, 'faultline');
 
-/** Why the web UI cannot open a run of real servers. */
+/** Returns the message that explains why the web UI cannot open a run of real servers. */
 export const needsBinaries = (name: string): Said =>
   said`${name}: real servers cannot run in the web UI; repeat the run with --binary and --html FILE`;
 

@@ -17,7 +17,7 @@ const OF_SENTINELS: readonly string[] = [
   'parallel-syncs',
   'auth-pass',
 ];
-/** Other values are lists of words. */
+/** The directives whose value is a single argument. The values of other directives are split at spaces. */
 const PASSWORDS: readonly string[] = ['requirepass', 'masterauth'];
 
 const isMonitor = (words: readonly string[]): boolean => /^sentinel monitor /i.test(words.join(' '));
@@ -32,11 +32,11 @@ const withSetting = (process: ProcessSpec, name: string, value: string): Process
       .filter(isMonitor)
       .reduce((spec, [, , primary = '']) => withDirective(spec, ['sentinel', name, primary], [value]), process);
   const line = [name, ...(PASSWORDS.includes(name) ? [value] : value.trim().split(/\s+/))];
-  // The last line of a directive counts, except that those of `save` add up.
+  // The last occurrence of a directive wins, but `save` lines accumulate, so the old ones must be removed.
   return editLines(process, (lines) => [...lines.filter(([first]) => name !== 'save' || first !== name), line]);
 };
 
-/** Throws `ScenarioError` that names a setting which the servers do not accept. */
+/** Applies settings to a topology. Throws a `ScenarioError` that names any setting which the servers reject. */
 export const withSettings = (topology: Topology, settings: Settings): Topology => {
   let { processes } = topology;
   for (const [name, value] of Object.entries(settings)) {

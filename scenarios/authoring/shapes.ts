@@ -7,28 +7,31 @@ export const SHAPES = ['standalone', 'replication', 'sentinel', 'cluster', 'mana
 
 export type Shape = (typeof SHAPES)[number];
 
-/** `down-after-milliseconds` and `cluster-node-timeout`. */
+/** The value of `down-after-milliseconds` and `cluster-node-timeout` in the basic deployments. */
 const DETECTION_MS = 2000;
 const FAILOVER_TIMEOUT_MS = 5000;
-/** Redis would wait 5 s for further replicas before each full sync. */
+/** Starts full syncs immediately. By default, Redis waits 5 s for further replicas. */
 const DIRECTIVES: readonly (readonly string[])[] = [['repl-diskless-sync-delay', '0']];
 
 export const isShape = (name: string): name is Shape => SHAPES.some((shape) => shape === name);
 
-/** Changes to a shape. Those that do not apply to it are ignored. */
+/** Options for a basic deployment. Options that do not apply to the chosen kind are ignored. */
 export interface ShapeOptions {
   readonly primaries?: number;
-  /** Of each primary. */
+  /** The number of replicas per primary. */
   readonly replicas?: number;
   readonly sentinels?: number;
   readonly quorum?: number;
-  /** `down-after-milliseconds` or `cluster-node-timeout`. */
+  /** The failure detection time: `down-after-milliseconds` or `cluster-node-timeout`. */
   readonly detectionMs?: number;
   /** Further directives of every data node. */
   readonly directives?: readonly (readonly string[])[];
 }
 
-/** Data nodes are named `n1`, `n2`, …, and sentinels `s1`, `s2`, …. Nothing is persisted, and only a managed service restarts them. */
+/**
+ * Builds a basic deployment with data nodes `n1`, `n2`, … and sentinels `s1`, `s2`, …. Nothing is persisted, and only a
+ * managed service restarts servers.
+ */
 export const shapeTopology = (shape: Shape, options: ShapeOptions = {}): Topology => {
   const {
     primaries = 3,

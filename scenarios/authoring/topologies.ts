@@ -1,9 +1,8 @@
 /**
- * Deployments that no file describes, built for scenario scripts: servers alone, data nodes with sentinels that watch
- * them, on machines of their own or side by side, or a cluster.
+ * Builds topologies in code for scenario scripts: plain servers, data nodes with sentinels (on separate machines or
+ * co-located), or a cluster.
  *
- * Always holds: the same plan gives the same topology; addresses are numbered from 10.0.0.1 in the order of the
- * machines.
+ * Invariant: the same options give the same topology. Addresses are numbered from 10.0.0.1 in machine order.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
@@ -149,7 +148,7 @@ const primariesOf = ({ primaries }: SentinelPlan): number => primaries ?? 1;
 const namesFrom = (letter: string, count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `${letter}${index + 1}`);
 
-/** `1 primary, 2 replicas, 3 sentinels apart, quorum 2`. */
+/** Returns a default topology name, such as `1 primary, 2 replicas, 3 sentinels apart, quorum 2`. */
 const nameOf = (plan: SentinelPlan): Said => {
   const [primaries, { replicas, sentinels, quorum }] = [primariesOf(plan), plan];
   const watching = sentinels === 1 ? said`1 sentinel` : said`${sentinels} sentinels`;
@@ -176,7 +175,7 @@ const checkPlan = (plan: SentinelPlan, name: string, nodes: number): void => {
   }
 };
 
-/** A mistyped name must not leave a node as it was. */
+/** Throws if `directivesOf` names an unknown process, so that a typo is not silently ignored. */
 const checkDirectivesOf = (
   plan: Pick<SentinelPlan, 'directivesOf'>,
   name: string,
@@ -189,7 +188,7 @@ const checkDirectivesOf = (
     throw new ScenarioError(said`${name}: directivesOf refers to unknown process '${unknown}'`);
 };
 
-/** `place` counts the machines of its sort, `index` all machines. */
+/** Creates a machine. `place` is its index among the data nodes or the sentinels, and `index` among all machines. */
 const machineOf = ({ zones }: SentinelPlan, name: string, place: number, index: number): MachineSpec => ({
   name,
   zone: zones?.[place % zones.length] ?? ZONE,
@@ -316,7 +315,7 @@ const clusterDirectives = (plan: ClusterPlan, node: string): Directives => {
 
 type VersionName = NonNullable<ProcessSpec['version']>;
 
-/** The same with servers of these versions, by the names of the processes, or all of one. */
+/** Returns the topology with the given server versions: one for all processes, or one per process name. */
 export const withVersions = (
   topology: Topology,
   versions: VersionName | Readonly<Record<string, VersionName>>,

@@ -1,6 +1,6 @@
 /**
- * The report of a check whose deployment cannot start. It has the form of any report without faults, so that the
- * terminal, the CI formats, baselines and the web UI need no other one.
+ * Builds the `check` report for a deployment that cannot start. It has the shape of an ordinary report without faults,
+ * so that the terminal, the CI formats, baselines and the web UI need no special case.
  */
 import { said } from '../../engine/core/said.ts';
 import type { CannotStartError } from '../../sim/importers/cannotStart.ts';
@@ -18,10 +18,10 @@ export interface Unstarted {
   readonly opening: readonly OpeningLine[];
 }
 
-/** Nothing runs in a deployment that cannot start. */
+/** Returns a topology without machines or processes, for a deployment that cannot start. */
 export const emptyTopology = (name: string): Topology => ({ name, machines: [], processes: [], warnings: [] });
 
-/** `name`: that of the deployment's first file. */
+/** Builds the report for a deployment that cannot start. `name` is the name of its first file. */
 export const unstartedReport = (name: string, error: CannotStartError): Unstarted => {
   const { file, line, why, output, fix } = error.failure;
   const topology = { ...emptyTopology(name), ...told(error.warnings, []) };

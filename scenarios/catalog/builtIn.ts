@@ -1,7 +1,7 @@
 /**
  * The list of built-in scenarios.
  *
- * Always holds: names are unique, `family/name`.
+ * Invariant: scenario names are unique and have the form `family/name`.
  */
 import type { Scenario } from '../../sim/scenario.ts';
 import { claimScenarios } from './claims/claimScenarios.ts';

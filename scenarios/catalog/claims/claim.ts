@@ -1,9 +1,9 @@
 /**
- * What a claim is: a statement of the operator's notes (`seeds/claims.md`), the runs that put it to the test, and what
- * to look at in them. Data and pure functions: who runs it hands in how scenarios get their files.
+ * A claim is a statement from an operator's notes (`seeds/claims.md`), with the runs that test it and the functions
+ * that evaluate them. This file has only data and pure functions; the caller supplies file access.
  *
- * Always holds: a verdict follows from what the runs showed, by `judge` alone. `expected` is what the record says of
- * it: where a run says something else, `faultline claims` fails, and the record is never what is printed.
+ * Invariant: `judge` derives a verdict only from the runs. `expected` is the recorded verdict, which is never printed
+ * as the result; `faultline claims` fails if the two differ.
  */
 import type { Sentence } from '../../../engine/core/said.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
@@ -30,31 +30,33 @@ export type ClaimGroup = (typeof CLAIM_GROUPS)[number];
  */
 export type ClaimVerdict = 'holds' | 'holds if' | 'refuted';
 
-/** What a case showed: whether the statement was true in it, and the figures that say so. */
+/** The result of one test case of a claim: whether the statement was true, and the evidence. */
 export interface Observation {
   readonly holds: boolean;
   readonly evidence: Sentence;
 }
 
 interface CaseCommon {
-  /** Whether the claim's condition is met here; absent: the case speaks of the statement as it stands. */
+  /** Whether this case meets the claim's condition. Absent if the case tests the statement unconditionally. */
   readonly condition?: 'met' | 'not met';
 }
 
-/** A scenario over some seeds. */
+/** A test case of a claim that runs one scenario with one or more seeds. */
 export interface ScenarioCase extends CaseCommon {
   readonly scenario: Scenario;
   readonly sentinelCells?: never;
   readonly clusterCells?: never;
-  /** It is run with the seeds 1 to this; 1 when absent. */
+  /** The number of seeds to run, starting at 1. Default: 1. */
   readonly seeds?: number;
   /** Another scenario that is run for comparison, with seed 1. */
   readonly against?: Scenario;
-  /** `first` is the run of seed 1; `other` that of `against`, and the same as `first` without one. */
+  /**
+   * Evaluates the runs. `first` is the run with seed 1. `other` is the run of `against`, or `first` if that is absent.
+   */
   observe(first: SeenRun, runs: readonly SeenRun[], other: SeenRun): Observation;
 }
 
-/** Cells of the availability table of Sentinel. */
+/** A test case of a claim that runs cells of the Sentinel availability table. */
 export interface SentinelCellsCase extends CaseCommon {
   readonly sentinelCells: readonly QuorumCell[];
   readonly scenario?: never;
@@ -62,7 +64,7 @@ export interface SentinelCellsCase extends CaseCommon {
   observe(rows: readonly QuorumRow[]): Observation;
 }
 
-/** Cells of that of Cluster. */
+/** A test case of a claim that runs cells of the Cluster availability table. */
 export interface ClusterCellsCase extends CaseCommon {
   readonly clusterCells: readonly ClusterCell[];
   readonly scenario?: never;
@@ -73,11 +75,11 @@ export interface ClusterCellsCase extends CaseCommon {
 export type ClaimCase = ScenarioCase | SentinelCellsCase | ClusterCellsCase;
 
 export interface Claim {
-  /** Its number in the notes, from 1. */
+  /** The claim's number in `seeds/claims.md`, starting at 1. */
   readonly n: number;
   readonly group: ClaimGroup;
   readonly statement: Sentence;
-  /** What must be so for the statement to hold; only where cases are told apart by it. */
+  /** The condition under which the statement holds. Present only if the cases differ in whether they meet it. */
   readonly condition?: Sentence;
   readonly cases: readonly ClaimCase[];
   readonly expected: ClaimVerdict;
@@ -87,7 +89,7 @@ export interface Claim {
 export interface CaseResult extends Observation {
   readonly evidence: string;
   readonly condition?: 'met' | 'not met';
-  /** The command that runs it again. */
+  /** The command that reruns the case. */
   readonly replay: string;
 }
 
@@ -105,11 +107,11 @@ export interface ClaimResult {
   /** The recorded verdict. */
   readonly expected: ClaimVerdict;
   readonly cases: readonly CaseResult[];
-  /** Its sentences for other languages, by their English words. Not in the JSON. */
+  /** Translatable forms of the result's sentences, keyed by their English text. Omitted from JSON output. */
   readonly phrases: Readonly<Record<string, Phrase>>;
 }
 
-/** The verdict that follows from the cases, and the case that decided. */
+/** Returns the verdict that follows from the cases, and the deciding case. */
 export const judge = (
   cases: readonly CaseResult[],
 ): { readonly verdict: ClaimVerdict; readonly decisive: CaseResult | undefined } => {

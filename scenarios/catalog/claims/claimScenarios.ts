@@ -1,4 +1,4 @@
-/** The scenarios that were written for claims alone, in the order of the claims. */
+/** The scenarios that exist only to test claims, in the order of the claims. */
 import type { Scenario } from '../../../sim/scenario.ts';
 import {
   clusterInfo,

@@ -54,7 +54,7 @@ const ORDERS: Readonly<Record<ClusterRow['order'], Said>> = {
 const served = (row: ClusterRow): Said =>
   said`after ${row.failed} of ${row.primaries} primaries failed ${ORDERS[row.order]}, ${SERVED[row.state]}`;
 
-/** How the other ranges and the one of the dead primary fared. */
+/** Returns the downtime of the dead primary's slot range, and the longest downtime of the other ranges. */
 const outages = (run: SeenRun): { readonly own: number; readonly others: number } => ({
   own: outageOf(run, 'range-1'),
   others: Math.max(outageOf(run, 'range-2'), outageOf(run, 'range-3')),
@@ -65,7 +65,7 @@ const whileDying = (run: SeenRun): Said => {
   return said`${SECOND} took over after ${seconds(own)} of downtime for the affected slots; the other slots were down for ${seconds(others)}`;
 };
 
-/** Lines of CLUSTER INFO as 7.0 has them, beside those that count messages by their kinds. */
+/** The fields of CLUSTER INFO in Redis 7.0, except the counters for each message type. */
 const INFO_LINES = [
   'cluster_state',
   'cluster_slots_assigned',

@@ -1,10 +1,10 @@
-/** What the claims about Cluster run, beside the scenarios that are there anyhow. */
+/** The scenarios that exist only to test the claims about Cluster. */
 import type { ProbeSpec, Scenario, WorkloadSpec } from '../../../sim/scenario.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { clusterClients, threeAndThree } from '../cluster/deployment.ts';
 import { at, command, kill, start } from '../../authoring/plan.ts';
 
-/** Each range of slots is probed from a zone that has its name: `range-1` belongs to n1. */
+/** Returns a workload that probes each slot range from its own zone, named after the range. n1 owns `range-1`. */
 const byRange = (topology: Topology): WorkloadSpec => {
   const { clients, probes } = clusterClients(topology);
   return { clients, probes: probes.map((probe, index): ProbeSpec => ({ ...probe, zone: `range-${index + 1}` })) };
@@ -62,10 +62,10 @@ export const primaryComesBackSoon: Scenario = comesBack(
 );
 
 const asked = threeAndThree();
-/** Slot 12182: the third range, that of n3. */
+/** A key in slot 12182, which is in the third slot range and belongs to n3. */
 const KEY = 'foo';
 
-/** A cluster is asked for what it says of itself; then the first range loses its primary and its replica. */
+/** Queries a cluster's state while it is healthy, and again after the first shard loses its primary and replica. */
 export const clusterInfo: Scenario = {
   name: 'claims/cluster-info',
   teaches:
@@ -86,6 +86,6 @@ export const clusterInfo: Scenario = {
   ],
   durationMs: 50_000,
   settlingMs: 5000,
-  // One of two nodes does not own the key, and says MOVED.
+  // n1 does not own the key, so it replies MOVED to both SET and GET.
   expects: { verdicts: { 'clients-served': 'violated' }, refused: { min: 2, max: 2 } },
 };

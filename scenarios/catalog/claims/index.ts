@@ -1,4 +1,4 @@
-/** The statements of the operator's notes (`seeds/claims.md`) as claims, by their numbers. */
+/** All claims from the operator's notes (`seeds/claims.md`), sorted by number. */
 import type { Claim } from './claim.ts';
 import { clusterClaims } from './cluster.ts';
 import { kubernetesClaims } from './kubernetes.ts';

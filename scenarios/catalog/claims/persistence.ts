@@ -10,7 +10,7 @@ import { type SeenRun, answer, field, seconds, switches } from './seen.ts';
 const BYTES_PER_KB = 1000;
 const LOADED = /^DB loaded from (?:disk|append only file): ([0-9.]+) seconds$/;
 
-/** What the node's log says of its last load, in ms of virtual time; null: it loaded nothing. */
+/** Returns the duration of the last data load in the server log, in simulated ms, or null if nothing was loaded. */
 const loadedMs = ({ log }: SeenRun): number | null => {
   const last = log.map(({ message }) => LOADED.exec(message)?.[1]).findLast((found) => found !== undefined);
   return last === undefined ? null : Number(last) * 1000;
@@ -43,7 +43,7 @@ export const persistenceClaims: readonly Claim[] = [
       {
         scenario: loadsSnapshot,
         against: loadsLog,
-        // Both times are virtual: what commands and keys cost stands in one table.
+        // Both load times are simulated: they follow from one table of costs for commands and keys.
         observe: (snapshot, _runs, log) => {
           const [fast, slow] = [loadedMs(snapshot), loadedMs(log)];
           return {
