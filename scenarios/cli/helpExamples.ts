@@ -32,7 +32,7 @@ export const EXAMPLES = (): string =>
     ].join('\n'),
   );
 
-/** A command longer than this has a line of its own. */
+/** The maximum width of the command column. A longer example gets its description on the next line. */
 const COMMAND_WIDTH_MAX = 64;
 
 const examples = (rows: readonly (readonly [command: string, what: string])[], last: string = ''): string => {

@@ -1,4 +1,4 @@
-/** The flags of `up` and `inject`. */
+/** Defines the `up` and `inject` commands and their flags. */
 import type { Command } from 'commander';
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -8,7 +8,7 @@ import { ACCEPT, AS, CHART, FAILOVER_DELAY, FILE, PROFILE, PROGRESS, REQUIRE, co
 import type { InjectFlags } from './up/injectCommand.ts';
 import type { UpFlags } from './up/upFlags.ts';
 
-/** `argv`: the whole command line, since commander drops the `--` that begins the command. */
+/** Adds the `up` command. It needs the full `argv`, because commander drops the `--` before the user's command. */
 export const addUp = (program: Command, finish: (status: number) => void, argv: readonly string[]): void => {
   program
     .command('up')

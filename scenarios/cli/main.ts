@@ -1,10 +1,10 @@
 #!/usr/bin/env node
-/** The `faultline` command as a process. */
+/** The entry point of the `faultline` executable. */
 import { fileURLToPath } from 'node:url';
 import { useCodeCache } from './codeCache.ts';
 import { runCommandLine } from './commandLine.ts';
 
-// A reader that went away (`faultline list | head -1`) is no error of ours.
+// Exit quietly if the reader closes the pipe, as in `faultline list | head -1`.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code === 'EPIPE') process.exit(0);
   throw error;

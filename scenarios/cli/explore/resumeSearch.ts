@@ -1,13 +1,13 @@
 /**
- * Decides how each search of `explore` starts: anew, or from its state in the file of `--resume`.
+ * Decides how each search of `explore` starts: from scratch, or from its saved state in the `--resume` file.
  *
- *   the state                               the search
- *   is of the same scenario and flags       continues
- *   is of the same files and flags          continues with the scenario that the state stores
- *   stores no scenario (version 1)          continues with today's scenario and a warning, if its seeds and plans fit
- *   otherwise                               is refused
+ *   saved state                          the search
+ *   has the same scenario and flags      resumes
+ *   has the same files and flags         resumes with the scenario stored in the state
+ *   stores no scenario (version 1)       resumes with the current scenario and a warning, if its seeds and plans fit
+ *   anything else                        is rejected
  *
- * Always holds: a state that continues keeps all its counts, seeds and failures, and its timers.
+ * Invariant: a resumed search keeps all its counts, seeds and failures, and its recorded timer settings.
  */
 import { existsSync } from 'node:fs';
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
@@ -38,11 +38,11 @@ import { changedSource, sourcesOf } from './searchSources.ts';
 import { readRunInOrder } from './shardPart.ts';
 import { binaryFlags } from '../../node/binary/binaries.ts';
 
-/** A search before its next round. */
+/** The starting point of a new or resumed search. */
 export interface SearchStart {
   readonly input: Input;
   readonly setup: CampaignSetup;
-  /** Its entry in the state file. */
+  /** The search's entry in the state file. */
   readonly saved: SavedCampaign;
 }
 
@@ -59,7 +59,7 @@ const setupOf = (
   ...(machines === 1 ? {} : { roundRuns: ROUND_RUNS * machines }),
 });
 
-/** What decides a search beside its setup. */
+/** Returns the options outside `CampaignSetup` that affect a search's results, for use in its digest. */
 const decisiveFlags = ({
   planted,
   modules,
@@ -69,13 +69,13 @@ const decisiveFlags = ({
   ...planted,
   ...modules,
   ...(property === null ? [] : [`property ${property}`]),
-  // Digests keep the flag's earlier name.
+  // Use the old name of `--mocks`, so that the digests in saved states still match.
   ...appFlags(apps).map((flag) => flag.replace(/^--mocks /, '--stand-ins ')),
   ...binaryFlags(binaries).map(({ flag, hash }) => `${flag} ${hash}`),
   ...baseCode(base).map(({ hash }) => hash),
 ];
 
-/** Stored states have the hash of this list, so it may not change for the flags that exist. */
+/** Lists all flags that affect a search. Saved states store a hash of the list, so existing items must not change. */
 const allFlags = (search: Search, flags: DeploymentFlags): readonly unknown[] => {
   const { seed, shard, objective, mutates, machines } = search;
   const { chart, as, data, writeRate, keys, speeds } = flags;
@@ -103,8 +103,8 @@ const startOf = (
 const tell = (line: string): void => void process.stderr.write(`faultline: ${shown(line)}\n`);
 
 /**
- * `flags`: those that the inputs were loaded with. Rejects with `ScenarioError` or `ConfigError` if the state file is
- * invalid, or belongs to another search.
+ * Returns the starting point of each search. `flags` are those that the inputs were loaded with. Rejects with
+ * `ScenarioError` or `ConfigError` if the state file is invalid or belongs to another search.
  */
 export const searchStarts = async (
   inputs: readonly Input[],
@@ -179,7 +179,10 @@ const checkSources = (before: SearchSources, now: SearchSources, file: string, n
     throw new ConfigError(said`--resume: ${file} was saved by a different search of ${name}: ${changed} has changed`);
 };
 
-/** No file has the real passwords, which applications need: they come from today's import. */
+/**
+ * Replaces the input's scenario with the stored one. Applications need the real passwords, which are never saved, so
+ * those come from the current import.
+ */
 const withStored = async (input: Input, stored: Input['scenario'], file: string): Promise<Input> => {
   const { redacted } = input.scenario.topology;
   const scenario = redacted === undefined ? stored : { ...stored, topology: { ...stored.topology, redacted } };
@@ -187,7 +190,10 @@ const withStored = async (input: Input, stored: Input['scenario'], file: string)
   return { ...input, scenario, isStored: true };
 };
 
-/** What can be verified without the earlier scenario: its seeds are this search's, and its plans can run. */
+/**
+ * Validates a saved state that stores no scenario: its seeds must belong to this search, and its plans must be
+ * runnable.
+ */
 const checkUnverified = async (
   input: Input,
   { scenario, firstSeed, shard, shards }: CampaignSetup,

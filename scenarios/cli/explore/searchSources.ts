@@ -1,8 +1,8 @@
 /**
- * What a user gave a search, as hashes: its flags, its files, and the shell variables that these mention. They tell a
- * change by the user from a change in how Faultline imports the same files.
+ * Hashes the user's inputs to a search: flags, files, and the shell variables that the files mention. The hashes
+ * distinguish an edit by the user from a change in how Faultline imports the same files.
  *
- * Always holds: no hash depends on the value of a secret, only on which secrets are equal.
+ * Invariant: no hash depends on the value of a secret, only on which secrets are equal.
  */
 import { createHash } from 'node:crypto';
 import { type Sentence, said } from '../../../engine/core/said.ts';
@@ -17,10 +17,12 @@ const HASH_DIGITS = 16;
 const hashOf = (value: unknown): string =>
   createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, HASH_DIGITS);
 
-/** In a Compose file, `$$NAME` is a variable of the container. */
+/** Matches `$$NAME`, which in a Compose file refers to a variable of the container, not of the user's shell. */
 const ESCAPED = /\$\$\{?\w+/g;
 
-/** `flags`: all that decide the search. `shell`: the variables that the import had. */
+/**
+ * Hashes a search's inputs. `flags` are all flags that affect it, and `shell` the variables available to the import.
+ */
 export const sourcesOf = (
   { scenario: { topology }, argument, texts = new Map() }: Input,
   flags: readonly unknown[],
@@ -50,12 +52,12 @@ export const sourcesOf = (
 };
 
 /**
- * The first file or variable that has changed, or `null`. A file that only one of the two imports looked for does not
- * count: the files that refer to it are the same, so it is the importer that has changed.
+ * Returns the first file or variable that has changed, or `null`. Files that only one of the two imports looked for are
+ * ignored, because that difference comes from the importer and not from the user.
  */
 export const changedSource = (before: SearchSources, now: SearchSources): Sentence | null => {
   const earlier = new Map(before.files.map(({ file, hash }) => [file, hash]));
-  // The file that was named comes first, and may have been renamed.
+  // The first file is the one on the command line. Compare it by position, since it may have been renamed.
   const changed = now.files.find(({ file, hash }, index) =>
     index === 0 ? hash !== before.files[0]?.hash : earlier.has(file) && earlier.get(file) !== hash,
   );

@@ -1,9 +1,8 @@
 /**
- * What the report of a shard of `explore` tells `faultline merge`: which part of which search it is, and what it knows
- * of its runs.
+ * The `shard` field of an `explore` report, which `faultline merge` reads. It identifies the search and the shard, and
+ * holds the shard's results.
  *
- * Always holds: it loads no code. A report may come from anybody, so it is read as saved runs and states of searches
- * are.
+ * Invariant: reading a shard report loads no code. Reports are untrusted, and are validated like saved runs.
  */
 import { type CampaignState, setupDigest } from '../../../sim/explore/campaignState.ts';
 import type { CampaignSetup } from '../../../sim/explore/campaign.ts';
@@ -30,7 +29,7 @@ export interface ShardPart extends ShardHead {
   readonly shrinks: boolean;
   /** The scenario, as a saved run. */
   readonly run: SavedRun;
-  /** Whether the scenario came from the file of `--resume`, and `target` now loads as another. */
+  /** Whether the scenario came from the `--resume` file, and differs from the one that `target` loads now. */
   readonly isStored?: boolean;
   /** The state of the search, as far as `merge` needs it. */
   readonly state: CampaignState;
@@ -63,7 +62,7 @@ export const shardPart = (
   };
 };
 
-/** Takes the field `shard` of a report. Throws a `ScenarioError` of one line that names the file. */
+/** Validates the `shard` field of a report. Throws a one-line `ScenarioError` that names the file. */
 export const readShardPart = (value: unknown, origin: string): ShardPart =>
   readingFile(origin, () => {
     const part = readShard<ShardPart>(
@@ -82,7 +81,7 @@ export const readShardPart = (value: unknown, origin: string): ShardPart =>
     return { ...part, shrunk: readAs(listOf(orNull(shrunk), part.state.groups.length), part.shrunk, 'shard.shrunk') };
   });
 
-/** A saved run within another file. Throws `ScenarioError`. */
+/** Reads a saved run that is embedded in another file, keeping its field order. Throws `ScenarioError`. */
 export const readRunInOrder = (run: unknown, path: string): SavedRun => inOrderOf(run, readSavedRun(run, path));
 
 const SHRUNK = classLike({
@@ -104,10 +103,7 @@ const readShrunk = (value: unknown, path: string, { timers }: SavedRun): ShrunkF
   return { ...shrunk, scenario: inOrderOf(shrunk.scenario, scenario as ExpandedScenario) };
 };
 
-/**
- * What was read has its fields where the file has them, so that files which are made of it are the shard's own, to the
- * byte.
- */
+/** Reorders the fields of `value` to match `given`, so that `merge` writes byte-identical files to the shard's. */
 const inOrderOf = <Value>(given: unknown, value: Value): Value => {
   if (typeof value !== 'object' || value === null || typeof given !== 'object' || given === null) return value;
   const fieldOf = (name: string): unknown => (given as Readonly<Record<string, unknown>>)[name];

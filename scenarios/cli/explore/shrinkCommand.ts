@@ -1,6 +1,6 @@
 /**
- * `faultline shrink`: the smallest plan, workload and deployment with which a run still fails in the same way. Exit
- * status 1 where it was shrunk (the failure stands), 2 where there is no failure to shrink.
+ * `faultline shrink`: finds the smallest plan, workload and deployment with which a run still fails in the same way.
+ * Exits with 1 after shrinking, since the run still fails, or 2 if there is no failure to shrink.
  */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -96,7 +96,7 @@ export const shrinkCommand = async (target: string, flags: ShrinkFlags): Promise
   return outputs.finish(1);
 };
 
-/** The way in which it fails at this check. */
+/** Runs the scenario and returns its failure of the invariant `check`. Throws `ConfigError` if there is none. */
 const failureAt = async (
   check: string,
   scenario: ExpandedScenario,

@@ -6,26 +6,26 @@ import type { ExploreProgress } from '../output/progress.ts';
 import type { JobPool } from '../../node/io/workerPool.ts';
 import { type ExploreJob, type ExploreResult, type ShrunkFailure } from '../../node/runner/exploreJob.ts';
 
-/** Most groups of failures that are shrunk: who has more of them fixes some first. */
+/** The maximum number of failure groups to shrink. A user with more should fix some of them first. */
 const SHRUNK_GROUPS_MAX = 12;
 
 export interface ExploredFailure {
   readonly group: FailureGroup;
-  /** Null: it was not tried, there was no time, or it fails only with its own plan's expectations. */
+  /** The shrunk run. Null if shrinking was skipped or timed out, or the failure depends on its plan's expectations. */
   readonly shrunk: ShrunkFailure | null;
 }
 
 export interface Shrinking {
   readonly pool: JobPool<ExploreJob, ExploreResult>;
-  /** The scenario's place in the setup of the workers. */
+  /** The index of the scenario in the workers' setup. */
   readonly place: number;
   readonly budget: Budget;
   readonly progress: ExploreProgress;
-  /** What is known already, if anything is. */
+  /** Returns an existing shrunk run for a group, if any, so that the group is not shrunk again. */
   readonly known?: (group: FailureGroup) => ShrunkFailure | null;
 }
 
-/** One for each group, in the same order; `shrinks`: false leaves all as they were found. */
+/** Shrinks the failure groups and returns one result for each, in order. Shrinks nothing if `shrinks` is false. */
 export const shrinkGroups = async (
   { groups }: CampaignState,
   shrinks: boolean,

@@ -1,4 +1,4 @@
-/** `--against` and `--against-module`: the base with which a search compares its failures. */
+/** Parses `--against` and `--against-module`: the base binary with which a search compares its failures. */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { type Binaries, readBinaries } from '../../node/binary/binaries.ts';
@@ -12,7 +12,7 @@ export interface AgainstFlags {
   readonly againstModule?: readonly string[];
 }
 
-/** The base is read like `--binary`, but its errors name its own flags. */
+/** Runs the `--binary` reader for the base binary, and rewrites its errors to name `--against` instead. */
 const asBase = (read: () => Binaries): Binaries => {
   try {
     return read();
@@ -28,8 +28,8 @@ const usageOf = ({ servers }: Binaries): string =>
     .join(' ');
 
 /**
- * Empty without these flags. Throws `ConfigError` if the base cannot be used. It inherits no server or module from
- * `--binary`, because a new bug in that file would then pass as a known one.
+ * Returns the base binaries, or `{}` without `--against`. Throws `ConfigError` if they cannot be used. The base
+ * inherits no server or module from `--binary`, because a new bug in that file would then pass as a known one.
  */
 export const baseOf = (flags: AgainstFlags & BinaryFlags & { readonly queue?: string }): Pick<OwnModules, 'base'> => {
   const { against = [], againstModule = [], binary = [] } = flags;

@@ -1,4 +1,4 @@
-/** `--app`, `--instances`, `--env`, `--mocks` and the watchdog's limits of a command. */
+/** Parses the flags for running applications: `--app`, `--instances`, `--env`, `--mocks` and the watchdog limits. */
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -14,7 +14,7 @@ import { withSecretNames } from '../../node/app/js/appSecrets.ts';
 import type { AppSpec } from '../../node/app/appSpec.ts';
 import { type AppOptions, WATCHDOG_MB_MAX, WATCHDOG_MS_MAX, loadApp } from '../../node/app/js/loadApp.ts';
 
-/** As commander hands them over. */
+/** The raw application flags, as parsed by commander. */
 export interface AppFlags extends DeploymentFlags {
   readonly app?: readonly string[];
   readonly progress?: readonly string[];
@@ -26,7 +26,7 @@ export interface AppFlags extends DeploymentFlags {
 
 const INSTANCES_MAX = 100;
 
-/** The files of the deployment that is run, and the reader of those beside them. */
+/** The deployment's files and import options, and a reader for the files that they refer to. */
 export interface DeploymentTexts {
   readonly files: readonly DeploymentFile[];
   readonly read: ReadText;
@@ -34,8 +34,9 @@ export interface DeploymentTexts {
 }
 
 /**
- * `deployment` is asked where an application takes the place of a service; it throws where there is none. Rejects with
- * a `ConfigError` or `ScenarioError` that names the flag or the file. `hasDeployment`: variables are for its files too.
+ * Loads the applications given with `--app`. `deployment` is called only if an application replaces a service, and
+ * throws if there is no deployment. With `hasDeployment`, `--env` is allowed without `--app`. Rejects with a
+ * `ConfigError` or `ScenarioError` that names the flag or the file.
  */
 export const appsOf = async (
   { app = [], progress = [], instances, env = [], standIns, watchdog, watchdogMemory }: AppFlags,
@@ -81,7 +82,7 @@ const parseWatchdog = (text: string): number => {
   );
 };
 
-/** The one file whose service an application can be. */
+/** Reads the deployment in which `--app SERVICE=FILE` replaces a service. Throws unless there is exactly one. */
 export const deploymentIn = (
   [path = '', ...others]: readonly string[],
   flags: DeploymentFlags = {},
@@ -100,7 +101,7 @@ const noDeployment = (): never => {
   throw new ConfigError(said`--app SERVICE=FILE: requires a deployment file that defines the service`);
 };
 
-/** `SERVICE=FILE`, or a file alone, whose name may have such a sign in it too. */
+/** Splits an `--app` value of the form `SERVICE=FILE` or `FILE`. The name of an existing file is never split at `=`. */
 const partsOf = (text: string): { readonly service: string | null; readonly file: string } => {
   const [, service = null, file = text] = existsSync(text) ? [] : (/^([A-Za-z0-9._-]{1,63})=(.+)$/s.exec(text) ?? []);
   return { service, file };
@@ -112,7 +113,7 @@ interface Given extends Pick<AppOptions, 'progress' | 'watchdogMs' | 'watchdogMe
   readonly standIns?: string;
 }
 
-/** What the command line says counts before what the file says of the service. */
+/** Loads an application that replaces a service. Flags take precedence over the service's settings in the file. */
 const deployedApp = async (
   service: string,
   file: string,
@@ -128,7 +129,7 @@ const deployedApp = async (
     restart,
     ...(zone === null ? {} : { zone }),
   });
-  // A value that the file takes from `--env` is not the file's own: the flag is needed to run it again.
+  // Exclude values that the file took from `--env`, because the replay command must repeat those flags.
   const inFile = Object.entries(environment).filter(
     ([name, value]) => env[name] !== value || choice.variables?.[name] !== value,
   );
@@ -138,13 +139,13 @@ const deployedApp = async (
     : { ...app, secretNames: fromSecrets, service: { ...own, fromSecrets } };
 };
 
-/** The services whose places the applications take. */
+/** Returns the names of the services that the applications replace. */
 export const servicesIn = (apps: readonly AppSpec[]): readonly string[] =>
   apps.flatMap(({ service }) => service?.name ?? []);
 
 /**
- * The applications where their machines are, now that these are known: in their host's zone, or else in the first. They
- * know which variables hold its passwords.
+ * Assigns each service application that has no zone to its host's zone, or else to the first machine's. Also records
+ * which of the applications' variables hold the deployment's passwords.
  */
 export const placedIn = (topology: Topology, apps: readonly AppSpec[]): readonly AppSpec[] =>
   withSecretNames(apps, [topology]).map((app) => {

@@ -1,4 +1,4 @@
-/** `--binary` and `--binary-module`. */
+/** Parses `--binary` and `--binary-module`, which run real server binaries in the simulation. */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { testedBinaries } from '../../node/binary/selfTest.ts';
@@ -9,10 +9,10 @@ export interface BinaryFlags {
   readonly binaryModule?: readonly string[];
 }
 
-/** Flags that real binaries cannot be used with, by the names under which commands read them. */
+/** The flags that cannot be combined with `--binary`, keyed by their property names. */
 const EXCLUDED = { plant: '--inject-bug', app: '--app', world: '--world real' } as const;
 
-/** Empty without these flags. Throws `ConfigError` if a binary cannot be used. */
+/** Returns the binaries given with `--binary`, or `{}` if there are none. Throws `ConfigError` if one is unusable. */
 export const binariesOf = (
   flags: BinaryFlags & Partial<Record<keyof typeof EXCLUDED, unknown>>,
 ): Pick<OwnModules, 'binaries'> => {

@@ -13,7 +13,7 @@ import { parseBudget } from './exploreOptions.ts';
 import { WORKERS_MAX, parseCount, parseSeed } from './options.ts';
 
 export interface CheckFlags extends AppFlags, BinaryFlags, DnsFlags {
-  /** `false`: `--no-config`. */
+  /** The path of the configuration file, or `false` for `--no-config`. */
   readonly config?: string | false;
   readonly seeds?: string;
   readonly seed?: string;
@@ -24,7 +24,7 @@ export interface CheckFlags extends AppFlags, BinaryFlags, DnsFlags {
   readonly require?: string;
   readonly accept?: readonly string[];
   readonly failOn?: string;
-  /** `false`: `--no-baseline`. */
+  /** The path of the baseline report, or `false` for `--no-baseline`. */
   readonly baseline?: string | false;
   readonly place?: string;
   readonly spread?: boolean;
@@ -56,12 +56,12 @@ export interface CheckFlags extends AppFlags, BinaryFlags, DnsFlags {
 }
 
 export interface CheckOptions {
-  /** What `checkDeployment` is asked for. */
+  /** The options to pass to `checkDeployment`. */
   readonly asked: CheckDeploymentOptions & { readonly firstSeed: number };
-  /** For all runs, those of findings included; null: as long as they take. */
+  /** The time limit for all runs, including those that look for findings, or null for no limit. */
   readonly budgetMs: number | null;
   readonly place: string | null;
-  /** The lowest severity of a finding that fails the check; null: none does. */
+  /** The lowest severity of a finding that fails the check, or null if there is no such threshold. */
   readonly failOn: FindingSeverity | null;
   readonly baseline: string | null;
   readonly workers: number;
@@ -79,12 +79,12 @@ export interface CheckOptions {
 /** The values of `--fail-on`. */
 export const FAIL_ON: readonly string[] = [...FINDING_SEVERITIES, 'none'];
 
-/** The most seeds per fault. */
+/** The maximum number of seeds per fault. */
 export const SEEDS_MAX = 100_000;
 const WITHIN_MS_MAX = 3_600_000;
 const MS_PER: Readonly<Record<string, number>> = { s: 1000, m: 60_000 };
 
-/** Throws `ConfigError` that names the flag. */
+/** Validates the flags of `check` and converts them to options. Throws a `ConfigError` that names the invalid flag. */
 export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
   if (flags.require !== undefined) parseRequirements(flags.require);
   const firstSeed = flags.seed === undefined ? 1 : parseSeed(flags.seed);
@@ -140,7 +140,7 @@ export const parseCheckFlags = (flags: CheckFlags): CheckOptions => {
   };
 };
 
-/** A gate that is silently ignored would pass. */
+/** Rejects CI gate flags that are invalid or would have no effect, since an ignored gate would always pass. */
 const checkGateFlags = (flags: CheckFlags): void => {
   const { failOn, baseline, sarif, markdown, github, headroom, finding, show, upgradeTo } = flags;
   if (failOn !== undefined && !FAIL_ON.includes(failOn))
@@ -161,7 +161,7 @@ const checkGateFlags = (flags: CheckFlags): void => {
     );
 };
 
-/** The length of a fault, in ms. Throws `ConfigError` that names `flag`. */
+/** Parses the duration of a fault into milliseconds. Throws a `ConfigError` that names `flag`. */
 export const parseTime = (text: string, flag: string): number => {
   const match = /^(\d{1,6})(s|m)$/.exec(text);
   const ms = Number(match?.[1] ?? 0) * (MS_PER[match?.[2] ?? ''] ?? 0);

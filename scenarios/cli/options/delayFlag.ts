@@ -3,7 +3,7 @@ import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import { withFailoverDelay } from '../../../sim/topology/managed.ts';
 import { parseDnsTime } from './dnsFlags.ts';
 
-/** The run lasts as long after the move as before. Throws `ConfigError`. */
+/** Applies `--failover-delay`, and extends the run by any increase in the delay. Throws `ConfigError`. */
 export const withDelay = (scenario: ResolvedScenario, text: string): ResolvedScenario => {
   const { topology, durationMs } = scenario;
   const delayMs = parseDnsTime(text, '--failover-delay');

@@ -1,4 +1,7 @@
-/** `-f`, `--profile`, `--env`, `--chart` and `--as`: a deployment as `docker compose` and `helm` are given it. */
+/**
+ * Parses `-f`, `--profile`, `--env`, `--chart` and `--as`, which specify a deployment in the style of `docker compose`
+ * and `helm`.
+ */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { DeploymentChoice, DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
@@ -10,7 +13,7 @@ import { quoteArgument } from '../../../sim/text/command.ts';
 import type { SizeFlags } from './sizeFlags.ts';
 import { versionNamed } from './versionFlag.ts';
 
-/** As commander hands them over. */
+/** The raw deployment flags, as parsed by commander. */
 export interface DeploymentFlags extends SizeFlags {
   readonly file?: readonly string[];
   readonly profile?: readonly string[];
@@ -18,11 +21,11 @@ export interface DeploymentFlags extends SizeFlags {
   readonly as?: string;
   readonly chart?: string;
   readonly failoverDelay?: string;
-  /** False with `--no-excuses`. */
+  /** Whether violations can be classed as expected and so not fail a run. False with `--no-excuses`. */
   readonly excuses?: boolean;
 }
 
-/** `files` stand alone; those of `-f` belong together, and change what was given before. Throws `ScenarioError`. */
+/** Reads the independent `files`, then the `-f` files, which override those before them. Throws `ScenarioError`. */
 export const deploymentFiles = (
   files: readonly string[],
   { file: together = [] }: DeploymentFlags,
@@ -33,11 +36,11 @@ export const deploymentFiles = (
     ...(index > 0 && index >= files.length ? { isChange: true } : {}),
   }));
 
-/** `--as` alone. Throws `ConfigError`. */
+/** Parses `--as` into the version that all servers run as. Throws `ConfigError`. */
 export const versionChoice = ({ as }: { readonly as?: string | undefined }): Pick<DeploymentChoice, 'as'> =>
   as === undefined ? {} : { as: versionNamed('--as', as) };
 
-/** Variables come from the shell, as they do for `docker compose`. Throws `ConfigError`. */
+/** Returns the import options. Variables come from the shell, as with Compose, and `--env`. Throws `ConfigError`. */
 export const choiceOf = ({ env = [], profile = [], as, chart }: DeploymentFlags): DeploymentChoice => ({
   ...versionChoice({ as }),
   ...(chart === undefined ? {} : { chart }),
@@ -48,12 +51,13 @@ export const choiceOf = ({ env = [], profile = [], as, chart }: DeploymentFlags)
   ]),
 });
 
-/** The variables of `choiceOf` whose values were not typed. */
+/** Returns the names of the variables whose values come from the shell rather than from `--env NAME=value`. */
 export const inheritedNames = ({ env = [] }: DeploymentFlags): readonly string[] =>
   Object.keys(process.env).filter((name) => !env.some((text) => text.startsWith(`${name}=`)));
 
 /**
- * The same, to be typed again. `hasApps`: their flags name the variables. `topology`: what the files were loaded as.
+ * Formats the deployment flags for a replay command, omitting values that are passwords in `topology`. With `hasApps`,
+ * `--env` is left out because the applications' flags include it.
  */
 export const deploymentWords = (
   files: readonly string[],
@@ -71,17 +75,17 @@ export const deploymentWords = (
   ...(as === undefined ? [] : [`--as ${as}`]),
 ];
 
-/** `NAME=value`, or `NAME` for the value in the environment. Throws `ConfigError`. */
+/** Parses an `--env` value: `NAME=value`, or `NAME` to use the value in the environment. Throws `ConfigError`. */
 export const variableOf = (text: string): readonly [string, string] => {
   const place = text.indexOf('=');
   if (place > 0) return [text.slice(0, place), text.slice(place + 1)];
   const value = Object.hasOwn(process.env, text) ? process.env[text] : undefined;
   if (value !== undefined) return [text, value];
-  // What follows the name may be a password.
+  // Quote only the name in the error, because the rest may be a password.
   const name = text.replace(/\W.*/s, '…');
   throw new ConfigError(said`--env: '${name}' is not in NAME=value form and is not set in the environment`);
 };
 
-/** Empty without `--no-excuses`. */
+/** Returns `{ excuses: false }` if `--no-excuses` was given, and `{}` otherwise. */
 export const excusesIn = ({ excuses }: Pick<DeploymentFlags, 'excuses'>): Pick<DeploymentFlags, 'excuses'> =>
   excuses === false ? { excuses } : {};

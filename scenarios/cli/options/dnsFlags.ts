@@ -11,7 +11,7 @@ export interface DnsFlags {
 
 const SECONDS_MAX = 600;
 
-/** In ms. Throws `ConfigError` that names `flag`. */
+/** Parses a duration such as `3s` or `500ms` into milliseconds. Throws a `ConfigError` that names `flag`. */
 export const parseDnsTime = (text: string, flag: string): number => {
   const [, amount, unit] = /^(\d{1,6})(ms|s)$/.exec(text) ?? [];
   const ms = Number(amount) * (unit === 's' ? MS_PER_SECOND : 1);
@@ -21,13 +21,13 @@ export const parseDnsTime = (text: string, flag: string): number => {
   );
 };
 
-/** Throws `ConfigError`. */
+/** Converts `--dns-ttl` and `--slow-dns` to DNS settings. Throws `ConfigError`. */
 export const dnsOf = ({ slowDns, dnsTtl }: DnsFlags): Dns => ({
   ...(dnsTtl === undefined ? {} : { ttlMs: parseDnsTime(dnsTtl, '--dns-ttl') }),
   ...(slowDns === undefined ? {} : { unknownNameMs: parseDnsTime(slowDns, '--slow-dns') }),
 });
 
-/** The same flags for another command line. */
+/** Formats the DNS flags as arguments for a replay command. */
 export const dnsWords = ({ slowDns, dnsTtl }: DnsFlags): readonly string[] => [
   ...(slowDns === undefined ? [] : [`--slow-dns ${slowDns}`]),
   ...(dnsTtl === undefined ? [] : [`--dns-ttl ${dnsTtl}`]),

@@ -1,6 +1,4 @@
-/**
- * The values of the flags of `explore` and `shrink`: each is checked, and what is wrong is a `ConfigError` of one line.
- */
+/** Validates the flags of `explore` and `shrink`. An invalid value throws a one-line `ConfigError`. */
 import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -14,7 +12,7 @@ import type { BinaryFlags } from './binaryFlags.ts';
 import type { RunWith } from '../../node/runner/runWith.ts';
 import { durationMsOf, type Shard, WORKERS_MAX, parseCount, parseSeed, parseShard } from './options.ts';
 
-/** Flags of `explore`, as commander hands them over. */
+/** The raw flags of `explore`, as parsed by commander. */
 export interface ExploreFlags extends AppFlags, BinaryFlags, AgainstFlags {
   readonly seed?: string;
   readonly seeds?: string;
@@ -32,9 +30,9 @@ export interface ExploreFlags extends AppFlags, BinaryFlags, AgainstFlags {
   readonly plant?: string;
   readonly module?: readonly string[];
   readonly property?: string;
-  /** False with `--no-shrink`. */
+  /** Whether to shrink failures. False with `--no-shrink`. */
   readonly shrink?: boolean;
-  /** False with `--no-mutate`. */
+  /** Whether to mutate the plans of interesting runs. False with `--no-mutate`. */
   readonly mutate?: boolean;
   readonly stopAtFirst?: boolean;
   readonly queue?: string;
@@ -43,11 +41,11 @@ export interface ExploreFlags extends AppFlags, BinaryFlags, AgainstFlags {
 
 export interface ExploreOptions {
   readonly seed: number;
-  /** Runs of all shards together. */
+  /** The total number of runs across all shards. */
   readonly seeds: number;
   readonly shard: Shard;
   readonly workers: number;
-  /** Wall time for the search and for shrinking what it finds; null: no limit. */
+  /** The wall-time limit for searching and shrinking together, or null for no limit. */
   readonly budgetMs: number | null;
   readonly resume: string | null;
   readonly junit: string | null;
@@ -58,20 +56,20 @@ export interface ExploreOptions {
   readonly objective: Objective | null;
   readonly out: string;
   readonly planted: readonly string[];
-  /** Files with checks and workloads of the user's own, and one with a property; null: none. */
+  /** The files with custom checks and workloads. `property` is the file given with `--property`, or null. */
   readonly modules: readonly string[];
   readonly property: string | null;
   readonly shrinks: boolean;
   readonly mutates: boolean;
-  /** The search ends with the first run that fails. */
+  /** Whether the search stops at the first failed run. */
   readonly stopsAtFirst: boolean;
-  /** The Redis by which other machines make the runs; null: they are made here. */
+  /** The address of the Redis queue that distributes runs to remote workers, or null to run locally. */
   readonly queue: string | null;
-  /** Rounds are so many times as long. Whoever changes that makes another search, wherever it runs. */
+  /** The multiplier for the number of runs per round. Changing it changes the search's results, wherever it runs. */
   readonly machines: number;
 }
 
-/** The same with the modules that these files are. */
+/** The options of a search, together with its loaded custom code. */
 export interface Search extends ExploreOptions, RunWith {}
 
 const SEEDS_DEFAULT = 200;
@@ -80,7 +78,7 @@ const MACHINES_MAX = 1000;
 const BUDGET_MS_MAX = 7 * 24 * 3_600_000;
 export const OUT_DEFAULT = 'faultline-failures';
 
-/** `90s`, `5m`, `1h`, `500ms` as milliseconds. */
+/** Parses a `--budget` such as `90s`, `5m`, `1h` or `500ms` into milliseconds. */
 export const parseBudget = (text: string): number => {
   const ms = durationMsOf(text);
   if (ms < 1 || ms > BUDGET_MS_MAX)
@@ -97,7 +95,7 @@ const parseObjective = (text: string): Objective => {
   return found;
 };
 
-/** Names separated by commas. */
+/** Parses the comma-separated bug names of `--inject-bug`. */
 export const parsePlanted = (text: string | undefined): readonly string[] => {
   const names = text === undefined ? [] : text.split(',').map((name) => name.trim());
   const unknown = names.find((name) => !Object.hasOwn(NO_ENGINE_BUGS, name));

@@ -1,6 +1,6 @@
 /**
- * What `run` and `replay` are given: the name of a scenario, or a file: a deployment file (which gets the plan of the
- * main job), a scenario as JSON, or a saved run.
+ * Loads the target of `run` and `replay`: a scenario name, a deployment file (which gets the default scenario's plan),
+ * a JSON scenario, or a saved run.
  */
 import { withFittedPlan } from '../../node/runner/fittedPlan.ts';
 import { parseJson } from '../../node/io/parseJson.ts';
@@ -38,38 +38,38 @@ import { runAs, versionNamed } from './versionFlag.ts';
 
 export interface Input {
   readonly scenario: ResolvedScenario;
-  /** As the user named it: what the replay command names. */
+  /** The target as the user typed it. The replay command repeats it. */
   readonly argument: string;
-  /** The test of `simulate` that a saved run records. */
+  /** The `simulate` test from which the saved run was recorded. */
   readonly test?: SavedRun['test'];
-  /** The seed that a saved run brings along. */
+  /** The seed of a saved run, or null for any other input. */
   readonly seed: number | null;
-  /** Bugs that a saved run was made with. */
+  /** The bugs that were injected in the saved run. */
   readonly planted: readonly string[];
-  /** The way in which a saved run failed; null: it is none, or did not. */
+  /** How the saved run failed, or null if it passed or the input is not a saved run. */
   readonly failure: FailureClass | null;
-  /** The command that runs it again, without its seed, where that is not `faultline run`. */
+  /** The command that repeats the run, without `--seed`. Set only if a plain `faultline run TARGET` would not. */
   readonly again?: string;
-  /** Modules of the user's own that it is run with; without it none. */
+  /** The custom modules to run the scenario with, if any. */
   readonly own?: OwnModules;
-  /** The applications that a saved run was made with, as it names them. */
+  /** The paths of the applications that the saved run was recorded with. */
   readonly appFiles?: readonly string[];
-  /** Why a saved run cannot be judged here. */
+  /** The reason why the saved run's result cannot be evaluated with the given modules, if any. */
   readonly unjudged?: Sentence | null;
-  /** It was saved with a real server, and none is given now. */
+  /** Whether the run was saved with a real server binary, but `--binary` is not given now. */
   readonly lacksBinary?: boolean;
-  /** The text of its file, then of those that its import looked for, by name; null: it could not be read. */
+  /** The texts of the input file and of the files that its import looked for, by name. Unreadable files map to null. */
   readonly texts?: ReadonlyMap<string, string | null>;
-  /** The files that it was made from, by the paths that reports show. */
+  /** The source files of the scenario, under the paths that reports show. */
   readonly files?: readonly DeploymentFile[];
-  /** The scenario comes from the state of a search, and `argument` now loads as another. */
+  /** Whether the scenario comes from a saved search state, and differs from the one that `argument` loads now. */
   readonly isStored?: boolean;
 }
 
-/** As a scenario that is no saved run comes. */
+/** The default fields of an input that is not a saved run. */
 const FRESH = { seed: null, planted: [], failure: null } as const;
 
-/** Throws `ConfigError` where modules are missing that it was made with. */
+/** Converts a saved run to an input. Throws `ConfigError` if custom modules that the run used are missing. */
 export const savedInput = (
   { scenario, seed, planted, failure, test, own = {} }: SavedRun,
   argument: string,
@@ -88,8 +88,8 @@ export const savedInput = (
 });
 
 /**
- * Every target, and each checked: a plan that cannot be is told before anything runs. Rejects with `ScenarioError` or
- * `ConfigError`.
+ * Loads and validates all targets, so that an invalid plan is reported before anything runs. Rejects with
+ * `ScenarioError` or `ConfigError`.
  */
 export const loadInputs = async (
   targets: readonly string[],
@@ -103,7 +103,7 @@ export const loadInputs = async (
   ]
     .map((input) => unexcused(delayed(sized(input, flags), flags), flags))
     .map((input) => {
-      // A saved run keeps its plan, and faults cannot aim at applications on real processes.
+      // Do not fit the plan to applications for a saved run, or on real processes, where faults cannot target them.
       const own = input.seed === null && world === 'virtual' ? { ...input.own } : { ...input.own, apps: [] };
       return { ...input, scenario: withFittedPlan(input.scenario, own) };
     });
@@ -140,14 +140,14 @@ const sized = (input: Input, flags: SizeFlags): Input => {
   return { ...input, scenario: { ...scenario, topology }, again: [again, ...words].join(' ') };
 };
 
-/** Rejects with a `ScenarioError` that names the file, where no run can be set up of it. */
+/** Checks that the input's scenario can run. Rejects with a `ScenarioError` that names the file if it cannot. */
 export const checkInput = async ({ scenario, argument, own = NOTHING_OWN }: Input): Promise<void> => {
   const { parts } = await loadOwn(own);
   named(argument, () => checkScenario(scenario, parts));
   if (own.binaries !== undefined) checkBinaryNames(own.binaries, scenario);
 };
 
-/** Errors begin with the file. */
+/** Runs `check`, and prefixes any `ScenarioError` with the file name. */
 const named = (argument: string, check: () => void): void => {
   try {
     check();
@@ -156,7 +156,7 @@ const named = (argument: string, check: () => void): void => {
   }
 };
 
-/** `given`: the modules that the command was given. Throws `ScenarioError` or `ConfigError`. */
+/** Loads a scenario by name or path, with the custom modules in `given`. Throws `ScenarioError` or `ConfigError`. */
 export const loadInput = (argument: string, given: OwnModules = NOTHING_OWN, flags: DeploymentFlags = {}): Input => {
   const scenario = findScenario(argument);
   if (flags.chart !== undefined && scenario !== null) throw withoutValues(argument);
@@ -227,7 +227,7 @@ const loadText = (path: string, text: string, read: ReadText, given: OwnModules,
   return asWanted({ scenario, argument: path, ...FRESH, own }, flags);
 };
 
-/** With `--as` all servers of a scenario are of that version. */
+/** Applies `--as` to all servers of the scenario, and adds `--as` and `--chart` to the replay command. */
 const asWanted = (input: Input, { as, chart }: DeploymentFlags): Input =>
   as === undefined && chart === undefined
     ? input
@@ -243,7 +243,7 @@ const asWanted = (input: Input, { as, chart }: DeploymentFlags): Input =>
         ].join(' '),
       };
 
-/** Files of `-f`, which are one deployment. */
+/** Loads the files given with `-f` as one deployment. */
 export const loadTogether = (files: readonly string[], given: OwnModules, flags: DeploymentFlags): Input => {
   const named = deploymentFiles([], flags);
   const { read, found } = remembering(readerBeside('.'));

@@ -1,7 +1,4 @@
-/**
- * The values of flags. Each parser takes what stands on the command line and answers with the value, or throws a
- * `ConfigError` of one line that names the flag.
- */
+/** Parsers for flag values. Each returns the parsed value, or throws a one-line `ConfigError` that names the flag. */
 import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -11,11 +8,11 @@ import { type RunGate, parseRunRequirements } from '../../check/runRequirements.
 import type { AppFlags } from './appFlags.ts';
 import type { BinaryFlags } from './binaryFlags.ts';
 
-/** Most runs of one campaign. */
+/** The maximum number of runs in a campaign. */
 const RUNS_MAX = 10_000_000;
 export const WORKERS_MAX = 256;
 
-/** Flags of `run`, as commander hands them over. */
+/** The raw flags of `run`, as parsed by commander. */
 export interface RunFlags extends AppFlags, BinaryFlags {
   readonly seed?: string;
   readonly seeds?: string;
@@ -47,7 +44,7 @@ export interface RunFlags extends AppFlags, BinaryFlags {
 }
 
 export interface Shard {
-  /** From 1. */
+  /** The number of this shard, starting at 1. */
   readonly index: number;
   readonly count: number;
 }
@@ -63,15 +60,15 @@ export interface RunOptions {
   readonly usesStore: boolean;
   readonly verify: boolean;
   readonly trace: string | null;
-  /** Gets all output of the applications. */
+  /** The file that receives all output of the applications, or null. */
   readonly appLog: string | null;
-  /** Gets a log file for each server. */
+  /** The folder that receives a log file for each server, or null. */
   readonly serverLogs: string | null;
   readonly save: string | null;
   readonly html: string | null;
-  /** Gets a line for each run of a campaign. */
+  /** The CSV file that receives a row for each run of a campaign, or null. */
   readonly csv: string | null;
-  /** What each run must meet, or null. */
+  /** The requirements that each run must meet, or null. */
   readonly gate: RunGate | null;
   /** Whether to find the causes by experiment. */
   readonly why: boolean;
@@ -84,7 +81,7 @@ export interface RunOptions {
 
 const DEFAULT_SEED = 1;
 
-/** A decimal non-negative integer below 2^53. */
+/** Parses a seed: a non-negative decimal integer below 2^53. */
 export const parseSeed = (text: string, flag: string = '--seed'): number => {
   const value = /^\d{1,16}$/.test(text) ? Number(text) : -1;
   if (value < 0 || !Number.isSafeInteger(value)) {
@@ -95,7 +92,7 @@ export const parseSeed = (text: string, flag: string = '--seed'): number => {
   return value;
 };
 
-/** A whole number from 1 to `max`. */
+/** Parses an integer from 1 to `max`. */
 export const parseCount = (text: string, flag: string, max: number): number => {
   const value = /^\d{1,9}$/.test(text) ? Number(text) : 0;
   if (value < 1 || value > max)
@@ -113,7 +110,7 @@ export const parseShard = (text: string): Shard => {
   return { index, count };
 };
 
-/** The values of `--accept`, each of which may be a list. */
+/** Parses the values of `--accept`, each of which may be a comma-separated list. */
 export const parseAccepted = (values: readonly string[]): readonly OmissionName[] =>
   values
     .flatMap((names) => names.split(','))

@@ -7,7 +7,7 @@ import { SPEED_NAMES } from '../../../sim/topology/size.ts';
 import { readTextFile } from '../../node/io/files.ts';
 import { quoteArgument } from '../../../sim/text/command.ts';
 
-/** As commander hands them over. */
+/** The raw dataset size flags, as parsed by commander. */
 export interface SizeFlags {
   readonly data?: string;
   readonly writeRate?: string;
@@ -36,7 +36,7 @@ const parseSpeeds = (text: string): Readonly<Record<string, string>> =>
     }),
   );
 
-/** Reads the files of `--info`. Throws `ConfigError` or `ScenarioError`. */
+/** Converts the size flags to a `SizeChoice`, reading the `--info` files. Throws `ConfigError` or `ScenarioError`. */
 export const sizeChoiceOf = ({ data, writeRate, keys, speeds, info }: SizeFlags): SizeChoice => ({
   size: {
     ...(data === undefined ? {} : { data }),
@@ -48,11 +48,11 @@ export const sizeChoiceOf = ({ data, writeRate, keys, speeds, info }: SizeFlags)
   info: (info ?? []).map((file) => ({ file, text: readTextFile(file) })),
 });
 
-/** Only these flags, of all that a command has. */
+/** Picks the size flags out of all of a command's flags. */
 export const sizeFlagsIn = (flags: SizeFlags): SizeFlags =>
   Object.fromEntries(Object.entries(flags).filter(([name]) => name === 'info' || Object.hasOwn(FLAGS, name)));
 
-/** The same flags, to be typed again. */
+/** Formats the size flags as arguments for a replay command. */
 export const sizeWords = (flags: SizeFlags): readonly string[] => [
   ...Object.entries(FLAGS).flatMap(([name, flag]) => {
     const value = flags[name as keyof typeof FLAGS];

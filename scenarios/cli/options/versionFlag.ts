@@ -1,4 +1,4 @@
-/** `--as`, `--upgrade-to` and `--vary as=…`: versions of Redis and Valkey by their names. */
+/** Parses and applies the Redis and Valkey version names of `--as`, `--upgrade-to` and `--vary as=…`. */
 import { VERSION_NAMES, type VersionName } from '../../../engine/index.ts';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -6,14 +6,14 @@ import { withKnownDirectives } from '../../../sim/importers/conf/knownDirectives
 import { unknownName } from '../../../sim/text/nearest.ts';
 import type { Bounds, ResolvedScenario } from '../../../sim/scenario.ts';
 
-/** Throws `ConfigError`. */
+/** Validates a version name. Throws a `ConfigError` that names `flag` if the version is unknown. */
 export const versionNamed = (flag: string, name: string): VersionName => {
   const known = VERSION_NAMES.find((one) => one === name);
   if (known === undefined) throw new ConfigError(said`${flag}: ${unknownName(said`version`, name, VERSION_NAMES)}`);
   return known;
 };
 
-/** The same with all servers of that version, and without the directives that it does not have. */
+/** Returns the scenario with all servers set to `version`, and without the directives that this version lacks. */
 export const runAs = (scenario: ResolvedScenario, version: VersionName): ResolvedScenario => ({
   ...scenario,
   topology: withKnownDirectives({
@@ -24,7 +24,10 @@ export const runAs = (scenario: ResolvedScenario, version: VersionName): Resolve
 
 const upperOf = (bounds: Bounds): Bounds => (bounds.max === undefined ? {} : { max: bounds.max });
 
-/** A built-in scenario expects the harm that its own version does. Another version does not fail by doing less. */
+/**
+ * Drops the lower bounds on a scenario's expected loss and downtime. They were set for the scenario's own version, and
+ * another version must not fail by doing better.
+ */
 export const allowingLessHarm = (scenario: ResolvedScenario): ResolvedScenario => {
   const { lost, unavailableMs, downtimeMs } = scenario.expects;
   return {

@@ -1,12 +1,9 @@
-/**
- * What is told of an application in figures, one row each: by instance in a report, by value of a variable with
- * `--vary`.
- */
+/** Formats application metrics as table rows. The columns are instances in a run report, or the values of `--vary`. */
 import { worded, say } from '../../node/io/language.ts';
 import { grouped, seconds } from '../../node/io/tables.ts';
 import { type AppFigure, type AppValue, type Column, UNKNOWN, shownFigures } from '../../../sim/outcome/appFigures.ts';
 
-/** A row for each figure that says something, its title first. */
+/** Returns a row for each metric worth showing: its title, then its value in each column. */
 export const figureRows = (columns: readonly Column[]): readonly (readonly string[])[] =>
   shownFigures(columns).map(({ figure, values }) => [
     worded(figure.title),
@@ -18,10 +15,10 @@ export const figureText = ({ isMs }: AppFigure, value: AppValue): string => {
   return value === UNKNOWN ? say`not measured` : isMs ? seconds(value) : grouped(value);
 };
 
-/** Columns that fit a terminal. */
+/** The maximum number of value columns that fit in a terminal. */
 const COLUMNS_MAX = 5;
 
-/** So many columns, in as many tables as they need: the first of each, and the one behind its last. */
+/** Splits `count` columns across as many tables as needed, and returns each table's range as `[start, end)`. */
 export const sideBySide = (count: number): readonly (readonly [number, number])[] =>
   Array.from(
     { length: Math.ceil(count / COLUMNS_MAX) },

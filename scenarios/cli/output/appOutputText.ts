@@ -9,10 +9,10 @@ const FIRST_LINES = 3;
 const LINES_BEFORE_STEP = 3;
 const LINES_AFTER_STEP = 5;
 const LAST_LINES = 10;
-/** Of a long plan, the earliest beginnings and ends of steps. */
+/** The maximum number of plan step starts and ends marked in the output. The earliest are kept. */
 const MOMENTS_MAX = 12;
 
-/** The beginning or end of a step. */
+/** The start or end of a plan step. */
 interface Moment {
   readonly atMs: number;
   readonly label: string;
@@ -41,7 +41,7 @@ export const appOutputText = (
   let isWhole = true;
   for (const [index, line] of output.entries()) {
     skipped += line.skipped ?? 0;
-    // A single line takes no more room than the note that it was skipped.
+    // Never skip just one line, because the notice about it would take as much space.
     if (!isWanted(index) && (skipped > 0 || !isWanted(index + 1))) {
       skipped++;
       continue;
@@ -53,7 +53,7 @@ export const appOutputText = (
   return [...lines, ...markers(output.length), ...(isWhole ? [] : [note(style, say`--app-log FILE writes all lines`)])];
 };
 
-/** One line, after the count of those that were skipped before it. */
+/** Formats a line of application output, preceded by a notice if lines before it were skipped. */
 export const appLineText = (style: Style, name: string, { atMs, text, skipped = 0 }: AppLine): readonly string[] => [
   ...(skipped === 0 ? [] : [note(style, say`… ${plural(skipped, 'line')} from ${name} skipped`)]),
   indent(wrap(style, `${seconds(atMs)}  ${name}: ${shown(text)}`, 4)),

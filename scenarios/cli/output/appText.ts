@@ -1,7 +1,4 @@
-/**
- * The part of a report that says what applications did: a column for each instance, the errors that they got, and what
- * they printed.
- */
+/** The application section of a run report: a column of metrics for each instance, its errors and its output. */
 import { downtimePhrase } from '../../../sim/text/wording.ts';
 import type { AppReport, RunReport } from '../../../sim/report.ts';
 import type { Downtime, Measurement } from '../../../sim/outcome/outcome.ts';
@@ -14,7 +11,7 @@ import { type Style, indent, plural, seconds, table, wrap } from '../../node/io/
 const downtimeText = (downtime: Measurement<Downtime>): string =>
   downtime.measured ? worded(downtimePhrase(downtime.value)) : say`not measured`;
 
-/** A row for each piece of declared work. */
+/** Returns a downtime row for each kind of work that the user declared, as with `--progress`. */
 const workRows = (apps: readonly AppReport[]): readonly (readonly string[])[] =>
   [...new Set(apps.flatMap(({ progress = [] }) => progress.map(({ work }) => work)))].map((work) => [
     `  ${shown(work)}`,
@@ -32,7 +29,7 @@ export const appsText = (style: Style, { apps = [], outcome, strikes }: RunRepor
       outcome?.availability.groups.find((group) => group.kind === 'application' && group.name === name),
     );
     const downtimes = groups.flatMap((group) => (group === undefined ? [] : [downtimeText(group.downtime)]));
-    // Reports of real processes have no outcome, and keep the application's own figure.
+    // Reports of real processes have no `outcome`, so they show the application's own outage metric instead.
     const hasOutcome = downtimes.length === some.length;
     const rows = figureRows(
       some.map(
@@ -68,7 +65,7 @@ export const appsText = (style: Style, { apps = [], outcome, strikes }: RunRepor
   ].join('\n');
 };
 
-/** What its downtime is owed to, and which of its queues could not be followed. */
+/** Returns notes on how an application's longest outage began, and on queues whose jobs could not be tracked. */
 const notesOf = (
   style: Style,
   { name, outageSource: source, unmeasuredQueues: queues }: AppReport,

@@ -1,4 +1,7 @@
-/** What led to the result of one failover attempt: its promotion, or what stopped it. The web UI shows the same chain. */
+/**
+ * Formats the chain of events that led a failover attempt to a promotion or stopped it. The web UI shows the same
+ * chain.
+ */
 import type { RunExplanation } from '../../../sim/story/step.ts';
 import { stepPhrases } from '../../../sim/story/stepWords.ts';
 import { whyOf } from '../../../sim/story/why.ts';
