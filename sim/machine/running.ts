@@ -6,9 +6,9 @@
  * becomes due meanwhile is queued in order, and gets one turn each when the process is free.
  *
  *     free --submit--> turn --> busy until its end --> next waiting turn, or free
- *     paused: everything waits; on resume timers that fell due come first (or last), each kind in due order
- *     held (a stuck disk): as busy, with an end that nobody knows
- *     dead: nothing of it ever runs again
+ *     paused: all work waits; on resume, overdue timers run first (or last), each kind in due order
+ *     held (by a stuck disk): like busy, but with an unknown end
+ *     dead: no turn ever runs again
  */
 import { hashText } from '../../engine/core/hash.ts';
 import { type CauseId, type Micros, NO_CAUSE, micros } from '../../engine/core/units.ts';
