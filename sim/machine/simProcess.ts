@@ -1,10 +1,12 @@
 /**
- * A process of the world: a name, a program and what is done to it. Each start makes a new `Running` and a new host.
+ * A simulated process: its name, its program, and the signals and faults that it can receive. Each start creates a new
+ * `Running` and a new Host.
  *
  *     dead --start--> running --pause--> paused --unpause--> running
  *     running, paused --kill, power, exit--> dead
  *
- * The state is that of the server. With a `Wrapper`, its container may miss a signal, or keep running without it.
+ * `state` describes the server. With a `Wrapper` as process 1, the server may miss a signal, and the container may keep
+ * running without it.
  */
 import type { Obstacle } from '../../engine/core/obstacles.ts';
 import type { Note } from '../../engine/core/notes.ts';
@@ -28,17 +30,17 @@ import type { Said } from '../../engine/core/said.ts';
 
 export type Program = (host: Host) => void;
 
-/** The status that a shell gives a process which SIGTERM has ended. */
+/** The exit status that a shell reports for a process terminated by SIGTERM. */
 export const TERMINATED = 143;
 
-/** A release of a server. */
+/** A release of Redis or Valkey. */
 export interface Software {
   readonly product: 'redis' | 'valkey';
-  /** Such as `7.0.15`. */
+  /** The version number, such as `7.0.15`. */
   readonly number: string;
 }
 
-/** Why the platform, and not the plan, ended a process: for programs, and for people. */
+/** Why the platform, rather than a plan step, terminated a process: as a code and as a message. */
 export interface Termination {
   readonly reason: 'memory' | 'probe' | 'grace' | 'sidecar';
   readonly why: Phrase;
@@ -48,7 +50,7 @@ export interface Termination {
 export type ProcessEnd = ({ readonly kind: 'exit'; readonly status: number } | { readonly kind: 'kill' | 'power' }) &
   Partial<Termination>;
 
-/** A sentence that names the process and the platform's reason for ending it; null: the platform did not end it. */
+/** Returns a message with the platform's reason for terminating a process, or null if the platform did not do so. */
 export const endedByPlatform = (
   node: string,
   { kind, why }: Pick<ProcessEnd, 'kind'> & { readonly why?: Phrase | undefined },
@@ -85,7 +87,7 @@ export class SimProcess {
   readonly machine: Machine;
   readonly kernel: Kernel;
   readonly name: string;
-  /** The index among the kernel's nodes. */
+  /** The process's index among the simulation kernel's nodes. */
   readonly node: number;
   /** The program for the next start. */
   program: Program;
@@ -94,44 +96,44 @@ export class SimProcess {
   onExit: ((process: SimProcess, end: ProcessEnd) => void) | null;
   /** Called on each start. */
   onStart: (() => void) | null = null;
-  /** When its readiness probe made it ready, in order. */
+  /** The times at which the readiness probe made the container ready, in order. */
   readonly readiedAt: number[] = [];
   notes: NoteSink | null;
-  /** Receives each log message. `line` adds the prefix, for a process with that role letter. */
+  /** Receives each log message. `line` formats the full log line for a given role letter. */
   onLog: ((message: string, line: (role: string) => string) => void) | null = null;
-  /** Whether a real binary has run in place of the engine. Its data has no digest. */
+  /** Whether a real server binary has run instead of the engine. If so, the data has no digest. */
   hasRunBinary = false;
-  /** The release that it last ran, or that the engine emulated. `null` before its first start. */
+  /** The release that the process last ran or emulated, or `null` before its first start. */
   software: Software | null = null;
-  /** Like Redis, it reads every ready connection once before it sees that one of them has ended. */
+  /** Whether the process, like Redis, reads every ready connection once before it notices that a connection closed. */
   readsInRounds = false;
   /**
-   * After a pause, input goes before its timer. A real server runs one tick first, which in nine cases of ten does nothing
-   * for replication; a simulated one that starts and is paused at whole seconds would always be in the tenth.
+   * Whether pending input is handled before timers after a pause. A real server runs one cron tick first, but only one
+   * tick in ten handles replication. A simulated server started and paused at whole seconds would always hit that tick.
    */
   resumesWithInput = false;
-  /** Whether it has ever been sent SIGTERM. */
+  /** Whether the process has ever been sent SIGTERM. */
   wasTerminated = false;
   /** The slowdown factor applied to the process's costs. */
   slowness = 1;
   /** Number of times the process has started. */
   starts = 0;
-  /** Its definition in the topology, or `null` if it is not a server. */
+  /** The process's definition in the topology, or `null` if it is not a server. */
   spec: ProcessSpec | null = null;
   /** Whether the data directory outlives the container. */
   keepsData = true;
-  /** How often its container was replaced. */
+  /** Number of times the process's container was replaced. */
   replacements = 0;
   /** Whether the process's children are terminated when it exits. */
   isContainer = false;
-  /** Its container's process 1, or `null` if that is the server. */
+  /** The wrapper that runs as process 1 of the container, or `null` if the server is process 1. */
   wrapper: Wrapper | null = null;
   /** Whether the server is down, but its container keeps running. */
   lingers = false;
-  /** Called when such a container has been stopped. */
+  /** Called when a container that kept running without its server has been stopped. */
   onContainerEnd: (() => void) | null = null;
   hasLivenessProbe = false;
-  /** Whether its grace period is running. */
+  /** Whether the process is in its termination grace period. */
   isStopping = false;
   /** Whether the memory limit kills all processes of the container, as in Kubernetes, and not only the largest. */
   hasOomGroup = false;
@@ -139,27 +141,27 @@ export class SimProcess {
   graceMs: number | null = null;
   /** The times at which a rolling update started a successor in another pod, in simulated microseconds. */
   readonly successions: number[] = [];
-  /** When a Kubernetes operator changed its role, in simulated microseconds, and how. */
+  /** The role changes that a Kubernetes operator or managed service ordered, with times in simulated microseconds. */
   readonly orders: { readonly at: number; readonly what: Phrase }[] = [];
   /** The process whose volume this one took over in a rolling update, or `null` if there is none. */
   predecessor: SimProcess | null = null;
   /** The times at which the data directory was lost with its container, in simulated microseconds. */
   readonly erasures: number[] = [];
-  /** The times at which its start script removed a snapshot or an AOF. */
+  /** The times at which the start script removed a snapshot or an AOF. */
   readonly removals: number[] = [];
-  /** The times at which `rdb-del-sync-files` removed its snapshot. */
+  /** The times at which `rdb-del-sync-files` removed the server's snapshot. */
   readonly syncFileRemovals: number[] = [];
-  /** When a start first left its AOF inside a transaction, if that is an excused defect of its version. */
+  /** When a start first left the AOF inside an open transaction, if that is a known defect of the server's version. */
   transactionOpenSince: number | null = null;
-  /** The last of its starts in which a real server was ended because it computed without end. */
+  /** The number of the last start in which a real server was terminated because it computed endlessly. */
   hungStart: number | null = null;
-  /** Whether its pod's init container has yet to finish, so that it is neither probed nor ready. */
+  /** Whether the pod's init container has yet to finish. Until then, the process is neither probed nor ready. */
   isInInit = false;
-  /** The start script of its last start, or `null` if it has none. */
+  /** The start script used for the last start, or `null` if there is none. */
   script: { readonly isOver: boolean } | null = null;
-  /** What its start script has done that is not modelled, by its English text. */
+  /** Warnings about actions of the start script that are not modelled, keyed by their English text. */
   readonly omissions: Map<string, Said> = new Map();
-  /** Whether its sidecar has seen it disagree with the sentinels, and may restart it. */
+  /** Whether the sidecar has seen the server disagree with the sentinels, and may restart it. */
   isSuspected = false;
   /** Whether an operator stopped the process, so that the restart policy does not restart it. */
   isStoppedByHand = false;
@@ -191,9 +193,9 @@ export class SimProcess {
   private isStopped = false;
   /** The version after an upgrade, or `null` if the process runs the version given in the topology. */
   version: VersionName | null = null;
-  /** The definition that its next container gets, or `null` if there is none. */
+  /** The updated definition for the process's next container, or `null` if there is none. */
   next: Revision | null = null;
-  /** The definition that a replacement has brought into effect, or `null` if none has. */
+  /** The updated definition that took effect when the container was replaced, or `null` if there is none. */
   revision: Revision | null = null;
   /** Whether a new container is replacing the previous one. */
   private isReplaced = false;
@@ -232,7 +234,7 @@ export class SimProcess {
     return this.isStopped ? 'paused' : 'running';
   }
 
-  /** Whether its container keeps running without the server, and no probe will notice that. */
+  /** Whether the container keeps running without its server, and has no liveness probe to notice that. */
   get isStranded(): boolean {
     return this.lingers && !this.hasLivenessProbe;
   }
@@ -377,8 +379,8 @@ export class SimProcess {
   }
 
   /**
-   * Makes the next start that of a new pod in the place of `old`. If the data is on a volume, it finds the files that
-   * `old` has written so far. The process must be down.
+   * Prepares this process to replace `old` in a new pod at its next start. If the data is on a volume, it gets the
+   * files that `old` has written so far. The process must be down.
    */
   succeed(old: SimProcess): void {
     const keepsData = this.renew();
@@ -429,7 +431,7 @@ export class SimProcess {
     this.kernel.schedule(new Callback(KIND.action, this.running, this.starts, call), this.kernel.now);
   }
 
-  /** The same within the current event. Returns false if the process is down. */
+  /** Like `submit`, but within the current event. Returns false if the process is down. */
   submitNow(call: () => void): boolean {
     this.running?.submit(new Callback(KIND.action, this.running, this.starts, call));
     return this.running !== null;
@@ -462,7 +464,7 @@ export class SimProcess {
     if (lost.hasData) this.erasures.push(this.kernel.now);
   }
 
-  /** Begins a new container. Returns whether it has the data of the old one. */
+  /** Switches to a new container. Returns whether it keeps the old container's data. */
   private renew(): boolean {
     const { next, keepsData } = this;
     this.isReplaced = true;
@@ -485,7 +487,7 @@ export class SimProcess {
     this.isStopped = false;
     this.isStopping = false;
     this.lastEnd = end;
-    // A start script that exits before its server has started takes the container with it.
+    // If a start script exits before its server has started, the container exits too.
     const isOfServer = end.kind === 'kill' || (end.kind === 'exit' && running.onTerminate !== null);
     this.lingers = isOfServer && this.wrapper?.onServerExit === 'stays';
     this.terminatedFor = undefined;

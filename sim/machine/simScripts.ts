@@ -1,6 +1,6 @@
 /**
- * The user's scripts in the virtual world, which are not really run. Each start is recorded in the trace with path and
- * arguments, takes a fixed time in parallel to its process, and succeeds; if it is killed, it ends by that signal.
+ * Simulates the user's scripts without running them. Each start is recorded in the trace with its path and arguments. A
+ * script takes a fixed time in parallel with its process, and succeeds unless it is killed.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { hashText } from '../../engine/core/hash.ts';

@@ -1,4 +1,4 @@
-/** A timer of a program. Timers are a linked list, so all of a dead process's can be removed without a search. */
+/** A simulated program's timer. A process's timers form a linked list, so its exit can cancel them without a search. */
 import { type CauseId, NO_CAUSE } from '../../engine/core/units.ts';
 import type { Timer } from '../../engine/host.ts';
 import type { Work } from '../net/owner.ts';

@@ -1,8 +1,9 @@
 /**
- * The sidecar of the chart redis-ha. It compares its pod's server with what a sentinel says. If they still disagree a
- * little later, it runs the init script again and sends SHUTDOWN, so that the server restarts with the new file.
+ * Models the sidecar of the redis-ha chart, which compares its server's role with the primary that a sentinel reports.
+ * If they still disagree a little later, it reruns the init script and sends SHUTDOWN, so that the server restarts with
+ * the new configuration file.
  *
- * Always holds: if the sentinels have named this pod, only the server's role is checked again, so a failover in between
+ * Invariant: if the sentinels have named this pod, only the server's role is checked again, so a failover in between
  * does not prevent the restart. Several rounds without a reply cause SENTINEL RESET.
  *
  * Source: DandyDeveloper/charts, redis-ha 4.39, `_configs.tpl` (`fix-split-brain.sh`), read for its behaviour.
@@ -18,7 +19,7 @@ import { HaScript, decidedDirectives } from './haInit.ts';
 import type { SimProcess } from './simProcess.ts';
 import { phrase } from '../text/phrase.ts';
 
-/** Runs on the pod's agent, so it ends with the pod and not with the server. */
+/** Starts the pod's sidecar, if it has one. It runs on the kubelet's Host, so it exits with the pod, not the server. */
 export const startSidecar = (host: Host, process: SimProcess, spec: ProcessSpec, served: Container['served']): void => {
   const { sidecar, entrypoint } = spec;
   const ask = entrypoint?.ask ?? null;
@@ -48,7 +49,7 @@ class SplitBrainSidecar {
     this.script = new HaScript(host, spec, ask, served);
   }
 
-  /** A pod that exists when the run begins is somewhere in its cycle. */
+  /** Schedules the first check. A pod that exists when the run begins starts at a random point of the interval. */
   start(): void {
     const { kernel, name } = this.process;
     const { everyMs } = this.settings;
@@ -107,7 +108,7 @@ class SplitBrainSidecar {
     });
   }
 
-  /** A server that hangs makes the sidecar wait. */
+  /** Sends a command to the pod's server without a timeout, so a hanging server blocks the sidecar. */
   private send(command: string, done: (reply: string) => void): void {
     this.script.send({ host: LOOPBACK, port: this.spec.port }, passwordOf(this.spec), [command], done, 0);
   }

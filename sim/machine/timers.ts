@@ -1,6 +1,6 @@
 /**
- * When the timer of a server first fires. Simulated processes start in the same instant, which real ones never do.
- * Cluster nodes whose timers are in phase notice a failure together, and split their votes too often.
+ * Decides when a server's cron timer first fires. Simulated processes start in the same instant, which real processes
+ * never do. Cluster nodes whose timers are in phase notice a failure together, and split their votes too often.
  */
 import type { Directive } from '../../engine/index.ts';
 import type { Scenario, Timers } from '../scenario.ts';
@@ -12,18 +12,18 @@ const TICK_MS = 100;
 
 export const timersOf = ({ timers = 'spread' }: Pick<Scenario, 'timers'>): Timers => timers;
 
-/** The scenario with the timers that a file or link has recorded, or with aligned ones if it has recorded none. */
+/** Applies the timer mode recorded in a saved file or link to a scenario. Without a record, timers are `aligned`. */
 export const withRecordedTimers = <Kind extends Pick<Scenario, 'timers'>>(scenario: Kind, recorded: unknown): Kind =>
   recorded === 'spread' ? scenario : { ...scenario, timers: 'aligned' };
 
-/** In ms after the start. Undefined: as the server does by itself. */
+/** Returns the delay of a server's first cron tick in milliseconds, or undefined for the server's default. */
 export const firstTickMsOf = (
   process: SimProcess,
   { kind }: ProcessSpec,
   directives: readonly Directive[],
   timers: Timers,
 ): number | undefined => {
-  // A deployment starts its sentinels after its replicas, so that their first INFO lists those.
+  // A real deployment starts its sentinels after its replicas, so the primary's first INFO reply lists the replicas.
   if (kind === 'sentinel') return timers === 'aligned' || process.startedAt === 0 ? TICK_MS : undefined;
   const isCluster = directives.findLast(({ name }) => name === 'cluster-enabled')?.values[0]?.toLowerCase() === 'yes';
   return timers === 'spread' && isCluster

@@ -1,31 +1,32 @@
 /**
- * TLS as programs notice it: a connection is open one round trip later, both programs have to take part in that, and
- * each holds the other's certificate against its own clock. What is said is not encrypted, and stays as long as it is.
+ * Models the visible effects of TLS. The handshake adds one round trip and needs both programs to run, and each side
+ * checks the certificate's expiry against its own clock. Data is not encrypted, and keeps its length.
  *
- *     connecting --TCP is open--> greeted --the whole answer--> open         a wrong answer, an expired certificate: reset
+ *     connecting --TCP is open--> hello sent --complete reply--> open
+ *     an invalid reply or an expired certificate resets the connection
  *
  * Source: RFC 8446 (one round trip, certificates on both sides as Redis has them by default).
  */
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import type { Connection, ConnectionHandlers, NetError } from '../../engine/host.ts';
 
-/** As long as usual ones: a greeting, and an answer with a chain of two certificates. */
+/** Handshake messages of typical size: the client's hello, and the server's reply with a chain of two certificates. */
 const GREETING: Bytes = bytes('TLS hello'.padEnd(512, '\0'));
 const ANSWER: Bytes = bytes('TLS certificate'.padEnd(3000, '\0'));
-/** Keys and signatures, on either side. */
+/** The CPU time for the handshake's key exchange and signatures, on each side. */
 export const HANDSHAKE_NANOS = 400_000;
 
 export interface TlsParty {
-  /** Whether certificates have not expired by its clock. */
+  /** Returns whether the certificates are still valid according to this side's clock. */
   readonly isInTime: () => boolean;
   readonly work: () => void;
 }
 
-/** Each text from its beginning, as far as it is there. */
+/** Returns whether the bytes received so far match the start of the expected handshake message. */
 const fits = (heard: string, expected: Bytes): boolean =>
   heard.length < expected.length ? expected.startsWith(heard) : heard.startsWith(expected);
 
-/** For a port that speaks TLS. Whoever does not greet is cut off. */
+/** Wraps an accept callback in the server side of the TLS handshake. A client that sends anything else is reset. */
 export const acceptTls =
   (accept: (connection: Connection) => ConnectionHandlers, party: TlsParty) =>
   (connection: Connection): ConnectionHandlers => {
@@ -51,11 +52,11 @@ export const acceptTls =
 export interface TlsAttempt {
   readonly handlers: ConnectionHandlers;
   readonly opened: (result: Connection | NetError) => void;
-  /** Gives it up if it is not open yet. */
+  /** Aborts the connection if the handshake has not finished. */
   readonly cancel: () => void;
 }
 
-/** For who connects: what to hand to the network in place of his own handlers. */
+/** Wraps a client's handlers in the client side of the TLS handshake. Pass the result to the network instead. */
 export const connectTls = (
   handlers: ConnectionHandlers,
   opened: (result: Connection | NetError) => void,

@@ -17,10 +17,10 @@ const EVERY_MS = 10_000;
 const AFTER_WRONG_COUNT_MS = 60_000;
 const AFTER_MEETING_MS = 30_000;
 const AFTER_REPLICATE_MS = 15_000;
-/** The pauses before it looks again whether the failed nodes are back. */
+/** The pauses before each check of whether the failed nodes are back. */
 const RECHECKS_MS: readonly number[] = [0, 5000, 10_000];
 
-/** The loop of a RedisCluster. */
+/** Creates the reconcile loop of a RedisCluster resource. */
 export const clusterLoop = (managed: Managed): Loop => ({
   watches: () => managed.statusOf('redis'),
   *pass() {
@@ -44,12 +44,12 @@ export const clusterLoop = (managed: Managed): Loop => ({
   },
 });
 
-/** Unlike redis-cli, it counts PFAIL as a failure. */
+/** Reads a pod's CLUSTER NODES. Unlike redis-cli, the operator counts PFAIL as a failure. */
 function* membersOf(first: ListedPod): Script<readonly ClusterMember[]> {
   return readMembers(textOf(yield* send(first, 'CLUSTER', 'NODES')).replaceAll('fail?', 'fail'), first.place);
 }
 
-/** It goes by the host name that a node announces, which servers before Redis 7 cannot. */
+/** Finds a cluster node's pod. The operator uses the announced host name, which servers before Redis 7 do not have. */
 const podOf = (managed: Managed, { place }: ClusterMember): ListedPod | undefined =>
   managed
     .list('redis')

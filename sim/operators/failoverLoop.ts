@@ -17,7 +17,7 @@ import { RECONCILE_EVERY_MS } from '../topology/kubeOperator.ts';
 import { type ListedPod, type Loop, type Managed, PassError, attempt, infoOf, send } from './pass.ts';
 import { applySettings, countsOf, monitor, primaryNameOf, reset, wrongCount } from './sentinelCare.ts';
 
-/** The loop of spotahome's operator. */
+/** Creates the reconcile loop of spotahome's RedisFailover operator. */
 export const failoverLoop = (managed: Managed): Loop => ({
   hasFixedRate: true,
   *pass() {
@@ -25,7 +25,7 @@ export const failoverLoop = (managed: Managed): Loop => ({
   },
 });
 
-/** Returns why it stopped early. */
+/** Runs one reconcile pass. Returns the reason if it stopped early. */
 function* heal(managed: Managed): Script<Said | undefined> {
   const nodes = managed.list('redis');
   const sentinels = managed.list('sentinel');
@@ -42,10 +42,10 @@ function* heal(managed: Managed): Script<Said | undefined> {
   if (other !== undefined) return said`both ${primary.name} and ${other.name} are primaries`;
   const wereAttached = (yield* attempt(allFollow(managed, nodes, primary))) === true;
   if (!wereAttached) yield* attachAll(managed, nodes, primary);
-  // It always sets replica-priority, so a server without a reply ends the pass here.
+  // The operator always sets replica-priority, so a server that does not reply ends the pass here.
   for (const pod of nodes) yield* send(pod, 'PING');
   yield* managed.configure(nodes);
-  // The full sync of a real dataset outlasts the few commands since REPLICAOF.
+  // Skip the update if replicas were just attached: with a real dataset, their full sync would still be running.
   if (wereAttached) yield* deleteOutdated(managed, nodes, primary);
   yield* healSentinels(managed, sentinels, primary);
   return undefined;
@@ -57,7 +57,7 @@ function* primariesAmong(nodes: readonly ListedPod[]): Script<readonly ListedPod
   return primaries;
 }
 
-/** Why it chooses a primary itself; undefined: it does not. */
+/** Returns why the operator must choose a primary itself, or undefined if it leaves that to the sentinels. */
 function* whyStepIn(nodes: readonly ListedPod[], sentinels: readonly ListedPod[]): Script<Said | undefined> {
   if (nodes.length === 1) return said`the only pod`;
   let failing = 0;
@@ -89,7 +89,7 @@ function* promoted(managed: Managed, pod: ListedPod, why: Said): Script<true> {
   return true;
 }
 
-/** Labels the pods as far as the first one that replicates from another address. */
+/** Returns whether no pod replicates from a wrong address. Sets the role labels up to the first pod that does. */
 function* allFollow(managed: Managed, nodes: readonly ListedPod[], primary: ListedPod): Script<boolean> {
   for (const pod of nodes) {
     yield* managed.label(pod, pod === primary);

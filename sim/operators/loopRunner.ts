@@ -3,7 +3,8 @@
  *
  *     waiting --its time has come, or what it watches has changed--> in a pass --its end, or an error--> waiting
  *
- * Always holds: one pass at a time, each over connections of its own; none begins without the API server.
+ * Invariant: one pass runs at a time, each with its own connections. No pass begins while the API server is
+ * unreachable.
  * Source: the work queue of controller-runtime, which retries after 5 ms, doubling up to 1000 s; kooper's resync.
  */
 import { type Host, ms } from '../../engine/index.ts';
@@ -22,14 +23,14 @@ const WATCH_EVERY_MS = 1000;
 const RETRY_MS_MIN = 5;
 const RETRY_MS_MAX = 1_000_000;
 
-/** What a loop runs in. */
+/** The environment in which a reconcile loop runs. */
 export interface LoopPlace {
   readonly host: Host;
   readonly process: SimProcess;
   readonly managed: Managed;
-  /** The number of actions so far. */
+  /** Returns the number of actions that the operator has taken so far. */
   actions(): number;
-  /** Called when a pass ends unfinished for another reason than the one before. */
+  /** Called when a reconcile pass cannot finish, unless the previous pass had the same reason. */
   waits(why: Said): void;
 }
 
@@ -40,10 +41,10 @@ export class LoopRunner {
   private readonly place: LoopPlace;
   private watched: string | undefined;
   private retryMs = RETRY_MS_MIN;
-  /** When the last pass began, if it found nothing to do; Infinity: no pass is due. In simulated microseconds. */
+  /** When the last pass began, in simulated microseconds, if it found nothing to do. Infinity if no pass is due. */
   private calmSince = -Infinity;
 
-  /** `firstMs`: the time until the first pass. */
+  /** Starts the loop, with its first pass after `firstMs`. */
   constructor(loop: Loop, place: LoopPlace, firstMs: number) {
     this.loop = loop;
     this.place = place;
@@ -51,7 +52,7 @@ export class LoopRunner {
     this.wait(firstMs);
   }
 
-  /** Whether it will do nothing if nothing has changed after that time. */
+  /** Returns whether the loop will stay idle, provided that nothing has changed since `at`. */
   isCalmSince(at: number): boolean {
     return this.calmSince > at && this.watched === this.loop.watches?.();
   }

@@ -1,15 +1,15 @@
 /**
- * The controller of a managed service. It models no failure detection: it sees the servers as they are, and waits for
- * the stated delay.
+ * The controller of a managed Redis service. Failure detection is not modelled: the controller sees the servers' true
+ * state, and waits for the configured delay.
  *
  *     serving --the endpoint's node is down, paused, partitioned, in FAILOVER or a replica--> interrupted
  *     interrupted --that node is a working primary again--> serving
  *     interrupted --the delay is over, and the most advanced reachable node is promoted--> serving
  *
- * If no node is reachable after the delay, it restarts the endpoint's node. While serving, it restarts nodes that have
- * been down for the delay, and makes all others replicas of the endpoint's node.
+ * If no node is reachable after the delay, the controller restarts the endpoint's node. While serving, it restarts
+ * nodes that have been down for the delay, and makes all other nodes replicas of the endpoint's node.
  *
- * Always holds: the endpoint moves no sooner than the delay after an interruption began.
+ * Invariant: the endpoint moves no sooner than the delay after an interruption began.
  */
 import { type Host, assert, bytes, ms } from '../../engine/index.ts';
 import { said } from '../../engine/core/said.ts';
@@ -24,10 +24,10 @@ import { type ProcessSpec, type Topology, directiveOf, passwordOf } from '../top
 import type { NodeView } from '../verify/views/nodeView.ts';
 
 const LOOK_EVERY_MS = 100;
-/** A step is noticed within this time, also if it is a command that has to reach its server. */
+/** The controller notices a plan step's effect within this time, even if a command must first reach its server. */
 const NOTICED_MS = 110;
 
-/** What the service needs of its world. */
+/** The parts of the simulation that the managed service depends on. */
 export interface ManagedWorld {
   readonly topology: Topology & { readonly managed: Managed };
   readonly names: Names;
@@ -45,9 +45,9 @@ export class ManagedService {
   private readonly process: SimProcess;
   private readonly operator: Operator = new Operator();
   private readonly interruptions: EndpointInterruption[] = [];
-  /** The nodes that have not replied to an order yet. */
+  /** The nodes that have not yet replied to REPLICAOF. */
   private readonly ordered: Set<NodeView> = new Set();
-  /** Since when a node has been down while the endpoint was served, in simulated ms. */
+  /** When each node was first seen down while the endpoint was available, in simulated milliseconds. */
   private readonly downSinceMs: Map<NodeView, number> = new Map();
   private served: NodeView;
 
@@ -65,14 +65,14 @@ export class ManagedService {
     });
   }
 
-  /** A node that restarts has the role that the service has given it. */
+  /** Returns the specification for a node's restart, with the role that the service has assigned to it. */
   configured(spec: ProcessSpec): ProcessSpec {
     const { name, process, port } = this.served;
     const primary = spec.name === name ? null : `${process.machine.address}:${port}`;
     return { ...spec, directives: withPrimary(spec.directives, primary) };
   }
 
-  /** The node that the endpoint leads to. */
+  /** The node that the service's endpoint points to. */
   get primary(): NodeView {
     return this.served;
   }
@@ -100,7 +100,7 @@ export class ManagedService {
 
   private look(): void {
     const { served, nowMs, world } = this;
-    // A node that is being promoted may be the endpoint's own.
+    // Wait for a pending promotion to finish, since the promoted node may be the endpoint's current node.
     if (this.interruption !== undefined && this.ordered.size > 0) return;
     const isHandingOver = served.process.server?.isHandingOver?.() === true;
     if (this.isReachable(served) && served.role === 'primary' && !isHandingOver) {
@@ -115,7 +115,7 @@ export class ManagedService {
     if (nowMs >= dueMs && !(isHandingOver && this.isReachable(served))) this.replace();
   }
 
-  /** The time of a change that this look has found: that of a recent step, or else now. */
+  /** Returns the time of a change that was just detected: the time of a recent plan step, or else now. */
   private changedMs(): number {
     const stepMs = this.world.changedAt() / MICROS_PER_MS;
     const last = this.interruptions.at(-1);
@@ -184,7 +184,7 @@ export class ManagedService {
   }
 }
 
-/** A fault that lasts keeps the node down. */
+/** Restarts a node that is down, unless an ongoing fault keeps it down. */
 const restart = ({ process }: NodeView): void => {
   if (process.state === 'dead' && process.machine.isUp && !process.isStoppedByHand) process.start();
 };

@@ -1,8 +1,8 @@
 /**
- * What a pass of a reconcile loop can do: look at the pods as the API server shows them, and send commands to their
- * servers over the simulated network. A pass is a script of `clusterAdmin.ts`.
+ * The operations available to a reconcile pass: listing pods as the API server shows them, and sending commands to
+ * their servers over the simulated network. A pass is a generator script, as in `clusterAdmin.ts`.
  *
- * Always holds: an operator learns the state of a server only from its replies.
+ * Invariant: an operator learns the state of a server only from its replies.
  * Source: go-redis, which both operators use, for the number of attempts.
  */
 import { type Bytes, type Reply, bytes } from '../../engine/index.ts';
@@ -27,11 +27,11 @@ export interface Server {
 export interface ListedPod extends Server, PodStatus {
   readonly name: string;
   readonly address: Bytes;
-  /** `address:port`. */
+  /** The server's endpoint, as `address:port`. */
   readonly place: Bytes;
 }
 
-/** An error that ends a pass. */
+/** An error that aborts a reconcile pass. */
 export class PassError extends Error {
   readonly why: Said;
 
@@ -41,33 +41,35 @@ export class PassError extends Error {
   }
 }
 
-/** How a pass ended. */
+/** The result of a reconcile pass. */
 export interface PassEnd {
-  /** The time until the next pass; Infinity: it needs a change. */
+  /** The time until the next pass, or Infinity if only a change triggers it. */
   readonly afterMs: number;
-  /** Why it left something unrepaired. */
+  /** Why the pass left something unrepaired. */
   readonly waits?: Said | undefined;
 }
 
-/** The loop of one custom resource. */
+/** The reconcile loop of one custom resource. */
 export interface Loop {
   pass(): Script<PassEnd>;
-  /** A pass begins as soon as this text changes. */
+  /** Returns a fingerprint of the watched state. A pass begins as soon as it changes. */
   watches?(): string;
-  /** Whether it needs no pass until something changes. */
+  /** Whether the loop runs no pass until something changes. */
   readonly isIdleAtFirst?: boolean;
-  /** Whether passes begin at a fixed rate. Otherwise the time counts from the end, and errors are retried sooner. */
+  /**
+   * Whether passes begin at a fixed rate. If not, the delay counts from a pass's end, and errors are retried sooner.
+   */
   readonly hasFixedRate?: boolean;
 }
 
-/** Records an action; `at`: when its command was sent, in simulated microseconds. */
+/** Records an operator's action. `at` is when its command was sent, in simulated microseconds. */
 export type Recorder = (kind: OperatorAction['kind'], pod: ListedPod, what: Said, at: number) => void;
 
-/** The means of an operator, and what the API server keeps for it across its restarts. */
+/** A resource that an operator manages: the actions on its pods, and the state that survives operator restarts. */
 export class Managed {
   readonly operator: KubeOperator;
   readonly pods: Pods;
-  /** The status of a RedisReplication: the name of the primary that it saw last; empty: none. */
+  /** The name of the last seen primary, as stored in a RedisReplication's status. Empty if there is none. */
   recordedPrimary: string;
   private readonly servers: readonly Server[];
   private readonly record: Recorder;
@@ -90,7 +92,7 @@ export class Managed {
     for (const name of this.labelled) pods.select(name, primary === undefined ? [] : [primary.process.machine]);
   }
 
-  /** The pods of data nodes or of sentinels that exist now. */
+  /** Lists the existing pods of data nodes or of sentinels. */
   list(kind: ProcessKind): readonly ListedPod[] {
     return this.servers.flatMap(({ spec, process }) => {
       const status = spec.kind === kind ? this.pods.statusOf(process.machine) : null;
@@ -101,13 +103,13 @@ export class Managed {
     });
   }
 
-  /** How many of them there should be. */
+  /** Returns the desired number of pods of this kind. */
   sizeOf(kind: ProcessKind): number {
     const first = this.servers.find(({ spec }) => spec.kind === kind);
     return first === undefined ? 0 : this.pods.sizeOf(first.process.machine);
   }
 
-  /** Why the StatefulSets of these pods are not ready; undefined: they are. */
+  /** Returns why the StatefulSets of these kinds of pod are not ready, or undefined if they are. */
   whyNotReady(...kinds: readonly ProcessKind[]): Said | undefined {
     const pods = kinds.flatMap((kind) => this.list(kind));
     const unready = pods.find(({ isReady }) => !isReady);
@@ -115,7 +117,7 @@ export class Managed {
     return unready === undefined ? undefined : said`${unready.name} is not ready`;
   }
 
-  /** A text that changes with the status of the StatefulSets of these pods. */
+  /** Returns a fingerprint that changes with the StatefulSet status for this kind of pod. */
   statusOf(kind: ProcessKind): string {
     return this.list(kind)
       .map(({ isReady, isOutdated, createdAt }) => `${isReady} ${isOutdated} ${createdAt}`)
@@ -134,7 +136,7 @@ export class Managed {
     yield* this.did('promote', pod, said`promoted ${pod.name}, ${why}`, at);
   }
 
-  /** A server that replicates from that primary already is left as it is. */
+  /** Makes a pod a replica of `primary`. Records no action if it already was. */
   *attach(pod: ListedPod, primary: ListedPod): Script<void> {
     const at = pod.process.kernel.now;
     if (textOf(yield* send(pod, 'REPLICAOF', primary.address, primary.spec.port)) === 'OK')
@@ -163,10 +165,12 @@ export class Managed {
   }
 }
 
-/** Sends a command, again if it gets no reply. Throws `PassError` for an error or no reply. */
+/**
+ * Sends a command, and retries if there is no reply. Throws `PassError` for an error reply, or if all attempts fail.
+ */
 export function* send(pod: ListedPod, ...words: readonly (string | number)[]): Script<Reply> {
   const command = words.slice(0, words[0] === 'REPLICAOF' || words[0] === 'INFO' ? 1 : 2).join(' ');
-  // Such a pod has no address yet.
+  // A pending pod has no address yet.
   if (pod.phase === 'pending') throw new PassError(said`${pod.name} is pending`);
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     const reply = yield* ask(pod.place, ...words);
@@ -176,7 +180,7 @@ export function* send(pod: ListedPod, ...words: readonly (string | number)[]): S
   throw new PassError(said`${pod.name} did not reply to ${command}`);
 }
 
-/** The result of a script whose errors do not end the pass; undefined if it had one. */
+/** Runs a script without letting a `PassError` abort the pass. Returns its result, or undefined after an error. */
 export function* attempt<Result>(script: Script<Result>): Script<Result | undefined> {
   try {
     return yield* script;
@@ -186,7 +190,7 @@ export function* attempt<Result>(script: Script<Result>): Script<Result | undefi
   }
 }
 
-/** INFO replication of a data node. Throws `PassError`. */
+/** Reads a data node's INFO replication. Throws `PassError` on failure. */
 export function* infoOf(pod: ListedPod): Script<ReplicationInfo> {
   return replicationInfo(yield* send(pod, 'INFO', 'replication'));
 }

@@ -1,7 +1,7 @@
 /**
  * A Kubernetes operator in a run: the program of its process, and the record of what it did.
  *
- * Always holds: a deployment begins as its operator has set it up, and the first pass falls at a random point of the
+ * Invariant: a deployment begins as its operator has set it up, and the first pass falls at a random point of the
  * period. After a restart the operator waits for its leader lease, and then makes a pass of every loop.
  */
 import type { Host } from '../../engine/index.ts';
@@ -26,9 +26,9 @@ const LOOPS: Readonly<Record<KubeOperator['resource'], readonly ((managed: Manag
   RedisCluster: [clusterLoop],
 };
 
-/** By then the sentinels of a new world know the replicas and each other. */
+/** The time that the sentinels of a new simulation need to discover the replicas and each other. */
 const WARM_UP_MS = 15_000;
-/** The lease of the previous process must expire first. */
+/** How long a restarted operator waits for its previous leader lease to expire. */
 const LEASE_MS = 15_000;
 const ACTIONS_MAX = 1000;
 
@@ -37,11 +37,11 @@ export class Reconciler {
   private readonly operator: KubeOperator;
   private readonly managed: Managed;
   private readonly actions: OperatorAction[] = [];
-  /** All actions, also those beyond `ACTIONS_MAX`. */
+  /** The total number of actions, including unrecorded actions beyond `ACTIONS_MAX`. */
   private count = 0;
   private runners: readonly LoopRunner[] = [];
 
-  /** `addProcess` creates the operator's process with this program. */
+  /** `addProcess` creates the operator's process from the program that is passed to it. */
   constructor(
     { operator, processes }: Topology & { readonly operator: KubeOperator },
     pods: Pods,
@@ -61,12 +61,12 @@ export class Reconciler {
     this.process = addProcess((host) => this.start(host));
   }
 
-  /** Whether it will do nothing more, unless something has changed after that time (in simulated microseconds). */
+  /** Returns whether the operator will stay idle, provided nothing has changed since `at` (simulated microseconds). */
   isCalmSince(at: number): boolean {
     return this.process.state === 'running' && this.runners.every((runner) => runner.isCalmSince(at));
   }
 
-  /** Why it does not repair the deployment now; null: its last passes found nothing in their way. */
+  /** Returns why the operator is not repairing the deployment, or null if nothing blocked its last passes. */
   whyStuck(): Said | null {
     const { name, state } = this.process;
     if (state !== 'running') return said`${name} is not running`;
@@ -77,7 +77,7 @@ export class Reconciler {
       : null;
   }
 
-  /** Its last action, if that came after this time (in simulated microseconds); null: none did. */
+  /** Describes the operator's last action if it came after `at` (simulated microseconds), or else returns null. */
   actedAfter(at: number): Said | null {
     const last = this.actions.findLast(({ kind }) => kind !== 'wait');
     return last === undefined || last.atMs * MICROS_PER_MS <= at

@@ -10,8 +10,8 @@
  * | only primaries                                | keeps the last recorded one, even if it is empty; or by offset   |
  * | a primary without replicas, and no sentinels  | attaches all others to it                                        |
  *
- * A RedisSentinel has no period. After a change of its pods or of the RedisReplication it waits for the servers, and
- * then resets every sentinel.
+ * A RedisSentinel is not reconciled periodically. After a change of its pods or of the RedisReplication, the operator
+ * waits for the servers, and then resets every sentinel.
  *
  * Source, read for its behaviour and not run: OT-CONTAINER-KIT/redis-operator at 5dd04e17, the controllers
  * `redisreplication` and `redissentinel`, `common/redis` and `k8sutils/redis.go`.
@@ -30,20 +30,20 @@ interface Seen extends ReplicationInfo {
   readonly pod: ListedPod;
 }
 
-/** It asks only the pods that are ready. */
+/** Reads INFO replication from every data node whose pod is ready. */
 function* rolesOf(managed: Managed): Script<readonly Seen[]> {
   const seen: Seen[] = [];
   for (const pod of managed.list('redis')) if (pod.isReady) seen.push({ pod, ...(yield* infoOf(pod)) });
   return seen;
 }
 
-/** The only primary, or the first one with a connected replica. */
+/** Returns the only primary, or else the first primary with a connected replica. */
 const evidentPrimary = (seen: readonly Seen[]): ListedPod | undefined => {
   const primaries = seen.filter(({ isPrimary }) => isPrimary);
   return (primaries.length === 1 ? primaries[0] : primaries.find(({ replicas }) => replicas.length > 0))?.pod;
 };
 
-/** The loop of a RedisReplication. */
+/** Creates the reconcile loop of a RedisReplication resource. */
 export const replicationLoop = (managed: Managed): Loop => ({
   *pass() {
     const isEmbedded = managed.operator.resource === 'RedisReplication' && managed.sizeOf('sentinel') > 0;
@@ -66,7 +66,9 @@ export const replicationLoop = (managed: Managed): Loop => ({
   },
 });
 
-/** The choice among servers that are all primaries without replicas. */
+/**
+ * Chooses a primary when all servers are primaries: the recorded primary, or else the server with the highest offset.
+ */
 const chosenPrimary = (managed: Managed, seen: readonly Seen[]): ListedPod | undefined =>
   seen.length < managed.sizeOf('redis') || seen.some(({ isPrimary }) => !isPrimary)
     ? undefined
@@ -100,7 +102,7 @@ function* healSentinel(managed: Managed, sentinel: ListedPod, primary: ListedPod
   if (why !== undefined) yield* reset(managed, sentinel, why);
 }
 
-/** A new status is a change of the resource, which starts the next pass immediately. */
+/** Updates the resource's status and the role labels. A changed status triggers the next pass immediately. */
 function* updateStatus(managed: Managed): Script<PassEnd> {
   const seen = yield* rolesOf(managed);
   const before = managed.recordedPrimary;
@@ -114,7 +116,7 @@ function* updateStatus(managed: Managed): Script<PassEnd> {
   };
 }
 
-/** The loop of a RedisSentinel. */
+/** Creates the reconcile loop of a RedisSentinel resource. */
 export const sentinelLoop = (managed: Managed): Loop => ({
   isIdleAtFirst: true,
   // A rolling update of the servers begins with a change of their resource.

@@ -1,6 +1,6 @@
 /**
- * What both operators do to a sentinel: point it at the primary, apply its settings, and reset it. The name, quorum and
- * settings are those in the sentinel's directives.
+ * The actions that both Kubernetes operators take on a sentinel: point it at the primary, apply its settings, and reset
+ * it. The primary's name, the quorum and the settings come from the sentinel's directives.
  */
 import { SENTINEL_COMMAND } from '../../engine/index.ts';
 import { type Said, said } from '../../engine/core/said.ts';
@@ -9,7 +9,7 @@ import { type ListedPod, type Managed, attempt, send } from './pass.ts';
 
 const SETTINGS: readonly string[] = ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs'];
 
-/** The words after `sentinel OPTION`. */
+/** Returns the arguments of the pod's last `sentinel OPTION` directive. */
 const optionOf = ({ spec }: ListedPod, option: string): readonly string[] =>
   spec.directives.findLast(([word, name]) => word === 'sentinel' && name === option)?.slice(2) ?? [];
 
@@ -17,8 +17,8 @@ const optionOf = ({ spec }: ListedPod, option: string): readonly string[] =>
 export const primaryNameOf = (sentinel: ListedPod): string => optionOf(sentinel, 'monitor')[0] ?? '';
 
 /**
- * Makes the sentinel monitor the primary, unless it does. It forgets its epoch, settings, replicas and peers. Without a
- * primary, the sentinel rejects the empty address and is left monitoring nothing.
+ * Makes the sentinel monitor the primary, unless it already does. The sentinel forgets its epoch, settings, replicas
+ * and peers. Without a primary, it rejects the empty address and is left monitoring nothing.
  */
 export function* monitor(managed: Managed, sentinel: ListedPod, primary: ListedPod | undefined): Script<void> {
   const [name = '', , port = '', quorum = ''] = optionOf(sentinel, 'monitor');
@@ -35,7 +35,7 @@ export function* monitor(managed: Managed, sentinel: ListedPod, primary: ListedP
   yield* managed.did('monitor', sentinel, said`pointed ${sentinel.name} at ${primary?.name ?? ''}`);
 }
 
-/** Applies the timeouts of the resource. */
+/** Applies the resource's Sentinel settings with SENTINEL SET. */
 export function* applySettings(sentinel: ListedPod): Script<void> {
   for (const option of SETTINGS) {
     const [name = '', value] = optionOf(sentinel, option);
@@ -43,7 +43,7 @@ export function* applySettings(sentinel: ListedPod): Script<void> {
   }
 }
 
-/** What a sentinel knows of its primary. `sentinels` includes itself. */
+/** A sentinel's view of its primary. The count in `sentinels` includes the sentinel itself. */
 export interface Counts {
   readonly isPrimaryUp: boolean;
   readonly replicas: number;
@@ -58,7 +58,7 @@ export function* countsOf(sentinel: ListedPod): Script<Counts> {
   return { isPrimaryUp: status === 'ok', replicas: Number(replicas), sentinels: Number(sentinels) };
 }
 
-/** Why the sentinel's count of replicas or of sentinels is wrong; undefined: it is right. */
+/** Describes how a sentinel's count of replicas or sentinels is wrong. Returns undefined if the count is right. */
 export const wrongCount = (managed: Managed, counts: Counts, of: 'replicas' | 'sentinels'): Said | undefined => {
   const wanted = of === 'replicas' ? managed.sizeOf('redis') - 1 : managed.sizeOf('sentinel');
   if (counts[of] === wanted) return undefined;
@@ -67,7 +67,7 @@ export const wrongCount = (managed: Managed, counts: Counts, of: 'replicas' | 's
     : said`it knew ${counts[of]} {0|sentinel|sentinels} instead of ${wanted}`;
 };
 
-/** The sentinel forgets its replicas and peers, and abandons a failover in progress. */
+/** Sends SENTINEL RESET, so that the sentinel forgets its replicas and peers, and abandons any running failover. */
 export function* reset(managed: Managed, sentinel: ListedPod, why: Said): Script<void> {
   yield* send(sentinel, 'SENTINEL', 'RESET', primaryNameOf(sentinel));
   yield* managed.did('reset', sentinel, said`reset ${sentinel.name}: ${why}`);

@@ -1,6 +1,6 @@
 /**
- * How a server of an operator starts again. Its directives describe it as the operator left it; a later start has only
- * what the image and the ConfigMap give it, until the operator's next pass.
+ * Derives the configuration with which an operator-managed server restarts. The topology's directives include the
+ * operator's changes. A restarted server has only those of the image and the ConfigMap, until the next reconcile pass.
  *
  * Source, read for its behaviour and not run: `generator.go` of spotahome/redis-operator; `bootstrap/sentinel` of
  * OT-CONTAINER-KIT/redis-operator.
@@ -9,18 +9,18 @@ import type { KubeOperator, OperatedResource } from '../topology/kubeOperator.ts
 import { withMonitored, monitoredServer } from '../topology/sentinelDirectives.ts';
 import type { ProcessSpec } from '../topology/topology.ts';
 
-/** The settings of a new sentinel, where they are not those of the resource. */
+/** The settings that a new sentinel starts with, until the operator applies the resource's settings. */
 const SENTINEL_SETTINGS: Readonly<Partial<Record<OperatedResource, Readonly<Record<string, string>>>>> = {
   RedisFailover: { 'down-after-milliseconds': '1000', 'failover-timeout': '3000', 'parallel-syncs': '2' },
   RedisReplication: { 'down-after-milliseconds': '30000', 'failover-timeout': '180000', 'parallel-syncs': '1' },
 };
 
-/** The server without what its operator has told it. */
+/** Returns a server's specification without the settings that its operator applied at run time. */
 export const unmanaged = ({ resource, directives: applied = [] }: KubeOperator, spec: ProcessSpec): ProcessSpec => {
   if (spec.kind === 'redis') {
     const lines = applied.map((words) => words.join(' '));
     const texts = spec.directives.map((words) => words.join(' '));
-    // An equal line that comes earlier is the image's own.
+    // Only the last identical line is the operator's. An earlier copy comes from the image.
     const isApplied = (text: string, index: number): boolean =>
       lines.includes(text) && texts.lastIndexOf(text) === index;
     return { ...spec, directives: spec.directives.filter((words, index) => !isApplied(words.join(' '), index)) };

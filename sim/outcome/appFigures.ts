@@ -1,15 +1,15 @@
 /**
  * The metrics of an application, one row each. Reports, campaigns, comparisons and requirements all use this table.
  *
- * Always holds: what could not be counted is `UNKNOWN`, and so is any total that it is a part of.
+ * Invariant: a metric that could not be counted is `UNKNOWN`, and so is any total that includes it.
  */
 import type { AppJobsReport, AppReport } from '../report.ts';
 import { type Phrase, type PhraseCode, type Wording, allOf, phrase } from '../text/phrase.ts';
 
-/** Stands for a metric that applies but was not measured. */
+/** The value of a metric that applies but was not measured. */
 export const UNKNOWN = 'not measured';
 
-/** Null: it does not apply. */
+/** The value of an application metric, or null if the metric does not apply. */
 export type AppValue = number | typeof UNKNOWN | null;
 
 export const HARM_NAMES = [
@@ -25,19 +25,21 @@ export const HARM_NAMES = [
   'crashes',
 ] as const;
 
-/** A count that should be zero, by its name in requirements. */
+/** The name that requirements use for a harm: a count that should be zero, such as lost jobs. */
 export type HarmName = (typeof HARM_NAMES)[number];
 
-/** The harms of applications. One that applies to none of them is absent; `null` means that it was not measured. */
+/**
+ * Counts of harm to applications, such as lost jobs. A count is absent if it does not apply, and `null` if unmeasured.
+ */
 export type Harms = Readonly<Partial<Record<HarmName, number | null>>>;
 
 export interface AppFigure {
-  /** In JSON and CSV. */
+  /** The metric's key in JSON and CSV. */
   readonly key: string;
-  /** In tables. */
+  /** The metric's title in tables. */
   readonly title: Phrase;
   readonly isMs: boolean;
-  /** It gets no row where it is no more than this everywhere. */
+  /** The metric's normal value. A table omits the metric if no column exceeds this. */
   readonly usual: number;
   of(app: AppReport): AppValue;
 }
@@ -60,7 +62,9 @@ const figure = (
 
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-/** A custom workload reports the errors that it got itself. */
+/**
+ * Returns the number of an application's failed calls. For a custom workload, these are the errors that it reported.
+ */
 const failedCalls = ({ calls, errors, writes, isOutside }: AppReport): AppValue =>
   isOutside === true
     ? null
@@ -76,11 +80,11 @@ const ofLocks = ({ locks }: AppReport, key: 'conflicts' | 'conflictMs'): AppValu
 const missedMessages = ({ messages }: AppReport): AppValue | undefined =>
   messages?.isMissedUnmeasured === true ? UNKNOWN : messages?.missed;
 
-/** A count of jobs is not known if any of the application's queues is not understood. */
+/** Returns a count of jobs, or `UNKNOWN` if any of the application's queues could not be measured. */
 const ofJobs = ({ jobs, unmeasuredQueues }: AppReport, key: keyof AppJobsReport): AppValue | undefined =>
   unmeasuredQueues === undefined ? jobs?.[key] : UNKNOWN;
 
-/** Undefined if all of its jobs are entries of streams, which have rows of their own. */
+/** Returns a job count for tables, or undefined if all jobs are stream entries, which have their own rows. */
 const jobRow = (app: AppReport, key: keyof AppJobsReport): AppValue | undefined => {
   const { jobs, streams } = app;
   const isOfStreams = streams !== undefined && jobs?.added === streams.added && jobs.run === streams.processed;
@@ -132,7 +136,7 @@ export const APP_FIGURES: readonly AppFigure[] = [
 /** The value of each metric in one column of a table. */
 export type Column = (figure: AppFigure) => AppValue;
 
-/** The metrics that say something in these columns, with their values. */
+/** Returns the metrics that are worth a row in these columns, with their values. */
 export const shownFigures = (
   columns: readonly Column[],
 ): readonly { readonly figure: AppFigure; readonly values: readonly AppValue[] }[] =>
@@ -140,7 +144,7 @@ export const shownFigures = (
     ({ figure: { usual }, values }) => values.some((value) => value === UNKNOWN || (value !== null && value > usual)),
   );
 
-/** Of several values: the sum of counts, or the longest time. */
+/** Combines several values of a metric: the sum for counts, or the maximum for durations. */
 export const together = (values: readonly AppValue[], isMs: boolean): AppValue => {
   const numbers = values.filter((value) => typeof value === 'number');
   if (values.includes(UNKNOWN)) return UNKNOWN;
@@ -169,7 +173,7 @@ const harmsBy = (valueOf: (name: HarmName) => AppValue): Harms =>
     }),
   );
 
-/** The totals of all instances in one run. */
+/** Returns each harm count, such as lost jobs, summed over all application instances of one run. */
 export const harmsOf = (apps: readonly AppReport[]): Harms =>
   harmsBy((name) =>
     together(
@@ -178,7 +182,7 @@ export const harmsOf = (apps: readonly AppReport[]): Harms =>
     ),
   );
 
-/** The worst of several runs. */
+/** Returns the maximum of each harm count over several runs. */
 export const worstHarms = (runs: readonly Harms[]): Harms =>
   harmsBy((name) =>
     together(
@@ -187,14 +191,14 @@ export const worstHarms = (runs: readonly Harms[]): Harms =>
     ),
   );
 
-/** Each harm that occurred, in words. */
+/** Returns a message for each harm count above zero. */
 export const harmPhrases = (harms: Harms): readonly Phrase[] =>
   HARM_NAMES.flatMap((name) => {
     const count = harms[name] ?? 0;
     return count === 0 ? [] : [phrase(`harm.${name}`, { count })];
   });
 
-/** What occurred, and what was not measured. */
+/** Returns a message that lists the harms that occurred, and the harms that were not measured. */
 export const describeHarms = (harms: Harms): Wording => {
   const unknown = HARM_NAMES.filter((name) => harms[name] === null);
   const parts = [
