@@ -21,7 +21,7 @@ export interface DeploymentFlags extends SizeFlags {
   readonly as?: string;
   readonly chart?: string;
   readonly failoverDelay?: string;
-  /** Whether violations can be classed as expected and so not fail a run. False with `--no-excuses`. */
+  /** Whether known defects of the simulated Redis or Valkey version are tolerated. False with `--no-excuses`. */
   readonly excuses?: boolean;
 }
 
