@@ -1,8 +1,7 @@
 /**
- * The commands and flags of `faultline`, and nothing of what they do: a command is loaded when it is called. Answers
- * with the exit status.
+ * Declares the commands and flags of `faultline`. Each command's implementation is loaded only when it runs.
  *
- * `server` is not parsed here: everything behind the word belongs to the server, which is started as redis-server is.
+ * The `server` command is not parsed here: its arguments go straight to the server, as with redis-server.
  */
 import stringWidth from 'string-width';
 import { Command, Option } from 'commander';
@@ -91,13 +90,13 @@ const WITH_BINARIES: readonly string[] = ['view', 'run', 'replay', 'explore', 'w
 const WITH_EXCUSES: readonly string[] = ['run', 'explore', 'shrink'];
 
 /**
- * Every command but `server`. `argv` without the program's name. Throws `CommanderError`, `ConfigError` or
- * `ScenarioError` for wrong usage.
+ * Runs any command except `server`, and returns its exit status. `argv` excludes the program's name. Throws
+ * `CommanderError`, `ConfigError` or `ScenarioError` for invalid usage.
  */
 export const runProgram = async (argv: readonly string[]): Promise<number> => {
   const [first] = argv;
   if (first !== undefined && !first.startsWith('-') && !BUILT.includes(first)) throw unknownCommand(first);
-  // `run` does it once it is loaded: with other flags, V8 rejects the compiled code that Node.js has for its own modules.
+  // `run` sets the V8 flags after its modules load, because changed flags invalidate Node.js's built-in code cache.
   if (first !== 'run') compileLightly(first === 'check' && !argv.some((word) => /^--(?:seeds|pair)/.test(word)));
   let status = 0;
   const program = buildProgram((result) => {
@@ -116,7 +115,7 @@ const unknownCommand = (name: string): ConfigError => {
   );
 };
 
-/** `finish` receives the exit status of the command that runs. */
+/** Builds the commander program. `finish` receives the exit status of the command that runs. */
 export const buildProgram = (finish: (status: number) => void, argv: readonly string[]): Command => {
   const program = new Command('faultline');
   program
@@ -131,7 +130,7 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
       say`Set the output language: en or ko (한국어); or set FAULTLINE_LANG for all commands`,
     )
     .exitOverride()
-    // Whoever called prints the error, in one line.
+    // Suppress commander's error output: the caller prints the error on one line.
     .configureOutput({ outputError: () => undefined })
     .addHelpText('after', EXAMPLES());
   program.commandsGroup(say`Test a deployment:`);
@@ -180,7 +179,7 @@ export const buildProgram = (finish: (status: number) => void, argv: readonly st
   return program;
 };
 
-/** Flags and their earlier names. Commands read the value under the earlier name. */
+/** Maps renamed flags to their old forms, which still work. Commands read the value under the old name. */
 export const RENAMED_FLAGS: Readonly<Record<string, string>> = {
   mocks: '--stand-ins <file>',
   'inject-bug': '--plant <names>',

@@ -1,4 +1,7 @@
-/** The result of `--why` as text: a table of the changes with their figures, and for `--verbose`, how to repeat them. */
+/**
+ * Formats the result of `--why`: a table of the changes tried with their metrics and, with `--verbose`, the commands
+ * that repeat them.
+ */
 import type { RunReport } from '../../../sim/report.ts';
 import { duration, listed } from '../../../sim/text/wording.ts';
 import { capitalised } from '../../../sim/why/causeWords.ts';
@@ -8,7 +11,7 @@ import { lineCount } from '../../node/io/accountText.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
 import { type Style, grouped, indent, plural, table, wrap } from '../../node/io/tables.ts';
 
-/** Of the fixes that did not help, the short report has this many. */
+/** The maximum number of ineffective fixes that the short report lists. */
 const TRIED_MAX = 3;
 const CHANGE_COLUMNS_MAX = 40;
 
@@ -32,7 +35,10 @@ const rowOf = (changes: readonly ChangeReport[], run: Observation, price: string
   price,
 ];
 
-/** The changes that the reader can make come first. Rows that do not fit into `linesMax` are counted. */
+/**
+ * Formats the table of `--why` experiments, with the changes that the user can make first. Rows beyond `linesMax` are
+ * only counted.
+ */
 export const causesTable = (style: Style, { explanation }: RunReport, causes: Causes, linesMax: number): string => {
   const { original, harms, experiments, tried, undecided, runs } = causes;
   if (harms.length === 0) return say`No experiments were run: no loss, downtime or violation was found.`;
@@ -41,7 +47,7 @@ export const causesTable = (style: Style, { explanation }: RunReport, causes: Ca
     faults.map((index) => steps[index]?.planIndexes ?? []);
   const removes = ({ planIndexes = [] }: ChangeReport, fault: readonly number[]): boolean =>
     fault.some((index) => planIndexes.includes(index));
-  // Without its only fault there is no harm, which tells the reader nothing.
+  // Hide experiments that just remove the only responsible fault, because their result is obvious.
   const isObvious = (experiment: Experiment): boolean =>
     experiment.reduces.every(({ kind }) => {
       const [fault, ...others] = planIndexesOf(account?.faults[kind === 'invariant' ? 'violation' : kind] ?? []);
@@ -87,7 +93,7 @@ export const causesTable = (style: Style, { explanation }: RunReport, causes: Ca
   return textOf(count);
 };
 
-/** For `--quiet`: a line for each experiment. */
+/** Returns the `--quiet` output of `--why`: one line for each experiment. */
 export const causeLines = ({ harms, experiments, undecided, runs }: Causes): readonly string[] =>
   harms.length === 0
     ? [say`Experiments: none, since nothing was lost, unavailable or violated`]

@@ -1,4 +1,4 @@
-/** In how many runs the numbers do not tell everything. */
+/** Reports how many runs have incomplete metrics, because something was not measured or clients never recovered. */
 import type { Caveat } from '../../../sim/outcome/caveats.ts';
 import { say } from '../../node/io/language.ts';
 import { plural } from '../../node/io/tables.ts';

@@ -1,22 +1,24 @@
 /**
- * What continuous integration reads: a JUnit file, with a suite for each scenario and a case for each way of failing,
- * and annotations of GitHub Actions.
+ * CI output for `explore`: GitHub Actions annotations, and a JUnit file with a suite for each scenario and a test case
+ * for each kind of failure.
  *
  * Source: "Workflow commands for GitHub Actions" (escaping of messages and properties).
  */
 import builderOf, { type Builder, type TestCase } from 'junit-report-builder';
 import type { ExploreReport, FailedRow } from '../explore/exploreReport.ts';
 
-/** The package's module is a builder itself; its types say that it had one as `default`. */
+/** The JUnit package exports the builder directly, although its types declare it as a `default` property. */
 const module = builderOf as unknown as Builder;
 
 /** An empty JUnit document. */
 export const junitBuilder = (): Builder => module.newBuilder();
 
-/** The builder escapes only the first `]]>` of a text. */
+/** Joins lines for a CDATA section. Breaks up every `]]>`, because the builder escapes only the first. */
 const junitBody = (lines: readonly string[]): string => lines.join('\n').replaceAll(']]>', ']] >');
 
-/** Some CI systems show only the message of a failure, which is the first line, and others only its body. */
+/**
+ * Marks a test case as failed. Sets both the message (the first line) and the body, as CI systems may show only one.
+ */
 export const failWith = (testCase: TestCase, type: string, lines: readonly string[]): TestCase =>
   testCase.failure(lines[0]?.split('\n', 1)[0], type).stacktrace(junitBody(lines));
 
@@ -27,7 +29,7 @@ export const withOutput = (testCase: TestCase, lines: readonly string[]): TestCa
 const comparisonLines = (comparison: FailedRow['comparison']): readonly string[] =>
   comparison === undefined ? [] : [`${comparison.result}: ${comparison.reason}`];
 
-/** The text of a JUnit file. A search that found nothing is one case that passed. */
+/** Renders search reports as JUnit XML. A search without failures becomes one passing test case. */
 export const junitText = (results: readonly ExploreReport[]): string => {
   const builder = junitBuilder();
   for (const { scenario, runs, failed, neverTrue = [], alreadyInBase = [] } of results) {
@@ -50,7 +52,7 @@ export const junitText = (results: readonly ExploreReport[]): string => {
   return builder.build();
 };
 
-/** One line for each way of failing, and for what should have been true in some run. */
+/** Returns a GitHub annotation for each kind of failure, and for each `sometimes` assertion that was never true. */
 export const githubLines = (results: readonly ExploreReport[]): readonly string[] =>
   results.flatMap(({ scenario, runs: all, failed, neverTrue = [] }) => [
     ...neverTrue.map((name) => annotation('error', { title: `${scenario}: ${name}` }, `never true in ${all} runs`)),
@@ -67,7 +69,7 @@ export const githubLines = (results: readonly ExploreReport[]): readonly string[
     ),
   ]);
 
-/** A workflow command that annotates a job, on one line. */
+/** Formats a one-line GitHub Actions workflow command that creates an annotation. */
 export const annotation = (
   level: 'error' | 'warning' | 'notice',
   properties: Readonly<Record<string, string>>,

@@ -1,9 +1,9 @@
-/** What the scenario's own clients went through: how long each had no answer, and the errors that it got. */
+/** Reports the impact on the scenario's built-in clients: each client's time without a success, and its errors. */
 import type { RunReport } from '../../../sim/report.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, grouped, seconds, table } from '../../node/io/tables.ts';
 
-/** Only where one went through anything. */
+/** Formats the table of clients that had an outage or errors. Returns '' if there are none. */
 export const clientsText = (style: Style, { clients = [] }: RunReport): string => {
   const rows = clients.filter(({ outageMs, errors }) => outageMs > 0 || Object.keys(errors).length > 0);
   return rows.length === 0

@@ -1,13 +1,12 @@
 /**
- * What a run's report says of one failover of a cluster: whose slots went to whom, with whose votes, and how long
- * that took.
+ * Describes a cluster failover in a run report: which replica took over which slots, its votes, and how long it took.
  */
 import { phrase } from '../../../sim/text/phrase.ts';
 import type { ClusterFailoverReport } from '../../../sim/report.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, seconds, wrap } from '../../node/io/tables.ts';
 
-/** More ranges than these are counted only. */
+/** The maximum number of slot ranges listed for a failover. */
 const RANGES_SHOWN = 3;
 
 export const clusterFailoverText = (style: Style, failover: ClusterFailoverReport): string => {
@@ -29,7 +28,7 @@ export const clusterFailoverText = (style: Style, failover: ClusterFailoverRepor
   return [indent(wrap(style, `${seconds(atMs)}  ${attempt}: ${done}`, 2)), ...reuseLines(style, failover)].join('\n');
 };
 
-/** Why a failover without an election happened, and what came of it. */
+/** Explains a failover in which the replica reused earlier votes instead of holding an election, and its result. */
 const reuseLines = (
   style: Style,
   { name, replica, epoch, reusesVotes, steppedDownMs = null }: ClusterFailoverReport,

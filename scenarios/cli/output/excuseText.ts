@@ -1,4 +1,4 @@
-/** What was forgiven in a campaign, so that nobody has to look for it run by run. */
+/** Summarises the problems that a campaign tolerated: expected unavailability and known server defects. */
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
 import { isEnglish, say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, wrap } from '../../node/io/tables.ts';
@@ -6,7 +6,7 @@ import { KNOWN_DEFECT } from '../../../sim/explore/runSummary.ts';
 
 const SEEDS_SHOWN_MAX = 12;
 
-/** Empty where nothing was. */
+/** Formats a campaign's expected unavailability and tolerated known defects. Returns '' if there were none. */
 export const excuseText = (style: Style, excuses: readonly ExcuseGroup[], verbose: boolean): string =>
   [
     stallsText(

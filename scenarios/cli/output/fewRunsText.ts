@@ -1,11 +1,11 @@
-/** What a campaign or a search without a failure says about its own size. */
+/** Warns when a campaign or search found no failure, but had too few runs for that to be meaningful. */
 import { say } from '../../node/io/language.ts';
 
-/** Fewer runs can easily miss a failure that one run in ten has. */
+/** The number of runs below which a warning is shown. Fewer can easily miss a failure that occurs in one run in ten. */
 const ENOUGH_RUNS = 30;
-/** Fewer values make no distribution. */
+/** The minimum number of runs for which a histogram is meaningful. */
 export const HISTOGRAM_RUNS_MIN = 10;
 
-/** `flag`: the one that makes more runs. Null if there are enough. */
+/** Returns a warning that advises raising `flag` to get more runs, or null if there were enough runs. */
 export const fewRunsText = (runs: number, flag: string): string | null =>
   runs >= ENOUGH_RUNS ? null : say`That is too few runs to rule out failures: raise ${flag}.`;

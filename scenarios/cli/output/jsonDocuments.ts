@@ -36,7 +36,7 @@ interface Replayable {
   readonly replay: string;
 }
 
-/** The fields of `check` that do not depend on the gate. */
+/** The fields of `check --json` that do not depend on the pass or fail decision. */
 export interface CheckResults extends Omit<CheckReport, 'faults'> {
   /** The first lines of the printed report: at most six. */
   readonly opening: readonly OpeningLine[];
@@ -46,9 +46,12 @@ export interface CheckResults extends Omit<CheckReport, 'faults'> {
   readonly faults: readonly (CheckRow & Replayable)[];
   /** The result of `--require`, or `null` without it. */
   readonly required: Judgement | null;
-  /** With `--fix` and `--require`, if the fixes of the findings leave a requirement unmet. */
+  /**
+   * The search for settings that meet the requirements. Present with `--fix` and `--require`, if the fixes of the
+   * findings leave a requirement unmet.
+   */
   readonly requirementSearch?: RequirementSearch;
-  /** With `--fix`, if a fix can be applied safely. */
+  /** The result of `--fix`. Present if a fix can be applied safely. */
   readonly fixed?: {
     /** The results for the fixed files. */
     readonly report: CheckReport;
@@ -67,7 +70,7 @@ export interface CheckResults extends Omit<CheckReport, 'faults'> {
   };
 }
 
-/** The fields of `check` that the gate decides. */
+/** The fields of `check --json` that come from the pass or fail decision. */
 export interface GateResults {
   /** The problems in the configuration, most severe first. [findings.md](findings.md) lists their IDs. */
   readonly findings: readonly (Omit<Finding, 'afterMends'> & {
@@ -82,7 +85,7 @@ export interface GateResults {
   readonly baseline?: BaselineComparison;
   /** Why the check passed or failed. */
   readonly gate: {
-    /** The lowest severity that fails the check, or `null` if findings do not. */
+    /** The lowest severity of a finding that fails the check, or `null` if there is no such threshold. */
     readonly failOn: FindingSeverity | null;
     /** The IDs of the findings that fail the check. */
     readonly failingFindings: readonly string[];
@@ -95,13 +98,13 @@ export interface GateResults {
   readonly ok: boolean;
 }
 
-/** By the command line that prints the document. */
+/** The types of the JSON documents, keyed by the command that prints each. */
 export interface JsonDocuments {
   /** The report of one run. The library calls it `RunReport`. */
   readonly run: RunReport;
   /** Distributions over all seeds. */
   readonly 'run --seeds': CampaignReport;
-  /** The same seeds with each value of a setting. */
+  /** The results of running the same seeds with each value of a setting. */
   readonly 'run --vary': {
     /** The name of the scenario. */
     readonly scenario: string;
@@ -112,7 +115,7 @@ export interface JsonDocuments {
     /** One row for each value. */
     readonly rows: readonly VariedRow[];
   };
-  /** The fields of [`run`](#run), measured on real processes, and more. */
+  /** The fields of [`run`](#run), measured on real processes, and additional fields. */
   readonly 'run --world real': Omit<RealReport, keyof RunReport>;
   /**
    * The fields of [`run`](#run), and `replayed`. A run that ends in the error for which it was saved has only
@@ -121,9 +124,9 @@ export interface JsonDocuments {
   readonly replay: {
     /** The comparison with the saved run. */
     readonly replayed: {
-      /** Whether the trace hash is the saved one. */
+      /** Whether the trace hash matches that of the saved run. */
       readonly hashAsSaved: boolean;
-      /** Set if the real binaries are not those of the saved run. */
+      /** Present only if the server binaries differ from those of the saved run. */
       readonly binariesAsSaved?: boolean;
       /** Whether the saved failure occurred again; `null` if none was saved, or if its custom code was not loaded. */
       readonly failsAsSaved: boolean | null;
@@ -149,7 +152,7 @@ export interface JsonDocuments {
     };
   /** The document of `explore` or of `run --seeds`, whichever wrote the shards. */
   readonly merge: ExploreReport | CampaignReport;
-  /** The result of every fault, the findings, and the decision of the gate. */
+  /** The result of every fault, the findings, and whether the check passed. */
   readonly check: CheckResults & GateResults;
   /** The result of each step of an upgrade. */
   readonly 'check --upgrade-to': {
@@ -161,7 +164,7 @@ export interface JsonDocuments {
     readonly seeds: number;
     /** The summary, as English sentences. */
     readonly gist: readonly string[];
-    /** One row for each simulated course of the upgrade. */
+    /** One row for each simulated upgrade case. */
     readonly steps: readonly (Omit<UpgradeRow, 'phrase'> & Replayable)[];
     /** Whether no row has a problem. */
     readonly ok: boolean;
@@ -173,11 +176,11 @@ export interface JsonDocuments {
       Replayable & {
         /** The path of the scenario file. */
         readonly path: string;
-        /** What was chosen because the logs do not tell it. */
+        /** The assumptions made where the logs lack information. */
         readonly assumptions: readonly Statement[];
         /** The other incidents, which the scenario does not repeat. */
         readonly leftOut: readonly Statement[];
-        /** The faults of those that no scenario can simulate. */
+        /** The faults in the logged incidents that no scenario can simulate. */
         readonly unsimulated: readonly Statement[];
         /** With `--why`, if the run reproduces the logs: the experiments. */
         readonly causes?: Causes;
@@ -199,26 +202,26 @@ export interface JsonDocuments {
   readonly claims: readonly Omit<ClaimResult, 'phrases'>[];
   /** One element for each built-in scenario. */
   readonly list: readonly (Pick<Scenario, 'name' | 'teaches' | 'durationMs' | 'settlingMs'> & {
-    /** For an incident: the addresses of its public reports. */
+    /** The URLs of the public reports, if the scenario reproduces a real incident. */
     readonly reports?: readonly string[];
   })[];
   /** One element for each fault or action. */
   readonly 'list --faults': readonly {
     /** The value of `do` in a plan. */
     readonly name: string;
-    /** What it does. */
+    /** A description of the fault or action. */
     readonly says: string;
     readonly kind: 'fault' | 'action';
     /** Whether a step must name a target. */
     readonly needsTarget: boolean;
-    /** Whether `forMs` sets how long it lasts. */
+    /** Whether `forMs` sets the duration of the fault. */
     readonly takesForMs: boolean;
-    /** Whether the `heal` action ends it. */
+    /** Whether the `heal` action ends the fault. */
     readonly isHealed: boolean;
-    /** The fields of `with`. */
+    /** The parameters that a plan step can set in its `with` field. */
     readonly parameters: readonly (Omit<Parameter, 'isNeeded'> & {
       readonly name: string;
-      /** Whether it is required. */
+      /** Whether the parameter is required. */
       readonly isNeeded: boolean;
     })[];
   }[];
@@ -229,11 +232,11 @@ export interface JsonDocuments {
   /** One document per line: `ready` first, then each `event`, and `result` last. */
   readonly up:
     | {
-        /** The deployment accepts connections. */
+        /** The state of the deployment, printed when it starts to accept connections. */
         readonly ready: DeploymentState & {
           /** The control address, including its token. */
           readonly url: string;
-          /** With `--view`: the address of the page that shows the deployment. */
+          /** With `--view`: the address of the web UI. */
           readonly view?: string;
           /** The environment variables for a client. */
           readonly env: Readonly<Record<string, string>>;

@@ -16,7 +16,10 @@ export class LiveText {
     return this.lines > 0;
   }
 
-  /** Lines that scroll out of view cannot be erased, so a text that is too long loses those before its last. */
+  /**
+   * Replaces the displayed text. Text taller than the terminal is truncated, keeping its last line, because lines that
+   * scroll out of view cannot be erased.
+   */
   show(text: string): void {
     const { columns, rows } = this.terminal;
     // A terminal of unknown size reports 0.
@@ -28,7 +31,7 @@ export class LiveText {
   }
 
   erase(): void {
-    // Clearing the screen from its top would copy each frame to the history of tmux.
+    // Erase line by line: clearing the screen from the top would copy each frame into tmux's scrollback.
     for (; this.lines > 0; this.lines--) {
       moveCursor(this.terminal, 0, -1);
       clearLine(this.terminal, 0);

@@ -1,7 +1,7 @@
-/** What is said of statements that had to be true in one run of a campaign, and were in none. */
+/** Reports the `sometimes` assertions that were not true in any run of a campaign. */
 import { say, shown } from '../../node/io/language.ts';
 import { plural } from '../../node/io/tables.ts';
 
-/** A line, or nothing where there are none. */
+/** Returns a line that lists the assertions that were never true, or no line if `names` is empty. */
 export const neverTrueText = (runs: number, names: readonly string[] = []): readonly string[] =>
   names.length === 0 ? [] : [say`NOT OK: never true in ${plural(runs, 'run')}: ${names.map(shown).join(', ')}`];

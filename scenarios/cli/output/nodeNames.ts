@@ -1,9 +1,9 @@
-/** Puts the names of nodes in the place of their addresses, for reports that people read. */
+/** Replaces node addresses with node names in human-readable reports. */
 import type { RunReport } from '../../../sim/report.ts';
 
 const PLACE = /\b\d{1,3}(?:\.\d{1,3}){3}:\d{1,5}\b/g;
 
-/** What applications printed, and what the plan asked for, stay as they are. */
+/** Returns the report with node names instead of addresses. Application output and plan steps are unchanged. */
 export const withNodeNames = (report: RunReport): RunReport => {
   const {
     addresses = {},

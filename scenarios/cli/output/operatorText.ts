@@ -1,9 +1,9 @@
-/** What a Kubernetes operator did in a run, as text. */
+/** Formats the actions of a Kubernetes operator during a run. */
 import type { RunReport } from '../../../sim/report.ts';
 import { say, shown, worded } from '../../node/io/language.ts';
 import { type Style, indent, seconds, wrap } from '../../node/io/tables.ts';
 
-/** Empty if the deployment has no operator. */
+/** Lists the operator's actions with their times. Returns '' if the deployment has no operator. */
 export const operatorText = (style: Style, { operator }: RunReport): string => {
   if (operator === undefined) return '';
   const { name, resource, actions, omitted } = operator;

@@ -1,6 +1,6 @@
 /**
- * A run for the web UI that a browser cannot repeat, because it needs real servers or the user's modules: its trace with
- * decoded messages, and its scenario and report in the header. `viz/model/traceFile.ts` reads it.
+ * Records a run for the web UI when a browser cannot replay it, because it needs real servers or custom modules. The
+ * trace has decoded messages, with the scenario and report in its header. `viz/model/traceFile.ts` reads it.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -12,7 +12,7 @@ import type { TraceRecord, TraceSink } from '../../../sim/trace/traceEvent.ts';
 import { TraceWriter } from '../../../sim/trace/traceWriter.ts';
 import type { SavedRun } from '../../index.ts';
 
-/** The trace must fit in one string. */
+/** The maximum number of trace records, chosen so that the trace fits in one string. */
 const RECORDS_MAX = 1_000_000;
 
 export const tooManyEvents = (name: string, eventsMax: number, events: number): ScenarioError =>
@@ -42,7 +42,7 @@ export class PageTrace implements TraceSink {
     else this.writer.record({ ...record, detail: { ...detail, text: this.decoder.decode(detail, payload) } });
   }
 
-  /** Throws `ScenarioError`, which begins with `name`, if the run is too long. */
+  /** Returns the trace as JSON lines. Throws a `ScenarioError` prefixed with `name` if the run has too many events. */
   text(name: string, { scenario, own, planted, test }: SavedRun, report: RunReport): string {
     if (!this.isComplete) throw tooManyEvents(name, RECORDS_MAX, this.count);
     const [header = '', ...records] = this.lines;

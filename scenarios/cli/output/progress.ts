@@ -1,4 +1,4 @@
-/** How far something is, on standard error: a bar where that is a terminal, elsewhere a line now and then. */
+/** Shows progress on stderr: as a bar in a terminal, and otherwise as an occasional line. */
 import { type Options, Presets, SingleBar } from 'cli-progress';
 import { say, worded } from '../../node/io/language.ts';
 import { plural } from '../../node/io/tables.ts';
@@ -19,10 +19,10 @@ const newBar = (format: string): SingleBar =>
 
 const isTerminal = (): boolean => process.stderr.isTTY === true;
 
-/** Short commands say nothing, and a night's log stays readable. */
+/** The interval between progress lines. It is long, so that short commands print none and long logs stay readable. */
 const LINE_EVERY_MS = 30_000;
 
-/** Lines for a log: at most one in `LINE_EVERY_MS`. */
+/** Prints progress lines when stderr is not a terminal, at most one per `LINE_EVERY_MS`. */
 class Lines {
   private nextAt = performance.now() + LINE_EVERY_MS;
 
@@ -34,7 +34,7 @@ class Lines {
   }
 }
 
-/** `total` is null if it is not known. */
+/** Creates a progress display. `total` is null if the amount of work is unknown. */
 export const progressBar = (total: number | null, quiet: boolean, noun = 'seeds'): Progress => {
   if (quiet) return SILENT;
   if (!isTerminal()) {
@@ -56,16 +56,16 @@ export const progressBar = (total: number | null, quiet: boolean, noun = 'seeds'
   return { update: (done) => bar.update(done), stop: () => bar.stop() };
 };
 
-/** What a search shows while it runs: how far it is, how fast, and how many runs failed. */
+/** The progress display of a search: the runs completed, their rate, and how many failed. */
 export class ExploreProgress {
   private readonly quiet: boolean;
   private bar: SingleBar | null = null;
   private readonly lines: Lines | null;
-  /** The scenario; null: failures are being shrunk. */
+  /** The name of the scenario being searched, or null while failures are being shrunk. */
   private what: string | null = null;
   private total = 0;
   private startedAt = 0;
-  /** Runs that were there when the bar began: a search that goes on did not make them now. */
+  /** The number of runs completed before a resumed search started. They are excluded from the rate. */
   private runsBefore: number | null = null;
   private budgetMs: number | null = null;
   private machines: number | null = null;
@@ -75,7 +75,7 @@ export class ExploreProgress {
     this.lines = quiet || isTerminal() ? null : new Lines();
   }
 
-  /** With a budget the bar counts its seconds, otherwise the runs. */
+  /** Starts the progress bar of a search. It counts seconds if there is a time budget, and otherwise runs. */
   start(scenario: string, runs: number, budgetMs: number | null): void {
     this.what = scenario;
     this.total = budgetMs === null ? runs : Math.ceil(budgetMs / MS_PER_SECOND);
@@ -121,7 +121,7 @@ export class ExploreProgress {
     this.bar = null;
   }
 
-  /** Where the runs are made, if that is not here. */
+  /** A suffix with the number of worker machines, or '' for a local search. */
   private get where(): string {
     return this.machines === null ? '' : `, ${plural(this.machines, 'machine')}`;
   }

@@ -16,10 +16,10 @@ import { inTheirWords, say, shown, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, toned, wrap } from '../../node/io/tables.ts';
 import type { RunReportOptions } from './runReport.ts';
 
-/** An importer's warnings that the short report lists. Omissions are named in any case. */
+/** The maximum number of importer warnings in the short report. Unmodelled parts are always named. */
 const WARNINGS_MAX = 3;
 
-/** What a run that matches its expectations has suffered all the same; empty if nothing. */
+/** Lists the bad outcomes that even a passing run can have: lost writes, unrecovered clients and unmeasured results. */
 export const harmOf = ({ data, availability: { groups } }: RunOutcome): readonly string[] => {
   const stranded = groups
     .filter(({ downtime }) => downtime.measured && downtime.value.recovery === 'never')
@@ -37,12 +37,15 @@ export const harmOf = ({ data, availability: { groups } }: RunOutcome): readonly
   ];
 };
 
-/** Values that every run meets, as an experiment or an imported file has them, are no expectations. */
+/** Whether the scenario has real expectations, rather than the always-met ones of experiments and imported files. */
 const isExpecting = ({ verdicts, ...bounds }: ResolvedScenario['expects']): boolean =>
   Object.values(verdicts).some((verdict) => verdict !== 'any') ||
   Object.values(bounds).some((bound) => JSON.stringify(bound) !== '{"min":0}');
 
-/** A built-in scenario describes and expects what its own versions do. Those that draw a deployment fit all versions. */
+/**
+ * Returns a note if a built-in scenario runs with other versions than it was written for. Scenarios with a random
+ * deployment suit all versions.
+ */
 const otherVersionNote = ({ name, topology }: ResolvedScenario): readonly string[] => {
   const own = findScenario(name)?.topology;
   if (own === undefined || name.endsWith('/random')) return [];
@@ -68,7 +71,7 @@ const verdictText = ({ expects, workload }: ResolvedScenario, report: RunReport)
     : say`No invariant is violated.`;
 };
 
-/** `redis-7.0` as `Redis 7.0`. */
+/** Formats a version name for display: `redis-7.0` becomes `Redis 7.0`. */
 const productOf = (version: string): string => version.charAt(0).toUpperCase() + version.slice(1).replace('-', ' ');
 
 const simulatedText = ({ outcome, seed }: RunReport): string => {
@@ -85,7 +88,7 @@ const simulatedText = ({ outcome, seed }: RunReport): string => {
   return `${say`Simulated: ${software}, ${data}, seed ${seed}.`} ${omitted === '' ? '' : say`Not modelled: ${omitted}.`}`;
 };
 
-/** Clients that waited for their first success until the plan had begun. */
+/** Returns a note for each client that already had an outage when the first plan step began. */
 const unservedNotes = ({ outcome, strikes }: RunReport): readonly string[] => {
   const firstMs = Math.min(...strikes.flatMap(({ atMs }) => atMs ?? []));
   return (outcome?.availability.groups ?? [])
@@ -96,7 +99,10 @@ const unservedNotes = ({ outcome, strikes }: RunReport): readonly string[] => {
     .map(({ name }) => say`${shown(name)} already had an outage when the first step began`);
 };
 
-/** The lines of the summary that the account does not have. Nobody edits a built-in scenario, so it gets no advice. */
+/**
+ * Returns the summary lines that the run's narrative omits. Built-in scenarios get no advice, as users do not edit
+ * them.
+ */
 const summaryNotes = (style: Style, { outcome }: RunReport, isBuiltIn: boolean): readonly string[] =>
   (outcome?.summary ?? [])
     .filter(({ topic }, index, all) => {
@@ -113,7 +119,7 @@ export const limitsText = (style: Style, scenario: ResolvedScenario, report: Run
   const { colours } = style;
   const { warnings: all, phrases = {} } = scenario.topology;
   const isBuiltIn = !verbose && findScenario(scenario.name) !== null;
-  // The tables have the importer's warnings, and those about a built-in file concern no user.
+  // Skip importer warnings if the verbose tables already show them, or if they concern a built-in file.
   const imported = verbose || isBuiltIn ? [] : all;
   const warnings = [...report.warnings.filter((warning) => !all.includes(warning)), ...imported.slice(0, WARNINGS_MAX)];
   const item = (text: string): string => indent(wrap(style, text, 2));
@@ -141,7 +147,7 @@ export const limitsText = (style: Style, scenario: ResolvedScenario, report: Run
   ].join('\n');
 };
 
-/** At most two commands, each with its purpose. */
+/** Suggests at most two commands to run next, each with its purpose. */
 export const nextText = (
   style: Style,
   scenario: ResolvedScenario,

@@ -1,8 +1,8 @@
 /**
- * A run's report as text: its account, the experiments of `--why`, and its limits with the next commands. `verbose`
- * adds the summary and the tables of `runTables.ts`.
+ * Formats a run report: the account of what happened, the experiments of `--why`, the limitations and the next
+ * commands. `verbose` adds the summary and the tables of `runTables.ts`.
  *
- * Always holds: only events and the chart make room. A failure, an omission or an assumption is never dropped.
+ * Invariant: only events and the chart are cut to fit the line limit, never failures, unmodelled parts or assumptions.
  */
 import { untestedPhrases } from '../../../sim/run/judge.ts';
 import type { RunTopic } from '../../../sim/outcome/outcome.ts';
@@ -22,16 +22,16 @@ import { timelineText } from './runTimeline.ts';
 import { evidenceText } from '../../node/io/evidenceText.ts';
 
 const LINES_MAX = { plain: 30, why: 40 } as const;
-/** What the account leaves for the table of `--why`. */
+/** The number of report lines reserved for the table of `--why`. */
 const TABLE_LINES = 12;
 const COLUMNS_MAX = 100;
 
 export interface RunReportOptions {
-  /** A report without an outcome, which real processes give, always is. */
+  /** Whether to print all details. Reports of real processes, which have no `outcome`, are always verbose. */
   readonly verbose?: boolean;
-  /** Those of `--change`. */
+  /** Descriptions of the changes applied with `--change`. */
   readonly changes?: readonly Wording[];
-  /** Experiments follow the account. */
+  /** Whether the report will include the experiments of `--why`. */
   readonly why?: boolean;
 }
 
@@ -50,7 +50,7 @@ export const runReportText = (
   return paragraphs([opening, closingText(style, scenario, report, options, lineCount(opening))]);
 };
 
-/** What is known before any experiment. */
+/** Formats the first part of the report, which can be printed before the `--why` experiments run. */
 export const openingText = (
   style: Style,
   scenario: ResolvedScenario,
@@ -69,7 +69,7 @@ export const openingText = (
   if (account === undefined) return [...lead, titleText(style, report)].join('\n');
   const { causes: _causes, ...own } = report;
   const rest = verbose ? '' : closingText(style, scenario, own, { changes }, 0);
-  // The evidence of a failure comes on top of the limit.
+  // The evidence of a failure does not count towards the line limit.
   const restLines = lineCount(rest) - lineCount(evidenceText(style, own, false));
   const layout = {
     ...(verbose
@@ -80,7 +80,9 @@ export const openingText = (
   return [...lead, accountText(style, account, layout)].join('\n');
 };
 
-/** `linesBefore`: those of the opening. */
+/**
+ * Formats the rest of the report: experiments, details and next commands. `linesBefore` is the opening's line count.
+ */
 export const closingText = (
   style: Style,
   scenario: ResolvedScenario,
@@ -108,10 +110,10 @@ export const closingText = (
 const titleText = ({ colours }: Style, { scenario, seed }: RunReport): string =>
   `${colours.bold(shown(scenario))}  ${say`seed ${seed}`}`;
 
-/** The causes are in the account. */
+/** The summary topics of the verbose report. Causes are omitted, because the report's opening covers them. */
 const TOPICS: readonly RunTopic[] = ['faults', 'data', 'downtime', 'redundancy', 'scope'];
 
-/** Its lines are not wrapped, so that each can be searched for. */
+/** Formats the summary of a verbose report. Its topic lines are not wrapped, so that they can be found with grep. */
 const summaryText = (style: Style, scenario: ResolvedScenario, report: RunReport): string =>
   [
     ...(report.outcome === undefined ? [] : [titleText(style, report)]),

@@ -19,7 +19,7 @@ import { grouped, indent, plural, seconds, table, wrap } from '../../node/io/tab
 import { allProcesses, serversBehind } from '../../../sim/topology/proxies.ts';
 import { evidenceText } from '../../node/io/evidenceText.ts';
 
-/** Sections that have nothing to show are empty. */
+/** Returns the sections of a verbose report. A section with nothing to show is ''. */
 export const runTables = (style: Style, scenario: ResolvedScenario, report: RunReport): readonly string[] => [
   topology(style, scenario, report),
   injected(style, report),
@@ -40,7 +40,7 @@ export const runTables = (style: Style, scenario: ResolvedScenario, report: RunR
 
 const title = (style: Style, text: string): string => style.colours.bold(text);
 
-/** For a run with real binaries, which an importer does not know of. */
+/** Returns a caveat for runs with real binaries, to which the importer's notes on versions do not apply. */
 export const binaryNote = (style: Style): string =>
   indent(style.colours.dim(`- ${say`Notes on versions apply only to the servers that the engine runs.`}`));
 
@@ -79,7 +79,7 @@ const topology = (style: Style, scenario: ResolvedScenario, { outcome }: RunRepo
   ].join('\n');
 };
 
-/** What a node of a cluster is made when that is created; null: it is in none. */
+/** Describes a node's role when the cluster is created, or returns null if the node is not an initial member. */
 const clusterText = (topology: Topology, name: string): string | null => {
   const { cluster } = topology;
   const place = cluster?.create.indexOf(name) ?? -1;
@@ -178,7 +178,7 @@ const ledger = (style: Style, report: RunReport): string => {
   ].join('\n');
 };
 
-/** Only where there were readers. */
+/** Formats the stale read statistics. Returns '' if the run had no reads. */
 const staleReads = (style: Style, { staleness }: RunReport): string => {
   if (staleness.reads === 0) return '';
   const stale = say`${grouped(staleness.stale)} of ${plural(staleness.reads, 'read')} returned stale data`;
@@ -192,7 +192,7 @@ const staleReads = (style: Style, { staleness }: RunReport): string => {
   ].join('\n');
 };
 
-/** Only where replicas asked for anything. */
+/** Formats the counts of full syncs and partial resyncs. Returns '' if no replica requested one. */
 const syncs = (style: Style, { syncs: counts }: RunReport): string => {
   if (counts.full + counts.partialOk + counts.partialRefused === 0) return '';
   return [
@@ -203,7 +203,7 @@ const syncs = (style: Style, { syncs: counts }: RunReport): string => {
   ].join('\n');
 };
 
-/** Grouped by cause; bugs first, then the most frequent. The first write of each group stands for the others. */
+/** Formats lost writes by cause: bugs first, then the most frequent. Each group shows its first write as an example. */
 const lostWrites = (style: Style, report: RunReport): string => {
   const groups = new Map<string, LostWrite[]>();
   for (const write of report.ledger.lostWrites) {
@@ -246,7 +246,7 @@ const lostGroup = (style: Style, group: readonly LostWrite[]): string => {
   ].join('\n');
 };
 
-/** Only where availability probes ran. */
+/** Formats the downtime that availability probes measured in each zone. Returns '' if no probes ran. */
 const availability = (style: Style, { zones }: RunReport): string => {
   const hasDiscarded = zones.some(({ discardedMs }) => discardedMs !== undefined);
   return zones.length === 0
@@ -269,7 +269,7 @@ const availability = (style: Style, { zones }: RunReport): string => {
 const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): string => {
   const digests = new Set(report.nodes.map((node) => node.digest).filter((digest) => digest !== null));
   const primaries = report.nodes.filter(({ role }) => role === 'primary').length;
-  // A real server has no digest.
+  // Datasets can be compared only if every running node has a digest, which real servers lack.
   const isCompared = report.nodes.every(({ role, digest }) => role === null || digest !== null);
   return [
     title(style, say`Final node state`),
@@ -281,7 +281,7 @@ const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): str
         worded(undefined, node.state),
         node.role === null ? '-' : worded(undefined, node.role),
         node.primary ?? '-',
-        // A real server's ID is all zeros while it is unknown.
+        // A real server's replication ID is recorded as all zeros until it is known.
         node.replicationId?.slice(0, 12).replace(/^0+$/, '-') ?? '-',
         node.offset === null ? '-' : grouped(node.offset),
         node.digest?.slice(0, 16) ?? '-',
@@ -307,7 +307,7 @@ const nodes = (style: Style, scenario: ResolvedScenario, report: RunReport): str
   ].join('\n');
 };
 
-/** Null: there are more data sets than there should be. */
+/** Describes the nodes' datasets if they are consistent. Returns null if they differ unexpectedly. */
 const dataText = (dataSets: number, primaries: number, { topology: { cluster } }: ResolvedScenario): string | null => {
   if (dataSets <= 1) return say`all nodes with data have the same dataset`;
   return cluster !== undefined && dataSets === primaries ? say`${dataSets} datasets, one per primary` : null;
@@ -320,7 +320,7 @@ const verdicts = (style: Style, report: RunReport): string =>
       style,
       ['', 'invariant', 'verdict', 'expected', 'detail'],
       report.verdicts.map((each) => {
-        // What a world cannot show is no failure of the scenario's.
+        // An invariant that cannot be observed in this environment does not count as an unmet expectation.
         const met =
           each.expected === null || each.verdict === 'not observable'
             ? each.verdict !== 'violated'
@@ -338,7 +338,7 @@ const verdicts = (style: Style, report: RunReport): string =>
 
 const verdictText = (verdict: Verdict): string => worded(phrase(`verdict.${verdict}`));
 
-/** Figures that the scenario bounds. */
+/** Formats the table of metrics for which the scenario sets expected bounds. */
 const bounds = (style: Style, { bounds: bounded = [], apps = [] }: RunReport): string =>
   bounded.length === 0
     ? ''

@@ -12,9 +12,9 @@ import { clientsPhrase } from '../../../sim/story/stepWords.ts';
 const NODES_MAX = 6;
 const GROUPS_MAX = 4;
 const LABEL_MAX = 24;
-/** Columns between two times on the axis, at least. */
+/** The minimum number of columns between two ticks of the time axis. */
 const TICK_COLUMNS_MIN = 10;
-/** The drawing ends this much after the last change, as a share of the time until then. */
+/** The timeline's length as a multiple of the time of the last change, which leaves a margin at the end. */
 const MARGIN = 1.15;
 
 type Sign = NodeState | 'served' | 'discarded';
@@ -28,7 +28,7 @@ const SIGNS: Readonly<Record<Sign, string>> = {
   served: '·',
   discarded: '!',
 };
-/** Of several states within one column, the first of these is drawn, so that a short failure does not disappear. */
+/** The priority of states that share a column. The first is drawn, so that a short failure stays visible. */
 const URGENCY: readonly NodeState[] = ['down', 'paused', 'stale', 'primary', 'replica'];
 
 const paintOf = (colours: Colours, sign: Sign): ((text: string) => string) =>
@@ -42,7 +42,7 @@ const paintOf = (colours: Colours, sign: Sign): ((text: string) => string) =>
     discarded: colours.magenta,
   })[sign];
 
-/** Unless `verbose`, it has only the nodes that change their role or go down, and is empty if there are none. */
+/** Draws the timeline. Unless `verbose`, it shows only nodes that change role or go down, and is '' if none does. */
 export const timelineText = (
   style: Style,
   { nodeHistories: histories = [], outcome, virtualMs, strikes, clients: reported = [] }: RunReport,
@@ -124,7 +124,7 @@ const stateOf =
     return URGENCY.find((state) => inside.includes(state)) ?? 'down';
   };
 
-/** Null while the client does not run. */
+/** Returns a function that gives a client group's status in a time range, or null while the client is not running. */
 const serviceOf =
   ({ outages, discarded }: ClientGroup, client: ClientSpec | undefined) =>
   (fromMs: number, toMs: number): Sign | null => {

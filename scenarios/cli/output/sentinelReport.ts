@@ -1,6 +1,5 @@
 /**
- * What a run's report says of sentinels: whom they watch, the failovers that they began and why, what they hold at the
- * end.
+ * The Sentinel sections of a run report: the monitored primaries, the failovers and their causes, and the final state.
  */
 import type { FailoverReport, RunReport } from '../../../sim/report.ts';
 import type { ProcessSpec } from '../../../sim/topology/topology.ts';
@@ -9,13 +8,13 @@ import { clusterFailoverText } from './clusterReport.ts';
 import { say, worded } from '../../node/io/language.ts';
 import { type Style, indent, seconds, table } from '../../node/io/tables.ts';
 
-/** `sentinel of mymain, quorum 2`. */
+/** Describes what a sentinel monitors, as in `sentinel for mymain, quorum 2`. */
 export const watchText = ({ directives }: ProcessSpec): string => {
   const watched = directives.filter(([first, second]) => first === 'sentinel' && second === 'monitor');
   return say`sentinel for ${watched.map(([, , name, , , quorum]) => say`${name ?? '?'}, quorum ${quorum ?? '?'}`).join('; ')}`;
 };
 
-/** Those of sentinels and of clusters; empty in a world without either. */
+/** Formats the run's Sentinel and Cluster failovers. Returns '' if the deployment uses neither. */
 export const failoversText = (style: Style, report: RunReport): string => {
   const { failovers } = report;
   if (failovers === undefined) return '';
@@ -44,7 +43,7 @@ const failoverText = (style: Style, failover: FailoverReport): string => {
   return indent(`${seconds(atMs)}  ${attempt.join(', ')}: ${done}`);
 };
 
-/** Empty in a world without sentinels. */
+/** Formats the final state of the sentinels. Returns '' if the deployment has none. */
 export const sentinelsText = (style: Style, { sentinels }: RunReport): string => {
   if (sentinels === undefined) return '';
   return [

@@ -10,11 +10,11 @@ import type { Input } from '../options/inputs.ts';
 
 export interface AppLog {
   readonly onAppLine: (instance: string, line: AppLine) => void;
-  /** Throws `ScenarioError` if the file could not be written. */
+  /** Finishes the log file. Throws `ScenarioError` if it could not be written. */
   close(): void;
 }
 
-/** Throws `ConfigError` if the run has no application, or the file cannot be written. */
+/** Opens the `--app-log` file. Throws `ConfigError` if the run has no application, or the file cannot be written. */
 export const openAppLog = (path: string, { scenario, own = NOTHING_OWN }: Input): AppLog => {
   if ([...(own.apps ?? []), ...own.workloads, ...(scenario.workload.apps ?? [])].length === 0)
     throw new ConfigError(said`--app-log: this run has no application; add one with --app FILE`);

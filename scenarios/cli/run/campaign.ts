@@ -1,8 +1,8 @@
 /**
  * A campaign: one scenario, many seeds, on several worker threads.
  *
- * Always holds: results stand in the order of their seeds, whatever the number of workers and whoever finished first. A
- * run that ends in an internal error counts as a failed seed; it does not end the campaign.
+ * Invariant: results are in seed order, regardless of the number of workers and of which finishes first. A run that
+ * ends in an internal error counts as a failed seed, and the campaign continues.
  */
 import type { ResolvedScenario } from '../../../sim/scenario.ts';
 import type { RunGate } from '../../check/runRequirements.ts';
@@ -11,13 +11,13 @@ import type { RunWith } from '../../node/runner/runWith.ts';
 import { seedPool } from '../../node/runner/seedPool.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 
-/** What a worker is started with. */
+/** The setup that each worker of a campaign receives at start. */
 export interface CampaignSetup extends RunWith {
   readonly scenario: ResolvedScenario;
   readonly verify: boolean;
 }
 
-/** The seeds of a shard: every `count`-th of `seeds` seeds from `first`. */
+/** Returns a shard's seeds. The `seeds` consecutive seeds from `first` are dealt round-robin to the shards. */
 export const campaignSeeds = (first: number, seeds: number, shard: Shard): readonly number[] =>
   Array.from({ length: seeds }, (_, index) => index)
     .filter((index) => index % shard.count === shard.index - 1)
@@ -30,7 +30,7 @@ export interface CampaignOptions extends CampaignSetup {
   readonly onProgress: (done: number) => void;
 }
 
-/** Runs every seed. Rejects only when a worker itself breaks down. */
+/** Runs every seed. Rejects only if a worker thread itself fails. */
 export const runCampaign = ({
   scenario,
   planted,

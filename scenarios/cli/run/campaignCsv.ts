@@ -1,4 +1,4 @@
-/** The runs of campaigns for spreadsheets and notebooks: a line each, with every figure. */
+/** Exports campaigns as CSV for spreadsheets and notebooks, with a row of all metrics for each run. */
 import { FIGURES } from '../../../sim/outcome/figures.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 import { APP_FIGURES } from '../../../sim/outcome/appFigures.ts';
@@ -8,7 +8,7 @@ export interface CampaignRuns {
   readonly runs: readonly CampaignRun[];
 }
 
-/** Columns keep their places, so newer ones come last. */
+/** The original metric columns. Newer columns such as `downtimeMs` come last, so that existing ones do not move. */
 const FIRST = FIGURES.map(({ name }) => name).filter((name) => name !== 'downtimeMs');
 const HEAD: readonly string[] = [
   'scenario',
@@ -21,13 +21,13 @@ const HEAD: readonly string[] = [
   'caveats',
 ];
 
-/** By RFC 4180. A name that a spreadsheet would compute is text to it with an apostrophe in front. */
+/** Quotes a CSV field as in RFC 4180. Prefixes an apostrophe to text that a spreadsheet would treat as a formula. */
 const cell = (text: string): string => {
   const harmless = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
   return /[",\r\n]/.test(harmless) ? `"${harmless.replaceAll('"', '""')}"` : harmless;
 };
 
-/** What was not measured is empty. Metrics of applications get columns where some run has them. */
+/** Renders the CSV. Unmeasured values are empty, and an application metric gets a column only if some run has it. */
 export const campaignCsv = (campaigns: readonly CampaignRuns[]): string => {
   const ofApps = APP_FIGURES.map(({ key }) => key).filter((key) =>
     campaigns.some(({ runs }) => runs.some(({ apps }) => apps?.[key] !== undefined)),

@@ -1,11 +1,11 @@
-/** Prints a campaign of `run --seeds`, of this machine or of all its shards. */
+/** Prints the result of `run --seeds`, whether it ran locally or was merged from shards. */
 import { type CampaignReport, campaignHarm, campaignText } from './campaignReport.ts';
 import { say } from '../../node/io/language.ts';
 import { neverTrueText } from '../output/neverTrueText.ts';
 import { plural, styleFor } from '../../node/io/tables.ts';
 import type { CampaignRun } from '../../node/runner/campaignRun.ts';
 
-/** `replay`: the line that runs a seed again. */
+/** Prints the report of a campaign. `replay` returns the command that reruns a seed. */
 export const printCampaign = (
   report: CampaignReport,
   runs: readonly CampaignRun[],
