@@ -1,13 +1,12 @@
 /**
- * A run in the address bar: what was opened, from which seed, every fork, what is looked at, and the hash that it must
- * come to. What is short and speaks for itself stands in the query; what is long (a scenario of one's own, the forks)
- * is compressed and stands in the fragment, which no server ever sees.
+ * Encodes a run in a URL: its source, seed, forks, view and expected trace hash. Short, readable values go in the
+ * query. Long values (a custom scenario, the forks) are compressed into the fragment, which is never sent to a server.
  *
  *   ?scenario=sentinel/primary-killed&seed=1&shown=2&hash=…&timers=spread&mode=real&from=0&to=105000000&now=20000000&row=17&hide=bus&hideWord=PING#forks=…
  *   ?seed=1&…#run=…&lesson=…
  *
- * Always holds: a link from a stranger opens nothing but a bounded simulation. Lengths are bounded here, before and
- * after decompression; what the texts say is validated where it is run (`source.ts`, `RunStore.fork`).
+ * Invariant: an untrusted link can only open a bounded simulation. This module limits lengths, before and after
+ * decompression. The content is validated where it is run (`source.ts`, `RunStore.fork`).
  */
 import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
@@ -19,7 +18,9 @@ import { MESSAGE_FAMILIES } from '../ui/palette.ts';
 import type { TimeMode } from '../timeline/timeMap.ts';
 import { type Commands, EARLIER_MAX } from '../model/console/connectionState.ts';
 
-/** Characters of a compressed part, and of what it may hold. */
+/**
+ * The maximum length in characters of a compressed part of a link. The next constant limits its decompressed length.
+ */
 export const PACKED_LENGTH_MAX = 100_000;
 export const UNPACKED_LENGTH_MAX = 2_000_000;
 export const LINK_FORKS_MAX = 32;
@@ -29,13 +30,13 @@ const NAME = /^[\w./-]{1,120}$/;
 const HASH = /^[0-9a-f]{1,64}$/;
 const MODES: readonly TimeMode[] = ['real', 'warped', 'steps'];
 const SLOT_MAX = 16_383;
-/** The value of `lanes` if the timeline has the full height. */
+/** The value of the `lanes` parameter when the timeline has the full height. */
 const FULL = 'full';
-/** Names in a filter, and how long each may be. */
+/** The maximum number of names in a filter. The next constant limits the length of each name. */
 export const FILTER_NAMES_MAX = 200;
 const FILTER_NAME_LENGTH_MAX = 120;
 
-/** A fork by the place of its parent: 0 is the root, 1 the first fork. */
+/** A fork in a link. `parent` is the index of its parent run: 0 is the root, 1 the first fork. */
 export interface LinkFork {
   readonly parent: number;
   readonly change: ForkChange;
@@ -47,34 +48,34 @@ export interface LinkView {
   /** The key of the evidence that the timeline is fitted to. */
   readonly evidence?: string;
   readonly mode: TimeMode;
-  /** Edges of the picture, virtual microseconds. */
+  /** The start of the visible time range, in virtual microseconds. `to` is its end. */
   readonly from: number;
   readonly to: number;
   readonly now: number | null;
   readonly row: number | null;
-  /** Whose owner the beliefs of a cluster are about. */
+  /** The cluster slot whose owner is shown, as each node sees it. */
   readonly slot: number;
-  /** Which messages are not drawn. */
+  /** The filter that hides messages from the timeline. */
   readonly filter: Filter;
 }
 
 export interface Link {
-  /** The name of one of ours, or a saved run as text. */
+  /** The name of a built-in scenario, or the text of a saved run. */
   readonly source: { readonly scenario: string } | { readonly run: string };
   readonly seed: number;
-  /** Set if the scenario that it names ran with aligned timers, as in links with a hash but without `timers`. */
+  /** Whether the named scenario ran with aligned timers. This is assumed for links with a hash but without `timers`. */
   readonly isAligned?: boolean;
-  /** The version of the generator `random` that drew the run, unless that was 1. */
+  /** The version of the `random` generator that produced the run. Absent for version 1. */
   readonly generator?: number | undefined;
   readonly forks: readonly LinkFork[];
-  /** The run that is shown: 0 is the root. */
+  /** The index of the displayed run: 0 is the root. */
   readonly shown: number;
-  /** Of the run that is shown; null: the link does not say. */
+  /** The trace hash of the displayed run, or null if the link has none. */
   readonly traceHash: string | null;
   readonly view: LinkView | null;
 }
 
-/** Names in the query that are ours; all others (the language, a lesson) stay as they are. */
+/** The query parameters that this module manages. Others, such as the language and the lesson, are preserved. */
 const OWN: readonly string[] = [
   'scenario',
   'seed',
@@ -96,10 +97,10 @@ const OWN: readonly string[] = [
   'hideNode',
 ];
 
-/** In the fragment: a lesson of somebody's own, which goes with its run. */
+/** The fragment parameter that carries a custom lesson along with its run. */
 const LESSON = 'lesson';
 
-/** The same address with a lesson for its run. Rejects with `ScenarioError` for one that is too long. */
+/** Returns the URL with a custom lesson added. Rejects with `ScenarioError` if the lesson is too long. */
 export const withLesson = async (address: string, lesson: OwnLesson): Promise<string> => {
   const made = new URL(address);
   const fragment = new URLSearchParams(made.hash.slice(1));
@@ -108,7 +109,7 @@ export const withLesson = async (address: string, lesson: OwnLesson): Promise<st
   return made.href;
 };
 
-/** Null: the address has none. Rejects with `ScenarioError`. */
+/** Returns the custom lesson in a URL, or null if there is none. Rejects with `ScenarioError` if it is invalid. */
 export const lessonIn = async (href: string): Promise<OwnLesson | null> => {
   const packed = new URLSearchParams(new URL(href).hash.slice(1)).get(LESSON);
   return packed === null ? null : readOwnLesson(JSON.parse(await unpack(packed)));
@@ -119,7 +120,7 @@ export const hasLesson = (href: string): boolean => {
   return searchParams.has('lesson') || new URLSearchParams(hash.slice(1)).has(LESSON);
 };
 
-/** The same page without any run. */
+/** Returns the URL with its run parameters and fragment removed. */
 export const bareAddress = (base: string): string => {
   const address = new URL(base);
   for (const name of OWN) address.searchParams.delete(name);
@@ -128,8 +129,8 @@ export const bareAddress = (base: string): string => {
 };
 
 /**
- * The address that opens `link`, on the page that stands at `base`. Rejects with `ScenarioError` for what is too long
- * for one.
+ * Returns the URL that opens `link` in the web UI at `base`. Rejects with `ScenarioError` if the run is too large for a
+ * link.
  */
 export const addressOf = async (link: Link, base: string): Promise<string> => {
   const address = new URL(bareAddress(base));
@@ -150,7 +151,7 @@ export const addressOf = async (link: Link, base: string): Promise<string> => {
   return view === null ? address.href : withView(address.href, view);
 };
 
-/** Adds a view to an address that has none. */
+/** Adds view parameters to a URL that has none. */
 export const withView = (href: string, view: LinkView): string => {
   const address = new URL(href);
   const { isFull, evidence = null, mode, from, to, now, row, slot, filter } = view;
@@ -172,9 +173,11 @@ export const withView = (href: string, view: LinkView): string => {
   return address.href;
 };
 
-/** Null: the address names no run. Rejects with `ScenarioError`, one line. */
+/**
+ * Parses the run in a URL, or returns null if there is none. Rejects with a one-line `ScenarioError` if it is invalid.
+ */
 export const linkIn = async (href: string): Promise<Link | null> => {
-  // Some programs write the sign as a letter of the query.
+  // Some applications encode `#` as `%23`, which makes the fragment part of the query.
   const { searchParams, hash } = new URL(href.replace(/%23(?=(?:run|forks|lesson)=)/i, '#'));
   const fragment = new URLSearchParams(hash.slice(1));
   const packed = fragment.get('run');
@@ -207,7 +210,7 @@ export const linkIn = async (href: string): Promise<Link | null> => {
   };
 };
 
-/** Throws `ScenarioError`. */
+/** Parses the view parameters, or returns null if there are none. Throws `ScenarioError` if they are invalid. */
 export const viewIn = (searchParams: URLSearchParams): LinkView | null => {
   const [from, to] = [
     integerIn(searchParams, 'from', Number.MAX_SAFE_INTEGER, -Number.MAX_SAFE_INTEGER),
@@ -230,7 +233,7 @@ export const viewIn = (searchParams: URLSearchParams): LinkView | null => {
   };
 };
 
-/** A name that the run does not have hides nothing. */
+/** Parses the message filter of a link. Names that do not occur in the run have no effect. */
 const filterIn = (searchParams: URLSearchParams): Filter => {
   const families = searchParams.get('hide')?.split(',') ?? [];
   const names = (parameter: string): ReadonlySet<string> => {
@@ -249,7 +252,7 @@ const filterIn = (searchParams: URLSearchParams): Filter => {
   };
 };
 
-/** Null: it is not there. */
+/** Parses an integer query parameter, or returns null if it is absent. */
 const integerIn = (searchParams: URLSearchParams, name: string, max: number, min = 0): number | null => {
   const digits = searchParams.get(name);
   if (digits === null) return null;
@@ -299,7 +302,7 @@ const readChange = (value: unknown, index: number): ForkChange => {
     earlier = [],
   } = (value ?? {}) as { readonly [name: string]: unknown };
   const isText = (one: unknown): one is string => typeof one === 'string' && one.length <= TEXT_MAX;
-  // The entries themselves are validated with the scenario that they make.
+  // The plan steps are validated later, as part of the resulting scenario.
   if (kind === 'plan' && Array.isArray(entries)) return { kind, entries };
   if (kind === 'console' && isText(node) && Number.isSafeInteger(at) && isCommand(argv) && areCommands(earlier))
     return { kind, node, at: at as number, argv, ...(earlier.length > 0 && { earlier }) };
@@ -308,7 +311,7 @@ const readChange = (value: unknown, index: number): ForkChange => {
   throw new ScenarioError(said`link: fork ${index + 1} must be a plan or a setting`);
 };
 
-/** Deflated, in the letters that an address takes as they are. */
+/** Compresses text with deflate and encodes it as URL-safe base64. */
 export const pack = async (text: string): Promise<string> => {
   const packed = new Uint8Array(
     await new Response(new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer(),
@@ -322,7 +325,7 @@ export const pack = async (text: string): Promise<string> => {
   return encoded;
 };
 
-/** Rejects with `ScenarioError` for what is no packed text, or too long. */
+/** Reverses `pack`. Rejects with `ScenarioError` if the input is corrupt or too long. */
 export const unpack = async (encoded: string): Promise<string> => {
   if (encoded.length > PACKED_LENGTH_MAX || !/^[\w-]*$/.test(encoded))
     throw new ScenarioError(said`the link is corrupt or too long`);
@@ -337,7 +340,7 @@ export const unpack = async (encoded: string): Promise<string> => {
   }
 };
 
-/** Stops as soon as it is too long: a few bytes can stand for many. */
+/** Decompresses text, stopping as soon as it exceeds the limit, since a small input can expand enormously. */
 const inflated = async (packed: Uint8Array<ArrayBuffer>): Promise<string> => {
   const reader = new Blob([packed]).stream().pipeThrough(new DecompressionStream('deflate-raw')).getReader();
   const decoder = new TextDecoder('utf-8', { fatal: true });

@@ -1,4 +1,4 @@
-/** What the page shows while a run is computed: its name, its deployment by zone, and a progress bar. */
+/** The loading screen shown while a run is computed: its name, its deployment by zone, and a progress bar. */
 import { findScenario } from '../../scenarios/index.ts';
 import type { Lane } from '../model/lanes.ts';
 import type { RunOutline } from '../model/runStore.ts';

@@ -1,6 +1,6 @@
 /**
- * The console of "Ask a node". A command that only reads is answered by a copy of the run. Any other forks the run, and
- * its write is followed to the end.
+ * The console of the "Ask a node" panel. A read-only command runs on a copy of the run. Any other command forks the
+ * run, and the console reports whether its write survives.
  */
 import { mapCommand } from '../../sim/secrets/passwordPlaces.ts';
 import type { ConsoleChange, ConsoleResult } from '../model/console/consoleFork.ts';
@@ -20,7 +20,7 @@ import {
   stateAfter,
 } from '../model/console/connectionState.ts';
 
-/** After a command, the stage shows this much later, so that the next command sees its effect. */
+/** How far playback advances after a command, so that the next command sees its effect. */
 const AFTER_MICROS = 5000;
 const FOLLOW_SECONDS = 4;
 const EXCHANGES_MAX = 50;
@@ -33,9 +33,9 @@ export class NodeConsole {
   private readonly session: Session;
   private readonly forking: Forking;
   private node = '';
-  /** The state of the connection to each node. */
+  /** For each node, the earlier commands that make up the state of its connection. */
   private readonly states: Map<string, Commands> = new Map();
-  /** Commands run in the order in which they were typed. */
+  /** The most recently queued command. Commands are chained to it so that they run in the order typed. */
   private last: Promise<void> = Promise.resolve();
 
   constructor(stage: Stage, session: Session, forking: Forking) {
@@ -47,7 +47,7 @@ export class NodeConsole {
     this.root = element('section', { id: 'node-console', hidden: '' }, this.log, this.prompt.root, hint);
   }
 
-  /** Commands go to this node from now on. */
+  /** Selects the node to which commands are sent. */
   use(node: string): void {
     const kind = this.stage.current()?.lanes.find(({ name }) => name === node)?.kind;
     this.node = node;
@@ -55,7 +55,7 @@ export class NodeConsole {
     this.root.hidden = (kind !== 'data' && kind !== 'sentinel') || this.stage.timeline.coveredFrom !== null;
   }
 
-  /** Another scenario is shown. */
+  /** Resets the console when another scenario is shown. */
   clear(): void {
     this.log.replaceChildren();
     this.states.clear();
@@ -64,7 +64,7 @@ export class NodeConsole {
 
   private type(typed: readonly string[]): void {
     const { node, log } = this;
-    // Forks are saved in links and files.
+    // Redact passwords, because forks are saved in links and files.
     const argv = mapCommand(typed, () => 'redacted');
     const reply = element('pre', {}, '…');
     const exchange = element('div', {}, element('p', { class: 'typed' }, `${node}> ${commandText(argv)}`), reply);

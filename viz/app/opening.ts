@@ -1,6 +1,6 @@
 /**
- * The run that the first screen plays without the engine. A build puts its recording here (`openingBuild.ts`); the
- * one-file page, which has a run of its own, has none.
+ * The recorded run that the start screen plays without the engine. The build inserts it here (`openingBuild.ts`). It
+ * stays null in the single-file HTML report, which has its own run.
  */
 import type { BoardSource } from '../model/story/boardState.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The report as a page: the same facts as on the terminal, in the same order. Text is always set as text, never as
- * HTML.
+ * Renders a run's report in the web UI, with the same facts in the same order as on the terminal. Text is never
+ * inserted as HTML.
  */
 import { UNKNOWN, shownFigures } from '../../sim/outcome/appFigures.ts';
 import { phrase } from '../../sim/text/phrase.ts';
@@ -13,7 +13,10 @@ import { summaryView } from '../panels/summary.ts';
 
 type Cell = string | number;
 
-/** `isNamed`: the command line makes this run from its scenario's name and seed; any other must be saved first. */
+/**
+ * Renders the report. `isNamed` means that the CLI can repeat the run from its scenario name and seed, without saving
+ * it first.
+ */
 export const showReport = (section: HTMLElement, report: RunReport, isNamed: boolean): void => {
   section.replaceChildren();
   const outcome = element(
@@ -139,7 +142,7 @@ const ledger = (report: RunReport): readonly HTMLElement[] => {
   ];
 };
 
-/** Figures that the scenario bounds. */
+/** Renders the metrics for which the scenario sets bounds. */
 const bounds = ({ bounds: bounded = [] }: RunReport): readonly HTMLElement[] =>
   bounded.length === 0
     ? []
@@ -151,7 +154,7 @@ const bounds = ({ bounds: bounded = [] }: RunReport): readonly HTMLElement[] =>
         ),
       ];
 
-/** Only what there was. */
+/** Renders the tables of reads and syncs, omitting either if the run had none. */
 const readsAndSyncs = ({ staleness, syncs }: RunReport): readonly HTMLElement[] => [
   ...(staleness.reads === 0
     ? []
@@ -173,7 +176,7 @@ const readsAndSyncs = ({ staleness, syncs }: RunReport): readonly HTMLElement[] 
       ]),
 ];
 
-/** A command is the same in every language. */
+/** The command that replays a saved run. It is not translated. */
 const REPLAY = `${FAULTLINE} replay run.json`;
 
 const footer = (report: RunReport, isNamed: boolean): readonly HTMLElement[] => [
@@ -220,7 +223,7 @@ const table = (head: readonly string[], rows: readonly (readonly Cell[])[]): HTM
   );
   const scroll = element('div', made);
   scroll.className = 'scroll';
-  // What scrolls must be reached by keyboard.
+  // A scrollable element must be reachable by keyboard.
   scroll.tabIndex = 0;
   return scroll;
 };

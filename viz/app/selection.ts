@@ -1,4 +1,7 @@
-/** What is selected: a record, a step of the story, or evidence. The timeline is fitted to it, and the panel Why explains it. */
+/**
+ * The current selection: a trace record, a step of the story, or evidence. The timeline zooms to it, and the "Why"
+ * panel explains it.
+ */
 import type { Evidence } from '../model/story/evidence.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
 import { chainOf } from '../model/story/chains.ts';
@@ -12,10 +15,12 @@ import { element } from '../ui/dom.ts';
 import { markOf } from '../ui/signs.ts';
 import type { Stage } from './stage.ts';
 
-/** What the view does for a record: `fit` zooms to it, `seek` only moves the clock, and `stay` does nothing. */
+/**
+ * How the view moves when a record is opened: `fit` zooms to it, `seek` only moves the clock, and `stay` does nothing.
+ */
 export type Movement = 'fit' | 'seek' | 'stay';
 
-/** Around a message, so many times its flight is in view. */
+/** The margin shown on each side of a selected message, as a multiple of its transit time. */
 const FLIGHTS_BESIDE = 5;
 
 export class Selection {
@@ -28,7 +33,7 @@ export class Selection {
   private readonly evidence = element('div', { id: 'evidence' });
   private readonly findings = element('div', { id: 'findings' });
   readonly why: WhyPanel = new WhyPanel(this.inspector, (at) => this.stage.rest(at));
-  /** The record that is open. */
+  /** The selected trace record. */
   record: RecordView | null = null;
 
   constructor(stage: Stage) {
@@ -36,7 +41,7 @@ export class Selection {
     stage.dock.panel('why').append(this.evidence, this.why.root, this.findings);
   }
 
-  /** Another run is shown, with nothing selected. */
+  /** Clears the selection when another run is shown. */
   reset(run: RunView): void {
     this.record = null;
     this.inspector.replaceChildren(element('p', { class: 'quiet' }, text('page.clickSomething')));
@@ -44,7 +49,7 @@ export class Selection {
     this.fill(run, null);
   }
 
-  /** Does nothing if the run has no evidence with this key. */
+  /** Selects the evidence with this key. Does nothing if the run has no such evidence. */
   async openEvidence(key: string): Promise<void> {
     const { stage } = this;
     const run = stage.current();
@@ -68,7 +73,10 @@ export class Selection {
     stage.timeline.focus(evidence);
   }
 
-  /** Opens a record and the panel that explains it. The OK of a lost write, and a violation, open their evidence. */
+  /**
+   * Opens a record in the "Why" panel. For the acknowledgement of a lost write, or for a violation, opens the evidence
+   * instead.
+   */
   async explain(row: number): Promise<void> {
     const run = this.stage.timeline.coveredFrom === null ? this.stage.current() : null;
     const loss = run?.operations.losses.findIndex((one) => one.row === row) ?? -1;
@@ -105,7 +113,7 @@ export class Selection {
     const run = stage.current();
     if (run === null) return;
     const record = await stage.client.ask('record', { run: run.id, row });
-    // A lesson covers what follows its question.
+    // A lesson hides the records that come after its question.
     if (stage.current()?.id !== run.id || record.at >= (stage.timeline.coveredFrom ?? Infinity)) return;
     this.record = record;
     stage.followWrite(row);
@@ -138,7 +146,8 @@ export class Selection {
   }
 
   private fill(run: RunView, evidence: Evidence | null): void {
-    // The story's chain is about losses and downtime. Beside a violation it would read as its cause.
+    // The story's causal chain explains losses and downtime. Hide it for a violation, where it would look like the
+    // cause.
     this.why.root.hidden = evidence !== null && evidence.kind !== 'loss';
     this.evidence.replaceChildren(
       ...(evidence === null ? [] : [evidencePanel(run, evidence, (at) => this.goTo(evidence, at))]),

@@ -1,8 +1,8 @@
 /**
- * The runs of the page as a tree: a root that was opened, and forks of it. Every run is kept as data (what it was
- * opened from, what changed), so one that the worker has forgotten is made again when it is wanted.
+ * The web UI's runs as a tree: the root that was opened, and its forks. Each run's source and changes are kept, so a
+ * run that the worker has evicted can be recomputed on demand.
  *
- * Always holds: a branch's parent stands before it; the same changes from the same root make the same runs.
+ * Invariant: a parent precedes its branches in the list, and the same changes to the same root produce the same runs.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -11,7 +11,7 @@ import type { Difference } from '../model/difference.ts';
 import type { ForkChange, RunView } from '../model/runStore.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 
-/** What a root was opened from. */
+/** The source of a root run: a built-in scenario or the text of a file. */
 export type Opened =
   | {
       readonly kind: 'named';
@@ -25,11 +25,11 @@ export type Opened =
 export interface Branch {
   readonly parent: Branch | null;
   readonly change: ForkChange | null;
-  /** The newest that the worker made of it: ids change when it is made again, nothing else does. */
+  /** The worker's latest view of this run. Only its IDs change when the run is recomputed. */
   view: RunView;
 }
 
-/** Forks of one root; a link with more is not opened. */
+/** The maximum number of runs in the tree. A link with more is not opened. */
 const BRANCHES_MAX = 64;
 
 export type Progress = (virtualMs: number) => void;
@@ -39,7 +39,7 @@ export class Session {
   private opened: Opened | null = null;
   private tree: Branch[] = [];
   private shown: Branch | null = null;
-  /** Opened, but not shown yet. */
+  /** The run that has been opened but not shown yet. */
   private pending: { readonly view: RunView; readonly opened: Opened } | null = null;
 
   constructor(client: RunStoreClient) {
@@ -60,8 +60,7 @@ export class Session {
   }
 
   /**
-   * Hears of every run that is shown, whoever opened it: a fork of a known one joins the tree, any other begins a new
-   * one.
+   * Must be called for every run that is shown. A fork of a known run joins the tree; any other run starts a new tree.
    */
   note(view: RunView): Branch {
     const known = this.tree.find((branch) => branch.view.id === view.id);
@@ -77,14 +76,14 @@ export class Session {
     return (this.shown = this.add({ parent: null, change: null, view }));
   }
 
-  /** The run is not shown yet: whoever shows it calls `note`. Rejects with one line. */
+  /** Computes a root run without showing it. The code that shows it must call `note`. Rejects with a one-line error. */
   async open(opened: Opened, onProgress?: Progress): Promise<RunView> {
     const view = await this.run(opened, onProgress);
     this.pending = { view, opened };
     return view;
   }
 
-  /** A fork of `parent`, by default of the run that is shown; it is in the tree, but not shown yet. */
+  /** Forks `parent`, by default the displayed run. The fork is added to the tree but not shown. */
   async fork(change: ForkChange, parent: Branch | null = this.shown, onProgress?: Progress): Promise<Branch> {
     if (parent === null) throw new Error('no run to fork from');
     if (this.tree.length >= BRANCHES_MAX)
@@ -94,7 +93,7 @@ export class Session {
     return this.add({ parent, change, view });
   }
 
-  /** The branch's run in the worker, made again where it was forgotten. */
+  /** Returns the worker's ID for the branch's run, recomputing the run if it was evicted. */
   async idOf(branch: Branch, onProgress?: Progress): Promise<number> {
     const open = await this.client.ask('openRuns', {});
     if (open.includes(branch.view.id)) return branch.view.id;
@@ -108,7 +107,7 @@ export class Session {
     return branch.view.id;
   }
 
-  /** A question about the run that is shown. */
+  /** Sends the worker a request about the displayed run. */
   async ask<Answer>(question: (run: number) => Promise<Answer>): Promise<Answer> {
     if (this.shown === null) throw new Error('no run is open');
     return question(await this.idOf(this.shown));
@@ -117,7 +116,7 @@ export class Session {
   async difference(left: Branch, right: Branch): Promise<Difference | null> {
     await this.idOf(left);
     await this.idOf(right);
-    // Making the second may have cost the first its place.
+    // Recomputing the right run may have evicted the left run from the worker.
     return this.client.ask('difference', { left: await this.idOf(left), right: right.view.id });
   }
 

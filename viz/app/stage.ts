@@ -1,6 +1,6 @@
 /**
- * Where a run is seen: the diagram and the timeline with the moment that they both show, and the panels of the dock that
- * speak of it. Tools and lessons act on it, and hear of what people do there.
+ * The main view of a run: the diagram and the timeline, which share a playback time, and the dock's panels about the
+ * run. Tools and lessons control it and are notified of user actions.
  */
 import type { Staged } from '../board/oneStage.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
@@ -32,11 +32,11 @@ import { Selection } from './selection.ts';
 import { type RangeEvents, RangePanel } from '../panels/rangePanel.ts';
 
 export interface StageListener {
-  /** There is another run now. */
+  /** Called when another run is shown. */
   shown(run: RunView): void;
-  /** Time, window or choice have changed. */
+  /** Called when the playback time, the visible range or the selection changes. */
   moved(): void;
-  /** `x` and `y`: in the window. */
+  /** Opens the context menu at the window coordinates `x` and `y`. */
   openMenu(hit: Hit, x: number, y: number): void;
 }
 
@@ -51,7 +51,9 @@ export class Stage {
   readonly top: TopBar = new TopBar();
   readonly transport: Transport;
   readonly storyPanel: StoryPanel;
-  /** Fields of the toolbar: of which slot a cluster's nodes are asked, and by which clock the lanes are drawn. */
+  /**
+   * The toolbar field that selects the cluster slot whose owner is shown. `modes` selects the timeline's time scale.
+   */
   readonly slots: SlotField = new SlotField(() => void this.showBeliefs());
   readonly modes: HTMLSelectElement = element(
     'select',
@@ -61,9 +63,9 @@ export class Stage {
     new Option(text('control.steps'), 'steps'),
   );
   listener: StageListener = NOBODY;
-  /** Hears of each run that is shown, with all that forks have changed in it. */
+  /** Called for each run that is shown, with all the changes that forks have made to it. */
   onShown: (run: RunView, changes: readonly ForkChange[]) => void = () => undefined;
-  /** A lane is about to be shown in the node's panel. */
+  /** Called just before a node is shown in the node panel. */
   onInspected: (name: string) => void = () => undefined;
   private readonly session: Session;
   readonly boardPlayer: BoardPlayer;
@@ -115,12 +117,12 @@ export class Stage {
       made.addEventListener('click', () => (this.isFull = !this.isFull));
   }
 
-  /** The run in the picture; null: none yet. */
+  /** Returns the displayed run, or null if there is none yet. */
   current(): RunView | null {
     return this.run;
   }
 
-  /** The timeline takes the place of the diagram too, and lists messages and logs. */
+  /** Whether the timeline has the full height, replacing the diagram and listing messages and logs. */
   get isFull(): boolean {
     return document.body.hasAttribute('data-timeline');
   }
@@ -163,20 +165,20 @@ export class Stage {
     this.onShown(run, changesOf(branch));
   }
 
-  /** Shows these runs side by side on the one clock; with none, the run itself again. */
+  /** Shows these runs side by side on a shared clock. An empty list restores the current run. */
   compare(runs: readonly Staged[]): void {
     this.boardPlayer.compare(runs);
     this.seen(this.player.now);
   }
 
-  /** Diagram, story and bars, from the first moment on. */
+  /** Loads a run into the diagram, the story and the playback bar, positioned at its first moment. */
   play(recorded: BoardSource, pace: Pace = paceOf(recorded.board.story, recorded.endAt)): void {
     const {
       endAt,
       board: { story },
     } = recorded;
     document.body.dataset['shown'] = this.run === null ? 'recorded' : 'run';
-    // A recording is only watched.
+    // A recording is not interactive.
     find('whiteboard', HTMLElement).inert = this.run === null;
     this.boardPlayer.show(recorded);
     this.transport.load(story, endAt);
@@ -189,7 +191,7 @@ export class Stage {
     this.status.textContent = message;
   }
 
-  /** How far a run has come, virtual ms. */
+  /** Shows the progress of a run that is being computed, given in virtual milliseconds. */
   running(virtualMs: number): void {
     this.say(text('page.runningAt', { seconds: Math.round(virtualMs / 1000) }));
   }
@@ -203,13 +205,13 @@ export class Stage {
     this.timeline.setMode(mode);
   }
 
-  /** Whose owner the beliefs of a cluster are about. */
+  /** Selects the cluster slot whose owner is shown, as each node sees it. */
   askAbout(slot: number): void {
     this.slots.slot = slot;
     void this.showBeliefs();
   }
 
-  /** What lies behind this time is not shown at all; null: nothing is covered. */
+  /** Hides everything after the time `from`. Null hides nothing. */
   cover(from: number | null): void {
     this.timeline.cover(from);
     this.boardPlayer.cover(from);
@@ -217,10 +219,10 @@ export class Stage {
     this.seen(this.player.now);
   }
 
-  /** For a room full of people: large type, and nothing but the picture; once more, and all is as before. */
+  /** Toggles projector mode, which shows only the diagram, in large type. */
   project(): void {
     const isOn = document.body.toggleAttribute('data-projector');
-    // Browsers may refuse it: the page is as large then as its window.
+    // If the browser refuses full screen, the page just fills its window.
     if (isOn) document.documentElement.requestFullscreen?.().catch(() => undefined);
     else if (document.fullscreenElement !== null) void document.exitFullscreen();
   }
@@ -231,19 +233,19 @@ export class Stage {
     else void this.selection.openEvidence(first.key);
   }
 
-  /** Stops at this time. */
+  /** Pauses playback at the given time. */
   rest(at: number): void {
     this.player.pause();
     this.player.seek(at);
   }
 
-  /** If this record is the OK of a lost write, the diagram follows that write. */
+  /** If this record acknowledges a write that was later lost, makes the diagram follow that write. */
   followWrite(row: number): void {
     const write = this.run?.board.lost.find((one) => one.row === row);
     if (write !== undefined) this.boardPlayer.follow(write);
   }
 
-  /** A node is asked its own commands, in its panel. */
+  /** Opens the node panel with the replies to the node's status commands at time `at`. */
   async ask(node: string, at: number): Promise<void> {
     if (this.run === null) return;
     this.dock.show('node');
@@ -270,15 +272,15 @@ export class Stage {
     }
   }
 
-  /** A node on the whiteboard was chosen: its panel opens, and its actions are offered. */
+  /** Called when a node on the whiteboard is selected. Opens its panel and its menu of actions. */
   private offer(name: string): void {
     const at = this.player.now;
-    // A task stays in view.
+    // Do not open the node panel over a lesson's task.
     if (!document.body.hasAttribute('data-task')) void this.ask(name, at);
     this.listener.openMenu({ row: null, lane: name, at, text: '' }, ...besideNode(name));
   }
 
-  /** All that shows a time without the worker. */
+  /** Moves every component that does not need the worker to the given playback time. */
   private seen(at: number): void {
     this.boardPlayer.seek(at, this.player.rate);
     this.transport.seek(at);
@@ -287,7 +289,7 @@ export class Stage {
     if (story !== undefined) this.storyPanel.seek(momentAt(story, at));
   }
 
-  /** The time, the view or the selection has changed. */
+  /** Called when the playback time, the visible range or the selection changes. */
   private moved(): void {
     const { range, only, evidence } = this.timeline;
     const { classList } = find('lanes', HTMLElement);
@@ -322,10 +324,10 @@ export class Stage {
   }
 }
 
-/** What went wrong, in the language of the page. */
+/** Returns an error's message in the language of the web UI. */
 export const messageOf = async (error: unknown): Promise<string> => errorText(error, await speaker(language));
 
-/** All that was changed on the way from the root. */
+/** Returns all the changes from the root run to this branch. */
 const changesOf = (branch: Branch | null): readonly ForkChange[] =>
   branch === null || branch.change === null ? [] : [...changesOf(branch.parent), branch.change];
 

@@ -1,4 +1,4 @@
-/** The button that stops a run: it shows itself when one takes longer than people wait without asking. */
+/** The button that cancels a run. It appears only when the run takes noticeably long. */
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
 
 const PATIENCE_MS = 400;

@@ -1,4 +1,4 @@
-/** Light or dark: the system's, until somebody chooses the other one; the browser remembers it. */
+/** The light or dark theme. It follows the system until the user chooses one, which is kept in local storage. */
 
 const KEPT = 'faultline.theme';
 type Theme = 'light' | 'dark';
@@ -12,7 +12,7 @@ const kept = (): Theme | null => {
   }
 };
 
-/** Each colour of the style sheet is two, of which this chooses one. */
+/** Applies a theme. Each colour in the style sheet has a light and a dark variant, selected by `color-scheme`. */
 const apply = (theme: Theme): void => {
   document.documentElement.style.colorScheme = theme;
 };
@@ -20,7 +20,7 @@ const apply = (theme: Theme): void => {
 export const startTheme = (): void => {
   const theme = kept();
   if (theme !== null) apply(theme);
-  // A presenter goes from lesson to lesson without leaving projector mode.
+  // The `projector` parameter keeps projector mode on when a presenter moves between lessons.
   const address = new URL(location.href);
   if (!address.searchParams.has('projector')) return;
   document.body.toggleAttribute('data-projector', true);
@@ -37,6 +37,6 @@ export const toggleTheme = (): void => {
   try {
     localStorage.setItem(KEPT, theme);
   } catch {
-    // It lasts as long as the page.
+    // Without local storage, the theme lasts until the page is closed.
   }
 };

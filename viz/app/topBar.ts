@@ -1,18 +1,18 @@
-/** The bar above: what the scenario teaches, which run it is, and what came of it. */
+/** The top bar: the scenario's description, the run's name and seed, and its verdict. */
 import { find } from '../ui/dom.ts';
 import { scenarios } from '../../scenarios/index.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { teachesOf, text } from '../texts/text.ts';
 import { verdictPills } from '../board/verdictPills.ts';
 
-/** A file's name says enough. */
+/** Matches the directories before a file name, which are omitted from the title. */
 const FOLDERS = /^\S*\/(?=[^/\s]*\.(?:ya?ml|conf|json)\b)/;
 
 export interface ShownRun {
   readonly report: RunReport;
-  /** The file that was opened; null: one of our scenarios by its name. */
+  /** The name of the opened file, or null for a built-in scenario. */
   readonly file: string | null;
-  /** What a fork changed, in words; empty: nothing. */
+  /** A description of the changes made by forks, or an empty string if there are none. */
   readonly changes: string;
   readonly planted: readonly string[];
   /** Replaces the scenario's description if something was changed. */
@@ -23,7 +23,7 @@ export class TopBar {
   private readonly sentence = find('sentence', HTMLHeadingElement);
   private readonly source = find('source', HTMLButtonElement);
   private readonly verdict = find('verdict', HTMLElement);
-  /** What a lesson is called stands in the place of what its run teaches: that would be the answer. */
+  /** The lesson's title. It replaces the scenario's description, which would give away the answer. */
   title: string | null = null;
 
   show({ report, file, changes, planted, forkTitle = changes }: ShownRun): void {
@@ -44,10 +44,13 @@ export class TopBar {
   }
 }
 
-/** What a scenario of ours teaches. A file may have its name and another plan: then the name is all that is known. */
+/**
+ * Returns a built-in scenario's description. A file may reuse the name with a different plan, and then only the name is
+ * returned.
+ */
 const sentenceOf = ({ scenario, plan }: RunReport, file: string | null): string => {
   const ours = scenarios.find(({ name }) => name === scenario);
-  // What a fork adds stands behind it, and is said beside the name.
+  // Compare only the start of the plan: a fork's steps come after it, and are shown next to the name.
   const isOurs =
     ours !== undefined &&
     (file === null ||

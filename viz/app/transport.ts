@@ -1,4 +1,4 @@
-/** The bar at the bottom: play and pause, the clock, from moment to moment, the speed. */
+/** The playback bar: play and pause, the clock, stepping between story moments, and the speed. */
 import { button, element } from '../ui/dom.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 import { momentAt } from './boardPlayer.ts';
@@ -6,7 +6,7 @@ import { storyWords } from '../texts/storyWords.ts';
 import { number, text } from '../texts/text.ts';
 import { type Player, SPEEDS } from '../timeline/player.ts';
 
-/** Seconds of the viewer's time from one moment to the next. */
+/** The real time that playback takes to move from one story moment to the next. */
 const TRAVEL_SECONDS = 2.2;
 
 export const prefersStillness = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
@@ -23,7 +23,7 @@ export class Transport {
   private readonly length = element('span', { class: 'length' });
   private readonly before = element('button', { type: 'button', class: 'moment before' });
   private readonly after = element('button', { type: 'button', class: 'moment after' });
-  /** On a projector, it switches between the diagram and the timeline. */
+  /** The button that switches between the diagram and the timeline in projector mode. */
   readonly view: HTMLElement = element('button', { type: 'button', id: 'switch-view' }, text('tool.lanes'));
   private story: readonly StoryMoment[] = [];
   private place = -2;
@@ -79,9 +79,9 @@ export class Transport {
     this.label(this.after, place + 1, 'control.nextMoment');
   }
 
-  /** To the moment before or behind; the stage plays what lies between. */
+  /** Plays to the previous or next story moment. */
   step(by: 1 | -1): void {
-    // A second press does not wait for the first to arrive.
+    // If the previous move is still playing, jump to its destination first.
     const { player } = this;
     if (player.goal !== null) player.seek(player.goal);
     const moment = this.story[momentAt(this.story, player.now) + by];

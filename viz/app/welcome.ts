@@ -1,4 +1,4 @@
-/** The first screen: a line and four choices, beside the one lost write that plays on the stage. */
+/** The start screen: a headline and four main choices, next to an animation of a lost write. */
 import { lessons, scenarios } from '../../scenarios/index.ts';
 import { element } from '../ui/dom.ts';
 import { number, text } from '../texts/text.ts';

@@ -1,6 +1,6 @@
 /**
- * The whiteboard: machines as people draw them, at the time that is shown. It needs nothing but what the page was told
- * of the run, so a recorded one is drawn just the same.
+ * The whiteboard: a diagram of the machines at the current playback time. It needs only the run data that the web UI
+ * already has, so it draws recorded runs too.
  */
 import { type BoardSource, type BoardState, Board as Times } from '../model/story/boardState.ts';
 import type { FaultSpan } from '../model/faults.ts';
@@ -27,18 +27,18 @@ import { SlotBar, ownerClass, slotBarHeight } from './slotBar.ts';
 import { StatusTable } from './statusTable.ts';
 
 export interface BoardEvents {
-  /** A node or a client was chosen. */
+  /** Called when the user selects a node or a client. */
   chosen(name: string): void;
   menu(name: string | null, x: number, y: number): void;
-  /** A message is about to be read. */
+  /** Pauses playback when the user opens a message. */
   pause(): void;
-  /** What can be done to it. */
+  /** Returns the actions that the user can apply to a message. */
   actions?(flight: Flight): readonly MessageAction[];
 }
 
 const TOOTH = 11;
 const SCALE_STEP = 0.1;
-/** The room that a tally leaves for the name of its side. */
+/** The width that a vote tally leaves free for the name of its side of the partition. */
 const SIDE_NAME_WIDTH = 210;
 
 export class BoardView {
@@ -47,7 +47,7 @@ export class BoardView {
   private readonly sheet = new MessageSheet();
   private readonly slotBar = new SlotBar();
   private readonly table = new StatusTable(() => this.draw(this.now, this.speed));
-  /** The buttons that open the tables, for the page to place. */
+  /** The buttons that open the status tables. The caller adds them to the document. */
   readonly switches: HTMLElement = this.table.switches;
   private source: BoardSource | null = null;
   private slow: readonly Flight[] = [];
@@ -61,7 +61,7 @@ export class BoardView {
   private now = 0;
   private speed = 1;
   isCovered = false;
-  /** The messages that a lesson speaks of now. They are always drawn, with their labels. */
+  /** The messages that the current lesson step discusses. They are always drawn, with their labels. */
   featured: readonly Flight[] = [];
 
   constructor(parent: HTMLElement, events: BoardEvents) {
@@ -76,7 +76,7 @@ export class BoardView {
         made.dataset['name'] = key;
         return made;
       };
-    // From the bottom to the top, so that messages pass beneath the cards.
+    // The layers are listed from bottom to top, so that messages pass beneath the cards.
     this.keyed = {
       sides: new Keyed(layer('sides'), () => svg('g', {}, svg('rect', { rx: 14 }), svg('text'))),
       tears: new Keyed(layer('tears'), () => svg('path', { class: 'tear' }, svg('title', {}, text('sign.tear')))),
@@ -113,7 +113,7 @@ export class BoardView {
     this.times = this.source === null ? null : new Times(this.source, write);
   }
 
-  /** `speed`: virtual seconds in one of the viewer's. */
+  /** Draws the board at time `now`. `speed` is in simulated seconds per real second. */
   draw(now: number, speed: number): void {
     this.now = now;
     this.speed = speed;
@@ -129,7 +129,7 @@ export class BoardView {
     const state = times.stateAt(now, this.isCovered);
     const labels = new Labels();
     const isTorn = partition !== null && state.cuts.includes(partition) && layout.sides.length > 1;
-    // Voters count together unless the network is cut.
+    // All voters share one tally unless the network is partitioned.
     const whole = { names: layout.sides.flatMap(({ names }) => names), left: 0, width: layout.width };
     const tallies = talliesOf(isTorn ? layout.sides : [whole], state.servers);
     this.drawSides(layout, state, isTorn, labels);
@@ -165,7 +165,10 @@ export class BoardView {
 
   private readonly shortOf = (name: string): string => this.names.get(name) ?? name;
 
-  /** At the largest scale that leaves nothing out. On a projector, large text matters more than room for the links. */
+  /**
+   * Lays out the board at the largest scale that omits nothing. On a projector, large text matters more than space for
+   * the links.
+   */
   private layOut(source: BoardSource): BoardLayout {
     const { width, height, scaleMax, isProjected } = this.size;
     const above = slotBarHeight(source);

@@ -7,7 +7,7 @@ import { HEAD } from './cardSizes.ts';
 
 export const newClient = (): SVGGElement => newCard(...texts('name', 'told', 'lock'));
 
-/** `short`: its name where the whole does not fit. */
+/** Updates a client's card. `short` is the name to show if the full name does not fit. */
 export const updateClient = (group: SVGGElement, client: BoardClient, box: CardBox, short: string): void => {
   const { name, told: fate, server, app, lock, error } = client;
   // A request for a lock that another client holds gets a reply, but no OK.

@@ -1,8 +1,8 @@
 /**
- * Where the cards stand on the whiteboard: sentinels, data nodes, proxies and clients, from top to bottom. All cards of
- * a kind have one size. Pure; pixels.
+ * Computes the positions of the whiteboard's cards, in pixels: sentinels, data nodes, proxies and clients, from top to
+ * bottom. All cards of a kind have the same size. The functions are pure.
  *
- * Always holds: no two cards overlap. A board that is too low for its cards is higher than its room, and scrolls.
+ * Invariant: no two cards overlap. If the cards do not fit the available height, the board grows and scrolls.
  */
 import type { FaultSpan } from '../model/faults.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
@@ -39,23 +39,23 @@ export interface BoardLayout {
   readonly sides: readonly Side[];
   readonly cards: ReadonlyMap<string, CardBox>;
   readonly detail: Detail;
-  /** The row of the tallies. Nothing else is drawn above `top`, except the names of the sides. */
+  /** The y position of the row of vote tallies. Only the tallies and the names of the sides are drawn above `top`. */
   readonly tallyTop: number;
   readonly top: number;
-  /** No card had to leave anything out. */
+  /** Whether every card shows all of its content. */
   readonly isWhole: boolean;
-  /** The links have all the room that they want, too. */
+  /** Whether the cards show all their content and the links also have ample space. */
   readonly isRoomy: boolean;
   readonly width: number;
   readonly height: number;
 }
 
 const TOP_ROW = 22;
-/** A narrower side needs a second row for its tally. */
+/** The minimum width at which a side's name and its vote tally share one row. */
 const SIDE_WIDTH_SHARED = 560;
 const NARROW = 480;
 const [SIDE_GAP, SIDE_GAP_NARROW] = [36, 16];
-/** A card is widened to `good` before the gaps beside it grow. */
+/** The card widths for each kind. A card is widened to `good` before the gaps beside it grow. */
 const WIDTHS = {
   data: { min: 71, good: 124, max: 176 },
   sentinel: { min: 58, good: 104, max: 132 },
@@ -76,7 +76,7 @@ interface Widths {
 const widthIn = (cell: number, { good, max }: Widths): number =>
   Math.min(max, Math.max(cell - GAP_X_GOOD, Math.min(cell - GAP_X_MIN, good)));
 
-/** Names in columns; the first of a column stands at its bottom, nearest to the clients. */
+/** Node names arranged in columns. The first name of a column is at the bottom, nearest to the clients. */
 type Grid = readonly (readonly string[])[];
 
 const inColumns = (names: readonly string[], rows: number): Grid =>
@@ -86,14 +86,17 @@ const inColumns = (names: readonly string[], rows: number): Grid =>
 
 const rowsOf = (grids: readonly Grid[]): number => Math.max(0, ...grids.flat().map(({ length }) => length));
 
-/** Cards of one kind, on each side. */
+/** A horizontal band of cards of one kind, with a grid for each side of the partition. */
 interface Band {
   readonly grids: readonly Grid[];
   readonly rows: number;
   readonly width: number;
 }
 
-/** Three or more in one row stand in a zigzag if there is room, so that each has a straight line to the others. */
+/**
+ * Returns whether a band is a single row of three or more cards. Such a row zigzags if there is space, so that straight
+ * lines can join its cards.
+ */
 const isStaggered = ({ rows, grids }: Band): boolean => rows === 1 && grids.some(({ length }) => length > 2);
 
 const bandOf = (grids: readonly Grid[], sides: readonly Side[], widths: Widths): Band => ({
@@ -102,7 +105,7 @@ const bandOf = (grids: readonly Grid[], sides: readonly Side[], widths: Widths):
   width: widthIn(Math.min(...sides.map(({ width }, index) => width / (grids[index]?.length ?? 0))), widths),
 });
 
-/** In as few rows as leave each card its least width. */
+/** Wraps the cards into the fewest rows that give each card its minimum width. */
 const wrapped = (names: readonly (readonly string[])[], sides: readonly Side[], widths: Widths): Band => {
   const grids = sides.map(({ width }, index) => {
     const own = names[index] ?? [];
@@ -126,7 +129,7 @@ const sidesOf = (casts: readonly Cast[], grids: readonly Grid[], width: number):
   });
 };
 
-/** One way to arrange the data nodes, and what follows from it. */
+/** A candidate arrangement of the data nodes, with the resulting sides and bands. */
 interface Arrangement {
   readonly sides: readonly Side[];
   readonly sentinels: Band;
@@ -135,7 +138,10 @@ interface Arrangement {
   readonly clients: Band;
 }
 
-/** The best first: a column for each of several shards, then ever more rows. */
+/**
+ * Yields candidate arrangements, best first: one column per shard if there are several, then increasing numbers of
+ * rows.
+ */
 function* arrangements(casts: readonly Cast[], width: number): Generator<Arrangement> {
   const longest = Math.max(0, ...casts.flatMap(({ clients }) => clients.map(({ length }) => length))) * LETTER + 12;
   const good = Math.min(WIDTHS.data.good, Math.max(WIDTHS.client.good, longest));
@@ -162,7 +168,7 @@ function* arrangements(casts: readonly Cast[], width: number): Generator<Arrange
     yield arranged(all.map((names) => inColumns(names, rows)));
 }
 
-/** The heights that depend on the run, and not on the room. */
+/** The heights that depend on the run rather than on the available space. */
 interface Heights {
   readonly details: readonly Detail[];
   readonly attached: number;
@@ -172,16 +178,16 @@ interface Heights {
   readonly isParted: boolean;
 }
 
-/** How the height of the room is spent. */
+/** How the available height is divided for an arrangement. */
 interface Spending {
   readonly arrangement: Arrangement;
   readonly detail: Detail;
   readonly tallyTop: number;
   readonly top: number;
   readonly gap: number;
-  /** How far every second sentinel and data node stands above its neighbours. */
+  /** How far every second sentinel and data node is raised above its neighbours. */
   readonly rises: { readonly sentinels: number; readonly data: number };
-  /** Negative if the room is too low. */
+  /** The unused height. Negative if the cards do not fit. */
   readonly spare: number;
 }
 
@@ -194,7 +200,7 @@ const spend = (arrangement: Arrangement, heights: Heights, room: number): Spendi
   const fixed = top + sentinels.rows * heights.sentinel + proxies.rows * PROXY_HEIGHT + clients.rows * client + 2;
   const left = (detail: Detail, gap: number): number =>
     room - fixed - data.rows * (dataHeightOf(detail) + attached) - gaps * gap;
-  // The first two lines and the strip matter more than room for the links.
+  // A card's first two data lines and its strip of writes matter more than space for the links.
   const detail =
     details.findLast((one) => left(one, one.lines > 2 ? GAP_GOOD : GAP_MIN) >= 0) ?? (details[0] as Detail);
   let spare = left(detail, GAP_GOOD);
@@ -203,7 +209,7 @@ const spend = (arrangement: Arrangement, heights: Heights, room: number): Spendi
     spare -= height;
     return height;
   };
-  // Attached sentinels need the room above their row for an election.
+  // Do not stagger data nodes with attached sentinels, which need the space above their row to show an election.
   const rises = {
     sentinels: rise(sentinels, heights.sentinel + 8),
     data: attached > 0 ? 0 : rise(data, dataHeightOf(detail) * 0.7),
@@ -212,7 +218,7 @@ const spend = (arrangement: Arrangement, heights: Heights, room: number): Spendi
   return { arrangement, detail, tallyTop, top, gap, rises, spare: spare - (gap - GAP_GOOD) * gaps };
 };
 
-/** Wide cards with a line of data and the strip, or as near to that as the room allows. */
+/** Picks the layout that comes closest to wide cards with a line of data and the strip of writes. */
 const choose = (all: readonly Spending[], details: readonly Detail[]): Spending => {
   const wide = (width: number): readonly Spending[] => all.filter(({ arrangement }) => arrangement.data.width >= width);
   const fits = (level: number) => (one: Spending) => one.spare > -1 && details.indexOf(one.detail) >= level;

@@ -1,4 +1,6 @@
-/** Lines between those who talk to each other. A line shows its own state, and an arrow shows who sends. */
+/**
+ * The lines between nodes that communicate. A line's style shows the link's state, and an arrow shows the direction.
+ */
 import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import type { FaultSpan } from '../model/faults.ts';
 import type { Tally } from '../model/mechanism/tallies.ts';
@@ -11,13 +13,13 @@ import { type Route, headOf, onRoute, pathOf } from './routes.ts';
 export interface Link {
   readonly from: string;
   readonly to: string;
-  /** Its classes. `vote`, `order` and `protocol` are arrows. */
+  /** The link's CSS classes. `vote`, `order` and `protocol` are drawn as arrows. */
   readonly kind: string;
   readonly isCut: boolean;
   readonly label?: string;
 }
 
-/** Between the two a partition stands; one way counts too. */
+/** Returns whether a partition, including a one-way partition, separates the two nodes. */
 export const isParted = (cuts: readonly FaultSpan[], one: readonly string[], other: readonly string[]): boolean =>
   cuts.some(({ groups }) => {
     const sideOf = (names: readonly string[]): number =>
@@ -45,7 +47,7 @@ export const linksOf = (
     return [{ ...copy, kind: 'waits', ...(state === 'waiting' && { label: text('board.linkDown') }) }];
   });
   const routed = servers.flatMap(({ name, routes = [] }) => routes.map((server) => link(name, server, 'routes')));
-  // A line stays for a lone client, whose few messages travel along it.
+  // A lone client keeps its line even when idle, since its few messages travel along it.
   const asks = clients.flatMap(({ name, server, told }) =>
     server === null || (told === null && clients.length > 1) ? [] : [link(name, server, `asks ${told ?? 'silent'}`)],
   );
@@ -55,8 +57,8 @@ export const linksOf = (
 const ASKED_MICROS = 1_500_000;
 
 /**
- * Clients of a cluster talk to several nodes: a pale line to each that they asked a moment ago, since there are many.
- * A lesson's diagram has only the last.
+ * Returns a faint line from each cluster client to every node that it has just queried. A lesson's diagram shows only
+ * the latest.
  */
 export const askedBy = (
   { board: { flights }, diagram }: BoardSource,
@@ -91,7 +93,7 @@ export const votesOf = ({ stage, name, voters }: Tally): readonly Link[] =>
 
 export const newLink = (): SVGGElement => svg('g', {}, svg('path'), svg('path', { class: 'mark' }), svg('text'));
 
-/** `isTorn`: the tear of a partition is drawn, so a link that is cut needs no cross. */
+/** Updates a link's SVG. `isTorn` means that the partition's tear line is drawn, so a cut link needs no cross. */
 export const updateLink = (group: SVGGElement, link: Link, route: Route, isTorn: boolean, labels: Labels): void => {
   const { kind, isCut, label } = link;
   const [path, mark, words] = group.children as unknown as readonly [SVGElement, SVGElement, SVGElement];

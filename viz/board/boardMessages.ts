@@ -2,7 +2,7 @@
  * The messages on the whiteboard: a dot for each, which passes beneath the cards, and a label while there are few. A
  * dot can be clicked and read.
  *
- * Always holds: a dot is on its way only while its message is. Afterwards it rests at the receiver for a moment.
+ * Invariant: a dot moves only while its message is in transit. Afterwards it rests briefly at the receiver.
  */
 import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import type { Flight } from '../model/story/flights.ts';
@@ -23,28 +23,31 @@ import { isSummarised } from '../model/mechanism/contents.ts';
 export interface Dot extends Place {
   readonly key: string;
   readonly flight: Flight;
-  /** A card covers it. */
+  /** Whether a card covers the dot. */
   readonly isHidden: boolean;
   readonly hasArrived: boolean;
-  /** A lesson speaks of it. */
+  /** Whether the current lesson step discusses the message. */
   readonly isFeatured: boolean;
-  /** It is an error, or a request from a failing client or to a node that refuses it. */
+  /** Whether the message is an error, a request from a failing client, or a request to a node that refuses it. */
   readonly isFailing: boolean;
-  /** Where its label may stand instead. */
+  /** The midpoint of the route, an alternative position for the label. */
   readonly middle: Place;
 }
 
-/** A fast message rests at its receiver for so many seconds of the viewer's time. */
+/** How long a fast message stays visible at its receiver, in real seconds. */
 const SEEN_SECONDS = 0.9;
-/** However fast the time runs, an older message would look like part of what happens now. */
+/**
+ * The longest simulated time for which a delivered message stays visible. An older message would look current at high
+ * speeds.
+ */
 const SEEN_MICROS_MAX = 500_000;
-/** A slower one can be seen on its way. */
+/** The transit time from which a message counts as slow, and can be seen travelling. */
 const SLOW_MICROS = 100_000;
 const RADIUS = 5;
 const DOTS_MAX = 60;
 const REACH = 12;
 const LABELLED_MAX = 8;
-/** With more messages in a run, labels would change faster than they can be read. */
+/** The maximum number of messages in a run that gets labels. With more, labels would change too fast to read. */
 const FLIGHTS_CALM_MAX = 300;
 const [LABEL_LENGTH_MAX, FEATURED_LENGTH_MAX] = [24, 44];
 
@@ -64,7 +67,10 @@ export interface DotRoom {
   readonly machineOf: ReadonlyMap<string, string>;
 }
 
-/** `speed`: simulated seconds in one of the viewer's. Nothing crosses a cut, or comes from or goes to a dead node. */
+/**
+ * Returns the dots visible at `now`, except those that cross a partition or involve a dead node. `speed` is in
+ * simulated seconds per real second.
+ */
 export const dotsAt = (
   { source, slow, featured, layout, routes, tallies, machineOf }: DotRoom,
   { cuts, servers, clients }: BoardState,
@@ -81,7 +87,7 @@ export const dotsAt = (
   const told = featured
     .filter(({ at }) => at > now - span)
     .map((one) => usual.find((other) => isSame(one, other)) ?? one);
-  // The newest come first, and hide the earlier ones on their link.
+  // Sort the newest messages first, so that they hide earlier messages on the same link.
   const seen = (
     told.length > 0
       ? [...new Set([...told, ...usual.filter(({ kind }) => kind !== 'vote' && kind !== 'order')])]
@@ -103,7 +109,7 @@ export const dotsAt = (
     const hasArrived = at <= now;
     if (isParted(cuts, named(from), named(to)) || resting.has(link)) return [];
     if (hasArrived) resting.add(link);
-    // It stops where it touches the card.
+    // The dot stops where it touches the receiver's card.
     const touching = Math.max(0.6, 1 - RADIUS / (3 * Math.hypot(route[3].x - route[2].x, route[3].y - route[2].y)));
     const place = onRoute(route, hasArrived ? touching : (touching * (now - sentAt)) / (at - sentAt));
     return {
@@ -120,7 +126,7 @@ export const dotsAt = (
   return dots.slice(0, DOTS_MAX);
 };
 
-/** A message of an earlier stage of the election than the tally of its sender shows. */
+/** Returns whether a message belongs to an earlier stage of the election than its sender's tally shows. */
 const isOvertaken = (flight: Flight, tallies: readonly SideTally[]): boolean => {
   const stage = tallies.find(({ side }) => side.names.includes(flight.from))?.tally.stage;
   if (flight.kind !== 'vote' || isSlow(flight)) return false;
@@ -128,13 +134,13 @@ const isOvertaken = (flight: Flight, tallies: readonly SideTally[]): boolean => 
   return stage === 'won' || stage === 'forced' || (stage === 'running' && labelOf(flight) === text('message.isDown'));
 };
 
-/** An arrow under each message that has no lasting link to travel on. */
+/** Returns an arrow for each message that has no permanent link to travel along. */
 export const arrowsOf = (dots: readonly Dot[]): readonly Link[] =>
   dots.flatMap(({ flight: { from, to, kind } }) =>
     kind === 'vote' || kind === 'order' || kind === 'protocol' ? [{ from, to, kind, isCut: false }] : [],
   );
 
-/** Protocol messages get plain words. */
+/** Returns a message's label. Protocol messages are described in plain language. */
 export const labelOf = ({ kind, text: said }: Flight): string => {
   if (said === SNAPSHOT_TEXT) return text('message.snapshot');
   if (kind !== 'vote') return said.replace(/^\[(?:message )?(.*)\]$/, '$1');
@@ -153,7 +159,7 @@ export const newDot = (): SVGGElement =>
     svg('text'),
   );
 
-/** Which dots get a label. */
+/** Returns a predicate that selects the dots that get a label. */
 export const labelledOf = (dots: readonly Dot[], source: BoardSource): ((dot: Dot) => boolean) => {
   const isBusy =
     !source.isLive && (source.board.flights.length > FLIGHTS_CALM_MAX || isSummarised(source.board.contents));
@@ -166,7 +172,7 @@ export const labelledOf = (dots: readonly Dot[], source: BoardSource): ((dot: Do
       return (
         dot === dots.find((one) => !one.isHidden && one.flight.text === flight.text && one.flight.kind === flight.kind)
       );
-    // Votes come in bursts, which are labelled once and must not take the labels of writes.
+    // Votes come in bursts. Label each burst once, so that votes do not displace the labels of writes.
     if (flight.kind === 'vote')
       return dot === votes.find((one) => !one.isHidden && labelOf(one.flight) === labelOf(flight));
     return !isBusy && dots.length - votes.length <= LABELLED_MAX;
@@ -199,7 +205,7 @@ export const updateDot = (group: SVGGElement, dot: Dot, isLabelled: boolean, lab
         ]
       : [],
     spots: [
-      // Clients stand below their servers, so the room beside their line is free.
+      // Clients are below their servers, so the space beside their line is free.
       ...(kind === 'ask' || kind === 'reply'
         ? [4, 10, -2].map((down) => ({ x: 10, y: down, anchor: 'start' }) as const)
         : []),
