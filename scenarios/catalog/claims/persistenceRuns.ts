@@ -1,11 +1,11 @@
-/** What the claims about persistence run, beside the scenarios that are there anyhow. */
+/** The scenarios that exist only to test the claims about persistence. */
 import type { Scenario, WorkloadSpec } from '../../../sim/scenario.ts';
 import { appendOnly, loneNode } from '../persistence/deployment.ts';
 import { at, client, command, kill } from '../../authoring/plan.ts';
 
 const SERVER = 'redis-main:6379';
 
-/** Keys that are set again and again: a log of that is longer than its result. */
+/** Clients that overwrite the same keys repeatedly, so that the AOF grows larger than a snapshot. */
 const rewriters: WorkloadSpec = {
   clients: ['C1', 'C2', 'C3'].map((name) =>
     client(name, 'register', { server: SERVER, operationsPerSecond: 100, keys: 300, valueBytes: 100 }),
@@ -39,7 +39,7 @@ export const loadsLog: Scenario = {
   plan: [kill(at(30_200), 'redis-main')],
 };
 
-/** By default the base of a rewritten append-only file is a snapshot. */
+/** Measures the AOF before and after a rewrite. By default, the base of a rewritten AOF is a snapshot. */
 export const logAndSnapshot: Scenario = {
   ...common,
   name: 'claims/log-and-snapshot',

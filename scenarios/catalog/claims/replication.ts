@@ -16,7 +16,7 @@ import { type SeenRun, answer, counted, field, inTurn, notesOf, promotions, seco
 const MAIN = 'redis-main';
 const REPLICAS = ['redis-replica-1', 'redis-replica-2'] as const;
 
-/** The IDs that the node's stream had, in turn, each once. */
+/** Returns the distinct replication IDs that a node had, in order. */
 const idsOf = (run: SeenRun, node: string): readonly string[] => [
   ...new Set<string>(
     notesOf(run, 'history')

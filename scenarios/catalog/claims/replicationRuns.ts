@@ -1,12 +1,12 @@
-/** What the claims about one node and about replication run, beside the scenarios that are there anyhow. */
+/** The scenarios that exist only to test the claims about a single node and about replication. */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { at, client, command, kill, partition, point, promote, start, threeClients } from '../../authoring/plan.ts';
 
 const REPLICATION = { file: 'replication.compose.yaml' } as const;
-/** The offset is moved by what the plan writes, and by nothing else. */
+/** A workload without clients, so that the plan makes the only writes. */
 const SILENT = { clients: [], probes: [] } as const;
 
-/** The Compose file of one node; nothing restarts it. */
+/** Kills the only node of a Compose deployment that has no restart policy. */
 export const oneNodeDies: Scenario = {
   name: 'claims/one-node-dies',
   teaches: 'When a single node dies, there is no replica to take over and nothing restarts it.',
@@ -18,7 +18,7 @@ export const oneNodeDies: Scenario = {
   expects: { verdicts: { 'service-restored': 'violated' }, unavailableMs: { min: 45_000 } },
 };
 
-/** A write before and one after the link to the first replica is cut, each read from both replicas. */
+/** Writes a key before and after the link to the first replica is cut, and reads it from both replicas each time. */
 export const readFromReplicas: Scenario = {
   name: 'claims/read-from-replicas',
   teaches: 'A write can be read from a replica as soon as it arrives there; a partitioned replica returns stale data.',
@@ -38,7 +38,7 @@ export const readFromReplicas: Scenario = {
   expects: { verdicts: { 'service-restored': 'holds' }, lost: { max: 0 } },
 };
 
-/** Two minutes without a primary, until an operator promotes a replica and changes the name's entry. */
+/** Leaves the deployment without a primary for two minutes, until an operator promotes a replica and updates DNS. */
 export const nobodyPromotes: Scenario = {
   name: 'claims/nobody-promotes',
   teaches:
@@ -58,7 +58,7 @@ export const nobodyPromotes: Scenario = {
   expects: { verdicts: { 'service-restored': 'holds' }, unavailableMs: { min: 119_000, max: 125_000 } },
 };
 
-/** One write, and nothing else; then the primary is restarted, as a deployment of it does. */
+/** Reads the replication offset before and after a single write, and again after the primary restarts. */
 export const offsetMoves: Scenario = {
   name: 'claims/offset-moves',
   teaches:

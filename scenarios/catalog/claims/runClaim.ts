@@ -1,4 +1,4 @@
-/** Runs a claim: its cases one after the other, each scenario and seed once. */
+/** Runs the cases of a claim in sequence. Each combination of scenario and seed runs only once. */
 import type { Sentence } from '../../../engine/core/said.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import type { Scenario } from '../../../sim/scenario.ts';
@@ -20,7 +20,7 @@ import {
 } from './claim.ts';
 import { type SeenRun, see } from './seen.ts';
 
-/** Of each cell: the whole table is `faultline quorum`. */
+/** The number of seeds for each Sentinel table cell that a claim uses. `faultline quorum` runs the whole table. */
 const CELL_SEEDS = 3;
 const CLUSTER_CELL_SEEDS = 1;
 
@@ -45,8 +45,8 @@ const runCount = ({ cases }: Claim): number => {
 const keyOf = ({ name }: Scenario, seed: number): string => `${name} ${seed}`;
 
 /**
- * `onProgress` receives the fraction of the runs that is done. Throws `ScenarioError` where a deployment file cannot be
- * used.
+ * Runs and judges a claim. `onProgress` receives the completed fraction. Throws `ScenarioError` if a deployment file
+ * cannot be used.
  */
 export const runClaim = (claim: Claim, readText: ReadText, onProgress?: (fraction: number) => void): ClaimResult => {
   const total = runCount(claim);

@@ -1,6 +1,6 @@
 /**
- * What claims look at in a run: its report, what the nodes noted and logged, what its clients heard, and what servers
- * answered to the operator's commands.
+ * Records and queries the parts of a run that claims examine: its report, instrumentation events, server logs, client
+ * operations, and the replies to the operator's commands.
  */
 import type { Note } from '../../../engine/core/notes.ts';
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
@@ -27,18 +27,18 @@ export interface SeenRun {
   readonly seed: number;
   readonly topology: Topology;
   readonly report: RunReport;
-  /** Without those of single writes, which are most. */
+  /** The run's instrumentation events, except the numerous per-write events. */
   readonly notes: readonly SeenNote[];
   readonly log: readonly SeenLine[];
   readonly operations: readonly Operation[];
 }
 
-/** One for each write, and not looked at. */
+/** The kinds of instrumentation event that are not kept: they occur for each write, and no claim uses them. */
 const LEFT_OUT: ReadonlySet<string> = new Set<Note['kind']>(['stream', 'write', 'logged', 'moved', 'mark']);
 
 /**
- * Runs the scenario and keeps what claims look at. `onProgress` receives the fraction of the run that is done. Throws
- * `ScenarioError` where it cannot be set up.
+ * Runs a scenario and records what claims examine. `onProgress` receives the completed fraction of the run. Throws
+ * `ScenarioError` if the scenario cannot be set up.
  */
 export const see = (scenario: ResolvedScenario, seed: number, onProgress: (fraction: number) => void): SeenRun => {
   const notes: SeenNote[] = [];
@@ -65,7 +65,7 @@ export const see = (scenario: ResolvedScenario, seed: number, onProgress: (fract
 
 type NoteOf<Kind extends Note['kind']> = SeenNote & { readonly note: Extract<Note, { readonly kind: Kind }> };
 
-/** The notes of a kind that `isMeant` picks. */
+/** Returns the instrumentation events of one kind that satisfy `isMeant`. */
 export const notesOf = <Kind extends Note['kind']>(
   run: SeenRun,
   kind: Kind,
@@ -76,35 +76,35 @@ export const notesOf = <Kind extends Note['kind']>(
       seen.note.kind === kind && isMeant(seen.note as Extract<Note, { readonly kind: Kind }>),
   );
 
-/** Events of sentinels by their names, `+sdown`; about the primary alone where that is asked for. */
+/** Returns the Sentinel events with the given name, such as `+sdown`. */
 export const sentinelEvents = (run: SeenRun, event: string): readonly NoteOf<'sentinel'>[] =>
   notesOf(run, 'sentinel', (note) => note.event === event);
 
-/** The same, about the primary and not about a replica. */
+/** Returns the Sentinel events with the given name that concern the primary. */
 export const primaryEvents = (run: SeenRun, event: string): readonly NoteOf<'sentinel'>[] =>
   notesOf(run, 'sentinel', (note) => note.event === event && note.detail.startsWith(`${INSTANCE_WORD.primary} `));
 
-/** Who became a primary after the start of the run, in that order. */
+/** Returns the events in which a node became a primary after `afterMs`, in order. */
 export const promotions = (run: SeenRun, afterMs: number): readonly NoteOf<'role'>[] =>
   notesOf(run, 'role', ({ role }) => role === 'primary').filter(({ atMs }) => atMs > afterMs);
 
-/** When the n-th entry of the plan took effect, from 0; past all times where it never did. */
+/** Returns the time at which the plan step at `index` took effect, or `MAX_SAFE_INTEGER` if it never did. */
 export const injectedMs = ({ report }: SeenRun, index: number): number =>
   report.strikes[index]?.atMs ?? Number.MAX_SAFE_INTEGER;
 
-/** What the target answered to the operator's command, the n-th time from 0; empty where it was never asked. */
+/** Returns the target's reply to the `nth` (zero-based) plan step that sent `command`, or '' if there was none. */
 export const answer = ({ report }: SeenRun, target: string, command: string, nth: number = 0): string =>
   report.strikes.filter(({ entry }) => entry.target === target && commandText(entry.with?.['argv']) === command)[nth]
     ?.outcome ?? '';
 
-/** A field of an answer in the form of INFO (`name:value`); empty where it is not there. */
+/** Returns a field of an INFO-style reply (`name:value`), or '' if it is missing. */
 export const field = (info: string, name: string): string =>
   info
     .split(/\r?\n/)
     .find((line) => line.startsWith(`${name}:`))
     ?.slice(name.length + 1) ?? '';
 
-/** A field of a list of names and values, as SENTINEL MASTER answers; empty where it is not there. */
+/** Returns the value that follows `name` in a flat list of names and values, such as a SENTINEL MASTER reply. */
 export const listed = (answered: string, name: string): string => {
   const words = answered.split(' ');
   return words[words.indexOf(name) + 1] ?? '';
@@ -113,7 +113,7 @@ export const listed = (answered: string, name: string): string => {
 export const nodeOf = ({ report }: SeenRun, name: string): NodeReport | undefined =>
   report.nodes.find((node) => node.name === name);
 
-/** The process at this `host:port`; the place itself where there is none. */
+/** Returns the name of the process at a `host:port`, or that address itself if no process is there. */
 export const processAt = ({ topology }: SeenRun, place: string | null): string => {
   const [host, port] = (place ?? '').split(':');
   const machine = topology.machines.find(({ address, name }) => address === host || name === host);
@@ -123,7 +123,7 @@ export const processAt = ({ topology }: SeenRun, place: string | null): string =
   return found?.name ?? place ?? 'nobody';
 };
 
-/** For how long nothing could be written from this zone, in ms. */
+/** Returns the total time in which clients in `zone` could not write, in ms. */
 export const outageOf = ({ report }: SeenRun, zone: string): number =>
   lengthWithin(
     report.outcome?.availability.groups.find(({ name }) => name === zone)?.outages ?? [],
@@ -131,24 +131,24 @@ export const outageOf = ({ report }: SeenRun, zone: string): number =>
     report.virtualMs,
   );
 
-/** Failovers that came to a new primary whom clients were told of. */
+/** Counts the failovers that got as far as announcing a new primary to clients. */
 export const switches = ({ report }: SeenRun): number =>
   (report.failovers ?? []).filter(({ switchedMs }) => switchedMs !== null).length;
 
 export const seconds = (ms: number): Said => said`${msAsSeconds(ms, 1)} s`;
 
-/** The one where there is one: other languages count in a way of their own. */
+/** Chooses the singular or plural message. Both are whole messages, because languages form plurals differently. */
 export const counted = (count: number, one: Said, several: Said): Said => (count === 1 ? one : several);
 
-/** As which a node ended. */
+/** Returns a node's role at the end of the run. */
 export const roleOf = (run: SeenRun, name: string): Said =>
   nodeOf(run, name)?.role === 'primary' ? said`primary` : said`replica`;
 
-/** One behind the other. */
+/** Joins sentences with semicolons. */
 export const inSeries = (sentences: readonly Sentence[]): Sentence =>
   sentences.reduce<Sentence>((before, next) => (before === '' ? next : said`${before}; ${next}`), '');
 
-/** The figures of several seeds in a line: `3, 0 and 12`. */
+/** Formats values as a list, such as `3, 0 and 12`. */
 export const inTurn = (values: readonly (string | number)[]): Sentence => {
   const [before = '', last = ''] = values.slice(-2);
   if (values.length < 3) return values.length < 2 ? values.join('') : said`${before} and ${last}`;

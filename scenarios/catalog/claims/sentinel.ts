@@ -1,6 +1,6 @@
 /**
- * The claims about Sentinel: what it watches, when it acts, and whom it promotes. Those about counting are in
- * `sentinelCounting.ts`.
+ * The claims about what Sentinel monitors, when it acts, and which replica it promotes. Claims about the number of
+ * sentinels are in `sentinelCounting.ts`.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { SENTINEL_EVENT, SENTINEL_FIELD } from '../../../sim/wireWords.ts';
@@ -42,7 +42,7 @@ const MAIN = 'redis-main';
 const WHERE = ASK_ADDRESS.join(' ');
 const WATCHED = ASK_PRIMARY.join(' ');
 
-/** Who was promoted in the run's last failover that was completed. */
+/** Returns the name of the replica promoted by the run's last completed failover. */
 const promoted = (run: SeenRun): string => {
   const last = (run.report.failovers ?? []).findLast(({ switchedMs }) => switchedMs !== null);
   return last !== undefined && 'sentinel' in last ? processAt(run, last.chosen) : 'nobody';

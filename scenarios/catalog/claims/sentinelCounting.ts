@@ -1,4 +1,4 @@
-/** The claims about how many sentinels it takes: quorum, majority, and how many may fail. */
+/** The claims about the number of sentinels needed: quorum, majority, and how many may fail. */
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { DOCUMENT_ROWS, type QuorumCell } from '../quorum/cells.ts';
 import { type QuorumRow, quorumReport } from '../quorum/table.ts';
@@ -9,7 +9,7 @@ import { counted, inSeries, nodeOf, promotions, seconds, injectedMs, switches } 
 
 const cell = (sentinels: number, quorum: number, failed: number): QuorumCell => ({ sentinels, quorum, failed });
 
-/** How far the failover of one cell got. */
+/** Describes how far the failover got in one row of the quorum table. */
 const told = (row: QuorumRow): Said => {
   const odown = row.odown ? said`ODOWN was reached` : said`ODOWN was not reached`;
   const primary = row.failover
@@ -20,7 +20,7 @@ const told = (row: QuorumRow): Said => {
 
 const tell = (rows: readonly QuorumRow[]): Sentence => inSeries(rows.map(told));
 
-/** Of five sentinels, each quorum with as many dead as a majority allows, and one more. */
+/** Cases for five sentinels: each quorum with two dead sentinels, which leaves a majority, and with three. */
 const OF_FIVE: readonly QuorumCell[] = [1, 2, 3, 4, 5].flatMap((quorum) => [cell(5, quorum, 2), cell(5, quorum, 3)]);
 
 const everyFailure = ({

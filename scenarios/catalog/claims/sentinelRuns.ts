@@ -1,4 +1,4 @@
-/** What the claims about Sentinel run, beside the scenarios that are there anyhow. */
+/** The scenarios that exist only to test the claims about Sentinel. */
 import { SENTINEL_COMMAND } from '../../../sim/wireWords.ts';
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
@@ -7,7 +7,7 @@ import { at, boot, command, follow, kill, partition, power } from '../../authori
 import { COMPOSE, PERSISTED, clientsOf, composeClients, watched } from '../sentinel/deployment.ts';
 import { PRIMARY_NAME } from '../../authoring/topologies.ts';
 
-/** What clients ask a sentinel, and what an operator does. */
+/** The command with which clients ask a sentinel for the primary's address. */
 export const ASK_ADDRESS: readonly string[] = ['SENTINEL', SENTINEL_COMMAND.primaryAddress, PRIMARY_NAME];
 export const ASK_PRIMARY: readonly string[] = ['SENTINEL', SENTINEL_COMMAND.primary, PRIMARY_NAME];
 
@@ -16,7 +16,7 @@ const withProcesses = (topology: Topology, change: (process: ProcessSpec) => Pro
   processes: topology.processes.map(change),
 });
 
-/** Clients listen to the news of the sentinels, and ask them. */
+/** A failover with clients that both query the sentinels and subscribe to their announcements. */
 export const sentinelDuties: Scenario = {
   name: 'claims/sentinel-duties',
   teaches:
@@ -33,7 +33,7 @@ export const sentinelDuties: Scenario = {
   expects: { verdicts: { 'service-restored': 'holds' }, failovers: { min: 1, max: 1 }, lost: { max: 0 } },
 };
 
-/** n3 is a replica of n2, and n2 must not be promoted. */
+/** A deployment in which n2 must not be promoted. The scenarios below chain n3 behind n2. */
 const twoLevels = watched({
   replicas: 2,
   sentinels: 3,
@@ -79,7 +79,7 @@ export const secondLevelKnown: Scenario = {
 
 const apart = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
 
-/** The sentinels move to the primary's machine, each to a port of its own. */
+/** A deployment with all sentinels on the primary's machine, each on its own port. */
 const together = withProcesses(apart, (process) => {
   if (process.kind !== 'sentinel') return process;
   const port = SENTINEL_PORT + Number(process.name.slice(1)) - 1;
@@ -106,7 +106,7 @@ const askKnown: readonly PlanEntry[] = ['s1', 's2', 's3'].map((sentinel) =>
   command(at(20_000), sentinel, ...ASK_PRIMARY),
 );
 
-/** The sentinels reach the data nodes and not each other, from the start on. */
+/** From the start of the run, the sentinels can reach the data nodes but not each other. */
 export const sentinelsMeet: Scenario = {
   name: 'claims/sentinels-meet',
   teaches:
@@ -139,7 +139,7 @@ export const sentinelsWithoutPubSub: Scenario = {
   expects: { verdicts: { 'service-restored': 'violated' }, failovers: { max: 0 } },
 };
 
-/** s1 loses the data nodes, and keeps the other sentinels. */
+/** s1 is partitioned from the data nodes, but can still reach the other sentinels. */
 export const sdownAlone: Scenario = {
   name: 'claims/sdown-alone',
   teaches: 'A single sentinel that cannot reach the primary marks it SDOWN, and nothing else happens.',
@@ -167,7 +167,7 @@ const infoRefused = watched({
   ),
 });
 
-/** The primary answers PING, and each INFO with an error. */
+/** The primary replies normally to the sentinels' PING, but returns an error for every INFO. */
 export const infoUnanswered: Scenario = {
   name: 'claims/info-unanswered',
   teaches: 'A failed INFO never causes SDOWN: only PING counts.',

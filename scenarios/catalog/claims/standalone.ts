@@ -1,4 +1,4 @@
-/** The claim about one node alone. */
+/** The claim about a standalone node. */
 import { said } from '../../../engine/core/said.ts';
 import { INFO_REPLICATION } from '../../../sim/wireWords.ts';
 import type { Claim } from './claim.ts';

@@ -1,4 +1,4 @@
-/** Drawn faults and actions on a cluster of three primaries with a replica each, in three zones. */
+/** Random faults and actions on a cluster of three primaries with a replica each, in three zones. */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { CHAOS } from '../../authoring/chaos.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';

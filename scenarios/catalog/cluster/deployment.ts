@@ -1,7 +1,6 @@
 /**
- * What the scenarios of Cluster are deployed on: three primaries with a replica each, on machines of their own, made a
- * cluster as redis-cli does it; and the clients that go with them: four that write to many keys, so that each range of
- * slots has its share, and a probe for each range.
+ * The deployment that the Cluster scenarios share: three primaries with a replica each, on separate machines, joined as
+ * by redis-cli. Four clients write to keys in every slot range, and each range has an availability probe.
  */
 import { clusterClients } from '../../../sim/client/usualClients.ts';
 import type { Expectations, WorkloadSpec } from '../../../sim/scenario.ts';
@@ -10,13 +9,13 @@ import { type ClusterPlan, clusterTopology } from '../../authoring/topologies.ts
 
 export { clusterClients, clusterLocator } from '../../../sim/client/usualClients.ts';
 
-/** Many clusters run with 5 s; 15 s is Redis's own default. */
+/** The `cluster-node-timeout` of the scenarios. Many clusters use 5 s; Redis's default is 15 s. */
 export const NODE_TIMEOUT_MS = 5000;
 
-/** First snapshots without the five seconds that replicas are waited for: nothing here is about those. */
+/** Starts full syncs without the default 5 s wait for more replicas, which is irrelevant to these scenarios. */
 const PROMPT: readonly (readonly string[])[] = [['repl-diskless-sync-delay', '0']];
 
-/** Three primaries, `n1` to `n3`, and their replicas: `n5` follows `n1`, `n6` follows `n2`, `n4` follows `n3`. */
+/** Builds a cluster with the primaries `n1`, `n2` and `n3`, whose replicas are `n5`, `n6` and `n4` respectively. */
 export const threeAndThree = (plan: Partial<ClusterPlan> = {}): Topology =>
   clusterTopology({
     primaries: 3,
@@ -26,10 +25,10 @@ export const threeAndThree = (plan: Partial<ClusterPlan> = {}): Topology =>
     directives: [...PROMPT, ...(plan.directives ?? [])],
   });
 
-/** A hash tag whose slot belongs to the first primary, and that slot. */
+/** A hash tag that maps to `MOVED_SLOT`, a slot of the first primary. */
 export const MOVED_TAG = '3';
 export const MOVED_SLOT = 1584;
-/** Of each of the two clients that write to it. */
+/** The number of keys of each of the two clients that write to `MOVED_SLOT`. */
 const KEYS_OF_SLOT = 8;
 
 /** As `clusterClients`, but `C3` and `C4` have all their keys in one slot of the first primary. */
@@ -41,5 +40,5 @@ export const slotClients = (topology: Topology): WorkloadSpec => {
   };
 };
 
-/** What moves of slots leave behind, where some were made. */
+/** The expected verdicts for a scenario that migrates slots. */
 export const movesHold: Expectations['verdicts'] = { 'no-key-lost-or-doubled': 'holds', 'redirects-bounded': 'holds' };

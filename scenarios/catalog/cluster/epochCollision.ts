@@ -1,8 +1,8 @@
 /**
- * Two replicas that cannot hear each other take over by hand in one instant. A takeover asks nobody, so both give
- * themselves the same configuration epoch. As soon as they hear of each other, the one with the smaller node ID takes
- * the next epoch: in the end all are unique again. What the replaced primaries acknowledged until they heard of it is
- * lost: a takeover does not wait for them, as a manual failover does.
+ * Two replicas that cannot reach each other get CLUSTER FAILOVER TAKEOVER simultaneously. A takeover needs no votes, so
+ * both take the same config epoch. Once they are in contact, the node with the smaller ID moves to the next epoch,
+ * which makes all epochs unique again. Writes that the old primaries acknowledge before they learn of the takeover are
+ * lost: unlike a manual failover, a takeover does not wait for them.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { slotsChangeHands } from '../../authoring/expectations.ts';
@@ -12,8 +12,8 @@ import { clusterClients, threeAndThree } from './deployment.ts';
 const CUT_AT_MS = 19_950;
 const CUT_MS = 100;
 /**
- * `n4` follows `n3`, `n5` follows `n1`. `n6` would not do: its own epoch is the greatest already, so it would take
- * none.
+ * The time at which the replicas `n4` and `n5` take over from `n3` and `n1`. `n6` would not collide: it already has the
+ * greatest epoch, so it would not take a new one.
  */
 const TAKEOVER_MS = 20_000;
 
@@ -31,6 +31,6 @@ export const epochCollision: Scenario = {
   ],
   durationMs: 40_000,
   settlingMs: 20_000,
-  // Measured over 20 seeds: none or one write lost, and no pause that a probe would notice.
+  // Measured over 20 seeds: at most one write lost, and no outage that an availability probe detects.
   expects: { verdicts: slotsChangeHands, lost: { max: 6 }, unavailableMs: { max: 1000 } },
 };

@@ -1,6 +1,7 @@
 /**
- * Fifty primaries with a replica each: a node's gossip is about ten others, and still all hear of each other, of a dead
- * primary and of who replaced it. There are many more voters, and it takes no more time than with three.
+ * A cluster of fifty primaries with a replica each. Each gossip message covers only ten nodes, yet every node learns of
+ * all others, of a dead primary and of its replacement. The election has many more voters, but takes no longer than
+ * with three primaries.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { rangeKeys } from '../../../sim/topology/clusterSetup.ts';
@@ -17,7 +18,7 @@ export const hundredNodes: Scenario = {
   name: 'cluster/hundred-nodes',
   teaches: 'A 100-node cluster replaces a dead primary as fast as a 6-node one: gossip informs every node.',
   topology,
-  // A probe for each range would be more work than the cluster.
+  // Only one slot range is probed: a probe for each would cost more to simulate than the cluster.
   workload: {
     clients: [client('C1', 'setAdd', { ...locator, keys: 100 }), client('C2', 'register', { ...locator, keys: 100 })],
     probes: [{ name: 'P1', zone: 'zone-a', key: `probe:${firstRange}`, ...locator }],
@@ -25,6 +26,6 @@ export const hundredNodes: Scenario = {
   plan: [kill(at(15_000), 'n1')],
   durationMs: 26_000,
   settlingMs: 4000,
-  // Measured over 20 seeds: nothing lost, 7.6 to 8.7 s, as with three primaries.
+  // Measured over 20 seeds: no writes lost, and unavailable for 7.6 to 8.7 s, as with three primaries.
   expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 5500, max: 11_000 } },
 };

@@ -1,13 +1,13 @@
 /**
- * A primary is back after a second, with all of its data on its disk. While it loads them nobody can connect to its
- * bus, so to the others it is as dead as before, and its replica is elected.
+ * A primary restarts after a second, with all its data on disk. Its cluster bus accepts no connections while it loads,
+ * so the other nodes still see it as down, and its replica is elected.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, command, kill, start } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';
 
-/** Stands for a large data set: n1 has a few keys, and each takes so long. */
+/** The time that n1 takes to load each of its few keys, which mimics a large dataset. */
 const LOAD_MICROS_EACH = '700000';
 
 const topology = threeAndThree({

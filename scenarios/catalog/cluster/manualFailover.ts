@@ -1,6 +1,6 @@
 /**
- * CLUSTER FAILOVER with everything in good order: the primary pauses its writers, the replica catches up with it and is
- * elected by the other primaries. The paused writes are redirected; none that was acknowledged is lost.
+ * CLUSTER FAILOVER in a healthy cluster: the primary pauses writes, and the replica catches up and is elected by the
+ * other primaries. The paused writes are redirected, and no acknowledged write is lost.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -18,6 +18,6 @@ export const clusterManualFailover: Scenario = {
   plan: [command(at(20_000), 'n5', 'CLUSTER', 'FAILOVER')],
   durationMs: 35_000,
   settlingMs: 20_000,
-  // Measured over 20 seeds: nothing lost, and no pause that a probe would notice.
+  // Measured over 20 seeds: no writes lost, and no outage that an availability probe detects.
   expects: { verdicts: clusterHolds, lost: { max: 0 }, unavailableMs: { max: 1000 } },
 };

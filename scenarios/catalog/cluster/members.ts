@@ -1,14 +1,14 @@
 /**
- * Nodes that come and go under traffic. A new node has no slots: it serves nobody until some are moved to it. One that
- * leaves must have none; then every other node is told to forget it, within the minute for which a forgotten node is
- * not let in again.
+ * Adds and removes cluster nodes under load. A new node serves no keys until slots are moved to it. A node must have no
+ * slots before it leaves. Every other node must then get CLUSTER FORGET within the minute for which a forgotten node is
+ * banned.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { slotsChangeHands } from '../../authoring/expectations.ts';
 import { addNode, at, moveSlots, removeNode } from '../../authoring/plan.ts';
 import { movesHold, slotClients, threeAndThree } from './deployment.ts';
 
-/** `n7` and `n8` stand alone at first. */
+/** The spare nodes `n7` and `n8` start outside the cluster. */
 const topology = threeAndThree({ spares: 2 });
 const SLOTS = '1550-1650';
 
@@ -24,7 +24,7 @@ export const addingANode: Scenario = {
   ],
   durationMs: 40_000,
   settlingMs: 15_000,
-  // Measured over 50 seeds: no probe noticed anything.
+  // Measured over 50 seeds: no availability probe detected an outage.
   expects: { verdicts: { ...slotsChangeHands, ...movesHold }, lost: { max: 0 }, unavailableMs: { max: 500 } },
 };
 
@@ -42,6 +42,6 @@ export const removingANode: Scenario = {
   ],
   durationMs: 42_000,
   settlingMs: 15_000,
-  // Measured over 50 seeds: no probe noticed anything.
+  // Measured over 50 seeds: no availability probe detected an outage.
   expects: { verdicts: { ...slotsChangeHands, ...movesHold }, lost: { max: 0 }, unavailableMs: { max: 500 } },
 };

@@ -1,8 +1,8 @@
 /**
- * A primary is parted from all other nodes, together with half of the clients. For a node timeout it goes on accepting
- * their writes; then it misses the majority and refuses. By that time, or soon after, its replica has been elected on
- * the other side. When the partition heals it learns of that and becomes its replica's replica; what it had accepted
- * alone is gone.
+ * A primary and half of the clients are partitioned from all other nodes. The primary accepts their writes for one node
+ * timeout, then rejects them because it cannot reach a majority. At about that time, its replica is elected on the
+ * other side. When the partition heals, the old primary becomes a replica of the new one, and the writes that it
+ * accepted in isolation are lost.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -12,7 +12,7 @@ import { clusterClients, threeAndThree } from './deployment.ts';
 const PARTITION_AT_MS = 20_000;
 const PARTITION_MS = 30_000;
 
-/** `n1` stands alone. */
+/** `n1` is the only node in the minority zone. */
 const topology = threeAndThree({ zones: ['minority', ...Array.from({ length: 5 }, () => 'majority')] });
 
 /** The probes of a zone, one for each range of slots. */
@@ -38,7 +38,7 @@ export const minorityPartition: Scenario = {
   settlingMs: 20_000,
   expects: {
     verdicts: { ...clusterHolds, 'minority-stops-writes': 'holds' },
-    // Measured over 30 seeds: 38 to 49, a third of what two clients write in the node timeout and a half.
+    // Measured over 30 seeds: 38 to 49 writes, a third of what two clients write in 1.5 node timeouts.
     lost: { min: 20, max: 70 },
     // Measured on the side of the majority: 7.0 to 10.0 s.
     unavailableMs: { min: 5500, max: 12_000 },

@@ -1,7 +1,7 @@
 /**
- * Slots move from n1 to n2 while n3 cannot hear either; then n1 gets an epoch that is newer than that of n2. Afterwards
- * n3 hears n1 first, which does not claim the moved slots any more. When n2 dies, its replica needs the vote of n3, and
- * gets it only if n3 knows by then whose the slots are.
+ * Slots move from n1 to n2 while n3 is partitioned from both; then n1 gets a newer epoch than n2. n3 reconnects first
+ * to n1, which no longer claims the moved slots. When n2 dies, its replica needs n3's vote, and gets it only if n3 has
+ * learnt the slots' new owner by then.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -16,7 +16,7 @@ export const movesMissed: Scenario = {
   topology,
   workload: slotClients(topology),
   plan: [
-    // Shorter than the node timeout: nobody is found to be down.
+    // The partitions are shorter than the node timeout, so no node is marked as failed.
     partition(at(15_000), [['n3'], ['n1']], 3000),
     partition(at(15_000), [['n3'], ['n2']], 4500),
     moveSlots(at(15_100), 'n1', 'n2', '1580-1589'),

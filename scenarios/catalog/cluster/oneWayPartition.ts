@@ -1,7 +1,7 @@
 /**
- * What one primary sends to another is lost on the way; the other direction works, and so do all other links. Each of
- * the two hears no answers and holds the other to be failing. Gossip tells that to everybody, and nobody agrees: it
- * takes a majority of the primaries to fail one, so there is no failover, and all slots are served.
+ * Traffic from one primary to another is dropped; the opposite direction and all other links work. Neither gets
+ * replies, so each marks the other PFAIL and gossips that. FAIL needs a majority of the primaries, and no other node
+ * agrees, so there is no failover and all slots stay available.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterUnelected } from '../../authoring/expectations.ts';
@@ -22,6 +22,6 @@ export const oneWayPartition: Scenario = {
   plan: [partitionOneWay(at(CUT_AT_MS), ['n1'], ['n2'], CUT_MS)],
   durationMs: 60_000,
   settlingMs: 20_000,
-  // Measured over 20 seeds: nothing lost, no pause.
+  // Measured over 20 seeds: no writes lost, and no outage.
   expects: { verdicts: clusterUnelected, lost: { max: 0 }, unavailableMs: { max: 1000 } },
 };

@@ -1,6 +1,6 @@
 /**
- * One primary of three dies that has no replica. With `cluster-require-full-coverage no` the other two go on serving
- * their own slots: only a third of the keys has to wait until it is back. By default all of them would.
+ * One of three primaries dies, and has no replica. With `cluster-require-full-coverage no`, the other two keep serving
+ * their slots, so only a third of the keys is unavailable until it returns. By default, all keys would be.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterUnelected } from '../../authoring/expectations.ts';
@@ -21,8 +21,8 @@ const topology = threeAndThree({
 const workload = clusterClients(topology);
 
 /**
- * Each probe stands in a zone of its own: what counts is the zone that was served best, which is one of the other two
- * ranges.
+ * Each availability probe has its own zone, so `unavailableMs`, which takes the least affected zone, measures a
+ * surviving slot range.
  */
 export const partialCoverage: Scenario = {
   name: 'cluster/partial-coverage',
@@ -32,7 +32,7 @@ export const partialCoverage: Scenario = {
   plan: [kill(at(KILLED_MS), 'n1'), start(at(BACK_MS), 'n1')],
   durationMs: 60_000,
   settlingMs: 20_000,
-  // Measured over 20 seeds: nothing lost, no pause at all in the other two ranges; 27.1 s in the dead one.
+  // Measured over 20 seeds: no writes lost; 27.1 s of downtime in the dead primary's slot range, none in the others.
   expects: {
     verdicts: { ...clusterUnelected, 'history-prefix': 'not exercised', 'equal-offset-equal-data': 'not exercised' },
     lost: { max: 0 },

@@ -1,12 +1,11 @@
 /**
- * All primaries stand in one zone and all replicas in another. When the first zone loses its power, every write is on a
- * replica that lives, and none of them can be elected: only primaries vote. It stays so until the power is back, and
- * then the primaries come back as such, with what their disks had: the last second before the loss was on the replicas
- * alone, and is thrown away.
+ * All primaries are in one zone and all replicas in another. When the first zone loses power, every write survives on a
+ * replica, but no replica can be elected, because only primaries vote. When power returns, the primaries restart in
+ * their old role with the data on their disks. The last second of writes was only on the replicas, and is discarded.
  *
- * The operator's way out is CLUSTER FAILOVER TAKEOVER: a replica takes its primary's slots without any vote. Two of
- * these make a majority of three again, which finds the third primary to have failed and elects its replica as usual.
- * Nothing is lost, and the old primaries follow when they are back.
+ * An operator can recover with CLUSTER FAILOVER TAKEOVER, which gives a replica its primary's slots without a vote. Two
+ * takeovers restore a majority, which marks the third primary as failed and elects its replica as usual. No write is
+ * lost, and the old primaries rejoin as replicas.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds, clusterUnelected } from '../../authoring/expectations.ts';
@@ -16,11 +15,11 @@ import { clusterClients, threeAndThree } from './deployment.ts';
 const FAULT_MS = 20_000;
 const TAKEOVER_MS = 40_000;
 const BACK_MS = 55_000;
-/** Each takes the next epoch when it has heard of the one before. */
+/** The interval between the takeovers, so that the second replica sees the first one's epoch and takes the next. */
 const BETWEEN_MS = 1000;
 
 const PRIMARIES = ['n1', 'n2', 'n3'] as const;
-/** Two of the three replicas: those of `n1` and `n2`. */
+/** The replicas that take over, from `n1` and `n2`. */
 const TAKERS = ['n5', 'n6'] as const;
 
 const topology = threeAndThree({
@@ -44,9 +43,8 @@ export const primariesInOneZone: Scenario = {
   teaches:
     'Replicas cannot vote: with all primaries in one zone, a power loss there takes the cluster down and loses a second of writes.',
   plan: [...zoneLost, ...zoneBack],
-  // Measured over 20 seeds: 11 to 39 lost, forty are written in a second; 37.1 s: the 35 s until the power is back, and
-  // 2 s in
-  // which a started primary waits for news of having been replaced.
+  // Measured over 20 seeds: 11 to 39 writes lost, at 40 writes a second. Unavailable for 37.1 s: 35 s without power,
+  // and 2 s in which a restarted primary waits to learn whether it was replaced.
   expects: { verdicts: clusterUnelected, lost: { min: 1, max: 60 }, unavailableMs: { min: 36_000, max: 42_000 } },
 };
 
@@ -62,8 +60,7 @@ export const takeoverByHand: Scenario = {
     ),
     ...zoneBack,
   ],
-  // Measured over 20 seeds: nothing lost, 25.9 to 26.0 s: 21 s until the second takeover, and 5 s that a primary waits
-  // after it
-  // was in a minority.
+  // Measured over 20 seeds: no writes lost. Unavailable for 25.9 to 26.0 s: 21 s until the second takeover, and the 5 s
+  // that a primary waits after being in a minority.
   expects: { verdicts: clusterHolds, lost: { max: 0 }, unavailableMs: { min: 20_000, max: 30_000 } },
 };

@@ -1,4 +1,4 @@
-/** One primary of three dies: a majority is left to find that out, and to elect its replica. */
+/** One of three primaries dies. The remaining majority detects the failure and elects its replica. */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { at, kill } from '../../authoring/plan.ts';
@@ -15,6 +15,6 @@ export const primaryKilled: Scenario = {
   plan: [kill(at(20_000), 'n1')],
   durationMs: 45_000,
   settlingMs: 20_000,
-  // Measured over 30 seeds: nothing lost (what a dying process had sent still arrives), 6.8 to 9.3 s.
+  // Measured over 30 seeds: no writes lost (data sent before the kill still arrives), unavailable for 6.8 to 9.3 s.
   expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 5500, max: 11_000 } },
 };

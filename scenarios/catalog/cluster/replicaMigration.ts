@@ -1,7 +1,7 @@
 /**
- * A primary loses both of its replicas, while the others have two each. One of theirs moves to it by itself: when the
- * orphan dies half a minute later, that one is elected, and its slots are served on. With
- * `cluster-allow-replica-migration no` they would be gone with it.
+ * A primary loses both its replicas, while the other primaries have two each. One of their replicas migrates to the
+ * orphaned primary automatically, and is elected when that primary dies 30 s later. With
+ * `cluster-allow-replica-migration no`, its slots would stay unavailable.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -11,7 +11,7 @@ import { clusterClients, threeAndThree } from './deployment.ts';
 const ORPHANED_MS = 20_000;
 const KILLED_MS = 50_000;
 
-/** `n7` and `n8` follow `n2`. */
+/** `n7` and `n8` are the replicas of `n2`. */
 const topology = threeAndThree({ replicasEach: 2 });
 
 export const replicaMigration: Scenario = {
@@ -23,6 +23,6 @@ export const replicaMigration: Scenario = {
   plan: [kill(at(ORPHANED_MS), 'n7'), kill(at(ORPHANED_MS), 'n8'), kill(at(KILLED_MS), 'n2')],
   durationMs: 75_000,
   settlingMs: 20_000,
-  // Measured over 20 seeds: nothing lost, at most 9.9 s: one election.
+  // Measured over 20 seeds: no writes lost, and unavailable for at most 9.9 s, the time of one election.
   expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 5500, max: 12_000 } },
 };

@@ -1,9 +1,8 @@
 /**
- * Slots with everything in them go from one primary to another while clients write. Each key is somewhere at every
- * moment: who asks the source for one that has left is sent on by ASK, and by MOVED when the whole slot has. No client
- * loses anything.
+ * Slots migrate from one primary to another while clients write. Every key stays reachable: the source replies ASK for
+ * a key that has moved, and MOVED once the whole slot has. No write is lost.
  *
- * One of the slots holds all keys of two clients, and its keys go one by one.
+ * One of the slots holds all the keys of two clients, and those keys are migrated one at a time.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { slotsChangeHands } from '../../authoring/expectations.ts';
@@ -21,6 +20,6 @@ export const resharding: Scenario = {
   plan: [moveSlots(at(15_000), 'n1', 'n2', '1500-1650', { perMigrate: 1, pauseMs: 5 })],
   durationMs: 35_000,
   settlingMs: 15_000,
-  // Measured over 50 seeds: no probe noticed anything.
+  // Measured over 50 seeds: no availability probe detected an outage.
   expects: { verdicts: { ...slotsChangeHands, ...movesHold }, lost: { max: 0 }, unavailableMs: { max: 500 } },
 };

@@ -1,9 +1,9 @@
 /**
- * One slot is moved, and somebody dies in the middle: the node that gives it, the node that gets it, or the redis-cli
- * that moves it; behind each step of the move. A dead node's replica takes over, and knows nothing of the move. Later
- * the operator starts the dead node again and has redis-cli close what is open (`--cluster fix`).
+ * Scenarios that interrupt a slot migration after each of its steps, by killing the source, the target or redis-cli. A
+ * dead node's replica takes over without the migration state. Later the operator restarts the dead node and closes the
+ * open slot with `redis-cli --cluster fix`.
  *
- * The slot holds all keys of two clients, so that it takes several MIGRATEs; the others write everywhere.
+ * The slot holds all the keys of two clients, so moving it takes several MIGRATEs. Other clients write to all shards.
  */
 import type { Bounds, Expectations, PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds, slotsChangeHands } from '../../authoring/expectations.ts';
@@ -11,12 +11,12 @@ import { afterStep, at, fixSlots, kill, moveSlots, start } from '../../authoring
 import { MOVED_SLOT, movesHold, slotClients, threeAndThree } from './deployment.ts';
 
 const MOVE_AT_MS = 15_000;
-/** Between two steps of the move; the fault falls in the middle. */
+/** The pause between two steps of the migration. The fault is injected halfway through it. */
 const PAUSE_MS = 600;
 const FAULT_AFTER_MS = 300;
 const START_AT_MS = 40_000;
 const FIX_AT_MS = 45_000;
-/** Of the keys in the slot, so that it takes four MIGRATEs. */
+/** The number of keys per MIGRATE, chosen so that the slot takes four MIGRATEs. */
 const PER_MIGRATE = 4;
 
 const topology = threeAndThree();
@@ -27,37 +27,37 @@ const NAME_OF: Readonly<Record<Victim, string>> = { source: 'n1', target: 'n2', 
 
 interface Crash {
   readonly victim: Victim;
-  /** The step behind which it dies, as `sim/client/cluster/resharder.ts` calls it. */
+  /** The migration step after which the victim is killed, as named in `sim/client/cluster/resharder.ts`. */
   readonly step: 'importing' | 'migrating' | 'keys' | 'empty' | 'target' | 'source';
   readonly teaches: string;
   readonly lost: Bounds;
-  /** Of the slot that moves: the probe of the first range writes there. */
+  /** The expected outage of the migrating slot, to which the first range's availability probe writes. */
   readonly unavailableMs: Bounds;
-  /** Of the most affected slots, where that is longer. */
+  /** The expected downtime of the most affected slots, if it is longer than `unavailableMs`. */
   readonly downtimeMs?: Bounds;
   readonly verdicts?: Expectations['verdicts'];
 }
 
 const NOTHING: Bounds = { max: 0 };
 /**
- * A replica is elected; with the slot somewhere else all are down for a moment only, until the dead node's others are
- * served again.
+ * The outage while a replica is elected. If the migrating slot is on a surviving node, `MOMENT` applies instead: the
+ * whole cluster is down only briefly, until the dead node's other slots are served again.
  */
 const ELECTION: Bounds = { min: 5500, max: 11_500 };
 const MOMENT: Bounds = { max: 2000 };
 const UNNOTICED: Bounds = { max: 500 };
-/** Until the dead node is started again. */
+/** An outage that lasts until the dead node is restarted. */
 const UNTIL_THE_START: Bounds = { min: 17_000, max: 26_000 };
 
-/** Nobody had any key to give, or to look for. */
+/** The expected verdicts when no key was migrated, so no client was redirected to find one. */
 const NO_KEY_MOVED: Expectations['verdicts'] = {
   'no-key-lost-or-doubled': 'not exercised',
   'redirects-bounded': 'not exercised',
 };
-/** The source sends clients on to a node that sends them back, until the slot is fixed. */
+/** The expected verdicts when the source and another node redirect clients to each other until the slot is fixed. */
 const IN_A_CIRCLE: Expectations['verdicts'] = { 'no-key-lost-or-doubled': 'holds', 'redirects-bounded': 'violated' };
 
-/** Bounds and verdicts were measured over 50 seeds each, and those of `downtimeMs` over 8. */
+/** The crash cases. Their bounds and verdicts were measured over 50 seeds each, and `downtimeMs` over 8. */
 const CRASHES: readonly Crash[] = [
   {
     victim: 'source',
@@ -80,7 +80,7 @@ const CRASHES: readonly Crash[] = [
       'If the source dies before the first key moves, the migration state is lost; the importing node stays down until the source returns.',
   },
   {
-    // 111 to 140: all that the moved half of the keys had held, since its writers began them anew at the promoted
+    // Measured: 111 to 140 writes lost, the contents of all moved keys, as clients recreate them on the promoted
     // replica.
     victim: 'source',
     step: 'keys',
@@ -135,8 +135,8 @@ const CRASHES: readonly Crash[] = [
       'The target dies after both sides have opened the slot: the source still has all the keys and keeps serving them.',
   },
   {
-    // In three runs of four the promoted target is made the owner; in the others a client had begun a key anew in
-    // between: 18 to 36.
+    // In 3 of 4 runs the target's replica becomes the owner. Otherwise a client recreated a key first: 18 to 36 writes
+    // lost.
     victim: 'target',
     step: 'keys',
     lost: { max: 80 },
@@ -187,7 +187,7 @@ const CRASHES: readonly Crash[] = [
       'redis-cli dies before the first key moves: --cluster fix finds one migrating and one importing node, and completes the migration.',
   },
   {
-    // In three runs of four nothing; in the others up to 104.
+    // Measured: no writes lost in three runs out of four, and up to 104 in the others.
     victim: 'mover',
     step: 'keys',
     lost: { max: 200 },
@@ -196,7 +196,7 @@ const CRASHES: readonly Crash[] = [
       'Half the keys have moved and clients can reach both halves; --cluster fix closes the source before moving them back, and may lose that race.',
   },
   {
-    // While fix makes the target the owner, clients may be sent in a circle for a moment: in 11 runs of 50.
+    // While `--cluster fix` makes the target the owner, redirects may loop briefly (11 of 50 runs).
     victim: 'mover',
     step: 'empty',
     lost: NOTHING,
@@ -242,7 +242,7 @@ export const reshardingCrashes: readonly Scenario[] = CRASHES.map((crash): Scena
     lost: crash.lost,
     unavailableMs: crash.unavailableMs,
     ...(crash.downtimeMs === undefined ? {} : { downtimeMs: crash.downtimeMs }),
-    // Who moves a slot from or to a dead node is told so; who fixes it may find what only a human can decide.
+    // The migration may fail on the dead node, and `--cluster fix` may give up on a conflict that needs a human.
     refused: { max: 2 },
   },
 }));

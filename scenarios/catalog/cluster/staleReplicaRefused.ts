@@ -1,14 +1,14 @@
 /**
- * A replica is cut off from its primary for longer than `cluster-replica-validity-factor` node timeouts and one period
- * of the primary's pings. When the primary dies it does not stand for election, though all others would vote for it:
- * its data are too old. The slots wait for the primary.
+ * A replica is partitioned from its primary for longer than `cluster-replica-validity-factor` node timeouts plus one
+ * replication ping period. When the primary dies, the replica's data is too old for it to start an election, although
+ * it would get every vote. The slots are unavailable until the primary returns.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterUnelected } from '../../authoring/expectations.ts';
 import { at, kill, partition, start } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from './deployment.ts';
 
-/** The limit is 10 s, and ten times this, and once more until the age begins to count. */
+/** A replica's data age may reach 10 s plus ten node timeouts, and the first node timeout does not count. */
 const NODE_TIMEOUT_MS = 2000;
 const CUT_AT_MS = 15_000;
 const CUT_MS = 60_000;
@@ -26,7 +26,6 @@ export const clusterStaleReplicaRefused: Scenario = {
   plan: [partition(at(CUT_AT_MS), [['n1'], ['n5']], CUT_MS), kill(at(KILLED_MS), 'n1'), start(at(BACK_MS), 'n1')],
   durationMs: 85_000,
   settlingMs: 30_000,
-  // Measured over 20 seeds: nothing lost, 20.1 s: from the kill to the start, 18 s, and the 2 s that a started primary
-  // waits.
+  // Measured over 20 seeds: no writes lost. Unavailable for 20.1 s: 18 s down, and the 2 s a restarted primary waits.
   expects: { verdicts: clusterUnelected, lost: { max: 0 }, unavailableMs: { min: 19_000, max: 22_000 } },
 };

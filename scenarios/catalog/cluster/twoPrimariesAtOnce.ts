@@ -1,7 +1,7 @@
 /**
- * Two primaries of three die in one instant. The third one alone is no majority: nobody can be found to have failed and
- * nobody can be elected, though both have replicas that live. It stops serving its own slots too. When one of the two
- * comes back, with its data, there is a majority again: it serves its own slots, and the other's replica is elected.
+ * Two of three primaries die simultaneously. The survivor is not a majority, so it can neither mark them as failed nor
+ * elect their healthy replicas, and it stops serving its own slots too. When one dead primary returns with its data,
+ * the majority is restored: it serves its slots again, and the other's replica is elected.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -11,7 +11,7 @@ import { clusterClients, threeAndThree } from './deployment.ts';
 const FAULT_MS = 20_000;
 const BACK_MS = 45_000;
 
-/** With its data: a primary that comes back empty empties its replica. */
+/** The AOF is enabled because a primary that restarted empty would wipe its replica. */
 const topology = threeAndThree({ directives: [['appendonly', 'yes']] });
 
 export const twoPrimariesAtOnce: Scenario = {
@@ -23,6 +23,6 @@ export const twoPrimariesAtOnce: Scenario = {
   plan: [kill(at(FAULT_MS), 'n1'), kill(at(FAULT_MS), 'n2'), start(at(BACK_MS), 'n1')],
   durationMs: 70_000,
   settlingMs: 20_000,
-  // Measured over 25 seeds: nothing lost, 31.1 to 33.9 s: the 25 s until one is back, and an election.
+  // Measured over 25 seeds: no writes lost. Unavailable for 31.1 to 33.9 s: 25 s until n1 restarts, plus an election.
   expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 29_000, max: 37_000 } },
 };

@@ -1,7 +1,6 @@
 /**
- * Two primaries of three die, one twenty seconds after the other. Each time two primaries are left of three: the
- * replica that took over from the first votes on the second. What cannot be survived in one instant can be survived in
- * turn.
+ * Two of three primaries die twenty seconds apart. Each time two primaries remain, because the replica that replaced
+ * the first votes in the second election. The cluster would not survive both failures simultaneously.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterHolds } from '../../authoring/expectations.ts';
@@ -22,8 +21,8 @@ export const twoPrimariesInTurn: Scenario = {
   plan: [kill(at(FIRST_MS), 'n1'), kill(at(SECOND_MS), 'n2')],
   durationMs: 65_000,
   settlingMs: 20_000,
-  // Measured over 20 seeds: nothing lost, 7.5 to 10.1 s for the worst range: its own election, and the other's from
-  // FAIL on.
+  // Measured over 20 seeds: no writes lost. A slot range is unavailable for 7.5 to 10.1 s: during its own failover, and
+  // during the other from FAIL onwards.
   expects: {
     verdicts: clusterHolds,
     lost: { max: 10 },

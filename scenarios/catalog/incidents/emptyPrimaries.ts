@@ -1,12 +1,11 @@
 /**
- * Primaries that come back with less than their replicas have, before anybody replaced them.
+ * Incidents in which a primary restarts with less data than its replicas, before any failover.
  *
- * https://github.com/redis/redis/issues/2087: memory-only primaries are restarted at once, empty, and empty their
- * replicas. https://github.com/redis/redis/issues/6434: nothing is persisted, but the snapshot that a disk-based
- * synchronisation made is on the disk, and is loaded: the data of that moment come back instead of none.
- * https://github.com/spotahome/redis-operator/issues/97: a pod restarts before the sentinels notice.
- * https://github.com/apecloud/kubeblocks/issues/10753: the same with an append-only file, whose volume was lost with
- * the pod.
+ * - https://github.com/redis/redis/issues/2087: memory-only primaries restart immediately and wipe their replicas.
+ * - https://github.com/redis/redis/issues/6434: persistence is off, but a disk-based full sync left a snapshot.
+ *   The primary loads that old data instead of starting empty.
+ * - https://github.com/spotahome/redis-operator/issues/97: a pod restarts before the sentinels notice.
+ * - https://github.com/apecloud/kubeblocks/issues/10753: the same with an AOF, whose volume was lost with the pod.
  */
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
@@ -31,14 +30,14 @@ export const emptyAfterRestart: Incident = {
     plan: [kill(at(25_000), 'redis-main')],
     durationMs: 40_000,
     settlingMs: 20_000,
-    // Two clients that add to sets, and the last values of a third.
+    // The loss covers all earlier writes of the two set clients, and the last values of the register client.
     expects: { verdicts: everythingHolds, lost: { min: 450 }, unavailableMs: { max: 3000 } },
   },
 };
 
 const LATE = 'redis-replica-1';
 const twoReplicas = primaryWithReplicas([...UNPERSISTED, ['repl-diskless-sync', 'no']], 'no');
-/** A replica without a volume asks for a snapshot whenever it is made anew. */
+/** A deployment with one replica that has no volume, and so needs a full sync whenever it is recreated. */
 const diskBased: Topology = {
   ...twoReplicas,
   processes: twoReplicas.processes.map((process): ProcessSpec =>
@@ -59,14 +58,14 @@ export const snapshotOfSynchronisation: Incident = {
     plan: [recreate(at(10_000), LATE, 2000), kill(at(25_000), 'redis-main'), start(at(26_000), 'redis-main')],
     durationMs: 45_000,
     settlingMs: 20_000,
-    // What three clients wrote in the 13 s since then: 390.
+    // The three clients make 390 writes in the 13 s between the snapshot and the kill.
     expects: { verdicts: { ...everythingHolds, 'loads-own-prefix': 'holds' }, lost: { min: 350, max: 430 } },
   },
 };
 
 const watchedInMemory = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' });
 
-/** Containers whose volumes do not outlive them. */
+/** Returns the topology with data nodes that lose their data when their container is replaced. */
 const withoutVolumes = (topology: Topology): Topology => ({
   ...topology,
   processes: topology.processes.map((process): ProcessSpec =>
@@ -79,7 +78,7 @@ const volumeLost = withoutVolumes(
 );
 
 const podReplaced: Pick<Scenario, 'plan' | 'durationMs' | 'settlingMs' | 'expects'> = {
-  // Down for two seconds, of three that the sentinels wait.
+  // The primary is down for 2 s, less than the sentinels' `down-after-milliseconds` of 3 s.
   plan: [recreate(at(25_000), 'n1', 2000)] satisfies readonly PlanEntry[],
   durationMs: 45_000,
   settlingMs: 30_000,

@@ -1,7 +1,6 @@
 /**
- * https://github.com/redis/redis/issues/6339: the state of a slot's move is in its two primaries alone. Where the
- * source is replaced in the middle, its replica owns the slot and knows nothing of the keys that have left: it answers
- * that they are not there.
+ * https://github.com/redis/redis/issues/6339: only the source and target primaries know that a slot is migrating. If
+ * the source fails over midway, its replica owns the slot and reports the keys that have already moved as missing.
  */
 import { clusterHolds } from '../../authoring/expectations.ts';
 import { MOVED_SLOT, slotClients, threeAndThree } from '../cluster/deployment.ts';

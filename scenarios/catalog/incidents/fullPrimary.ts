@@ -1,8 +1,7 @@
 /**
- * https://github.com/redis/redis/issues/9926: while more memory is used than `maxmemory` allows, everything that comes
- * in a transaction is refused, whatever it does. Sentinels tell a server by MULTI whom it shall follow. So an old
- * primary whose memory is full cannot be demoted, and stays beside the new one until somebody gives it memory. Fixed
- * in Redis 7.4 and Valkey 8.
+ * https://github.com/redis/redis/issues/9926: while memory use exceeds `maxmemory`, every command in a transaction is
+ * rejected. Sentinels reconfigure a server inside MULTI, so an old primary whose memory is full cannot be demoted. It
+ * remains a second primary until it gets more memory. Fixed in Redis 7.4 and Valkey 8.
  */
 import { at, client, command, partition } from '../../authoring/plan.ts';
 import { clientsOf, sentinelsOf, watched } from '../sentinel/deployment.ts';
@@ -19,7 +18,7 @@ const topology = watched({
   failoverTimeoutMs: 10_000,
 });
 const { clients, probes } = clientsOf(topology);
-/** Its values take almost as much as there is. */
+/** A client whose values use almost all of `maxmemory`. */
 const catalogue = client('catalogue', 'register', {
   sentinel: { name: PRIMARY_NAME, sentinels: sentinelsOf(topology), listens: false },
   keys: 600,

@@ -1,10 +1,10 @@
 /**
- * Sentinels that lose their file, and with it their ID: to the others each is one more.
+ * Incidents in which a sentinel loses its configuration file, and so its ID, and is counted as an additional sentinel.
  *
- * https://github.com/redis/redis/issues/6194, https://github.com/redis/redis/issues/8786: at the same address, and both
- * were counted. That is fixed: since 7.0 the old one is forgotten. https://github.com/redis/redis/issues/7753:
- * containers that come back elsewhere are still counted again and again, until a majority of all that were ever known
- * is more than there are. SENTINEL RESET forgets them.
+ * - https://github.com/redis/redis/issues/6194, https://github.com/redis/redis/issues/8786: a sentinel that
+ *   returned at the same address was counted twice. Since 7.0 the old entry is removed.
+ * - https://github.com/redis/redis/issues/7753: a sentinel that returns at a new address is still counted again,
+ *   until the live sentinels are no longer a majority. SENTINEL RESET removes the stale entries.
  */
 import type { PlanEntry } from '../../../sim/scenario.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
@@ -14,7 +14,7 @@ import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
 import { PRIMARY_NAME } from '../../authoring/topologies.ts';
 import type { Incident } from './incident.ts';
 
-/** The sentinels' containers have no volume. */
+/** Builds a deployment whose sentinel containers have no volume. */
 const fileless = (placement: 'apart' | 'beside'): Topology => {
   const kept = watched({ replicas: 2, sentinels: 3, quorum: 2, placement, directives: PERSISTED });
   return {
@@ -51,7 +51,7 @@ export const sameAddressForgotten: Incident = {
 };
 
 const apart = fileless('apart');
-/** The container is made anew while its machine, a pod, comes back at another address. */
+/** Steps that recreate the container of s1 while its pod restarts at a new address. */
 const elsewhere: readonly PlanEntry[] = [
   recreate(at(14_000), 's1', 4000),
   newAddress(at(15_000), 's1', '10.0.0.61', 2000),
@@ -70,7 +70,7 @@ export const ghostSentinels: Incident = {
     topology: apart,
     workload: clientsOf(apart),
     plan: [...elsewhere, ...twoDie],
-    // Only the primary's own return ends it.
+    // No failover is possible, so the outage ends only when the primary restarts.
     expects: {
       verdicts: { 'service-restored': 'holds' },
       failovers: { max: 0 },

@@ -1,9 +1,8 @@
 /**
- * What an incident is: a public report of something that went wrong, as a scenario that shows it, or shows that it is
- * fixed. Data only.
+ * An incident is a public report of a failure, with a scenario that reproduces it or shows that it is fixed.
  *
- * Always holds, and `test/simulation/incidents.test.ts` runs each to see it: the scenario's expectations are what the
- * report says of the outcome, or what Redis 7.0 does instead.
+ * Invariant: a scenario expects the reported outcome, or what Redis 7.0 does instead.
+ * `test/simulation/incidents.test.ts` verifies this for each incident.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 

@@ -1,4 +1,4 @@
-/** The incidents, by what went wrong. Data only; each one's scenario is listed with all others. */
+/** The list of incidents, grouped by what went wrong. Their scenarios are also in the list of built-in scenarios. */
 import {
   emptyAfterRestart,
   fasterThanDetection,

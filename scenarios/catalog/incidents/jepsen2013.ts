@@ -1,9 +1,9 @@
 /**
- * "Jepsen: Redis" (Kyle Kingsbury, 2013), https://aphyr.com/posts/283-jepsen-redis: five nodes with a sentinel beside
- * each, parted into {n1, n2} and {n3, n4, n5}. n1 goes on acknowledging, the majority elects another primary; when the
- * network heals n1 is demoted, and 56 % of all acknowledged writes are gone.
+ * "Jepsen: Redis" (Kyle Kingsbury, 2013), https://aphyr.com/posts/283-jepsen-redis: five nodes, each with a sentinel,
+ * are partitioned into {n1, n2} and {n3, n4, n5}. n1 keeps acknowledging writes while the majority elects another
+ * primary. When the network heals, n1 is demoted, and 56% of all acknowledged writes are lost.
  *
- * The clients stand outside of the partition: each reaches n1 as before, and stays with it as long as it answers.
+ * The clients are not partitioned: each still reaches n1, and stays connected as long as n1 replies.
  */
 import type { ClientSpec } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';

@@ -1,10 +1,11 @@
 /**
- * A cluster lives as long as a majority of its primaries does, whoever else lives.
+ * Incidents in which a cluster goes down because it loses a majority of its primaries, however many replicas survive.
  *
- * https://github.com/redis/redis/issues/2989: two of three primaries are shut down at once, and their replicas do not
- * replace them; the way out is CLUSTER FAILOVER TAKEOVER. https://github.com/redis/redis/issues/3697: all primaries in
- * one of two laboratories. https://github.com/redis/redis/issues/6771: three machines with two nodes each; after a
- * failover two primaries share one, whose loss takes the cluster down.
+ * - https://github.com/redis/redis/issues/2989: two of three primaries are shut down simultaneously, and their
+ *   replicas do not replace them. The remedy is CLUSTER FAILOVER TAKEOVER.
+ * - https://github.com/redis/redis/issues/3697: all primaries are in one of two laboratories.
+ * - https://github.com/redis/redis/issues/6771: three machines have two nodes each. After a failover, two
+ *   primaries share a machine, whose loss takes the cluster down.
  */
 import { partsOf } from '../../../sim/topology/clusterSetup.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
@@ -34,7 +35,7 @@ export const twoOfThreePrimaries: Incident = {
     ],
     durationMs: 75_000,
     settlingMs: 20_000,
-    // With one taken over there are two of three again, which elect the other's replica.
+    // One takeover restores a majority of primaries, which then elects the other dead primary's replica.
     expects: { verdicts: clusterHolds, lost: { max: 10 }, unavailableMs: { min: 30_000, max: 50_000 } },
   },
 };
@@ -64,7 +65,7 @@ export const primariesInOneLab: Incident = {
   },
 };
 
-/** The replicas' second nodes of each machine listen here. */
+/** The port of the replica that runs as the second node on each machine. */
 const SECOND_PORT = 6380;
 /** n1 shares its machine with the replica of n2, n2 with that of n3, n3 with that of n1. */
 const MOVED: Readonly<Record<string, string>> = { n6: 'n1', n4: 'n2', n5: 'n3' };
@@ -80,7 +81,7 @@ const onMachineOf = (process: ProcessSpec): ProcessSpec => {
   };
 };
 
-/** Who follows whom is said: redis-cli would deal the replicas out otherwise. */
+/** Six nodes on three machines. The roles are explicit, because redis-cli would assign the replicas differently. */
 const threeMachines: Topology = {
   ...plain,
   machines: plain.machines.slice(0, 3),
@@ -101,7 +102,7 @@ export const twoPrimariesOnOneMachine: Incident = {
     plan: [kill(at(20_000), 'n1'), start(at(35_000), 'n1'), power(at(50_000), 'n3'), boot(at(85_000), 'n3')],
     durationMs: 105_000,
     settlingMs: 20_000,
-    // The first failover, and then the 35 s until the machine is back.
+    // The outage covers the first failover, plus the 35 s until the machine is back.
     expects: {
       verdicts: { ...clusterHolds, 'loads-own-prefix': 'holds' },
       unavailableMs: { min: 38_000, max: 62_000 },

@@ -1,7 +1,7 @@
 /**
- * https://github.com/redis/redis/issues/6062: a script reads a key, adds one, and writes it back, once a second.
- * SENTINEL FAILOVER, and the key is ten seconds back, without an error at any client: the old primary accepted writes
- * until the sentinels demoted it.
+ * https://github.com/redis/redis/issues/6062: a script reads a key, adds one, and writes it back, once a second. After
+ * SENTINEL FAILOVER, the key rolls back by ten seconds without any client error, because the old primary accepted
+ * writes until the sentinels demoted it.
  */
 import { failoverForced, noLedger } from '../../authoring/expectations.ts';
 import { at, client, command } from '../../authoring/plan.ts';
