@@ -1,4 +1,4 @@
-/** The downtime of an application: that of the work that it has declared, or else that of the attempts that were seen. */
+/** Computes an application's downtime from the work that it has declared, or else from its observed attempts. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
 import { type Failure, commandText } from '../app/failures.ts';
@@ -30,7 +30,7 @@ import {
 import { type Surroundings, stallsOf } from './stalls.ts';
 import type { Circumstances } from './workOutages.ts';
 
-/** The sources of only the longest outages are reported. */
+/** The number of outages whose source is reported. The longest outages are chosen. */
 const SOURCES_MAX = 20;
 
 export const surroundingsOf = ({ world, partitions, clientsEndMs, endMs }: Ended, app: AppRun): Surroundings => ({
@@ -59,7 +59,10 @@ const circumstancesOf = ({ world, partitions, firstStepMs, clientsEndMs }: Ended
   };
 };
 
-/** Adds the periods in which these writes were acknowledged in vain, and leaves out the start and skipped time. */
+/**
+ * Builds an application's outages from `spans`. Adds the periods in which `operations` were acknowledged but later
+ * discarded, and excludes startup and skipped time.
+ */
 const servedBy = (
   ended: Ended,
   app: AppRun,
@@ -87,7 +90,10 @@ const servedBy = (
   };
 };
 
-/** What began each outage: a wait that fills most of it from its start, or else its first failure, unless discarded writes came before. */
+/**
+ * Returns the source of each outage: a stalled wait that covers most of it from its start, or else its first failure.
+ * No failure is reported for an outage that began with discarded writes.
+ */
 const sourcesOf = (
   { outages, discarded }: Service,
   failures: readonly Failure[],
@@ -129,7 +135,7 @@ const sourcesOf = (
   });
 };
 
-/** Reasons that hold whatever the work is. */
+/** Returns why an application's downtime cannot be measured, whatever its work is. Returns null if it can. */
 const whyUnseen = ({ world }: Ended, app: AppRun): Phrase | null => {
   const { untrackedFromMs } = world.applications;
   const { lastServedMs, isListening } = app.activity();
@@ -141,7 +147,7 @@ const whyUnseen = ({ world }: Ended, app: AppRun): Phrase | null => {
 
 const isEndless = ({ outages }: Service): boolean => outages.at(-1)?.toMs === null;
 
-/** Throws `ApplicationError` for a pattern of `--progress` that matches nothing. */
+/** Computes an application's outages. Throws `ApplicationError` for a `--progress` pattern that matches nothing. */
 export const appService = (ended: Ended, app: AppRun): AppService => {
   const [around, surroundings] = [circumstancesOf(ended, app), surroundingsOf(ended, app)];
   const unseen = whyUnmatched(ended, app) ?? whyUnseen(ended, app);
@@ -150,7 +156,7 @@ export const appService = (ended: Ended, app: AppRun): AppService => {
     unmeasured: unseen ?? (isEndless(service) ? null : doubt),
     unservedMs: lengthWithin(service.unserved, 0, surroundings.endMs),
   });
-  // Another instance may do the work, as the holder of a lock does.
+  // Ignore declared work that this instance never did. Another instance, such as a lock's holder, may be doing it.
   const works = app.isRecordingOver ? [] : app.declared.filter(({ isMatched }) => isMatched);
   const observed = new ObservedWork(ended, app, around, surroundings);
   const all = ended.world.history.operations.filter(({ client }) => client === app.name);
@@ -160,7 +166,7 @@ export const appService = (ended: Ended, app: AppRun): AppService => {
     const sources = sourcesOf(seen, failures, waits, surroundings);
     return { ...finished(seen, observed.doubt(seen.outages)), sources };
   }
-  // Nothing shows which writes belong to work that the application reports itself.
+  // If the application reports work itself, the writes of that work are unknown, so all its writes count.
   const operationsOf = (work: DeclaredWork): readonly Operation[] => (work.isReported ? all : work.operations);
   const declared = works.map((work) => declaredOf(ended, app, work, around, surroundings));
   const service = servedBy(

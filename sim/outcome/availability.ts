@@ -1,9 +1,9 @@
 /**
  * The downtime of each group of clients, and of the deployment.
  *
- * The availability probes of a zone measure it for the clients there. A client that fares differently is a group of its
- * own, and so is each instance of an application. The deployment's downtime is that of the most affected group, without
- * those that a fault cut off.
+ * A zone's availability probes measure the downtime for the clients in that zone. A client whose availability differs
+ * forms its own group, and so does each application instance. The deployment's downtime is that of the most affected
+ * group, excluding groups that a fault isolated.
  */
 import { type Phrase, phrase } from '../text/phrase.ts';
 import { said } from '../../engine/index.ts';
@@ -23,10 +23,10 @@ import type { AppReport, OutageSource } from '../report.ts';
 import { compareSeverity, downtimeSeverity, worstOf } from './severity.ts';
 import { LATE_MS, covers, endOf, lengthWithin, unionOf, without } from './spans.ts';
 
-/** What one availability probe, client or application saw. */
+/** The outages that one availability probe, client or application experienced. */
 export interface Service {
   readonly name: string;
-  /** With the discarded periods. */
+  /** All outages, including the periods in which acknowledged writes were later discarded. */
   readonly outages: readonly Span[];
   readonly discarded: readonly Span[];
 }
@@ -36,25 +36,25 @@ export interface ZonedService extends Service {
 }
 
 export interface ClientService extends ZonedService {
-  /** When it sent its first and its last write. */
+  /** When the client sent its first write. `toMs` is the time of its last write. */
   readonly fromMs: number;
   readonly toMs: number;
-  /** When its workload tells it to stop, if it does. */
+  /** When the workload stops the client, if it sets a time. */
   readonly untilMs?: number | undefined;
-  /** The usual time between two of its writes to one shard: it cannot measure more finely. */
+  /** The client's usual interval between writes to one shard, which limits the precision of its measurement. */
   readonly resolutionMs: number;
-  /** Whether a replica refused one of its writes. */
+  /** Whether a replica rejected one of the client's writes. */
   readonly hasMetReplica: boolean;
-  /** Whether it has a fixed address that no availability probe uses. */
+  /** Whether the client connects to a fixed address that no availability probe uses. */
   readonly hasOwnAddress?: boolean;
 }
 
 export interface AppService extends Service {
-  /** Why its downtime cannot be measured; null if it can. */
+  /** Why the application's downtime cannot be measured, or null if it can. */
   readonly unmeasured: Phrase | null;
-  /** Its outages without the discarded periods. One whose end is unknown counts until the run ends. */
+  /** The total length of the outages, excluding periods of discarded writes. An open outage counts to the run's end. */
   readonly unservedMs: number;
-  /** Of its longest outages, the longest first. */
+  /** The command and server at which each of the longest outages began, the longest first. */
   readonly sources: readonly OutageSource[];
   readonly progress?: AppReport['progress'];
   readonly otherWork?: Phrase | null;
@@ -67,16 +67,16 @@ export interface AvailabilityEvidence {
   readonly partitions: readonly Partition[];
   /** Machines and processes that a fault hit. */
   readonly targets: ReadonlySet<string>;
-  /** When a loop that continues beyond the run ended a server that was serving. */
+  /** The times at which a serving server was killed in a restart loop that continues beyond the run. */
   readonly loopKillsMs?: readonly number[];
-  /** For a managed service: when its endpoint led to no working primary. */
+  /** The periods in which a managed service's endpoint pointed to no working primary. */
   readonly interruptions?: readonly Span[] | undefined;
   /** When the recovery phase began, and when it ended. */
   readonly repairMs: number;
   readonly endMs: number;
 }
 
-/** A group, and its side in each partition. */
+/** A client group, together with its side in each network partition. */
 type Placed = Omit<ClientGroup, 'isCutOff'> & { readonly side: string };
 
 export const availabilityOf = ({
@@ -141,8 +141,8 @@ export const availabilityOf = ({
 };
 
 /**
- * Nothing shows whether a client that stopped during its outage would have been served later. `isWatched`: the probes
- * show that for one that stops when the recovery phase begins.
+ * Marks the downtime as not measured if the client stopped during an outage, since its recovery is unknown. With
+ * `isWatched`, availability probes show the recovery for a client that ran until the recovery phase.
  */
 const unlessStopped = (group: Placed, client: ClientService, repairMs: number, isWatched: boolean): Placed => {
   const { name, untilMs = Infinity } = client;
@@ -152,7 +152,9 @@ const unlessStopped = (group: Placed, client: ClientService, repairMs: number, i
   return { ...group, downtime: notMeasured(why) };
 };
 
-/** If a loop causes one outage after another, the service between the last one and the end of the run is no recovery. */
+/**
+ * Makes the last outage of a restart loop endless if the loop caused several. The service after it is not a recovery.
+ */
 const recurring = (outages: readonly Span[], killsMs: readonly number[]): readonly Span[] => {
   const caused = outages.filter((span) =>
     killsMs.some((atMs) => covers({ ...span, fromMs: span.fromMs - LATE_MS }, atMs)),
@@ -165,7 +167,7 @@ const recurring = (outages: readonly Span[], killsMs: readonly number[]): readon
 
 const finished = ({ side: _side, ...group }: Placed, isCutOff: boolean): ClientGroup => ({ ...group, isCutOff });
 
-/** The most affected of the groups that are not cut off. */
+/** Returns the client group with the worst downtime, among the groups that no fault isolated. */
 export const worstGroup = (groups: readonly ClientGroup[]): ClientGroup | undefined =>
   worstOf(
     groups.filter(({ isCutOff }) => !isCutOff),
@@ -176,13 +178,13 @@ export const worstDowntime = (groups: readonly ClientGroup[]): Measurement<Downt
   worstGroup(groups)?.downtime ?? notMeasured(phrase('unmeasured.noClients'));
 
 export interface DowntimeLengths {
-  /** The deployment's downtime, or `null` if it was not measured. One that never ended counts up to the end of the run. */
+  /** The deployment's downtime, or `null` if it was not measured. An open outage counts up to the end of the run. */
   readonly downtimeMs: number | null;
-  /** The same for the most affected clients that a fault cut off. Absent if they had no downtime. */
+  /** The downtime of the most affected clients that a fault isolated. Absent if they had no downtime. */
   readonly cutOffMs?: number;
 }
 
-/** The downtime as numbers, for rankings, distributions and drawings. */
+/** Returns the downtime as plain numbers, for rankings, distributions and charts. */
 export const downtimeLengths = ({ groups, endMs }: Availability): DowntimeLengths => {
   const known = groups.filter(({ downtime }) => downtime.measured);
   const lengthOf = ({ outages }: ClientGroup): number => lengthWithin(outages, 0, endMs);
@@ -212,7 +214,7 @@ export const downtimeOf = (outages: readonly Span[], repairMs: number): Downtime
       };
 };
 
-/** Of the sides of partitions: the one with the most `voters`, and of several the least affected. */
+/** Returns the partition side with the most `voters`. A tie goes to the least affected side. */
 const mainSide = (groups: readonly Placed[], voters: readonly Placed[]): string | undefined => {
   const sides = groupBy(voters, ({ side }) => side).map((members) => {
     const [{ side }] = members;
@@ -226,7 +228,7 @@ const mainSide = (groups: readonly Placed[], voters: readonly Placed[]): string 
   return sides.sort((left, right) => right.size - left.size || compareSeverity(left.severity, right.severity))[0]?.side;
 };
 
-/** It ends on a replica, so the recovery of the probes says nothing about it. */
+/** Returns whether a client ends stuck on a replica, so that the availability probes' recovery does not apply to it. */
 const isStranded = ({ hasMetReplica, hasOwnAddress = false, outages }: ClientService): boolean =>
   hasMetReplica && hasOwnAddress && outages.at(-1)?.toMs === null;
 
@@ -244,9 +246,9 @@ const isLike = (client: ClientService, zone: Placed | undefined): boolean => {
 };
 
 /**
- * Clients stop when the recovery phase begins, probes do not. An outage that a client shares with its zone then ends
- * with the zone's. That of a client which a partition has cut off from its zone is known to last until the partition
- * ends.
+ * Estimates the end of a client's open outage, since clients stop when the recovery phase begins and probes do not. An
+ * outage shared with the zone ends when the zone's does. If a partition separates the client from its zone, the outage
+ * lasts until the partition ends.
  */
 const continued = (client: ClientService, zone: Placed | undefined, partitions: readonly Partition[]): Service => {
   const { name, outages, discarded, toMs } = client;
@@ -260,7 +262,10 @@ const continued = (client: ClientService, zone: Placed | undefined, partitions: 
   return { name, outages: outages.map((span) => (span.toMs === null ? { ...span, toMs: endMs } : span)), discarded };
 };
 
-/** For how long a zone's probes had their writes lost; 0 if briefly. Unlike clients, they write in the recovery phase too. */
+/**
+ * Returns the longest time for which any zone's probe writes were discarded, or 0 if that was brief. Unlike clients,
+ * availability probes also write in the recovery phase.
+ */
 export const probesLostMs = ({ groups, endMs }: Availability): number => {
   const lengths = groups
     .filter(({ kind }) => kind === 'zone')

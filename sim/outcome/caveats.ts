@@ -1,7 +1,7 @@
-/** What the numbers of a run do not show, for reports of many runs. */
+/** Caveats that qualify a run's metrics, for reports that summarise many runs. */
 import type { RunOutcome } from './outcome.ts';
 
-/** Data loss was not measured; the downtime of some clients was not measured; some clients never recovered. */
+/** A caveat to a run's metrics: unmeasured data loss, unmeasured downtime, or clients that never recovered. */
 export type Caveat = 'lossUnmeasured' | 'downtimeUnmeasured' | 'neverRecovered';
 
 export const caveatsOf = ({ data, availability: { groups } }: RunOutcome): readonly Caveat[] => [

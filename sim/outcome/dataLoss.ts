@@ -1,7 +1,4 @@
-/**
- * Describes the lost writes of a run by their extent: the last 0.9 s, everything that isolated clients wrote, the whole
- * dataset.
- */
+/** Classifies a run's lost writes by extent, such as the last 0.9 s, all writes of isolated clients, or the dataset. */
 import { lossClass } from '../verify/ledger/lossExplanation.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import { PROBE_PERIOD_MS } from '../client/probe.ts';
@@ -24,11 +21,11 @@ export interface AcknowledgedWrite {
   readonly client: string;
   readonly sentMs: number;
   readonly acknowledgedMs: number;
-  /** The server that executed it, and the replication ID of that time; null if none did. */
+  /** The server that executed the write and its replication ID at that time, or null if no server did. */
   readonly executed: { readonly executedBy: NodeView; readonly id: string; readonly executedAt?: number } | null;
-  /** The primary that serves its key at the end; null if none does. */
+  /** The primary that serves the write's key at the end of the run, or null if none does. */
   readonly shard: NodeView | null;
-  /** Null if it survived, or if its fate is unknown. */
+  /** The details of the write's loss, or null if the write survived or its outcome is unknown. */
   readonly lost: LostWrite | null;
 }
 
@@ -37,7 +34,7 @@ export interface AcknowledgedWrite {
  * where a loss begins and ends.
  */
 export interface ProbedWrite {
-  /** The replication ID under which it was executed. */
+  /** The replication ID under which the write was executed. */
   readonly id: string;
   readonly sentMs: number;
   readonly acknowledgedMs: number;
@@ -46,22 +43,22 @@ export interface ProbedWrite {
 
 export interface LossEvidence {
   readonly ledger: Pick<LedgerReport, 'acknowledged' | 'lost' | 'unknown'>;
-  /** In the order of sending. */
+  /** The acknowledged writes, in the order in which they were sent. */
   readonly writes: readonly AcknowledgedWrite[];
   readonly probed: readonly ProbedWrite[];
-  /** By replication ID: when its primary ended. */
+  /** The time at which each primary exited, by its replication ID. */
   readonly crashed: ReadonlyMap<string, number>;
-  /** Clients whose writes the ledger does not follow: those of queues, counters and locks. */
+  /** The clients whose writes the ledger does not track: queue, counter and lock clients. */
   readonly unfollowed: readonly string[];
   readonly partitions: readonly Partition[];
   readonly topology: Topology;
   /** The servers that are loading their data at the end. */
   readonly loading?: readonly string[];
-  /** Nothing wrote regularly, so the last write that survived does not show when a loss began. */
+  /** Whether no client wrote regularly, so that the last surviving write does not show when a loss began. */
   readonly isIrregular?: boolean;
 }
 
-/** A snapshot that is this late has failed: Redis retries one after 5 s. */
+/** A snapshot that is overdue by this much has failed. Redis retries a failed save after 5 s. */
 const OVERDUE_MS = 5000;
 
 const NOTHING_LOST: DataLoss = { extent: 'none', writes: 0, losses: 0, spanMs: 0, rpoMs: 0, node: null, clients: [] };
@@ -96,7 +93,7 @@ export const dataLossOf = (evidence: LossEvidence): Measurement<DataLoss> => {
   return measured({ ...loss, ...atSizeOf(loss, evidence.topology) });
 };
 
-/** Evicted and scattered losses have no period from which to estimate. */
+/** Estimates a loss at the declared data size. Evicted and scattered losses have no period to estimate from. */
 const atSizeOf = ({ extent, rpoMs, spanMs }: DataLoss, topology: Topology): Pick<DataLoss, 'atSize'> => {
   const model = sizeModelIn(topology);
   if (model === null || extent === 'evicted' || extent === 'scattered') return {};
@@ -109,8 +106,8 @@ const atSizeOf = ({ extent, rpoMs, spanMs }: DataLoss, topology: Topology): Pick
 };
 
 /**
- * The lost writes of one shard, split into separate losses: a new one begins with another replication history, after a
- * write has survived. What one flush removes is one loss.
+ * Splits one shard's lost writes into separate losses. A new loss begins with a new replication ID after a surviving
+ * write. All writes that one flush removes are one loss.
  */
 const episodesOf = (shard: readonly AcknowledgedWrite[]): readonly (readonly AcknowledgedWrite[])[] => {
   const episodes: AcknowledgedWrite[][] = [];
@@ -157,15 +154,15 @@ const lossOf = (
   // If even the oldest write is lost for another reason, a later snapshot would not have limited the loss.
   const isSinceSave = isAll ? isRolledBack(first) : episode.some(isRolledBack);
   const snapshotMs = spec !== undefined && isSinceSave ? snapshotIntervalMs(spec, writesPerMs) : null;
-  // The interval begins when a save ends, and the last complete snapshot is as old as the start of its save.
+  // Allow for two saves: the interval begins when a save ends, and a snapshot is as old as the start of its save.
   const savesMs = model === null ? 0 : Math.ceil(2 * sizeTimesOf(model, 1, true).saveMs);
-  // A declared dataset is saved before the run.
+  // With a declared data size, a snapshot is saved before the run, so the data is never entirely unsaved.
   const unsaved = isAll && model === null ? ({ isUnsaved: true } as const) : {};
   if (snapshotMs !== null) {
-    // An old pod goes on accepting writes after its successor has read the snapshot, for at most as long as it did here.
+    // An old pod keeps accepting writes after its successor has read the snapshot. The span in this run bounds that.
     const overlapMs = causeOf(last.lost) === 'cause.succeeded' ? spanMs : 0;
     const dueMs = snapshotMs + savesMs + overlapMs;
-    // A server whose saves fail has no bound.
+    // If the server's saves fail, the loss is unbounded.
     const rpoMs = spanMs > dueMs + OVERDUE_MS ? null : Math.max(dueMs, spanMs);
     return { ...known, ...unsaved, extent: 'snapshot', rpoMs };
   }
@@ -178,7 +175,7 @@ const lossOf = (
     return { ...known, extent: 'scattered', rpoMs: null };
   const { name: machine } = server.process.machine;
   const during = partitions.filter((one) => one.fromMs < last.acknowledgedMs && first.sentMs < one.toMs);
-  // A primary that is cut off only from its sentinels is replaced, and is not told until the partition ends.
+  // A primary partitioned only from its sentinels is replaced, and does not learn that until the partition ends.
   const isUntold = (one: Partition): boolean =>
     sideOf(one, machine) >= 0 &&
     last.acknowledgedMs > one.toMs - LATE_MS &&
@@ -186,7 +183,7 @@ const lossOf = (
   const partition =
     during.find((one) => separates(one, machine, last.shard?.process.machine.name ?? '')) ?? during.find(isUntold);
   const rpoMs = evidence.isIrregular === true ? spanMs : windowMs(episode, last, shard, evidence);
-  // Single writes after the partition do not show what happened to those during it.
+  // Occasional writes after the partition do not show what would have happened to writes during it.
   const isLater = evidence.isIrregular === true && last.sentMs > (partition?.toMs ?? Infinity);
   if (partition === undefined || isLater) return { ...known, extent: 'recent', rpoMs };
   // If the primary accepted writes until the partition ended, a longer partition loses more.
@@ -194,11 +191,16 @@ const lossOf = (
   return { ...known, extent: 'isolated', rpoMs, ...allowedBy(spec, rpoMs) };
 };
 
-/** Redis counts a replica's lag in whole seconds, and checks it once a second. */
+/**
+ * How late `min-replicas-max-lag` can act: Redis counts a replica's lag in whole seconds, and checks it once a second.
+ */
 export const LAG_EXCESS_SECONDS = 2;
 const MAX_LAG_DEFAULT = 10;
 
-/** Outside a cluster the timers of a run's servers begin together, so seeds do not show how late this limit can act. */
+/**
+ * Returns the worst-case loss window that `min-replicas-max-lag` allows, if that setting ended the loss. Other seeds
+ * would not show it, because outside a cluster all servers' timers start together.
+ */
 const allowedBy = (spec: ProcessSpec | undefined, rpoMs: number): Pick<DataLoss, 'allowedMs'> => {
   if (spec === undefined || Number(directiveOf(spec, 'min-replicas-to-write')?.[0] ?? 0) === 0) return {};
   const lag = Number(directiveOf(spec, 'min-replicas-max-lag')?.[0] ?? MAX_LAG_DEFAULT);
@@ -207,8 +209,8 @@ const allowedBy = (spec: ProcessSpec | undefined, rpoMs: number): Pick<DataLoss,
 };
 
 /**
- * From the last write that survived to the last that was lost, or to the crash right after it. Any write in between
- * would have been lost.
+ * Returns the length of the loss window: from the last surviving write to the last lost write, or to the crash right
+ * after it. Any write in this window would have been lost.
  */
 const windowMs = (
   episode: readonly AcknowledgedWrite[],
@@ -228,7 +230,7 @@ const windowMs = (
     (latest, { acknowledgedMs }) => Math.max(latest, acknowledgedMs),
     last.acknowledgedMs,
   );
-  // Without a probe on its side, the primary may have accepted writes until the next one was due.
+  // If no probe wrote to this primary, it may have kept accepting writes until the next client write was due.
   const pauseMs =
     lostProbes.length > 0
       ? 0
@@ -237,7 +239,7 @@ const windowMs = (
             Math.max(longest, sentMs - dueFromMs(episode[index - 1] ?? (episode[0] as AcknowledgedWrite))),
           0,
         );
-  // It accepted none after it had lost them.
+  // The loss window ends no later than the moment at which the primary lost the writes.
   const goneMs = last.lost?.chain.find(({ node }) => node === last.executed?.executedBy.name)?.atMs ?? Infinity;
   const dueMs = Math.max(lastMs, Math.min(lastMs + pauseMs, goneMs));
   const crashMs = crashed.get(last.executed?.id ?? '') ?? Infinity;
@@ -247,7 +249,7 @@ const windowMs = (
   );
 };
 
-/** A write that had to wait for its server, as during a failover, begins when it is executed. */
+/** Returns when a write was sent, or when it was executed if it had to wait for its server, as during a failover. */
 const startOf = ({ sentMs, executed }: AcknowledgedWrite): number => {
   const executedMs = (executed?.executedAt ?? 0) / MICROS_PER_MS;
   return executedMs - sentMs > PROBE_PERIOD_MS ? executedMs : sentMs;
@@ -259,14 +261,16 @@ const earliestOf = (episode: readonly AcknowledgedWrite[]): number =>
 const causeOf = (lost: LostWrite | null): string | null =>
   lost?.phrase === undefined ? null : lossClass(lost.phrase).code;
 
-/** After a failover, that is not the node that executed the write. */
+/** Returns the node that evicted a write's key. After a failover, that is not the node that executed the write. */
 const evictorOf = ({ lost }: AcknowledgedWrite): string | undefined =>
   lost?.chain.find((step) => step.phrase?.code === 'step.evicted')?.phrase?.values['node'] as string | undefined;
 
 const isFlushed = ({ lost }: AcknowledgedWrite): boolean =>
   causeOf(lost) === 'cause.removed' && /^flush/i.test(String(lost?.phrase?.values['command']));
 
-/** The server restarted without the write, and the deployment went on from its disk. */
+/**
+ * Returns whether a write was lost because the deployment continued from the disk of a server that had not saved it.
+ */
 const isRolledBack = ({ lost, executed, shard }: AcknowledgedWrite): boolean =>
   lost !== null &&
   executed !== null &&
@@ -280,7 +284,10 @@ const isRolledBack = ({ lost, executed, shard }: AcknowledgedWrite): boolean =>
       node === executed.executedBy.name && /^rule\.(?:memoryOnly|volumeShared)$/.test(rulePhrase?.code ?? ''),
   );
 
-/** A Deployment's new pod has another name, and the old one's volume. Pods take turns, so the chain may be a circle. */
+/**
+ * Returns whether `process` is `owner` or has inherited its volume, as a Deployment's new pod does. Pods are reused, so
+ * the chain of predecessors may be circular.
+ */
 const hasDiskOf = (process: SimProcess | null, owner: SimProcess): boolean => {
   const chain = new Set<SimProcess>();
   for (let at = process; at !== null && !chain.has(at); at = at.predecessor) chain.add(at);
@@ -299,7 +306,9 @@ const hasSurvivorsInside = (episode: readonly AcknowledgedWrite[], shard: readon
   );
 };
 
-/** The longest time between two snapshots at this write rate; null if the server takes none, or has an AOF. */
+/**
+ * Returns the longest time between two snapshots at this write rate, or null if the server takes none or has an AOF.
+ */
 const snapshotIntervalMs = (spec: ProcessSpec, writesPerMs: number): number | null => {
   if (directiveOf(spec, 'appendonly')?.[0] === 'yes') return null;
   // A save point is due when more than its whole seconds have passed.
@@ -309,6 +318,6 @@ const snapshotIntervalMs = (spec: ProcessSpec, writesPerMs: number): number | nu
   return intervals.length === 0 ? null : Math.ceil(Math.min(...intervals));
 };
 
-/** A client that waits long for a reply is not pausing between its writes. */
+/** Returns when a client's pause after this write began. A long wait for the reply does not count as a pause. */
 const dueFromMs = ({ sentMs, acknowledgedMs }: AcknowledgedWrite): number =>
   acknowledgedMs - sentMs > LATE_MS ? acknowledgedMs : sentMs;

@@ -1,7 +1,7 @@
 /**
- * The downtime of the work that the user has declared.
+ * Computes the downtime of application work that the user has declared, as with `--progress`.
  *
- * Always holds: it depends only on that work's own attempts and connections, and on the faults.
+ * Invariant: the downtime of declared work depends only on its own attempts and connections, and on the faults.
  */
 import { said } from '../../engine/core/said.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -21,21 +21,21 @@ import { type Circumstances, type Series, failingOf, gapsOf } from './workOutage
 export interface Declared {
   readonly work: DeclaredWork;
   readonly spans: readonly Span[];
-  /** Why its downtime is not known; null if it is. */
+  /** Why the work's downtime is unknown, or null if it is known. */
   readonly doubt: Phrase | null;
-  /** What happened on its connections. */
+  /** The failures on the connections that the work used. */
   readonly failures: readonly Failure[];
 }
 
 const SUGGESTED_MAX = 5;
 
-/** The same work in all applications that declare it. */
+/** Returns the declared work with the same title from all applications. */
 const alike = ({ world }: Ended, { title }: DeclaredWork): readonly DeclaredWork[] =>
   world.applications.apps.flatMap(({ declared }) => declared.filter((other) => other.title === title));
 
 /**
- * Why a pattern measures nothing; null if each has matched. Throws `ApplicationError` if the run has given the
- * application its chance. An interactive run may be one of several, so its caller decides.
+ * Returns a message if a `--progress` pattern matched no command, or else null. Throws `ApplicationError` instead if an
+ * application had time to work before the first fault. An interactive run may be one of several, so it never throws.
  */
 export const whyUnmatched = (ended: Ended, app: AppRun): Phrase | null => {
   const { apps } = ended.world.applications;
@@ -51,7 +51,7 @@ export const whyUnmatched = (ended: Ended, app: AppRun): Phrase | null => {
   throw new ApplicationError(said`${why}`);
 };
 
-/** The indexes of these slots, grouped by their shard; empty unless they are on several. */
+/** Groups the indexes of `slots` by shard. Returns an empty list if all slots are on one shard. */
 export const indexesByShard = ({ world }: Ended, slots: readonly number[]): readonly (readonly number[])[] => {
   const { ownerOf } = world.observers.clusterWatch.shards;
   const owners = new Map([...new Set(slots)].map((slot) => [slot, ownerOf(slot)]));
@@ -72,7 +72,7 @@ export const declaredOf = (
     .flatMap((other) => (other === work ? [] : other.successes))
     .sort((left, right) => left - right);
   const failures = [...(work.isReported ? app.activity().failures : work.failures.all)];
-  /** When the connection of a success failed, or its server could not be reached. */
+  /** Returns when the connection that carried a success next failed or lost its server, if that was by `toMs`. */
   const brokenAt = (index: number, toMs: number): number | undefined => {
     const [connection, fromMs = 0] = [carriers[index]?.connection, successes[index]];
     if (connection === undefined) return undefined;

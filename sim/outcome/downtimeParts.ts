@@ -4,7 +4,7 @@ import { lengthWithin, without } from './spans.ts';
 
 export const DOWNTIME_PARTS = ['down', 'lost'] as const;
 
-/** `down`: writes are refused or wait for a reply. `lost`: they are acknowledged and later discarded. */
+/** A part of downtime: writes are rejected or wait for a reply (`down`), or are acknowledged and discarded (`lost`). */
 export type DowntimePart = (typeof DOWNTIME_PARTS)[number];
 
 export const partSpans = ({ outages, discarded }: ClientGroup): Record<DowntimePart, readonly Span[]> => {
@@ -12,7 +12,7 @@ export const partSpans = ({ outages, discarded }: ClientGroup): Record<DowntimeP
   return { down, lost: without(outages, down) };
 };
 
-/** Their lengths between two times, in ms. */
+/** Returns the length of each part of a group's downtime between two times, in milliseconds. */
 export const downtimeParts = (group: ClientGroup, fromMs: number, toMs: number): Record<DowntimePart, number> => {
   const { down, lost } = partSpans(group);
   return { down: lengthWithin(down, fromMs, toMs), lost: lengthWithin(lost, fromMs, toMs) };

@@ -1,4 +1,4 @@
-/** Collects from a finished world what its outcome is computed from: each write with its fate. */
+/** Collects the evidence for a run's outcome from the finished simulation: each write, and whether it survived. */
 import { type Bytes, keySlot } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { describeOperation } from '../client/history.ts';
@@ -12,7 +12,7 @@ import type { ExecutedWrite } from './probeWrites.ts';
 import { type Witness, acknowledgedOf } from './services.ts';
 import { covers } from './spans.ts';
 
-/** A world at the end of its run. */
+/** The state of a simulation at the end of its run. */
 export interface Ended {
   readonly world: World;
   readonly serving: Serving;
@@ -34,7 +34,7 @@ export const endedOf = (world: World, serving: Serving, strikes: readonly Strike
   endMs,
 });
 
-/** Empty if none was lost: then there is nothing to describe. */
+/** Returns all acknowledged writes with their outcome, or an empty list if no write was lost. */
 export const acknowledgedWrites = (
   { world: { history, observers }, serving }: Ended,
   { lostWrites }: LedgerReport,
@@ -59,10 +59,10 @@ const livingOwner = (world: World, key: Bytes): NodeView | null => {
   return owner?.isAlive === true ? owner : null;
 };
 
-/** The primary that serves the write's key at the end, if its history lacks the write. */
+/** Returns the final primary for the write's key if its replication history lacks the write, or else null. */
 const primaryWithout = ({ world, serving }: Ended, write: ExecutedWrite): NodeView | null => {
   const { key } = write.operation;
-  // The final read asks only for the slots of clients, and a probe may have another.
+  // The final read covers only the clients' slots, and an availability probe may use another slot.
   const primary = serving.of(key) ?? livingOwner(world, key);
   return primary === null ||
     primary.id === null ||
@@ -83,7 +83,9 @@ export const probedWrites = (ended: Ended): readonly ProbedWrite[] => {
   return writes;
 };
 
-/** A primary gives the same data a new ID when it creates or frees its backlog. */
+/**
+ * Returns the last replication ID of a write's history. A primary changes its ID when it creates or frees its backlog.
+ */
 const lastIdOf = ({ world }: Ended, { id, executedBy }: ExecutedWrite): Bytes =>
   world.observers.ledger.positions.changes(executedBy).reduce((last, { what, fromId, toId }) => {
     const isRenamed = what.kind === 'history' && (what.reason === 'newBacklog' || what.reason === 'backlogExpired');
@@ -91,8 +93,8 @@ const lastIdOf = ({ world }: Ended, { id, executedBy }: ExecutedWrite): Bytes =>
   }, id);
 
 /**
- * An acknowledged write is no service if its primary's history was given up. Writes that a crash of their primary
- * destroyed are data loss only, unless a partition had isolated that primary: it did serve until it crashed.
+ * Returns whether an acknowledged write counts as downtime, because its primary's history was abandoned. Writes lost in
+ * their primary's crash count only as data loss, since it served until then, unless a partition had isolated it.
  */
 const isGivenUp = (ended: Ended, write: ExecutedWrite | undefined, atMs: number): boolean => {
   if (write === undefined) return ended.world.observers.ledger.hasWritableReplicas;

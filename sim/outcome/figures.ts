@@ -1,12 +1,12 @@
 /**
- * The figures of a run, one row each. Reports, bounds and comparisons of worlds all use this table. A scenario's
- * `expects` can set bounds for each figure by its name.
+ * The table of a run's metrics. Reports, bounds and comparisons with real Redis all use it. A scenario's `expects` can
+ * set bounds for each metric by name.
  */
 import { downtimeLengths } from './availability.ts';
 import type { RunOutcome } from './outcome.ts';
 import { type RunReport, clusterFailovers, sentinelFailovers } from '../report.ts';
 
-/** What figures are computed from: everything in a report that does not depend on expectations. */
+/** The parts of a run's report from which metrics are computed. They do not depend on the scenario's expectations. */
 export type Measured = Pick<
   RunReport,
   'ledger' | 'unavailableMs' | 'syncs' | 'staleness' | 'strikes' | 'verdicts' | 'failovers'
@@ -29,18 +29,18 @@ export type FigureName =
 
 export interface Figure {
   readonly name: FigureName;
-  /** In English, to be followed by the value. */
+  /** The metric's English label, which is printed before its value. */
   readonly what: string;
-  /** For the schema, where `what` does not say enough. */
+  /** A longer description for the JSON Schema, if the label in `what` is not enough. */
   readonly description?: string;
   readonly isMs: boolean;
-  /** True: smaller is better; null: neither is. */
+  /** Whether a smaller value is better, or null if neither direction is better. */
   readonly isBad: boolean | null;
-  /** Null: there was nothing to measure. */
+  /** Returns the metric's value for a run, or null if there was nothing to measure. */
   of(run: Measured): number | null;
 }
 
-/** Virtual ms from the begin of each successful failover to its switch. */
+/** Returns the simulated milliseconds from the start of each successful failover to its switch of primary. */
 const switchTimes = (run: Measured): readonly number[] =>
   [...sentinelFailovers(run), ...clusterFailovers(run)].flatMap(({ atMs, switchedMs }) =>
     switchedMs === null ? [] : [switchedMs - atMs],
@@ -48,7 +48,7 @@ const switchTimes = (run: Measured): readonly number[] =>
 
 const greatest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
 
-/** The deployment's downtime as a length; null if it was not measured. */
+/** Returns the deployment's downtime in milliseconds, or null if it was not measured. */
 export const downtimeMsOf = ({ outcome }: Pick<Measured, 'outcome'>): number | null =>
   outcome === undefined ? null : downtimeLengths(outcome.availability).downtimeMs;
 

@@ -1,7 +1,7 @@
 /**
  * Records the state of each data node over time, and so when all replicas were in sync.
  *
- * Always holds: it only reads. It schedules no event and draws no random number, so the trace does not depend on it.
+ * Invariant: recording schedules no event and uses no random number, so it does not affect the trace.
  */
 import type { Bytes } from '../../engine/index.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
@@ -16,39 +16,39 @@ import {
   notMeasured,
 } from './outcome.ts';
 
-/** Between two samples. */
+/** The interval at which the nodes' states are sampled. */
 export const SAMPLE_MS = 100;
-/** A replica is in sync if it has what its primary had so many samples ago. */
+/** A replica is in sync if it has reached the offset that its primary had this many samples ago. */
 const LAG_SAMPLES_MAX = 10;
 
 interface Logged {
   readonly view: NodeView;
   readonly states: { readonly fromMs: number; readonly state: NodeState }[];
-  /** Its offsets at the last samples, oldest first, while it has been a primary. */
+  /** The node's replication offsets at the latest samples, oldest first. Empty unless it is a primary. */
   readonly offsets: number[];
 }
 
-/** It runs as a primary and has never been a replica in sync, like a cluster's primary without slots. */
+/** Returns whether a node is a primary that has never been an in-sync replica, like a cluster primary without slots. */
 const isLastingPrimary = (states: Logged['states']): boolean =>
   states.at(-1)?.state === 'primary' && states.every(({ state }) => state !== 'replica');
 
 export class NodeLog {
-  /** Replication IDs whose primary ended while it was the primary, and when. */
+  /** The times at which servers exited while they were primaries, by replication ID. */
   readonly crashed: Map<string, number> = new Map();
   private readonly nodes: readonly Logged[];
   private readonly isCut: (left: NodeView, right: NodeView) => boolean;
-  /** The most that were configured, or in sync at the same time. */
+  /** The expected number of replicas: the most that were configured, or in sync at the same time. */
   private replicas: number;
   /** Whether rolling updates add pods for a while, which do not raise the number of replicas. */
   private readonly hasSurge: boolean;
   private readonly isCluster: boolean;
   private inSync = 0;
-  /** Since when all of them have been in sync; null: they are not. */
+  /** Since when all replicas have been in sync, or null if they are not. */
   private wholeSinceMs: number | null = null;
-  /** When one first fell out of sync; null: none has. */
+  /** When a replica first fell out of sync, or null if none has. */
   private degradedAtMs: number | null = null;
 
-  /** `isCut`: whether a partition separates two nodes now. */
+  /** `isCut` returns whether a partition currently separates two nodes. */
   constructor(topology: Topology, views: readonly NodeView[], isCut: (left: NodeView, right: NodeView) => boolean) {
     this.nodes = views.map((view) => ({ view, states: [], offsets: [] }));
     this.isCut = isCut;
@@ -59,7 +59,7 @@ export class NodeLog {
     );
   }
 
-  /** Call it before the view forgets its role. */
+  /** Records a node's exit. Call it before the view forgets the node's role. */
   ended({ role, id }: NodeView, nowMs: number): void {
     if (role === 'primary' && id !== null) this.crashed.set(id, nowMs);
   }
@@ -96,15 +96,15 @@ export class NodeLog {
   }
 
   /**
-   * `firstFaultMs`: Infinity if there was none. `repairMs`: when the recovery phase began. `serving`: the primaries
-   * that clients use at the end.
+   * Returns whether and when all replicas were back in sync. `firstFaultMs` is Infinity if there was no fault.
+   * `repairMs` is the start of the recovery phase, and `serving` lists the primaries that clients use at the end.
    */
   redundancy(firstFaultMs: number, repairMs: number, serving: readonly NodeView[]): Measurement<Redundancy> {
     const { replicas, inSync, wholeSinceMs, degradedAtMs } = this;
     if (replicas === 0) return measured({ state: 'none' });
     if (this.nodes.every(({ states }) => states.length === 0)) return notMeasured(phrase('unmeasured.tooShort'));
     if (wholeSinceMs === null) {
-      // A copy of a second primary, which no client uses, does not protect the clients' data.
+      // A replica of a second primary, which no client uses, does not protect the clients' data.
       const strays = this.nodes.filter(
         ({ view, states }) =>
           !this.isCluster && serving.length === 1 && states.at(-1)?.state === 'replica' && view.id !== serving[0]?.id,
@@ -121,14 +121,14 @@ export class NodeLog {
         .map(({ view }) => view.name);
       return measured({ state: 'degraded', replicas, inSync: inSync - strays.length, missing });
     }
-    // Copies of a server that clients cannot use protect nothing.
+    // Replicas of a server that clients cannot use do not count as redundancy.
     if (this.isCluster && serving.length === 0) return notMeasured(phrase('unmeasured.noPrimary'));
     if (degradedAtMs === null && wholeSinceMs <= firstFaultMs) return measured({ state: 'kept' });
     const afterMs = Math.ceil(wholeSinceMs - Math.min(firstFaultMs, degradedAtMs ?? Infinity));
     return measured({ state: 'restored', atMs: wholeSinceMs, afterMs, isAfterRepair: wholeSinceMs > repairMs });
   }
 
-  /** `primary`: the running primary with the node's replication ID, if there is one. */
+  /** Returns a node's current state. `primary` is the running primary with the same replication ID, if any. */
   private stateOf(view: NodeView, primary: Logged | undefined): NodeState {
     const {
       process: { state },

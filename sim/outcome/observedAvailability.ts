@@ -1,9 +1,9 @@
 /**
- * The downtime of a run on real servers: the definition of `availability.ts`, on the evidence that exists there. A
+ * Computes the downtime of a run on real servers, as defined in `availability.ts`, from the evidence available there. A
  * simulated run is measured in the same way when the two are compared.
  *
- * Only the final read shows that a write was discarded. It cannot show that for a probe, or for a register that was
- * written again, so such a period counts only if a client added members to a set during it.
+ * Only the final read shows that a write was discarded, and it cannot show that for a probe or an overwritten register.
+ * A period of discarded writes therefore counts only if a client added members to a set during it.
  */
 import { keySlot } from '../../engine/index.ts';
 import { describeOperation } from '../client/history.ts';
@@ -16,7 +16,7 @@ import { firstStepMsOf, partitionsOf } from './partitions.ts';
 import { type Witness, servicesOf } from './services.ts';
 import { covers } from './spans.ts';
 
-/** Steps that end a server. What it alone had is data loss, not downtime. */
+/** The plan steps that terminate a server. Writes that only this server had count as data loss, not downtime. */
 const ENDING: readonly string[] = [
   'power',
   'kill',

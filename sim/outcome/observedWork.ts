@@ -1,9 +1,9 @@
 /**
- * The downtime of an application that has declared no work: the time in which its attempts were seen to fail or wait,
- * and the reason if that shows too little.
+ * Computes the downtime of an application that has declared no work: the time in which its attempts failed or waited.
+ * If that evidence is insufficient, it reports the reason.
  *
- * Always holds: an outage has no end only if an attempt still fails or waits. What is inferred withholds a figure, and
- * never changes one.
+ * Invariant: an outage is endless only if an attempt still fails or waits. An inference can mark the downtime as not
+ * measured, but never changes its value.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { AppRun } from '../app/appRun.ts';
@@ -29,7 +29,9 @@ const WRITING_MS = 5000;
 /** An application that has made no call for this long has stopped trying. */
 const IDLE_MS = 5000;
 
-/** The reason, with the pattern of the work that is in doubt, and one of work that goes on. */
+/**
+ * Adds suggested `--progress` patterns to a reason: `pattern` for the doubtful work, `other` for work that continues.
+ */
 const settledBy = (reason: Phrase, pattern: string, other?: string): Phrase =>
   phrase(other === undefined ? 'unmeasured.undeclared' : 'unmeasured.undeclaredOrOther', {
     reason,
@@ -43,9 +45,9 @@ export class ObservedWork {
   private readonly app: AppRun;
   private readonly around: Circumstances;
   private readonly activity: AppActivity;
-  /** When it stopped trying in an outage that no success has ended. */
+  /** When the application stopped trying during an outage that no success has ended, or null if it did not. */
   private readonly stoppedMs: number | null;
-  /** Waits that broke and were not resumed, although it may not have wanted them any more. */
+  /** Blocking reads and subscriptions that broke and were not resumed, but that the application may no longer need. */
   private readonly dropped: readonly Wait[];
 
   constructor(ended: Ended, app: AppRun, around: Circumstances, surroundings: Surroundings) {
@@ -67,7 +69,7 @@ export class ObservedWork {
       })),
       ...late.map(inMs),
       ...works.flatMap((work) => failingOf(work, around).spans),
-      // A library goes on connecting whether or not the application still wants anything.
+      // Ignore connection failures without an end: a library keeps reconnecting even if the application is idle.
       ...failingOf(activity.connects.work, around).spans.filter(({ toMs }) => toMs !== null),
       ...waits.filter((wait) => !isLeftFreely(wait, surroundings)).flatMap((wait) => stallsOf(wait, surroundings)),
       ...unresumed.filter(isWanted).map(({ toMs }) => ({ fromMs: toMs ?? 0, toMs: null })),
@@ -83,7 +85,7 @@ export class ObservedWork {
     this.spans = [...proven, ...left];
   }
 
-  /** That a client library has reconnected does not show that the application works again. */
+  /** Returns why the observed downtime is unreliable, or null. A library's reconnection does not prove recovery. */
   doubt(outages: readonly Span[]): Phrase | null {
     const { app, stoppedMs, activity } = this;
     const {
@@ -111,14 +113,14 @@ export class ObservedWork {
     return this.whyFailing() ?? this.whyUnserved(outages);
   }
 
-  /** What did not recover, or may not have, for an application whose declared work decides its downtime. */
+  /** Describes other work that may not have recovered, for an application whose declared work decides its downtime. */
   trouble(outages: readonly Span[]): Phrase | null {
     const last = outages.at(-1);
     if (last?.toMs === null) return phrase('unmeasured.stillFailing', { at: instant(last.fromMs) });
     return this.whyUnread(outages) ?? this.whyFailing();
   }
 
-  /** Why an outside client may have wanted nothing in a period after the deployment had recovered. */
+  /** Returns a reason for doubt if an outside client may simply have been idle after the deployment had recovered. */
   private whyQuiet(): Phrase | null {
     const { app, around } = this;
     const { world, partitions } = this.ended;
@@ -150,7 +152,7 @@ export class ObservedWork {
     return null;
   }
 
-  /** A consumer that dies in the middle of a job leaves no broken wait behind. */
+  /** Returns a reason for doubt if a consumer stopped reading. A consumer that dies mid-job leaves no broken wait. */
   private whyUnread(outages: readonly Span[]): Phrase | null {
     const { name: app } = this.app;
     const { sources, lastServedMs } = this.activity;
@@ -180,15 +182,15 @@ export class ObservedWork {
     const { app, around } = this;
     const { commands, unheardMs, lastServedMs, isLastLate } = this.activity;
     const troubles = unionOf([...outages, ...unheardMs.map((atMs) => ({ fromMs: atMs, toMs: atMs }))]);
-    // A test may linger once it has seen a success. A late reply is none, because the client may have given it up.
+    // A test may stay idle after a success. A late reply is not a success, since the client may have given up on it.
     const untilMs = app.isOutside && !isLastLate ? (lastServedMs ?? 0) : around.endMs;
     const { works } = app;
-    // A library also sends calls that were given up in its queue, so the last work is due while the client stays.
+    // A library also sends abandoned calls from its queue, so the last work stays due until the client disconnects.
     const stayedMs = Math.max(untilMs, Math.min(app.leftMs, around.endMs));
     const idle = [...outages, ...around.skipped];
     const overdueIn = (successes: readonly number[]): Overdue | undefined =>
       overdueOf(successes, troubles, idle, successes.at(-1) === lastServedMs ? stayedMs : untilMs);
-    // Keys reach a shard irregularly, so only one that is never used again counts.
+    // Keys reach a shard irregularly, so only a shard that is never used again counts as abandoned.
     const abandoned = ({ successes, slots = [] }: Work & { readonly slots?: readonly number[] }): Overdue | undefined =>
       indexesByShard(this.ended, slots)
         .map((indexes) => overdueIn(indexes.map((index) => successes[index] ?? 0)))
@@ -226,7 +228,7 @@ export class ObservedWork {
     const lastWrite = world.history.operations.findLast(({ client, outcome }) => client === app && outcome === 'ok');
     const wroteMs = lastWrite === undefined ? -Infinity : (lastWrite.completedAt ?? 0) / MICROS_PER_MS;
     const brokeMs = outages.find((span) => endOf(span) > wroteMs)?.fromMs;
-    // It was writing when an outage began, and has only read since.
+    // The application was writing when an outage began, and has only read since.
     return brokeMs !== undefined && brokeMs - wroteMs < WRITING_MS && wroteMs <= brokeMs
       ? phrase('unmeasured.appOnlyReads', { app, at: instant(brokeMs) })
       : null;

@@ -3,8 +3,8 @@
  * assumed. It is computed once. The terminal, JSON, requirements, the library and the web UI render it and compute
  * nothing themselves.
  *
- * Always holds: a quantity that was not measured has no value, and a downtime that did not end has no length. Times are
- * virtual ms.
+ * Invariant: a quantity that was not measured has no value, and a downtime that did not end has no length. Times are in
+ * simulated milliseconds.
  */
 import { type Phrase, inWords } from '../text/phrase.ts';
 import type { Speeds } from '../topology/size.ts';
@@ -49,14 +49,14 @@ export interface DataLoss {
    * met. `null` if it is unbounded.
    */
   readonly rpoMs: number | null;
-  /** If `min-replicas-max-lag` ended the loss: the period that it allows with the least favourable timing, in ms. */
+  /** The longest loss that `min-replicas-max-lag` allows with the worst timing, in ms. Set if it ended this loss. */
   readonly allowedMs?: number;
-  /** Of the extent `snapshot`: in this run no snapshot had any of the data yet, so all of it was lost. */
+  /** Set for the extent `snapshot` if no snapshot had any of the data yet in this run, so that all of it was lost. */
   readonly isUnsaved?: true;
   /** The server that acknowledged the lost writes, or `null` if none were lost. */
   readonly node: string | null;
   readonly clients: readonly string[];
-  /** With a declared size: an estimate of what this loss amounts to, from its extent and the declared figures. */
+  /** An estimate of this loss at the declared data size and write rate. Absent if no size is declared. */
   readonly atSize?: { readonly bytes: number } & ({ readonly keys: number } | { readonly writes: number });
 }
 
@@ -67,7 +67,7 @@ export interface DataLoss {
 export type Downtime =
   | { readonly recovery: 'uninterrupted' | 'recovered'; readonly totalMs: number }
   /**
-   * Service returned only in the recovery phase, after all faults had been ended. `otherMs`: the length of all other
+   * Service returned only in the recovery phase, after all faults had been ended. `otherMs` is the length of all other
    * outages.
    */
   | { readonly recovery: 'afterRepair'; readonly sinceMs: number; readonly untilMs: number; readonly otherMs: number }
@@ -97,7 +97,7 @@ export interface ClientGroup {
   readonly outages: readonly Span[];
   /** The intervals within `outages` in which writes were acknowledged and later discarded. */
   readonly discarded: readonly Span[];
-  /** For an application of a managed service: its downtime while the endpoint led to a working primary. */
+  /** An application's downtime while its managed service's endpoint pointed to a working primary. */
   readonly beyondDelay?: Measurement<Downtime>;
 }
 
@@ -112,11 +112,11 @@ export interface Availability {
 
 /** Whether all replicas of the deployment were back in sync. */
 export type Redundancy =
-  /** `none`: it has no replicas. `kept`: no replica fell out of sync. */
+  /** The deployment has no replicas (`none`), or no replica fell out of sync (`kept`). */
   | { readonly state: 'none' | 'kept' }
-  /** `isAfterRepair`: only in the recovery phase, after all faults had been ended. */
+  /** All replicas got back in sync. `isAfterRepair` is true if that happened only in the recovery phase. */
   | { readonly state: 'restored'; readonly atMs: number; readonly afterMs: number; readonly isAfterRepair: boolean }
-  /** `missing`: the data nodes that are down or out of sync at the end. */
+  /** Redundancy was not restored. `missing` lists the data nodes that are down or out of sync at the end. */
   | {
       readonly state: 'degraded';
       readonly replicas: number;
@@ -132,13 +132,13 @@ export interface RunOmission extends Omission {
 /** The assumptions behind a result. */
 export interface Scope {
   readonly versions: readonly string[];
-  /** Set if real binaries ran. `versions` then has theirs as they log them, such as `Redis 7.0.15`. */
+  /** Set if real server binaries ran. `versions` then lists the versions that they logged, such as `Redis 7.0.15`. */
   readonly hasBinaries?: true;
   /** The Helm chart whose behaviour is modelled, or `null` if there is none. */
   readonly chart: string | null;
   /** The chart's version. */
   readonly chartVersion?: string;
-  /** What the files do not identify: the chart, or only its version. */
+  /** Set if the chart, or only its version, was assumed because the files do not identify it. */
   readonly chartAssumed?: 'chart' | 'version';
   /** The Kubernetes operator and the version whose source was modelled. Absent if there is none. */
   readonly operator?: string;
@@ -146,8 +146,8 @@ export interface Scope {
   readonly failoverDelayMs?: number;
   readonly machines: number;
   /**
-   * In a run: how many of `machines` are containers whose host is not specified, if several are. A check counts their
-   * shared Docker host instead.
+   * How many of a run's `machines` are containers with no specified host, if several are. `check` counts their shared
+   * Docker host instead.
    */
   readonly containers?: number;
   readonly zones: number;
@@ -155,7 +155,7 @@ export interface Scope {
   readonly operationsPerSecond: number;
   /** Set if the only clients were outside the simulation. */
   readonly isOutsideOnly?: true;
-  /** Those of the importer, then those that start scripts have met in a run. */
+  /** The things that are not modelled: first those found by the importer, then those met by start scripts in a run. */
   readonly omissions: readonly (Omission | RunOmission)[];
   /**
    * Behaviour of these versions, and settings, that the result depends on and that are not modelled, by their names in
@@ -166,7 +166,7 @@ export interface Scope {
   readonly size?: { readonly data: number; readonly writeRate: number; readonly keys: number; readonly speeds: Speeds };
 }
 
-/** What ends long work at a declared size: a limit of Redis, or the platform. */
+/** The cause that interrupts a long sync or load at a declared data size: a Redis limit, or the platform. */
 export type SizeCause = 'outputBuffer' | 'timeout' | 'memory' | 'probe' | 'grace';
 
 /** A server that lost its link during a full sync, or that the platform terminated. */
@@ -188,20 +188,20 @@ export interface SyncLoop {
 export interface SyncsAtSize {
   /** The number of full syncs that began. */
   readonly fullSyncs: number;
-  /** From the start of a full sync until its replica had caught up. `null` if none was completed. */
+  /** The longest time from the start of a full sync until its replica had caught up, or `null` if none completed. */
   readonly longestSyncMs: number | null;
-  /** The time that a server took to load its own files. `null` if none did. */
+  /** The longest time that a server took to load its own files, or `null` if no server loaded any. */
   readonly longestLoadMs: number | null;
-  /** The first 50. */
+  /** The first 50 interruptions of servers. */
   readonly interruptions: readonly Interruption[];
   readonly loops: readonly SyncLoop[];
-  /** Servers that were still loading or syncing at the end, although they are in no loop. */
+  /** The servers that were still loading or syncing at the end, other than the servers in `loops`. */
   readonly unfinished: readonly string[];
-  /** How often a replica in a full sync, or waiting for one, was promoted, or a step of the plan stopped another server. */
+  /** How often a replica was promoted, or a plan step stopped another server, before the replica's full sync ended. */
   readonly stopsDuringSync: number;
 }
 
-/** What happened because of the declared size. */
+/** The effects of the declared data size on a run. */
 export interface SizeOutcome extends SyncsAtSize {
   /** When the recovery phase began. Time in which a server loads or syncs is added to the scenario's duration. */
   readonly durationMs: number;
@@ -210,15 +210,16 @@ export interface SizeOutcome extends SyncsAtSize {
 }
 
 /**
- * A server returned while the role of primary was changing hands. What follows depends on the order of these events, so
- * another seed or start time may end differently.
+ * A race between a server's return and a failover. The result depends on the order of these events, so another seed or
+ * start time may end differently.
  */
 export interface Race {
   readonly node: string;
-  /** When it returned. */
+  /** When the server returned. */
   readonly atMs: number;
   /**
-   * - `data`: it lacked data, so the others may copy that state.
+   * The kind of race:
+   * - `data`: the server returned without its latest data, and other servers may copy that state.
    * - `failover`: a primary was back, with its data, before the failover that replaced it.
    */
   readonly about: 'data' | 'failover';
@@ -248,9 +249,9 @@ export interface RunOutcome {
    * `restartsIfDown`.
    */
   readonly restarted: readonly string[];
-  /** Absent if no size is declared. */
+  /** The effects of the declared data size. Absent if no size is declared. */
   readonly size?: SizeOutcome;
-  /** Absent if the run had none. */
+  /** A race between a server's return and a failover. Absent if the run had none. */
   readonly race?: Race;
   /** The outcome in sentences. */
   readonly summary: readonly SummaryLine<RunTopic>[];

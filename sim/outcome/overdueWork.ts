@@ -1,6 +1,6 @@
 /**
- * Finds work that was regular until an outage, and not after it. The wire cannot tell dead work from finished work, so
- * this only ever withholds a downtime.
+ * Finds application work that was regular until an outage, but not after it. Traffic cannot distinguish failed work
+ * from finished work, so a match only marks the downtime as not measured.
  */
 import { GAP_MS } from '../app/work.ts';
 import type { Span } from './outcome.ts';
@@ -8,15 +8,15 @@ import { LATE_MS, endOf, lengthWithin, without } from './spans.ts';
 
 /** Work is regular if it was done this often, over at least this time. */
 const REGULAR = { count: 5, ms: 1000 } as const;
-/** Slower work is regular if two of its intervals differ by no more than this share. */
+/** Slower work is regular if its last two intervals differ by less than this fraction. */
 const STEADY = 1 / 4;
 
-/** A time in which regular work was not done. */
+/** A period in which an application's regular work was not done. */
 interface Pause {
   readonly fromMs: number;
-  /** Null: it was never done again. */
+  /** When the work resumed, or null if it never did. */
   readonly toMs: number | null;
-  /** It was overdue after two of its usual intervals. */
+  /** The delay after which the work was overdue: twice its usual interval, and at least `LATE_MS`. */
   readonly dueMs: number;
 }
 
@@ -42,13 +42,16 @@ const pausesOf = (successes: readonly number[], isAfterOutage: (atMs: number) =>
 };
 
 export interface Overdue {
-  /** When the outage began at which it stopped. */
+  /** The start of the outage at which the work stopped. */
   readonly outageMs: number;
-  /** When it went on; null if it never did. */
+  /** When the work resumed, or null if it never did. */
   readonly resumedMs: number | null;
 }
 
-/** `idle`: the time in which it could not be done. `untilMs`: until when the application was at work. */
+/**
+ * Finds the first outage after which regular work resumed late or never. `idle` lists the periods in which the work was
+ * impossible, and `untilMs` is the end of the application's activity.
+ */
 export const overdueOf = (
   successes: readonly number[],
   outages: readonly Span[],
@@ -58,7 +61,7 @@ export const overdueOf = (
   const outageAt = (atMs: number, dueMs: number): Span | undefined =>
     outages.find((span) => span.fromMs <= atMs + dueMs && atMs < endOf(span) + LATE_MS);
   const pauses = pausesOf(successes, (atMs) => outageAt(atMs, 0) !== undefined);
-  // Work that also pauses without an outage, as that under a contended lock does, is not late.
+  // Work that also pauses without an outage, such as work under a contended lock, does not count as late.
   const isSteady = pauses.every(({ fromMs, toMs, dueMs }) => toMs === null || outageAt(fromMs, dueMs) !== undefined);
   for (const { fromMs, toMs, dueMs } of pauses) {
     const outage = outageAt(fromMs, dueMs);

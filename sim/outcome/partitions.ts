@@ -1,10 +1,10 @@
-/** When a run's faults began, and its partitions: when each was in effect, and which machines it separated. */
+/** Extracts from a run's executed steps the time of the first fault, and the period and sides of each partition. */
 import type { StrikeReport } from '../report.ts';
 import type { Span } from './outcome.ts';
 
 export interface Partition extends Span {
   readonly toMs: number;
-  /** Names of machines; each client has a machine with its own name. */
+  /** The machine names on each side. Each client runs on a machine that is named after it. */
   readonly sides: readonly (readonly string[])[];
 }
 
@@ -13,7 +13,7 @@ export const partitionsOf = (strikes: readonly StrikeReport[]): readonly Partiti
     entry.do !== 'partition' || fromMs === null || sides === undefined ? [] : [{ fromMs, toMs, sides }],
   );
 
-/** The index of the machine's side; -1 if it is on none, and so reaches all. */
+/** Returns the index of the machine's side, or -1 if it is on no side and so reaches all machines. */
 export const sideOf = ({ sides }: Partition, machine: string): number =>
   sides.findIndex((side) => side.includes(machine));
 

@@ -1,12 +1,12 @@
 /**
- * Where the writes of availability probes were executed. The ledger does not follow them, but a discarded one must not
- * count as service.
+ * Records where the writes of availability probes were executed. The ledger does not track these writes, but a
+ * discarded probe write must count as downtime.
  */
 import type { Bytes, WriteNote } from '../../engine/index.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import { type ProbeRecord, probeKey } from '../client/probe.ts';
 
-/** A write's place in a replication history. */
+/** A write's position in a replication history. */
 export interface ExecutedWrite {
   readonly id: Bytes;
   readonly offset: number;
@@ -18,13 +18,15 @@ type History = Omit<ExecutedWrite, 'offset'>;
 
 interface Followed {
   readonly operation: ExecutedWrite['operation'];
-  /** By the value written. Writes in a row share their history, to save memory. */
+  /**
+   * Each write's replication history, indexed by the value written. Consecutive writes share an object to save memory.
+   */
   readonly histories: (History | undefined)[];
   readonly offsets: number[];
 }
 
 export class ProbeWrites {
-  /** By the address of the probe's machine. */
+  /** The tracked availability probes, by the address of each probe's machine. */
   private readonly byAddress: Map<Bytes, Followed> = new Map();
   private readonly byProbe: Map<ProbeRecord, Followed> = new Map();
 
@@ -48,7 +50,7 @@ export class ProbeWrites {
     const followed = this.byProbe.get(probe);
     const history = followed?.histories[value];
     if (history === undefined) return undefined;
-    // A spread takes several times as long, and this is called for every write of a probe.
+    // An object spread would take several times as long, and this runs for every write of a probe.
     const { id, executedBy, operation } = history;
     return { id, executedBy, operation, offset: followed?.offsets[value] ?? 0 };
   }

@@ -1,7 +1,7 @@
 /**
  * Finds out whether the outcome of a run depended on the order of two events: see `Race`.
  *
- * Always holds: it reports the chance of harm, never harm. Only further runs can show that.
+ * Invariant: a race shows only that another order could do harm. Only further runs can show actual harm.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { PositionChange } from '../verify/ledger/positionLog.ts';
@@ -12,7 +12,7 @@ import type { Race } from './outcome.ts';
 /** The order of two events can change if they are this close: a full sync waits 5 s, and sentinels poll every 10 s. */
 const CLOSE_MS = 10_000;
 
-/** A race of the run, about data if it had one; null if it had none. */
+/** Returns a race between a server's return and a failover, preferring a race about data. Null if the run had none. */
 export const raceIn = ({ world: { views, observers, nodeLog, scenario }, firstStepMs }: Ended): Race | null => {
   if (views.length < 2) return null;
   const logs = views.map((view) => ({ node: view.name, changes: observers.ledger.positions.changes(view) }));
@@ -33,7 +33,7 @@ export const raceIn = ({ world: { views, observers, nodeLog, scenario }, firstSt
       }
       const synced = changes.slice(index).find((later) => reasonOf(later)?.endsWith('-sync'));
       const untilMs = synced === undefined ? Infinity : msOf(synced);
-      // After a split vote a failover takes minutes, so a primary that returns automatically can always precede it.
+      // After a split vote a failover takes minutes, so a primary that restarts automatically can always return first.
       const isRace =
         (failsOver && isEndOfPrimary(end) && atMs < scenario.durationMs) ||
         handovers.some((change) => msOf(change) > atMs - CLOSE_MS && msOf(change) < untilMs + CLOSE_MS);
@@ -47,7 +47,7 @@ const msOf = ({ at }: PositionChange): number => at / MICROS_PER_MS;
 
 const reasonOf = ({ what }: PositionChange): string | null => (what.kind === 'history' ? what.reason : null);
 
-/** It started empty, or from a snapshot that was not saved at its exit. */
+/** Returns whether a server started empty, or from a snapshot that was not saved at its exit. */
 const lacksData = (start: PositionChange, end: PositionChange | undefined): boolean =>
   reasonOf(start) === 'start' ||
   (reasonOf(start) === 'load' && end?.what.kind === 'ended' && end.what.aof === null && end.what.how !== 'exit');
