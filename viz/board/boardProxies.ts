@@ -16,7 +16,7 @@ export const newProxy = (): SVGGElement =>
     svg('text', { class: 'name', y: 4.5 }),
   );
 
-/** `short`: its name where the whole does not fit. */
+/** Updates a proxy's bar. `short` is the name to show if the full name does not fit. */
 export const updateProxy = (group: SVGGElement, proxy: BoardServer, box: CardBox, short: string): void => {
   const { name, state, pod, routes = [] } = proxy;
   const { x, y, width, height } = box;

@@ -1,5 +1,5 @@
 /**
- * The card of a sentinel: an eye that faces the node which it sees as primary, its name, and what it thinks. One that
+ * The card of a sentinel: an eye that faces the node it sees as primary, its name and its status. A sentinel that
  * shares a machine with a data node is a single row on top of that node's card.
  */
 import type { BoardServer } from '../model/story/boardState.ts';
@@ -12,7 +12,7 @@ import { HEAD, heightOf } from './cardSizes.ts';
 
 const EYE = 'M-8 0Q0 -9 8 0Q0 9 -8 0Z';
 const EYE_WIDTH = 21;
-/** How far the pupil goes towards whom it looks at. */
+/** How far the pupil of a sentinel's eye moves towards its primary, in pixels. */
 const GAZE = 2.5;
 const TIMER_RADIUS = 9;
 
@@ -29,7 +29,7 @@ export const newSentinel = (): SVGGElement =>
     ...texts('name', 'sees', 'peers'),
   );
 
-/** What a sentinel thinks, from the longest wording to the shortest. */
+/** Returns the alternative texts for a sentinel's status, longest first. */
 const thoughtsOf = (
   { holds, state, suspicion, isWaiting }: BoardServer,
   shortOf: (name: string) => string,
@@ -50,7 +50,9 @@ const thoughtsOf = (
     : about(suspicion?.isOdown === true ? 'board.odown' : 'board.suspects', suspect);
 };
 
-/** `seen`: where its primary stands. `shortOf`: the name of a server where the whole does not fit. */
+/**
+ * Updates a sentinel's card. `seen` is the position of its primary, and `shortOf` abbreviates names that do not fit.
+ */
 export const updateSentinel = (
   group: SVGGElement,
   server: BoardServer,

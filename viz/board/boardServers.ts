@@ -17,7 +17,7 @@ import { widthOf } from './labels.ts';
 const BADGE_RADIUS = 7;
 const CLUSTERDOWN = 'CLUSTERDOWN';
 
-/** Each has its own outline, so that they differ without colour too. */
+/** The SVG path of each badge. The shapes differ, so that badges can be told apart without colour. */
 const BADGES = {
   dead: 'M-3 -3L3 3M3 -3L-3 3',
   paused: 'M-2 -3.2V3.2M2 -3.2V3.2',
@@ -29,7 +29,7 @@ const BADGES = {
   unready: 'M0 -4V1M0 3.8V3.9',
 } as const;
 
-/** A primary that stands still is one all the same: it will wake up as one. */
+/** Returns whether the server is a primary. A paused primary counts, since it will resume as a primary. */
 const isPrimary = ({ state, holds, name }: BoardServer): boolean =>
   state === 'primary' || (state === 'paused' && holds === name);
 
@@ -45,7 +45,7 @@ const newBadge = (): SVGElement => svg('g', { class: 'badge' }, svg('circle', { 
 
 export const podText = ({ pod }: BoardServer): string => (pod === undefined ? '' : text(`pod.${pod}`));
 
-/** The board draws the other faults, and needs no label for them. */
+/** The text keys of the faults that need a label. The excluded faults are shown graphically. */
 type TroubleKey = `trouble.${Exclude<FaultName, 'power' | 'kill' | 'pause' | 'partition'>}`;
 
 const isTroubleKey = (key: string): key is TroubleKey => Object.hasOwn(TABLES.en, key);
@@ -55,7 +55,10 @@ const troubleText = (kind: string): string => {
   return isTroubleKey(key) ? text(key) : text('board.trouble', { what: kind });
 };
 
-/** From the longest wording to the shortest. A replica whose link is down is a replica: the link shows its own state. */
+/**
+ * Returns the alternative texts for a node's role, longest first. A broken replication link is shown on the link, not
+ * here.
+ */
 const roleWordings = (server: BoardServer): readonly string[] => {
   const { state, slots, condition, holds, cluster } = server;
   if (state === 'dead' && slots !== '') return [joined(text('state.dead'), slots), text('state.dead')];
@@ -70,7 +73,10 @@ const roleWordings = (server: BoardServer): readonly string[] => {
   return state === 'primary' && slots !== '' ? [`${role} ${slots}`, role] : [role || text('state.replica')];
 };
 
-/** The nodes that it suspects or sees as failed, and the slots that it is moving; from the longest wording on. */
+/**
+ * Returns alternative texts, longest first, for the peers that a cluster node sees as PFAIL or FAIL and the slots that
+ * it is moving.
+ */
 const clusterWordings = ({ cluster }: BoardServer, shortOf: (name: string) => string): readonly string[] => {
   const parts = (['failed', 'suspected', 'migrating', 'importing'] as const).flatMap((kind) => {
     const list = (cluster?.[kind] ?? []).map((one) => shortOf(String(one)));
@@ -95,7 +101,7 @@ const troublesOf = (server: BoardServer): readonly string[] => {
   ];
 };
 
-/** A shard that nobody has written to lacks nothing. */
+/** Returns whether to flag a node as empty. A node whose shard has never had a write is not flagged. */
 const isEmptyNode = ({ card, holding }: BoardServer): boolean =>
   card === undefined ? holding?.isEmpty === true : card.isEmpty && (card.hasHadKeys || (holding?.behind ?? 0) > 0);
 
@@ -106,7 +112,7 @@ const badgeOf = (server: BoardServer): keyof typeof BADGES | null => {
   return condition ?? (isEmptyNode(server) ? 'empty' : readiness);
 };
 
-/** `shortOf`: the name of a node where the whole does not fit. */
+/** Updates a data node's card. `shortOf` abbreviates names that do not fit. */
 export const updateServer = (
   group: SVGGElement,
   server: BoardServer,
@@ -125,7 +131,7 @@ export const updateServer = (
   ];
   const inside = drawFrame(group, box, ['server', isPrimary(server) ? 'primary' : '', state, condition ?? '', down]);
   set(group, { 'data-pod': pod ?? '', 'data-badge': badge ?? '' });
-  // What it will have is not known until it has loaded.
+  // A node's writes are unknown until it has finished loading.
   const holding =
     server.holding === undefined || condition === 'loading'
       ? null
@@ -147,10 +153,10 @@ export const updateServer = (
   set(part(group, 'corner'), { transform: `translate(${(box.width / 2 - 11).toFixed(1)},${inside.top + HEAD / 2})` });
   set(part(group, 'badge').lastElementChild as Element, { d: badge === null ? '' : BADGES[badge] });
   runDown(part(group, 'timer'), BADGE_RADIUS, timeLeft);
-  // Either all primaries have room for their slots, or only the bar shows them.
+  // Test with the widest slot range, so that either every primary's card shows its slots or only the slot bar does.
   const hasRanges = server.slots === '' || widthOf(`${text('state.primary')} 10923-16383`) <= inside.width;
   writeRow(part(group, 'role'), inside, 1, hasRanges ? roles : roles.filter((one) => !one.endsWith(server.slots)));
-  // Where the keys are listed, the number of writes adds nothing.
+  // Omit the write count if the card lists the keys.
   const isListed = card !== undefined && (card.keys !== null || (isDead && card.data.some(({ what }) => isKey(what))));
   const data = {
     count: holding === null || isListed ? [] : countWordings(holding, isDead),

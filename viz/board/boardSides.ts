@@ -1,16 +1,16 @@
 /**
- * Who stands on which side of the whiteboard, and beside whom. With a partition in the run each side has its own part
- * from the beginning, so that nobody moves when the network is cut.
+ * Assigns nodes to the sides of the whiteboard and groups them. If the run has a partition, each side has its own area
+ * from the start, so that no card moves when the partition begins.
  */
 import type { FaultSpan } from '../model/faults.ts';
 import type { Lane } from '../model/lanes.ts';
 import type { BoardSource } from '../model/story/boardState.ts';
 import { shardsOf } from '../model/mechanism/shards.ts';
 
-/** The names of those on one side. */
+/** The names of the nodes on one side of the whiteboard, by kind. */
 export interface Cast {
   readonly names: readonly string[];
-  /** The data nodes, in groups of a first primary and its replicas. */
+  /** The data nodes, grouped as an initial primary and its replicas. */
   readonly shards: readonly (readonly string[])[];
   /** Sentinels that have a card of their own. */
   readonly sentinels: readonly string[];
@@ -19,12 +19,12 @@ export interface Cast {
 }
 
 /**
- * The partition whose sides are drawn at a time: the one that stands, else the next, else the last. Null: none parts
- * all servers.
+ * Returns the partition whose sides are drawn at a time: the active one, else the next, else the last. Returns null if
+ * no partition splits the data nodes and includes them all.
  */
 export const partitionAt = ({ faults, lanes, isLive, hasNoSides }: BoardSource, at: number): FaultSpan | null => {
   if (hasNoSides === true) return null;
-  // Its user must see each partition come and go, whoever is on its sides.
+  // In a live run, show each partition exactly while it is active, whichever nodes it separates.
   if (isLive === true)
     return faults.findLast(({ groups, from, to }) => groups.length > 1 && from <= at && at < to) ?? null;
   const servers = lanes.filter(({ kind }) => kind === 'data');
@@ -46,7 +46,10 @@ export const partitionAt = ({ faults, lanes, isLive, hasNoSides }: BoardSource, 
 const isOf = ({ name, machine }: Lane, names: readonly string[]): boolean =>
   names.includes(name) || names.includes(machine);
 
-/** The sentinel of each data node whose machine runs just these two. Its card is attached to that of the node. */
+/**
+ * Maps each data node to its sentinel, where a machine runs only these two. The sentinel's card is attached to the
+ * node's.
+ */
 export const attachedSentinels = (lanes: readonly Lane[]): ReadonlyMap<string, string> =>
   new Map(
     lanes.flatMap(({ name, kind, machine }) => {
@@ -57,7 +60,7 @@ export const attachedSentinels = (lanes: readonly Lane[]): ReadonlyMap<string, s
     }),
   );
 
-/** One for each side, from left to right. */
+/** Returns the nodes of each side of the whiteboard, from left to right. */
 export const castsOf = (source: BoardSource, partition: FaultSpan | null): readonly Cast[] => {
   const lanes = source.lanes.filter(({ kind }) => kind !== 'probe' && kind !== 'other');
   const groups = partition?.groups.map((names) => lanes.filter((lane) => isOf(lane, names))) ?? [lanes];

@@ -33,7 +33,10 @@ export const talliesOf = (sides: readonly Side[], servers: readonly BoardServer[
     return tally === null ? [] : [{ side, tally }];
   });
 
-/** `shortOf`: the name of a voter where the whole does not fit. A sentinel's short name can be that of a data node. */
+/**
+ * Updates a vote tally. `shortOf` abbreviates voter names only if needed, since a sentinel's short name may equal a
+ * data node's.
+ */
 export const updateTally = (
   group: SVGGElement,
   { side, tally }: SideTally,
@@ -61,7 +64,7 @@ export const updateTally = (
     [text(`tally.${stage}.short`, { count, needed }), 0],
   ] as const;
   const wide = ([words, shown]: readonly [string, number]): number => widthOf(words, true) + shown * PIP + 2 * PADDING;
-  // In the first row it leaves room for the name of its side.
+  // A tally in the first row leaves space for the name of its side.
   const room = side.width - (top === 0 ? nameWidth : 0);
   const chosen = options.find((option) => wide(option) <= room) ?? [stage === 'forced' ? '!' : `${count}/${needed}`, 0];
   const [words, shown] = chosen;

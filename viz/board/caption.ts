@@ -1,4 +1,4 @@
-/** The line above a stage: the time and the sentence of one step of the run's explanation, and its reason. */
+/** The caption above the diagram: the time, description and reason of one step of the run's explanation. */
 import type { Sentence } from '../model/story/storyMoment.ts';
 import { storyWords } from '../texts/storyWords.ts';
 import { number, text } from '../texts/text.ts';
@@ -17,7 +17,7 @@ export class Caption {
   );
   private shown: object | null = null;
 
-  /** Undefined: nothing has happened yet, and `otherwise` is shown. */
+  /** Shows a story moment, or the text `otherwise` if `moment` is undefined because nothing has happened yet. */
   show(moment: Sentence | undefined, otherwise: string = ''): void {
     if (moment === this.shown) return;
     this.shown = moment ?? null;

@@ -1,10 +1,12 @@
-/** What all cards on the whiteboard have: a frame, a row with the name, and rows of text that fit their width. */
+/**
+ * The parts common to all cards on the whiteboard: a frame, a name row, and rows of text fitted to the card's width.
+ */
 import { say, set, svg } from '../ui/svg.ts';
 import type { CardBox } from './boardLayout.ts';
 import { HEAD, ROW } from './cardSizes.ts';
 import { widthOf } from './labels.ts';
 
-/** Between texts, so that they are words of their own to whoever reads them without the picture. */
+/** The separator between a card's text elements, so that they are separate words when read as plain text. */
 const BETWEEN = ' ';
 const CORNER = 6;
 
@@ -23,7 +25,7 @@ export const newCard = (...parts: readonly (SVGElement | string)[]): SVGGElement
 
 export const part = (group: SVGGElement, name: string): SVGElement => group.querySelector(`.${name}`) as SVGElement;
 
-/** Its `title` is both its tooltip and its accessible name. */
+/** Sets a group's `title` element, which is both its tooltip and its accessible name. */
 export const callIt = (group: SVGGElement, said: string): void => say(group.firstElementChild as Element, said);
 
 export const joined = (...parts: readonly string[]): string => parts.filter((one) => one !== '').join(', ');
@@ -35,7 +37,7 @@ export interface Inside {
   readonly width: number;
 }
 
-/** The origin of the group is the centre of the card. */
+/** Draws a card's frame, with the group's origin at its centre, and returns the area for text. */
 export const drawFrame = (group: SVGGElement, { x, y, width, height }: CardBox, classes: readonly string[]): Inside => {
   const [left, top] = [-width / 2, -height / 2];
   const padding = width < 78 ? 3 : 6;
@@ -47,10 +49,10 @@ export const drawFrame = (group: SVGGElement, { x, y, width, height }: CardBox, 
   return { left: left + padding, top, width: width - 2 * padding };
 };
 
-/** The baseline of a row; row 0 has the name. */
+/** Returns the baseline of a card's text row. Row 0 is the name. */
 export const baselineOf = ({ top }: Inside, row: number): number => top + (row === 0 ? 15 : HEAD + row * ROW - 3);
 
-/** The first wording that fits, or else the last one with an ellipsis. */
+/** Returns the first text that fits the width, or else the last text truncated with an ellipsis. */
 export const fitted = (wordings: readonly string[], width: number, isBold: boolean = false): string => {
   const found = wordings.find((one) => widthOf(one, isBold) <= width);
   if (found !== undefined || wordings.length === 0) return found ?? '';
@@ -59,14 +61,14 @@ export const fitted = (wordings: readonly string[], width: number, isBold: boole
   return `${letters.join('')}…`;
 };
 
-/** A name, its short form, and then its end, which is where the names of a deployment differ. */
+/** Returns ever shorter forms of a name: full, short, then suffixes, since names in a deployment differ at the end. */
 export const nameWordings = (name: string, short: string): readonly string[] => [
   name,
   short,
   ...Array.from(short.slice(1), (_, from) => `…${short.slice(from + 1)}`),
 ];
 
-/** `indent`: the width of a sign before the text. */
+/** Writes the first text that fits into a row of a card. `indent` is the width of an icon before the text. */
 export const writeRow = (
   element: SVGElement,
   inside: Inside,
@@ -78,7 +80,7 @@ export const writeRow = (
   say(element, fitted(wordings, inside.width - indent, isBold));
 };
 
-/** The ring that runs down: what is left of it. */
+/** Draws a countdown ring with the fraction `timeLeft` remaining, or hides it if that is null. */
 export const runDown = (ring: SVGElement, radius: number, timeLeft: number | null): void => {
   const around = 2 * Math.PI * radius;
   set(ring, {

@@ -2,20 +2,20 @@
 import { type BoardSource, PRIORITY_DEFAULT } from '../model/story/boardState.ts';
 import { isSummarised } from '../model/mechanism/contents.ts';
 
-/** The row with the name, and each row below it. */
+/** The height of a card's name row. `ROW` is the height of each row below it. */
 export const HEAD = 21;
 export const ROW = 16;
-/** Including the line for the disk. */
+/** The height of a card's strip of writes, including the line that marks the writes on disk. */
 export const STRIP_HEIGHT = 14;
 export const FOOT = 4;
 export const PROXY_HEIGHT = 24;
 
 const KEY_LINES_MAX = 4;
 
-/** Faults that the node's role or its links show. */
+/** The faults that need no label, because the node's role or links already show them. */
 export const SHOWN_AS_STATE: readonly string[] = ['pause', 'power', 'kill', 'partition'];
 
-/** What the card of a data node shows below its name and role. */
+/** The level of detail of a data node's card, below its name and role. */
 export interface Detail {
   readonly lines: number;
   readonly hasStrip: boolean;
@@ -27,7 +27,7 @@ export const heightOf = (rows: number): number => HEAD + rows * ROW + (rows === 
 export const dataHeightOf = ({ lines, hasStrip }: Detail): number =>
   heightOf(1 + lines) + (hasStrip ? STRIP_HEIGHT : 0);
 
-/** From the least to all that the nodes of this run have to show. */
+/** Returns the possible levels of detail for this run's data nodes, from least to most. */
 export const detailsOf = (source: BoardSource): readonly Detail[] => {
   const { diagram, isLive, board } = source;
   const hasStrip =
@@ -58,9 +58,9 @@ const linesWanted = ({ board: { contents, lost, locks, conditions }, faults, isL
   return data + Number(lost.length > 0) + Number(hasTroubles) + Number(hasClusterNotes);
 };
 
-/** The rows below the name of a sentinel: what it thinks, and the others that it knows. */
+/** Returns the number of rows below a sentinel's name: its status, and optionally its known peers. */
 export const sentinelRowsOf = ({ diagram }: BoardSource): number => (diagram?.shows.includes('peers') === true ? 2 : 1);
 
-/** The rows below the name of a client: its last reply, and the lock that it holds. */
+/** Returns the number of rows below a client's name: its last reply, and the lock that it holds. */
 export const clientRowsOf = ({ board: { told, apps, locks }, isLive }: BoardSource): number =>
   Number(isLive === true || told.length + apps.length > 0) + Number(locks.length > 0);

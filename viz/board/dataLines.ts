@@ -1,6 +1,6 @@
 /**
- * The lines of a data node's card below its role: how many writes it has, what is wrong with them, its keys, and its
- * faults. They keep this order. If they do not all have room, the least important are left out.
+ * The lines of a data node's card below its role, in order: its write count, data warnings, keys and faults. If they do
+ * not all fit, the least important are omitted.
  */
 import type { KeyPreview } from '../../engine/keyspace/preview.ts';
 import { decoded } from '../../sim/trace/commandText.ts';
@@ -14,10 +14,10 @@ const KEYS_SAID_MAX = 5;
 const DISK_WIDTH = 13;
 const DISK = 'M0 -7a4.5 1.8 0 1 0 9 0a4.5 1.8 0 1 0-9 0v6a4.5 1.8 0 0 0 9 0v-6';
 
-/** Controls would be drawn as nothing. */
+/** Decodes a key or value and replaces its control characters, which would be invisible. */
 export const printable = (word: string): string => decoded(word).replaceAll(/\p{C}/gu, '·');
 
-/** From the longest wording to the shortest. */
+/** Returns the alternative texts for a key and its value, longest first. */
 export const keyWordings = ({ database, key, type, size, items }: KeyPreview): readonly string[] => {
   const name = database === 0 ? printable(key) : `db${database} ${printable(key)}`;
   const values = items.map(printable).join(', ');
@@ -35,7 +35,7 @@ const wordingsOf = ({ what }: Datum): readonly string[] => {
   return [text('card.followed', { seconds }), text('report.seconds', { seconds })];
 };
 
-/** All that a card lists, for the tooltip and for screen readers. */
+/** Returns the data listed on a card as text, for the tooltip and for screen readers. */
 export const cardText = ({ data }: Card): string =>
   data
     .slice(0, KEYS_SAID_MAX)
@@ -47,20 +47,20 @@ export const cardText = ({ data }: Card): string =>
     .join(', ');
 
 interface Line {
-  /** From the longest to the shortest. */
+  /** The alternative texts of the line, longest first. */
   readonly wordings: readonly string[];
   readonly look: string;
-  /** Lines of a lower rank get room first. */
+  /** The line's priority. Lines with a lower rank are given space first. */
   readonly rank: number;
   readonly isOnDisk?: boolean;
 }
 
-/** What a card can say, each in its wordings. Empty: nothing. */
+/** The content of a card's data lines. Each array holds alternative texts, and is empty if there is nothing to show. */
 export interface DataSaid {
   readonly count: readonly string[];
   readonly warning: readonly string[];
   readonly card: Card | undefined;
-  /** Of the cluster. */
+  /** The alternative texts for the node's view of its cluster. */
   readonly view: readonly string[];
   readonly busPort: readonly string[];
   readonly troubles: readonly string[];
@@ -72,7 +72,7 @@ const linesOf = (
   width: number,
 ): readonly Line[] => {
   const { data = [], keys = null } = card ?? {};
-  // Two words that do not fit one line take two.
+  // Wrap a warning onto two lines if it does not fit on one.
   const isWrapped = room > 1 && warning.length > 0 && widthOf(warning[0] ?? '') > width;
   const warnings = isWrapped ? (warning[0] ?? '').split(/ (.*)/, 2).map((word) => [word]) : [warning];
   const all: readonly Line[] = [

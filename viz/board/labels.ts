@@ -1,7 +1,7 @@
 /**
- * Places the labels that are outside the cards, so that none overlaps another label or a shape, or leaves the board. A
- * label has several wordings and positions, and takes the first that is free. One that finds none is not shown; its
- * text remains in a tooltip.
+ * Positions the labels outside the cards so that none overlaps another label or a shape, or leaves the board. Each
+ * label has several candidate texts and positions, and takes the first that fits. If none fits, the label is hidden and
+ * its text remains in a tooltip.
  */
 import { say, set } from '../ui/svg.ts';
 
@@ -21,11 +21,11 @@ export interface Spot {
 
 export interface Label {
   readonly element: SVGElement;
-  /** The position of its node on the board. */
+  /** The position of the labelled node on the board. */
   readonly origin: { readonly x: number; readonly y: number };
-  /** In order of preference. */
+  /** The candidate texts, in order of preference. */
   readonly wordings: readonly string[];
-  /** In order of preference. */
+  /** The candidate positions, in order of preference. */
   readonly spots: readonly Spot[];
   /** Labels of a lower rank are placed first. */
   readonly rank: number;
@@ -33,16 +33,16 @@ export interface Label {
 }
 
 const [ASCENT, DESCENT, MARGIN] = [11, 3, 2];
-/** A centred label moves at most so far to stay on the board. */
+/** The maximum distance, in pixels, by which a label is shifted to keep it on the board. */
 const SHIFT_MAX = 40;
 
 const WIDTHS_MAX = 10_000;
 const widths = new Map<string, number>();
 let ruler: CanvasRenderingContext2D | null = null;
 
-/** In pixels, in the font of the board. */
+/** Returns the width of a text in pixels, in the board's font. */
 export const widthOf = (words: string, isBold: boolean = false): number => {
-  // All digits are equally wide.
+  // All digits have the same width, so texts that differ only in digits share a cache entry.
   const shape = words.replaceAll(/\d/g, '0');
   const key = `${isBold} ${shape}`;
   let width = widths.get(key);
@@ -68,7 +68,7 @@ export class Labels {
   private readonly taken: Box[] = [];
   private readonly wanted: Label[] = [];
 
-  /** Keeps labels off a shape. */
+  /** Reserves an area so that no label is placed over it. */
   reserve(box: Box): void {
     this.taken.push(box);
   }

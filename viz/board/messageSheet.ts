@@ -1,4 +1,4 @@
-/** One message, opened on the whiteboard: who sent what to whom and when, and what can be done to it. */
+/** The pop-up for a message on the whiteboard: its sender, receiver, content and timing, and the available actions. */
 import type { Flight } from '../model/story/flights.ts';
 import { number, text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';
@@ -20,11 +20,11 @@ export class MessageSheet {
       event.stopPropagation();
       if (event.key === 'Escape') this.close();
     });
-    // The stage below takes a drag for a partition.
+    // Keep the event from the diagram underneath, where a drag would create a partition.
     this.root.addEventListener('pointerdown', (event) => event.stopPropagation());
   }
 
-  /** `now`: the simulated time that is shown, in microseconds. */
+  /** Opens the pop-up for a message. `now` is the playback time, in simulated microseconds. */
   open(flight: Flight, now: number, actions: readonly MessageAction[]): void {
     const { from, to, kind, sentAt, at } = flight;
     const label = labelOf(flight);

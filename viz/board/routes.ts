@@ -1,18 +1,21 @@
-/** The way from the edge of one card to the edge of another: straight if that is free, else in an arc around the others. */
+/**
+ * Finds the route from the edge of one card to the edge of another: a straight line if it is clear, otherwise an arc
+ * around the other cards.
+ */
 import type { BoardLayout, CardBox, Place } from './boardLayout.ts';
 
 /** A cubic Bézier curve. */
 export type Route = readonly [Place, Place, Place, Place];
 
-/** A shorter line could not show a message or its state. */
+/** The minimum length of a route, in pixels. A shorter line could not show a message or the link's state. */
 const LENGTH_MIN = 24;
 const CLEARANCE = 2;
 const SAMPLES = 24;
 const BOWS = [16, 34, 60];
-/** A longer arc is higher and starts further out, so that the arcs of one card do not coincide. */
+/** Factors that make a longer arc higher and start further out, so that the arcs from one card do not coincide. */
 const [BOW_BY_LENGTH, PORT_LENGTH] = [1 / 14, 1400];
 
-/** The point after that share of the way. */
+/** Returns the point at the fraction `share` along a route. */
 export const onRoute = (route: Route, share: number): Place => {
   const rest = 1 - share;
   const weights = [rest ** 3, 3 * rest ** 2 * share, 3 * rest * share ** 2, share ** 3];
@@ -33,7 +36,7 @@ export const headOf = ([, , before, end]: Route): string => {
   return `M${barb(0.45)}L${pair(end)}L${barb(-0.45)}`;
 };
 
-/** Where the line from the centre of a card towards a point leaves the card. */
+/** Returns where the line from a card's centre towards a point crosses the card's edge. */
 const edgeOf = ({ x, y, width, height }: CardBox, to: Place): Place => {
   const [dx, dy] = [to.x - x, to.y - y];
   const share = Math.min(width / 2 / Math.abs(dx), height / 2 / Math.abs(dy));
@@ -45,7 +48,7 @@ const line = (from: Place, to: Place): Route => {
   return [from, at(1 / 3), at(2 / 3), to];
 };
 
-/** It leaves both cards on the same side. `sign`: -1 is their top or left side. */
+/** Returns an arc that leaves both cards on the same side: the top or left if `sign` is -1. */
 const arc = (from: CardBox, to: CardBox, axis: 'x' | 'y', sign: number, bow: number): Route => {
   const [along, across, lengthwise] =
     axis === 'y' ? (['x', 'height', 'width'] as const) : (['y', 'width', 'height'] as const);
@@ -67,7 +70,7 @@ const arc = (from: CardBox, to: CardBox, axis: 'x' | 'y', sign: number, bow: num
   return [start, control(start, lean), control(end, -lean), end];
 };
 
-/** The best first. */
+/** Yields candidate routes between two cards, best first. */
 function* candidates(from: CardBox, to: CardBox): Generator<Route> {
   const down = Math.sign(to.y - from.y);
   const straight = [line(edgeOf(from, to), edgeOf(to, from))];
@@ -80,7 +83,7 @@ function* candidates(from: CardBox, to: CardBox): Generator<Route> {
     for (const axis of ['y', 'x'] as const) for (const sign of [-1, 1]) yield arc(from, to, axis, sign, bow);
 }
 
-/** The routes of one layout. Each is found once. */
+/** Computes and caches the routes of one layout. */
 export class Routes {
   private readonly layout: BoardLayout;
   private readonly found: Map<string, Route> = new Map();
@@ -89,7 +92,7 @@ export class Routes {
     this.layout = layout;
   }
 
-  /** Both directions take the same way. Undefined: one of the two has no card. */
+  /** Returns the route between two nodes, which is the same in both directions, or undefined if either has no card. */
   between(from: string, to: string): Route | undefined {
     const [start, end] = [this.layout.cards.get(from), this.layout.cards.get(to)];
     if (start === undefined || end === undefined || start === end) return undefined;
@@ -109,7 +112,10 @@ export class Routes {
     return (best as { readonly route: Route }).route;
   }
 
-  /** The length that cards would hide and that would leave the board, or the side of a partition that both are on. */
+  /**
+   * Returns a route's cost, from the length that is hidden by cards, or that leaves the board or the partition side of
+   * both ends.
+   */
   private costOf(route: Route, from: CardBox, to: CardBox): number {
     const { cards, sides, top, width, height } = this.layout;
     const side = sides.find((one) => [from, to].every(({ x }) => one.left < x && x < one.left + one.width));

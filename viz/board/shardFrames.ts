@@ -1,4 +1,7 @@
-/** The frame around each shard of a cluster: the owner of some slots, and the nodes that replicate it. Pure; pixels. */
+/**
+ * Computes the frame around each cluster shard, in pixels. A shard is a slot owner and its replicas. The functions are
+ * pure.
+ */
 import type { BoardSource, BoardState } from '../model/story/boardState.ts';
 import { ownersAt, votersIn } from '../model/story/ownedSlots.ts';
 import type { BoardLayout, CardBox } from './boardLayout.ts';
@@ -9,10 +12,13 @@ export interface ShardFrame extends Box {
   readonly members: readonly string[];
 }
 
-/** Half of the least gap between two cards. */
+/** The padding of a shard's frame: half the minimum gap between two cards. */
 const PADDING = 3;
 
-/** A dead node stays in its last shard, and a replaced primary in that of its successor. */
+/**
+ * Returns the slot owner of a node's shard. A dead node stays in its last shard, and a replaced primary in its
+ * successor's.
+ */
 const ownerOf = (
   source: BoardSource,
   state: BoardState,
@@ -30,7 +36,7 @@ const ownerOf = (
   return claimed && state.slots.find(({ first, last }) => first <= claimed.first && claimed.first <= last)?.owner;
 };
 
-/** A shard whose cards do not stand together gets a frame around each of them. */
+/** Returns the frames of all shards. If a shard's cards are not adjacent, each card gets its own frame. */
 export const shardFrames = (
   source: BoardSource,
   state: BoardState,

@@ -13,15 +13,15 @@ import { Labels, widthOf } from './labels.ts';
 import { termClass } from './writeStrip.ts';
 
 const [BAR, GAP, KEY_ROW] = [19, 3, 20];
-/** A single slot stays visible. */
+/** The minimum width of a slot range, so that a single slot stays visible. */
 const RANGE_WIDTH_MIN = 5;
 const MARKS_MAX = 8;
 
-/** 0 unless the run has a cluster. */
+/** Returns the height of the slot bar, or 0 if the run has no cluster. */
 export const slotBarHeight = ({ board: { slots, contents } }: BoardSource): number =>
   slots.length === 0 ? 0 : BAR + GAP + (isSummarised(contents) ? 0 : KEY_ROW);
 
-/** The class that gives an owner's colour to its slots, its shard and its writes. */
+/** Returns the CSS class that gives a slot owner's colour to its slots, its shard and its writes. */
 export const ownerClass = ({ board }: BoardSource, owner: string): string =>
   termClass(board.slots.findIndex(({ node }) => node === owner));
 
@@ -41,7 +41,7 @@ export class SlotBar {
   private readonly track = svg('rect', { class: 'track', height: BAR });
   private readonly layers = [svg('g'), svg('g'), svg('g')] as const;
   readonly root: SVGGElement = svg('g', { class: 'slot-bar' }, this.track, ...this.layers);
-  /** Narrow ranges are widened, so they lie on top of the others. */
+  /** The slot ranges, in two layers. Narrow ranges are widened, so they go in the upper layer. */
   private readonly ranges = this.layers
     .slice(0, 2)
     .map(
@@ -52,7 +52,7 @@ export class SlotBar {
     svg('g', { class: 'slot-key' }, svg('title'), svg('path', { d: `M0 ${BAR - 1}l-5 7h10Z` }), svg('text')),
   );
 
-  /** It stands above the origin. `keys` are marked in addition to those on the cards. */
+  /** Draws the slot bar above the board's origin. `keys` are marked in addition to the keys on the cards. */
   draw(
     source: BoardSource,
     state: BoardState,

@@ -8,10 +8,10 @@ import { keyWordings } from './dataLines.ts';
 
 export interface Cell {
   readonly text: string;
-  /** A second line. */
+  /** An optional second line of text in the cell. */
   readonly note?: string;
   readonly isWarning?: boolean;
-  /** From and to a fraction of the cell's width. */
+  /** The bars drawn in the cell. `from` and `to` are fractions of the cell's width. */
   readonly bars?: readonly {
     readonly kind: 'stream' | 'backlog' | 'file';
     readonly from: number;
@@ -19,17 +19,19 @@ export interface Cell {
   }[];
 }
 
-/** The first row has the headings. */
+/** The rows of a status table. The first row has the headings. */
 export type Rows = readonly (readonly Cell[])[];
 
 const ID_LENGTH = 8;
 const KEYS_MAX = 3;
-/** A small file has a short bar, even if it is the only one. */
+/**
+ * The minimum file size that a full bar represents, so that a small file has a short bar even if it is the only file.
+ */
 const FULL_BAR_BYTES_MIN = 100_000;
-/** A larger size is rounded. */
+/** The largest size shown in exact bytes. Larger sizes are rounded. */
 const EXACT_BYTES_MAX = 999_999;
 
-/** All bars have one scale, so equal offsets are aligned. */
+/** Returns the rows of the replication offset table. All bars share one scale, so equal offsets line up. */
 export const offsetRows = (servers: readonly BoardServer[], shortOf: (name: string) => string): Rows => {
   const scale = Math.max(1, ...servers.map(({ replication }) => replication?.offset ?? 0));
   const rows = servers.map(({ name, holds, replication }): readonly Cell[] => {

@@ -9,12 +9,18 @@ const TABLES = { offsets: offsetRows, files: fileRows } as const;
 type TableName = keyof typeof TABLES;
 const NAMES = Object.keys(TABLES) as readonly TableName[];
 
-/** With more data nodes, the diagram needs the room. */
+/** The maximum number of data nodes for which a table opens by default. With more, the diagram needs the space. */
 const OPEN_NODES_MAX = 3;
-/** In pixels. Typed keys and lost writes must still fit on the cards. */
+/**
+ * The minimum stage heights, in pixels, at which a table opens by default. The second leaves space on the cards for
+ * typed keys and lost writes.
+ */
 const [ROOM_MIN, ROOM_WITH_DATA_MIN] = [240, 340];
 
-/** A lesson's own table; else the files of a single server, or the offsets of plain replication. */
+/**
+ * Returns the table to open by default: the lesson's choice, else files for a single server, or offsets for plain
+ * replication.
+ */
 const usualTable = ({ diagram, lanes, board, isLive }: BoardSource, room: number): TableName | null => {
   if (diagram !== undefined) return NAMES.find((name) => diagram.shows.includes(name)) ?? null;
   if (room < (isLive === true || board.lost.length > 0 ? ROOM_WITH_DATA_MIN : ROOM_MIN)) return null;
@@ -38,16 +44,16 @@ const cellOf = ({ text: said, note, isWarning, bars }: Cell, isHeading: boolean)
 
 export class StatusTable {
   readonly root: HTMLElement = element('div', { class: 'status-table', role: 'region', tabindex: '0', hidden: '' });
-  /** Where they are not in the page, only a lesson opens the table. */
+  /** The buttons that toggle the tables. If they are not in the document, only a lesson opens a table. */
   readonly switches: HTMLElement = element('div', { class: 'status-switches', hidden: '' });
-  /** Undefined: the user has not chosen. */
+  /** The table that the user chose: null if they closed it, undefined if they have not chosen. */
   private chosen: TableName | null | undefined;
   private open: TableName | null = null;
   private drawn = '';
 
-  /** `changed` hears that the user has opened or closed a table. */
+  /** `changed` is called when the user opens or closes a table. */
   constructor(changed: () => void) {
-    // The sandbox takes a drag on its stage for a partition.
+    // Keep the event from the sandbox's diagram, where a drag would create a partition.
     this.root.addEventListener('pointerdown', (event) => event.stopPropagation());
     for (const name of NAMES) {
       const made = button(text(`status.${name}`), text(`status.${name}`), () => {
@@ -58,7 +64,7 @@ export class StatusTable {
     }
   }
 
-  /** `room`: the height of the stage, or 0 if a table may open only on request. */
+  /** Draws the open table. `room` is the height of the stage, or 0 if a table may open only on request. */
   draw(source: BoardSource, { servers }: BoardState, room: number, shortOf: (name: string) => string): void {
     const isKnown = source.board.contents.length > 0;
     const isLesson = source.diagram !== undefined;

@@ -1,9 +1,9 @@
-/** The outcome of a run as pills. */
+/** Renders the outcome of a run as pill-shaped badges. */
 import { type Judged, verdictOf } from '../model/story/verdict.ts';
 import { phrased } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 
-/** `isFork`: the expectations of its scenario do not apply to it. */
+/** Returns the verdict badges. If `isFork` is true, the scenario's expectations are not applied. */
 export const verdictPills = (report: Judged, isFork: boolean): readonly HTMLElement[] =>
   verdictOf(report, isFork).map(({ tone, phrase, detail = phrase }) =>
     element('span', { class: `pill ${tone}`, title: phrased(detail) }, phrased(phrase)),

@@ -7,16 +7,16 @@ import { language, text } from '../texts/text.ts';
 import { set, svg } from '../ui/svg.ts';
 
 const BAR = 8;
-/** Up to so many writes are drawn as separate cells. */
+/** The maximum number of writes that are drawn as separate cells. */
 const CELLS_MAX = 12;
 const CELLS_MIN = 4;
 const COLOURS = 6;
-/** A few diverged writes stay visible among thousands. */
+/** The minimum width of the diverged part, so that a few diverged writes stay visible among thousands. */
 const DIVERGED_WIDTH_MIN = 4;
-/** A replica that lacks at most this many writes may have them on their way. */
+/** The number of writes that a replica may lack without a warning, since they may be in flight. */
 const IN_FLIGHT_MAX = 5;
 
-/** Created once: every strip is labelled in every frame. */
+/** The number formatter, created once because every strip is labelled in every frame. */
 const { format: number } = new Intl.NumberFormat(language);
 
 export const termClass = (term: number): string => `term-${term % COLOURS}`;
@@ -49,24 +49,24 @@ export const updateStrip = (strip: SVGElement, holding: Holding, width: number, 
   set(part('disk'), { d: onDisk === 0 ? '' : `M0 ${BAR + 3.5}H${xOf(onDisk)}` });
 };
 
-/** How many writes a node has, from the longest wording to the shortest. */
+/** Returns the alternative texts for a node's write count, longest first. */
 export const countWordings = (holding: Holding, isDead: boolean): readonly string[] => {
   const { count, onDisk, isEmpty, isPartlyUnknown, scale } = holding;
-  // Writes that were not fsynced may have reached the disk too.
+  // The count is a lower bound, since writes that were not fsynced may have reached the disk too.
   if (isDead) return onDisk === 0 ? [] : [text('strip.onDisk', { count: `≥${number(onDisk)}` })];
   if (scale === 0 || isEmpty) return [];
   const counted = `${isPartlyUnknown ? '≥' : ''}${number(count)}`;
   return [text(count === 1 ? 'strip.write' : 'strip.writes', { count: counted }), counted];
 };
 
-/** What is wrong with the data of a running node, if anything. */
+/** Returns a warning if a running node is empty, diverged or behind. */
 export const warningWordings = ({ diverged, behind, isEmpty, scale }: Holding): readonly string[] => {
   if (isEmpty) return [text('strip.empty')];
   if (diverged > 0) return [text('strip.diverged', { count: number(diverged) })];
   return behind > (scale <= CELLS_MAX ? 0 : IN_FLIGHT_MAX) ? [text('strip.behind', { count: number(behind) })] : [];
 };
 
-/** All that a strip shows, for the tooltip and for screen readers. */
+/** Returns the content of a write strip as text, for the tooltip and for screen readers. */
 export const stripText = (holding: Holding, isDead: boolean): string => {
   const { onDisk, diverged, newest, isEmpty, scale } = holding;
   return [

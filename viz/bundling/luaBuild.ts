@@ -1,7 +1,7 @@
 /**
- * What every build needs for fengari, the Lua in the engine, and for seedrandom: behind `typeof process` they hold
- * branches for Node, whose modules no browser has. The engine wants none of it on Node either (scripts have no files),
- * so these branches are left out everywhere.
+ * Build plugins for fengari (the engine's Lua) and seedrandom. Behind `typeof process`, both packages use Node.js
+ * modules that browsers lack. The engine does not need that code on Node.js either, since Lua scripts have no file
+ * access, so every build removes it.
  */
 import { fileURLToPath } from 'node:url';
 import { type Plugin, normalizePath } from 'vite';
@@ -26,7 +26,7 @@ export const withoutNode = (): Plugin => ({
 const ENGINE = /\/engine\/index\.ts$/;
 const ON_DEMAND = moduleId('../worker/lua.ts');
 
-/** The page's Lua in the place of the engine's: see `lua.ts`. */
+/** Returns a plugin that replaces the engine's Lua module with the web UI's on-demand loader, `lua.ts`. */
 export const luaOnDemand = (): Plugin => ({
   name: 'lua-on-demand',
   enforce: 'pre',

@@ -1,2 +1,2 @@
-/** Stands for modules of Node that a package names and a browser never reaches. */
+/** An empty stub for Node.js modules that a package imports but never uses in a browser. */
 export const NOTHING: Readonly<Record<string, never>> = {};

@@ -1,7 +1,7 @@
 /**
  * The packages in a build, including those that only its workers have: their licences, and a CycloneDX list for audit tools.
  *
- * Always holds: a package without a licence text fails the build.
+ * Invariant: a package without a licence text fails the build.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ interface Manifest {
   readonly license?: string;
 }
 
-/** A package without a licence file may have the text at the top of the module that was bundled. */
+/** Returns a package's licence text, from its licence files or else from the opening comment of the bundled module. */
 const licenceOf = (folder: string, module: string): string => {
   const files = readdirSync(folder).filter((name) => /^(?:licen[cs]e|copying|notice)/i.test(name));
   if (files.length > 0) return files.map((name) => readFileSync(join(folder, name), 'utf8').trim()).join('\n\n');
@@ -31,7 +31,7 @@ const licenceOf = (folder: string, module: string): string => {
 const manifestOf = (folder: string): Manifest =>
   JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
 
-/** It has no timestamp or serial number, so that the same sources give the same package. */
+/** Returns the CycloneDX SBOM. It has no timestamp or serial number, so that builds are reproducible. */
 const sbomOf = (modules: ReadonlyMap<string, string>): string => {
   const components = [...modules.keys()]
     .map(manifestOf)
@@ -58,9 +58,9 @@ const noticesOf = (modules: ReadonlyMap<string, string>): string => {
 };
 
 export interface Notices {
-  /** For the builds of workers, which end before the main build does. */
+  /** Returns the plugin that collects packages from worker builds, which finish before the main build. */
   readonly collect: () => Plugin;
-  /** For the main build, to which it adds `NOTICES_FILE` and `SBOM_FILE`. */
+  /** Returns the plugin for the main build, which emits `NOTICES_FILE` and `SBOM_FILE`. */
   readonly emit: () => Plugin;
 }
 

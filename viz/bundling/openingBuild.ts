@@ -1,4 +1,4 @@
-/** Puts a recording of the first screen's run into the page. Each build makes it anew, with the page's own engine. */
+/** Embeds a recording of the start screen's run in the web UI. Each build regenerates it with the current engine. */
 import type { Plugin } from 'vite';
 import { openingRun } from './openingRun.ts';
 

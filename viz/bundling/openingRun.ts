@@ -1,6 +1,6 @@
 /**
- * The run of the first screen: one client, a primary and a replica on slow links, and one write that is lost. It is a
- * simulation like any other, told in plainer words.
+ * The run on the start screen: one client, a primary and a replica on slow links, and one lost write. It is an ordinary
+ * simulation with simplified captions.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import { at, kill, partition, promote } from '../../scenarios/authoring/plan.ts';
@@ -12,9 +12,9 @@ import { RunStore } from '../model/runStore.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 
 const CLIENT = 'app';
-/** Long enough to watch a message travel. */
+/** The link latency, long enough for the viewer to watch a message travel. */
 const LATENCY_MS = 900;
-/** The replica has synced by then. */
+/** The time at which the animation starts, after the replica has synced. */
 const FROM_MS = 15_000;
 
 const pair = topologyOf('a primary and a replica', [

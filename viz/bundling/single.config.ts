@@ -1,24 +1,23 @@
 /**
- * The build of the one-file page, `dist/single/index.html.br`: scripts, style, worker and licences are in it, so that it opens
- * from `file://`. `faultline run --html` puts a run into a copy of it (`scenarios/cli/output/singlePage.ts`);
- * `given.ts` finds it there.
+ * Builds the single-file web UI, `dist/single/index.html.br`. Scripts, styles, the worker and licences are inlined, so
+ * that it opens from `file://`. `faultline run --html` embeds a run in a copy (`scenarios/cli/output/singlePage.ts`),
+ * and `givenRun` reads it.
  */
 import { brotliCompressSync, constants } from 'node:zlib';
 import type { Plugin, UserConfig } from 'vite';
 import { luaOnDemand, withoutNode } from './luaBuild.ts';
 import { NOTICES_FILE, SBOM_FILE, notices } from './notices.ts';
 
-/** The window spans the whole page, so the code that it shares with its worker is stored once. */
+/** The Brotli settings. The window spans the whole file, so code shared by the UI and its worker is stored once. */
 const COMPRESSION = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
 
 /**
- * Everything that the page would load is put where it loads it. Whatever is left over is an error: the page would lack
- * it.
+ * Returns a plugin that inlines every asset where `index.html` references it. An unreferenced asset fails the build.
  */
 const intoOneFile = (): Plugin => ({
   name: 'into-one-file',
   enforce: 'post',
-  // The bundler fills in what concerns imports on demand in a hook of the same name.
+  // Run last, because the bundler completes dynamic imports in its own `generateBundle` hook.
   generateBundle: {
     order: 'post',
     handler(_options, bundle) {
@@ -27,7 +26,7 @@ const intoOneFile = (): Plugin => ({
       const licences = bundle[NOTICES_FILE];
       if (licences?.type !== 'asset') throw new Error(`the build did not produce ${NOTICES_FILE}`);
       delete bundle[NOTICES_FILE];
-      // The list of the web UI covers this copy of it.
+      // The SBOM of the regular web UI build also covers this single-file build.
       delete bundle[SBOM_FILE];
       let html = String(page.source).replace(
         '</body>',
@@ -39,7 +38,7 @@ const intoOneFile = (): Plugin => ({
           `<(script|link)\\b[^>]*\\b(?:src|href)="\\./${file.replaceAll('.', '\\.')}"[^>]*>(?:</script>)?`,
         );
         if (!place.test(html)) throw new Error(`${file}: cannot be inlined because index.html does not reference it`);
-        // A function, since the texts hold dollar signs.
+        // Use a replacer function, because `replace` would interpret the dollar signs in a string.
         html = html.replace(place, () =>
           made.type === 'chunk'
             ? `<script type="module">${inScript(made.code)}</script>`
@@ -57,7 +56,10 @@ const intoOneFile = (): Plugin => ({
   },
 });
 
-/** What would end a script, or hide its end, stands in strings only, where a backslash changes nothing. */
+/**
+ * Escapes sequences that would close a script element or hide its end. They occur only in strings, where the backslash
+ * is harmless.
+ */
 const inScript = (code: string): string => code.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--');
 
 const withInlineWorker = (): Plugin => ({
@@ -69,8 +71,8 @@ const withInlineWorker = (): Plugin => ({
 });
 
 /**
- * Without code splitting, the bundler keeps every package that d3 re-exports. The page uses only d3-array, and an import
- * from another part of d3 fails the build.
+ * Returns a plugin that resolves `d3` to d3-array, the only part that the web UI uses. Without code splitting, the
+ * bundler would keep every package that d3 re-exports. Importing another part of d3 fails the build.
  */
 const withoutUnusedD3 = (): Plugin => ({
   name: 'without-unused-d3',
@@ -92,7 +94,7 @@ const config: UserConfig = {
     modulePreload: false,
     assetsInlineLimit: Number.MAX_SAFE_INTEGER,
     cssCodeSplit: false,
-    // What is loaded on demand elsewhere is in the page from the beginning.
+    // Include the modules that other builds load on demand.
     rolldownOptions: { output: { codeSplitting: false }, checks: { pluginTimings: false } },
   },
   worker: {

@@ -1,4 +1,4 @@
-/** The browser timeline's build: relative addresses, so that `dist/page` can be served from anywhere. */
+/** The build of the web UI. URLs are relative, so that `dist/page` can be served from any path. */
 import { fileURLToPath } from 'node:url';
 import type { UserConfig } from 'vite';
 import { luaOnDemand, withoutNode } from './luaBuild.ts';
@@ -10,7 +10,7 @@ const { collect, emit } = notices();
 const config: UserConfig = {
   base: './',
   build: {
-    // The simulator is one chunk, as every page runs it.
+    // The simulator is one large chunk, since every page runs it.
     outDir: '../dist/page',
     emptyOutDir: true,
     target: 'es2022',

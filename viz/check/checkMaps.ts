@@ -1,4 +1,7 @@
-/** The maps of a check: component against fault, and fault against fault. A cell opens its worst run. */
+/**
+ * The result matrices of `check`: component against fault, and fault against fault. Clicking a cell opens its worst
+ * run.
+ */
 import type { CheckDocument } from '../../scenarios/check/checkDocument.ts';
 import {
   SHOWN_VERDICTS,
@@ -17,7 +20,7 @@ import { text } from '../texts/text.ts';
 import { type Child, element } from '../ui/dom.ts';
 import { harmView } from './faultList.ts';
 
-/** A sign for each verdict, beside its colour. */
+/** A symbol for each verdict, shown in addition to its colour. */
 const SIGN: Readonly<Record<ShownVerdict, string>> = {
   'serves on': '●',
   recovers: '◐',
@@ -35,7 +38,7 @@ const CLASS: Readonly<Record<ShownVerdict, string>> = {
   'loses data': 'loses',
 };
 
-/** The harm in a cell of the map; nothing if it has none. */
+/** Renders the data loss and downtime of a fault case, or nothing if it has neither. */
 type Harms = (row: CheckRow) => readonly HTMLElement[];
 
 const describe = (row: CheckRow, speak: Speak): string =>
@@ -50,7 +53,7 @@ const describe = (row: CheckRow, speak: Speak): string =>
     seed: row.seed,
   });
 
-/** They are folded, unless they show what the fixes change. */
+/** Renders the result matrices. They start collapsed unless they show the effect of fixes. */
 export const checkMaps = (
   { report, mended, topology }: CheckDocument,
   watch: (row: CheckRow) => void,
@@ -67,7 +70,7 @@ export const checkMaps = (
     ];
   };
   const cell = (row: CheckRow, isShort = false): HTMLElement => {
-    // The name begins with what is seen.
+    // The button's accessible name starts with its visible text.
     const made = element(
       'button',
       { type: 'button', class: `cell ${CLASS[shownVerdict(row)]}`, title: describe(row, speak) },
@@ -108,7 +111,7 @@ const legend = (speak: Speak): HTMLElement =>
     ),
   );
 
-/** What the fixes changed in a cell, if anything. */
+/** Renders a fault case's result after the fixes, if it changed. */
 const afterFix = (
   report: CheckReport,
   fixed: CheckReport | null,
@@ -141,7 +144,10 @@ const afterFix = (
       ];
 };
 
-/** Rows are components, columns what strikes them; fixed tables have what became of the cell below it. */
+/**
+ * Renders the matrix of single faults: a row per component and a column per fault. A result after fixes appears below
+ * the original.
+ */
 const singlesMap = (
   report: CheckReport,
   fixed: CheckReport | null,
@@ -195,7 +201,7 @@ const singlesMap = (
       ),
       text('check.singles'),
     );
-  // Links that nobody misses are many.
+  // Collapse the links whose failure has no effect, since there are many.
   const idle = components.filter(
     ({ component, kinds }) =>
       kinds[0] === 'links' &&
@@ -210,7 +216,7 @@ const singlesMap = (
   ];
 };
 
-/** In the order of the columns. */
+/** The faults, in the order of the matrix's columns. */
 const FAULTS: readonly string[] = [
   'rolling update',
   'drain',
@@ -224,10 +230,10 @@ const FAULTS: readonly string[] = [
   'partition with clients',
 ];
 
-/** Fewer than this are shown as they are. */
+/** The minimum number of harmless links for which their rows are collapsed. */
 const FOLDED_MIN = 4;
 
-/** Both halves of the map say the same: only the lower one is filled. */
+/** Renders the matrix of fault pairs. It is symmetric, so only the lower half is filled. */
 const pairsMap = (rows: readonly CheckRow[], cell: (row: CheckRow, isShort: boolean) => HTMLElement): HTMLElement => {
   const known = new Map(rows.map((row) => [row.cell, row]));
   const names = [...new Set(rows.flatMap((row) => row.cell.split(' + ')))];
@@ -265,6 +271,6 @@ const pairsMap = (rows: readonly CheckRow[], cell: (row: CheckRow, isShort: bool
   );
 };
 
-/** A wide table scrolls by itself, by keyboard too. */
+/** Wraps a wide table in a region that scrolls separately, including by keyboard. */
 const scrolled = (table: HTMLElement, label: string): HTMLElement =>
   element('div', { class: 'check-scroll', role: 'region', tabindex: '0', 'aria-label': label }, table);

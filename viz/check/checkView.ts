@@ -1,6 +1,7 @@
 /**
- * The report of `faultline check`: the answer, the faults and the findings, in the words and the order of the terminal.
- * Folded below them are maps of component against fault, and of fault against fault. A fault opens its worst run.
+ * Renders the report of `faultline check`: the verdict, faults and findings, with the same text and order as on the
+ * terminal. It includes collapsed matrices of component against fault and fault against fault. Clicking a fault opens
+ * its worst run.
  */
 import type { Sentence } from '../../engine/core/said.ts';
 import { scenarioCalled } from '../../scenarios/check/caseScenario.ts';
@@ -24,12 +25,12 @@ import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import { type FixWords, fixWords, rolloutWords, severityLabel } from '../../scenarios/check/findings/fixWords.ts';
 import { caseProof } from '../../scenarios/check/findings/proofs.ts';
 
-/** Opens the run of a cell: its scenario as JSON. */
+/** Opens the run of a fault case, given its scenario as JSON. */
 export type OpenRun = (name: string, scenario: string, seed: number) => void;
 
 /**
- * `speak`: for the sentences of importers and findings. `cells`: failures that are still to be run, beside those whose
- * rows are there; none: the report is whole. `rollout`: how to apply the corrected files.
+ * Renders a check report. `speak` localises the messages of importers and findings. `cells` lists the planned fault
+ * cases while the check runs, and is empty for a complete report. `rollout` describes how to apply the fixed files.
  */
 export const checkView = (
   document: CheckDocument,
@@ -71,7 +72,7 @@ export const checkView = (
   if (report.cannotStart !== undefined) return [title, answers, assumed];
   return [
     title,
-    // An answer from half of the runs would be revised while it is read.
+    // Hide the verdict while results are partial, since it could change while the user reads it.
     ...(isPartial ? [] : [answers]),
     ...(rollout === null ? [] : [element('h3', {}, text('test.rollout')), ...fixView(rolloutWords(rollout), speak)]),
     ...(isRunning ? [] : [...faultList(document, watch, speak), checkMaps(document, watch, speak)]),
@@ -102,7 +103,10 @@ export const checkView = (
   ];
 };
 
-/** Opens the run that demonstrates a finding. Null: that run was of other files, or its rule no longer exists. */
+/**
+ * Returns a button that opens the run that demonstrates a finding, or null if that run used the fixed files or the rule
+ * no longer exists.
+ */
 const evidenceLink = (
   { id, proof, marginal, afterMends, covers }: Finding,
   topology: Topology,
@@ -146,6 +150,6 @@ const findingView = (finding: Finding, isOpen: boolean, speak: Speak, link: HTML
   );
 };
 
-/** Reports from earlier versions have only the new lines. */
+/** Formats a fix's new lines, for reports from earlier versions that have no diff. */
 const editsText = (edits: NonNullable<Finding['mend']>['edits']): string =>
   edits.map(({ file, line, text: words, indent = 0 }) => `${file}:${line}: ${' '.repeat(indent)}${words}`).join('\n');
