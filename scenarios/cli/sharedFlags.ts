@@ -5,10 +5,10 @@ import { say } from '../node/io/language.ts';
 type Flag = readonly [flags: string, description: string];
 type RepeatedFlag = readonly [...Flag, collect: typeof collect];
 
-/** Of a flag that may be given several times. */
+/** Accumulates the values of a repeatable flag, as commander's option parser. */
 export const collect = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
 
-/** The flags of applications, wherever these take part. */
+/** `--app`, shared by all commands that can run applications. */
 export const APP = (): RepeatedFlag => [
   '--app <file>',
   say`Run your application, with its own packages, in the simulation; SERVICE=FILE runs it as that service of the deployment file`,
@@ -34,7 +34,7 @@ export const ENV = (): RepeatedFlag => [
   say`Set a variable for --app and deployment files; NAME alone takes its value from the shell (repeatable)`,
   collect,
 ];
-/** A deployment, as its own tools take it. */
+/** `-f`, which combines deployment files as `docker compose` and `helm` do. */
 export const FILE = (): RepeatedFlag => [
   '-f, --file <file>',
   say`Merge these files into one deployment, as docker compose and helm do: later files override earlier ones`,

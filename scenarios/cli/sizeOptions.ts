@@ -1,11 +1,11 @@
-/** The flags that declare a size. `options/sizeFlags.ts` reads them. */
+/** Declares the flags for dataset size and write rate. `options/sizeFlags.ts` parses them. */
 import type { Command } from 'commander';
 import { SPEED_NAMES } from '../../sim/topology/size.ts';
 import { say } from '../node/io/language.ts';
 
 const COMMANDS: readonly string[] = ['check', 'run', 'explore'];
 
-/** Does nothing for commands that take no size. */
+/** Adds the size flags to `check`, `run` and `explore`. Does nothing for other commands. */
 export const addSizeOptions = (command: Command): void => {
   if (!COMMANDS.includes(command.name())) return;
   command

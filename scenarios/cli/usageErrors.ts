@@ -1,7 +1,7 @@
-/** What the parser of the command line complains about, as sentences: it has them in English alone. */
+/** Converts commander's usage errors, which exist only in English, to translatable messages. */
 import { type Sentence, said } from '../../engine/core/said.ts';
 
-/** `hint`: what it may have been meant to be. */
+/** Patterns of commander's errors, each with a function that builds the translatable message from the captures. */
 const COMPLAINTS: readonly (readonly [RegExp, (...found: readonly string[]) => Sentence])[] = [
   [
     /^(.+) \(Did you mean (.+)\?\)$/,
@@ -16,7 +16,7 @@ const COMPLAINTS: readonly (readonly [RegExp, (...found: readonly string[]) => S
   ],
 ];
 
-/** As it is where nothing here knows it. */
+/** Returns the translatable form of a commander error, or the message unchanged if no pattern matches. */
 export const usageSentence = (message: string): Sentence => {
   for (const [pattern, sentence] of COMPLAINTS) {
     const found = pattern.exec(message);

@@ -1,4 +1,4 @@
-/** What a campaign says: as text with distributions, and as the JSON document that others build on. */
+/** The report of a campaign (`run --seeds`), as a JSON document and as text with distributions. */
 import { addExcuse } from '../../../sim/explore/campaign.ts';
 import { plainFailure } from '../../../sim/run/failures.ts';
 import type { ExcuseGroup } from '../../../sim/explore/campaignState.ts';
@@ -18,7 +18,7 @@ import { APP_FIGURES, sum } from '../../../sim/outcome/appFigures.ts';
 import { figureText } from '../output/appFigures.ts';
 import { capitalised } from '../../../sim/why/causeWords.ts';
 
-/** Most failed seeds that the text shows; the JSON document has them all. */
+/** The maximum number of failed seeds in the text report. The JSON document lists them all. */
 const FAILED_SHOWN_MAX = 10;
 
 /** The distribution of a metric over the runs that measured it. */
@@ -37,9 +37,9 @@ export interface ViolatedCheck {
 
 export interface SometimesRow {
   readonly name: string;
-  /** The number of runs in which it was true. */
+  /** The number of runs in which the assertion was true. */
   readonly runs: number;
-  /** The first seed for which it was true, or `null`. */
+  /** The first seed for which the assertion was true, or `null`. */
   readonly seed: number | null;
 }
 
@@ -52,9 +52,11 @@ export interface CampaignReport {
   readonly ok: boolean;
   /** The number of lost writes per run. */
   readonly lost: Distribution;
-  /** `unavailableMs` of the runs. This is not the downtime: see `figures`. */
+  /** The distribution of the runs' `unavailableMs`. For downtime, see `downtimeMs` in `figures`. */
   readonly unavailableMs: Distribution;
-  /** The runs that lost acknowledged writes, and those whose `lost` or `downtimeMs` is only a lower bound. */
+  /**
+   * The number of runs that lost acknowledged writes, and of runs whose `lost` or `downtimeMs` is only a lower bound.
+   */
   readonly outcomes: Readonly<Record<'lostData' | Caveat, number>>;
   /** The seeds of the failed runs. */
   readonly failed: readonly number[];
@@ -80,7 +82,10 @@ export interface CampaignReport {
   readonly shard?: RunsPart;
 }
 
-/** `isWhole`: no other shard can have runs in which a statement was true. */
+/**
+ * Builds the report of a campaign. `isWhole` is false for a shard, which must not fail on a `sometimes` assertion that
+ * may be true in another shard.
+ */
 export const campaignReport = (
   scenario: string,
   runs: readonly CampaignRun[],
@@ -160,7 +165,7 @@ const violatedChecks = (runs: readonly CampaignRun[]): readonly ViolatedCheck[] 
   return [...checks.values()].sort((left, right) => right.runs - left.runs);
 };
 
-/** The rows of the table. */
+/** The metrics in the campaign's summary table, each with its title and formatter. */
 const ROWS: readonly (readonly [name: FigureName, title: () => string, format: (value: number) => string])[] = [
   ['lost', () => say`lost writes`, grouped],
   ['downtimeMs', () => say`downtime`, seconds],
@@ -170,7 +175,7 @@ const ROWS: readonly (readonly [name: FigureName, title: () => string, format: (
   ['staleMs', () => say`stalest read`, seconds],
 ];
 
-/** Shown even if they are 0 in all runs. */
+/** The metrics that are shown even if they are 0 in all runs. */
 const SHOWN_ALWAYS: readonly FigureName[] = ['lost', 'downtimeMs'];
 
 const figureRows = ({ figures }: CampaignReport): readonly (readonly string[])[] =>
@@ -178,7 +183,7 @@ const figureRows = ({ figures }: CampaignReport): readonly (readonly string[])[]
     const spread = figures[name];
     if (spread === undefined || (spread.max === 0 && !SHOWN_ALWAYS.includes(name))) return [];
     const { median, p90, max, seed } = spread;
-    // A value that half the runs had is no extreme.
+    // Omit the worst seed if the maximum equals the median, since that run is then no outlier.
     return [[title(), format(median), format(p90), format(max), max === median ? '' : String(seed)]];
   });
 
@@ -194,7 +199,7 @@ const appRows = ({ apps = {} }: CampaignReport): readonly (readonly string[])[] 
     ];
   });
 
-/** What the runs suffered, whether their scenario expects it or not. */
+/** Summarises data loss, failed recovery and missing measurements across the runs, whether expected or not. */
 export const campaignHarm = ({ runs, outcomes: { lostData, ...caveats } }: CampaignReport): readonly string[] => [
   ...(lostData === 0 ? [] : [say`acknowledged writes were lost in ${grouped(lostData)} of ${plural(runs, 'run')}`]),
   ...caveatLines(caveats),

@@ -1,13 +1,13 @@
 /**
- * `--inspect`: a debugger attaches to this process, and the application stops at its first line. Virtual time stands
- * still with it.
+ * `--inspect`: lets a debugger attach to this process, and breaks on the application's first line. Simulated time does
+ * not advance while the debugger is paused.
  */
 import inspector from 'node:inspector';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import type { AppSpec } from '../../node/app/appSpec.ts';
 
-/** Waits until a debugger has attached. Node itself says where, on standard error. */
+/** Waits until a debugger has attached. Node.js prints the inspector's address to stderr. */
 export const waitForDebugger = (): void => {
   if (inspector.url() === undefined) inspector.open(undefined, undefined, true);
   else inspector.waitForDebugger();

@@ -1,13 +1,13 @@
 /**
  * Delays V8's optimising compiler for a single short run.
  *
- * Always holds: no result depends on it.
+ * Invariant: the compiler setting affects no simulation result.
  */
 import { setFlagsFromString } from 'node:v8';
 
-/** The bytecode that a function runs before V8 considers optimising it. `usual` is the default of Node 20. */
+/** How much bytecode a function executes before V8 considers optimising it. `usual` is the default of Node 20. */
 const BUDGETS = { usual: 67_584, late: 500_000 } as const;
-/** After this much processor time, a command is no longer short. */
+/** The CPU time after which a command no longer counts as short, and normal optimisation is restored. */
 const SHORT_MICROS_MAX = 3_000_000;
 
 let isLate = false;
@@ -20,8 +20,8 @@ const setLate = (late: boolean): void => {
 const isShort = (): boolean => process.cpuUsage().user < SHORT_MICROS_MAX;
 
 /**
- * A single run usually ends before optimised code has paid for its compilation, so this saves a tenth of its processor
- * time (measured). The flag is that of Node 20.
+ * Delays V8's optimiser, on Node 20 only. A single run usually ends before optimisation pays off, so this saves a tenth
+ * of its CPU time (measured).
  */
 export const optimiseLate = (): void => {
   if (process.version.startsWith('v20.') && isShort()) setLate(true);

@@ -1,6 +1,6 @@
 /**
- * `faultline replay`: a saved run again. It is judged as any run is, by its verdicts, and a saved failure by whether it
- * is still there. That another build comes to other events is said, and is no failure.
+ * `faultline replay`: reruns a saved run, evaluates it like any other, and reports whether its saved failure still
+ * occurs. A trace that differs because of another build is reported, but is not a failure.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { RunReport } from '../../../sim/report.ts';
@@ -25,7 +25,7 @@ import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
 export const replayCommand = async (path: string, flags: RunFlags): Promise<number> => {
   const { saved, input, otherServers: binaries } = await loadReplay(path, flags);
-  // A changed run is not the saved one, so there is nothing to compare.
+  // With `--change` the run differs from the saved one, so there is nothing to compare.
   if (flags.change !== undefined) return runInputs([input], parseRunFlags(flags));
   checkOutput('--html', flags.html ?? null);
   const outputs = new Outputs();
@@ -36,10 +36,10 @@ export const replayCommand = async (path: string, flags: RunFlags): Promise<numb
   const { failure } = saved;
   const failures = failureClasses(report);
   const isThere = failure !== undefined && failures.some((one) => sameFailure(one, failure));
-  // Where what found it is not here, nobody can say that it is gone.
+  // If the custom code that detected the failure is not loaded, it is unknown (null) whether the failure is gone.
   const failsAsSaved =
     failure === undefined || (!isThere && input.unjudged !== undefined && input.unjudged !== null) ? null : isThere;
-  // A run that ended in an error came to no hash.
+  // A saved run that ended in an error has no trace hash to compare.
   const other =
     binaries !== null
       ? { isFailure: false, text: said`${binaries}; comparing verdicts instead` }
@@ -66,7 +66,7 @@ export const replayCommand = async (path: string, flags: RunFlags): Promise<numb
   return outputs.finish(ok && other?.isFailure !== true ? 0 : 1);
 };
 
-/** Null: it ended in the error that it was saved for. */
+/** Reruns the saved run. If it throws the same error that it was saved for, prints that error and returns null. */
 const runAgain = async (
   input: Input,
   { seed, failure }: SavedRun,
@@ -100,7 +100,7 @@ const runAgain = async (
 const failureLine = (saved: FailureClass, failures: readonly FailureClass[]): string => {
   const same = failures.find((one) => sameFailure(one, saved));
   const { check, cause } = labelsOf(same ?? saved);
-  // The cause is a pattern over English words.
+  // The cause is an untranslated English pattern, so show it only in English output.
   const then = isEnglish() ? `${check} (${cause})` : check;
   if (same !== undefined) return say`reproduces the saved failure: ${then}`;
   const other = failures.find((one) => one.check === saved.check);
@@ -109,8 +109,8 @@ const failureLine = (saved: FailureClass, failures: readonly FailureClass[]): st
 };
 
 /**
- * Whoever comes to the same events twice is another build; who does not is not deterministic, and that is a failure of
- * its own.
+ * Explains a trace hash that differs from the saved one, by running once more. If both new runs agree, the build or
+ * input has changed. Otherwise the run is not deterministic, which is a failure.
  */
 const whyOtherEvents = async (
   { scenario, planted, own = NOTHING_OWN }: Input,

@@ -1,6 +1,6 @@
 /**
- * `faultline run`: load what was named, run it, report, and answer with the exit status: 0 as expected, 1 when an
- * expectation or invariant failed. Bad input throws before anything is written.
+ * `faultline run`: loads the targets, runs them and prints the reports. Exits with 0 if all is as expected, or 1 if an
+ * expectation or invariant failed. Invalid input throws before anything is written.
  */
 import { dirname } from 'node:path';
 import { plainFailures } from '../../../sim/run/failures.ts';
@@ -114,14 +114,14 @@ export const runCommand = async (targets: readonly string[], flags: RunFlags): P
     inputs.length === 1 && options.seeds === null && variation === null && !options.why && !options.verify;
   if (isOneRun) optimiseLate();
   if (flags.inspect === true) waitForDebugger();
-  // A saved run has its seed, but what is typed counts.
+  // An explicit `--seed` overrides the seed of a saved run.
   const seeded = flags.seed === undefined ? inputs : inputs.map((input): Input => ({ ...input, seed: null }));
   return variation === null
     ? runInputs(seeded, options)
     : (await import('./vary.ts')).varyInputs(seeded, options, variation);
 };
 
-/** What `run` does once it knows what to run, and how. */
+/** Runs the loaded inputs, prints and writes their results, and returns the exit status. */
 export const runInputs = async (inputs: readonly Input[], options: RunOptions): Promise<number> => {
   checkOutput('--trace', options.trace);
   checkOutput('--save', options.save);
@@ -150,7 +150,7 @@ const print = (text: string): void => {
   process.stdout.write(`${text}\n`);
 };
 
-/** A saved run brings its seed along. */
+/** Returns the command that repeats a run. A saved run needs no `--seed`, because its file has the seed. */
 const replayOf = ({ argument, seed: savedSeed, again, own = NOTHING_OWN }: Input, seed: number): string => {
   if (again !== undefined) return `${again} --seed ${seed}`;
   if (savedSeed !== null && (own.apps ?? []).length === 0) return replayFile(argument, own);
@@ -160,7 +160,7 @@ const replayOf = ({ argument, seed: savedSeed, again, own = NOTHING_OWN }: Input
   ].join(' ');
 };
 
-/** One run, reported. Rejects where it cannot be made, or ends in an error. */
+/** Executes one run and prints its report. Rejects if the run cannot be set up or ends in an error. */
 export const runOnce = async (
   given: Input,
   options: RunOptions,
@@ -200,7 +200,7 @@ export const runOnce = async (
   if (html !== null && page !== null) {
     outputs.write(html, () => {
       const saved = savedOf(input, report, dirname(html), tapes);
-      // A browser can repeat, and fork, a run whose custom invariants have found nothing.
+      // Embed a trace only if needed. A browser can replay and fork a run itself if its custom invariants all passed.
       if (trace !== null && (needsTrace || (!report.ok && trace.isComplete)))
         return withTrace(page, trace.text(html, saved, report));
       if (report.events > SHOWN_EVENTS_MAX) throw tooManyEvents(html, SHOWN_EVENTS_MAX, report.events);
@@ -254,7 +254,7 @@ const changedInput = async (
   };
 };
 
-/** As a file in `directory`. A generator's plan is saved as the list that the seed made of it. */
+/** Builds the saved run for a file in `directory`. A generated plan is saved as the steps that the seed produced. */
 const savedOf = (
   { scenario, planted, test, own = NOTHING_OWN }: Input,
   report: RunReport,
@@ -311,7 +311,7 @@ const timedRun = (
     writer?.abandon();
     throw error;
   } finally {
-    // The lines that led to an error are the ones most needed.
+    // Save the logs even if the run threw, since they are most useful then.
     outputs.tried(() => log?.close());
     outputs.tried(() => logs?.close());
   }
@@ -323,7 +323,7 @@ const verifyFailures = (input: Input, seed: number, traceHash: string, { parts }
   return result.traceHash === traceHash ? [] : [said`not deterministic: ${traceHash}, then ${result.traceHash}`];
 };
 
-/** Adds its runs to `campaigns`. */
+/** Runs and reports a campaign of `count` seeds. With `--csv`, also appends its runs to `campaigns`. */
 const runMany = async (
   input: Input,
   options: RunOptions,

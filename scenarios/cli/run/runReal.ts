@@ -1,5 +1,6 @@
 /**
- * `faultline run … --world real`: every target on real processes, in turn; the same report, and what could not be done.
+ * `faultline run … --world real`: runs each target on real processes, and prints the usual report plus any plan steps
+ * that could not be performed.
  */
 import { downtimeLine } from '../../../sim/outcome/runSummary.ts';
 import { worded } from '../../node/io/language.ts';
@@ -37,13 +38,16 @@ export interface RealFlags extends AppFlags {
   readonly sentinelServer?: string;
   readonly network?: string;
   readonly seed?: string;
-  /** There is no trace: the servers' logs are kept beside that file. */
+  /** The `--trace` path. Real processes produce no trace, so their logs are saved under `<path>.logs` instead. */
   readonly trace?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;
 }
 
-/** Answers with the exit status. Throws `ConfigError` or `ScenarioError` when there was no run. */
+/**
+ * Runs the targets on real processes and returns the exit status. Throws `ConfigError` or `ScenarioError` if it cannot
+ * run them.
+ */
 export const runReal = async (targets: readonly string[], flags: RealFlags): Promise<number> => {
   if (flags.world !== 'real') throw new ConfigError(said`--world: must be virtual or real, not '${flags.world ?? ''}'`);
   if (targets.length === 0)
@@ -98,8 +102,8 @@ export const runReal = async (targets: readonly string[], flags: RealFlags): Pro
 };
 
 /**
- * Nothing translates between a real application and a real server, so their run has the real passwords. Its report does
- * not.
+ * Runs with the real passwords if there are applications, since nothing substitutes placeholders between real
+ * processes. The passwords are then redacted from the report.
  */
 const withRealPasswords = async (
   scenario: Input['scenario'],
@@ -140,7 +144,7 @@ const summary = (report: RealReport): string =>
     ...(report.ok ? [] : [`reproduce: ${report.replay}`]),
   ].join('\n');
 
-/** The report of any run, and above it what is said of this world alone. */
+/** Formats the usual run report, preceded by details of the real environment: versions, network, disks and limits. */
 const realReportText = (style: Style, scenario: Parameters<typeof runReportText>[1], report: RealReport): string =>
   [
     style.colours.bold('Real Redis environment'),

@@ -1,4 +1,4 @@
-/** What the report of a shard of `run --seeds` tells `faultline merge`: all its runs. */
+/** The `shard` field of a `run --seeds` report, which passes all the shard's runs to `faultline merge`. */
 import { createHash } from 'node:crypto';
 import { buildName } from '../../node/io/buildName.ts';
 import type { CampaignSetup } from './campaign.ts';
@@ -42,7 +42,7 @@ export const runsPart = (
   runs: runs.map((run) => (run.ok ? run : { ...run, replay: replay(run.seed) })),
 });
 
-/** True for such a part, false for one of `explore`. */
+/** Whether a report's `shard` field comes from `run --seeds` rather than from `explore`. */
 export const hasRuns = (shard: unknown): boolean => typeof shard === 'object' && shard !== null && 'runs' in shard;
 
 const RUN = like(
@@ -50,7 +50,7 @@ const RUN = like(
   { ok: flag(''), virtualMs: number('ms', '', { max: Infinity }) },
 );
 
-/** Throws a `ScenarioError` that names the file. */
+/** Validates the `shard` field of a `run --seeds` report. Throws a `ScenarioError` that names the file. */
 export const readRunsPart = (value: unknown, origin: string): RunsPart =>
   readingFile(origin, () =>
     readShard(value, { seeds: count(1, RUNS_MAX), wallMs: count(), runs: listOf(RUN, RUNS_MAX) }),

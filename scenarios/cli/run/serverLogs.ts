@@ -1,15 +1,15 @@
-/** `--server-logs`: a file for each server, with what it logs in all its starts. */
+/** `--server-logs`: writes one log file for each server, covering all its restarts. */
 import { join } from 'node:path';
 import { makeDirectory } from '../../node/runner/failureFiles.ts';
 import { FileWriter } from '../../node/io/outputs.ts';
 
 export interface ServerLogs {
   readonly onServerLine: (server: string, line: string) => void;
-  /** Throws `ScenarioError` if a file could not be written. */
+  /** Finishes all log files. Throws `ScenarioError` if one could not be written. */
   close(): void;
 }
 
-/** Throws `ScenarioError` if the directory cannot be created. */
+/** Creates the log directory and returns a writer for it. Throws `ScenarioError` if it cannot be created. */
 export const openServerLogs = (directory: string): ServerLogs => {
   makeDirectory(directory);
   const writers = new Map<string, FileWriter>();

@@ -1,4 +1,4 @@
-/** Finds the shards of one search, or of one campaign of `run`, in their reports, and holds them against each other. */
+/** Reads the shard reports of `explore` or `run --seeds`, and checks that they are complete and belong together. */
 import { ConfigError, ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { buildName } from '../../node/io/buildName.ts';
@@ -11,13 +11,13 @@ import { ANYTHING, TEXT, count, record } from '../../../sim/schema/stored.ts';
 import type { Fields } from '../../../sim/schema/field.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 
-/** A campaign tells of each run. */
+/** The maximum size of a shard report. It is large because the shard of a campaign lists every run. */
 const REPORT_BYTES_MAX = 500 * 1024 * 1024;
 
-/** What every shard tells of itself. */
+/** The fields that identify a shard and the search that it belongs to. */
 export interface ShardHead extends Shard {
   readonly build: string;
-  /** The first seed, and the runs of all shards together. */
+  /** The first seed of the search. `seeds` is the total number of runs across all shards. */
   readonly seed: number;
   readonly seeds: number;
   /** A hash of the other settings that all shards must share. */
@@ -26,7 +26,7 @@ export interface ShardHead extends Shard {
   readonly own?: readonly OwnCode[];
 }
 
-/** A report with the field `shard`, and the file that it stands in. */
+/** The unvalidated `shard` field of a report, with its file and scenario names. */
 export interface ShardDocument {
   readonly file: string;
   readonly scenario: string;
@@ -35,7 +35,10 @@ export interface ShardDocument {
 
 export type Told<Part extends ShardHead> = Part & ShardDocument;
 
-/** By file: a report for each scenario. Throws `ScenarioError` or `ConfigError`. */
+/**
+ * Reads the report files. Returns a list per file, with one report per scenario. Throws `ScenarioError` or
+ * `ConfigError`.
+ */
 export const shardDocuments = (files: readonly string[]): readonly (readonly ShardDocument[])[] => {
   const all = files.map((file) => {
     const document = parseJson(readTextFile(file, REPORT_BYTES_MAX), file);
@@ -61,7 +64,9 @@ export const shardDocuments = (files: readonly string[]): readonly (readonly Sha
   return all;
 };
 
-/** By scenario: its shards in their order, each once. Throws `ConfigError` where they are not those of one search. */
+/**
+ * Groups the shards by scenario, in order. Throws `ConfigError` if one is missing, duplicated or from another search.
+ */
 export const shardsOf = <Part extends ShardHead>(
   documents: readonly (readonly ShardDocument[])[],
   read: (shard: unknown, file: string) => Part,
@@ -110,7 +115,9 @@ const inOrder = <Part extends ShardHead>(shards: readonly Told<Part>[]): readonl
 
 const SHARDS_MAX = 99_999;
 
-/** A shard's part of a report: the fields of `ShardHead`, `more`, and perhaps `optional`. */
+/**
+ * Validates a report's `shard` field: the fields of `ShardHead`, the required fields in `more`, and any in `optional`.
+ */
 export const readShard = <Part extends ShardHead>(value: unknown, more: Fields, optional: Fields = {}): Part => {
   const part = readAs<Part>(
     record(

@@ -1,7 +1,7 @@
 /**
- * `--vary env.NAME=a,b,c`: the same run once for each value of an environment variable, and what the application made
- * of it side by side. `--vary as=redis-7.0,valkey-9`: once as each version, and what came of it.
- * `--vary failover-delay=1s,30s`: the same for a managed service's delay.
+ * `--vary`: repeats a run for each value of a setting, and shows the results side by side. The setting is an
+ * application's environment variable (`env.NAME=a,b,c`), the server version (`as=redis-7.0,valkey-9`), or a managed
+ * service's failover delay (`failover-delay=1s,30s`).
  */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -52,13 +52,18 @@ export interface VariedRow {
   readonly errors: number;
   readonly unanswered: number;
   readonly sentAgain: number;
-  /** One that never ended counts until the run ends: use `appDowntime`. */
+  /**
+   * The application's outage time. An outage that never ended counts until the end of the run; prefer `appDowntime`.
+   */
   readonly outageMs: number;
-  /** Of the most affected instance: the median over the seeds, or else the worst that is no duration. Absent without applications. */
+  /**
+   * The downtime of the most affected instance: the median over the seeds, or the worst result if that has no measured
+   * duration. Absent without applications.
+   */
   readonly appDowntime?: Measurement<Downtime>;
-  /** The same for the runs as a whole. */
+  /** The downtime of the runs as a whole, aggregated over the seeds like `appDowntime`. */
   readonly downtime: Measurement<Downtime>;
-  /** With `--require`: the number of runs that did not meet it. */
+  /** With `--require`: the number of runs that did not meet the requirements. */
   readonly unmetRuns?: number;
   /** When versions or delays are compared: the metrics of the runs, by name. */
   readonly run?: Readonly<Record<string, number>>;
@@ -95,7 +100,7 @@ export const parseVariation = (text: string): Variation => {
 const asVersion = ({ argument, scenario }: Input, value: string): ResolvedScenario =>
   runAs(findScenario(argument) === null ? scenario : allowingLessHarm(scenario), versionNamed('--vary', value));
 
-/** Throws `ConfigError` for flags that would have no effect beside it. */
+/** Parses `--vary`. Throws `ConfigError` if it is combined with a flag that would have no effect. */
 export const variationFor = (text: string, { verify, trace, shard, csv, appLog }: RunOptions): Variation => {
   if (appLog !== null) throw new ConfigError(said`--app-log: cannot be used with --vary`);
   if (csv !== null) throw new ConfigError(said`--csv: cannot be used with --vary`);
@@ -104,7 +109,7 @@ export const variationFor = (text: string, { verify, trace, shard, csv, appLog }
   return parseVariation(text);
 };
 
-/** Rejects where a run ends in an error. */
+/** Runs all seeds for each value, and returns one row per value. Rejects if a run ends in an error. */
 const vary = async (
   input: Input,
   { name, values, apply }: Variation,
@@ -195,7 +200,7 @@ const caveatsOf = (
   unmodelled: [...new Set(reports.flatMap(({ outcome }) => outcome?.scope.unmodelled ?? []))],
 });
 
-/** Each caveat once, with the values that it applies to. */
+/** Returns one line for each distinct warning, prefixed with the values that it applies to unless it applies to all. */
 const caveatLines = (rows: readonly VariedRow[]): readonly string[] => {
   const values = new Map<string, string[]>();
   for (const { value, warnings = [], unmodelled = [], appDowntime } of rows) {
@@ -210,7 +215,7 @@ const caveatLines = (rows: readonly VariedRow[]): readonly string[] => {
   return [...values].map(([line, some]) => `! ${some.length === rows.length ? '' : `${some.join(', ')}: `}${line}`);
 };
 
-/** Counts are added up; of times the median counts. */
+/** Aggregates each run metric over the seeds: the sum for counts, and the median for durations. */
 const runFigures = (reports: readonly RunReport[]): Readonly<Record<string, number>> =>
   Object.fromEntries(
     FIGURES.flatMap((figure) => {
@@ -231,7 +236,10 @@ const runRows = (rows: readonly VariedRow[]): readonly (readonly string[])[] =>
       : [[title, ...values.map((value) => (value === null ? '-' : isMs ? seconds(value) : grouped(value)))]];
   });
 
-/** Counts are added up; of times the median counts. Null: no instance has it, or it was not measured. */
+/**
+ * Aggregates an application metric over the seeds: the sum of counts or the median of durations. Returns null if no
+ * instance has the metric, or a run did not measure it.
+ */
 const over = (reports: readonly RunReport[], { of, isMs }: AppFigure): number | null => {
   const byRun = reports.map(({ apps = [] }) => together(apps.map(of), isMs));
   const known = byRun.filter((value) => typeof value === 'number').sort((left, right) => left - right);
@@ -281,7 +289,7 @@ const variedText = (
     ...rows.flatMap(({ value, said }) => said.map((line) => indent(wrap(style, `${name}=${value}: ${line}`, 4)))),
   ].join('\n');
 
-/** Every target in turn. The exit status is 1 only if a requirement is not met: differences are no failures. */
+/** Runs `--vary` for each target. Returns exit status 1 only if a requirement is unmet, not if the results differ. */
 export const varyInputs = async (
   inputs: readonly Input[],
   { seed: first, seeds, json, quiet, gate }: RunOptions,

@@ -1,6 +1,5 @@
 /**
- * One run as the command line makes it: with its progress where it takes long, and an end in words where memory does
- * not hold it.
+ * Executes one run for the CLI. Shows progress if it takes long, and stops with a clear error before memory runs out.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -12,10 +11,10 @@ import { type Progress, progressBar } from '../output/progress.ts';
 import { fullHeapMb } from '../../node/io/heap.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 
-/** Shorter runs show nothing. */
+/** The wall time after which a run starts to show its progress. */
 const SHOWN_AFTER_MS = 2000;
 
-/** Throws `ScenarioError` if the input is invalid. */
+/** Runs a scenario with a progress display. Throws `ScenarioError` if the input is invalid or the heap is full. */
 export const runWatched = (
   scenario: ResolvedScenario,
   seed: number,

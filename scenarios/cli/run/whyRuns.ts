@@ -1,4 +1,4 @@
-/** `--why`: makes the experiments, with progress. */
+/** `--why`: runs the experiments and shows their progress. */
 import type { RunReport } from '../../../sim/report.ts';
 import { type Causes, searchCauses } from '../../../sim/why/causes.ts';
 import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
@@ -7,7 +7,7 @@ import type { Input } from '../options/inputs.ts';
 import type { RunOptions } from '../options/options.ts';
 import { type Progress, progressBar } from '../output/progress.ts';
 
-/** This thread simulates about so many events in the time that a new worker needs to reach full speed (measured). */
+/** The number of events that this thread can simulate while a new worker warms up to full speed (measured). */
 const WARM_UP_EVENTS = 400_000;
 
 export const causesOf = async (

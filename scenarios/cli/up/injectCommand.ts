@@ -42,8 +42,8 @@ const valueOf = (type: string | undefined, text: string): PlanValue => {
 };
 
 /**
- * Words of the form `NAME=value` are parameters. The others are the groups of a partition, the target and arguments of
- * `command`, or else the words of the target.
+ * Builds a plan step from the arguments of `inject`. `NAME=value` arguments are parameters. The others are the groups
+ * of a `partition`, the target and arguments of a `command`, or else the target.
  */
 const stepOf = (kind: string, words: readonly string[], forMs?: number): Step => {
   const takes = findKind(kind)?.takes ?? {};

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 const OTHERS_PERMISSIONS = 0o077;
 
-/** Null unless it is a directory that only this user can read: it holds tokens. */
+/** Returns the registry directory, or null unless only this user can access it, because it holds control tokens. */
 const directory = (): string | null => {
   const user = process.getuid?.();
   const path = join(tmpdir(), `faultline-up-${user ?? 'user'}`);
@@ -19,7 +19,10 @@ const directory = (): string | null => {
   }
 };
 
-/** Returns the function that withdraws the entry. Without a usable directory, `FAULTLINE_URL` is the only way. */
+/**
+ * Records this process's control URL, and returns a function that removes the record. If the directory is unusable,
+ * nothing is recorded and `inject` needs `FAULTLINE_URL` or `--url`.
+ */
 export const register = (url: string): (() => void) => {
   const folder = directory();
   if (folder === null) return () => undefined;
@@ -27,7 +30,7 @@ export const register = (url: string): (() => void) => {
   try {
     writeFileSync(file, url, { mode: 0o600 });
   } catch {
-    // The directory may be full or read-only.
+    // Registration is optional, so ignore errors such as a full or read-only directory.
   }
   return () => rmSync(file, { force: true });
 };

@@ -8,18 +8,19 @@ import { said } from '../../../engine/core/said.ts';
 import type { LiveDeployment } from '../../node/live/liveDeployment.ts';
 import type { Display } from './upDisplay.ts';
 
-/** A shell reports a process that a signal ended with this status plus the signal's number. */
+/** The base exit status of a process terminated by a signal. Shells add the signal's number to it. */
 const SIGNALLED = 128;
-/** After a signal, the command has this long before it is killed. */
+/** The time between forwarding a signal to the command and sending SIGKILL. */
 const GRACE_MS = 5000;
-/** Variables that would lead the command to another Redis than the simulated one. */
+/** Matches inherited variables that would point the command at a Redis other than the simulated one. */
 const LOCATING = /^REDIS_(?:URL|HOST|PORT|NODES|SENTINELS|SENTINEL_NAME|(?:SENTINEL_)?PASSWORD)$/;
 
 /**
- * Returns the command's exit status. `signals` are passed on to it. Rejects with `ConfigError` if it cannot be started.
+ * Runs the command, forwards `signals` to it and returns its exit status. Rejects with `ConfigError` if it cannot
+ * start.
  *
- * It gets a process group of its own, so that what it leaves running can be ended. That is not done at a terminal,
- * which the command could then not read, and which sends Ctrl-C to all its processes anyway.
+ * The command gets its own process group, so that leftover child processes can be killed. This is skipped in a
+ * terminal, which the command could then not read, and which sends Ctrl-C to all its processes anyway.
  */
 export const runChild = async (
   live: LiveDeployment,
@@ -35,7 +36,7 @@ export const runChild = async (
       if (isGroup && child.pid !== undefined) process.kill(-child.pid, signal);
       else child.kill(signal);
     } catch {
-      // Nothing of it is left.
+      // The process or process group has already exited.
     }
   };
   let killing: NodeJS.Timeout | undefined;
@@ -45,7 +46,7 @@ export const runChild = async (
     killing ??= setTimeout(() => send('SIGKILL'), GRACE_MS).unref();
   };
   const kill = (): void => send('SIGKILL');
-  // Before the command starts, or a signal could end this process and leave the command running.
+  // Install the handlers first, or a signal could terminate this process and leave the command running.
   for (const signal of signals) process.on(signal, interrupt);
   // On Windows, Node's own spawn cannot start scripts such as npm.cmd.
   const child = crossSpawn(program, args, {
@@ -73,10 +74,14 @@ export const runChild = async (
   }
 };
 
-/** Its input ends when this process does, even by SIGKILL. */
+/**
+ * A shell script that kills the command once its stdin closes, which happens when this process dies, even by SIGKILL.
+ */
 const GUARD = `trap '' INT HUP TERM; read -r _; kill -TERM "$0" && sleep ${GRACE_MS / 1000} && kill -KILL "$0"`;
 
-/** Has a shell end the command if this process is killed. Returns what calls that off. */
+/**
+ * Starts a watchdog shell that terminates the command if this process is killed. Returns a function that cancels it.
+ */
 const guard = (pid: number | undefined, isGroup: boolean): (() => void) => {
   if (pid === undefined || process.platform === 'win32') return () => undefined;
   const shell = spawn('/bin/sh', ['-c', GUARD, String(isGroup ? -pid : pid)], {

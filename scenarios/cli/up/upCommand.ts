@@ -20,7 +20,10 @@ import { displayFor } from './upDisplay.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** `command`: what follows `--`. Returns the command's status if that failed, and otherwise 1 if the run does not pass. */
+/**
+ * Runs `up`; `command` is the arguments after `--`. Returns the command's exit status if it failed, otherwise 1 if the
+ * run does not pass, and otherwise 0.
+ */
 export const upCommand = async (
   target: string | undefined,
   command: readonly string[],
@@ -61,7 +64,7 @@ export const upCommand = async (
   return status === 0 ? own : status;
 };
 
-/** Until a signal. A second one ends the process as usual. */
+/** Serves the deployment until a signal arrives. A later signal terminates the process as usual. */
 const serve = async (live: LiveDeployment, begin: () => void, stopsOnEof: boolean): Promise<number> => {
   const close = (): void => void live.close();
   for (const signal of SIGNALS) process.on(signal, close);
@@ -73,7 +76,7 @@ const serve = async (live: LiveDeployment, begin: () => void, stopsOnEof: boolea
   } finally {
     unregister();
     if (stopsOnEof) process.stdin.destroy();
-    // A terminal and `npx` each send the same Ctrl-C.
+    // Keep the handlers briefly, because one Ctrl-C arrives twice: from the terminal and from `npx`.
     setTimeout(() => SIGNALS.forEach((signal) => process.off(signal, close)), REPEAT_MS).unref();
   }
   return 0;

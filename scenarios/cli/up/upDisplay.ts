@@ -13,16 +13,16 @@ import type { JsonDocuments } from '../output/jsonDocuments.ts';
 import { LiveText } from '../output/liveText.ts';
 
 export interface Display {
-  /** Whether standard output is for JSON alone. */
+  /** Whether stdout is reserved for JSON, so that the command's output must go to stderr. */
   readonly ownsStdout: boolean;
   readonly begin: () => void;
   end(): void;
-  /** `status`: that of the command, or 0. */
+  /** Prints the final report. `status` is the exit status of the user's command, or 0 if there was none. */
   result(result: LiveResult, status: number): void;
 }
 
 const REDRAW_MS = 250;
-/** The events that are shown between the lines of a command. */
+/** The event types that are printed while the user's command is running. */
 const MAIN_EVENTS: readonly LiveEvent['type'][] = ['fault', 'failover', 'aborted', 'untracked'];
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
@@ -31,7 +31,7 @@ const printJson = (line: JsonDocuments['up']): void => print(JSON.stringify(line
 export const displayFor = (live: LiveDeployment, flags: UpFlags, hasCommand: boolean): Display =>
   flags.json === true ? jsonDisplay(live, flags) : textDisplay(live, flags, hasCommand);
 
-/** One JSON document per line. */
+/** Creates the display for `--json`, which prints one JSON document per line. */
 const jsonDisplay = (live: LiveDeployment, { view }: UpFlags): Display => ({
   ownsStdout: true,
   begin: () => {
@@ -81,7 +81,7 @@ const warningsOf = (live: LiveDeployment): readonly string[] => {
   ];
 };
 
-/** A redis-cli for the data of the first outside client. */
+/** Returns a redis-cli command line that connects to the deployment through the first outside client's ports. */
 const cliLine = (live: LiveDeployment, { tlsCert = '', tlsKey = '', tlsCa }: UpFlags): string => {
   const { servers, clients } = live.state();
   const { env = {}, addresses = {} } = clients[0] ?? {};

@@ -16,7 +16,7 @@ import { parsePort } from '../view/viewCommand.ts';
 import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
 import { existsSync } from 'node:fs';
 
-/** As commander hands them over. */
+/** The raw flags of `up`, as parsed by commander. */
 export interface UpFlags extends DeploymentFlags {
   readonly seed?: string;
   readonly client?: readonly string[];
@@ -37,7 +37,7 @@ export interface UpFlags extends DeploymentFlags {
   readonly verbose?: boolean;
 }
 
-/** Throws `ConfigError` that names the flag. */
+/** Validates the flags of `up` and converts them to options. Throws a `ConfigError` that names the invalid flag. */
 export const parseUpFlags = (flags: UpFlags): UpOptions => {
   const { seed, client, port, tlsCert: cert, tlsKey: key, tlsCa: ca, require, accept = [], maxRecording } = flags;
   if ((cert ?? key ?? ca) !== undefined && (cert === undefined || key === undefined))
@@ -57,7 +57,10 @@ export const parseUpFlags = (flags: UpFlags): UpOptions => {
   };
 };
 
-/** A scenario keeps its plan and its clients; a deployment has neither. Throws `ScenarioError` or `ConfigError`. */
+/**
+ * Loads the target of `up`. A scenario keeps its plan and clients; a plain deployment has neither. Throws
+ * `ScenarioError` or `ConfigError`.
+ */
 export const upScenario = (target: string | undefined, flags: UpFlags): ResolvedScenario => {
   const scenario = scenarioAt(target, flags);
   return flags.failoverDelay === undefined ? scenario : withDelay(scenario, flags.failoverDelay);
