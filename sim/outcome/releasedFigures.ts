@@ -1,6 +1,6 @@
 /**
- * Fields of released JSON documents that resemble the downtime but are not it. They keep their values, and are derived
- * only here. New code uses `availability.ts`.
+ * Computes the legacy fields of released JSON documents that resemble the downtime but are defined differently. Their
+ * values must not change, and are derived only here. New code uses `availability.ts`.
  */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { ProbeRecord } from '../client/probe.ts';
@@ -11,7 +11,7 @@ import { LATE_MS, lengthWithin } from './spans.ts';
 
 const ceilMs = (micros: number): number => Math.ceil(micros / MICROS_PER_MS);
 
-/** If a zone has several probes, one for each range of slots, the longest outage counts. */
+/** Returns each zone's write and read outage. If a zone has a probe for each slot range, the longest outage counts. */
 export const zoneOutages = (probes: readonly ProbeRecord[], endMicros: number): readonly ZoneOutage[] => {
   const zones = new Map<string, ZoneOutage>();
   for (const { spec, write, read } of probes) {
@@ -32,11 +32,11 @@ export const withDiscarded = (zone: ZoneOutage, { groups, endMs }: Availability)
     : { ...zone, discardedMs: lengthWithin(group.discarded, 0, endMs) };
 };
 
-/** `unavailableMs`: how long the least affected zone had no write acknowledged. */
+/** Computes `unavailableMs`: how long the least affected zone had no write acknowledged. */
 export const unavailableMsOf = (zones: readonly ZoneOutage[]): number =>
   zones.length === 0 ? 0 : Math.min(...zones.map(({ writeMs }) => writeMs));
 
-/** A lesson's `unavailable`: the same among the zones that no fault cut off. */
+/** Computes a lesson's `unavailable` metric: like `unavailableMs`, but only among the zones that no fault isolated. */
 export const refusedMsOf = ({
   zones,
   outcome,
@@ -72,7 +72,10 @@ export interface RowFigures {
   readonly readOutageMs: number;
 }
 
-/** What a row of `check` says of the time from `fromMs` to `toMs`. `waitingClient` has no timeout, and counts apart. */
+/**
+ * Computes the outage fields of a row of `check` for the time from `fromMs` to `toMs`. `waitingClient` has no timeout,
+ * and is reported separately.
+ */
 export const rowFiguresOf = (
   { downtime, groups }: Availability,
   probes: readonly ProbeRecord[],

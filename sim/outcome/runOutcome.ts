@@ -13,7 +13,7 @@ import { phrase } from '../text/phrase.ts';
 import { statusOf } from '../text/planPhrases.ts';
 import { instant } from '../text/wording.ts';
 
-/** How a run ended. */
+/** The results gathered at the end of a run: the applications' outages, and the servers that were restarted. */
 export interface RunEnd {
   readonly apps: readonly AppService[];
   readonly restarted: readonly string[];
@@ -33,7 +33,7 @@ const hiddenWrites = ({ world: { applications, binaries } }: Ended): RunOutcome[
   return command === undefined ? null : notMeasured(phrase('unmeasured.hiddenWrites', { command }));
 };
 
-/** In a cluster, clients need not have a key on every primary. */
+/** Returns a cluster's running primaries that own slots, including primaries on which no client has a key. */
 const slotOwners = ({ world }: Ended): readonly NodeView[] =>
   world.observers.clusterWatch
     .owners()
@@ -48,7 +48,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
   const unfollowed = [
     ...new Set(history.calls.filter(({ what }) => what !== 'read').map(({ client }) => client)),
   ].sort();
-  // An update that replaced nothing is no evidence of availability.
+  // A rolling update that replaced no pod is no evidence of availability.
   const idle = done.every((step) => statusOf(step) === 'idle') ? done[0]?.phrase : undefined;
   const unmodelled = world.binaries?.isMixed === false ? [] : unmodelledIn(world, events, ended.firstStepMs);
   const upgrades = done.flatMap(({ entry }) => (entry.do === 'upgrade' ? [String(entry.with?.['to'])] : []));
@@ -64,7 +64,7 @@ export const outcomeOf = (ended: Ended, { apps, restarted }: RunEnd, events: Eve
       dataLossOf({
         ledger,
         writes: acknowledgedWrites(ended, ledger),
-        // The probes write on in the recovery phase, when no client has anything to lose.
+        // Ignore the probes' writes in the recovery phase, when the clients have stopped and have nothing to lose.
         probed: ledger.lost === 0 ? [] : probedWrites(ended).filter(({ sentMs }) => sentMs <= clientsEndMs),
         crashed: world.nodeLog.crashed,
         unfollowed,

@@ -35,23 +35,23 @@ import { quoteArgument } from '../text/command.ts';
 import { runOmissionsOf } from './scope.ts';
 
 type Facts = Omit<RunOutcome, 'summary'>;
-/** What a summary needs of the report. */
+/** The parts of a run's report from which its summary is built. */
 export type Events = Pick<
   RunReport,
   'clients' | 'strikes' | 'ledger' | 'failovers' | 'verdicts' | 'addresses' | 'apps'
 >;
 type Line = SummaryLine<RunTopic>;
 
-/** Groups that the downtime line describes one by one. */
+/** The maximum number of client groups that the downtime line describes individually. */
 const GROUPS_MAX = 3;
 
 const line = (topic: RunTopic, tone: Line['tone'], message: Phrase): Line => ({ topic, tone, ...statement(message) });
 
-/** What a summary needs to know of the servers. */
+/** The facts about the servers that a run's summary needs. */
 export interface Servers {
-  /** Those that are down at the end only because they have no restart policy. */
+  /** The servers that are down at the end only because they have no restart policy. */
   readonly unrestarted: readonly string[];
-  /** Those that have exited with an error, and have no restart policy. */
+  /** The servers that have exited with an error, and have no restart policy. */
   readonly failed: readonly string[];
   /** Whether the run was interactive, and so has no scenario file to edit. */
   readonly isInteractive: boolean;
@@ -112,7 +112,7 @@ const sizeLine = (size: SizeOutcome): Line => {
   return line('size', tone, phrase('size.summary', { facts: sizeFacts(size) }));
 };
 
-/** What happened because of the declared size, the problems first. */
+/** Describes the effects of the declared data size, with the problems first. */
 export const sizeFacts = (size: SizeOutcome): Wording => {
   const { unfilled, loops, interruptions, unfinished, fullSyncs, longestSyncMs, longestLoadMs } = size;
   const passing = groupBy(
@@ -135,14 +135,14 @@ export const sizeFacts = (size: SizeOutcome): Wording => {
   return facts.length === 0 ? phrase('size.noWork') : allOf(facts);
 };
 
-/** Equal steps that follow each other are named once. */
+/** Describes the injected faults. Steps of the same kind at the same time are named once. */
 const faultsOf = ({ strikes }: Events): Phrase => {
   const done = strikes
     .filter(({ targets }) => targets !== undefined)
     .sort((left, right) => (left.atMs ?? 0) - (right.atMs ?? 0));
   const steps = groupBy(done, ({ entry, atMs }) => `${entry.do} ${atMs}`).map((same) => {
     const [what, at] = [same[0].entry.do, instant(same[0].atMs ?? 0)];
-    // Of a partition the smallest side.
+    // For a partition, name only its smallest side.
     const names = same.flatMap(({ targets = [], sides = [] }) =>
       what === 'partition' ? (sides.toSorted((left, right) => left.length - right.length)[0] ?? []) : targets,
     );
@@ -180,7 +180,7 @@ const dataLine = ({ data, restarted, availability }: Facts, { ledger: { acknowle
 const appLines = ({ apps = [] }: Events): readonly Line[] => {
   if (apps.every(({ commands, messages }) => commands === 0 && messages === undefined)) return [];
   const harms = harmsOf(apps);
-  // Nothing is known of the calls of outside clients, so there may be nothing to say.
+  // The calls of clients outside the simulation are not observed, so omit the line if no harm was counted.
   if (apps.every(({ isOutside }) => isOutside) && Object.values(harms).every((count) => count === 0)) return [];
   const count = sum(apps.map(({ calls }) => calls?.neverSettled ?? 0));
   const isClean = Object.values(harms).every((value) => value === 0);
@@ -205,7 +205,7 @@ const crashLines = ({ apps = [] }: Events): readonly Line[] =>
     }),
   );
 
-/** A failed assertion fails the run by itself. */
+/** Returns a warning that an application's crash does not fail the run. Failed assertions do, and get no warning. */
 const crashAdvice = ({ apps = [] }: Events): readonly Line[] =>
   apps.some(({ crashes = [] }) => crashes.some(({ error }) => error?.includes('AssertionError') !== true))
     ? [line('applications', 'warning', phrase('summary.crashPasses'))]
@@ -218,7 +218,7 @@ const otherWorkLines = ({ apps = [] }: Events): readonly Line[] =>
       : [line('applications', 'warning', phrase('summary.otherWork', { app, reason: otherWork.phrase }))],
   );
 
-/** What a downtime without declared work is worth, and the flag that would measure the work itself. */
+/** Returns the lines that qualify a downtime measured without declared work, and suggest a `--progress` pattern. */
 const progressLines = ({ groups }: Availability, { apps = [], strikes }: Events): readonly Line[] => {
   const open = apps.flatMap(({ name, suggestedProgress: [pattern] = [], isOutageEndless }) => {
     const { downtime } = groups.find((group) => group.kind === 'application' && group.name === name) ?? {};
@@ -235,7 +235,9 @@ const progressLines = ({ groups }: Availability, { apps = [], strikes }: Events)
 
 const groupName = ({ kind, name }: ClientGroup): Wording => (kind === 'zone' ? phrase('group.zone', { name }) : name);
 
-/** Groups that never recovered come first; groups with the same downtime are named together. */
+/**
+ * Builds the summary's downtime line. The worst groups come first, and groups with similar downtime are named together.
+ */
 export const downtimeLine = (
   { downtime, groups }: Availability,
   code: 'summary.downtime' | 'summary.beyondDelay' = 'summary.downtime',
@@ -270,7 +272,10 @@ export const downtimeLine = (
   );
 };
 
-/** What applications add to a managed service's failover. Why a downtime is not measured is said once. */
+/**
+ * Returns the line on the downtime that applications add to a managed service's failover. Unmeasured groups are
+ * omitted, since the downtime line already gives the reason.
+ */
 const beyondDelayLines = (availability: Availability): readonly Line[] => {
   const groups = availability.groups.flatMap(({ beyondDelay, ...group }) =>
     beyondDelay?.measured === true ? [{ ...group, downtime: beyondDelay, discarded: [] }] : [],

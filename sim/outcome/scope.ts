@@ -1,4 +1,7 @@
-/** What the outcome of a scenario assumes: versions, chart, placement and load, and what the importer left out. */
+/**
+ * Collects the assumptions behind a scenario's outcome: versions, chart, placement, load, and what the importer
+ * ignored.
+ */
 import { rateRange } from '../client/rates.ts';
 import type { ResolvedScenario } from '../scenario.ts';
 import { sizeModelOf } from '../topology/size.ts';
@@ -6,7 +9,7 @@ import { operatorSoftware } from '../topology/kubeOperator.ts';
 import { VERSION_DEFAULT } from '../topology/topology.ts';
 import type { RunOmission, Scope } from './outcome.ts';
 
-/** `upgrades`: the versions that steps of the plan have introduced. */
+/** Returns the assumptions behind a scenario's results. `upgrades` are the versions that plan steps have introduced. */
 export const scopeOf = (
   {
     topology: {
@@ -54,7 +57,9 @@ export const scopeOf = (
   };
 };
 
-/** The omissions that these results have from their runs, each once. The field is absent if there are none. */
+/**
+ * Collects the distinct warnings about unmodelled behaviour that arose in these runs. The field is absent if none did.
+ */
 export const runOmissionsOf = (
   results: readonly Partial<Pick<Scope, 'omissions'>>[],
 ): { readonly omissions?: readonly RunOmission[] } => {
@@ -62,7 +67,7 @@ export const runOmissionsOf = (
   return all.length === 0 ? {} : { omissions: [...new Map(all.map((one) => [one.text, one])).values()] };
 };
 
-/** The scope with the omissions of these runs too. */
+/** Adds to a scope the warnings about unmodelled behaviour that arose in these runs. */
 export const withRunOmissions = (scope: Scope, results: Parameters<typeof runOmissionsOf>[0]): Scope => ({
   ...scope,
   omissions: [...scope.omissions, ...(runOmissionsOf(results).omissions ?? [])],

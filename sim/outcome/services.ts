@@ -1,6 +1,6 @@
 /**
- * The service that availability probes and clients had, from what they saw. Only a `Witness` knows what became of an
- * acknowledged write: the simulation knows it exactly, a run on real servers from its final read.
+ * Derives the outages of availability probes and clients from the replies that they got. A `Witness` reports whether an
+ * acknowledged write survived: the simulation knows that exactly, and a run on real servers from its final read.
  */
 import type { Bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -17,21 +17,21 @@ export interface Witness {
   readonly history: History;
   readonly probes: readonly ProbeRecord[];
   readonly workload: ResolvedScenario['workload'];
-  /** By name: the clients and probes that leave out requests. */
+  /** The pacing of the clients and probes that skip requests, by name. */
   readonly paces?: ReadonlyMap<string, Pace> | undefined;
   /** When the first step of the plan took effect; Infinity if none did. */
   readonly firstStepMs: number;
   /** When the recovery phase ended. */
   readonly endMs: number;
-  /** The same value for all keys of a shard. */
+  /** Returns a value that identifies the key's shard. */
   shardOf(key: Bytes): unknown;
-  /** Whether a write that was acknowledged at `atMs` is no service, because its primary's history was given up. */
+  /** Returns whether a write acknowledged at `atMs` counts as downtime, because its primary's history was abandoned. */
   isDiscarded(operation: Operation, atMs: number): boolean;
   isProbeDiscarded(probe: ProbeRecord, value: number, atMs: number): boolean;
 }
 
 export const servicesOf = (witness: Witness): Pick<AvailabilityEvidence, 'probes' | 'clients'> => ({
-  // A probe that never ran, as in a cluster that was never created, has seen no service.
+  // Skip probes that never ran, as in a cluster that was never created.
   probes: witness.probes
     .filter(({ write }) => write.successes + write.failures > 0)
     .map((probe) => probeService(witness, probe)),
@@ -60,7 +60,7 @@ export const spansOf = ({ spans, openSince }: Outage): readonly Span[] => [
   ...(openSince === null ? [] : [{ fromMs: openSince / MICROS_PER_MS, toMs: null }]),
 ];
 
-/** The time that a deployment takes to start is no downtime, unless the plan interferes with it. */
+/** Builds a client's outage record. The deployment's startup is not downtime, unless a plan step interferes with it. */
 export const serviceOf = (
   { firstStepMs }: Pick<Witness, 'firstStepMs'>,
   name: string,
@@ -98,13 +98,13 @@ const probeService = (witness: Witness, probe: ProbeRecord): ZonedService => {
     [attempts],
     first === undefined ? undefined : first / MICROS_PER_MS,
   );
-  // A probe stops shortly before the end. Nothing shows that its server stopped acknowledging then.
+  // A probe stops shortly before the run ends, so a period of discarded writes that includes its last write stays open.
   const lastMs = probe.write.openSince === null ? attempts.at(-1)?.discardedMs : undefined;
   const discarded = service.discarded.map((span) => (span.toMs === lastMs ? { ...span, toMs: null } : span));
   return { zone: probe.spec.zone, ...service, discarded };
 };
 
-/** A client's writes, apart for each shard: in a cluster each is available or not by itself. */
+/** Returns a client's write attempts grouped by shard, since each shard of a cluster can fail independently. */
 export const attemptsOf = (witness: Witness, operations: readonly Operation[]): readonly (readonly Attempt[])[] =>
   groupBy(operations, ({ key }) => witness.shardOf(key)).map((shard) =>
     shard.map((operation) =>
@@ -116,10 +116,10 @@ export const attemptsOf = (witness: Witness, operations: readonly Operation[]): 
     ),
   );
 
-/** A client finds a deployment that serves others within this time. */
+/** The time within which a starting client should reach a deployment that already serves other clients. */
 const START_MS_MAX = 5000;
 
-/** When a client's start was over: at its first success, unless it had failed for long while the probes were served. */
+/** Returns when a client's startup ended: at its first success, unless it kept failing while the probes were served. */
 const startedMs = ({ probes }: Witness, firstSentMs: number, firstServedMs: number): number => {
   const probedMs = Math.max(
     ...probes.map(({ acknowledged }) => (acknowledged.completedAt[0] ?? Infinity) / MICROS_PER_MS),
@@ -128,12 +128,13 @@ const startedMs = ({ probes }: Witness, firstSentMs: number, firstServedMs: numb
   return probes.length > 0 && firstServedMs - dueMs > START_MS_MAX ? dueMs : firstServedMs;
 };
 
-/** A first sync is over by then: by default, a primary delays it for 5 s. */
+/** The time by which a replica's initial sync has finished. By default, a primary delays it for 5 s. */
 const FIRST_SYNC_MS_MAX = 10_000;
 
 /**
- * The time in which WAIT held a client up because the replicas were still starting. `firstWaits`: for each shard, from
- * its first WAIT to the first that counted enough replicas. A wait that never ends, or only by the plan, is an outage.
+ * Returns the periods in which WAIT blocked a client because the replicas were still starting. `firstWaits` has a span
+ * for each shard, from the first WAIT to the first that counted enough replicas. A wait that never ends, or ends only
+ * through a plan step, remains an outage.
  */
 export const firstSyncsOf = (
   { firstStepMs }: Pick<Witness, 'firstStepMs'>,
@@ -143,7 +144,7 @@ export const firstSyncsOf = (
     const endMs = toMs ?? Infinity;
     const isStart = endMs < firstStepMs || firstStepMs <= FIRST_SYNC_MS_MAX;
     if (!isStart || fromMs >= firstStepMs || endMs - fromMs < PROBE_PERIOD_MS) return [];
-    // The commands that have queued up behind it are answered next.
+    // Allow extra time for the commands that have queued up behind the WAIT.
     return [{ fromMs, toMs: Math.min(firstStepMs, endMs + LATE_MS) }];
   });
 
@@ -156,7 +157,7 @@ const firstWaitsOf = (witness: Witness, operations: readonly Operation[]): reado
     return { fromMs: shard[0].invokedAt / MICROS_PER_MS, toMs: at === undefined ? null : at / MICROS_PER_MS };
   });
 
-/** The built-in and custom clients whose writes the ledger follows. */
+/** Returns the outages of the built-in and custom clients whose writes the ledger tracks. */
 const clientServices = (witness: Witness): readonly ClientService[] => {
   const { history, workload } = witness;
   const decided = history.operations.filter(

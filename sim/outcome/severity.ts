@@ -1,7 +1,7 @@
-/** Orders measurements by their harm. An unknown one is worse than any bounded harm, since it may be anything. */
+/** Orders measurements by severity. An unmeasured value is worse than any bounded value, since it could be anything. */
 import type { DataLoss, Downtime, LossExtent, Measurement, Redundancy } from './outcome.ts';
 
-/** Compared element by element. */
+/** A sort key for how bad a measurement is. Keys are compared element by element. */
 export type Severity = readonly [kind: number, amount: number];
 
 const UNBOUNDED: readonly LossExtent[] = ['evicted', 'scattered', 'isolated', 'shard', 'dataset'];
@@ -27,7 +27,7 @@ export const redundancySeverity = (redundancy: Measurement<Redundancy>): Severit
 
 export const compareSeverity = (left: Severity, right: Severity): number => left[0] - right[0] || left[1] - right[1];
 
-/** The first of the most harmful; undefined if there are no items. */
+/** Returns the most severe item, or the first of them in a tie. Returns undefined if there are no items. */
 export const worstOf = <Item>(items: readonly Item[], severityOf: (item: Item) => Severity): Item | undefined =>
   items.reduce<Item | undefined>(
     (worst, item) => (worst === undefined || compareSeverity(severityOf(item), severityOf(worst)) > 0 ? item : worst),

@@ -1,4 +1,4 @@
-/** Periods without service: how they follow from a client's writes, and their sums. */
+/** Derives periods without service from a client's writes, and provides arithmetic on time spans. */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { Span } from './outcome.ts';
 
@@ -10,15 +10,15 @@ export const LATE_MS = 1000;
 
 export interface Attempt {
   readonly sentMs: number;
-  /** When it was acknowledged; null if it was not, or if it was discarded later. */
+  /** When the write was acknowledged, or null if it was not acknowledged or was later discarded. */
   readonly servedMs: number | null;
-  /** When it was acknowledged, if it was discarded later. */
+  /** When the write was acknowledged. Set only if it was later discarded. */
   readonly discardedMs?: number;
 }
 
 /**
- * An outage lasts from the first write that was not served to the acknowledgement of the next one that was. `attempts`
- * are in the order of sending.
+ * Returns the outages in `attempts`, which are in sending order. An outage lasts from the first unserved write to the
+ * acknowledgement of the next served write.
  */
 export const outagesOf = (attempts: readonly Attempt[], lateMs: number = LATE_MS): readonly Span[] => {
   const spans: Span[] = [];
@@ -32,12 +32,12 @@ export const outagesOf = (attempts: readonly Attempt[], lateMs: number = LATE_MS
   return since === null ? spans : [...spans, { fromMs: since, toMs: null }];
 };
 
-/** A client has a pace once it has made this many attempts. */
+/** The minimum number of attempts needed to estimate a client's usual interval. */
 const PACE_COUNT = 5;
-/** It is idle in a pause of more than this many usual intervals. */
+/** A client counts as idle during a pause of more than this many of its usual intervals. */
 const IDLE_INTERVALS = 5;
 
-/** The longest pause between two attempts in which the client is not idle. */
+/** Returns the longest pause between two attempts for which the client does not count as idle. */
 const pauseMsOf = (attempts: readonly Attempt[]): number => {
   if (attempts.length < PACE_COUNT) return LATE_MS;
   const intervals = attempts.slice(1).map(({ sentMs }, index) => sentMs - (attempts[index]?.sentMs ?? 0));
@@ -47,7 +47,7 @@ const pauseMsOf = (attempts: readonly Attempt[]): number => {
   );
 };
 
-/** Each series of discarded writes, with the attempt that follows it unless the client is idle first. */
+/** Returns each series of discarded writes, with the attempt that follows it unless the client became idle first. */
 const discardedSeries = (attempts: readonly Attempt[]): readonly (Span & { readonly next?: Attempt })[] => {
   const series: { readonly fromMs: number; toMs: number; next?: Attempt }[] = [];
   if (attempts.every(({ discardedMs }) => discardedMs === undefined)) return series;
@@ -65,7 +65,7 @@ const discardedSeries = (attempts: readonly Attempt[]): readonly (Span & { reado
   return series;
 };
 
-/** From the first to the last of each series of discarded writes. Idle time ends a series, and a long wait is no part of it. */
+/** Returns the span of each series of discarded writes. Idle time ends a series, and long waits are excluded. */
 export const discardedSpans = (attempts: readonly Attempt[]): readonly Span[] =>
   discardedSeries(
     attempts.map((one) =>
@@ -75,7 +75,7 @@ export const discardedSpans = (attempts: readonly Attempt[]): readonly Span[] =>
     ),
   ).map(({ fromMs, toMs }) => ({ fromMs, toMs }));
 
-/** The same, but up to the next success or failure, if the client keeps its pace. */
+/** Returns the span of each series of discarded writes, extended to the next attempt unless the client became idle. */
 export const discardedOutages = (attempts: readonly Attempt[]): readonly Span[] =>
   discardedSeries(attempts).map(({ fromMs, toMs, next }) => ({
     fromMs,
@@ -89,7 +89,7 @@ export const inMs = ([fromMicros, toMicros]: readonly [number, number]): Span =>
 
 export const endOf = ({ toMs }: Span): number => toMs ?? Infinity;
 
-/** Sorted, and without overlaps. */
+/** Merges spans into a sorted list without overlaps. */
 export const unionOf = (spans: readonly Span[]): readonly Span[] => {
   const union: Span[] = [];
   for (const span of [...spans].sort((left, right) => left.fromMs - right.fromMs)) {
@@ -100,11 +100,11 @@ export const unionOf = (spans: readonly Span[]): readonly Span[] => {
   return union;
 };
 
-/** The parts from `fromMs` on. */
+/** Returns the parts of the spans that lie after `fromMs`. */
 export const after = (spans: readonly Span[], fromMs: number): readonly Span[] =>
   spans.filter((span) => endOf(span) > fromMs).map((span) => ({ ...span, fromMs: Math.max(span.fromMs, fromMs) }));
 
-/** The parts outside of `holes`. */
+/** Returns the parts of the spans that lie outside `holes`. */
 export const without = (spans: readonly Span[], holes: readonly Span[]): readonly Span[] =>
   holes.reduce(
     (left, hole) =>
@@ -119,7 +119,7 @@ export const without = (spans: readonly Span[], holes: readonly Span[]): readonl
     spans,
   );
 
-/** Their length between two times, in whole ms. `spans` must not overlap. */
+/** Returns the total length of the spans between two times, in whole milliseconds. The spans must not overlap. */
 export const lengthWithin = (spans: readonly Span[], fromMs: number, toMs: number): number =>
   Math.ceil(
     spans.reduce((sum, span) => sum + Math.max(0, Math.min(endOf(span), toMs) - Math.max(span.fromMs, fromMs)), 0),

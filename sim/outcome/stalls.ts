@@ -1,20 +1,20 @@
-/** The periods in which an application waited in vain: in a blocking command or a subscription that nothing could reach. */
+/** Finds the periods in which an application's blocking command or subscription could not receive anything. */
 import type { Route, Wait } from '../app/waits.ts';
 import type { NodeHistory, Span } from './outcome.ts';
 import { type Partition, separates } from './partitions.ts';
 import { LATE_MS, endOf } from './spans.ts';
 
-/** What happened to the servers, and to the paths from one application to them. */
+/** The history of the servers, and of the network paths from one application to them. */
 export interface Surroundings {
   readonly app: string;
   readonly nodes: readonly NodeHistory[];
   readonly partitions: readonly Partition[];
   readonly machineOf: (node: string) => string;
-  /** Until when the application could be observed. */
+  /** The time until which the application could be observed. */
   readonly endMs: number;
 }
 
-/** When the server of a connection that was open at `sinceMs` could not be reached through it. */
+/** Returns the periods in which a connection that was open at `sinceMs` could not reach its server. */
 export const faultsOn = (
   route: Route,
   sinceMs: number,
@@ -28,7 +28,7 @@ export const faultsOn = (
       .flatMap(({ states }) =>
         states.flatMap(({ state, fromMs }, index) => {
           if (state === 'paused') return [{ fromMs, toMs: states[index + 1]?.fromMs ?? null }];
-          // A connection does not come back with its server.
+          // A connection stays broken even after its server restarts.
           return state === 'down' && fromMs > sinceMs ? [{ fromMs, toMs: null }] : [];
         }),
       ),
@@ -38,7 +38,7 @@ export const faultsOn = (
   ];
 };
 
-/** The application itself closed a blocking command on a reachable server, as its own timeout does. */
+/** Returns whether the application itself ended a blocking command on a reachable server, as on a client timeout. */
 export const isLeftFreely = (wait: Wait, surroundings: Surroundings): boolean =>
   wait.command !== null &&
   wait.isInterrupted === false &&
@@ -46,7 +46,10 @@ export const isLeftFreely = (wait: Wait, surroundings: Surroundings): boolean =>
     (fault) => fault.fromMs >= (wait.resumedMs ?? Infinity) || endOf(fault) <= wait.fromMs,
   );
 
-/** An outside client still waits if only the end of the run closes its connection. */
+/**
+ * Returns the periods of a wait in which its server was unreachable. If only the end of the run closed an outside
+ * client's connection, the last period stays open.
+ */
 const unreachableIn = (wait: Wait, surroundings: Surroundings): readonly Span[] =>
   faultsOn(wait.route, wait.fromMs, surroundings).flatMap((fault) => {
     const span = { fromMs: Math.max(fault.fromMs, wait.fromMs), toMs: Math.min(endOf(fault), endOf(wait)) };
@@ -54,15 +57,17 @@ const unreachableIn = (wait: Wait, surroundings: Surroundings): readonly Span[] 
     return span.toMs - span.fromMs > LATE_MS ? [{ ...span, toMs: isOpen ? null : span.toMs }] : [];
   });
 
-/** Whether nothing could reach it when it ended, or can now. */
+/** Returns whether a wait's server was unreachable when the wait ended, or still is. */
 export const isStalled = (wait: Wait, surroundings: Surroundings): boolean =>
   unreachableIn(wait, surroundings).some(({ toMs }) => toMs === null || toMs === wait.toMs);
 
-/** Whether a fault ended it, or made the application give it up. */
+/** Returns whether a fault ended a wait, or made the application abandon it. */
 export const isBroken = (wait: Wait, surroundings: Surroundings): boolean =>
   wait.isInterrupted === true || isStalled(wait, surroundings);
 
-/** While its server could not be reached, and from when it broke until it was resumed. */
+/**
+ * Returns the periods in which a wait stalled: while its server was unreachable, and from its failure until it resumed.
+ */
 export const stallsOf = (wait: Wait, surroundings: Surroundings): readonly Span[] => {
   const { toMs, resumedMs = null, isClosed } = wait;
   const isResumed = toMs !== null && resumedMs !== null && resumedMs > toMs;

@@ -1,35 +1,37 @@
 /**
- * Follows the work that takes long at a declared size: full syncs and loading. It records what interrupted that work,
- * and which servers are caught in a loop.
+ * Tracks the work that takes long at a declared data size: full syncs and loading. It records what interrupted that
+ * work, and which servers are caught in a retry loop.
  *
- * Always holds: it only reads. An interruption by an injected fault is not recorded.
+ * Invariant: tracking does not affect the run. An interruption by an injected fault is not recorded.
  */
 import type { Bytes, Note } from '../../engine/index.ts';
 import type { NodeView } from '../verify/views/nodeView.ts';
 import type { ProcessEnd } from '../machine/simProcess.ts';
 import type { Interruption, SizeCause, SyncLoop, SyncsAtSize } from './outcome.ts';
 
-/** After so many interruptions in a row, the next attempt is taken to end in the same way. */
+/** After this many consecutive interruptions, a server is assumed to be in an endless sync or load loop. */
 const LOOP_FAILURES = 2;
 const INTERRUPTIONS_MAX = 50;
 
 interface Followed {
   readonly view: NodeView;
-  /** When its latest full sync began; null if it has been in sync since. */
+  /** When the server's latest full sync began, or null if it has been in sync since. */
   syncSinceMs: number | null;
-  /** When it began to load its files; null if it is not doing so. */
+  /** When the server began to load its files, or null if it is not loading them. */
   loadSinceMs: number | null;
-  /** The causes of the interruptions since it last served or was in sync. */
+  /** The causes of the interruptions since the server last served or was in sync. */
   failures: SizeCause[];
-  /** Whether its link has failed since its last handshake. The other end may notice that later, for another reason. */
+  /**
+   * Whether the replication link has failed since the last handshake. This avoids counting one failure at both ends.
+   */
   isCut: boolean;
-  /** Its offset at the previous sample. */
+  /** The server's replication offset at the previous sample. */
   offset: number;
-  /** Whether it was in its final save at the previous sample. */
+  /** Whether the server was saving for a shutdown at the previous sample. */
   isSaving: boolean;
-  /** Whether it was waiting for a full sync, or in one, at the previous sample. */
+  /** Whether the server was in a full sync, or waiting for one, at the previous sample. */
   isUnsynced: boolean;
-  /** Why it is about to drop a replica. */
+  /** Why the server is about to drop a replica, or null if it is not. */
   dropsFor: SizeCause | null;
 }
 
@@ -83,13 +85,13 @@ export class SyncLog {
     } else if (note.kind === 'sync' && /^timeout in transfer|timed out$/.test(note.detail)) {
       this.linkFailed(view, 'timeout', nowMs);
     } else if (note.kind === 'sync' && note.detail === 'timeout in handshake' && this.waitsForChild(view)) {
-      // The reply that begins the transfer is stuck behind the fork.
+      // The primary's fork delays the reply that starts the transfer, so this counts as a failed full sync.
       node.syncSinceMs ??= nowMs;
       this.linkFailed(view, 'timeout', nowMs);
     }
   }
 
-  /** Call it before the view forgets its role. */
+  /** Records a server's exit. Call it before the view forgets the server's role. */
   ended(view: NodeView, end: ProcessEnd, nowMs: number): void {
     const node = this.nodes.get(view) as Followed;
     const cause = causeOf(end, node.isSaving);
@@ -113,7 +115,7 @@ export class SyncLog {
     return this.working().length > 0;
   }
 
-  /** The servers that are caught in a loop. */
+  /** Returns the servers whose sync or load keeps being interrupted. */
   loops(): readonly SyncLoop[] {
     return [...this.nodes.values()].flatMap(({ view, failures }) =>
       failures.length < LOOP_FAILURES
@@ -163,7 +165,7 @@ export class SyncLog {
     });
   }
 
-  /** A replica stays in its handshake while its primary forks, or saves for another reason. */
+  /** Returns whether a replica's primary has a child process, which can keep the replica waiting in its handshake. */
   private waitsForChild(view: NodeView): boolean {
     return (this.reachedPrimary(view)?.process.childTarget ?? null) !== null;
   }
@@ -187,7 +189,7 @@ export class SyncLog {
     return primary === null ? null : this.find(primary);
   }
 
-  /** Its primary, if that is running and not partitioned from it. */
+  /** Returns a replica's primary if the primary is running and not partitioned from the replica, or else null. */
   private reachedPrimary(view: NodeView): NodeView | null {
     const primary = this.primaryOf(view);
     return primary?.process.state === 'running' && !view.process.machine.stack.isCutFrom(primary.process.machine.stack)

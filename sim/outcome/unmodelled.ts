@@ -1,6 +1,6 @@
 /**
- * What a finished run depends on and is not modelled: differences between versions (`engine/changes/unmodelled.ts`),
- * and settings (`engine/server/config/settingEffects.ts`).
+ * Lists the unmodelled behaviour that a finished run depends on: differences between versions
+ * (`engine/changes/unmodelled.ts`), and settings (`engine/server/config/settingEffects.ts`).
  */
 import { type Circumstance, UNMODELLED, type VersionName, unmodelledSettings } from '../../engine/index.ts';
 import type { World } from '../run/world.ts';
@@ -10,7 +10,7 @@ import type { Events } from './runSummary.ts';
 
 type Words = readonly string[];
 
-/** The circumstance that a kind of plan step is. */
+/** The circumstance that each kind of plan step creates, for matching against unmodelled version differences. */
 const OF_STEP: Readonly<Record<string, Circumstance>> = {
   moveSlots: 'slot move',
   fixSlots: 'slot move',
@@ -20,7 +20,7 @@ const OF_STEP: Readonly<Record<string, Circumstance>> = {
   power: 'power loss',
 };
 
-/** The same for commands that a plan sends. */
+/** The circumstance that each command in a plan creates, for matching against unmodelled version differences. */
 const OF_COMMAND: Readonly<Record<string, Circumstance>> = {
   failover: 'manual failover',
   'cluster failover': 'manual failover',
@@ -36,7 +36,7 @@ const LARGE_CLUSTER_NODES = 100;
 const pairsOf = (words: Words): readonly Words[] =>
   words.flatMap((_, index) => (index % 2 === 0 ? [words.slice(index, index + 2)] : []));
 
-/** `firstStepMs`: Infinity if the plan did nothing. */
+/** Returns the names of the unmodelled behaviours that affect a run. `firstStepMs` is Infinity if no plan step ran. */
 export const unmodelledIn = (world: World, { strikes, failovers = [] }: Events, firstStepMs: number): Words => {
   const { scenario, views, sentinels, observers, applications } = world;
   const { apps } = applications;
@@ -89,7 +89,7 @@ export const unmodelledIn = (world: World, { strikes, failovers = [] }: Events, 
   return [...new Set([...rows, ...changed])].sort();
 };
 
-/** The field of a result that combines others. It is absent if they name nothing. */
+/** Merges the `unmodelled` lists of several results. The field is absent if all lists are empty. */
 export const unmodelledOf = (results: readonly { readonly unmodelled?: Words }[]): { readonly unmodelled?: Words } => {
   const names = [...new Set(results.flatMap(({ unmodelled = [] }) => unmodelled))].sort();
   return names.length === 0 ? {} : { unmodelled: names };

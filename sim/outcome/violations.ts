@@ -1,11 +1,11 @@
-/** The violated invariants that are a harm of their own. */
+/** Selects the invariant violations that show a problem beyond a run's downtime and lost redundancy. */
 import type { RunReport, VerdictReport } from '../report.ts';
 
 const OF_SERVICE: readonly string[] = ['clients-served', 'service-restored', 'stall-is-excusable'];
-/** They judge the state at the end, which is unsettled if the service or a replica is still down. */
+/** The invariants on the final state, which has not settled if the service or a replica is still down. */
 const OF_END: readonly string[] = ['convergence', 'one-writable-primary', 'sentinels-agree', 'slot-maps-agree'];
 
-/** Without those that only restate the downtime or the lost redundancy. */
+/** Returns the violated invariants, except those that only restate the downtime or the lost redundancy. */
 export const ownViolations = ({
   outcome,
   verdicts,

@@ -3,37 +3,39 @@ import { GAP_MS, type Setback, type Work, joined } from '../app/work.ts';
 import type { Span } from './outcome.ts';
 import { LATE_MS, endOf, lengthWithin } from './spans.ts';
 
-/** What happened around an application, whatever it sent. */
+/** The events of a run that may have affected an application, regardless of the commands that it sent. */
 export interface Circumstances {
   readonly firstStepMs: number;
-  /** When its process exited for good, or else when it could last be observed. */
+  /** When the application's process exited permanently, or else when it could last be observed. */
   readonly endMs: number;
-  /** The starts and ends of steps, its crashes, and the outages of the availability probes, in order. */
+  /** The starts and ends of plan steps, the application's crashes and the availability probes' outages, in order. */
   readonly disturbances: readonly Span[];
-  /** The time that did not pass for it. */
+  /** The periods of simulated time that were skipped, and so did not pass for the application. */
   readonly skipped: readonly Span[];
 }
 
-/** Clients have noticed a disturbance by then. */
+/** Clients notice a disturbance within this time. */
 const NOTICED_MS = 5000;
-/** A shorter delay is jitter. */
+/** A delay shorter than this counts as jitter. */
 const JITTER_MS = 100;
-/** With fewer gaps before the first fault, later ones help to find the pace. */
+/**
+ * The number of gaps between successes needed to estimate a pace. With fewer before the first fault, later gaps count.
+ */
 const GAPS_MIN = 3;
 
 const elapsedMs = ({ skipped }: Circumstances, fromMs: number, toMs: number): number =>
   toMs - fromMs - lengthWithin(skipped, fromMs, toMs);
 
-/** When the first disturbance within this period began, or the period did. */
+/** Returns the first moment of the period that lies in a disturbance, or undefined if there is none. */
 const disturbedAt = ({ disturbances }: Circumstances, fromMs: number, toMs: number): number | undefined => {
   const found = disturbances.find((span) => span.fromMs <= toMs && endOf(span) >= fromMs);
   return found && Math.max(found.fromMs, fromMs);
 };
 
 export interface Failing {
-  /** The last one has no end if the work still fails. */
+  /** The periods in which the work failed. The last period has no end if the work still fails. */
   readonly spans: readonly Span[];
-  /** Set if nothing shows whether these failures are over. */
+  /** The last series of failures, if it is unknown whether that series is over. */
   readonly unsettled?: Setback;
 }
 
@@ -62,7 +64,7 @@ export const failingOf = ({ successes, setbacks }: Work, around: Circumstances):
   }
   if (last.isMixed && last.toMs - last.fromMs > GAP_MS && sinceMs <= 2 * Math.min(last.stepMs, GAP_MS) + JITTER_MS)
     return isCalm(last) ? endless : { spans, unsettled: last };
-  // Failures that come back without a new disturbance may be those of a slow second client.
+  // Failures that recur without a new disturbance may come from a second, slower client.
   const latestMs = around.disturbances.findLast(({ fromMs }) => fromMs <= last.fromMs)?.fromMs ?? 0;
   const since = series.filter(({ toMs }) => toMs >= latestMs);
   const stepMs = since.reduce((most, { fromMs }, at) => Math.max(most, fromMs - (since[at - 1]?.toMs ?? fromMs)), 0);
@@ -70,36 +72,39 @@ export const failingOf = ({ successes, setbacks }: Work, around: Circumstances):
   return isDue ? { spans, unsettled: { ...last, fromMs: since[0]?.fromMs ?? last.fromMs } } : { spans };
 };
 
-/** The successes of declared work, or those on one shard. */
+/** The successes of a piece of declared work, overall or on one shard. */
 export interface Series {
   readonly times: readonly number[];
-  /** When the work itself first met trouble in this period, which follows the success with this index. */
+  /** Returns when the work first met a failure between the success at `index` and `toMs`. */
   troubleAt(index: number, toMs: number): number | undefined;
-  /** When another instance took over work that stopped at this time, unless one was doing it already. */
+  /** Returns when another instance took over work that stopped at `fromMs`, unless an instance was already doing it. */
   takenOverAt(fromMs: number, overdueMs: number): number | undefined;
-  /** Keys reach a shard irregularly, so only its own trouble makes a gap an outage. */
+  /**
+   * Whether this is one shard's series. Keys reach a shard irregularly, so a gap is an outage only with a failure
+   * there.
+   */
   readonly isShard: boolean;
 }
 
 export interface Gaps {
-  /** Each with the index of the success before it. The last one has no end if the work has not resumed. */
+  /** The outages, each with the index of the preceding success. The last has no end if the work has not resumed. */
   readonly spans: readonly (Span & { readonly index: number })[];
   /**
-   * Set if the successes do not show what became of the work after one of them: it was not due again, it stopped for
-   * no reason, or it is irregular and paused for no reason.
+   * Set if the work's state after the success at `atMs` is unclear: it was not due again, it stopped for no known
+   * reason, or it is irregular and paused for no known reason.
    */
   readonly doubt?: { readonly kind: 'notDue' | 'stopped' | 'paused'; readonly atMs: number };
-  /** A gap that is longer is an outage, whatever else happened. */
+  /** A gap between successes that is longer than this is an outage, even without a disturbance. */
   readonly overdueMs: number;
 }
 
-/** Half of all time passes in gaps that are no longer than this, so that work in bursts has the pace of its bursts. */
+/** Returns the time-weighted median of the gaps, so that bursty work gets the interval between its bursts. */
 const paceOf = (gaps: readonly number[]): number => {
   let leftMs = gaps.reduce((sum, ms) => sum + ms, 0) / 2;
   return gaps.toSorted((left, right) => left - right).find((ms) => (leftMs -= ms) <= 0) ?? 0;
 };
 
-/** The gaps that the work has when nothing is wrong. */
+/** Returns the lengths of the gaps between successes in undisturbed operation. */
 const usualGaps = (times: readonly number[], around: Circumstances): readonly number[] => {
   const gaps = times.slice(1).map((toMs, index) => [times[index] as number, toMs] as const);
   const before = gaps.filter(([, toMs]) => toMs <= around.firstStepMs);
@@ -113,7 +118,7 @@ const usualGaps = (times: readonly number[], around: Circumstances): readonly nu
 export const gapsOf = ({ times, troubleAt, takenOverAt, isShard }: Series, around: Circumstances): Gaps => {
   const usual = usualGaps(times, around);
   const longestMs = usual.reduce((most, ms) => Math.max(most, ms), 0);
-  // Work that is slower than the time before the first fault shows its pace only by how long it had been idle by then.
+  // If the work's interval exceeds the time before the first fault, its idle time by then is the only sign of its pace.
   const beforeMs = around.firstStepMs === Infinity ? undefined : times.findLast((atMs) => atMs <= around.firstStepMs);
   const idleMs = beforeMs === undefined ? 0 : elapsedMs(around, beforeMs, around.firstStepMs);
   const paceMs = paceOf([...usual, idleMs]);

@@ -12,7 +12,7 @@ import type { Rule, Section, Test } from './proxyConfig.ts';
 
 export type Backends = ReadonlyMap<string, Backend>;
 
-/** `own`: the backend that a test means if it names none. */
+/** Evaluates a rule's condition. `own` is the backend used by a test that does not name a backend. */
 export const isMatched = ({ alternatives, isUnless }: Rule, own: string, backends: Backends): boolean => {
   const holds = ({ backend, server, min, max }: Test): boolean => {
     const servers = backends.get(backend ?? own)?.counted(server) ?? 0;
@@ -42,7 +42,7 @@ export class Backend {
     );
   }
 
-  /** The number of usable servers; with a name, 1 if that server is UP. */
+  /** Returns the number of usable servers. Given a server's name, returns 1 if that server is UP, and otherwise 0. */
   counted(name: string | null): number {
     return name === null ? this.usable().length : this.upCalled(name).length;
   }
@@ -54,7 +54,7 @@ export class Backend {
     return rule === undefined ? this.usable() : this.upCalled(rule.target);
   }
 
-  /** Null: no server is UP. `failed`: a server to avoid, if there is another. */
+  /** Chooses the server for a connection, avoiding `failed` if there is another. Returns null if no server is UP. */
   choose(client: Bytes, failed: BackendServer | null): BackendServer | null {
     const candidates = this.candidates();
     const chosen = this.balance(
@@ -74,7 +74,7 @@ export class Backend {
       const lots = servers.flatMap((server) => Array.from({ length: server.config.weight }, () => server));
       const draw = (): BackendServer | undefined =>
         lots[(hashText(balance === 'source' ? client : this.host.entropy(4)) >>> 0) % lots.length];
-      // `random` takes the less loaded of two draws.
+      // `balance random` takes the less loaded of two random choices.
       const [one, other] = [draw(), draw()];
       return one !== undefined && other !== undefined && loadOf(other) < loadOf(one) ? other : one;
     }

@@ -3,7 +3,7 @@
  *
  *     UP --`fall` failed checks in a row--> DOWN --`rise` passed checks in a row--> UP
  *
- * Always holds: at startup, and when its name resolves again, a server is UP, and its first failed check takes it DOWN.
+ * Invariant: at startup, and when its name resolves again, a server is UP, and its first failed check takes it DOWN.
  * The interval counts from the end of the previous check.
  * DOWN leaves established sessions alone, unless `on-marked-down` is set.
  *
@@ -16,20 +16,20 @@ import type { Section, ServerConfig } from './proxyConfig.ts';
 export class BackendServer {
   readonly config: ServerConfig;
   readonly sessions: Set<{ close(): void }> = new Set();
-  /** Null: its name does not resolve. */
+  /** The server's IP address, or null if its name does not resolve. */
   address: Bytes | null = null;
-  /** When it was last chosen, as a number in the backend's sequence of choices; and how often in a row. */
+  /** The sequence number of the backend's last choice of this server. `streak` counts its consecutive choices. */
   chosenAt = 0;
   streak = 0;
   private readonly host: Host;
   private readonly backend: Section;
   private readonly changed: (server: BackendServer) => void;
   private isHealthy = true;
-  /** The checks in a row that contradict its state. */
+  /** The number of consecutive health checks that contradict the server's current state. */
   private against: number;
   private isStopped = false;
 
-  /** `changed` is called when it has gone UP or DOWN. */
+  /** `changed` is called when the server has gone UP or DOWN, or its address has changed. */
   constructor(host: Host, backend: Section, config: ServerConfig, changed: (server: BackendServer) => void) {
     this.host = host;
     this.backend = backend;
@@ -46,7 +46,7 @@ export class BackendServer {
     return `${this.address}:${this.config.port}`;
   }
 
-  /** Gives it another address, or none. */
+  /** Changes the server's address. Null means that its name no longer resolves. */
   move(address: Bytes | null): void {
     if (address === this.address) return;
     const wasUp = this.isUp;

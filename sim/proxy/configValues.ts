@@ -9,12 +9,12 @@ import type { CheckStep, Rule, ServerOptions, Term, Test } from './proxyConfig.t
 import { unescaped } from './configWords.ts';
 
 const UNIT_MS: Readonly<Record<string, number>> = { us: 0.001, ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-/** HAProxy refuses longer times. */
+/** The longest time value that HAProxy accepts. */
 const TIME_MS_MAX = 0x7fff_ffff;
 const PORT_MAX = 65_535;
 const COUNT_MAX = 10_000;
 const WEIGHT_MAX = 256;
-/** More frequent checks would make a run take hours. */
+/** The shortest supported check interval. More frequent checks would make a run take hours. */
 const INTER_MS_MIN = 10;
 
 export const timeMs = (word: string = ''): number | null => {
@@ -31,7 +31,7 @@ export const intervalMs = (word?: string): number | null => {
 export const count = (word: string = '', min: number = 0, max: number = COUNT_MAX): number | null =>
   /^\d{1,9}$/.test(word) && Number(word) >= min && Number(word) <= max ? Number(word) : null;
 
-/** `host:port`, where the host may be empty. */
+/** Parses `host:port`, where the host may be empty. Returns null if the port is invalid. */
 export const placeOf = (word: string = ''): { readonly host: string; readonly port: number } | null => {
   const colon = word.lastIndexOf(':');
   const port = colon < 0 ? null : count(word.slice(colon + 1), 1, PORT_MAX);
@@ -69,7 +69,7 @@ const FLAGS: ReadonlyMap<string, Change> = new Map([
   ['enabled', { isDisabled: false }],
 ]);
 
-/** A limit of connections that the simulated clients stay below. */
+/** Returns whether a `maxconn` value is high enough that the simulated clients never reach it. */
 export const isAmple = (word?: string): boolean => word === '0' || count(word, 64, Infinity) !== null;
 
 const OPTIONS: ReadonlyMap<string, (value: string) => Change> = new Map<string, (value: string) => Change>([
@@ -87,16 +87,16 @@ const OPTIONS: ReadonlyMap<string, (value: string) => Change> = new Map<string, 
   ['maxconn', (value) => (isAmple(value) ? {} : null)],
 ]);
 
-/** Options without effect here. A connection uses TLS if its server does. */
+/** Server options that have no effect in the simulation. A connection uses TLS if its server does. */
 const HARMLESS_FLAG = /^(?:(?:no-)?(?:check-)?ssl|tfo|non-stick|(?:no|force)-(?:ssl|tls)[\w-]+)$/;
 const HARMLESS_OPTION =
   /^(?:id|cookie|minconn|maxqueue|verify|verifyhost|ca-file|crt|(?:check-)?sni|ciphers|ciphersuites|ssl-m(?:in|ax)-ver|resolve-prefer|pool-[\w-]+)$/;
-/** Of the options that are not modelled, those that take no value. */
+/** Matches the unmodelled server options that take no value. */
 const OTHER_FLAG = /^(?:(?:no-|check-)?send-proxy.*|(?:no-)?agent-check|check-via-socks4|allow-0rtt|stick)$/;
 
 export interface ReadOptions {
   readonly options: ServerOptions;
-  /** The words that have an effect, and the names of the options that are not modelled. */
+  /** The options and values that have an effect. `unmodelled` names the options that are not modelled. */
   readonly kept: readonly string[];
   readonly unmodelled: readonly string[];
 }
@@ -118,7 +118,7 @@ export const serverOptions = (words: readonly string[], defaults: ServerOptions)
   return { options, kept, unmodelled };
 };
 
-/** The words after `tcp-check`, without comments. */
+/** Parses the arguments of a `tcp-check` directive, given without comments. Returns null if they are not modelled. */
 export const checkStep = ([action, ...words]: readonly string[]): CheckStep | null => {
   if (action === 'send') return words.length === 1 ? { kind: 'send', text: unescaped(words[0] ?? '') } : null;
   if (action === 'connect') {
@@ -138,7 +138,7 @@ export const checkStep = ([action, ...words]: readonly string[]): CheckStep | nu
 
 const CHOICES_MAX = 4;
 
-/** Only expressions that cannot take long to match: one repetition, not of a group, and few alternatives. */
+/** Compiles a regular expression only if it is fast: at most one repetition, not of a group, and few alternatives. */
 const simplePattern = (text: string): RegExp | null => {
   const plain = text.replace(/\\[^\d]/g, 'x');
   const times = (signs: RegExp): number => plain.match(signs)?.length ?? 0;
@@ -161,7 +161,7 @@ const RANGES: ReadonlyMap<string, (value: number) => readonly [number, number]> 
   ['lt', (value) => [0, value - 1]],
 ]);
 
-/** `srv_is_up([backend/]server)`, or `nbsrv([backend])` compared with a number. */
+/** Parses an ACL test: `srv_is_up([backend/]server)`, or `nbsrv([backend])` compared with a number. */
 export const testOf = ([fetch = '', ...words]: readonly string[]): Test | null => {
   const [, backend = null, server] = /^srv_is_up\((?:([^/()]+)\/)?([^/()]+)\)$/.exec(fetch) ?? [];
   if (server !== undefined) return words.length === 0 ? { backend, server, min: 1, max: 1 } : null;
@@ -179,7 +179,7 @@ const PREDEFINED: ReadonlyMap<string, readonly Test[]> = new Map([
   ['FALSE', []],
 ]);
 
-/** `TARGET [if|unless CONDITION]`. */
+/** Parses the arguments of a routing rule: `TARGET [if|unless CONDITION]`. */
 export const ruleOf = (
   [target, keyword = 'if', ...words]: readonly string[],
   acls: ReadonlyMap<string, readonly Test[]>,

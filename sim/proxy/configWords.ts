@@ -1,15 +1,15 @@
 /**
- * Splits the text of haproxy.cfg into lines of words. A topology holds no control characters, so words keep these, and
- * the backslash, in escaped form.
+ * Splits the text of haproxy.cfg into lines of tokens. A topology may not contain control characters, so tokens keep
+ * control characters and backslashes in escaped form.
  *
  * Source: HAProxy 2.6 configuration manual, "Quoting and escaping" and "Environment variables".
  */
 import { type Bytes, bytes, isBytes, utf8 } from '../../engine/core/bytes.ts';
 
 export interface ConfigLine {
-  /** One-based. */
+  /** The line number, starting at 1. */
   readonly line: number;
-  /** Null: a quote is not closed. */
+  /** The line's tokens, or null if a quote is not closed. */
   readonly words: readonly string[] | null;
 }
 
@@ -20,21 +20,21 @@ const ESCAPED: Readonly<Record<string, string>> = { r: '\r', n: '\n', t: '\t' };
 const ESCAPE = /\\(?:x([0-9A-Fa-f]{2})|([rnt \\#'"]))/y;
 const VARIABLE = /\$(?:\{([A-Za-z_]\w*)(?:-([^}]*))?\}|([A-Za-z_]\w*))/y;
 
-/** A text as a word of a topology. */
+/** Escapes control characters and backslashes, so that the text can be stored in a topology. */
 export const escaped = (text: string): string =>
   (isBytes(text) ? text : utf8(text)).replace(/[\u0000-\u001f\u007f\\]/g, (letter) => {
     const [name] = Object.entries(ESCAPED).find(([, meant]) => meant === letter) ?? [];
     return letter === '\\' ? '\\\\' : `\\${name ?? `x${letter.charCodeAt(0).toString(16).padStart(2, '0')}`}`;
   });
 
-/** The bytes that a word stands for. */
+/** Decodes the escape sequences of a token into bytes. */
 export const unescaped = (word: string): Bytes =>
   bytes(word.replace(new RegExp(ESCAPE, 'g'), (_, hex?: string, plain?: string) => meantBy(hex, plain)));
 
 const meantBy = (hex: string | undefined, plain: string = ''): string =>
   hex === undefined ? (ESCAPED[plain] ?? plain) : String.fromCharCode(Number.parseInt(hex, 16));
 
-/** The lines that have words. */
+/** Tokenises a configuration, skipping empty lines and comments. */
 export const configLines = (text: string, variables: Variables): readonly ConfigLine[] =>
   utf8(text)
     .split(/\r?\n/)

@@ -1,7 +1,7 @@
 /**
  * One health check of one server, over a connection of its own.
  *
- * Always holds: `done` is called once. A reply that lacks the expected text fails the check only when the time is up or
+ * Invariant: `done` is called once. A reply that lacks the expected text fails the check only when the time is up or
  * the server closes the connection, so a replica fails `expect string role:master` by timeout.
  *
  * Source: HAProxy 2.6 configuration manual, "tcp-check expect" and "timeout check"; `test/realtime/haproxy.test.ts`.
@@ -9,7 +9,7 @@
 import { type Bytes, type Connection, type Host, type Timer, bytes, ms } from '../../engine/index.ts';
 import { type CheckStep, type Section, type ServerConfig, stepsOf } from './proxyConfig.ts';
 
-/** HAProxy's buffer: it reads no more of a reply. */
+/** The size of HAProxy's buffer. A health check reads no more of a reply than this. */
 const REPLY_BYTES_MAX = 16_384;
 
 export class HealthCheck {
@@ -71,7 +71,7 @@ export class HealthCheck {
     this.end(null);
   }
 
-  /** Null: more of the reply may follow. */
+  /** Returns whether the reply meets an `expect` step, or null if more data is needed to decide. */
   private judge({ pattern, isNegated, bytesMin }: CheckStep & { kind: 'expect' }): boolean | null {
     const { reply } = this;
     const isWhole = this.isClosed || reply.length >= REPLY_BYTES_MAX;

@@ -2,7 +2,7 @@
  * HAProxy in TCP mode, as a program on the Host. It knows nothing of Redis: health checks decide which servers get new
  * connections.
  *
- * Its `belief` event lists the servers that may get the next connection to the port for writes.
+ * The proxy's `belief` instrumentation event lists the servers that may get the next connection to the write port.
  */
 import {
   type Bytes,
@@ -20,7 +20,7 @@ import { BETWEEN_SERVERS, type ProxyConfig, type Section, defaultBackendOf } fro
 import { keepResolving, resolveAtStart } from './serverNames.ts';
 import { Session, type SessionEvents } from './session.ts';
 
-/** HTTP is not simulated: Kubernetes probes speak RESP, and get the status code in it. */
+/** The reply of an HTTP frontend. HTTP is not simulated, so Kubernetes probes get the status code as a RESP string. */
 const HEALTHY = bytes('+200\r\n');
 const IGNORING: ConnectionHandlers = { onData: () => {}, onWritable: () => {}, onClose: () => {} };
 
@@ -92,7 +92,7 @@ export class TcpProxy {
     }
   }
 
-  /** The first checks are spread over the shortest interval. */
+  /** Starts the health checks, spreading the first checks over the shortest check interval. */
   private startChecks(): void {
     const checked = this.servers().filter(({ config }) => config.isChecked && !config.isDisabled);
     const shortestMs = checked.reduce((least, { config }) => Math.min(least, config.interMs), Infinity);
