@@ -1,8 +1,8 @@
 /**
- * https://github.com/redis/redis/issues/13533: Sentinel chooses replicas that are connected, not such as have the data.
- * The worst of it came with https://github.com/redis/redis/pull/8785: a replica that never had its primary's data says
- * so by -1 seconds without a link, which is less than any limit. If it is all there is, it is promoted, empty; and the
- * old primary copies that when it returns.
+ * https://github.com/redis/redis/issues/13533: Sentinel selects a replica by its link status, not by its data. The
+ * worst case came with https://github.com/redis/redis/pull/8785: a replica that has never synced reports its link as
+ * down for -1 seconds, which is below any limit. If it is the only candidate, it is promoted empty, and the old primary
+ * syncs the empty dataset when it returns.
  */
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
@@ -10,7 +10,7 @@ import { at, kill, recreate, start } from '../../authoring/plan.ts';
 import { PERSISTED, clientsOf, watched } from '../sentinel/deployment.ts';
 import type { Incident } from './incident.ts';
 
-/** Redis's own: a first snapshot waits so long for further replicas. */
+/** Redis's default: a full sync waits 5 s for further replicas. */
 const DELAY = ['repl-diskless-sync-delay', '5'] as const;
 const pair = watched({ replicas: 1, sentinels: 3, quorum: 2, placement: 'apart', directives: [...PERSISTED, DELAY] });
 const withoutVolume: Topology = {
@@ -33,7 +33,7 @@ export const neverSynced: Incident = {
     plan: [recreate(at(20_000), 'n2', 1000), kill(at(23_000), 'n1'), start(at(40_000), 'n1')],
     durationMs: 60_000,
     settlingMs: 40_000,
-    // All that three clients wrote in 23 s.
+    // The loss covers everything that the three clients wrote in the first 23 s.
     expects: {
       verdicts: sentinelsHold,
       failovers: { min: 1, max: 1 },

@@ -1,9 +1,9 @@
 /**
- * https://github.com/bitnami/charts/issues/5418: the primary's pod is deleted. The sentinels promote a replica; the pod
- * that comes in its place has a new address and the old configuration, which says that it is the primary. Nobody knows
- * it: two primaries.
+ * https://github.com/bitnami/charts/issues/5418: the primary's pod is deleted, and the sentinels promote a replica. The
+ * replacement pod has a new address but the old configuration, so it starts as a primary. No sentinel knows its
+ * address, so two primaries remain.
  *
- * Fixed in the chart, not in Redis: its start script asks the sentinels first whom to follow.
+ * Fixed in the chart, not in Redis: the start script first asks the sentinels for the current primary.
  */
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
@@ -16,7 +16,7 @@ const NEW_ADDRESS = '10.0.0.101';
 
 const static3 = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: PERSISTED });
 
-/** Its start script writes the same configuration again at every start, and a volume it has not. */
+/** A deployment in which n1's start script rewrites its original configuration at every start. */
 const writtenAnew: Topology = {
   ...static3,
   processes: static3.processes.map((process): ProcessSpec =>
@@ -35,7 +35,7 @@ export const twoPrimariesAfterNewAddress: Incident = {
     teaches:
       "A pod that restarts with a new address and a primary's configuration becomes a second primary, and no sentinel ever demotes it.",
     topology: writtenAnew,
-    // C4 goes by the name of the pod, and nobody tells it that this is not the primary any more.
+    // C4 connects by pod name, so it never learns that n1 has been replaced as the primary.
     workload: { clients: [...clients, client('C4', 'setAdd', { server: 'n1:6379', zone: 'zone-a' })], probes },
     plan: [newAddress(at(20_000), 'n1', NEW_ADDRESS, 15_000)],
     durationMs: 70_000,
@@ -48,7 +48,7 @@ export const twoPrimariesAfterNewAddress: Incident = {
         'sentinels-agree': 'holds',
       },
       failovers: { min: 1, max: 1 },
-      // What C4 went on to write to the second primary: ten a second for half a minute.
+      // The lost writes are those that C4 sends to the stale primary: ten a second for half a minute.
       lost: { min: 300 },
     },
   },

@@ -1,8 +1,8 @@
 /**
- * https://github.com/redis/redis/issues/5677: the sentinels are down, the primary goes down, the sentinels come back:
- * and answer "-failover-abort-no-good-slave" for ever. A replica may have been without its primary for ten times
- * down-after-milliseconds beyond the time that the sentinel holds the primary to be down; both grow together, so what
- * was too long once stays too long.
+ * https://github.com/redis/redis/issues/5677: the primary dies while the sentinels are down. After they return, every
+ * failover ends with "-failover-abort-no-good-slave". A replica is eligible only if its link has been down for at most
+ * ten times down-after-milliseconds longer than the primary has been SDOWN. Both times grow together, so an ineligible
+ * replica stays ineligible.
  */
 import { nobodyElected, sentinelsHold } from '../../authoring/expectations.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
@@ -42,7 +42,7 @@ export const noGoodReplica: Incident = {
     teaches:
       'Sentinels that were down for longer than ten times down-after find no eligible replica, however long they retry.',
     plan: plan(50_000),
-    // Only the primary's own return ends it.
+    // No replica is eligible, so the outage ends only when the primary restarts.
     expects: {
       verdicts: {
         'service-restored': 'holds',

@@ -1,9 +1,9 @@
 /**
- * https://github.com/redis/redis/issues/7145: two nodes are restarted one after the other, while the third cannot
- * follow the first new primary. The sentinel that led the first failover still waits for that third node when the
- * others fail over a second time, back to the old primary. It takes over their epoch but goes on with its own failover:
- * when its candidate is back, it makes that the primary again. From then on two nodes claim one epoch, and the
- * sentinels tell each to follow the other.
+ * https://github.com/redis/redis/issues/7145: two nodes are restarted in turn, while the third cannot reach the first
+ * new primary. The leader of the first failover is still waiting for that third node when the other sentinels fail over
+ * again, back to the old primary. It adopts their epoch but continues its own failover, and makes its candidate the
+ * primary again when that node returns. Two nodes are then primary in the same epoch, and the sentinels make each a
+ * replica of the other.
  */
 import type { PlanEntry } from '../../../sim/scenario.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
@@ -32,7 +32,7 @@ const deployed = (lines: readonly (readonly string[])[]) =>
 const three = deployed([]);
 const ending = deployed([['sentinel', 'end-overtaken-failovers', 'yes']]);
 
-/** n3 cannot reach n2, so the failover to n2 stays open. */
+/** Restarts n1 and then n2. n3 cannot reach n2, so the failover to n2 is still in progress at the second restart. */
 export const restartsInTurn: readonly PlanEntry[] = [
   partition(at(8_000), [['n2'], ['n3']], 34_000),
   kill(at(10_000), 'n1'),

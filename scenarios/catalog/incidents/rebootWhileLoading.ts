@@ -1,9 +1,10 @@
 /**
- * https://github.com/redis/redis/issues/4561: a primary is restarted and loads its data for minutes. It answers PING
- * with LOADING, which counts as alive; so it is not replaced, and nobody is served. Redis 7.0 has
- * `master-reboot-down-after-period` for that (https://github.com/redis/redis/pull/9438), 0 by default: as before.
+ * https://github.com/redis/redis/issues/4561: a restarted primary loads its data for minutes. It replies LOADING to
+ * PING, which Sentinel accepts, so it is not replaced and no client is served. Redis 7.0 adds
+ * `master-reboot-down-after-period` (https://github.com/redis/redis/pull/9438), but its default of 0 keeps the old
+ * behaviour.
  *
- * Data that take long to load are stood for by a primary that is slow in everything for so long.
+ * The scenarios mimic a long load by slowing down the whole primary for a while.
  */
 import { SENTINEL_DIRECTIVE } from '../../../sim/wireWords.ts';
 import type { Scenario } from '../../../sim/scenario.ts';

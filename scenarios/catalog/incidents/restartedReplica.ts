@@ -1,8 +1,8 @@
 /**
- * https://github.com/redis/redis/issues/13234, https://github.com/redis/redis/issues/3914: a primary of a cluster and
- * its replica stop together; only the replica is started again, with all data, and is never promoted. A replica that
- * has not heard of its primary since its own start has data of unknown age: older than any limit. With
- * `cluster-replica-validity-factor 0` no age is too old.
+ * https://github.com/redis/redis/issues/13234, https://github.com/redis/redis/issues/3914: a cluster primary and its
+ * replica stop together. Only the replica is restarted, with all its data, but it is never promoted. A replica that has
+ * had no contact with its primary since starting treats its data as older than any limit.
+ * `cluster-replica-validity-factor 0` disables that limit.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { clusterClients, threeAndThree } from '../cluster/deployment.ts';

@@ -1,8 +1,8 @@
 /**
- * https://github.com/bitnami/charts/issues/8224: sentinels never forget a replica. Its pod comes back with another
- * address; later a pod of quite another deployment gets the old one. To the sentinels that is their replica, and it
- * calls itself a primary: they make it a replica of theirs, and its own data are gone. Also
- * https://github.com/redis/redis/issues/14313 and https://github.com/spotahome/redis-operator/issues/550.
+ * https://github.com/bitnami/charts/issues/8224: sentinels never forget a replica. A replica's pod returns at a new
+ * address, and a pod of an unrelated deployment later gets the old address. The sentinels see their replica reporting
+ * the primary role, and reconfigure it, which wipes its data. See also https://github.com/redis/redis/issues/14313 and
+ * https://github.com/spotahome/redis-operator/issues/550.
  */
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { at, client, newAddress } from '../../authoring/plan.ts';
@@ -14,7 +14,7 @@ const ours = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart',
 const STRANGER = 'stranger';
 const other = topologyOf('another deployment', [{ name: STRANGER, directives: PERSISTED }]);
 
-/** Both in one network of pods. */
+/** The Sentinel deployment and the unrelated server, in one pod network. */
 const both: Topology = {
   ...ours,
   name: 'two deployments in one network',
@@ -42,7 +42,7 @@ export const reusedAddress: Incident = {
     plan: [newAddress(at(15_000), 'n3', '10.0.0.60', 5000), newAddress(at(30_000), STRANGER, '10.0.0.3', 5000)],
     durationMs: 70_000,
     settlingMs: 20_000,
-    // Nobody takes the stranger's writes any more. Everything of 70 s but its own restart.
+    // The unrelated server is made a replica, so it never accepts its client's writes again.
     expects: { verdicts: { 'service-restored': 'violated', 'one-writable-primary': 'holds' }, failovers: { max: 0 } },
   },
 };

@@ -1,7 +1,7 @@
 /**
- * https://github.com/redis/redis/issues/6424: one primary has all slots, two others have none. It stops; the two agree
- * that it has failed; its replica asks for votes, and waits: "majority still not reached". Only primaries with slots
- * vote, and of those none lives.
+ * https://github.com/redis/redis/issues/6424: one primary has all slots, and two others have none. When it stops, the
+ * other two agree that it has failed. Its replica requests votes but logs "majority still not reached", because only
+ * primaries with slots can vote.
  */
 import { clusterClients } from '../cluster/deployment.ts';
 import { addNode, at, kill, start } from '../../authoring/plan.ts';
@@ -38,7 +38,7 @@ export const slotlessPrimaries: Incident = {
     ],
     durationMs: 90_000,
     settlingMs: 20_000,
-    // From the kill to the start of the same primary.
+    // The outage lasts from the kill until the same primary restarts.
     expects: {
       verdicts: { 'service-restored': 'holds', 'one-elected-per-epoch': 'not exercised' },
       lost: { max: 40 },

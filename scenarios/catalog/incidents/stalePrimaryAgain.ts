@@ -1,7 +1,7 @@
 /**
- * https://github.com/redis/redis/issues/12570: the primary A stops, B is promoted and written to; minutes later B
- * stops, and A is started. A calls itself a primary, so no broken link speaks against it: the sentinels choose it, and
- * all that B was told is lost.
+ * https://github.com/redis/redis/issues/12570: primary A stops, and B is promoted and receives writes. Minutes later B
+ * stops and A is started. A reports itself as a primary, so it has no broken replication link that would disqualify it.
+ * The sentinels promote it, and all writes to B are lost.
  */
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, start } from '../../authoring/plan.ts';
@@ -27,7 +27,7 @@ export const stalePrimaryAgain: Incident = {
       'An old primary that starts while the new one is down is promoted with stale data; an equally stale replica would be rejected.',
     topology: pair,
     workload: clientsOf(pair),
-    // The first attempt finds nobody; the second comes after twice failover-timeout.
+    // After n2 dies, the first failover attempt finds no candidate. The retry comes after twice `failover-timeout`.
     plan: [kill(at(15_000), 'n1'), kill(at(60_000), 'n2'), start(at(65_000), 'n1'), start(at(85_000), 'n2')],
     durationMs: 105_000,
     settlingMs: 40_000,

@@ -1,7 +1,7 @@
 /**
- * https://github.com/bitnami/charts/issues/9689, https://github.com/redis/redis/issues/10547: on a busy host the
- * sentinels stand still for seconds, and enter TILT again and again. For 30 s each time they watch and do nothing: a
- * primary that dies then waits.
+ * https://github.com/bitnami/charts/issues/9689, https://github.com/redis/redis/issues/10547: on a busy host, the
+ * sentinels stall for seconds and repeatedly enter TILT. Each time they only monitor for 30 s, which delays the
+ * failover of a primary that dies meanwhile.
  */
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, kill, pause, start } from '../../authoring/plan.ts';

@@ -1,6 +1,6 @@
 /**
- * What an acknowledgement is worth: WAIT counts replicas and chooses nobody; and a primary that keeps nothing empties
- * all others.
+ * Lessons on the limits of an acknowledgement: WAIT counts replicas but does not decide which is promoted, and a
+ * primary that restarts without persistence wipes its replicas.
  */
 import { everythingHolds, nothingNoticed } from '../../authoring/expectations.ts';
 import { at, boot, client, follow, heal, kill, partition, point, power, promote } from '../../authoring/plan.ts';
@@ -15,7 +15,7 @@ const prompt: readonly (readonly string[])[] = [
   ['min-replicas-max-lag', '2'],
 ];
 
-/** n2 confirms every write, and dies with the primary; n3, which is left, was cut off. */
+/** n2 acknowledges every write, and dies together with the primary. The surviving replica n3 was partitioned. */
 export const waitIsNotConsensus: Lesson = {
   name: 'wait-is-not-consensus',
   seed: LESSON_SEED,
@@ -77,7 +77,7 @@ export const waitIsNotConsensus: Lesson = {
 
 const reborn = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', restart: 'always' });
 
-/** It is back before anybody holds it to be down, and empty. */
+/** The primary restarts empty before any sentinel marks it as down. */
 export const unpersistedPrimary: Lesson = {
   name: 'unpersisted-primary',
   seed: LESSON_SEED,
@@ -91,10 +91,10 @@ export const unpersistedPrimary: Lesson = {
     durationMs: 22_000,
     settlingMs: 15_000,
     expects: {
-      // Too short to see sentinels agree for as long as that check wants.
+      // The run is shorter than the period of agreement that `sentinels-agree` needs.
       verdicts: { ...nothingNoticed, 'sentinels-agree': 'not exercised' },
       failovers: { max: 0 },
-      // Everything of twelve seconds.
+      // All writes of the first twelve seconds are lost.
       lost: { min: 340, max: 370 },
       unavailableMs: { max: 1000 },
     },

@@ -1,6 +1,6 @@
 /**
- * Who must live for a failover: the quorum finds the primary down, a majority of all known sentinels authorises its
- * replacement, and neither takes the other's place.
+ * Lessons on how many sentinels a failover needs: the quorum must agree that the primary is down, and a majority of all
+ * known sentinels must elect a leader. Both are required.
  */
 import { nothingNoticed, nobodyElected } from '../../authoring/expectations.ts';
 import { at, boot, kill, power, start } from '../../authoring/plan.ts';
@@ -9,7 +9,7 @@ import { LESSON_SEED, type Lesson, onDown, onNote, onStep, withQuorum } from './
 
 const five = watched({ replicas: 2, sentinels: 5, quorum: 4, placement: 'apart', directives: PERSISTED });
 
-/** Quorum 4 of 5 with two dead: three are a majority, and still nobody may begin. */
+/** With quorum 4 of 5 and two sentinels dead, the three survivors are a majority but cannot start a failover. */
 export const quorumAndMajority: Lesson = {
   name: 'quorum-and-majority',
   seed: LESSON_SEED,
@@ -26,7 +26,7 @@ export const quorumAndMajority: Lesson = {
       verdicts: nothingNoticed,
       failovers: { max: 0 },
       lost: { max: 0 },
-      // From the kill to the start.
+      // The outage lasts from the primary's kill until its restart.
       unavailableMs: { min: 13_000, max: 17_000 },
     },
   },
@@ -58,7 +58,7 @@ export const quorumAndMajority: Lesson = {
 
 const two = watched({ replicas: 1, sentinels: 2, quorum: 1, placement: 'beside', directives: PERSISTED });
 
-/** The one that is left finds the primary down by itself, and is no majority of two. */
+/** The surviving sentinel reaches ODOWN alone with quorum 1, but one vote is not a majority of two. */
 export const twoSentinels: Lesson = {
   name: 'two-sentinels',
   seed: LESSON_SEED,
@@ -71,7 +71,7 @@ export const twoSentinels: Lesson = {
     durationMs: 40_000,
     settlingMs: 20_000,
     expects: {
-      // Too short to see sentinels agree for as long as that check wants.
+      // The run is shorter than the period of agreement that `sentinels-agree` needs.
       verdicts: { ...nobodyElected, 'sentinels-agree': 'not exercised' },
       failovers: { max: 0 },
       lost: { max: 70 },

@@ -21,7 +21,7 @@ const writer = (fromMs: number, untilMs: number): Lesson['scenario']['workload']
   probes: [],
 });
 
-/** The client of the first screen, which sets `x` on the first server. */
+/** Builds a client that sets `x` on n1 at the given times, as on the web UI's first screen. */
 const app = (
   topology: Topology,
   values: readonly (readonly [ms: number, x: number])[],
@@ -44,7 +44,7 @@ const oneWriteScenario: Lesson['scenario'] = {
   expects: { verdicts: { 'ledger-no-bugs': 'holds' }, lost: { min: 1, max: 1 } },
 };
 
-/** OK means that the write is in memory. */
+/** A lesson that shows that an OK reply only means that the write is in memory. */
 export const oneWrite: Lesson = {
   name: 'one-write',
   seed: LESSON_SEED,
@@ -98,7 +98,7 @@ const oneReplicaScenario: Lesson['scenario'] = {
   expects: { verdicts: { 'ledger-no-bugs': 'holds', convergence: 'holds' }, lost: { max: 0 } },
 };
 
-/** The primary does not wait for its replica. */
+/** A lesson that shows that a primary replies without waiting for its replica. */
 export const oneReplica: Lesson = {
   name: 'one-replica',
   seed: LESSON_SEED,
@@ -160,7 +160,7 @@ const oneFailoverScenario: Lesson['scenario'] = {
   },
 };
 
-/** Everything goes right. */
+/** A lesson that follows a successful Sentinel failover from start to finish. */
 export const oneFailover: Lesson = {
   name: 'one-failover',
   // With seed 1, two sentinels ask for votes at the same time.

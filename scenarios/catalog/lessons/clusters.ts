@@ -1,6 +1,6 @@
 /**
- * Redis Cluster: primaries elect, so a majority of them must live at the same time; and one range of slots that nobody
- * may take over stops all others, as long as full coverage is asked for.
+ * Lessons on Redis Cluster availability. Only primaries vote, so a majority of them must be up simultaneously. With
+ * `cluster-require-full-coverage`, one slot range that no replica may take over stops all the others.
  */
 import type { WorkloadSpec } from '../../../sim/scenario.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -9,7 +9,7 @@ import { at, kill, partition, start } from '../../authoring/plan.ts';
 import { clusterClients, threeAndThree } from '../cluster/deployment.ts';
 import { LESSON_SEED, type Lesson, onNote, onStep } from './lesson.ts';
 
-/** One that adds to sets and one that sets registers: enough to see, and the picture is there sooner. */
+/** Returns a workload with one set client and one register client, which shows the effect and simulates faster. */
 const twoClients = (topology: Topology): WorkloadSpec => {
   const { clients, probes } = clusterClients(topology);
   return { probes, clients: clients.filter(({ name }) => name === 'C1' || name === 'C3') };
@@ -17,7 +17,7 @@ const twoClients = (topology: Topology): WorkloadSpec => {
 
 const patient = threeAndThree({ nodeTimeoutMs: 5000, directives: [['appendonly', 'yes']] });
 
-/** The second dies four seconds after the first, sooner than five seconds of patience allow to replace that. */
+/** A second primary dies 4 s after the first, before the 5 s node timeout lets the first be replaced. */
 export const lostMajority: Lesson = {
   name: 'lost-majority',
   seed: LESSON_SEED,
@@ -59,10 +59,7 @@ export const lostMajority: Lesson = {
   ],
 };
 
-/**
- * The limit of age: once the period of the primary's pings, and as many node timeouts as the factor says. By default
- * 10.
- */
+/** A replica's data age is limited to one ping period plus this many node timeouts. Redis's default is 10. */
 const VALIDITY_FACTOR = 5;
 const NODE_TIMEOUT_MS = 1000;
 
@@ -76,7 +73,7 @@ const covered = threeAndThree({
   ],
 });
 
-/** n5 has not heard of n1 for eleven seconds when n1 dies. */
+/** The replica n5 has been partitioned from n1 for eleven seconds when n1 dies, so it is too stale to be elected. */
 export const coverageAndValidity: Lesson = {
   name: 'coverage-and-validity',
   seed: LESSON_SEED,

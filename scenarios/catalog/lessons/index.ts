@@ -1,7 +1,4 @@
-/**
- * The lessons, in the order in which they are best taken. Data and pure functions; each one's scenario is listed with
- * all others.
- */
+/** The lessons in recommended order. Their scenarios are also in the list of built-in scenarios. */
 import { unpersistedPrimary, waitIsNotConsensus } from './acknowledged.ts';
 import { quorumAndMajority, twoSentinels } from './authority.ts';
 import { oneFailover, oneReplica, oneWrite } from './basics.ts';

@@ -1,10 +1,10 @@
 /**
- * What a lesson is: a scenario with a seed, a narration tied to events of its run, a prediction that the learner makes
- * before the rest is shown, and one changed setting with what it changes. Data only: the words stand in the page's
- * tables of texts, under `lesson.NAME.…`, so that a lesson speaks every language of the page.
+ * A lesson consists of a scenario with a seed, a narration tied to events of its run, a prediction that the learner
+ * makes before seeing the rest, and one changed setting with its effects. The text is in the web UI's tables under
+ * `lesson.NAME.…`, so lessons are available in all its languages.
  *
- * Always holds, and `test/simulation/lessons.test.ts` runs each lesson to see it: every anchor is found, in the order
- * of the steps; the prediction's answer is what the report proves; A and B differ as told.
+ * Invariant: every anchor occurs, in the order of the steps; the report proves the prediction's answer; and the
+ * original run A and the changed run B differ as specified. `test/simulation/lessons.test.ts` verifies this.
  */
 import { type ScriptedCommand, scriptedClient } from '../../../sim/app/outside/scriptedClient.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -15,9 +15,9 @@ import type { EventPattern, PlanEntry, Scenario } from '../../../sim/scenario.ts
  * first).
  */
 export type LessonAnchor = ({ readonly strike: number } | { readonly event: EventPattern; readonly nth?: number }) & {
-  /** The stage shows the first record this much later, by which time the effect can be seen. */
+  /** An offset from the anchor. The web UI shows the first record after this delay, when the effect is visible. */
   readonly afterMs?: number;
-  /** For a message: the stage shows it halfway, before it has had any effect. */
+  /** Whether the web UI shows the anchor's message in transit, before it has had any effect. */
   readonly isInFlight?: boolean;
 };
 
@@ -63,7 +63,7 @@ export interface LessonPrediction {
   /** Keys of the texts `lesson.NAME.option.KEY`, in display order. */
   readonly options: readonly string[];
   readonly answer: string;
-  /** What must hold in run A for the answer to be correct. */
+  /** The metric values in the original run that prove the answer correct. */
   readonly proof: readonly LessonClaim[];
 }
 
@@ -85,9 +85,12 @@ export interface LessonComparison {
   readonly b: Omit<LessonClaim, 'figure'>;
 }
 
-/** What the diagram of a lesson shows beside names, roles and keys. */
+/** The elements that a lesson's diagram shows in addition to names, roles and keys. */
 export interface LessonDiagram {
-  /** `writes`: the strip of writes. `offsets` and `files`: the tables. `peers`: the sentinels that each one knows. */
+  /**
+   * The extras to show: the strip of `writes`, the tables of `offsets` and `files`, each sentinel's known `peers`, and
+   * the cluster `busPort`.
+   */
   readonly shows: readonly ('writes' | 'offsets' | 'files' | 'peers' | 'busPort')[];
   /** Keys whose slots are marked even before they exist. */
   readonly keys?: readonly string[];
@@ -97,7 +100,9 @@ export interface Lesson {
   /** The lesson name. Its scenario is `lessons/NAME`. */
   readonly name: string;
   readonly scenario: Scenario & { readonly plan: readonly PlanEntry[] };
-  /** What the web UI runs in place of `scenario`, with simpler clients. The other fields describe this run. */
+  /**
+   * The scenario that the web UI runs instead of `scenario`, with simpler clients. The other fields describe this run.
+   */
   readonly staged?: Lesson['scenario'];
   /** If present, the web UI shows only this diagram and the narration. */
   readonly diagram?: LessonDiagram;
@@ -111,7 +116,7 @@ export interface Lesson {
 /** The scenario that the web UI runs for a lesson. */
 export const stagedScenario = ({ scenario, staged = scenario }: Lesson): Lesson['scenario'] => staged;
 
-/** The usual seed: lessons need no special one. */
+/** The default seed of a lesson. */
 export const LESSON_SEED = 1;
 
 export const onStep = (step: number): LessonAnchor => ({ strike: step });
@@ -123,13 +128,13 @@ export const onNote = (
   node?: string,
 ): LessonAnchor => ({ event: { kind: `note.${kind}`, fields, ...(node === undefined ? {} : { node }) }, nth });
 
-/** The arrival of the first message that contains this text. `from` and `to` may be `any`. */
+/** Returns an anchor at the arrival of the `nth` message that contains `text`. `from` and `to` may be `any`. */
 export const onArrival = (from: string, to: string, text: string, nth: number = 1): LessonAnchor => ({
   event: { kind: 'segment', fields: { text, ...(from !== 'any' && { from }) }, ...(to !== 'any' && { node: to }) },
   nth,
 });
 
-/** That message on its way. */
+/** Like `onArrival`, but shows the message while it is in transit. */
 export const onFlight = (...message: Parameters<typeof onArrival>): LessonAnchor => ({
   ...onArrival(...message),
   isInFlight: true,
@@ -137,23 +142,23 @@ export const onFlight = (...message: Parameters<typeof onArrival>): LessonAnchor
 
 const CONNECT_LEAD_MS = 90;
 
-/** One client, `app`, which sends these commands whatever the replies are. */
+/** Returns a workload with one client, `app`, which sends the given commands regardless of the replies. */
 export const scriptedApp = (topology: Topology, commands: readonly ScriptedCommand[]): Scenario['workload'] => ({
   clients: [],
   probes: [],
   outside: [scriptedClient('app', topology, CONNECT_LEAD_MS, commands)],
 });
 
-/** Data directories outlive their processes, so that their files can help. */
+/** Returns the topology with a persistent data directory for every process. */
 export const withDisks = (topology: Topology): Topology => ({
   ...topology,
   processes: topology.processes.map((process) => ({ ...process, persistentData: true })),
 });
 
-/** The first primary of a topology that was built, as sentinels name it. */
+/** The address by which sentinels identify the first primary of a built topology. */
 export const FIRST_PRIMARY = '10.0.0.1:6379';
 
-/** The n-th sentinel that holds the first primary to be down. */
+/** Returns an anchor at the `nth` time that a sentinel marks the first primary SDOWN. */
 export const onDown = (nth: number = 1): LessonAnchor =>
   onNote('sentinel', { event: '+sdown', instance: FIRST_PRIMARY }, nth);
 

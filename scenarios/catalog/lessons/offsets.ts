@@ -1,10 +1,10 @@
-/** The replication ID, the offsets and the backlog: one reconnection that needs a snapshot, and one that does not. */
+/** A lesson on the replication ID, offsets and backlog, with one partial resync and one full sync. */
 import type { PlanEntry } from '../../../sim/scenario.ts';
 import { at, partition } from '../../authoring/plan.ts';
 import { topologyOf } from '../../authoring/topologies.ts';
 import { LESSON_SEED, type Lesson, onArrival, onFlight, onNote, scriptedApp } from './lesson.ts';
 
-/** The primary's pings would advance the offset between the writes. */
+/** The ping period is long because the primary's pings would advance the offset between the writes. */
 const directives = [
   ['repl-diskless-sync-delay', '0'],
   ['repl-ping-replica-period', '50'],
@@ -16,7 +16,9 @@ const topology = topologyOf('a primary and a replica', [
   { name: 'n2', follows: 'n1', directives },
 ]);
 
-/** A partition alone would only delay the stream, because TCP sends it again. */
+/**
+ * Partitions the replica and resets its connection. A partition alone would only delay the stream, as TCP retransmits.
+ */
 const breakLink = (ms: number): readonly PlanEntry[] => [
   partition(at(ms), [['n1', 'app'], ['n2']], 2500),
   { when: at(ms + 1), do: 'reset', with: { from: 'n1', to: 'n2' } },

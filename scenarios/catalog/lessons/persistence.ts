@@ -1,9 +1,9 @@
-/** A snapshot against the AOF: what each loses, how large it is, and how long it takes to load. */
+/** A lesson that compares RDB snapshots with the AOF: data loss, file size and load time. */
 import { at, command, kill, start } from '../../authoring/plan.ts';
 import { topologyOf } from '../../authoring/topologies.ts';
 import { LESSON_SEED, type Lesson, onArrival, onNote, onStep, scriptedApp, withDisks } from './lesson.ts';
 
-/** Enough for a load time of some milliseconds. */
+/** The number of INCR commands, enough for the AOF to take several milliseconds to load. */
 const VISITS = 5000;
 
 const topology = withDisks(topologyOf('one server', [{ name: 'n1', directives: [['appendonly', 'yes']] }]));

@@ -1,4 +1,4 @@
-/** Sentinels as sidecars: a pod takes its sentinel down with its Redis. */
+/** A lesson on sentinels as sidecars: losing a pod takes down both its Redis and its sentinel. */
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { at, boot, power } from '../../authoring/plan.ts';
 import { PERSISTED, watched } from '../sentinel/deployment.ts';

@@ -1,6 +1,6 @@
 /**
- * Who becomes the primary, and what the one before does meanwhile: priority goes before data, and SENTINEL FAILOVER
- * asks nobody to stop writing.
+ * Lessons on promotion: `replica-priority` outranks the amount of data, and SENTINEL FAILOVER does not pause writes on
+ * the old primary.
  */
 import { failoverForced, sentinelsHold } from '../../authoring/expectations.ts';
 import { at, command, kill, partition, start } from '../../authoring/plan.ts';
@@ -16,7 +16,7 @@ const ranked = watched({
   directivesOf: { n4: [['replica-priority', '0']] },
 });
 
-/** n2 has all data, n3 misses six seconds, n4 has all and priority 0. */
+/** Three replicas compete: n2 has all the data, n3 lacks six seconds, and n4 has all the data but priority 0. */
 export const whichReplica: Lesson = {
   name: 'which-replica',
   seed: LESSON_SEED,
@@ -67,7 +67,7 @@ const served = watched({
   directives: [['min-replicas-max-lag', '3']],
 });
 
-/** Everything is in good order, and thirty writes a second go to where they will not stay. */
+/** After SENTINEL FAILOVER in a healthy deployment, the old primary accepts 30 writes a second that are later lost. */
 export const manualFailover: Lesson = {
   name: 'manual-failover',
   seed: LESSON_SEED,
@@ -83,7 +83,7 @@ export const manualFailover: Lesson = {
     expects: {
       verdicts: failoverForced,
       failovers: { min: 1, max: 1 },
-      // Thirty a second for the eleven seconds until it is demoted.
+      // Thirty writes a second for the eleven seconds until the old primary is demoted.
       lost: { min: 250, max: 420 },
       unavailableMs: { max: 1000 },
       downtimeMs: { min: 8000 },

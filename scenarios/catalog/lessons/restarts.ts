@@ -1,6 +1,4 @@
-/**
- * Two restarts, one after the other, and a failover that has not ended in between: `incidents/redis-7145` step by step.
- */
+/** A lesson that steps through `incidents/redis-7145`: a second node restarts before the first failover has ended. */
 import { oldLeader, restartsInTurn } from '../incidents/oldLeader.ts';
 import { LESSON_SEED, type Lesson, onNote, onStep } from './lesson.ts';
 

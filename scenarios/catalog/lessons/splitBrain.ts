@@ -1,5 +1,5 @@
 /**
- * Two primaries at once: what a partition does to the writes of the side that nobody authorised, and what bounds it.
+ * Lessons on split brain: what happens to the writes on the minority side of a partition, and what limits their loss.
  */
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, partition } from '../../authoring/plan.ts';
@@ -8,7 +8,7 @@ import { LESSON_SEED, type Lesson, onDown, onNote, onStep } from './lesson.ts';
 
 const topology = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart' });
 
-/** C1 stays with the primary that is cut off, and does not listen to news. */
+/** C1 is partitioned together with the old primary, and does not subscribe to the sentinels' announcements. */
 export const splitBrain: Lesson = {
   name: 'split-brain',
   seed: LESSON_SEED,
@@ -80,7 +80,7 @@ const five = watched({
   ],
 });
 
-/** The replica on the primary's own side is enough for it. */
+/** One replica on the old primary's side of the partition is enough to satisfy `min-replicas-to-write 1`. */
 export const minReplicas: Lesson = {
   name: 'min-replicas',
   seed: LESSON_SEED,
@@ -106,7 +106,8 @@ export const minReplicas: Lesson = {
       verdicts: sentinelsHold,
       failovers: { min: 1, max: 1 },
       lost: { min: 350, max: 800 },
-      // While the first replicas come: the side of the primary notices nothing of the partition.
+      // The primary's side rejects writes only at start-up, until a replica has synced. The partition does not affect
+      // it.
       unavailableMs: { max: 1000 },
       downtimeMs: { min: 3000 },
     },

@@ -1,16 +1,16 @@
 /**
- * The task at the end of each lesson: its run without the decisive steps, in which the student causes the outcome. The
- * text is `lesson.NAME.task`.
+ * The task at the end of each lesson: the lesson's run without its decisive steps, in which the student must cause the
+ * outcome. The text is `lesson.NAME.task`.
  *
- * Always holds, and `test/simulation/lessonTasks.test.ts` checks it: the goal is missed unless the student acts, and can
- * be reached from the stage's menu or console.
+ * Invariant: the goal is missed unless the student acts, and can be reached from the web UI's menu or console.
+ * `test/simulation/lessonTasks.test.ts` verifies this.
  */
 import type { LessonClaim } from './lesson.ts';
 import { COMMAND_SLAVEOF } from '../../../sim/wireWords.ts';
 
 /**
- * `behind`: the most writes that a running replica lacks. `lossSpan`: from the first lost write to the last, in ms.
- * `asks`: the ASK replies to the student's own commands.
+ * A goal of a task, as a bound on a metric. `behind` is the most writes that a running replica lacks. `lossSpan` is the
+ * time from the first lost write to the last, in ms. `asks` counts ASK replies to the student's commands.
  */
 export type TaskClaim =
   | LessonClaim
@@ -18,11 +18,11 @@ export type TaskClaim =
   | { readonly figure: 'keys'; readonly on: string; readonly min: number };
 
 export interface LessonTask {
-  /** The steps of the plan that are left out, by index. */
+  /** The indexes of the lesson's plan steps that the task omits. */
   readonly without: readonly number[];
   /** The key of the lesson's step at whose time the student takes over. */
   readonly from: string;
-  /** What may be the cause: kinds of plan steps, or commands in lower case. */
+  /** The actions that the student may use to reach the goal: kinds of plan steps, or commands in lower case. */
   readonly by: readonly string[];
   readonly goal: readonly TaskClaim[];
 }
@@ -35,7 +35,7 @@ const FAILOVER: TaskClaim = { figure: 'failovers', min: 1 };
 const NO_FAILOVER: TaskClaim = { figure: 'failovers', max: 0 };
 const LOSS: TaskClaim = { figure: 'lost', min: 1 };
 
-/** By the name of the lesson. */
+/** The task of each lesson, by lesson name. */
 export const LESSON_TASKS: Readonly<Record<string, LessonTask>> = {
   'one-write': { without: [0, 1], from: 'kill', by: CRASH, goal: [LOSS] },
   'one-replica': { without: [0], from: 'cut', by: NETWORK, goal: [{ figure: 'behind', min: 3 }] },

@@ -1,6 +1,6 @@
 /**
- * Times that decide: `down-after-milliseconds` says how slow a primary may be, `failover-timeout` how long the others
- * wait for a leader that has died.
+ * Lessons on Sentinel's timeouts: `down-after-milliseconds` limits how slow a primary may be, and `failover-timeout`
+ * sets how long the other sentinels wait after their leader dies.
  */
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, command, kill, start } from '../../authoring/plan.ts';
@@ -15,7 +15,7 @@ const sleepers = watched({
   directives: [['enable-debug-command', 'yes']],
 });
 
-/** It is alive and busy; from outside that is the same as dead. */
+/** A slow command blocks the primary, which the sentinels cannot distinguish from a dead primary. */
 export const slowCommand: Lesson = {
   name: 'slow-command',
   seed: LESSON_SEED,
@@ -63,7 +63,7 @@ export const slowCommand: Lesson = {
 
 const crowd = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', failoverTimeoutMs: 12_000 });
 
-/** Two of three live, a majority; and for twice failover-timeout nobody tries. */
+/** The elected leader dies. The other two sentinels are a majority, but wait twice `failover-timeout` to retry. */
 export const failoverTimeout: Lesson = {
   name: 'failover-timeout',
   seed: LESSON_SEED,
@@ -98,7 +98,7 @@ export const failoverTimeout: Lesson = {
     after: 'leader-dies',
     options: ['at-once', 'after-timeout', 'after-twice', 'never'],
     answer: 'after-twice',
-    // 3 s until the first election, and 24 s from there.
+    // The outage is 3 s until the first election, plus 24 s until the retry.
     proof: [
       { figure: 'unavailable', min: 26_000 },
       { figure: 'failovers', min: 1, max: 1 },

@@ -1,4 +1,4 @@
-/** The four things that the old primary of a managed service does to its clients. They are meant for `--app`. */
+/** Four ways in which a managed service's failover appears to clients. These scenarios are intended for `--app`. */
 import type { Expectations, PlanEntry, PlanTime, Scenario } from '../../../sim/scenario.ts';
 import { endpointPlace } from '../../../sim/topology/managed.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -6,9 +6,9 @@ import { command, kill, power, threeClients } from '../../authoring/plan.ts';
 import { shapeTopology } from '../../authoring/shapes.ts';
 
 const TOPOLOGY = shapeTopology('managed');
-/** The seed shifts it, so that it does not always coincide with a timer of the application. */
+/** The time of the fault. The seed shifts it, so that it does not always coincide with an application's timer. */
 const FAULT: PlanTime = { atMs: 10_000, jitterMs: 5000 };
-/** Longer than the timeouts and backoffs of a minute that client libraries have. */
+/** The length of a run, which exceeds the one-minute timeouts and backoffs of client libraries. */
 const DURATION_MS = 90_000;
 
 const failover = (

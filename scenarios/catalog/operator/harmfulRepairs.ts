@@ -1,4 +1,4 @@
-/** A Kubernetes operator repairs what it sees, and can thereby make a failure worse. */
+/** Scenarios in which a Kubernetes operator's repair makes a failure worse. */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { KUBE_OPERATOR_NAME, type OperatedResource, withOperatedPods } from '../../../sim/topology/kubeOperator.ts';
 import type { ProcessSpec, Topology } from '../../../sim/topology/topology.ts';
@@ -27,7 +27,7 @@ const operated = (resource: OperatedResource, directives: ProcessSpec['directive
 
 const FAILOVER = operated('RedisFailover');
 
-/** The operator asks which pod is the oldest, not which has the data. */
+/** The operator promotes the oldest pod, whether or not it has the data. */
 export const promotesEmptyPod: Scenario = {
   name: 'operator/promotes-empty-pod',
   teaches:
@@ -48,7 +48,7 @@ export const promotesEmptyPod: Scenario = {
 
 const SENTINEL = operated('RedisSentinel', PERSISTED);
 
-/** A sentinel learns of the replicas only from the primary. */
+/** After SENTINEL RESET, a sentinel can rediscover the replicas only through the primary, which then fails. */
 export const resetBeforeFailure: Scenario = {
   name: 'operator/reset-before-failure',
   teaches:

@@ -1,4 +1,4 @@
-/** Drawn faults, those of disks above all, on a primary with two replicas that keep an append-only file. */
+/** Random faults, especially disk faults, on a primary and two replicas that use an AOF. */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { CHAOS } from '../../authoring/chaos.ts';
 import { threeClients } from '../../authoring/plan.ts';

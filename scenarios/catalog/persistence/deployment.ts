@@ -1,6 +1,6 @@
 /**
- * The deployments of the persistence scenarios: a lone node, or a primary with two replicas, each on a machine of its
- * own with a data directory that outlives the process, and by default started again whenever it has ended.
+ * The deployments of the persistence scenarios: a single node, or a primary with two replicas. Each node has its own
+ * machine and a persistent data directory, and by default restarts whenever it exits.
  */
 import type { RestartPolicy, Topology } from '../../../sim/topology/topology.ts';
 
@@ -9,23 +9,23 @@ const ADDRESS_PREFIX = '10.0.0.1';
 
 type Directives = readonly (readonly string[])[];
 
-/** No persistence at all. */
+/** Directives that disable both snapshots and the AOF. */
 export const UNPERSISTED: readonly (readonly string[])[] = [
   ['save', ''],
   ['appendonly', 'no'],
 ];
 
-/** The append-only file alone, synced by `policy`. */
+/** Returns directives that disable snapshots and enable the AOF with the given `appendfsync` policy. */
 export const appendOnly = (policy: 'always' | 'everysec' | 'no'): Directives => [
   ['save', ''],
   ['appendonly', 'yes'],
   ['appendfsync', policy],
 ];
 
-/** `redis-main` alone. */
+/** Builds a topology with the single node `redis-main`. */
 export const loneNode = (directives: Directives): Topology => nodes(['redis-main'], directives, 'always');
 
-/** `redis-main` with the replicas `redis-replica-1` and `redis-replica-2`. */
+/** Builds a topology with the primary `redis-main` and the replicas `redis-replica-1` and `redis-replica-2`. */
 export const primaryWithReplicas = (directives: Directives, restart: RestartPolicy = 'always'): Topology =>
   nodes(['redis-main', 'redis-replica-1', 'redis-replica-2'], directives, restart);
 

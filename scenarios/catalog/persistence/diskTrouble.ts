@@ -1,7 +1,6 @@
 /**
- * Disks that are full or slow. A primary that cannot write its append-only file refuses writes, and even PING; a
- * replica in that state ends itself at the next write that its primary sends; and a sync that takes seconds holds
- * writes back.
+ * Scenarios with full or slow disks. A primary that cannot write its AOF rejects writes, and even PING. A replica in
+ * that state exits at the next write from its primary. An fsync that takes seconds blocks writes.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';

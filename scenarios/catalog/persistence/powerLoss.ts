@@ -1,7 +1,7 @@
 /**
- * One lesson in three parts: a lone node loses power for five seconds, and what it lost is what its disk did not have.
- * With snapshots that is everything since the last one that was complete; with `everysec` the last second or two; with
- * `always` nothing, at the price of a sync before every reply.
+ * Three scenarios in which a single node loses power for five seconds, and with it whatever was not on disk. With
+ * snapshots, that is everything since the last complete one. With `everysec`, it is the last second or two. With
+ * `always`, nothing is lost, at the cost of an fsync before every reply.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -17,7 +17,7 @@ const common: Pick<Scenario, 'workload' | 'plan' | 'durationMs' | 'settlingMs'> 
   settlingMs: 15_000,
 };
 
-/** There is nobody to agree with. */
+/** The expected verdicts for a single node, where invariants that compare nodes are not exercised. */
 const alone = {
   ...everythingHolds,
   'history-prefix': 'not exercised',

@@ -1,7 +1,7 @@
 /**
- * A primary is killed and its container runtime starts it again within a tenth of a second, before anybody notices.
- * Without persistence it comes back empty, its replicas ask it for a synchronisation, and replace what they have by
- * nothing. With an append-only file it comes back with its data, and the same restart costs a moment of service.
+ * A primary is killed, and its container runtime restarts it within 100 ms. Without persistence it comes back empty,
+ * and a full sync wipes its replicas too. With an AOF it comes back with its data, and the restart causes only a brief
+ * outage.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';

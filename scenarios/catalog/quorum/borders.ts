@@ -1,6 +1,6 @@
-/** The cases in which one failure more or less changes the result. Only they are worth further seeds. */
+/** Finds the quorum table cases in which one failure more or fewer changes the result. Only these get further seeds. */
 
-/** `resultOf` is what the runs so far have shown. Two cells are neighbours if they differ only in `failed`, by one. */
+/** Returns the cells whose result so far differs from that of a cell with one failure more or fewer. */
 export const onBorder = <Cell extends { readonly failed: number }>(
   cells: readonly Cell[],
   resultOf: (cell: Cell) => string,

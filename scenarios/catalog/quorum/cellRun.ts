@@ -1,13 +1,13 @@
 /**
- * One run of one cell: a primary with a replica and its sentinels, each on a machine of its own; the primary and some
- * sentinels die at one instant; what the others then reach, and when.
+ * Runs one cell of the Sentinel quorum table. A primary, its replica and the sentinels each have their own machine. The
+ * primary and some sentinels die simultaneously, and the run records how far the failover gets, and when.
  */
 import { type FailoverOutcome, type PlanEntry, type ResolvedScenario, observeFailover } from '../../../sim/index.ts';
 import { at, kill } from '../../authoring/plan.ts';
 import { sentinelTopology } from '../../authoring/topologies.ts';
 import type { QuorumCell } from './cells.ts';
 
-/** What the sentinels are configured with. */
+/** The sentinels' timeouts in a run of the quorum table. */
 export interface CellTiming {
   readonly downAfterMs: number;
   readonly failoverTimeoutMs: number;
@@ -20,10 +20,10 @@ export interface CellRun extends FailoverOutcome {
   readonly seed: number;
 }
 
-/** The fault strikes between these, so that it meets every phase of the INFO and hello periods. */
+/** The earliest fault time. Seeds add up to `FAULT_MS_SPREAD`, to cover every phase of the INFO and hello periods. */
 const FAULT_MS_MIN = 8000;
 const FAULT_MS_SPREAD = 10_000;
-/** Spreads neighbouring seeds: coprime to the spread. */
+/** A multiplier coprime to `FAULT_MS_SPREAD`, so that consecutive seeds get very different fault times. */
 const FAULT_MS_STEP = 7919;
 
 const faultMsOf = (seed: number): number => FAULT_MS_MIN + ((seed * FAULT_MS_STEP) % FAULT_MS_SPREAD);
@@ -39,7 +39,7 @@ export const runCell = (cell: QuorumCell, seed: number, timing: CellTiming = TAB
   };
 };
 
-/** The cell as a scenario: data that `faultline run` takes too. */
+/** Builds the scenario for a cell of the quorum table, in a form that `faultline run` also accepts. */
 const caseScenario = (
   { sentinels, quorum, failed }: QuorumCell,
   faultMs: number,
