@@ -1,8 +1,8 @@
 /**
- * The scenarios that come with Faultline, and how a scenario gets its topology. Everything here is data and pure
- * functions: files are read by whoever calls, through the reader that is handed in, so a browser uses the same module.
+ * Exports the built-in scenarios, and the functions that resolve a scenario's topology. Everything here is data or a
+ * pure function. Files are read through a reader that the caller passes in, so this module also works in a browser.
  *
- * Always holds: this module never reaches code that needs Node.js.
+ * Invariant: this module never imports code that needs Node.js, even indirectly.
  */
 export { checkDeployment } from './check/checkHere.ts';
 export type { CheckDeploymentOptions, DeploymentCheck } from './check/checkDeployment.ts';

@@ -1,4 +1,7 @@
-/** How the command shows values that reports store. The values are part of JSON formats, traces or digests, so they cannot be reworded. */
+/**
+ * Display labels for values that reports store. The values themselves are part of JSON formats, traces or digests, so
+ * they cannot be reworded.
+ */
 export const LABELS: Readonly<Record<string, string>> = {
   'its sentinel ended': 'leader sentinel exited',
   'its node ended': 'node exited',

@@ -1,9 +1,9 @@
 /**
- * The English that releases 7248f32 and fa176cb had for the inline messages that files store: warnings and notes of importers, and findings.
- * Keys are today's templates; values are the released ones, with today's placeholder numbers. Stored messages find their Korean through
- * it.
+ * The English wording that releases 7248f32 and fa176cb used for messages stored in files: importer warnings, notes and
+ * findings. Keys are the current templates; values are the released ones, with the current placeholder numbers. This
+ * table lets stored messages be translated into Korean.
  *
- * Invariant: no value changes. When you reword one of these messages, change its key.
+ * Invariant: the released templates never change. When you reword one of these messages, update only its key.
  */
 export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
   'the cluster has only {0} {0|primary|primaries}: if one fails, there is no majority left to elect a replacement':
@@ -286,7 +286,7 @@ export const RELEASED_ENGLISH: Readonly<Record<string, string>> = {
     'What this deployment does by itself when the machine of its primary loses power, and comes back.',
 };
 
-/** The code that the releases stored for a message, and the number that each of today's placeholders had in it. */
+/** Returns the code that old releases stored for a message, and a mapping from current to old placeholder numbers. */
 export const releasedMessage = (
   code: string,
 ): { readonly code: string; readonly renumber: (name: string) => string } => {
@@ -297,7 +297,7 @@ export const releasedMessage = (
   return { code: renumbered(template, renumber), renumber };
 };
 
-/** A language's templates for the codes that the releases stored. */
+/** Returns a language's translations, re-keyed by the message codes that old releases stored. */
 export const forReleasedCodes = (language: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.keys(RELEASED_ENGLISH).flatMap((today) => {

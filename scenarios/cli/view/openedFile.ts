@@ -1,7 +1,6 @@
 /**
- * What `faultline view FILE` hands to the page: any file that a run can be made of. It is checked here, so that a wrong
- * one is told in the terminal; the page checks it again, as it checks whatever it opens (`viz/model/source.ts` knows
- * the same kinds).
+ * Reads the file that `faultline view FILE` passes to the web UI. The file is validated here so that errors appear in
+ * the terminal. The web UI validates it again; `viz/model/source.ts` accepts the same kinds of file.
  */
 import { basename, dirname } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -17,15 +16,15 @@ import { otherBinaries, ownFor } from '../../node/runner/savedOwn.ts';
 import { NOTHING_OWN } from '../../node/runner/ownModules.ts';
 
 export interface OpenedFile {
-  /** Without its directory; the ending says what it is. */
+  /** The file name without its directory. The extension determines the kind of file. */
   readonly name: string;
   readonly text: string;
 }
 
-/** Traces are long: as much as the page reads. */
+/** The maximum size of an opened file. It matches the web UI's limit, and is large because traces are long. */
 const OPENED_BYTES_MAX = 256 * 1024 * 1024;
 
-/** Throws `ScenarioError` if the input is invalid. */
+/** Reads and validates a file for the web UI. Throws `ScenarioError` if it is invalid. */
 export const readOpened = (path: string): OpenedFile => {
   const text = readTextFile(path, OPENED_BYTES_MAX);
   const name = basename(path);
@@ -37,19 +36,19 @@ export const readOpened = (path: string): OpenedFile => {
   const value = parseJson(text, path);
   if (isSavedRun(value)) {
     const { own = {} } = readSavedRun(value, path);
-    // Both throw, and say which flags the run needs.
+    // These calls throw if the run needs binaries or custom workloads, and name the flags to pass.
     otherBinaries(path, own, NOTHING_OWN);
     if ((own.workloads ?? []).length > 0) ownFor(path, own, NOTHING_OWN);
     return { name, text };
   }
   if (isReport(value)) return { name, text };
-  // A deployment file that lies beside it is not beside the page.
+  // Resolve the scenario here, because the browser cannot read the deployment file that it refers to.
   return { name, text: JSON.stringify(redactSecrets(readScenario(value, path, readerIn(dirname(path))))) };
 };
 
 /**
- * What lies beside a deployment file is not beside the page: with what it refers to it goes there as a scenario. So
- * does a file with passwords.
+ * Prepares a deployment file for the web UI. If it has passwords, or refers to other files that the browser cannot
+ * read, it is converted to a redacted JSON scenario.
  */
 const openedDeployment = (path: string, name: string, text: string): OpenedFile => {
   const read = readerBeside(dirname(path));

@@ -1,7 +1,6 @@
 /**
- * Serves the built page (`dist/page`) and one opened file beside it on 127.0.0.1, and nothing else: what can be asked
- * for is a list made at the start. A request that names another host is refused, since a name of a stranger's can lead
- * here.
+ * Serves the built web UI (`dist/page`) and one opened file on 127.0.0.1, from a list of paths fixed at start-up.
+ * Requests with any other Host header are refused, to prevent DNS rebinding.
  */
 import { type IncomingMessage, type Server, type ServerResponse, createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -11,16 +10,16 @@ import { PAGE_HEADERS, type Served, pageFiles } from '../../node/io/pageFiles.ts
 import type { OpenedFile } from './openedFile.ts';
 
 export interface PageServer {
-  /** Of the page, with the opened file if there is one. */
+  /** The URL of the web UI, with a query that opens the given file if there is one. */
   readonly address: string;
-  /** Ends open connections too. */
+  /** Stops the server and closes its open connections. */
   close(): Promise<void>;
 }
 
-/** As `viz/app/given.ts` asks for it. */
+/** The URL path from which `viz/app/given.ts` fetches the opened file. */
 const OPENED_PATH = '/opened';
 
-/** `port` 0: any that is free. Rejects with `ConfigError` where nothing can be served. */
+/** Starts serving the web UI. Port 0 selects any free port. Rejects with `ConfigError` if the server cannot start. */
 export const servePage = async (port: number, opened: OpenedFile | null): Promise<PageServer> => {
   const served = pageFiles();
   if (opened !== null) served.set(OPENED_PATH, { type: 'text/plain; charset=utf-8', body: () => opened.text });
@@ -48,7 +47,7 @@ const answer = (served: ReadonlyMap<string, Served>, request: IncomingMessage, r
   try {
     body = file.body();
   } catch {
-    // A build that goes on has taken it away.
+    // A build in progress may have deleted the file.
     return refuse(404);
   }
   response.writeHead(200, { ...PAGE_HEADERS, 'content-type': file.type, 'content-length': Buffer.byteLength(body) });

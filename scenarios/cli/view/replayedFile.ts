@@ -1,4 +1,7 @@
-/** Replays a saved run that needs real servers or modules, for `faultline view`. Only the command line names them. */
+/**
+ * Replays a saved run that needs real servers or custom modules, for `faultline view`. These are loaded only if the
+ * command line names them.
+ */
 import { basename } from 'node:path';
 import { say, worded } from '../../node/io/language.ts';
 import { loadOwn } from '../../node/runner/ownModules.ts';

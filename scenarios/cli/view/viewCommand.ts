@@ -1,6 +1,6 @@
 /**
- * `faultline view`: the browser timeline on 127.0.0.1, with a file opened in it, until somebody ends it. Ctrl-C is no
- * failure.
+ * `faultline view`: serves the web UI on 127.0.0.1, optionally with a file opened, until interrupted. Ctrl-C exits with
+ * 0.
  */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -15,7 +15,7 @@ export interface ViewFlags extends ReplayFlags {
 
 const PORT_MAX = 65_535;
 
-/** A whole number up to 65535; 0: any port that is free. */
+/** Parses `--port`: an integer up to 65535, where 0 means any free port. */
 export const parsePort = (text: string): number => {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : -1;
   if (port < 0 || port > PORT_MAX)
@@ -23,7 +23,7 @@ export const parsePort = (text: string): number => {
   return port;
 };
 
-/** Bad input throws before anything is served. */
+/** Serves the web UI until SIGINT or SIGTERM. Invalid input throws before the server starts. */
 export const viewCommand = async (path: string | undefined, flags: ViewFlags): Promise<number> => {
   const port = parsePort(flags.port ?? '0');
   const server = await servePage(port, path === undefined ? null : await open(path, flags));

@@ -1,4 +1,4 @@
-/** Decisions and what they rest on, in Korean: see `sim/text/causeWords.ts`. */
+/** Korean translations of the servers' decisions and their causes. The English is in `sim/text/causeWords.ts`. */
 import type { CauseWords } from '../../../sim/text/causeWords.ts';
 
 export const causesKorean: CauseWords = {

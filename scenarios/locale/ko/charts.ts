@@ -1,4 +1,4 @@
-/** Helm charts and Kubernetes operators in Korean, by the English of each sentence. */
+/** Korean translations of messages about Helm charts and Kubernetes operators, keyed by their English text. */
 import { operatedKorean } from './outcome.ts';
 
 export const chartsKorean: Readonly<Record<string, string>> = {

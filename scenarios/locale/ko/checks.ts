@@ -1,4 +1,4 @@
-/** What `faultline check` says of a deployment: its table, what is wrong and what fixes it, in Korean. */
+/** Korean translations of the output of `faultline check`: the fault table, the findings and their fixes. */
 export const checksKorean: Readonly<Record<string, string>> = {
   'NOT RUN (out of time): {0}, starting with {1}; increase --budget, or select faults with --only':
     '시간이 모자라 실행하지 않음: {0}, 처음 것들: {1}. --budget을 늘리면 더 실행하고, --only로 고를 수 있음',
@@ -38,7 +38,7 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'before  {0}': '고치기 전  {0}',
   'after   {0}': '고친 후    {0}',
 
-  // Findings.
+  // Messages of the findings.
   'two primaries fail in succession, and {0} cannot replicate from the first new primary':
     '두 프라이머리가 차례로 장애를 일으키고, {0:은} 첫 번째 새 프라이머리를 따라가지 못함',
   'nothing was run': '실행하지 않음',
@@ -125,7 +125,7 @@ export const checksKorean: Readonly<Record<string, string>> = {
   'a password': '비밀번호 설정',
   'a different placement': '배치 변경',
 
-  // What else goes wrong on the command line.
+  // Other command-line errors of `check`.
   "--html: the HTML report reruns each fault in the browser, where your application cannot run; use --show 'NODE/FAULT' --html FILE to export one run with it":
     "--html: HTML 보고서는 장애를 브라우저에서 다시 실행하므로 사용자 애플리케이션을 실행할 수 없습니다. --show 'NODE/FAULT' --html FILE로 애플리케이션을 포함한 실행 하나를 저장하세요",
   "--only: no fault name contains '{0}'": "--only: 이름에 '{0}'{:이} 있는 장애가 없습니다",

@@ -1,4 +1,4 @@
-/** `check` in CI, in Korean: `faultline.yaml`, `init`, baselines and the gate. */
+/** Korean translations for `check` in CI: `faultline.yaml`, `init`, baselines and the pass or fail decision. */
 export const ciKorean: Readonly<Record<string, string>> = {
   'baseline: {0} is missing or empty; to write it, run the check with: --no-baseline --json > {1}':
     '기준 보고서: {0:이} 없거나 비어 있습니다. 만들려면 다음 인자로 검사를 실행하세요: --no-baseline --json > {1}',
@@ -165,7 +165,7 @@ export const ciKorean: Readonly<Record<string, string>> = {
     '기준 보고서에 기록된 부분은 그대로이지만 이번 릴리스가 더 많은 부분을 모델링합니다. 다음 결과를 확인한 뒤 기준 보고서를 새로 작성하세요',
 };
 
-/** `explore --against`, in Korean. */
+/** Korean translations for `explore --against`. */
 export const againstKorean: Readonly<Record<string, string>> = {
   'Rerun each failed run on this server binary, and accept the failures that it has too; give one for each --binary, with the same NAME= or VERSION=':
     '실패한 실행을 이 서버 바이너리에서 다시 실행하고, 여기에도 있는 실패는 허용. --binary마다 같은 NAME= 또는 VERSION=으로 하나씩 지정',

@@ -1,9 +1,9 @@
 /**
- * What `faultline claims` says: the statements of the notes, the conditions under which they hold, and what runs
- * showed, in Korean.
+ * Korean translations for `faultline claims`: the claims about Redis, the conditions under which they hold, and the
+ * evidence from runs.
  */
 export const claimsKorean: Readonly<Record<string, string>> = {
-  // Verdicts.
+  // Verdicts on claims.
   'holds if {0}': '조건부 성립: {0}',
   '(expected: {0})': '(예상: {0})',
   '{0}: {1} {1|holds|hold}, {2} {2|holds|hold} conditionally, {3} refuted': '{0}: 성립 {1}, 조건부 성립 {2}, 반증 {3}',
@@ -13,7 +13,7 @@ export const claimsKorean: Readonly<Record<string, string>> = {
   'file: {0}': '파일: {0}',
   'run:  {0}': '실행:   {0}',
 
-  // What several of them say.
+  // Phrases shared by several claims.
   '{0}, {1} and {2}': '{0}, {1}, {2}',
   '1 request': '요청 1건',
   '{0} requests': '요청 {0,}건',
@@ -27,12 +27,12 @@ export const claimsKorean: Readonly<Record<string, string>> = {
   '{0} was promoted': '{0:이} 승격되었습니다',
   'no replica was promoted': '어느 복제본도 승격되지 않았습니다',
 
-  // One node.
+  // Claims about a single node.
   'One node: no redundancy, no failover.': '노드가 하나면 이중화도 페일오버도 없습니다.',
   'the node had {0} replicas, and was killed at {1}; no node took over, and no write was acknowledged for the remaining {2}':
     '복제본이 {0}개인 노드를 {1}에 강제 종료했습니다. 이어받은 노드가 없어 남은 {2} 동안 쓰기가 모두 실패했습니다',
 
-  // Replication.
+  // Claims about replication.
   'A value written to the primary can be read from the replicas.': '프라이머리에 쓴 값을 복제본에서 읽을 수 있습니다.',
   "the replica's link to the primary is up and the write has arrived":
     '복제본이 프라이머리와 연결되어 있고, 쓰기가 이미 도착했어야 합니다',
@@ -74,7 +74,7 @@ export const claimsKorean: Readonly<Record<string, string>> = {
   'partitioned from all replicas, the primary kept acknowledging writes, {0} of which never reached a replica; the slowest reply took {1} ms':
     '모든 복제본과 단절된 프라이머리가 쓰기에 계속 OK로 응답했고, 그중 {0,}건은 어느 복제본에도 도착하지 않았습니다. 가장 느린 응답은 {1}ms 걸렸습니다',
 
-  // Sentinel.
+  // Claims about Sentinel.
   "Sentinels monitor primary and replicas, notify, fail over automatically, and tell clients the primary's address.":
     '센티널은 프라이머리와 복제본을 감시하고, 알리고, 자동으로 페일오버하고, 클라이언트에 프라이머리의 주소를 알려 줍니다.',
   "the sentinels marked the dead primary down after {0}, and promoted {1}; to notify subscribed clients, the new address was published on the Pub/Sub channel {2} by {3} sentinels; asked for the primary's address, a sentinel replied {4} before and {5} afterwards; writes resumed after {6}":
@@ -135,7 +135,7 @@ export const claimsKorean: Readonly<Record<string, string>> = {
   'with every INFO rejected for a minute, the sentinels discovered {0} replicas, and reported SDOWN {1} times':
     '1분 동안 모든 INFO가 거절되었을 때, 센티널이 찾은 복제본은 {0}개, SDOWN 판정은 {1}번이었습니다',
 
-  // How many sentinels it takes.
+  // Claims about how many sentinels a failover needs.
   'with quorum {0} of {1} sentinels and {2} of them dead, {3}, and there was {4}':
     '센티널 {1}개, 쿼럼 {0}에서 {2}개가 다운되었을 때 {3}, {4}',
   'ODOWN was reached': 'ODOWN이 되었고',
@@ -166,7 +166,7 @@ export const claimsKorean: Readonly<Record<string, string>> = {
   "five pods with quorum 3 lost two pods, including the primary's; with {0}, writes resumed after {1}":
     '파드 5개, 쿼럼 3에서 프라이머리를 포함해 파드 2개를 잃었습니다. {0:으로} {1} 뒤 쓰기가 재개되었습니다',
 
-  // Cluster.
+  // Claims about Redis Cluster.
   "Automatic failover and sharding; a dead primary's replica takes over without stopping the service.":
     '자동 페일오버와 샤딩: 프라이머리가 다운되면 그 복제본이 서비스를 멈추지 않고 이어받습니다.',
   'cluster-require-full-coverage is no and "the service" means the other slots: the dead primary\'s slots are unavailable until the failover':
@@ -217,7 +217,7 @@ export const claimsKorean: Readonly<Record<string, string>> = {
   'all {0} lines are present, with message types {1}; the key foo hashes to slot {2}; slots ok, pfail and fail are {3}, and the state is {4}; with a primary and its replica dead they are {5}, and the state is {6}':
     '{0}줄이 모두 있고, 메시지 종류는 {1}입니다. 키 foo의 슬롯은 {2}입니다. ok, pfail, fail인 슬롯은 각각 {3}개이고 state는 {4}입니다. 프라이머리와 그 복제본이 다운되면 각각 {5}개이고 state는 {6}입니다',
 
-  // Persistence.
+  // Claims about persistence.
   'RDB: a snapshot; what was written after it is lost at a crash; loads faster than AOF.':
     'RDB: 스냅샷입니다. 그 뒤에 쓴 것은 다운될 때 유실됩니다. AOF보다 빨리 읽어 들입니다.',
   'when the power failed a few seconds after a snapshot, {0} of {1} writes were lost':
@@ -239,7 +239,7 @@ export const claimsKorean: Readonly<Record<string, string>> = {
   'the primary restarted empty before it was marked down; with {0} {0|failover|failovers} and {1}, {2} of {3} acknowledged writes were lost on every node':
     '프라이머리가 다운으로 판정되기 전에 빈 채로 재시작했습니다(페일오버 {0}번, {1}). OK로 응답한 쓰기 {3,}건 중 {2,}건이 모든 노드에서 유실되었습니다',
 
-  // Kubernetes.
+  // Claims about Kubernetes.
   '`replicaCount: 3` gives three pods, each with Redis and a sentinel; one is primary, two are replicas.':
     '`replicaCount: 3`이면 Redis와 센티널이 하나씩 있는 파드 셋이 생깁니다. 하나는 프라이머리, 둘은 복제본입니다.',
   'there were {0} pods ({1}), with {2} primary and {3} replicas':

@@ -1,9 +1,9 @@
 /**
- * What importers of deployment files complain about, assume and leave out, in Korean. Most stand behind a file, a line
- * and a key.
+ * Korean translations of the deployment importers' errors, assumptions and warnings. Most are printed after a file
+ * name, line and key.
  */
 export const deploymentsKorean: Readonly<Record<string, string>> = {
-  // YAML.
+  // YAML parsing errors.
   'larger than {0} characters': '{0,}자보다 큽니다',
   'is empty': '비어 있습니다',
   'is indented beyond column {0}': '{0}번째 열보다 뒤에서 시작합니다',
@@ -17,7 +17,7 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   'only maps can be merged': '병합할 값은 맵이어야 합니다',
   'has a key that is not a plain string': '일반 문자열이 아닌 키가 있습니다',
 
-  // Any deployment.
+  // Messages for any kind of deployment.
   '{0} (fix: {1})': '{0} (수정: {1})',
   'no deployment file was given': '배포 파일이 지정되지 않았습니다',
   'more than {0} deployment files': '배포 파일이 {0}개를 넘습니다',
@@ -45,7 +45,7 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   '{0} primaries ({1}), but no sentinels and no cluster; put each primary in a separate file':
     '프라이머리가 {0}개({1})인데 센티널도 클러스터도 없습니다. 하나씩 따로 파일로 주세요',
 
-  // Notes on the model.
+  // Notes on how the simulation differs from the real deployment.
   'everything runs as Redis 7.0.15, whatever the images say; --as has another version':
     '이미지 버전과 상관없이 모두 Redis 7.0.15로 실행합니다. --as로 다른 버전을 지정할 수 있습니다',
   '{0} differs from it: {1}': '{0}에서 다른 점: {1}',
@@ -83,7 +83,7 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '노드 ID와 에포크는 새로 만듭니다. 파일에서는 슬롯 배치와 복제 관계만 가져옵니다',
   'no redis.conf was given: using the Redis defaults': 'redis.conf가 없어서 Redis 기본값을 씁니다',
 
-  // Compose.
+  // Messages about Compose files.
   'must be a map that contains services': 'services가 있는 맵이어야 합니다',
   'no Redis or Valkey container found: nothing to run{0}': 'Redis나 Valkey 컨테이너가 없어서 실행할 것이 없습니다{0}',
   '; {0} may run one, but services built from source are not simulated: specify an image':
@@ -338,7 +338,7 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   "'{0}' includes itself": "'{0}'{:이} 자기 자신을 포함합니다",
   'includes are nested too deeply': '파일들이 너무 깊이 서로를 포함합니다',
 
-  // Scripts that containers start with.
+  // Messages about container start scripts.
   'line {0} of the script: {1}': '스크립트 {0}번째 줄: {1}',
   "what is started depends on the runtime output of '{0}', which the importer cannot determine; specify the server command directly":
     "시작되는 것이 실행 때 '{0}'의 출력에 달려 있어서 따라갈 수 없습니다. 서버를 시작하는 명령을 직접 쓰세요",
@@ -368,7 +368,7 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   "'${' without a name": "'${'에 이름이 없습니다",
   "unsupported parameter expansion starting with '${{0}'": "'${{0}'{:과} 그 뒤의 내용은 지원하지 않습니다",
 
-  // Placement files.
+  // Errors in placement files.
   'must be a map with machines and zones': 'machines와 zones가 있는 맵이어야 합니다',
   'unknown key; a placement file has {0}': '모르는 키입니다. 배치 파일에는 {0:이} 있습니다',
   'must be a map of lists': '목록의 맵이어야 합니다',
@@ -380,7 +380,7 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
     '{0:과} {1:은} 파드나 주소를 함께 써서 서로 다른 서버에 둘 수 없습니다',
   "'{0}' is not a machine in this deployment (available: {1})": "이 배포에 '{0}' 서버가 없습니다(있는 서버: {1})",
 
-  // Helm.
+  // Messages about Helm values.
   "must be a number of pods or a percentage, not '{0}'": "'{0}'{:은} 안 됩니다. 파드 수나 백분율이어야 합니다",
   'must be a map or a list of name/value pairs': '맵이거나 name과 value의 목록이어야 합니다',
   'must be a list of name/value pairs': 'name과 value의 목록이어야 합니다',
@@ -438,7 +438,7 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   'is not used: with sentinels, all pods use replica.configuration':
     '쓰이지 않습니다. 센티널이 있으면 모든 파드가 replica.configuration을 따릅니다',
 
-  // Images.
+  // Messages about container images.
   'is missing, and the image does not start without it': '없어서 이미지가 시작하지 않습니다',
   'has neither a password nor ALLOW_EMPTY_PASSWORD=yes, so the image refuses to start':
     '비밀번호도 ALLOW_EMPTY_PASSWORD=yes도 없어서 이미지가 시작하지 않습니다',
@@ -489,7 +489,7 @@ export const deploymentsKorean: Readonly<Record<string, string>> = {
   'reads its configuration from standard input, which is not available':
     '설정을 표준 입력에서 읽는데, 여기에는 없습니다',
 
-  // Topologies in JSON.
+  // Errors in JSON topologies.
   "'{0}' is not a process with cluster-enabled yes": "'{0}'{:은} cluster-enabled yes인 프로세스가 아닙니다",
   'must have {0} {0|item|items}, one for each node': '노드마다 하나씩, 항목이 {0}개여야 합니다',
   '{0} is not a primary': '{0:은} 프라이머리가 아닙니다',

@@ -1,7 +1,4 @@
-/**
- * What the command line, scenarios and plans complain about, in Korean, by the English sentence: see
- * `engine/core/said.ts`.
- */
+/** Korean translations of errors in the command line, scenarios and plans, keyed by their English text. */
 export const errorsKorean: Readonly<Record<string, string>> = {
   'killsLast: must be true or omitted': 'killsLast: true이거나 없어야 합니다',
   '{0}: an HTML report can show up to {1} events, but this run has {2}; shorten the run, or use fewer or slower clients':
@@ -40,7 +37,7 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   "parameter of '{0}'": "'{0}'의 매개변수",
   'field of {0}': '{0}의 필드',
 
-  // The command line.
+  // Command-line errors.
   "{0}: language '{1}' is not supported; expected one of {2}":
     "{0}: '{1}'{:은} 지원하지 않는 언어입니다. 지원하는 언어: {2}",
   "unknown command '{0}'; run '{1} --help' to see all commands":
@@ -124,7 +121,7 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   'explore: seeds must be a count of at least 1, or a list of non-negative integers':
     'explore: seeds는 1 이상의 수이거나 0 이상의 정수 목록이어야 합니다',
 
-  // Files.
+  // File errors.
   '{0}: not a file': '{0}: 파일이 아닙니다',
   '{0}: larger than {1} bytes': '{0}: {1}바이트보다 큽니다',
   '{0}: must be a file name without a directory': '{0}: 디렉터리 없이 파일 이름만 써야 합니다',
@@ -168,7 +165,7 @@ export const errorsKorean: Readonly<Record<string, string>> = {
     '버전 {0}의 점검 파일입니다. 이 페이지는 버전 {1:을} 읽습니다',
   'the check report has no results table': '표가 없는 점검 파일입니다',
 
-  // Scenarios, plans and saved runs.
+  // Errors in scenarios, plans and saved runs.
   'must be an integer from {0} to {1}': '{0}부터 {1}까지의 정수여야 합니다',
   "must be an integer from {0} to {1}, not '{2}'": "'{2}'{:이} 아니라 {0}부터 {1}까지의 정수여야 합니다",
   'must be an integer from 1 to {0}': '1부터 {0}까지의 정수여야 합니다',
@@ -303,7 +300,7 @@ export const errorsKorean: Readonly<Record<string, string>> = {
   '{0}: more than {1} machines': '{0}: 서버가 {1}대를 넘습니다',
   "{0}: directivesOf refers to unknown process '{1}'": "{0}: directivesOf에 있는 '{1}' 프로세스가 없습니다",
 
-  // Why a run could not be judged, or was another one.
+  // Reasons why a run could not be evaluated, or did not repeat exactly.
   'an invariant': '불변 조건',
   'a property': '속성',
   'not evaluated: the test that found this failure passed {0} inline, not as a file; rerun that test with seeds: [{1}], or export the code from a module and pass {2}':
@@ -354,7 +351,7 @@ export const errorsKorean: Readonly<Record<string, string>> = {
     "실제 프로세스로 실행하려면 '{0}' 프로그램이 필요한데 없습니다",
   '{0} {1}: {2} (status {3})': '{0} {1}: {2} (상태 {3})',
 
-  // Applications.
+  // Errors about users' applications.
   '{0}[0]: must be a number': '{0}[0]: 숫자여야 합니다',
   '{0}: is not a valid application call': '{0}: 애플리케이션의 호출이 아닙니다',
   '--instances: requires --app': '--instances: --app과 함께 쓰세요',

@@ -1,5 +1,5 @@
 /**
- * What a plan can do, and its parameters, in Korean: the reference of `faultline list --faults`. By the English of
+ * Korean translations for `faultline list --faults`: faults, actions and their parameters. Keyed by the English text in
  * `sim/fault`.
  */
 export const faultsKorean: Readonly<Record<string, string>> = {
@@ -123,7 +123,7 @@ export const faultsKorean: Readonly<Record<string, string>> = {
     '운영자가 REPLICAOF로 노드가 다른 노드를 복제하게 합니다.',
   'Ends all active partitions and link faults.': '링크에 남아 있는 장애를 모두 없앱니다.',
 
-  // The frame of the reference, and what a value can be.
+  // Headings of the fault reference, and descriptions of parameter types.
   'Faults: caused by the environment, cleared in the recovery phase': '장애: 환경이 일으키고, 복구 단계에서 해제됩니다',
   'Actions: performed by an operator, not undone': '조치: 운영자가 수행하고, 되돌리지 않습니다',
   'requires a target': 'target 필요',
@@ -138,7 +138,7 @@ export const faultsKorean: Readonly<Record<string, string>> = {
   'one of {0}': '{0} 중 하나',
   'a number from {0} to {1} ({2})': '{0}~{1}{2}',
 
-  // Units.
+  // Units of fault parameters.
   times: '배',
   ms: 'ms',
   ppm: 'ppm',

@@ -1,4 +1,4 @@
-/** What `--help` says, in Korean. */
+/** Korean translations of the `--help` texts. */
 export const helpKorean: Readonly<Record<string, string>> = {
   'Merge these files into one deployment, as docker compose and helm do: later files override earlier ones':
     '배포 하나를 이루는 파일들. docker compose나 helm처럼 뒤의 파일이 앞의 파일을 바꿈',
@@ -24,7 +24,7 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Start from this seed (default: 1)': '첫 시드(기본값: 1)',
   'Use this many worker threads (default: number of cores)': '작업 스레드 수(기본값: 코어 수)',
 
-  // run
+  // Help for `run`.
   'Run a scenario and report the results': '실행하고 보고하기',
   'Use this decimal seed, or start from it with --seeds (default: 1)':
     '실행의 시드, 여러 번이면 첫 시드(10진수, 기본값: 1)',
@@ -73,7 +73,7 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Run your application with its client library': '내 프로그램을 클라이언트 라이브러리와 함께 참여시키기',
   'Compare two settings': '두 설정을 나란히 비교',
 
-  // list, replay, view, server
+  // Help for `list`, `replay`, `view` and `server`.
   'List built-in scenarios, faults, targets and invariants': '내장 시나리오, 장애, 대상, 불변 조건 목록',
   'List the faults and actions that a plan can use, with their parameters':
     '계획에 쓸 수 있는 장애와 동작, 그 매개변수',
@@ -114,7 +114,7 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Listen on all addresses, port 6379': '모든 주소의 6379번 포트',
   'Read more directives from standard input': '표준 입력에서 지시어를 더 읽음',
 
-  // explore, shrink
+  // Help for `explore` and `shrink`.
   'Search seeds and plans for violations and worst cases, and shrink any failures':
     '시드와 계획을 바꿔 가며 위반과 최악의 경우를 찾고, 찾은 것을 줄이기',
   'Scenario names, Compose files or JSON scenarios': '시나리오 이름, Compose 파일, JSON 시나리오',
@@ -182,7 +182,7 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Shrink a failing seed': '실패하는 시드',
   'Shrink only the plan': '계획만 줄이기',
 
-  // check
+  // Help for `check`.
   'Run every fault against your deployment, with several seeds, and report downtime and data loss':
     '내 배포가 무엇을 견디고 무엇을 잃는지, 장애마다 여러 시드로 실행해서 점검',
   'Run every single fault in full with this many seeds (default: up to 12 as needed, and interchangeable faults once)':
@@ -213,7 +213,7 @@ export const helpKorean: Readonly<Record<string, string>> = {
   'Write fixed copies and compare the results': '고칠 수 있는 것을 사본에서 고치고, 두 표를 나란히 보기',
   'Show one run in full (add --html FILE for a timeline)': '그중 실행 하나를 자세히(--html FILE이면 타임라인으로)',
 
-  // quorum, claims, compare
+  // Help for `quorum`, `claims` and `compare`.
   'Test up to this many sentinels (default: 7)': '시험할 최대 센티널 수(기본값: 7)',
   'Test clusters with up to this many primaries (default: 5)': '시험할 클러스터의 최대 프라이머리 수(기본값: 5)',
   'Run only one table: sentinel or cluster': 'sentinel 또는 cluster',

@@ -1,4 +1,7 @@
-/** Korean: the words for every phrase, by its code. `test/unit/scenarios/locale/korean.test.ts` holds it complete. */
+/**
+ * All Korean translations, keyed by message code. `test/unit/scenarios/locale/korean.test.ts` checks that none is
+ * missing.
+ */
 import { type PhraseTable, prefixed } from '../../../engine/core/message.ts';
 import { causeTable } from '../../../sim/text/causeWords.ts';
 import { causesKorean } from './causes.ts';
@@ -35,7 +38,7 @@ import { sentinelMessagesKorean } from './logs/sentinelMessages.ts';
 import { logsKorean } from './logs/reports.ts';
 import { sizesKorean } from './sizes.ts';
 
-/** Sentences that are known by their English. */
+/** The translation tables of inline messages, which are keyed by their English text. */
 export const SENTENCES: readonly Readonly<Record<string, string>>[] = [
   wordsKorean,
   binariesKorean,

@@ -1,4 +1,6 @@
-/** What the importers of Kubernetes manifests and start scripts complain about, assume and leave out, in Korean. */
+/**
+ * Korean translations of the errors, assumptions and warnings from importing Kubernetes manifests and start scripts.
+ */
 export const kubernetesKorean: Readonly<Record<string, string>> = {
   "is a chart template; pass the chart's values, or {0}": '차트의 템플릿입니다. 차트의 값을 지정하거나 {0}',
   'is not a Kubernetes object: apiVersion and kind are missing':
@@ -20,7 +22,7 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
     "{0}: 적용하지 않습니다. 'kubectl kustomize'의 결과에는 들어 있습니다",
   "{0}: '{1}' is not fetched, so its contents are missing": "{0}: '{1}'{:은} 찾아보지 않아 여기에 빠져 있습니다",
 
-  // Releases of charts.
+  // Helm releases.
   'is one of several deployments ({0} is another); pass one at a time':
     '여러 배포 중 하나이고 {0:이} 또 하나입니다. 한 번에 하나씩 주세요',
   '{0}: installs {1} and is ignored': '{0}: {1:을} 설치하므로 제외됩니다',
@@ -32,7 +34,7 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
   "{0}: '{1}' sets a single list item, which is not supported; put the whole list in the values":
     "{0}: '{1}'{:은} 목록의 항목 하나만 정하므로 읽지 않습니다. 목록을 값에 적으세요",
 
-  // Pods, and what they take from other objects.
+  // Pods and their references to other objects.
   'no pod in these files runs Redis or Valkey: nothing to run':
     '이 파일들에는 Redis나 Valkey를 실행하는 파드가 없어 실행할 것이 없습니다',
   'no pod in these files starts a recognised Redis or Valkey server; they run {0}':
@@ -117,7 +119,7 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
   "'{0}' is a pod, which other pods can only resolve as {1}":
     "'{0}'{:은} 파드이며, 다른 파드는 {1:으로}만 찾을 수 있습니다",
 
-  // Resources of operators.
+  // Custom resources of Kubernetes operators.
   'RedisReplication {0} is not in these files; pass its file too':
     'RedisReplication {0:이} 이 파일들에 없습니다. 그 파일도 함께 주세요',
   '{0} from {1} is not supported yet; the resources of the spotahome and OT-CONTAINER-KIT redis-operators are supported':
@@ -129,7 +131,7 @@ export const kubernetesKorean: Readonly<Record<string, string>> = {
   'must be down-after-milliseconds, failover-timeout or parallel-syncs, followed by a number: other settings are not supported yet':
     'down-after-milliseconds, failover-timeout, parallel-syncs와 숫자여야 합니다. 다른 설정은 아직 지원하지 않습니다',
 
-  // Managed services in files of Terraform.
+  // Managed services in Terraform files.
   'installs a chart: pass its values in a separate file': '차트를 설치합니다. 그 값을 따로 파일로 주세요',
   'is a Terraform file with no recognised Redis resource': 'Terraform 파일이며, 여기서 아는 Redis가 없습니다',
   'a Redis cluster with {0} {0|primary|primaries} and {1} {1|replica|replicas} per primary':

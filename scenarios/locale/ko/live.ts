@@ -1,4 +1,4 @@
-/** What is said about interactive runs, `up` and `inject`, in Korean. */
+/** Korean translations for interactive runs and the `up` and `inject` commands. */
 export const liveKorean: Readonly<Record<string, string>> = {
   "--require: 'survives' applies only to check, which runs every fault; use rpo, lost or rto":
     "--require: 'survives'는 모든 장애를 실행하는 check에만 적용됩니다. rpo, lost, rto를 사용하세요",

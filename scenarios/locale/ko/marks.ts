@@ -1,7 +1,4 @@
-/**
- * States that a search looks for, in Korean, by the name of their mark. In English `engine/core/marks.ts` says them
- * itself.
- */
+/** Korean descriptions of the coverage points, by name. The English is in `engine/core/marks.ts`. */
 import type { MarkName } from '../../../engine/core/marks.ts';
 
 export const marksKorean: Readonly<Record<MarkName, string>> = {

@@ -371,7 +371,7 @@ export const evidenceKorean: Readonly<Record<keyof typeof EVIDENCE, string>> = {
   'seen.endsWatching': '끝날 때 {node:은} {primary:을} {name}의 프라이머리로 봅니다({state}). 에포크는 {epoch}입니다.',
 };
 
-/** The details of steps as whole sentences. */
+/** Korean for the details of the steps in a run's explanation, as full sentences. */
 export const plainKorean: Readonly<Record<keyof typeof PLAIN, string>> = {
   'plain.reply': '응답은 "{reply}"입니다.',
   'plain.accepted': '서버가 OK로 응답합니다.',
@@ -442,7 +442,10 @@ export const plainKorean: Readonly<Record<keyof typeof PLAIN, string>> = {
   'plain.slots.redirectedOften': '한 클라이언트가 슬롯 {slot}에 대해 {count,}번 연속으로 리디렉션됩니다.',
 };
 
-/** The actions of Kubernetes operators that are steps. The web UI needs them before it loads other inline messages. */
+/**
+ * Korean for the Kubernetes operator actions that appear in explanations. The web UI needs them before it loads the
+ * other inline messages.
+ */
 export const operatedKorean: Readonly<Record<string, string>> = {
   'promoted {0}, {1}': '{0:을} 승격했습니다. {1}',
   'the only pod': '파드가 이것 하나뿐입니다',
@@ -459,7 +462,7 @@ export const operatedKorean: Readonly<Record<string, string>> = {
   'every pass of a RedisSentinel does so': 'RedisSentinel은 조정할 때마다 재설정합니다',
 };
 
-/** The phrases of `sim/text/inspectionPhrases.ts`. */
+/** Korean for the messages of `sim/text/inspectionPhrases.ts`. */
 export const inspectionKorean = {
   'compared.reloadedKeys': 'AOF로 다시 시작한 뒤 비교한 키',
   'compared.blockedClients': '검사한 블로킹 상태의 클라이언트',

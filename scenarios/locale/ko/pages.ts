@@ -1,4 +1,4 @@
-/** What the page says of links, files, lessons and searches that it cannot take, in Korean. */
+/** Korean translations of the web UI's errors about invalid links, files, lessons and searches. */
 export const pagesKorean: Readonly<Record<string, string>> = {
   // The sandbox and the consoles.
   '{0}: is not valid in a sandbox': '{0}: 샌드박스에서는 쓸 수 없는 값입니다',
@@ -11,7 +11,7 @@ export const pagesKorean: Readonly<Record<string, string>> = {
     '배포를 보여 주고 장애를 주입하는 웹 UI를 제공하고 그 주소를 출력합니다',
   'Watch it in a browser, and inject faults there': '브라우저에서 지켜보며 장애를 주입합니다',
   'Web UI: {0}': '웹 UI: {0}',
-  // Links.
+  // Errors in shared links.
   'the link is truncated: the run is stored after the #, and some applications strip that part; ask for the full link, or for the run as a file':
     '링크의 뒷부분이 잘렸습니다. 실행은 # 뒤에 들어 있는데, 이를 잘라 내는 프로그램이 있습니다. 링크 전체나 실행 파일을 다시 받으세요',
   'the link has an invalid scenario name': '링크에 있는 시나리오 이름이 올바르지 않습니다',
@@ -30,7 +30,7 @@ export const pagesKorean: Readonly<Record<string, string>> = {
   'the link is corrupt: part of it is missing or was changed': '링크가 손상되었습니다. 일부가 없거나 바뀌었습니다',
   "the link's content exceeds {0} characters": '링크에 담긴 내용이 {0,}자를 넘습니다',
 
-  // What can be done to a run.
+  // Errors from actions on a run, such as injecting faults, searching and forking.
   '{0} cannot be applied to a {1}': '{0:은} 여기({1})에서 할 수 없습니다',
   '{0}: must be an integer from {1} to {2}': '{0}: {1}부터 {2}까지의 정수여야 합니다',
   'side: select at least one node': '한쪽 편에 노드를 하나 이상 고르세요',
@@ -43,7 +43,7 @@ export const pagesKorean: Readonly<Record<string, string>> = {
 
   'a run can have at most {0} forks': '여기서 실행 하나의 분기는 {0}개까지입니다',
 
-  // Lessons of one's own.
+  // Errors in custom lessons.
   lesson: '학습',
   'lesson: question': '학습의 질문',
   'lesson: step {0}': '학습의 {0}단계',
@@ -56,7 +56,7 @@ export const pagesKorean: Readonly<Record<string, string>> = {
   'lesson: {0}: must be an integer from 0 to {1}': '학습: {0}: 0부터 {1}까지의 정수여야 합니다',
   '{0}: must be an object': '{0}: 객체여야 합니다',
 
-  // Files.
+  // Errors in opened files.
   '{0}: not bundled with the web UI': '{0}: 이 페이지에 들어 있지 않습니다',
   "unknown scenario '{0}'": "'{0}'{:이라}는 시나리오는 없습니다",
   '{0}: exceeds {1} characters': '{0}: {1,}자보다 큽니다',
@@ -70,7 +70,7 @@ export const pagesKorean: Readonly<Record<string, string>> = {
   'only the trace of this run is available, so it cannot be changed or repeated here':
     '이 실행은 트레이스만 있으므로 여기서는 바꾸거나 다시 실행할 수 없습니다',
 
-  // Traces.
+  // Errors in trace files.
   '{0}: trace version {1} is not supported; the web UI reads version {2}':
     '{0}: 버전 {1}의 트레이스입니다. 이 페이지는 버전 {2:을} 읽습니다',
   '{0}: line 1: missing seed': '{0}: 1번째 줄: 시드가 없습니다',

@@ -1,7 +1,7 @@
 /**
- * What the simulator says in reports, in Korean. In English a replica is told from a slave by name; here 프라이머리 and 복제본
- * stand for what most Korean pages call 마스터 and 레플리카. Particles are chosen by `{node:은}`, thousands have commas by
- * `{count,}`: see `engine/core/message.ts`.
+ * Korean translations of the simulator's report messages. They use 프라이머리 (primary) and 복제본 (replica), where most Korean
+ * sources use 마스터 and 레플리카. `{node:은}` selects the right particle, and `{count,}` adds thousands separators: see
+ * `engine/core/message.ts`.
  */
 import type { GATE } from '../../../sim/text/gatePhrases.ts';
 import type { PhraseCode } from '../../../sim/text/phrase.ts';
@@ -15,7 +15,7 @@ import {
 } from './outcome.ts';
 import { stallsKorean, stepsKorean } from './steps.ts';
 
-/** Without those of `check`, which the web UI loads only for a check. */
+/** Korean for all messages with named codes, except those of `check`, which the web UI loads only for a check. */
 export const phrasesKorean: Readonly<Record<Exclude<PhraseCode, keyof typeof GATE>, string>> = {
   ...evidenceKorean,
   ...inspectionKorean,

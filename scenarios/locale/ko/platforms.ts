@@ -37,7 +37,7 @@ export const platformsKorean: Readonly<Record<string, string>> = {
   'use one of these values': '이 값 중 하나를 쓰세요',
   'list at least {0} nodes': '노드를 {0}개 이상 지정하세요',
 
-  // What a repository does not show.
+  // Assumptions about files and variables that are missing from the repository.
   '{0} cannot be read, so its variables are not set': '{0} 파일을 읽을 수 없어 그 안의 변수는 설정되지 않습니다',
   'assuming that {0} has a password in {1}': '{0}의 {1}에 비밀번호가 있다고 가정합니다',
   'variable {0} is not set; assuming that it holds a password':
@@ -69,12 +69,12 @@ export const platformsKorean: Readonly<Record<string, string>> = {
 
   '(advisory: fails no check)': '(참고용: 판정에 영향 없음)',
 
-  // HAProxy.
+  // Messages about HAProxy.
   'HAProxy for {0}': '{0} 앞의 HAProxy',
   '{0}: HAProxy runs only in the simulation; to run on real Redis, remove it from the deployment':
     '{0}: HAProxy는 시뮬레이션에서만 실행됩니다. 실제 Redis로 실행하려면 배포에서 HAProxy를 빼세요',
 
-  // Importers.
+  // Importer warnings about HAProxy.
   'HAProxy is not modelled, and simulated clients connect directly to the servers: {0}':
     'HAProxy를 모델링하지 않으며, 시뮬레이션의 클라이언트는 서버에 직접 연결합니다: {0}',
   '{0} is neither mounted nor copied into the image': '{0:이} 마운트되지도, 이미지에 복사되지도 않았습니다',
@@ -103,14 +103,14 @@ export const platformsKorean: Readonly<Record<string, string>> = {
   '{0} is not a server in these files, and is simulated as down':
     '{0:은} 이 파일들에 없는 서버이므로 다운된 것으로 시뮬레이션합니다',
 
-  // Scenario files.
+  // Errors about proxies in scenario files.
   'cannot be combined with directives': 'directives와 함께 쓸 수 없습니다',
   'is not valid, or is not modelled: {0}': '올바르지 않거나 모델링하지 않습니다: {0}',
   'has no TCP frontend that binds port {0}': '포트 {0}에 바인드하는 TCP 프런트엔드가 없습니다',
   'a proxy in front of a cluster is not modelled': '클러스터 앞의 프록시는 모델링하지 않습니다',
   'no server behind port {0} is a process of the deployment': '포트 {0} 뒤의 서버 중 배포에 있는 프로세스가 없습니다',
 
-  // Targets.
+  // Proxies as fault targets.
   proxies: '프록시',
   'the first running proxy': '실행 중인 프록시 중 첫 번째',
   'the Nth running proxy': '실행 중인 프록시 중 N번째',

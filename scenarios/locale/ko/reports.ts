@@ -1,4 +1,4 @@
-/** Reports of runs, campaigns and searches, and what is shown while they run, in Korean. */
+/** Korean translations of the reports and progress output of runs, campaigns and searches. */
 export const reportsKorean: Readonly<Record<string, string>> = {
   // Units and counted nouns.
   '{0} s': '{0}초',
@@ -32,7 +32,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   '{0} {0|run|runs}': '실행 {0}회',
   '{0} {0|run|runs}, {1} failed': '실행 {0}회, 실패 {1}회',
 
-  // Heads of tables.
+  // Table headings.
   node: '노드',
   zone: '존',
   address: '주소',
@@ -83,7 +83,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'similar runs': '같은 특징의 실행',
   description: '뜻',
 
-  // One run.
+  // The report of a single run.
   'seed {0}': '시드 {0}',
   "This scenario's description and expectations were written for {0}.": '이 시나리오의 설명과 기대값은 {0} 기준입니다.',
   'runs with a write outage above {0} ms, which the durations leave out: {1}':
@@ -178,7 +178,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'saved by a different build or modified since (saved trace hash: {0}); comparing verdicts instead':
     '다른 빌드에서 저장했거나 그 뒤에 바뀐 실행임: 거기서는 이벤트의 해시가 {0:이었}음. 판정으로 비교함',
 
-  // Many runs.
+  // The reports of campaigns and searches.
   'lost writes': '유실된 쓰기',
   'Lost writes per run': '실행마다 유실된 쓰기',
   'Failover duration, from start to switch (ms)': '페일오버 시작부터 전환까지(ms)',
@@ -222,7 +222,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   'interrupted; {0} {0|run is|runs are} saved in {1}; use --resume to continue':
     '중단되었습니다. 실행 {0}회가 {1}에 있고, --resume으로 이어 갈 수 있습니다',
 
-  // Progress.
+  // Progress output.
   '{0} of {1} {2}': '{2} {0}/{1}',
   '{bar} {value}/{total} {0}, {eta_formatted} left': '{0} {bar} {value}/{total}, 남은 시간 {eta_formatted}',
   '{0} {bar} {value}/{total} runs, {rate}/s{where}, {found} failed, {eta_formatted} left':
@@ -242,7 +242,7 @@ export const reportsKorean: Readonly<Record<string, string>> = {
 
   '(empty)': '(빈 값)',
 
-  // Tables of quorums.
+  // The tables of `faultline quorum`.
   '{0} of {1} did not match the prediction': '{1}가지 중 {0:이} 예측과 다름',
   'Failover by quorum when the primary and some sentinels fail together':
     '프라이머리와 함께 센티널이 다운될 때 쿼럼이 견디는 장애',
@@ -287,12 +287,12 @@ export const reportsKorean: Readonly<Record<string, string>> = {
   nothing: '없음',
   mixed: '시드마다 다름',
 
-  // What applications did.
+  // The application section of a report.
   Application: '애플리케이션',
   '{0} received': '{0:이} 받은 오류',
   'server reply to {0}': '서버가 {0}에 보낸 오류',
 
-  // Worlds side by side.
+  // The output of `faultline compare`.
   'the same': '같음',
   DIFFERENT: '다름',
   'NOT COMPARED': '비교하지 않음',

@@ -1,4 +1,4 @@
-/** Inline messages that the sources no longer have, but that saved runs and check reports of earlier versions store. */
+/** Korean for messages that were removed from the source, but still occur in older saved runs and check reports. */
 export const retiredKorean: Readonly<Record<string, string>> = {
   'is {0}, but only {1} sentinels monitor {2}: the quorum can never be reached':
     '{0}인데 {2:을} 감시하는 센티널은 {1}개라서, 다운에 결코 동의할 수 없습니다',

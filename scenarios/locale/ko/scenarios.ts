@@ -1,9 +1,9 @@
 /**
- * What scenarios are made of, in Korean: targets, checks, and what is wrong with a file. By the English of
+ * Korean translations of fault targets, invariants and scenario validation errors. Keyed by the English text in
  * `sim/validate`, `sim/fault` and `sim/verify`.
  */
 export const scenariosKorean: Readonly<Record<string, string>> = {
-  // What is wrong with a file.
+  // Errors in scenario files.
   '{0}: already exists; choose another name for the scenario': '{0}: 이미 있습니다. 새 시나리오에 다른 이름을 쓰세요',
   'new: the scenario must be in the same directory as its deployment file, but {0} and {1} are in different directories':
     'new: 시나리오는 배포 파일 옆에 있어야 합니다. {0:은} {1:과} 다른 디렉터리에 있습니다',
@@ -46,7 +46,7 @@ export const scenariosKorean: Readonly<Record<string, string>> = {
     '배포 파일을 읽지 않았으면 clients와 probes가 있어야 합니다',
   'is missing and cannot be inferred from the deployment: {0}': '없고, 배포에서도 알 수 없습니다: {0}',
 
-  // Targets.
+  // Descriptions of fault targets.
   in: '있는 곳',
   selects: '뜻하는 대상',
   'every world': '모든 배포',
@@ -89,7 +89,7 @@ export const scenariosKorean: Readonly<Record<string, string>> = {
   "that node's primary, or else its first replica": '그 노드의 프라이머리, 없으면 첫 번째 복제본',
   "the deployment's processes that are not running": '배포된 프로세스 중 실행 중이 아닌 것',
 
-  // Checks.
+  // Descriptions of invariants.
   'applies to': '검사하는 실행',
   guarantee: '보장하는 것',
   'every run': '모든 실행',

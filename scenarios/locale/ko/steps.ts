@@ -1,4 +1,4 @@
-/** The steps of explanations, and why service did not return, in Korean. */
+/** Korean for the steps of a run's explanation, and for the reasons why service did not recover. */
 import type { PhraseCode } from '../../../sim/text/phrase.ts';
 import type { STEPS } from '../../../sim/text/stepPhrases.ts';
 

@@ -1,4 +1,4 @@
-/** Whom an entry of a plan is aimed at, in Korean: see `sim/fault/targetWords.ts`. */
+/** Korean translations of the targets of plan steps. See `sim/fault/targetWords.ts`. */
 export const targetsKorean: Readonly<Record<string, string>> = {
   'the primary': '프라이머리',
   'the primary as {0} believes': '{0:이} 아는 프라이머리',

@@ -1,5 +1,5 @@
 /**
- * What each scenario teaches, in Korean, by its name. In English the scenarios say it themselves; see
+ * Korean translations of each built-in scenario's `teaches` text, keyed by scenario name. See
  * `scenarios/node/io/language.ts`.
  */
 export const teachesKorean: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-/** Words of closed sets (states, roles, figures) and sentences that stand in data, in Korean. */
+/** Korean translations of enumerated values (states, roles, metrics) and of sentences that are stored as data. */
 export const wordsKorean: Readonly<Record<string, string>> = {
   running: '실행 중',
   paused: '멈춤',
@@ -14,7 +14,7 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   'its sentinel ended': '이끌던 센티널이 종료됨',
   'its node ended': '노드가 종료됨',
 
-  // Figures of a run.
+  // Metrics of a run.
   'writes acknowledged': 'OK로 응답한 쓰기',
   'unexpected lost writes': '예상 밖으로 유실된 쓰기',
   'unverified writes': '확인하지 못한 쓰기',
@@ -32,30 +32,30 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   'write outage': '쓰기 중단',
   'downtime of partitioned clients': '분리된 클라이언트의 중단 시간',
 
-  // What a failure does to a deployment, and to a cluster.
+  // Labels for the effects of faults on a deployment or cluster.
   'stranded nodes': '뒤처진 노드',
   recovers: '스스로 복구함',
   'at once': '한꺼번에',
   'one by one': '차례로',
 
-  // What runs say of a claim.
+  // Verdicts of `faultline claims`.
   holds: '성립',
   'holds if': '조건부 성립',
   refuted: '반증됨',
 
-  // Parts of a failover, in which the virtual world is compared with the real one.
+  // Node roles in a failover, by which `faultline compare` groups events.
   'leading sentinel': '리더 센티널',
   'other sentinel': '다른 센티널',
   'other node': '다른 노드',
   'elected replica': '선출된 복제본',
   'promoted replica': '승격된 복제본',
 
-  // What a search looks for.
+  // Search objectives.
   'worst loss': '최대 유실',
   'longest downtime': '가장 긴 중단',
   'rarest behaviour': '가장 드문 전개',
 
-  // What strikes a component, and what it is.
+  // Kinds of fault, and the components that they affect.
   kill: '강제 종료',
   pause: '일시 정지',
   power: '전원 끊김',
@@ -66,7 +66,7 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   links: '링크',
   set: '파드 집합',
 
-  // How a failure is made smaller.
+  // Names of the shrinker's passes.
   'only the failing expectations': '실패한 예상만 남김',
   'fewer steps': '단계 줄이기',
   'shorter recovery phase': '복구 단계 줄이기',
@@ -82,19 +82,19 @@ export const wordsKorean: Readonly<Record<string, string>> = {
 
   '{0} %': '{0}%',
 
-  // What is counted while it is done.
+  // Units in progress output.
   runs: '실행',
   seeds: '시드',
   claims: '주장',
   seconds: '초',
 
-  // The frame of `--help`.
+  // Section headings of `--help`.
   'Usage:': '사용법:',
   'Arguments:': '인수:',
   'Options:': '옵션:',
   'Commands:': '명령:',
 
-  // What is deployed where no file says it.
+  // Names of built-in deployments.
   'a chain of replicas': '복제본의 사슬',
   'a generated primary and its replicas': '무작위로 정한 프라이머리와 복제본들',
   'a primary and a replica': '프라이머리와 복제본 하나',
@@ -107,7 +107,7 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   'a primary with all slots, its replica, and two nodes to come':
     '모든 슬롯을 가진 프라이머리와 그 복제본, 나중에 들어올 노드 둘',
 
-  // What a deployment file's own scenarios teach.
+  // Descriptions of the scenarios that are generated for a deployment file.
   'What this deployment survives, and what it loses.': '이 배포가 무엇을 견디고 무엇을 잃는지 봅니다.',
   'How this deployment behaves under random faults.': '무슨 일이 닥치든 이 배포가 어떻게 되는지 봅니다.',
   'How this deployment responds, with no operator action, when the machine of its primary loses power and reboots.':
@@ -123,7 +123,7 @@ export const wordsKorean: Readonly<Record<string, string>> = {
   'No replica takes over the slots of this primary: the service is down until it restarts with the data on its disk.':
     '이 프라이머리의 슬롯을 이어받을 노드가 없습니다. 디스크에 있던 데이터로 돌아올 때까지 서비스가 중단됩니다.',
 
-  // The premises of the tables of quorums, and how quorums are misread.
+  // The assumptions of the quorum tables, and common misconceptions about quorums.
   'Every sentinel had discovered all other sentinels and the replicas before the fault.':
     '장애 전에 모든 센티널이 서로와 복제본을 알고 있었습니다.',
   'The surviving nodes can reach each other, an eligible replica is alive, and no sentinel is in TILT.':

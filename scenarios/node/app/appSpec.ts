@@ -1,9 +1,12 @@
-/** What the user says of an application that takes part in a run. Plain data: it goes to workers. */
+/**
+ * The specification of a user's application that runs in the simulation. It is plain data, so it can be sent to
+ * workers.
+ */
 import type { RestartPolicy } from '../../../sim/topology/topology.ts';
 
 /** A user module, together with any code that must be transpiled first. */
 export interface AppModule {
-  /** Absolute path. */
+  /** The absolute path of the module. */
   readonly file: string;
   /**
    * The module and those of its dependencies that need transpiling, as a single bundle. `null` if Node.js can `require`
@@ -32,11 +35,11 @@ export interface AppSpec extends AppModule {
   readonly standIns?: AppModule;
   /** The CPU time that one callback may take. 0 turns the watchdog off. */
   readonly watchdogMs?: number;
-  /** By how much memory may grow during a run. */
+  /** The limit on memory growth during a run, in MB. */
   readonly watchdogMemoryMb?: number;
   /** Whether a debugger can attach to the process. A worker thread cannot find that out. */
   readonly isDebugged?: boolean;
-  /** Wait for a debugger on the first start. */
+  /** Whether to wait for a debugger when the application first starts. */
   readonly stopsAtFirstLine?: boolean;
 }
 
@@ -47,7 +50,7 @@ export interface AppService {
   /** The variables whose values come from Kubernetes Secrets. */
   readonly fromSecrets?: readonly string[];
   readonly instances: number;
-  /** The host that it shares with others, or `null` if it has a dedicated host. */
+  /** The host that the service shares with other services, or `null` if it has a dedicated host. */
   readonly host: string | null;
   /** The zone, or `null` if the file does not specify one. */
   readonly zone: string | null;

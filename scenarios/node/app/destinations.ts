@@ -1,8 +1,8 @@
 /**
- * Where the connections of one process of an application lead. `localhost` leads to the server that publishes the port.
- * A destination at which nothing can ever be simulated ends the run, because the application would retry for ever.
+ * Routes the connections of one application process. `localhost` maps to the server that publishes the port. A
+ * destination that can never exist in the simulation ends the run, because the application would retry forever.
  *
- * Always holds: an address that a server may have announced is left to the network, where it fails as it would in
+ * Invariant: an address that a server may have announced is left to the network, where it fails as it would in
  * production.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
@@ -24,27 +24,27 @@ export type Route =
     }
   | { readonly problem: Said };
 
-/** An application, or a machine of a script, whose test runner has its own mocks. */
+/** The origin of connections: an application, or a client machine of a `simulate` script (`isScript`). */
 type Connector = Pick<AppSpec, 'name' | 'env' | 'service'> & { readonly isScript?: true };
 
 const REDIS_PORT = 6379;
-/** The variables that locate a single server, and those that replace them with sentinels or in a cluster. */
+/** The environment variables for a single server. With Sentinel or Cluster, `OF_SEVERAL` are set instead. */
 const OF_SERVER: readonly string[] = ['REDIS_URL', 'REDIS_HOST', 'REDIS_PORT'];
 const OF_SEVERAL: readonly string[] = ['REDIS_SENTINELS', 'REDIS_NODES'];
-/** What errors say when a program is given no address. */
+/** Matches the errors that applications typically throw when they get no Redis address. */
 const NO_ADDRESS = /Invalid URL|undefined|REDIS_(?:URL|HOST|PORT)/;
 /** The `host` of a service with `network_mode: host`. */
 const DOCKER_HOST = 'host';
 
 export class Destinations {
-  /** Whether the process has received data, and so may have been told addresses. */
+  /** Whether the process has received data, and so may have learnt addresses from a server. */
   hasReceived = false;
   private readonly spec: Connector;
   private readonly topology: Topology;
-  /** The servers, and each proxy once for each of its ports, the one for writes first. */
+  /** The listening endpoints: every server, and every port of each proxy, starting with its port for writes. */
   private readonly listeners: readonly ProcessSpec[];
   private readonly located: Readonly<Record<string, string>>;
-  /** The variables that the process has read, of those that locate Redis. */
+  /** The Redis connection variables that the process has read. */
   private readonly read: Set<string> = new Set();
   private hasConnected = false;
 
@@ -60,7 +60,7 @@ export class Destinations {
     this.located = serviceEnv(topology);
   }
 
-  /** Returns `process.env`. Where there is no single server, it notices that the application asks for one. */
+  /** Returns the application's `process.env`. With Sentinel or Cluster, it records reads of connection variables. */
   watchedEnv(env: Record<string, string>): Record<string, string> {
     if (this.spec.service !== undefined || !OF_SEVERAL.some((name) => name in this.located)) return env;
     return new Proxy(env, {
@@ -134,7 +134,7 @@ export class Destinations {
     return other === undefined ? only : undefined;
   }
 
-  /** The words of the directives by which servers learn addresses that they pass on. */
+  /** Returns the arguments of the directives that set addresses which servers may announce to clients. */
   private announced(): readonly string[] {
     return this.topology.processes
       .flatMap(({ directives }) => directives)
@@ -165,7 +165,7 @@ export class Destinations {
     return said`use the address ${`${host ?? first?.name}:${port ?? first?.port}`}`;
   }
 
-  /** A URL that was parsed wrongly may have its password, in any case, taken for the host name. */
+  /** Redacts text that overlaps a password, ignoring case. A misparsed URL can turn its password into the host name. */
   private redacted(text: string): string {
     const secrets = [...secretsOf(this.spec), ...realPasswords(this.topology).values()];
     const lower = text.toLowerCase();

@@ -1,4 +1,4 @@
-/** `explain` in Korean, by the English of each sentence. */
+/** Korean translations for `faultline explain`, keyed by their English text. */
 
 export const logsKorean: Readonly<Record<string, string>> = {
   "--{0}: '{1}' is not a time; write it as the logs do, without a zone: 10:08, 10:08:30 or 2026-12-23T10:08":

@@ -1,11 +1,10 @@
-/** Functions of Node that call back, where the answer is there at once. */
+/** Implements Node.js callback-style functions whose result is available immediately. */
 import type { RuntimeRealm } from './runtime.ts';
 
 export type Call = (...values: readonly unknown[]) => void;
 
 /**
- * Calls the function that stands last among what was given, as Node's callbacks are called, with what `make` returns or
- * throws.
+ * On the next tick, calls the last argument in `given` as an error-first callback, with the result or error of `make`.
  */
 export const answer = (realm: RuntimeRealm, given: readonly unknown[], make: () => unknown): void => {
   const done = given.at(-1) as Call;
