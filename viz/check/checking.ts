@@ -1,6 +1,6 @@
 /**
- * `checkDeployment` in the web UI, on its own workers. Loaded when a deployment is handed over, since it brings the
- * importers along.
+ * Runs `checkDeployment` in the web UI, on dedicated workers. It is loaded only when the user supplies a deployment,
+ * because it includes the importers.
  */
 import { type CheckDeploymentOptions, checkDeployment, loadDeployment } from '../../scenarios/check/checkDeployment.ts';
 import { type CheckDocument, checkDocument } from '../../scenarios/check/checkDocument.ts';
@@ -18,14 +18,14 @@ import { CannotStartError } from '../../sim/importers/cannotStart.ts';
 
 export interface CheckState {
   readonly document: CheckDocument;
-  /** Faults that are still to be run, with those that have been. */
+  /** All planned fault cases, both finished and pending. Empty once the check is done. */
   readonly cells: readonly FaultCase[];
   readonly phase: 'table' | 'findings' | 'fixing' | 'done';
   readonly runs: number;
   readonly wanted: number;
-  /** Files that were taken for others. */
+  /** Referenced files that were matched only by the end of their path, as pairs of requested path and file used. */
   readonly assumed: readonly (readonly [string, string])[];
-  /** The corrected files, once they have been asked for; none if no fix can be applied safely. */
+  /** The fixed files, once the user has requested them. `files` is empty if no fix can be applied safely. */
   readonly fixed?: {
     readonly files: readonly ChangedFile[];
     readonly included: readonly string[];
@@ -33,7 +33,7 @@ export interface CheckState {
   };
 }
 
-/** The size to check at. */
+/** The options for the dataset size and write rate that a check assumes. */
 export type Sizing = Pick<CheckDeploymentOptions, 'size' | 'sizeNames' | 'headroom'>;
 
 export class Checking {
@@ -41,7 +41,7 @@ export class Checking {
   private readonly files: readonly DeploymentFile[];
   private readonly changed: (state: CheckState) => void;
   private pool: RunPool | null = null;
-  /** By job, as JSON. */
+  /** The outcomes of finished runs, keyed by the job's JSON. */
   private readonly outcomes = new Map<string, CaseOutcome>();
   private readonly assumed = new Map<string, string>();
   private readonly read;
@@ -49,7 +49,7 @@ export class Checking {
   private last: CheckState | null = null;
   private isStopped = false;
 
-  /** Throws `ScenarioError` for files that describe no deployment. `changed` is called at every step. */
+  /** Throws `ScenarioError` if the files do not describe a deployment. `changed` is called on every progress update. */
   constructor(files: readonly DeploymentFile[], changed: (state: CheckState) => void, sizing: Sizing = {}) {
     this.sizing = sizing;
     this.read = readerAmong(files, (asked, taken) => this.assumed.set(asked, taken));
@@ -63,14 +63,16 @@ export class Checking {
     this.changed = changed;
   }
 
-  /** Ends it where it is. What is known stays, and its summary says what was not run. */
+  /** Stops the check. The results so far are kept, and the summary lists what was not run. */
   stop(): void {
     if (this.last !== null) this.show({ ...this.last, cells: [], phase: 'done' });
     this.isStopped = true;
     this.pool?.close();
   }
 
-  /** With `fix`, it repeats a finished check from its remembered runs, and then builds and checks the corrected files. */
+  /**
+   * Runs the check. With `fix`, repeats a finished check from its cached runs, then builds and checks the fixed files.
+   */
   async run(fix: boolean = false): Promise<void> {
     if (this.unstarted !== null) {
       const { topology, report, opening } = this.unstarted;

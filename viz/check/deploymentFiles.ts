@@ -1,6 +1,6 @@
 /**
- * Which of the files that people hand over describe a deployment. The others are what these refer to (mounted
- * configuration, variables), and are found by their paths, or by their names alone.
+ * Finds which of the user's files describe a deployment. The remaining files (mounted configuration, variables) are
+ * resolved by path, or by name alone, when the deployment refers to them.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
@@ -10,13 +10,13 @@ import { isManifest } from '../../sim/importers/kubernetes/manifests.ts';
 import type { ReadText } from '../../sim/topology/topology.ts';
 import { text } from '../texts/text.ts';
 
-/** Of a chart, which only Helm can read. */
+/** Matches the template syntax of a Helm chart, which only Helm can render. */
 const TEMPLATE = /\{\{-?\s/;
 const COMPOSE_NAME = /(?:^|\/)(?:docker-)?compose[^/]*\.ya?ml$/i;
 
 /**
- * What describes the deployment: a Compose file, else manifests of Kubernetes, values for Helm, or all configuration
- * files. Throws `ScenarioError`.
+ * Returns the files that describe the deployment: a Compose file, else Kubernetes manifests, else Helm values, else all
+ * configuration files. Throws `ScenarioError` if there are none.
  */
 export const describing = (files: readonly DeploymentFile[]): readonly DeploymentFile[] => {
   const ofKind = (kind: ReturnType<typeof deploymentKind>): readonly DeploymentFile[] =>
@@ -39,8 +39,8 @@ export const describing = (files: readonly DeploymentFile[]): readonly Deploymen
 const depthOf = ({ file }: DeploymentFile): number => file.split('/').length;
 
 /**
- * Finds what a file refers to among the others: by its path, else by as much of its end as one alone has. `assumed`
- * hears of the latter.
+ * Returns a reader that finds a referenced file by its exact path, or else by the longest unique path suffix. `assumed`
+ * is called for each suffix match.
  */
 export const readerAmong =
   (files: readonly DeploymentFile[], assumed: (asked: string, taken: string) => void): ReadText =>

@@ -1,4 +1,4 @@
-/** The faults of a check as the terminal lists them. Each opens its worst run. */
+/** Lists the faults of a check, as on the terminal. Clicking a fault opens its worst run. */
 import {
   type FaultLine,
   type HarmWords,
@@ -15,7 +15,7 @@ import { element } from '../ui/dom.ts';
 
 const CLASS = { neutral: '', warning: 'warn', bad: 'bad' } as const;
 
-/** `Data lost: the last 0.2 s`. */
+/** Renders a labelled impact of a fault, such as `Data lost: the last 0.2 s`. */
 export const harmView = (label: string, { words, tone }: HarmWords, speak: Speak): HTMLElement =>
   element(
     'span',

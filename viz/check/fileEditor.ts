@@ -1,9 +1,12 @@
-/** The text of a deployment's files: pasted, or as they were last checked. They can be edited and checked again. */
+/**
+ * An editor for a deployment's files, either pasted or from the last check, so that they can be changed and checked
+ * again.
+ */
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 
-/** A file's kind is known from its name, which pasted text lacks. */
+/** Guesses a file name for pasted text, since the importers recognise a file's format by its name. */
 const nameOf = (content: string): string => {
   if (/^services\s*:/m.test(content)) return 'compose.yaml';
   if (/^[\w-]+:(?:\s|$)/m.test(content)) return /^kind\s*:/m.test(content) ? 'manifests.yaml' : 'values.yaml';
@@ -22,7 +25,7 @@ export class FileEditor {
     placeholder: text('test.paste'),
   });
   private files: DeploymentFile[] = [];
-  /** The text was pasted, so its name follows from it. */
+  /** Whether the text was pasted, in which case its file name is guessed from the content. */
   private isPasted = true;
 
   constructor(check: (files: readonly DeploymentFile[]) => void) {
@@ -46,7 +49,7 @@ export class FileEditor {
     this.content.value = files[0]?.text ?? '';
   }
 
-  /** Text that is pasted outside of any field is a new file. */
+  /** Treats text pasted outside any input field as a new file. */
   paste(event: ClipboardEvent): void {
     if (event.target instanceof Element && event.target.matches('textarea, [type=text]')) return;
     event.preventDefault();

@@ -1,16 +1,16 @@
 /**
- * The files of a deployment as people hand them over: chosen, or dropped with their folders. What they mean is found
- * when a check is asked for, since that brings the importers along (`deploymentFiles.ts`).
+ * Reads the deployment files that the user selects or drops, including folders. `deploymentFiles.ts` interprets them
+ * only when a check starts, because that loads the importers.
  */
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
 
-/** Whatever is larger describes no deployment. */
+/** The maximum size of a deployment file. Larger files are ignored. */
 const BYTES_MAX = 1_000_000;
 const FILES_MAX = 2000;
-/** Folders that hold what somebody else wrote. */
+/** The folders that are skipped because they hold dependencies or generated files. */
 const NOT_ENTERED = /^(?:node_modules|\.git|\.venv|venv|vendor|dist|build|target)$/;
 
-/** All files of a choice, by their paths. */
+/** Reads the files selected in a file picker, with their paths. */
 export const filesOfChoice = async (chosen: readonly File[]): Promise<readonly DeploymentFile[]> =>
   Promise.all(
     chosen
@@ -30,7 +30,7 @@ export interface HandedFile {
   readonly file: Blob;
 }
 
-/** All files of a drop, those in its folders too. To be called while the event lasts. */
+/** Collects all dropped files, including the contents of folders. Must be called during the drop event. */
 export const handedByDrop = async ({ items }: DataTransfer): Promise<readonly HandedFile[]> => {
   const entries = [...items].map((item) => item.webkitGetAsEntry()).filter((entry) => entry !== null);
   const found: HandedFile[] = [];
@@ -49,7 +49,7 @@ export const handedByDrop = async ({ items }: DataTransfer): Promise<readonly Ha
   return found;
 };
 
-/** The texts of those that can describe a deployment. */
+/** Reads the dropped files that are small enough to describe a deployment. */
 export const filesOfDrop = async (transfer: DataTransfer): Promise<readonly DeploymentFile[]> =>
   Promise.all(
     (await handedByDrop(transfer))
@@ -57,7 +57,7 @@ export const filesOfDrop = async (transfer: DataTransfer): Promise<readonly Depl
       .map(async ({ path, file }) => ({ file: path, text: await file.text() })),
   );
 
-/** A browser tells the entries of a folder a hundred at a time. */
+/** Lists all entries of a folder. Browsers return them in batches of about a hundred. */
 const listed = async (folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> => {
   const reader = folder.createReader();
   const all: FileSystemEntry[] = [];

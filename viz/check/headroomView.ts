@@ -1,4 +1,4 @@
-/** The headroom of a deployment as a chart: the sizes that it sustains at each write rate, and where it is itself. */
+/** Charts a deployment's headroom: the dataset sizes that it sustains at each write rate, and its current position. */
 import type { Headroom } from '../../scenarios/check/headroom.ts';
 import { amountText, rateText } from '../../sim/text/wording.ts';
 import { text } from '../texts/text.ts';

@@ -1,10 +1,16 @@
-/** The results of a check outlive a reload, such as a change of language: in this tab's storage, and in links. */
+/**
+ * Keeps the results of a check in session storage and in links, so that they survive a reload such as a language
+ * change.
+ */
 import { bareAddress, pack, unpack } from '../app/link.ts';
 
 const KEPT = 'faultline.check';
 const FRAGMENT = 'check';
 
-/** The browser may forbid storage, or have too little: then the results last as long as the page. */
+/**
+ * Calls `use` with the session storage. Returns null if the storage is blocked or full, so results then last only until
+ * a reload.
+ */
 const withStorage = <Value>(use: (storage: Storage) => Value): Value | null => {
   try {
     return use(sessionStorage);
@@ -13,7 +19,7 @@ const withStorage = <Value>(use: (storage: Storage) => Value): Value | null => {
   }
 };
 
-/** `json`: a check document, which contains no secrets. */
+/** Saves a check document, which contains no secrets, in session storage. */
 export const keepResults = (json: string): void => {
   withStorage((storage) => {
     storage.removeItem(KEPT);
@@ -21,13 +27,13 @@ export const keepResults = (json: string): void => {
   });
 };
 
-/** Rejects with `ScenarioError` if the results are too large for a link. */
+/** Returns a URL that contains the results. Rejects with `ScenarioError` if they are too large for a link. */
 export const resultsAddress = async (json: string): Promise<string> =>
   `${bareAddress(location.href)}#${FRAGMENT}=${await pack(json)}`;
 
 /**
- * Those that the address names, else those that were kept. Call it before anything else changes the address or the view.
- * Rejects with `ScenarioError` for a damaged link.
+ * Returns the results in the URL, or else those in session storage. Call it before anything changes the URL or the
+ * view. Rejects with `ScenarioError` for a corrupt link.
  */
 export const earlierResults = async (): Promise<{ readonly json: string; readonly isInView: boolean } | null> => {
   const linked = new URLSearchParams(location.hash.slice(1)).get(FRAGMENT);

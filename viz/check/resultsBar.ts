@@ -1,4 +1,4 @@
-/** The bar above the results of a check: its progress, and what can be done with them. */
+/** The bar above the results of a check, with its progress and action buttons. */
 import type { CheckState } from './checking.ts';
 import { isOneFile } from '../ui/pages.ts';
 import { copyLink, saveFile } from '../panels/filesPanel.ts';
@@ -9,7 +9,7 @@ import { resultsAddress } from './keptResults.ts';
 export interface BarEvents {
   again(): void;
   stop(): void;
-  /** Null: the deployment's files are not here, as after a reload. */
+  /** Applies the fixes, or null if the deployment's files are unavailable, for example after a reload. */
   readonly fix: (() => void) | null;
 }
 
@@ -54,7 +54,7 @@ const actions = (
   };
   const link = async (): Promise<string | null> => {
     const address = await resultsAddress(JSON.stringify(document)).catch(() => null);
-    // If the clipboard is blocked, the link is copied from the address bar.
+    // If the clipboard is blocked, the user can copy the link from the address bar.
     if (address !== null) history.replaceState(null, '', address);
     return address;
   };

@@ -15,7 +15,7 @@ export class SizeForm {
     element('label', { class: 'ticked' }, this.headroom, ` ${text('test.headroom')}`),
   );
 
-  /** Empty fields mean a tiny dataset. */
+  /** The size options entered in the form. Empty fields mean a tiny dataset. */
   get sizing(): Sizing {
     const given = Object.entries({ data: this.data.value.trim(), writeRate: this.writeRate.value.trim() });
     return {

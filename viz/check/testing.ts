@@ -1,6 +1,6 @@
 /**
- * "Check my deployment": files that are chosen or dropped are checked in the page, and the report fills while the runs
- * come in. A cell opens its worst run on the stage; a button of the bar leads back.
+ * The "Check my deployment" page. It checks selected or dropped files in the browser and fills in the report as runs
+ * finish. Clicking a fault case opens its worst run, and a button in the top bar leads back.
  */
 import { isCheckDocument } from '../../scenarios/check/isCheckDocument.ts';
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
@@ -21,18 +21,18 @@ import { currentPage, openPage, pageAddress, visit, watchPage, withPage } from '
 
 export interface TestingEvents {
   readonly open: OpenRun;
-  /** A file that describes no deployment: a saved run, a trace, a scenario. */
+  /** Opens a file that is not a deployment: a saved run, a trace or a scenario. */
   openFile(file: DeploymentFile): void;
 }
 
-/** Between two drawings of a table that fills. */
+/** The minimum interval between redraws of the report while results arrive. */
 const REST_MS = 250;
 const PAGE = 'check';
 
 export class Testing {
   private readonly events: TestingEvents;
   private readonly section = find('check', HTMLElement);
-  /** Back to the report, while one of its runs is shown. */
+  /** The button that returns to the report while one of its runs is shown. */
   readonly back: HTMLButtonElement = element(
     'button',
     { type: 'button', id: 'back', class: 'back', hidden: '' },
@@ -46,7 +46,7 @@ export class Testing {
   private state: CheckState | null = null;
   private rest = 0;
   private speak: Speak = inEnglish;
-  /** Loaded with the first check. */
+  /** The report renderer, loaded on demand with the first check. */
   private view: typeof checkView | null = null;
 
   constructor(events: TestingEvents) {
@@ -56,7 +56,7 @@ export class Testing {
     watchPage('test', () => (this.problem.textContent = ''));
     sheet('test').append(this.choice());
     sheet('test').addEventListener('paste', (event) => this.editor.paste(event));
-    // `resume` reports a damaged link.
+    // Ignore the rejection here, because `resume` reports a corrupt link.
     this.earlier.catch(() => undefined);
   }
 
@@ -78,7 +78,7 @@ export class Testing {
     else this.reveal();
   }
 
-  /** Brings back the results that a link names, or that this tab had before it was reloaded. */
+  /** Restores the results from the URL, or the results that this tab had before a reload. */
   async resume(): Promise<void> {
     const earlier = await this.earlier;
     if (earlier !== null && !hasLesson(location.href)) await this.show(earlier.json, earlier.isInView);
@@ -88,7 +88,10 @@ export class Testing {
     await this.take(filesOfDrop(transfer));
   }
 
-  /** One file that is none of a deployment is opened as what it is. */
+  /**
+   * Checks the supplied files. A single file that is not a deployment file is opened as a report, run or scenario
+   * instead.
+   */
   private async take(coming: Promise<readonly DeploymentFile[]>): Promise<void> {
     const files = await coming;
     const [first, second] = files;
@@ -118,7 +121,7 @@ export class Testing {
     }
   }
 
-  /** The results are in view while the address names them, and stay behind a sheet. */
+  /** Shows or hides the results according to the URL. They stay visible behind an open dialog. */
   private reveal(): void {
     const hasResults = this.view !== null;
     if (currentPage() === null || currentPage() === PAGE) this.section.hidden = !hasResults || currentPage() === null;

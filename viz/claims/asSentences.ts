@@ -1,4 +1,4 @@
-/** Evidence is clauses joined by semicolons. This makes a sentence of each; a name such as `n3` keeps its case. */
+/** Turns the semicolon-separated clauses of a claim's evidence into sentences. A name such as `n3` keeps its case. */
 export const asSentences = (evidence: string): string =>
   evidence
     .split('; ')

@@ -35,7 +35,7 @@ export class ClaimCard {
   show(guess: ClaimVerdict | undefined, measurement: Measurement): void {
     for (const button of this.buttons) {
       button.setAttribute('aria-pressed', String(button.dataset['guess'] === guess));
-      // A disabled button would lose the keyboard's focus.
+      // Use `aria-disabled`, because a disabled button would lose keyboard focus.
       button.setAttribute('aria-disabled', String(guess !== undefined));
     }
     this.view.show(guess === undefined ? null : measurement, guess);

@@ -22,7 +22,9 @@ export class ClaimView {
   private readonly onStage: readonly ClaimCase[] | null;
   private state: Measurement['state'] | undefined;
 
-  /** `onStage`: the cases of the run that is open. Only they are shown, and need no link. */
+  /**
+   * `onStage` lists the claim's cases that belong to the open run. If it is given, only those are shown, without links.
+   */
   constructor(claim: Claim, speak: Speak, onStage: readonly ClaimCase[] | null = null) {
     this.claim = claim;
     this.speak = speak;
@@ -32,7 +34,7 @@ export class ClaimView {
       .map((part, index) => (index % 2 === 0 ? part : element('code', {}, part)));
   }
 
-  /** Null hides the result. */
+  /** Shows the progress or result of the measurement. Null hides it. */
   show(measurement: Measurement | null, guess?: ClaimVerdict): void {
     this.progress.value = measurement?.state === 'running' ? measurement.fraction : 0;
     if (measurement?.state === this.state) return;

@@ -23,7 +23,7 @@ export class ClaimsLoader {
     watchPage('claims', (isOpen) => (isOpen ? void this.openPage().catch(fail) : this.page?.close()));
   }
 
-  /** `isBuiltIn`: the run is neither a fork nor from a file. */
+  /** Shows the claims that a run tests. `isBuiltIn` means that the run is neither a fork nor from a file. */
   showRun(report: RunReport, isBuiltIn: boolean): void {
     this.shown = report;
     this.tested?.clear();

@@ -1,6 +1,6 @@
 /**
- * "True or false?": the claims by topic, the reader's guesses and the score. The address names the claim that was used
- * last, `?page=claims&claim=14`, so that Back returns to it.
+ * The "True or false?" page: the claims by topic, the reader's guesses and the score. The URL records the last claim
+ * used (`?page=claims&claim=14`), so that Back returns to it.
  */
 import { CLAIM_GROUPS, type Claim, type ClaimVerdict } from '../../scenarios/catalog/claims/claim.ts';
 import { claims } from '../../scenarios/catalog/claims/index.ts';
@@ -12,7 +12,7 @@ import { Measurements } from './measurements.ts';
 import { TabStore } from './tabStore.ts';
 import { words } from './words.ts';
 
-/** This many of the next claims are measured while the reader thinks. */
+/** The number of upcoming claims that are measured in advance while the reader thinks. */
 const AHEAD_MAX = 3;
 
 export class ClaimsPage {
@@ -40,7 +40,7 @@ export class ClaimsPage {
     }
   }
 
-  /** Starts at claim `n`, if there is one. */
+  /** Opens the page and scrolls to claim `n`, if it exists. */
   open(n: number): void {
     for (const each of this.cards.keys()) this.draw(each);
     const card = this.cards.get(n);
@@ -90,7 +90,7 @@ export class ClaimsPage {
     });
     const [judged, right] = [marks.length, marks.filter(Boolean).length];
     const score = judged === 0 ? '' : words('score', { right, judged, left: claims.length - judged });
-    // A screen reader announces every assignment.
+    // Set the score only if it changed, because a screen reader announces every update.
     if (this.score.textContent !== score) this.score.textContent = score;
     this.reset.hidden = guessed.length === 0;
   }

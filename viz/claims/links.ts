@@ -11,7 +11,10 @@ const link = (query: string, label: string): HTMLElement => element('a', { href:
 
 export const claimAddress = (n: number): string => pageAddress(`?page=claims&claim=${n}`);
 
-/** A case of several cells links to the table of its largest deployment, as the command's `replay` does. */
+/**
+ * Returns the links to a case's runs. A case made of quorum table cells links to the table of its largest deployment,
+ * like the CLI's `replay`.
+ */
 export const caseLinks = (one: ClaimCase): readonly HTMLElement[] => {
   if (one.sentinelCells !== undefined) {
     const { sentinels, quorum } = one.sentinelCells.reduce((most, cell) =>

@@ -9,7 +9,10 @@ export type Measurement =
   | { readonly state: 'failed'; readonly message: string }
   | { readonly state: 'done'; readonly result: ClaimResult };
 
-/** The address of this module contains the hash of the build, so another build measures again. */
+/**
+ * The cached claim results. The key includes this module's URL, which contains the build hash, so a new build measures
+ * again.
+ */
 const results = new TabStore<ClaimResult>(`faultline.claims.results ${import.meta.url}`);
 
 export class Measurements {
@@ -39,7 +42,7 @@ export class Measurements {
     if (next !== undefined) void this.measure(next);
   }
 
-  /** Frees the worker. Failed claims are retried when they are wanted again. */
+  /** Terminates the worker. Claims that failed are retried when they are next requested. */
   stop(): void {
     this.endWorker();
     this.failures.clear();

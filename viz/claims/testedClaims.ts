@@ -27,7 +27,9 @@ export class TestedClaims {
     this.root.replaceChildren();
   }
 
-  /** `isMeasuredRun`: the run on the stage is the one that the figures come from. */
+  /**
+   * Shows the claims that a scenario tests. `isMeasuredRun` means that the measurements come from the displayed run.
+   */
   show(scenario: string, isMeasuredRun: boolean): void {
     this.clear();
     for (const claim of claims) {
@@ -51,7 +53,7 @@ export class TestedClaims {
         ),
       );
     }
-    // A link to a late moment has scrolled the story down.
+    // Scroll back to the top, since a link to a late moment may have scrolled the story down.
     this.root.closest('.panels')?.scrollTo(0, 0);
     this.measurements.want([...this.views.keys()]);
   }

@@ -1,4 +1,4 @@
-/** The texts of "True or false?". The claims themselves are translated with the command's messages. */
+/** The texts of the "True or false?" page. The claims themselves are translated with the CLI's messages. */
 import { type Phrase, inWords } from '../../sim/text/phrase.ts';
 import { language } from '../texts/text.ts';
 

@@ -1,8 +1,8 @@
-/** Runs the scenarios whose cards are in sight, one at a time on a worker of their own, to show what comes of them. */
+/** Runs the scenarios whose cards are visible, one at a time on a dedicated worker, to show their outcomes. */
 import type { RunReport } from '../../sim/report.ts';
 import { RunStoreClient } from '../worker/runStoreClient.ts';
 
-/** Someone who is typing a name needs no outcomes. */
+/** The delay before scenarios are run, so that none starts while the user is typing. */
 const REST_MS = 500;
 
 export class Outcomes {
@@ -19,7 +19,7 @@ export class Outcomes {
     this.changed = changed;
   }
 
-  /** `undefined`: it has not been run yet. */
+  /** Returns the outcome of a scenario and seed, or undefined if it has not been run yet. */
   of(scenario: string, seed: number): RunReport | Error | undefined {
     return this.known.get(`${seed} ${scenario}`);
   }
@@ -31,7 +31,7 @@ export class Outcomes {
     this.rest = window.setTimeout(() => void this.work(), REST_MS);
   }
 
-  /** Abandons the current run, to leave the processor to the run that was chosen. */
+  /** Abandons the current run, to free the CPU for the scenario that the user chose. */
   stop(): void {
     clearTimeout(this.rest);
     this.client?.end();

@@ -17,7 +17,7 @@ import { thumbnail } from './thumbnail.ts';
 interface Card {
   readonly name: string;
   readonly tags: readonly Tag[];
-  /** What a search looks in, in small letters. */
+  /** The card's searchable text, in lower case. */
   readonly words: string;
   readonly made: HTMLElement;
   readonly outcome: HTMLElement;
@@ -35,7 +35,7 @@ const STARTERS: readonly string[] = [
 /** These groups come first; the others follow in the order of the catalogue. */
 const FIRST_GROUPS: readonly string[] = ['sentinel', 'replication', 'cluster', 'persistence'];
 
-/** What people look for, and the scenarios call otherwise. */
+/** Search synonyms, added to the cards whose text matches each pattern. */
 const ALSO: readonly (readonly [RegExp, string])[] = [
   [/partition|minority|two primaries/i, 'split brain splitbrain 스플릿 브레인'],
   [/kill|power|dies|dead/i, 'crash outage failure 장애'],
@@ -47,7 +47,7 @@ const ALSO: readonly (readonly [RegExp, string])[] = [
 
 const groupOf = (name: string): string => name.slice(0, name.indexOf('/'));
 
-/** The worker imports each deployment file once. */
+/** Returns a cached lookup of a scenario's topology, so that the worker imports each deployment file only once. */
 const topologiesFrom = (client: RunStoreClient): ((scenario: Scenario) => Promise<Topology>) => {
   const imported = new Map<string, Promise<Topology>>();
   return ({ name, topology }) => {
@@ -103,12 +103,15 @@ export class ScenarioCards {
     );
   }
 
-  /** The scenario that the search means; null: none matches. */
+  /** The scenario that best matches the search, or null if none does. */
   get first(): string | null {
     return (this.matching.find(({ name }) => name === this.search.trim()) ?? this.matching[0])?.name ?? null;
   }
 
-  /** `seed`: null if it is invalid. `current`: the scenario on the stage. */
+  /**
+   * Updates the cards for a search. `seed` is null if the entered seed is invalid, and `current` is the displayed
+   * scenario.
+   */
   show(search: string, seed: number | null, current: string | null): void {
     this.search = search;
     this.seed = seed;
@@ -171,12 +174,12 @@ const cardOf = (scenario: Scenario, deployed: Promise<Topology>, choose: (name: 
     element('small', {}, [name, ...tags.map((tag) => text(`tag.${tag}`))].join(' · ')),
   );
   made.addEventListener('click', () => choose(name));
-  // A card is complete without its picture.
+  // If the topology cannot be loaded, show the card without a thumbnail.
   deployed.then(
     (topology) => picture.append(thumbnail(topology)),
     () => picture.remove(),
   );
-  // Either language finds it.
+  // Index both languages, so that a search in either finds the card.
   const known = [
     name,
     teaches,

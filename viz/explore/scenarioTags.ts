@@ -1,11 +1,11 @@
-/** The tags of a built-in scenario, derived from its deployment, its faults and its lesson. */
+/** The tags of a built-in scenario, derived from its deployment, its faults and its description. */
 import type { Scenario } from '../../sim/scenario.ts';
 
 interface Facts {
   readonly scenario: Scenario;
-  /** The name of its deployment file, or its topology as JSON. */
+  /** The name of the scenario's deployment file, or its topology as JSON. */
   readonly deployed: string;
-  /** The kinds of its plan's steps. */
+  /** The kinds of the steps in the scenario's plan. */
   readonly does: readonly string[];
 }
 

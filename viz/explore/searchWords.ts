@@ -1,7 +1,7 @@
-/** The words of a search in the gallery. All names of a role, in English and Korean, find the same cards. */
+/** Normalises search terms for the scenario gallery. All English and Korean names of a role find the same cards. */
 import { INSTANCE_WORD } from '../../sim/wireWords.ts';
 
-/** The first name stands for the others. A plural comes before a singular that it contains. */
+/** The synonyms of each role, canonical name first. A plural precedes a singular that it contains. */
 const ROLES = [
   ['primary', 'primaries', `${INSTANCE_WORD.primary}s`, INSTANCE_WORD.primary, '프라이머리', '마스터'],
   ['replica', 'replicas', `${INSTANCE_WORD.replica}s`, INSTANCE_WORD.replica, '복제본', '레플리카', '슬레이브'],
@@ -12,7 +12,10 @@ const normalised = (text: string): string =>
 
 export const searchWords = (search: string): readonly string[] => normalised(search).match(/\S+/g) ?? [];
 
-/** The text in which those words are looked for. It has every name of its roles, so that a half-typed one matches. */
+/**
+ * Returns the searchable form of a text. It includes every synonym of the roles mentioned, so that a half-typed name
+ * matches.
+ */
 export const searchIndex = (text: string): string => {
   const normal = normalised(text);
   return [text.toLowerCase(), normal, ...ROLES.filter(([role]) => normal.includes(role)).flat()].join(' ');

@@ -1,9 +1,9 @@
-/** A scenario's deployment in miniature, in the signs of the whiteboard: primaries, replicas and sentinels. */
+/** A thumbnail of a scenario's deployment, with icons for primaries, replicas and sentinels. */
 import { type Topology, directiveOf } from '../../sim/topology/topology.ts';
 import { svg } from '../ui/svg.ts';
 
 const STEP = 15;
-/** A larger deployment ends in an ellipsis. */
+/** The maximum number of icons. A larger deployment ends in an ellipsis. */
 const SHOWN_MAX = 14;
 
 export const thumbnail = ({ processes, machines, cluster }: Topology): SVGSVGElement => {

@@ -1,6 +1,6 @@
 /**
- * The story as a short film for a slide: the whiteboard with its sentences, drawn by what draws the page, as an
- * animated GIF. It is made in the page, without a network.
+ * Exports a run's story as an animated GIF for slides: the whiteboard with its captions, drawn by the web UI's own
+ * renderer. It runs in the browser, without a network.
  */
 import type { BoardSource } from '../model/story/boardState.ts';
 import { storyWords } from '../texts/storyWords.ts';
@@ -14,12 +14,12 @@ const WIDTH = 960;
 const HEIGHT = 540;
 const MARGIN = 24;
 const CAPTION = 92;
-/** The page leaves time to read and to click: a film is a little quicker. */
+/** The GIF's speed relative to normal playback, which allows extra time for reading and clicking. */
 const HASTE = 1.5;
 const FRAMES_PER_SECOND = 6;
 const PART_OF_BOARD = /\.(?:board|side|tear|server|eye|timer|links|dots|client|proxy|holding|data)\b/;
 
-/** `told` hears how much of it is made, 0 to 1. Rejects where the browser draws no pictures. */
+/** Renders the GIF and reports progress from 0 to 1 to `told`. Rejects if the browser has no canvas support. */
 export const filmOf = async (source: BoardSource, title: string, told: (share: number) => void): Promise<Blob> => {
   const { story } = source.board;
   const pace = paceOf(story, source.endAt);
@@ -32,7 +32,7 @@ export const filmOf = async (source: BoardSource, title: string, told: (share: n
   try {
     const board = new BoardView(room, { chosen: () => undefined, menu: () => undefined, pause: () => undefined });
     board.show(source);
-    // The board measures its room behind the next frame.
+    // Wait for the board to measure its container, which happens after the next frame.
     await new Promise((resolve) => {
       setTimeout(resolve, 100);
     });
@@ -115,7 +115,7 @@ const pictureAt = (
   return new XMLSerializer().serializeToString(whole);
 };
 
-/** The rules of the whiteboard, and every colour as what it comes to in light. */
+/** Returns the whiteboard's CSS rules, with every colour resolved for the light theme. */
 const styleOf = (room: HTMLElement): string => {
   const rules = [...document.styleSheets]
     .flatMap((sheet) => [...sheet.cssRules])
@@ -137,7 +137,7 @@ const styleOf = (room: HTMLElement): string => {
     .join('\n')}`;
 };
 
-/** Colours of five bits each: what differs by less looks the same on a slide. */
+/** Reduces a pixel's colour to five bits per channel. Smaller differences are not visible on a slide. */
 const coarse = (data: Uint8ClampedArray, place: number): number =>
   (((data[place] as number) >> 3) << 10) |
   (((data[place + 1] as number) >> 3) << 5) |

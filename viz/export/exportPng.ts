@@ -1,8 +1,8 @@
-/** The timeline in view as a PNG: the SVG file, rendered. */
+/** Exports the visible timeline as a PNG by rasterising its SVG export. */
 import type { Scene } from '../timeline/scene.ts';
 import { sceneSvg } from './exportSvg.ts';
 
-/** Rejects where the browser cannot make one. */
+/** Renders the scene as a PNG. Rejects if the browser cannot create the image. */
 export const scenePng = async (scene: Scene): Promise<Blob> => {
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(sceneSvg(scene, ''))}`;

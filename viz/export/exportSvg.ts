@@ -1,4 +1,4 @@
-/** The timeline in view as an SVG file, with its names and its axis: shapes and texts that a drawing program can change. */
+/** Exports the visible timeline, with lane names and time axis, as an SVG file with editable shapes and text. */
 import type { Bar, Label, Shape } from '../timeline/drawing.ts';
 import { middleOf } from '../timeline/layout.ts';
 import { pictureOf } from '../timeline/picture.ts';
@@ -7,7 +7,7 @@ import { PATTERN_TILE, type Palette, patternPath } from '../ui/palette.ts';
 
 const NAMES_WIDTH = 176;
 const AXIS_HEIGHT = 26;
-/** From the middle of a line of text to its baseline. */
+/** The distance from the middle of a line of text to its baseline. */
 const BASELINE = 4.5;
 
 type Attributes = Readonly<Record<string, string | number>>;
@@ -15,7 +15,7 @@ type Attributes = Readonly<Record<string, string | number>>;
 const escaped = (text: string): string =>
   text
     .replace(/[&<>"]/g, (character) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;' })[character] ?? '&quot;')
-    // XML has no way to say these.
+    // XML cannot represent these control characters.
     .replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, '�');
 
 const tag = (name: string, attributes: Attributes, content: string | null = null): string => {

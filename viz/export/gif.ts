@@ -1,24 +1,23 @@
 /**
- * An animated GIF, which every browser and every slide program shows: frames of one palette, each with only what has
- * changed since the one before.
+ * Encodes an animated GIF, which every browser and presentation program can show. All frames share one palette, and
+ * each stores only the changes since the previous frame.
  *
- * Source: GIF89a, the specification of CompuServe; frames are compressed as it says there (LZW with codes of growing
- * width).
+ * Source: CompuServe's GIF89a specification, including its LZW compression with variable-width codes.
  */
 
 export interface GifFrame {
-  /** A place in the palette for each pixel. */
+  /** The palette index of each pixel. */
   readonly pixels: Uint8Array;
   readonly delayMs: number;
 }
 
-/** Colours of the palette; the last place of 256 stands for "as before". */
+/** The maximum number of palette colours. The last of the 256 indexes marks an unchanged pixel. */
 export const COLOURS_MAX = 255;
 const SAME = 255;
 const CODE_BITS = 8;
 const CODES_MAX = 4096;
 
-/** `palette`: red, green, blue of each colour. */
+/** Encodes frames as an animated GIF. `palette` holds the red, green and blue values of each colour. */
 export const gifOf = (
   width: number,
   height: number,
@@ -37,7 +36,7 @@ export const gifOf = (
     0,
     ...table,
   );
-  // For ever.
+  // Loop the animation forever.
   bytes.push(0x21, 0xff, 11, ...Array.from('NETSCAPE2.0', (letter) => letter.charCodeAt(0)), 3, 1, 0, 0, 0);
   let before: Uint8Array | null = null;
   for (const { pixels, delayMs } of frames) {
@@ -71,7 +70,7 @@ export const gifOf = (
   return Uint8Array.from(bytes);
 };
 
-/** The smallest part of the picture that holds all that is another than before; a pixel where nothing is. */
+/** Returns the smallest rectangle that contains all changed pixels, or a single pixel if nothing changed. */
 const changedPart = (
   pixels: Uint8Array,
   before: Uint8Array | null,
@@ -121,7 +120,7 @@ export const compressed = (pixels: Uint8Array): Uint8Array => {
       heldBits -= 8;
     }
   };
-  /** Codes of strings: a known one with one more pixel behind it. */
+  /** The LZW dictionary, which maps a known sequence's code plus the next pixel to a new code. */
   let known = new Map<number, number>();
   let next = clear + 2;
   put(clear);

@@ -1,7 +1,7 @@
 /** How a lesson plays from one step to the next: quickly, but slowly enough near both steps to watch each message. */
 import type { Flight } from '../model/story/flights.ts';
 
-/** Plays up to the simulated time `at`, in microseconds, in so many of the viewer's seconds. */
+/** A segment of playback that reaches the simulated time `at`, in microseconds, after `seconds` of real time. */
 export interface Leg {
   readonly at: number;
   readonly seconds: number;
@@ -9,7 +9,7 @@ export interface Leg {
 
 const LEG_SECONDS = 0.8;
 const SLOW_SECONDS_MAX = 2.4;
-/** A message that is this close to a step belongs to it. */
+/** A message within this time of a lesson step is treated as part of that step. */
 const NEAR_MICROS = 1000;
 
 export const legsOf = (flights: readonly Flight[], from: number, to: number): readonly Leg[] => {

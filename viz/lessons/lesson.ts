@@ -1,8 +1,9 @@
 /**
- * A lesson in the page: opens its run, goes from step to step along its events, covers what follows the question until
- * it is answered, runs B, the same seed with one setting changed, and ends with the student's task.
+ * Plays a lesson in the web UI. It opens the run, steps through its events, and hides everything after the question
+ * until the student answers. It then shows run B (the same seed with one setting changed) and ends with the student's
+ * task.
  *
- * Always holds: nothing behind the question's event is shown, played to or opened before there is an answer.
+ * Invariant: nothing after the question's event is shown, played or opened until the student has answered.
  */
 import type { Lesson } from '../../scenarios/catalog/lessons/lesson.ts';
 import { lessons } from '../../scenarios/catalog/lessons/index.ts';
@@ -43,7 +44,7 @@ export class LessonPlay {
   private grade: TaskGrade | null = null;
   private at = 0;
 
-  /** `finished` hears when the lesson was brought to its end. */
+  /** `finished` is called when the student completes the lesson. */
   constructor(
     lesson: Lesson,
     root: HTMLElement,
@@ -62,11 +63,11 @@ export class LessonPlay {
     this.options = shuffled(lesson.prediction.options);
   }
 
-  /** Rejects with what the worker says went wrong. */
+  /** Opens the lesson's run and starts the lesson. Rejects with the worker's error. */
   async start(): Promise<void> {
     const { client } = this.stage;
     const { scenario, staged, seed, steps, diagram } = this.lesson;
-    // Nothing is to be seen before it is known what may be.
+    // Hide the whole run until the time of the question is known.
     this.stage.cover(0);
     document.body.dataset['lesson'] = 'opening';
     document.body.dataset['covered'] = '';
@@ -88,7 +89,7 @@ export class LessonPlay {
     document.body.dataset['lesson'] = 'open';
   }
 
-  /** Returns the step that the address names. If that follows the question, the answer is revealed. */
+  /** Returns the step in the URL. If that step comes after the question, the answer is revealed. */
   private readAddress(): number {
     const step = Number(new URLSearchParams(location.search).get('step'));
     const at = this.places[step] === undefined ? 0 : step;
@@ -97,7 +98,10 @@ export class LessonPlay {
     return at;
   }
 
-  /** The answer stays in the browser's history, so that a shared link does not contain it. */
+  /**
+   * Writes the current step to the URL. The answer goes in the history state, so that a shared link does not contain
+   * it.
+   */
   private writeAddress(): void {
     const address = new URL(location.href);
     if (this.at === 0) address.searchParams.delete('step');
@@ -105,7 +109,10 @@ export class LessonPlay {
     history.replaceState(this.answer, '', address);
   }
 
-  /** At the question, forward submits the selected answer or reveals the right one. At either end it changes lessons. */
+  /**
+   * Moves to the previous or next step, or to the adjacent lesson at either end. At the question, moving forward
+   * submits the selected answer or reveals the correct one.
+   */
   private step(by: 1 | -1): void {
     const { places, at } = this;
     if (by === 1 && places[at]?.kind === 'question' && this.answer === null)

@@ -1,6 +1,6 @@
 /**
- * The course: a button that starts or continues it, and its lessons as cards in chapters. Each is a link: it can be
- * copied, opened beside, gone back from.
+ * The list of lessons: a button that starts or continues the course, and cards grouped by chapter. Each card is a real
+ * link, so it can be copied or opened in a new tab, and Back works.
  */
 import { chapters, lessons } from '../../scenarios/catalog/lessons/index.ts';
 import type { Lesson } from '../../scenarios/catalog/lessons/lesson.ts';
@@ -10,7 +10,7 @@ import { text, textOf } from '../texts/text.ts';
 
 export const lessonTitle = (name: string): string => textOf(`lesson.${name}.title`);
 
-/** The page with this lesson, in the current language and projector mode; null: without any. */
+/** Returns a lesson's URL, keeping the language and projector mode. A null name gives the URL without a lesson. */
 export const lessonAddress = (name: string | null): string => {
   const lang = new URLSearchParams(location.search).get('lang');
   const query = new URLSearchParams({
@@ -21,7 +21,7 @@ export const lessonAddress = (name: string | null): string => {
   return query === '' ? location.pathname : `?${query}`;
 };
 
-/** Fills `root`, and again whenever `fill` is called. */
+/** Creates the lesson list in `root`. Calling `fill` refreshes it. */
 export const lessonList = (progress: LessonProgress): { readonly root: HTMLElement; fill(): void } => {
   const summary = element('p', { class: 'done' });
   const start = element('a', { id: 'start-course', class: 'choose', autofocus: '' });
