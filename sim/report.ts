@@ -1,4 +1,6 @@
-/** What a run says at its end: the JSON document of `faultline run`, with the names that others build on. */
+/**
+ * The types of a run's report, which is the JSON document of `faultline run`. Other tools depend on its field names.
+ */
 import type { ExcusedDefect } from './verify/excuses/defects.ts';
 import type { Managed } from './topology/managed.ts';
 import type { Causes } from './why/causes.ts';
@@ -35,19 +37,21 @@ export interface CauseStep {
   readonly atMs: number;
   /** What happened, such as a power loss before any replica had the write. */
   readonly what: string;
-  /** The rule that makes this expected under this configuration. `null` if there is none, which indicates a bug. */
+  /** The rule under which losing this copy is expected. `null` if there is none, which indicates a bug. */
   readonly rule: string | null;
   /** `what` in localisable form. `rulePhrase` is the same for `rule`. */
   readonly phrase?: Phrase;
   readonly rulePhrase?: Phrase;
-  /** The kind of `what`. Absent in reports of earlier versions, like `ruleId`, which identifies `rule`. */
+  /**
+   * What became of the copy, as a code. `ruleId` is the code of `rule`. Both are absent in reports of earlier versions.
+   */
   readonly fate?: CopyFate;
   readonly ruleId?: LossRule;
   /** The primary that evicted the key. */
   readonly by?: string;
   /** For an `unexplained` copy that the disk should have kept: when the node started without it. */
   readonly restartedMs?: number;
-  /** For such a copy: the setting `appendfsync`, and whether the server had reported the write as fsynced. */
+  /** For an `unexplained` copy: the `appendfsync` setting, and whether the server had reported the write as fsynced. */
   readonly aof?: { readonly policy: string; readonly isSynced: boolean };
 }
 
@@ -57,11 +61,11 @@ export interface LostWrite {
   readonly operation: string;
   readonly invokedMs: number;
   readonly acknowledgedMs: number;
-  /** The server that executed it. Absent if that is not known. */
+  /** The server that executed the write. Absent if that is not known. */
   readonly node?: string;
   /** The ID of the trace event that delivered the reply. */
   readonly acknowledgedEvent?: number;
-  /** When `node` executed it, the ID of that trace event, and the other servers that had the write at some time. */
+  /** When the write was executed, the ID of that trace event, and the other servers that had a copy at some time. */
   readonly execution?: { readonly atMs: number; readonly event: number; readonly copies: readonly string[] };
   /** The replication position at which the write was executed, as `id:offset`. `null` if no node executed it. */
   readonly position: string | null;
@@ -81,11 +85,11 @@ export interface LostWrite {
 export interface LedgerReport {
   /** Number of tracked writes that a server acknowledged. */
   readonly acknowledged: number;
-  /** Number of those that are present at the end. */
+  /** Number of acknowledged writes that are present at the end. */
   readonly survived: number;
-  /** Number of those that a later write replaced, or whose keys expired before they could be lost. */
+  /** Number of acknowledged writes that a later write replaced, or whose keys expired before they could be lost. */
   readonly superseded: number;
-  /** Number of those that were lost: the sum of `permitted` and `bugs`. */
+  /** Number of acknowledged writes that were lost: the sum of `permitted` and `bugs`. */
   readonly lost: number;
   /** Number of losses that are expected under this configuration. */
   readonly permitted: number;
@@ -121,23 +125,23 @@ export interface EvidenceCall {
 /** An event or a value that an invariant compared. */
 export interface EvidenceEvent {
   readonly atMs: number;
-  /** The server or client at which it was seen. */
+  /** The server or client at which the event was observed. */
   readonly node: string;
   /** The ID of the trace event that the node was handling, such as the arrival of a message. 0 if there is none. */
   readonly event: number;
-  /** A whole sentence. */
+  /** A description of the event, as a complete sentence. */
   readonly text: string;
   /** `text` in localisable form. */
   readonly phrase?: Phrase;
 }
 
-/** When and where an invariant was violated, and what shows it. */
+/** When and where an invariant was violated, with the evidence. */
 export interface ViolationReport {
-  /** The end of the run, for an invariant of the final state. */
+  /** The time of the violation. For an invariant of the final state, this is the end of the run. */
   readonly atMs: number;
   /** The servers and clients that `events` mention. */
   readonly nodes: readonly string[];
-  /** Sorted by time. */
+  /** The events that show the violation, sorted by time. */
   readonly events: readonly EvidenceEvent[];
 }
 
@@ -166,7 +170,7 @@ export interface VerdictReport {
   readonly excusePhrase?: Phrase;
   /** Number of comparisons made. Absent if the invariant does not count them. */
   readonly comparisons?: number;
-  /** The event of the first violation. */
+  /** The ID of the trace event of the first violation. */
   readonly event?: number;
   /** The evidence of the first violation. Absent for real processes, and if a custom invariant gives none. */
   readonly violation?: ViolationReport;
@@ -199,7 +203,7 @@ export interface StrikeReport {
   readonly atMs: number | null;
   /** What the target resolved to. */
   readonly resolved: string | null;
-  /** The processes or machines that it hit. Absent if it matched nothing, and in reports of earlier versions. */
+  /** The processes or machines that the step hit. Absent if it matched nothing, and in reports of earlier versions. */
   readonly targets?: readonly string[];
   /** The machines in each group of a partition, or at the two ends of the affected links if the step names both. */
   readonly sides?: readonly (readonly string[])[];
@@ -233,7 +237,7 @@ export interface SentinelReport {
   readonly name: string;
   readonly state: 'running' | 'paused' | 'dead';
   readonly isTilted: boolean;
-  /** Set if it was in TILT mode at any time. */
+  /** Set if the sentinel was in TILT mode at any time. */
   readonly hasTilted?: true;
   readonly watched: readonly {
     readonly name: string;
@@ -367,13 +371,13 @@ export interface RunReport {
   readonly outcome?: RunOutcome;
   /** What happened and why, step by step. Absent in reports from real Redis and from earlier versions. */
   readonly explanation?: RunExplanation;
-  /** With `--why`: what its harms depend on, by experiment. */
+  /** The causes of the run's problems, found by experiments. Present only with `--why`. */
   readonly causes?: Causes;
   /** A hash of all events. The same scenario and seed give the same hash. */
   readonly traceHash: string;
-  /** The scenario's `timers`. A report without this field had `aligned` ones. */
+  /** The scenario's `timers` setting. If absent, the timers were `aligned`. */
   readonly timers?: Timers;
-  /** The version of the generator `random` that drew the run, unless that was 1. */
+  /** The version of the `random` generator that generated the run. Absent for version 1. */
   readonly drawnByVersion?: number;
   /** The commands that clients with `countsChanges` saw changing data, by the server's own count. */
   readonly changedData?: readonly string[];
@@ -417,21 +421,21 @@ export interface RunReport {
   readonly addresses?: Readonly<Record<string, string>>;
   /** Every failover attempt, sorted by start time. Present only for Sentinel and cluster deployments. */
   readonly failovers?: readonly (FailoverReport | ClusterFailoverReport)[];
-  /** Present only for Sentinel deployments. */
+  /** The sentinels at the end of the run. Present only for Sentinel deployments. */
   readonly sentinels?: readonly SentinelReport[];
-  /** Present only if a Kubernetes operator manages the deployment. */
+  /** The actions of the Kubernetes operator. Present only if an operator manages the deployment. */
   readonly operator?: OperatorReport;
-  /** Present only for a managed service. */
+  /** The settings and endpoint interruptions of a managed service. Absent for other deployments. */
   readonly managed?: ManagedReport;
   /** One report per application instance. Present only if applications ran. */
   readonly apps?: readonly AppReport[];
   /** The result of each invariant. */
   readonly verdicts: readonly VerdictReport[];
-  /** Present only if a known defect was excused. */
+  /** The known defects of the servers' versions that occurred and were tolerated. Absent if there were none. */
   readonly defects?: readonly ExcusedDefect[];
-  /** Present only if the scenario sets bounds on metrics. */
+  /** The bounded metrics with their values. Present only if the scenario sets bounds on metrics. */
   readonly bounds?: readonly BoundReport[];
-  /** With `run --require`: whether the requirements are met, as a sentence, and why not. */
+  /** The result of `run --require`: whether the requirements are met, a summary sentence, and the reasons if not. */
   readonly requirement?: {
     readonly ok: boolean;
     readonly line: string;
@@ -456,22 +460,22 @@ export const clusterFailovers = ({ failovers = [] }: Pick<RunReport, 'failovers'
 
 /** What a Kubernetes operator did in a run. */
 export interface OperatorReport {
-  /** The name of its process. */
+  /** The name of the operator's process. */
   readonly name: string;
-  /** The custom resource that it reconciles. */
+  /** The custom resource that the operator reconciles. */
   readonly resource: string;
-  /** The operator and the version whose source was modelled. It was read, not run. */
+  /** The operator and version that are modelled. The model is based on reading its source, not on running it. */
   readonly software: string;
   /** The first thousand actions, in order. `omitted` counts the others. */
   readonly actions: readonly OperatorAction[];
   readonly omitted: number;
 }
 
-/** A change that a Kubernetes operator made, or with `wait`, a new reason why its passes end unfinished. */
+/** A change that a Kubernetes operator made. The kind `wait` records a new reason why it cannot finish reconciling. */
 export interface OperatorAction {
   readonly atMs: number;
   readonly kind: 'promote' | 'attach' | 'label' | 'delete' | 'monitor' | 'reset' | 'meet' | 'wait';
-  /** The pod that it changed, or `null` for `wait`. */
+  /** The pod that the action changed, or `null` for `wait`. */
   readonly pod: string | null;
   readonly text: string;
   /** `text` in localisable form. */
@@ -481,15 +485,17 @@ export interface OperatorAction {
 /** A period in which the endpoint of a managed service led to no working primary. */
 export interface EndpointInterruption {
   readonly fromMs: number;
-  /** Null if it lasted until the end of the run. */
+  /** When the interruption ended, or `null` if it lasted until the end of the run. */
   readonly toMs: number | null;
-  /** The endpoint's node before. */
+  /** The node that the endpoint pointed to before the interruption. */
   readonly former: string;
-  /** Its node afterwards, which is the same if that has returned; null if the interruption did not end. */
+  /**
+   * The endpoint's node after the interruption, which may be `former` again. `null` if the interruption did not end.
+   */
   readonly primary: string | null;
 }
 
-/** What a managed service did. Its delay is an input, and no measurement. */
+/** The behaviour of a managed service in a run. Its failover delay is an input, not a measurement. */
 export interface ManagedReport extends Managed {
   readonly interruptions: readonly EndpointInterruption[];
 }

@@ -1,6 +1,7 @@
 /**
- * A scenario is data: topology, workload, plan, duration, settling time, expectations. Scripts build it with helpers, a
- * plain JSON file does too. See `sim/fault` for what `do` can be and `sim/fault/target.ts` for the targets.
+ * The types of a scenario, which is plain data: topology, workload, plan, duration, recovery time and expectations. It
+ * can be built with helpers or written as JSON. See `sim/fault` for the values of `do`, and `sim/fault/target.ts` for
+ * the targets.
  */
 import type { VersionName } from '../engine/index.ts';
 import type { DatasetSize } from './topology/size.ts';
@@ -19,7 +20,7 @@ export interface EventPattern {
   readonly fields?: Readonly<Record<string, string>>;
 }
 
-/** A passing state of a node. A step can wait for it, and aim at `a node in state NAME`. */
+/** A transient state of a node. A plan step can wait for it, and target `a node in state NAME`. */
 export type NodeState =
   | 'saving'
   | 'restarted'
@@ -36,11 +37,11 @@ export type NodeState =
  * simulated ms.
  */
 export type PlanTime =
-  /** `jitterMs`: the seed delays it by up to this much. All such steps of a run move together. */
+  /** A fixed time, plus a random delay of up to `jitterMs`. All steps with jitter in a run move together. */
   | { readonly atMs: number; readonly jitterMs?: number }
   /** From `atMs` on, the step waits until a node is in this state, and then for `delayMs`. */
   | { readonly atMs: number; readonly waitsFor: NodeState; readonly delayMs?: number }
-  /** The exact form that forks write: whole microseconds. */
+  /** An exact time in whole microseconds, as written when a run is forked. */
   | { readonly atMicros: number }
   | { readonly after: EventPattern; readonly nth?: number; readonly delayMs?: number };
 
@@ -87,21 +88,22 @@ export interface PlanEntry {
  */
 export interface PlanGenerator {
   /**
-   * `chaos` draws the plan. `random` also draws the deployment, its settings, the clients and the durations; the
-   * scenario's topology then gives only the kind of deployment, its version, and whether it must have an AOF.
+   * The generator. `chaos` generates only the plan. `random` also generates the deployment, its settings, the clients
+   * and the durations; the scenario's topology then gives only the kind of deployment, its version, and whether it must
+   * have an AOF.
    */
   readonly generate: 'chaos' | 'random';
-  /** For `random`: its version, 1 or 2. Each version keeps drawing the same runs. Default: 1. */
+  /** The version of the `random` generator, 1 or 2. Each version always generates the same runs. Default: 1. */
   readonly generatorVersion?: number;
-  /** For `random` from version 2: the write commands of the servers. Default: those that the binaries describe. */
+  /** The servers' write commands, for `random` from version 2. Default: the commands that the binaries describe. */
   readonly serverCommands?: readonly ServerCommand[];
   /** For `random`: servers start as the first of these versions, and may be upgraded to the others. */
   readonly versions?: readonly VersionName[];
-  /** For `random`: further commands for its clients, in the form of a client's `commands`. */
+  /** Additional commands for the clients that `random` generates, in the form of a client's `commands`. */
   readonly commands?: readonly string[];
   /** The fault kinds to choose from. Default: all that the topology supports. */
   readonly kinds?: readonly string[];
-  /** The application instances that faults aim at besides the servers. Default: all that the run loads. */
+  /** The application instances that faults target in addition to the servers. Default: all that the run loads. */
   readonly apps?: readonly string[];
   /** Maximum number of steps. Default: `CHAOS_BOUNDS.entriesMaxDefault`. */
   readonly entriesMax?: number;
@@ -109,15 +111,15 @@ export interface PlanGenerator {
 
 /** A write command that a server has described. */
 export interface ServerCommand {
-  /** In upper case, such as `HSET` or `XGROUP CREATE`. */
+  /** The command's name in upper case, such as `HSET` or `XGROUP CREATE`. */
   readonly name: string;
-  /** The placeholder of its keys, such as `hash`. Commands with `key` work on every type. */
+  /** The placeholder for the command's keys, such as `hash`. Commands with `key` work on every type. */
   readonly keyType: string;
-  /** Whether it can add data. */
+  /** Whether the command can add data. */
   readonly adds: boolean;
-  /** Whether half of the search should go to such commands, as to those of the user's modules. */
+  /** Whether the command is preferred, like those of the user's modules. Preferred commands get half of the search. */
   readonly isPreferred?: boolean;
-  /** Ways to call it, written as a client's `commands`, with the simplest first. Empty if it is left out on purpose. */
+  /** Ways to call the command, written like a client's `commands`, simplest first. Empty if deliberately excluded. */
   readonly forms: readonly string[];
 }
 
@@ -141,7 +143,7 @@ export type Plan = readonly PlanEntry[] | PlanGenerator;
  * - `lock`: acquire with SET NX PX, hold for a while, and release with WATCH.
  * - `multiKey`: MSET or MULTI on several keys in one slot, and MGET.
  *
- * A client of the kind `commands` sends the commands that it lists, and no invariant follows its replies.
+ * A client of the kind `commands` sends the commands that it lists, and no invariant checks its replies.
  */
 export type WorkloadKind =
   | 'setAdd'
@@ -192,7 +194,7 @@ export interface WaitSpec {
 export interface SentinelService {
   /** The name under which the sentinels monitor the primary. */
   readonly name: string;
-  /** The `host:port` of each, in the order in which they are initially tried. */
+  /** The `host:port` of each sentinel, in the order in which they are initially tried. */
   readonly sentinels: readonly string[];
   /** The password of the sentinels. */
   readonly password?: string;
@@ -200,7 +202,7 @@ export interface SentinelService {
 
 /** The cluster nodes that a client is configured with. It discovers the others from them. */
 export interface ClusterService {
-  /** The `host:port` of each, in the order in which they are initially tried. */
+  /** The `host:port` of each cluster node, in the order in which they are initially tried. */
   readonly nodes: readonly string[];
 }
 
@@ -299,14 +301,16 @@ export interface ClientWork {
   /** Number of keys to use in rotation, or of key groups for `multiKey`. Default: 1, or 4 for registers. */
   readonly keys?: number;
   /**
-   * For the kind `commands`: what it chooses from, such as `HSET <hash> <member> <value>`. ` ; ` separates commands that
-   * are sent together. `<value>`, `<member>`, `<number>`, `<ms>` and `<seconds>` become random values, and any other
-   * `<name>` becomes a key. The scenario reference lists further placeholders.
+   * The commands that a `commands` client chooses from, such as `HSET <hash> <member> <value>`. ` ; ` separates
+   * commands that are sent together. `<value>`, `<member>`, `<number>`, `<ms>` and `<seconds>` become random values,
+   * and any other `<name>` becomes a key. The scenario reference lists further placeholders.
    */
   readonly commands?: readonly string[];
-  /** For the kind `commands`: moves on to new keys after so many operations, so that later ones overwrite no mistake. */
+  /**
+   * A `commands` client switches to new keys after this many operations, so that later writes do not hide wrong data.
+   */
   readonly newKeysAfter?: number;
-  /** For the kind `commands`: sends some in a transaction with INFO, to see whether they change data. */
+  /** Whether a `commands` client sends some commands in a transaction with INFO, to see if they change data. */
   readonly countsChanges?: boolean;
   /** Options for a queue client. Default: a producer. */
   readonly queue?: QueueSpec;
@@ -342,7 +346,7 @@ export interface WorkloadSpec {
   readonly probes: readonly ProbeSpec[];
   /** Recordings of the applications that were part of a saved run. */
   readonly apps?: readonly AppTape[];
-  /** Present in an interactive run: the clients outside the simulation, with what they did. */
+  /** The clients outside the simulation, with their recorded actions. Present only in an interactive run. */
   readonly outside?: readonly OutsideSpec[];
 }
 
@@ -433,18 +437,19 @@ export interface Scenario {
   readonly restartsIfDown?: boolean;
   /** What the servers' clocks show at the start, in seconds since the Unix epoch. Default: 1700000000. */
   readonly startUnixSeconds?: number;
-  /** Default: `spread`. */
+  /** Whether the servers' cron timers are spread or aligned. Default: `spread`. */
   readonly timers?: Timers;
-  /** The version of `random` that drew this deployment, unless that was 1. It does not affect the run. */
+  /** The version of `random` that generated this deployment. Absent for version 1. It does not affect the run. */
   readonly drawnByVersion?: number;
-  /** Whether known defects of the servers' versions are excused. Default: `true`. */
+  /** Whether known defects of the servers' versions are tolerated instead of failing the run. Default: `true`. */
   readonly excuses?: boolean;
   readonly expects: Expectations;
 }
 
 /**
- * `spread`: each cluster node's timer has a random phase, and a restarted sentinel asks for INFO at once. `aligned`: all
- * timers first fire 100 ms after the start, as in files and links that do not record this setting.
+ * The phase of the servers' cron timers. With `spread`, each cluster node has a random phase, and a restarted sentinel
+ * sends INFO immediately. With `aligned`, all timers first fire 100 ms after the start, as in files and links that do
+ * not record this setting.
  */
 export type Timers = 'spread' | 'aligned';
 

@@ -2,24 +2,24 @@
 
 /** One step of a health check. */
 export type CheckStep =
-  /** `port`: null for the port of the server's checks. */
+  /** Opens a connection. A null `port` means the server's check port. */
   | { readonly kind: 'connect'; readonly port: number | null }
   | { readonly kind: 'send'; readonly text: string }
   | {
       readonly kind: 'expect';
       readonly pattern: string | RegExp;
       readonly isNegated: boolean;
-      /** The number of bytes after which a mismatch is final; null: only once the server closes the connection. */
+      /** The number of bytes after which a mismatch is final. If null, it is final only when the server closes. */
       readonly bytesMin: number | null;
     };
 
 /** The settings of a `server` line, which `default-server` can also provide. */
 export interface ServerOptions {
   readonly isChecked: boolean;
-  /** Null: the server's own port. */
+  /** The port for health checks, or null to use the server's port. */
   readonly checkPort: number | null;
   readonly interMs: number;
-  /** The intervals while the state is changing, and while the server is down; null: `interMs`. */
+  /** The check intervals while the server's state is changing, and while it is down. Null means `interMs`. */
   readonly fastInterMs: number | null;
   readonly downInterMs: number | null;
   readonly rise: number;
@@ -27,11 +27,13 @@ export interface ServerOptions {
   readonly weight: number;
   readonly isBackup: boolean;
   readonly isDisabled: boolean;
-  /** `on-marked-down shutdown-sessions`. */
+  /** Whether the server's sessions are closed when it goes DOWN (`on-marked-down shutdown-sessions`). */
   readonly closesWhenDown: boolean;
-  /** `on-marked-up shutdown-backup-sessions`. */
+  /**
+   * Whether sessions on backup servers are closed when this server comes UP (`on-marked-up shutdown-backup-sessions`).
+   */
   readonly closesBackupsWhenUp: boolean;
-  /** The `resolvers` section that keeps its address current; null: the name is resolved only at startup. */
+  /** The `resolvers` section that keeps the address current, or null if the name is resolved only at startup. */
   readonly resolvers: string | null;
   /** Whether the proxy starts even if the name does not resolve (`init-addr` with `none`). */
   readonly mayLackAddress: boolean;
@@ -41,26 +43,28 @@ export interface ServerConfig extends ServerOptions {
   readonly name: string;
   readonly host: string;
   readonly port: number;
-  /** The index of its line. */
+  /** The index of the configuration line that declares the server. */
   readonly line: number;
 }
 
-/** Compares a number of usable servers: all those of a backend, or only the one named. */
+/** An ACL test on the number of usable servers, counting either a whole backend or one named server. */
 export interface Test {
-  /** Null: the backend of the rule. */
+  /** The backend whose servers are counted, or null for the backend that contains the rule. */
   readonly backend: string | null;
   readonly server: string | null;
   readonly min: number;
   readonly max: number;
 }
 
-/** Holds if any of its tests does, or if negated, none. */
+/** A term of an ACL condition. It holds if any of its tests passes or, if negated, if none does. */
 export interface Term {
   readonly tests: readonly Test[];
   readonly isNegated: boolean;
 }
 
-/** A `use-server` or `use_backend` line. It matches if all terms of one alternative hold, or with `unless`, if not. */
+/**
+ * A `use-server` or `use_backend` line. It matches if all terms of one alternative hold. `unless` inverts the result.
+ */
 export interface Rule {
   readonly target: string;
   readonly alternatives: readonly (readonly Term[])[];
@@ -75,11 +79,11 @@ export const TIMEOUTS = ['connect', 'check', 'client', 'server', 'tunnel'] as co
 export interface Section {
   readonly kind: 'defaults' | 'frontend' | 'backend' | 'listen';
   readonly name: string;
-  /** The index of its first line. */
+  /** The index of the section's first line. */
   readonly line: number;
-  /** The `defaults` section that it inherits from. */
+  /** The `defaults` section that this section inherits from. */
   readonly defaults: Section | null;
-  /** Such a frontend only replies to Kubernetes probes. */
+  /** Whether the section has `mode http`. A simulated HTTP frontend only replies to Kubernetes probes. */
   isHttp: boolean;
   ports: readonly number[];
   defaultBackend: string | null;
@@ -90,12 +94,12 @@ export interface Section {
   usesAllBackups: boolean;
   retries: number;
   redispatches: boolean;
-  /** In ms; 0 or missing: no limit. */
+  /** The section's timeouts in milliseconds. A zero or missing value means no limit. */
   timeouts: Readonly<Partial<Record<(typeof TIMEOUTS)[number], number>>>;
   /** What a health check does after it has connected. */
   check: 'nothing' | 'ping' | 'steps';
   steps: readonly CheckStep[];
-  /** The index of the line of the last step. */
+  /** The index of the line with the last `tcp-check` step. */
   stepsLine: number;
   serverDefaults: ServerOptions;
   servers: readonly ServerConfig[];
@@ -112,11 +116,11 @@ export interface ProxyConfig {
   readonly frontends: readonly Section[];
   readonly backends: readonly Section[];
   readonly resolvers: ReadonlyMap<string, Resolvers>;
-  /** How long connections may outlast a graceful stop; null: without limit. */
+  /** How long connections may outlast a graceful stop (`hard-stop-after`), or null for no limit. */
   readonly hardStopMs: number | null;
 }
 
-/** Separates the servers in a proxy's `belief` event. */
+/** The separator between servers in the `belief` event, with which a proxy reports where it routes writes. */
 export const BETWEEN_SERVERS = ' + ';
 
 const PING: readonly CheckStep[] = [
@@ -136,7 +140,7 @@ export const backendsOf = ({ backends }: ProxyConfig, frontend: Section): readon
     backends.filter((backend) => backend.name === name),
   );
 
-/** The backend for connections that match no rule; null: they are closed. */
+/** Returns the backend for connections that match no rule, or null if they are closed. */
 export const defaultBackendOf = ({ kind, name, defaultBackend }: Section): string | null =>
   defaultBackend ?? (kind === 'listen' ? name : null);
 

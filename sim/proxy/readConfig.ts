@@ -1,7 +1,7 @@
 /**
  * Reads the lines of haproxy.cfg.
  *
- * Always holds: each line is modelled, known to have no effect on Redis connections, or reported as not modelled. Nothing
+ * Invariant: each line is modelled, known to have no effect on Redis connections, or reported as not modelled. Nothing
  * is thrown; the caller decides what a report means.
  *
  * Source: HAProxy 2.6 configuration manual, "Proxies" and "Server IP address resolution using DNS".
@@ -22,11 +22,11 @@ import { BALANCES, type ProxyConfig, type Resolvers, type Section, TIMEOUTS } fr
 
 type Words = readonly string[];
 
-/** What became of one line. */
+/** The result of parsing one line of haproxy.cfg. */
 export interface ReadLine {
-  /** Null: it is in `global`, `resolvers` or a section without effect. */
+  /** The line's proxy section, or null if the line is in `global`, `resolvers` or a section without effect. */
   readonly section: Section | null;
-  /** The line without what has no effect or is not modelled; empty if nothing remains. */
+  /** The line's tokens that are modelled and have an effect. Empty if there are none. */
   readonly kept: Words;
   /** The keywords that are not modelled, or whose values are not. Never a value, which may be a secret. */
   readonly unmodelled: Words;
@@ -36,7 +36,7 @@ export interface ReadConfig extends ProxyConfig {
   readonly lines: readonly ReadLine[];
 }
 
-/** Lines of one configuration at most. */
+/** The maximum number of lines in an HAProxy configuration. */
 export const PROXY_LINES_MAX = 4096;
 const TEMPLATE_SERVERS_MAX = 64;
 const RETRIES_MAX = 1000;
@@ -45,7 +45,7 @@ const PROXIES: readonly string[] = ['defaults', 'frontend', 'backend', 'listen']
 const OTHER_SECTION =
   /^(?:global|resolvers|userlist|peers|mailers|program|http-errors|ring|cache|log-forward|fcgi-app|crt-store|traces|acme)$/;
 
-/** Logging, statistics, HTTP, and tuning of the operating system. */
+/** Matches directives that do not affect Redis connections: logging, statistics, HTTP and operating system tuning. */
 const HARMLESS = new RegExp(
   `^(?:${[
     'log(?:-[\\w-]+)?|no log|stats|description|id|enabled|backlog|fullconn|hash-type|capture|email-alert|compression|monitor-uri',
@@ -88,7 +88,7 @@ const newSection = (
   defaults: defaults ?? null,
 });
 
-/** `balance`: the algorithm of backends that set none. */
+/** Parses a tokenised haproxy.cfg. `balance` is the algorithm for backends that do not set one. */
 export const readProxyConfig = (given: readonly Words[], balance: Section['balance'] = 'roundrobin'): ReadConfig => {
   const sections: Section[] = [];
   const resolvers = new Map<string, Resolvers>();
@@ -131,7 +131,9 @@ export const readProxyConfig = (given: readonly Words[], balance: Section['balan
   };
 };
 
-/** A command that is sent in parts moves into the line of its last part, so that a password in it can be recognised. */
+/**
+ * Joins consecutive `tcp-check send` lines into the last of them, so that a password in the command can be recognised.
+ */
 const joinedSends = (lines: readonly Words[]): readonly Words[] => {
   const isSend = (words: Words = []): boolean => words.length === 3 && words[0] === 'tcp-check' && words[1] === 'send';
   let before = '';
@@ -143,7 +145,9 @@ const joinedSends = (lines: readonly Words[]): readonly Words[] => {
   });
 };
 
-/** The `defaults` section that `from` names, or else the last one. A new `defaults` section starts afresh. */
+/**
+ * Returns the `defaults` section named by `from`, or else the latest. `defaults` itself inherits only through `from`.
+ */
 const inherited = (sections: readonly Section[], words: Words): Section | undefined => {
   const from = words.at(-2) === 'from' ? words.at(-1) : undefined;
   return from === undefined && words[0] === 'defaults'
@@ -168,7 +172,7 @@ const readLine = (section: Section, given: Words, index: number): Omit<ReadLine,
   return { kept: words, unmodelled: keyword === 'bind' ? given.filter((word) => word === 'accept-proxy') : [] };
 };
 
-/** Null: the line is not modelled. */
+/** Returns the section fields that a directive sets, or null if the directive is not modelled. */
 const changeOf = (section: Section, [keyword, ...words]: Words, index: number): Partial<Section> | null => {
   const [value = '', second] = words;
   const given = <Value>(
@@ -225,7 +229,7 @@ const optionOf = (name: string | undefined, isOn: boolean): Partial<Section> | n
     : null;
 };
 
-/** The number of words before the options; the last of them is the server's address. */
+/** Returns the number of tokens before the options of a server line. The last of them is the address, if it has one. */
 export const serverWords = (keyword: string | undefined): number =>
   keyword === 'server' ? 3 : keyword === 'server-template' ? 4 : 1;
 
@@ -235,7 +239,7 @@ const readServer = (section: Section, words: Words, line: number): Omit<ReadLine
   const { options, kept, unmodelled } = serverOptions(words.slice(head.length), section.serverDefaults);
   if (keyword === 'default-server') section.serverDefaults = options;
   else {
-    // Without a port, a server gets the one that the client has connected to.
+    // A server without a port uses the port that the client has connected to.
     const place = placeOf(head.at(-1)) ?? placeOf(`${head.at(-1)}:${section.ports[0]}`);
     const names = keyword === 'server' ? [name] : templateNames(name, range);
     if (place === null || names.length === 0 || head.length < serverWords(keyword))
@@ -245,7 +249,7 @@ const readServer = (section: Section, words: Words, line: number): Omit<ReadLine
   return { kept: [...head, ...kept], unmodelled };
 };
 
-/** `range`: a number of servers, or their first and last number. */
+/** Returns the server names of a `server-template`. `range` is a count, or the first and last number. */
 const templateNames = (prefix: string, range: string): Words => {
   const [, first = '1', last = '0'] = /^(?:(\d{1,4})-)?(\d{1,4})$/.exec(range) ?? [];
   const length = Math.min(TEMPLATE_SERVERS_MAX, Number(last) - Number(first) + 1);

@@ -1,7 +1,7 @@
-/** The passwords in what a health check sends: AUTH and HELLO, as inline commands or in RESP. */
+/** Finds the passwords that an HAProxy health check sends with AUTH and HELLO, as inline commands or in RESP. */
 import { escaped, unescaped } from './configWords.ts';
 
-/** A word of an inline command. */
+/** Quotes an argument of an inline Redis command, if necessary. */
 export const inlineWord = (word: string): string =>
   /[\s"'\\]/.test(word) ? `"${word.replace(/["\\]/g, '\\$&')}"` : word;
 
@@ -15,7 +15,7 @@ const IN_RESP = /(\*2\r\n\$4\r\nauth\r\n|\*3\r\n\$4\r\nauth\r\n\$\d+\r\n.*\r\n)\
 const unquoted = (word: string): string =>
   word.startsWith('"') ? word.slice(1, -1).replace(/\\(.)/g, '$1') : word.startsWith("'") ? word.slice(1, -1) : word;
 
-/** The argument of `tcp-check send` with its passwords mapped. */
+/** Returns the argument of `tcp-check send` with each password replaced by the result of `map`. */
 export const mapSent = (sent: string, map: (password: string) => string): string => {
   const text = unescaped(sent);
   const mapped = text.startsWith('*')

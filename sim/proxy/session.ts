@@ -4,7 +4,7 @@
  *     connecting --connected--> relaying --a side closes, idle timeout, on-marked-down--> closed
  *         '--refused or timed out--> connecting again, `retries` times --> closed
  *
- * Always holds: a session that is relaying never changes its server. If no server is UP, the client is accepted and
+ * Invariant: a session that is relaying never changes its server. If no server is UP, the client is accepted and
  * then closed.
  *
  * Source: HAProxy 2.6 configuration manual, "retries", "option redispatch" and the "timeout" directives.
@@ -19,7 +19,7 @@ import type { Section } from './proxyConfig.ts';
 const TURN_AROUND_MS = 1000;
 
 export interface SessionEvents {
-  /** The client's bytes go to a server from now on, over `upstream`. */
+  /** Called when the session starts relaying the client's bytes to a server over `upstream`. */
   relayed(client: Connection, upstream: Connection): void;
   closed(session: Session): void;
 }

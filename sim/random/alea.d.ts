@@ -1,9 +1,9 @@
 /** The one function of `seedrandom` that the simulator uses; its own types cover only the main entry. */
 declare module 'seedrandom/lib/alea.js' {
   interface AleaGenerator {
-    /** In [0, 1), a multiple of 2^-32. */
+    /** Returns a random multiple of 2^-32 in [0, 1). */
     (): number;
-    /** 32 random bits, signed. */
+    /** Returns 32 random bits as a signed integer. */
     int32(): number;
   }
   const alea: (seed: string) => AleaGenerator;

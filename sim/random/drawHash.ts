@@ -1,24 +1,25 @@
 /**
- * Random draws that depend on a thing, not on an order: the latency and loss of a segment, or the time of a sync.
+ * Random values that depend on an object's identity rather than on the order of calls, such as the latency and loss of
+ * a TCP segment, or the duration of an fsync.
  *
- * Such a draw is a hash of the thing's identity. So if a message, a fault or a client is taken away, all other draws
- * stay the same. Shrinking and A/B comparisons need that.
+ * Each random value is a hash of an identity, so removing a message, a fault or a client leaves all other values
+ * unchanged. Shrinking and A/B comparisons rely on that.
  */
 import { type Lanes, mix32 } from '../../engine/core/hash.ts';
 
-/** 32 bits (signed) from the seed and three integers that identify the thing. */
+/** Returns a signed 32-bit hash of the seed and three integers that identify an object. */
 export const drawHash = (seed: Readonly<Lanes>, link: number, connection: number, segment: number): number =>
   nextDraw(flowDraw(seed, link, connection), segment);
 
-/** The part of `drawHash` that is the same for all segments of a connection, which keeps it. */
+/** Computes the part of `drawHash` that all segments of a connection share, so that the connection can cache it. */
 export const flowDraw = (seed: Readonly<Lanes>, link: number, connection: number): number =>
   mix32(mix32(mix32(seed.lo ^ 0x3c6ef372) ^ seed.hi ^ link) + Math.imul(connection, 0x9e3779b1));
 
-/** The rest of `drawHash`. */
+/** Completes `drawHash` for one segment, given the connection's `flowDraw`. */
 export const nextDraw = (flow: number, segment: number): number => mix32(flow + Math.imul(segment, 0x85ebca77));
 
-/** A second draw for the same thing, independent of the first. */
+/** Derives a second, independent random value for the same object. */
 export const otherDraw = (draw: number): number => mix32(draw ^ 0x5bd1e995);
 
-/** 0 to 999 999 from a draw. */
+/** Maps 32 random bits to an integer from 0 to 999 999. */
 export const perMillionOf = (draw: number): number => (draw >>> 0) % 1_000_000;

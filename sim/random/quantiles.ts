@@ -1,8 +1,9 @@
 /**
- * Distributions as integer quantile tables: no logarithm, no exponential, so every engine draws the same.
+ * Probability distributions as integer quantile tables. They need no logarithms or exponentials, so every JavaScript
+ * engine generates the same values.
  *
- * A table lists a quantity at the quantiles 0/n, 1/n, … n/n; a draw of 16 bits falls between two of them and is
- * interpolated in integers. The tables are made from rough measurements of what they name.
+ * A table lists a quantity at the quantiles 0/n, 1/n, … n/n. A random 16-bit value falls between two of them, and is
+ * interpolated in integers. The tables are based on rough measurements.
  */
 import { assert } from '../../engine/core/errors.ts';
 
@@ -33,20 +34,20 @@ export class QuantileTable {
   }
 }
 
-/** One way between two machines of a zone, in microseconds: half below 150, one in sixteen above 350, at most 2 ms. */
+/** One-way latency within a zone, in microseconds: half below 150, one in sixteen above 350, at most 2 ms. */
 export const LAN_LATENCY_MICROS: QuantileTable = new QuantileTable([
   80, 100, 110, 118, 125, 131, 137, 143, 150, 158, 167, 178, 192, 212, 245, 350, 2000,
 ]);
 
-/** One way between two zones of a region. */
+/** One-way latency between two zones of a region, in microseconds. */
 export const ZONES_LATENCY_MICROS: QuantileTable = new QuantileTable([
   450, 490, 510, 525, 540, 552, 565, 580, 600, 620, 645, 675, 710, 760, 850, 1100, 4000,
 ]);
 
-/** One way from a machine to itself. */
+/** One-way latency from a machine to itself, in microseconds. */
 export const LOOPBACK_LATENCY_MICROS: QuantileTable = new QuantileTable([8, 12, 15, 20, 60]);
 
-/** One sync of a file with little to write, on a data centre's SSD. */
+/** The duration of an fsync with little to write on a data centre's SSD, in microseconds. */
 export const SYNC_LATENCY_MICROS: QuantileTable = new QuantileTable([
   250, 400, 460, 500, 540, 580, 620, 660, 700, 760, 830, 920, 1050, 1300, 1900, 4000, 25_000,
 ]);

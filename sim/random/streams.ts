@@ -1,6 +1,6 @@
 /**
- * Streams of random numbers from the seed, one for each name, made when first used. So the draws of one user do not
- * change those of another. Alea by Johannes Baagøe, from `seedrandom`, seeded with `<decimal seed>/<name>`.
+ * Named streams of random numbers, derived from the seed on first use, so that one consumer does not affect the values
+ * of another. The generator is Johannes Baagøe's Alea from `seedrandom`, seeded with `<decimal seed>/<name>`.
  */
 import alea from 'seedrandom/lib/alea.js';
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
@@ -72,7 +72,7 @@ export class Streams {
     this.prefix = prefix;
   }
 
-  /** Returns other streams of the same seed, which are independent of these and of those of every other scope. */
+  /** Returns a new set of streams for the same seed, which is independent of this set and of every other scope. */
   scoped(scope: string): Streams {
     return new Streams(this.seed, `${this.prefix}${scope}/`);
   }

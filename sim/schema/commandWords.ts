@@ -1,20 +1,20 @@
 /**
- * The words of a command that a plan sends: text, or `{idOf}` for the node ID that a process of a cluster has when it
- * is sent.
+ * The arguments of a command in a plan. Each is text, or `{idOf}` for a process's cluster node ID at the time of
+ * sending.
  */
 import type { CommandWord, NodeIdOf } from '../scenario.ts';
 
 export const isNodeIdOf = (word: unknown): word is NodeIdOf =>
   typeof word === 'object' && word !== null && !Array.isArray(word) && typeof (word as NodeIdOf).idOf === 'string';
 
-/** For people. */
+/** Formats a command argument for display. */
 const wordText = (word: CommandWord): string => (typeof word === 'string' ? word : `ID(${word.idOf})`);
 
-/** The command in `with.argv`, for people; empty if there is none. */
+/** Formats the command in a plan step's `with.argv` for display. Returns '' if there is none. */
 export const commandText = (argv: unknown): string =>
   Array.isArray(argv) ? (argv as readonly CommandWord[]).map(wordText).join(' ') : '';
 
-/** The command as it is sent; null: one of its processes has no node ID, or nobody has the role. */
+/** Replaces each `{idOf}` argument with its node ID. Returns null if a target matches no process or has no node ID. */
 export const wordsToSend = (
   argv: readonly CommandWord[],
   idOf: (target: string) => string | null,

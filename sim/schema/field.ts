@@ -1,6 +1,6 @@
 /**
- * The description of a field of a scenario: what it means, what may stand there, what holds where it is missing. A
- * single value is a `Parameter`, as faults have them; here are the forms that hold others.
+ * Describes the fields of a scenario: their meaning, allowed values and defaults. A scalar is a `Parameter`, like the
+ * parameters of faults. This file defines the composite types.
  */
 import type { Sentence } from '../../engine/core/said.ts';
 import type { Parameter, Standing } from './parameters.ts';
@@ -17,46 +17,46 @@ export interface ListField extends Standing {
   readonly max: number;
 }
 
-/** An object whose names its author chooses. */
+/** An object whose keys the scenario's author chooses. */
 export interface MapField extends Standing {
   readonly type: 'map';
   readonly of: Field;
   readonly max: number;
-  /** Names that mean something, and what. */
+  /** The keys that have a predefined meaning, with their descriptions. */
   readonly known: Readonly<Record<string, string>>;
-  /** Its names may be any text. Problems then name an entry by its index. */
+  /** Set if the keys may be any text. Error messages then identify an entry by its index. */
   readonly isOpen?: true;
 }
 
 export interface ObjectField extends Standing {
   readonly type: 'object';
-  /** Of its type, and of its part of the reference. */
+  /** The name of the object's type, and of its section in the reference. */
   readonly name: string;
-  /** What such an object is, wherever it stands. */
+  /** A general description of this type of object, independent of the field that holds it. */
   readonly is: string;
   readonly fields: Fields;
-  /** What else must be so, and what comes of it. Called only where each of its fields is valid. */
+  /** Validates the object as a whole, and returns its final value. Called only if each of its fields is valid. */
   readonly finish?: (value: never, place: Place) => unknown;
   readonly variants?: Variants;
-  /** Other fields are allowed, and kept unchecked. */
+  /** Set if unknown fields are allowed. They are kept without validation. */
   readonly isOpen?: true;
 }
 
-/** One of several forms. */
+/** A field that accepts one of several forms. */
 export interface EitherField extends Standing {
   readonly type: 'either';
   readonly forms: readonly Field[];
-  /** The form that this value is meant to have. */
+  /** Returns the form against which a value should be validated. */
   readonly formOf: (value: unknown) => Field;
 }
 
-/** What Faultline writes itself, and nobody else. `read` throws `ScenarioError` with the place. */
+/** A field that only Faultline generates. `read` validates it, and throws `ScenarioError` with the field's path. */
 export interface MadeField extends Standing {
   readonly type: 'made';
   readonly read: (value: unknown, path: string) => unknown;
 }
 
-/** A field of an object that decides about others: `do` in a plan, `kind` of a client. */
+/** The variants of an object, selected by a discriminator field such as a plan step's `do` or a client's `kind`. */
 export interface Variants {
   readonly by: string;
   readonly rows: readonly Variant[];
@@ -67,21 +67,21 @@ export interface Variant {
   readonly says: string;
   readonly needs: readonly string[];
   readonly refuses: readonly string[];
-  /** Fields that are another thing here than elsewhere. */
+  /** The fields whose description differs in this variant. */
   readonly fields: Fields;
 }
 
-/** Where an object is, for those who look at it as a whole. */
+/** The context for validating an object as a whole: its path, and where to report problems. */
 export interface Place {
   readonly path: string;
   readonly problems: Problems;
-  /** It was saved by an earlier build, and means what it meant then. */
+  /** Whether the scenario was saved by an earlier build, and so must keep the meaning that it had then. */
   readonly isSaved: boolean;
-  /** `name`: the field that is wrong, as `clients[1].name`. */
+  /** Reports a problem with the field `name`, which is a relative path such as `clients[1].name`. */
   wrong(name: string, what: Sentence): void;
 }
 
-/** A description for every field of a type: one that is forgotten does not compile. */
+/** A description for every field of a type. Omitting a field is a compile error. */
 export type Described<Type> = { readonly [Name in keyof Type]-?: Field };
 
 export const list = (says: string, max: number, of: Field, min: number = 0): ListField => ({
@@ -125,15 +125,15 @@ export const either = (says: string, forms: readonly Field[], formOf: EitherFiel
 
 export const made = (says: string, read: MadeField['read']): MadeField => ({ type: 'made', says, read });
 
-/** The same field, where a scenario without it is wrong. */
+/** Marks a field as required. */
 export const needed = <Kind extends Field>(field: Kind): Kind => ({ ...field, isNeeded: true });
 
-/** The same field, where a missing one is taken to be `otherwise`. */
+/** Gives a field the default value `otherwise`. */
 export const or = <Kind extends Field>(otherwise: unknown, field: Kind): Kind => ({ ...field, otherwise });
 
 export const orNull = <Kind extends Field>(field: Kind): Kind => ({ ...field, orNull: true });
 
-/** Whether the value is an object with that field: what tells forms apart. */
+/** Returns whether the value is an object with the named field. Used to distinguish the forms of a field. */
 export const hasField = (value: unknown, name: string): boolean =>
   typeof value === 'object' &&
   value !== null &&

@@ -1,6 +1,6 @@
 /**
- * What a single value of a scenario can be: a parameter of a fault, or any other field. The check of values, its
- * messages, the page's menu, the JSON Schema, the types and the reference all use these descriptions.
+ * Describes the scalar values of a scenario, such as the parameters of faults. Validation, its error messages, the web
+ * UI's menu, the JSON Schema, the types and the reference all use these descriptions.
  */
 import { isBytes } from '../../engine/core/bytes.ts';
 import { Said, type Sentence, said } from '../../engine/core/said.ts';
@@ -60,16 +60,16 @@ export interface Parameter extends Standing {
   readonly oneOf?: readonly string[];
   /** Set if the consumer looks the value up itself and suggests the closest match for an unknown one. */
   readonly isLookedUp?: true;
-  /** For a text that Faultline wrote: it may have any length and any characters. */
+  /** Set for text that Faultline generated, which may have any length and any characters. */
   readonly isFree?: true;
 }
 
 /** Parameters, keyed by name. */
 export type Parameters = Readonly<Record<string, Parameter>>;
 
-/** The most characters of a text. */
+/** The maximum length of a text value, in characters. */
 export const TEXT_MAX = 400;
-/** Of a list of words, and of groups. */
+/** The maximum number of items in a list of arguments or of groups. */
 export const WORDS_MAX = 64;
 
 interface Limits {
@@ -90,7 +90,7 @@ export const whole = (unit: string, says: string, limits: Limits): Parameter => 
   isWhole: true,
 });
 
-/** A length of time, one day at most. */
+/** Describes a duration parameter of at most one day. */
 export const milliseconds = (says: string, initial?: number): Parameter =>
   number('ms', says, { max: MS_PER_DAY, ...(initial === undefined ? {} : { initial }) });
 
@@ -117,7 +117,7 @@ export const text = (says: string, oneOf?: readonly string[]): Parameter => ({
 const PORT = '0*(?:[1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5])';
 const OCTET = '(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])';
 
-/** The form of each type that is text. */
+/** The pattern that each string parameter type must match. */
 export const PATTERNS: Readonly<Record<'text' | 'bytes' | 'name' | 'fileName' | 'place' | 'address', RegExp>> = {
   text: /^[^\u0000-\u001f\u007f]*$/,
   bytes: /^[\u0020-\u007e\u0080-\u00ff]+$/,
@@ -174,7 +174,7 @@ const NAMES: Readonly<Record<Exclude<ParameterType, 'number'>, Said>> = {
   slots: said`a count or a range`,
 };
 
-/** What it can be, as text: `a number from 0 to 100 (%)`. */
+/** Describes a parameter's allowed values, as in `a number from 0 to 100 (%)`. */
 export const describeParameter = ({ type, unit = '', min = 0, max = Infinity, isWhole, oneOf }: Parameter): Said => {
   if (type !== 'number') return oneOf === undefined ? NAMES[type] : said`one of ${oneOf.join(', ')}`;
   if (unit === '') return said`an integer from ${min} to ${max}`;
@@ -183,7 +183,7 @@ export const describeParameter = ({ type, unit = '', min = 0, max = Infinity, is
     : said`a number from ${min} to ${max} (${new Said(unit, {})})`;
 };
 
-/** What the value must be instead; null: it is valid. */
+/** Returns a description of the allowed values if `value` is invalid, or null if it is valid. */
 export const misfit = (parameter: Parameter, value: unknown): Sentence | null => {
   if (FITS[parameter.type](value, parameter)) return null;
   if (
@@ -199,13 +199,12 @@ export const misfit = (parameter: Parameter, value: unknown): Sentence | null =>
 };
 
 /**
- * The nearest number within the bounds. Older saved plans may exceed them; such values always had the effect of the
- * bound.
+ * Clamps a number to the parameter's bounds. Older saved plans may exceed them, which always had the bound's effect.
  */
 export const withinBounds = ({ type, min = -Infinity, max = Infinity }: Parameter, value: PlanValue): PlanValue =>
   type === 'number' && typeof value === 'number' ? Math.min(max, Math.max(min, value)) : value;
 
-/** The names and roles that a parameter means. */
+/** Returns the names and roles that a parameter's value refers to. */
 export const targetsIn = ({ type }: Parameter, value: PlanValue): readonly string[] => {
   if (type === 'target' && typeof value === 'string') return [value];
   return type === 'groups' && isGroups(value) ? value.flat() : [];

@@ -1,11 +1,11 @@
-/** Everything that is wrong with a scenario, each with its place, so that its author hears of all of it at once. */
+/** Collects all validation problems of a scenario with their paths, so that they are reported together. */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Sentence, said } from '../../engine/core/said.ts';
 
-/** Further ones are only counted: a file may have a million wrong entries. */
+/** The maximum number of problems to report. The rest are only counted: a file may have a million invalid entries. */
 const TOLD_MAX = 20;
 
-/** An error that tells of several problems. Its message has them on one line. */
+/** An error that carries several problems. Its message lists them on one line. */
 class ScenarioErrors extends ScenarioError {
   readonly problems: readonly Sentence[];
 
@@ -18,11 +18,11 @@ class ScenarioErrors extends ScenarioError {
 const errorOf = (problems: readonly Sentence[]): ScenarioError =>
   problems.length === 1 ? new ScenarioError(problems[0] as Sentence) : new ScenarioErrors(problems);
 
-/** Each thing that an error tells. */
+/** Returns the individual problems of an error. */
 export const problemsOf = (error: ScenarioError): readonly Sentence[] =>
   error instanceof ScenarioErrors ? error.problems : [error.said];
 
-/** The same error, with the name of the file in front of everything that it tells. */
+/** Returns a copy of the error with the file name before each of its problems. */
 export const inFile = (file: string, error: ScenarioError): ScenarioError =>
   errorOf(problemsOf(error).map((problem) => said`${file}: ${problem}`));
 
@@ -36,16 +36,16 @@ export const readingFile = <Value>(file: string, read: () => Value): Value => {
 };
 
 export class Problems {
-  /** How many there are. */
+  /** The total number of problems, including those that are not listed. */
   count = 0;
   private readonly told: Sentence[] = [];
 
-  /** `path`: the place in the scenario, as `plan[3].when.atMs`. */
+  /** Records a problem at a path in the scenario, such as `plan[3].when.atMs`. */
   add(path: string, what: Sentence): void {
     this.tell(said`${path === '' ? '(top)' : path}: ${what}`);
   }
 
-  /** Keeps what `check` throws. */
+  /** Runs `check`, and records the problems of any `ScenarioError` that it throws. */
   during(check: () => void): void {
     try {
       check();
@@ -55,7 +55,7 @@ export class Problems {
     }
   }
 
-  /** Throws one error for all of them, if there are any. */
+  /** Throws one error with all recorded problems, if there are any. */
   throwAll(): void {
     const untold = this.count - this.told.length;
     if (this.count > 0)

@@ -1,9 +1,9 @@
 /**
- * Reads unknown JSON by the description of its fields. Everything that is wrong is kept, with its place, what was found
- * there and what may stand there.
+ * Validates unknown JSON against field descriptions. Each problem is recorded with its path, the value that was found
+ * and the values that are allowed.
  *
- * Always holds: the result is built anew of what was described, so nothing unchecked travels along except in an open
- * object; a value with a problem in it is `undefined`.
+ * Invariant: the result is rebuilt from the described fields, so it contains nothing unchecked except in an open
+ * object. A value that contains a problem becomes `undefined`.
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { describeParameter, misfit } from './parameters.ts';
@@ -14,13 +14,13 @@ import { Problems } from './problems.ts';
 export type Reading = Pick<Place, 'problems' | 'isSaved'>;
 
 const SHOWN_MAX = 60;
-/** Fields of one object that nobody knows: further ones are not told. */
+/** The maximum number of unknown fields that are reported for one object. */
 const UNKNOWN_MAX = 5;
 const NAME = /^[A-Za-z][A-Za-z0-9._-]{0,62}$/;
 
 const placeIn = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
 
-/** What may stand there, in words. */
+/** Describes a field's allowed values for an error message. */
 export const describeField = (field: Field): Sentence => {
   const what = describeForm(field);
   return field.orNull === true ? said`${what} or null` : what;
@@ -44,7 +44,7 @@ const describeForm = (field: Field): Sentence => {
   }
 };
 
-/** A value as it was found, if it is short. */
+/** Formats a value for an error message, truncating long text. */
 export const shownValue = (value: unknown): Sentence => {
   if (Array.isArray(value)) return value.length === 0 ? said`an empty list` : said`a list`;
   if (typeof value === 'object' && value !== null) return said`an object`;
@@ -139,7 +139,7 @@ const readObject = (field: ObjectField, value: unknown, path: string, reading: R
   return problems.count === before ? done : undefined;
 };
 
-/** The fields of an object that are valid, with what stands for missing ones. */
+/** Returns the valid fields of an object, with defaults for missing fields. */
 export const readFields = (
   field: ObjectField,
   value: unknown,

@@ -10,7 +10,7 @@ export const count = (min: number = 0, max: number = Number.MAX_SAFE_INTEGER): P
 
 export const listOf = (item: Field, max: number = Infinity, min: number = 0): ListField => list('', max, item, min);
 
-/** An object with any names. */
+/** Describes an object with arbitrary keys. */
 export const entries = (max: number, value: Field): Field => ({ ...map('', max, value), isOpen: true });
 
 /** An object that must have all of `required`, may have `optional`, and has nothing else. */
