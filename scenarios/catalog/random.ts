@@ -1,6 +1,6 @@
 /**
- * The scenarios that search for bugs in servers: each seed draws the deployment, its settings, the clients and the plan
- * (`sim/fault/random`). The topologies here give only the kind of deployment.
+ * The scenarios that search for bugs in servers: each seed generates the deployment, its settings, the clients and the
+ * plan (`sim/fault/random`). The topologies here only select the kind of deployment.
  */
 import { GENERATOR_VERSION } from '../../sim/fault/random/generatorVersion.ts';
 import { clientsFor } from '../../sim/client/usualClients.ts';

@@ -1,6 +1,6 @@
 /**
- * The cells of the availability table: so many sentinels, such a quorum, so many of them dead at the moment the primary
- * dies. And what follows from counting alone, to hold the runs against.
+ * The cells of the Sentinel availability table. Each has a number of sentinels, a quorum, and a number of sentinels
+ * that die with the primary. This file also predicts each result from the voting rules, for comparison with runs.
  *
  * Source: the Sentinel documentation of Redis (quorum and majority); the rows of the source document of this project.
  */
@@ -13,7 +13,7 @@ export interface QuorumCell {
   readonly failed: number;
 }
 
-/** Every cell for 1 to `sentinelsMax` sentinels, in the order in which a person reads the table. */
+/** Returns every cell for 1 to `sentinelsMax` sentinels, in table order. */
 export const quorumCells = (sentinelsMax: number = SENTINELS_MAX): readonly QuorumCell[] => {
   const cells: QuorumCell[] = [];
   for (let sentinels = 1; sentinels <= sentinelsMax; sentinels++) {
@@ -26,20 +26,21 @@ export const quorumCells = (sentinelsMax: number = SENTINELS_MAX): readonly Quor
 
 export const majorityOf = (sentinels: number): number => Math.floor(sentinels / 2) + 1;
 
-/** The living can agree that the primary is down. */
+/** Whether enough sentinels survive to reach ODOWN. */
 export const canDetect = ({ sentinels, quorum, failed }: QuorumCell): boolean => sentinels - failed >= quorum;
 
 /**
- * The living can elect a leader: a majority of all that are known, dead ones included, and no fewer than the quorum.
+ * Whether the survivors can elect a leader. That takes the quorum and a majority of all known sentinels, even dead
+ * ones.
  */
 export const canFailOver = ({ sentinels, quorum, failed }: QuorumCell): boolean =>
   sentinels - failed >= Math.max(quorum, majorityOf(sentinels));
 
-/** How many sentinels may fail with the primary: by counting. */
+/** Returns how many sentinels may fail together with the primary without preventing a failover. */
 export const survivableFailures = (sentinels: number, quorum: number): number =>
   Math.max(0, sentinels - Math.max(quorum, majorityOf(sentinels)));
 
-/** A row of the source document: so many servers with that quorum are said to survive so many failures. */
+/** A claim of the project's source document: `servers` sentinels with this `quorum` survive `survives` failures. */
 export interface DocumentRow {
   readonly servers: number;
   readonly quorum: number;
@@ -54,7 +55,7 @@ export const DOCUMENT_ROWS: readonly DocumentRow[] = [
   { servers: 5, quorum: 3, survives: 2 },
 ];
 
-/** Under what the table holds: part of its text. */
+/** The assumptions under which the quorum table holds, which are shown with it. */
 export const PREMISES: readonly string[] = [
   'Every sentinel had discovered all other sentinels and the replicas before the fault.',
   'The surviving nodes can reach each other, an eligible replica is alive, and no sentinel is in TILT.',
@@ -63,7 +64,7 @@ export const PREMISES: readonly string[] = [
   'down-after-milliseconds 3000, failover-timeout 18000.',
 ];
 
-/** Where the quorum is read as more than it is. Each names the cells that show it. */
+/** Corrections of common misconceptions about the quorum, each with the table cells that demonstrate it. */
 export const MISREADINGS: readonly { readonly text: string; readonly shows: readonly QuorumCell[] }[] = [
   {
     text: 'Quorum 2 of 5 detects a failure with two live sentinels, but still needs three to fail over.',

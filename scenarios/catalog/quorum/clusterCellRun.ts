@@ -1,6 +1,4 @@
-/**
- * One run of one cell of the cluster's table: primaries fail at once, or one by one, each 40 s after the one before.
- */
+/** Runs one cell of the Cluster availability table, in which primaries fail simultaneously or 40 s apart. */
 import { type ClusterOutcome, type PlanEntry, type ResolvedScenario, observeCluster } from '../../../sim/index.ts';
 import { at, kill } from '../../authoring/plan.ts';
 import { clusterTopology } from '../../authoring/topologies.ts';
@@ -12,13 +10,13 @@ export interface ClusterCellRun extends ClusterOutcome {
   readonly seed: number;
 }
 
-/** Forming the cluster takes some ten seconds. */
+/** The earliest fault time. It leaves room for the cluster to form, which takes about ten seconds. */
 const FAULT_MS_MIN = 25_000;
 const FAULT_MS_SPREAD = 5000;
 const FAULT_MS_STEP = 3929;
-/** Long enough for a failover and for the failed one's FAIL to be known to all. */
+/** The interval between successive failures: long enough for a failover and for FAIL to reach every node. */
 const BETWEEN_MS = 40_000;
-/** Two votes that split are asked for again after four node timeouts; twice that is enough. */
+/** The time observed after the last failure. It allows two retries of a split vote, each after four node timeouts. */
 const HORIZON_MS = 60_000;
 
 const firstFaultMsOf = (seed: number): number => FAULT_MS_MIN + ((seed * FAULT_MS_STEP) % FAULT_MS_SPREAD);
@@ -48,7 +46,7 @@ export const runClusterCell = (cell: ClusterCell, seed: number): ClusterCellRun 
   };
 };
 
-/** The cell as a scenario: data that `faultline run` takes too. */
+/** Builds the scenario for a cell of the Cluster table, in a form that `faultline run` also accepts. */
 const clusterCellScenario = (cell: ClusterCell, timesMs: readonly number[]): ResolvedScenario => ({
   name: `quorum/cluster-${cell.primaries}-${cell.replicas}-${cell.failed}-${cell.order.replaceAll(' ', '-')}`,
   teaches: `${cell.primaries} primaries with ${cell.replicas} replicas each: ${cell.failed} of them fail ${cell.order}`,

@@ -1,6 +1,6 @@
 /**
- * The cells of the cluster's availability table: so many primaries with so many replicas each, so many primaries
- * failing at once or one after the other; and what follows from counting alone.
+ * The cells of the Cluster availability table. Each has a number of primaries and replicas, and a number of primaries
+ * that fail simultaneously or in turn. This file also predicts each result from the voting rules.
  *
  * Source: the Redis Cluster specification (majority of primaries, one replica of each failed one).
  */
@@ -8,7 +8,7 @@
 export const PRIMARIES_MAX = 5;
 const REPLICAS_MAX = 1;
 
-/** `at once`: at the same instant. `one by one`: each after the cluster has dealt with the one before. */
+/** How primaries fail: simultaneously (`at once`), or each after the previous failure is handled (`one by one`). */
 export type FailureOrder = 'at once' | 'one by one';
 
 /** How many of the slots are served at the end. */
@@ -20,7 +20,7 @@ export interface ClusterCell {
   readonly replicas: number;
   readonly failed: number;
   readonly order: FailureOrder;
-  /** `cluster-require-full-coverage`. */
+  /** The value of `cluster-require-full-coverage`. */
   readonly fullCoverage: boolean;
 }
 
@@ -46,13 +46,13 @@ export const clusterCells = (
 
 const majorityOf = (primaries: number): number => Math.floor(primaries / 2) + 1;
 
-/** What counting says. */
+/** Predicts from the majority and coverage rules how many slots are served after the failures. */
 export const expectedService = ({ primaries, replicas, failed, order, fullCoverage }: ClusterCell): Served => {
   if (order === 'at once' || replicas === 0) {
     if (primaries - failed < majorityOf(primaries)) return 'nothing';
     if (replicas > 0) return 'all';
     return fullCoverage ? 'nothing' : 'part';
   }
-  // Each step is one failure of as many voters as before: promoted replicas vote.
+  // Promoted replicas vote, so each failure removes just one voter from the full set.
   return primaries - 1 >= majorityOf(primaries) ? 'all' : 'nothing';
 };

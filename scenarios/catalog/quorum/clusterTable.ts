@@ -1,12 +1,14 @@
-/** The rows of the cluster's availability table, made of the runs of its cells and held against counting. */
+/**
+ * Builds the rows of the Cluster availability table from the runs of its cells, and compares them with the prediction.
+ */
 import type { ClusterCellRun } from './clusterCellRun.ts';
 import { type ClusterCell, type Served, expectedService } from './clusterCells.ts';
 
-/** One Cluster case. */
+/** The result of one case in the Cluster availability table. */
 export interface ClusterRow extends ClusterCell {
-  /** What was served at the end, in every run; `mixed` where runs differ. */
+  /** How many slots were served at the end of every run, or `mixed` if the runs differ. */
   readonly state: Served | 'mixed';
-  /** What the majority and coverage rules predict. */
+  /** The result that the majority and coverage rules predict. */
   readonly expected: Served;
   /** The time from the last failure until all slots were served, or `null` if they never were. */
   readonly recoveredMs: { readonly median: number; readonly max: number } | null;

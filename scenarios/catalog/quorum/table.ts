@@ -1,4 +1,7 @@
-/** The table made of the runs of its cells: what happened, what counting says, what the source document says. */
+/**
+ * Builds the Sentinel availability table from the runs of its cells, and compares it with the voting rules and with the
+ * project's source document.
+ */
 import {
   DOCUMENT_ROWS,
   type DocumentRow,
@@ -104,7 +107,7 @@ export const quorumReport = (rows: readonly QuorumRow[]): QuorumReport => ({
 const isSame = (left: QuorumCell, right: QuorumCell): boolean =>
   left.sentinels === right.sentinels && left.quorum === right.quorum && left.failed === right.failed;
 
-/** Survives as many failures as there are cells in a row, from none on, in which every run failed over. */
+/** Judges a row of the source document against the number of sentinel failures up to which every run failed over. */
 const documentVerdict = (row: DocumentRow, rows: readonly QuorumRow[]): DocumentVerdict => {
   const cells = rows
     .filter(({ sentinels, quorum }) => sentinels === row.servers && quorum === row.quorum)

@@ -1,7 +1,7 @@
 /**
- * A chain: the primary feeds one replica, and that one feeds two more. The primary dies and the one in the middle is
- * promoted: it drops its replicas so that they learn the new ID, and both take up the stream where they left it. The
- * whole subtree moves without one snapshot.
+ * Chained replication: the primary has one replica, which has two replicas of its own. The primary dies and the middle
+ * node is promoted. It disconnects its replicas so that they learn the new replication ID, and both resume with a
+ * partial resync. No full sync is needed.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -29,7 +29,7 @@ export const chainedSubtree: Scenario = {
   expects: {
     verdicts: everythingHolds,
     unavailableMs: { min: 5000, max: 8000 },
-    // Each of the three replicas once.
+    // Only the initial full sync of each of the three replicas.
     fullSyncs: { min: 3, max: 3 },
   },
 };

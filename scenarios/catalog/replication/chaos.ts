@@ -1,4 +1,4 @@
-/** Drawn faults and an operator's actions on a primary with two replicas that nobody watches. */
+/** Random faults and operator actions on a primary with two replicas and no sentinels. */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { CHAOS } from '../../authoring/chaos.ts';
 import { primaryWithReplicas, UNPERSISTED } from '../persistence/deployment.ts';

@@ -1,8 +1,8 @@
 /**
- * What "consistent" means, and where it ends. One node executes one command after the other, so every key is
- * linearizable, even when it stands still and its clients give up: a write without an answer may take effect later, or
- * never, and nobody may be surprised. Reads of a replica are none of that: not fresh, and not even monotonic for a
- * client that asks the primary and the replica in turn.
+ * Scenarios that show the limits of linearizability. A single node executes commands one at a time, so every key is
+ * linearizable, even when the node is paused and clients time out: a write without a reply may take effect later, or
+ * never. Reads from a replica can be stale, and are not even monotonic for a client that alternates between the primary
+ * and the replica.
  */
 import type { ProbeSpec, Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds, noLedger } from '../../authoring/expectations.ts';
@@ -42,7 +42,7 @@ export const oneNodeIsLinearizable: Scenario = {
   expects: {
     verdicts: {
       ...everythingHolds,
-      // Nobody follows it.
+      // The node has no replicas, so the replication invariants are not exercised.
       'history-prefix': 'not exercised',
       'equal-offset-equal-data': 'not exercised',
       convergence: 'not exercised',
@@ -89,7 +89,7 @@ export const replicaReadsNotLinearizable: Scenario = {
       linearizable: 'violated',
       'monotonic-reads': 'violated',
       'fresh-reads': 'violated',
-      // Whoever writes reads from the primary here.
+      // The clients that write also read from the primary, so they see their own writes.
       'read-your-writes': 'holds',
     },
     unavailableMs: { max: 0 },

@@ -1,7 +1,7 @@
 /**
- * A replica that was cut off for longer than repl-timeout (60 s) takes up the stream where it left it: both sides have
- * given the link up, it connects anew, and the primary's backlog holds what it missed. A shorter cut would not even
- * show: TCP sends again what was not acknowledged, and the old connection goes on.
+ * A replica is partitioned for longer than `repl-timeout` (60 s), so both sides drop the link. It reconnects with a
+ * partial resync, because the backlog still holds what it missed. A shorter partition would need no resync: TCP would
+ * retransmit on the old connection.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';

@@ -1,7 +1,7 @@
 /**
- * The planned way to hand the role over: FAILOVER pauses writes, lets a replica catch up, promotes it and follows it.
- * What was acknowledged is on the new primary before it takes its first write, so nothing is lost; clients see a pause,
- * and then "read only" until the name leads them to the new one.
+ * A planned handover with FAILOVER: the primary pauses writes, lets a replica catch up, promotes it and becomes its
+ * replica. The new primary has every acknowledged write, so nothing is lost. Clients see a pause, and then READONLY
+ * errors until DNS points to the new primary.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -27,7 +27,7 @@ export const manualFailover: Scenario = {
     verdicts: everythingHolds,
     lost: { max: 0 },
     unavailableMs: { min: 100, max: 3000 },
-    // The two first ones: the old primary resumes, and so does the other replica below it.
+    // Only the two initial full syncs: the old primary and its remaining replica both use a partial resync.
     fullSyncs: { min: 2, max: 2 },
   },
 };

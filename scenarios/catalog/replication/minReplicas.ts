@@ -1,8 +1,7 @@
 /**
- * `min-replicas-to-write` bounds the damage of `primary-isolated`: a primary that has heard of no replica for
- * `min-replicas-max-lag` seconds refuses writes. The lag is counted in whole seconds and looked at once a second, so
- * what is lost is what was written in that time and at most two seconds more. The plan is that of `primary-isolated`,
- * where the same client loses everything of eighteen seconds.
+ * `min-replicas-to-write` limits the loss of `primary-isolated`: a primary rejects writes once no replica has
+ * acknowledged for `min-replicas-max-lag` seconds. The lag is counted in whole seconds and checked once a second, so up
+ * to two more seconds of writes are lost. Without the setting, the same plan loses 18 s of writes.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -34,7 +33,7 @@ export const minReplicas: Scenario = {
   settlingMs: 30_000,
   expects: {
     verdicts: everythingHolds,
-    // One client, ten a second: three to five seconds, where `primary-isolated` loses eighteen.
+    // One client loses 3 to 5 s of writes at ten a second, compared with 18 s in `primary-isolated`.
     lost: { min: 20, max: 50 },
   },
 };

@@ -1,13 +1,13 @@
 /**
- * Split brain by hand. The primary is cut off together with client C1, which goes on writing to it; on the other side
- * the operator promotes a replica. When the partition heals and the old primary is made a replica, everything that it
- * accepted meanwhile is thrown away: acknowledged, and lost.
+ * Split brain after a manual failover. The primary is partitioned together with client C1, which keeps writing to it,
+ * while the operator promotes a replica on the other side. When the partition heals and the old primary becomes a
+ * replica, all writes that it acknowledged meanwhile are lost.
  */
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, follow, heal, partition, point, promote, threeClients } from '../../authoring/plan.ts';
 
-/** Also the plan of `min-replicas`, which bounds what is lost here. */
+/** The plan of `primary-isolated`. The `min-replicas` scenario reuses it to show how the loss can be limited. */
 export const primaryIsolatedPlan: readonly PlanEntry[] = [
   partition(at(20_000), [
     ['redis-main', 'C1'],
@@ -31,7 +31,7 @@ export const primaryIsolated: Scenario = {
   settlingMs: 30_000,
   expects: {
     verdicts: everythingHolds,
-    // C1 wrote ten a second for some fifteen seconds to the wrong side.
+    // C1 sends ten writes a second to the isolated primary for about fifteen seconds.
     lost: { min: 50, max: 250 },
   },
 };

@@ -1,7 +1,7 @@
 /**
- * The worst of the common mistakes: a primary without persistence that is restarted before anybody promotes. It comes
- * back empty with a new replication ID; its replicas ask for a resynchronisation, get the empty data set, and replace
- * theirs with it. Every write made before is lost, on every copy.
+ * The worst of the common mistakes: a primary without persistence restarts before a replica is promoted. It comes back
+ * empty with a new replication ID, so its replicas do a full sync of the empty dataset. Every earlier write is lost on
+ * every node.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -11,7 +11,7 @@ import { at, kill, start, threeClients } from '../../authoring/plan.ts';
 export const primaryKilled: Scenario = {
   name: 'replication/primary-killed',
   teaches: 'A primary without persistence that restarts before a promotion wipes its replicas: all data is lost.',
-  // The image of our compose file would persist: it turns the append-only file on.
+  // The usual Compose file is unsuitable here, because its image enables the AOF.
   topology: primaryWithReplicas(UNPERSISTED, 'no'),
   workload: threeClients('redis-main:6379'),
   plan: [kill(at(20_000), 'redis-main'), start(at(22_000), 'redis-main')],
@@ -19,7 +19,7 @@ export const primaryKilled: Scenario = {
   settlingMs: 30_000,
   expects: {
     verdicts: everythingHolds,
-    // Two clients adding to sets for twenty seconds; the registers were mostly overwritten since.
+    // The two set clients lose twenty seconds of writes. Most register values are overwritten later.
     lost: { min: 300 },
   },
 };

@@ -1,7 +1,7 @@
 /**
- * The primary's process stands still (a full disk, a debugger, a virtual machine being moved) and goes on as if nothing
- * had happened. Nobody is promoted, nothing is lost; requests that waited in the kernel are answered late, after their
- * clients have given up: they took effect without an acknowledgement.
+ * The primary's process hangs (as with a full disk, a debugger or a VM migration) and then resumes. No replica is
+ * promoted and no write is lost. Requests buffered in the kernel are executed after their clients have timed out, so
+ * they take effect without an acknowledgement.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';

@@ -1,20 +1,19 @@
 /**
- * The first lesson of replication: it is asynchronous, and nobody is promoted until somebody does it.
+ * Shows that replication is asynchronous, and that promotion is manual without Sentinel.
  *
- * On a network that loses segments the replicas lag by a few retransmissions, and the primary loses power in
- * mid-traffic. Five seconds later an operator promotes the replica that has most, sends the other one after it and
- * changes the DNS entry. The old primary comes back empty-handed and is made a replica. What it had acknowledged and no
- * replica had received is lost, and that is permitted. (On a flawless network of one zone the window is well below a
- * millisecond.)
+ * Packet loss makes the replicas lag by a few retransmissions, and the primary loses power under load. Five seconds
+ * later an operator promotes the most advanced replica, repoints the other replica and updates DNS. The old primary
+ * later returns as a replica. Acknowledged writes that reached no replica are lost, as expected under this
+ * configuration. (Without packet loss, the window within one zone is well below a millisecond.)
  */
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, boot, follow, lossy, point, power, promote, threeClients } from '../../authoring/plan.ts';
 
-/** A bad day of the network between the primary and its replicas. */
+/** The packet loss between the primary and its replicas. */
 const LOSS_PERCENT = 30;
 
-/** The plan for a deployment whose primary is the container `primary`; also used for compose files of strangers. */
+/** Returns the power loss plan for a deployment whose primary is the container `primary`, in any Compose file. */
 export const primaryPowerLossPlan = (primary: string): readonly PlanEntry[] => [
   lossy(at(15_000), 'the primary', 'replica 1', LOSS_PERCENT, 10_000),
   lossy(at(15_000), 'the primary', 'replica 2', LOSS_PERCENT, 10_000),
@@ -37,7 +36,7 @@ export const primaryPowerLoss: Scenario = {
   settlingMs: 30_000,
   expects: {
     verdicts: everythingHolds,
-    // From the power loss until the clients look the name up again.
+    // The outage lasts from the power loss until the clients resolve the updated DNS name.
     unavailableMs: { min: 5000, max: 15_000 },
   },
 };

@@ -1,9 +1,9 @@
 /**
- * What the second replication ID is for. A promoted replica has a new ID, and remembers the old one up to the place
- * where it left it. Its sibling asks for the old ID, at a place that the new primary has passed: it gets the bytes that
- * it lacks and the new name of the same history, and no snapshot.
+ * Shows the purpose of the secondary replication ID. A promoted replica gets a new ID, but accepts the old ID up to the
+ * offset of its promotion. The other replica sends PSYNC with the old ID and an offset within that range, so it gets
+ * the missing bytes and the new ID without a full sync.
  *
- * Only while it is not ahead: of two replicas that lag differently the most advanced has to be promoted.
+ * A partial resync works only if the other replica is not ahead, so the most advanced replica must be promoted.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -27,7 +27,7 @@ export const promotionKeepsPartialSync: Scenario = {
   expects: {
     verdicts: everythingHolds,
     unavailableMs: { min: 5000, max: 8000 },
-    // The two first ones.
+    // Only the initial full syncs of the two replicas.
     fullSyncs: { min: 2, max: 2 },
   },
 };

@@ -1,6 +1,4 @@
-/**
- * A replica loses power and comes back: the service does not notice, and the replica is filled again from the primary.
- */
+/** A replica loses power and restarts. Clients are unaffected, and the replica resyncs from the primary. */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, boot, power, threeClients } from '../../authoring/plan.ts';

@@ -1,11 +1,10 @@
 /**
- * A replica that does not read. Its process stands still; the kernels between take seven megabytes, then the primary
- * gathers its output, and drops it for `client-output-buffer-limit`. What happens when it comes back depends on one
- * number more: whether the backlog still holds what it missed. Two scenarios with one plan, apart in
- * `repl-backlog-size` alone.
+ * A paused replica stops reading. Once the kernel buffers hold 7 MB, the primary's output buffer grows until
+ * `client-output-buffer-limit` disconnects the replica. It needs a full sync on its return unless the backlog still
+ * holds what it missed. The two scenarios differ only in `repl-backlog-size`.
  *
- * (The limit is a soft one: a hard one is never taken for less than the backlog's size, so that a replica dropped for
- * it has always missed more than the backlog holds.)
+ * The scenarios use a soft limit. Redis raises a hard limit to at least the backlog size, so a replica that exceeds it
+ * has always missed more than the backlog holds.
  */
 import type { PlanEntry, Scenario, WorkloadSpec } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
@@ -13,7 +12,7 @@ import { at, client, command, pause } from '../../authoring/plan.ts';
 
 const server = 'redis-main:6379';
 
-/** Registers only, so that the data set stays small while the stream is more than a megabyte a second. */
+/** A workload that only overwrites keys, so the dataset stays small while the stream exceeds 1 MB a second. */
 const workload: WorkloadSpec = {
   clients: [client('C1', 'register', { server, operationsPerSecond: 25, valueBytes: 48 * 1024 })],
   probes: [{ name: 'P1', zone: 'zone-a', server }],
@@ -38,7 +37,7 @@ export const slowReplicaDropped: Scenario = {
     verdicts: everythingHolds,
     lost: { max: 0 },
     unavailableMs: { max: 0 },
-    // The two first ones, and one more.
+    // The two initial full syncs, and one for the disconnected replica.
     fullSyncs: { min: 3, max: 3 },
   },
 };

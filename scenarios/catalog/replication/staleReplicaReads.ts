@@ -1,10 +1,9 @@
 /**
- * A replica answers reads however far it is behind. The link to one of two replicas gets two seconds of delay for ten
- * seconds: nothing fails, nothing is reported, and every read there is out of date, by up to those two seconds. Reads
- * of the other replica stay fresh: on a good link the stream is hardly slower than the acknowledgement.
+ * A replica serves reads however far behind it is. The link to one of two replicas gets 2 s of latency for 10 s. No
+ * error occurs, but reads from that replica are up to 2 s stale. Reads from the other replica stay fresh, because on a
+ * healthy link replication is hardly slower than the reply to the writer.
  *
- * The first snapshots are sent without delay here: until it has one, a replica answers that there is nothing, which is
- * stale too.
+ * The initial full syncs start without delay, because reads from a replica that is still empty are stale too.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';

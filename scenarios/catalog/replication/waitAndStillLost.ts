@@ -1,17 +1,16 @@
 /**
- * WAIT counts replicas; it does not choose the one that is promoted. One replica is cut off from the primary and falls
- * behind without anybody noticing; every write is acknowledged by WAIT 1, because the other replica has it. Then the
- * primary and that replica lose power together, and the operator promotes the one that is left.
+ * WAIT counts replicas; it does not choose which is promoted. One replica is partitioned from the primary and falls
+ * behind unnoticed, because the other replica satisfies WAIT 1 for every write. Then the primary and the up-to-date
+ * replica lose power together, and the operator promotes the stale replica.
  *
- * Beside every write stands what WAIT said of it, so the report tells how many of the lost had been "acknowledged by a
- * replica".
+ * WAIT's reply is recorded for every write, so the report shows how many lost writes a replica had acknowledged.
  */
 import type { Scenario, WaitSpec } from '../../../sim/scenario.ts';
 import { everythingHolds } from '../../authoring/expectations.ts';
 import { at, boot, client, follow, heal, partition, point, power, promote } from '../../authoring/plan.ts';
 
 const server = 'redis-main:6379';
-/** Short, so that a primary without replicas delays each write and does not stop them. */
+/** The WAIT timeout is short, so that a primary without replicas delays writes but does not block them. */
 const wait: WaitSpec = { replicas: 1, timeoutMs: 50 };
 
 export const waitAndStillLost: Scenario = {
@@ -42,7 +41,7 @@ export const waitAndStillLost: Scenario = {
   settlingMs: 30_000,
   expects: {
     verdicts: everythingHolds,
-    // Three clients, ten writes a second each, for five seconds: and WAIT had spoken for all of them.
+    // Three clients at ten writes a second for five seconds, all confirmed by WAIT.
     lost: { min: 135, max: 160 },
     waitedLost: { min: 135, max: 160 },
   },

@@ -1,6 +1,6 @@
 /**
- * Clients that know only an HAProxy, which finds the primary by asking each data node for its role. The primary is killed
- * and comes back after the failover, as a primary, because its configuration says so.
+ * Clients connect only through HAProxy, which finds the primary by checking each data node's role. The primary is
+ * killed. If it restarts after the failover, its configuration makes it a primary again.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -39,7 +39,7 @@ export const proxyTwoPrimaries: Scenario = {
   topology,
   workload: {
     ...workload,
-    // These connect while both servers claim the role.
+    // All clients but the first connect while both servers report the primary role.
     clients: workload.clients.map((client, index) => (index === 0 ? client : { ...client, fromMs: 34_000 })),
   },
   plan: [kill(at(20_000), 'n1'), start(at(30_000), 'n1')],

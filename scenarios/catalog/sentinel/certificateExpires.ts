@@ -1,7 +1,4 @@
-/**
- * A deployment with TLS whose certificates end in the middle of the run: connections that are open go on, and no new
- * one opens.
- */
+/** A deployment whose TLS certificates expire during the run: open connections keep working, but new ones fail. */
 import type { Scenario } from '../../../sim/scenario.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { withTls } from '../../../sim/importers/tlsLines.ts';

@@ -1,6 +1,6 @@
 /**
- * Drawn faults and actions on a primary, two replicas and three sentinels in three zones, all of which start again by
- * themselves.
+ * Random faults and actions on a primary, two replicas and three sentinels in three zones, all of which restart
+ * automatically.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { CHAOS } from '../../authoring/chaos.ts';

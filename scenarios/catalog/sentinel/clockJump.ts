@@ -1,14 +1,14 @@
 /**
- * A sentinel that finds its clock to have jumped trusts nothing that it measured: for 30 seconds (TILT) it starts no
- * failover and tells others that the primary is fine. If a majority of the sentinels is in TILT when the primary dies,
- * the failover waits for the end of that time.
+ * A sentinel that detects a clock jump distrusts its timers and enters TILT. For 30 s it starts no failover, and
+ * reports the primary as up to other sentinels. If a majority of the sentinels is in TILT when the primary dies, the
+ * failover is delayed until TILT ends.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
 import { at, clockJump, kill, start } from '../../authoring/plan.ts';
 import { COMPOSE, composeClients } from './deployment.ts';
 
-/** Far more than the two seconds that a sentinel takes for a pause of its own. */
+/** The size of the clock jump, far above the 2 s that trigger TILT. */
 const JUMP_MS = 60_000;
 
 export const clockJumpTilt: Scenario = {
@@ -28,8 +28,7 @@ export const clockJumpTilt: Scenario = {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
     lost: { max: 0 },
-    // Measured: 28.7 to 30.5 s: what is left of the 30 s at the kill is 28. The margin is for two more attempts of a
-    // client.
+    // Measured: 28.7 to 30.5 s, as 28 s of TILT remain at the kill. The margin allows two more client attempts.
     unavailableMs: { min: 28_000, max: 34_000 },
   },
 };

@@ -1,7 +1,7 @@
 /**
- * The elected leader dies before it has done anything. Nobody takes over at once: who voted for it waits for twice
- * `failover-timeout` before it tries by itself. With the 18 s of the Compose file that is more than half a minute
- * without a primary, and with Redis's own 180 s it would be six minutes.
+ * The elected leader dies before it acts. The sentinels that voted for it wait twice `failover-timeout` before they
+ * start another failover. With the Compose file's 18 s, there is no primary for over half a minute; with Redis's
+ * default of 180 s, it would be six minutes.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
@@ -25,7 +25,7 @@ export const crashOfTheLeader: Scenario = {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
     lost: { max: 0 },
-    // Measured: 39.5 to 41.1 s: 3 s until the vote, and twice 18 s from there, plus up to a second that is drawn.
+    // Measured: 39.5 to 41.1 s. That is 3 s until the vote, twice 18 s, and a random delay of up to a second.
     unavailableMs: { min: 38_000, max: 46_000 },
   },
 };

@@ -1,7 +1,6 @@
 /**
- * What the scenarios of Sentinel are deployed on: the project's own Compose file (a primary, two replicas, three
- * sentinels with quorum 2, each on a machine of its own), or a topology built with the same times; and the clients that
- * go with either.
+ * The deployments and clients that the Sentinel scenarios share. A deployment is either the bundled Compose file (a
+ * primary, two replicas and three sentinels with quorum 2, on separate machines) or built with the same timeouts.
  */
 import type { ClientSpec, Locator, ProbeSpec, WorkloadSpec } from '../../../sim/scenario.ts';
 import { SENTINEL_PORT } from '../../../sim/topology/sentinelDirectives.ts';
@@ -9,25 +8,28 @@ import type { Topology } from '../../../sim/topology/topology.ts';
 import { type SentinelClientsOptions, client, sentinelClients } from '../../authoring/plan.ts';
 import { PRIMARY_NAME, type SentinelPlan, sentinelTopology } from '../../authoring/topologies.ts';
 
-/** `redis-main`, `redis-replica-1`, `redis-replica-2`, `redis-sentinel-1` to `-3`; nothing restarts by itself. */
+/**
+ * The Compose file with `redis-main`, `redis-replica-1` and `-2`, and `redis-sentinel-1` to `-3`, none of which
+ * restarts automatically.
+ */
 export const COMPOSE = { file: 'sentinel.compose.yaml' } as const;
 
-/** Those of the Compose file, in milliseconds, for topologies that are built. */
+/** The Sentinel timeouts of the Compose file, which built topologies use too. */
 const TIMES = { downAfterMs: 3000, failoverTimeoutMs: 18_000 } as const;
 
-/** What the images of the Compose file do by default, and what a primary needs that comes back with its data. */
+/** Enables the AOF, as the Compose file's images do by default, so that a primary restarts with its data. */
 export const PERSISTED: readonly (readonly string[])[] = [['appendonly', 'yes']];
 
-/** First snapshots without the five seconds that replicas are waited for: nothing here is about those. */
+/** Starts full syncs without the default 5 s wait for more replicas, which is irrelevant to these scenarios. */
 const PROMPT: readonly (readonly string[])[] = [['repl-diskless-sync-delay', '0']];
 
 export type WatchedPlan = Pick<SentinelPlan, 'replicas' | 'sentinels' | 'quorum' | 'placement'> & Partial<SentinelPlan>;
 
-/** `sentinelTopology` with the times of the Compose file. */
+/** Builds a Sentinel topology with the Compose file's timeouts and no delay before full syncs. */
 export const watched = (plan: WatchedPlan): Topology =>
   sentinelTopology({ ...TIMES, ...plan, directives: [...PROMPT, ...(plan.directives ?? [])] });
 
-/** `host:port` of every sentinel of a topology. */
+/** Returns the `host:port` of every sentinel in a topology. */
 export const sentinelsOf = (topology: Topology): readonly string[] =>
   topology.processes
     .filter((process) => process.kind === 'sentinel')
@@ -35,11 +37,11 @@ export const sentinelsOf = (topology: Topology): readonly string[] =>
 
 const COMPOSE_SENTINELS: readonly string[] = [1, 2, 3].map((ordinal) => `redis-sentinel-${ordinal}:${SENTINEL_PORT}`);
 
-/** Three clients and a probe that ask the sentinels of the Compose file. */
+/** Returns three clients and an availability probe that find the primary through the Compose file's sentinels. */
 export const composeClients = (options: SentinelClientsOptions = {}): WorkloadSpec =>
   sentinelClients(PRIMARY_NAME, COMPOSE_SENTINELS, options);
 
-/** The same for a topology that was built. */
+/** Returns three clients and an availability probe that find the primary through the topology's sentinels. */
 export const clientsOf = (topology: Topology, options: SentinelClientsOptions = {}): WorkloadSpec =>
   sentinelClients(PRIMARY_NAME, sentinelsOf(topology), options);
 
@@ -58,7 +60,10 @@ export const fiveClients = (topology: Topology): WorkloadSpec => {
   return { clients, probes };
 };
 
-/** Clients that keep the address of their start for ever (`C1`, `P1`), beside one that asks again (`C2`, `P2`). */
+/**
+ * Returns a client and probe that look up the primary only once (`C1`, `P1`), and a pair that look it up for each
+ * connection (`C2`, `P2`).
+ */
 export const stubbornAndAsking = (): WorkloadSpec => {
   const service = { name: PRIMARY_NAME, sentinels: COMPOSE_SENTINELS };
   const stubborn: Locator = { sentinelOnce: service };

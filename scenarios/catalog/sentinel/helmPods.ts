@@ -1,19 +1,19 @@
 /**
- * The pods of a Helm chart: a Redis and a sentinel in each, a headless service, names instead of addresses, passwords.
- * A pod is lost with everything in it, and comes back later: it asks the other sentinels whom to follow.
+ * Scenarios on a Helm chart with a Redis and a sentinel in each pod, a headless Service, host names and passwords. A
+ * pod is lost with both containers. When it returns, it asks the other sentinels for the primary.
  *
- * Three pods with quorum 2 survive one. To survive two it takes five pods and quorum 3 (or less): the second scenario
- * loses two at once, the primary's among them.
+ * Three pods with quorum 2 survive the loss of one pod. Surviving two takes five pods and a quorum of at most 3:
+ * `helmFivePods` loses two simultaneously, including the primary's.
  */
 import type { Scenario, WorkloadSpec } from '../../../sim/scenario.ts';
 import { PRIMARY_NAME_DEFAULT } from '../../../sim/importers/images/bitnamiDefaults.ts';
 import { sentinelsHold, serviceHolds } from '../../authoring/expectations.ts';
 import { at, boot, power, sentinelClients } from '../../authoring/plan.ts';
 
-/** That of both files of values. */
+/** The password that both Helm values files set. */
 const PASSWORD = 'xxxx';
 
-/** Both files leave the name of the primary to the chart. */
+/** Returns clients for the chart's pods. Both values files keep the chart's default primary name. */
 export const clientsOfPods = (pods: number): WorkloadSpec =>
   sentinelClients(
     PRIMARY_NAME_DEFAULT,
@@ -34,7 +34,7 @@ export const helmThreePods: Scenario = {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
     lost: { max: 3 },
-    // Measured: 62.5 s, of which 60 s are patience.
+    // Measured: 62.5 s, of which 60 s are `down-after-milliseconds`.
     unavailableMs: { min: 60_000, max: 66_000 },
   },
 };
@@ -73,7 +73,7 @@ export const helmFivePods: Scenario = {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
     lost: { max: 3 },
-    // Measured: 5.5 s; none sooner than 3 s after the last sign of life.
+    // Measured: 5.5 s. A failover cannot start sooner than 3 s after the primary's last reply.
     unavailableMs: { min: 3000, max: 9000 },
   },
 };

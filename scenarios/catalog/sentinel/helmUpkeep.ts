@@ -1,9 +1,9 @@
 /**
- * The pods of the same chart in an ordinary week: they are updated, and their platform looks after them.
+ * Routine events for the Helm chart's pods: a rolling update, and a restart by a liveness probe.
  *
- * Both containers of a pod have a hook. That of Redis pauses writes and orders a failover before the primary's pod
- * ends, so that nothing is lost and nobody has to notice a death. A server that hangs has no such luck: its hook hangs
- * too, until the grace period is over.
+ * Both containers of a pod have a preStop hook. The Redis hook pauses writes and requests a failover before the
+ * primary's pod terminates, so no write is lost and no failure has to be detected. If the server hangs, its hook hangs
+ * too, until the grace period ends.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { everythingHolds, failoverForced } from '../../authoring/expectations.ts';
@@ -17,9 +17,8 @@ export const helmRollingUpdate: Scenario = {
   topology: { file: 'kubernetes.values.yaml' },
   workload: clientsOfPods(3),
   plan: [{ when: at(20_000), do: 'rollingUpdate', target: 'the primary' }],
-  // The pods are replaced after 100 s. But one replica did not hear whom to follow, since the order went to the address
-  // of its last pod: the sentinels
-  // correct that after their failover-timeout, three minutes.
+  // The update takes 100 s, but one replica misses its reconfiguration, which was sent to its old pod's address. The
+  // sentinels correct that after their `failover-timeout` of three minutes.
   durationMs: 270_000,
   settlingMs: 40_000,
   expects: {
@@ -40,7 +39,7 @@ export const helmPrimaryHangs: Scenario = {
   durationMs: 110_000,
   settlingMs: 40_000,
   expects: {
-    // Which of them is first depends on when the probe was due: of 16 seeds 3 have both, and lose ten seconds of
+    // The restart races with the failover, depending on the probe's timing. 3 of 16 seeds have both, and lose 10 s of
     // writes.
     verdicts: { ...everythingHolds, 'sentinels-agree': 'holds', 'one-writable-primary': 'holds' },
     failovers: { min: 0, max: 1 },

@@ -1,8 +1,7 @@
 /**
- * What an asynchronous failover costs those who build on Redis: a lock is held twice, jobs are lost and others run
- * twice, a counter goes back, a register forgets. For a while the replicas fall behind, as they do on a bad day; then
- * the primary loses power, and the sentinels promote what they have. All of it is as Redis promises: nothing here is a
- * bug, and no check of the engine complains.
+ * Shows how a failover with asynchronous replication affects applications: a lock is held twice, jobs are lost or run
+ * twice, a counter decreases, and a register loses a write. The replicas lag for a while, then the primary loses power
+ * and the sentinels promote a stale replica. This is all within Redis's guarantees, so no engine invariant is violated.
  *
  * Source for the lock: "Distributed Locks with Redis", "Why Failover-based Implementations Are Not Enough"; Martin
  * Kleppmann, "How to do distributed locking" (2016).
@@ -20,10 +19,10 @@ const asking = (name: string, kind: WorkloadKind, options: Omit<ClientOptions, k
   client(name, kind, { ...locator, ...options });
 
 const POWER_AT_MS = 20_000;
-/** Longer than a failover takes: what is on its way then comes too late. */
+/** The added replication latency. It is longer than a failover, so writes in transit arrive too late. */
 const BEHIND_MS = 15_000;
 
-/** The replicas hear nothing new from `fromMs` on, and the primary goes at 20 s. */
+/** Returns a plan in which the replicas receive no new writes from `fromMs` on, and the primary loses power at 20 s. */
 const behindAndGone = (fromMs: number): Scenario['plan'] => [
   clog(at(fromMs), 'redis-main', 'redis-replica-1', BEHIND_MS, POWER_AT_MS),
   clog(at(fromMs), 'redis-main', 'redis-replica-2', BEHIND_MS, POWER_AT_MS),
@@ -39,8 +38,8 @@ const judged = (verdicts: Readonly<Record<string, Verdict>>): Scenario['expects'
 });
 
 /**
- * The first hold lasts until about 15 s, the second one would until 30 s; the third begins at the new primary before 27
- * s.
+ * The first client holds the lock until about 15 s and the second until 30 s, but a third acquires it on the new
+ * primary before 27 s.
  */
 const lock = { leaseMs: 20_000, holdMs: 15_000 } as const;
 
@@ -87,7 +86,7 @@ export const counterGoesBack: Scenario = {
   }),
 };
 
-/** One of two clients stays with the primary that is cut off: for both the world is in order. */
+/** One of two clients is partitioned together with the old primary. Each client sees a consistent register. */
 export const registerNotLinearizable: Scenario = {
   ...common,
   name: 'sentinel/register-not-linearizable',

@@ -1,9 +1,9 @@
 /**
- * SENTINEL FAILOVER is an election without voters, not the FAILOVER of the data nodes: nobody pauses writes and nobody
- * waits for the replica to catch up. The old primary is not told that it was replaced until the sentinels have seen it
- * call itself a primary for more than eight seconds; clients that do not listen to the sentinels' news write to it all
- * that time. Those that listen lose less, and still seconds: the leader tells of the switch when all replicas follow,
- * and that takes a full synchronisation here, since they have heard more of the old primary than the promoted one had.
+ * SENTINEL FAILOVER forces a failover without an election. Unlike a data node's FAILOVER, it neither pauses writes nor
+ * waits for the replica to catch up. The sentinels demote the old primary only after it has reported the primary role
+ * for more than 8 s, and clients that do not subscribe to their announcements write to it until then. Subscribed
+ * clients lose less, but still seconds: the leader announces the switch once all replicas are reconfigured. That takes
+ * a full sync here, because they are ahead of the promoted replica.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { failoverForced, sentinelsHold } from '../../authoring/expectations.ts';
@@ -23,12 +23,10 @@ export const manualFailoverUnderLoad: Scenario = {
   expects: {
     verdicts: failoverForced,
     failovers: { min: 1, max: 1 },
-    // Measured: 330 to 337, thirty a second for 11 s: the INFO that shows the wrong role for the first time comes at
-    // once, the
-    // one that shows it for more than 8 s comes 10 s later. A real Redis 7.0 took 11.3 s. The margin is two seconds
-    // either way.
+    // Measured: 330 to 337 writes, 30 a second for 11 s. The first INFO with the wrong role comes immediately, and the
+    // next, which triggers the demotion, 10 s later. Real Redis 7.0 took 11.3 s. The margin is 2 s either way.
     lost: { min: 270, max: 400 },
-    // Somebody takes writes all the time: that is the trouble.
+    // Some server accepts writes throughout, which is why they are lost.
     unavailableMs: { max: 1000 },
     downtimeMs: { min: 8000 },
   },

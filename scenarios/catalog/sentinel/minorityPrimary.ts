@@ -1,20 +1,17 @@
 /**
- * The partition of the well-known experiment of 2013: five machines, each with a Redis and a sentinel, and clients; the
- * primary and one replica on the one side, three replicas on the other. The three elect one of their own; the primary
- * of the minority never learns of it, and its clients go on writing to it until the partition heals. Then it is made a
- * replica, and everything that it accepted in between is gone.
+ * The partition of the 2013 Jepsen test: five machines, each with a Redis and a sentinel. The primary and one replica
+ * are on one side, and three replicas on the other, where one is promoted. The old primary does not learn of this, and
+ * its clients keep writing to it until the partition heals. It is then demoted, and all those writes are lost.
  *
- * `min-replicas-to-write` bounds that, if it is more than there are replicas on the primary's own side. With 1, the
- * value that the documentation shows, the replica beside the primary goes on counting, and nothing is bounded: it takes
- * 2 here.
+ * `min-replicas-to-write` limits the loss only if it exceeds the number of replicas on the old primary's side. The
+ * documentation's example of 1 is satisfied by the replica there, so this deployment needs 2.
  *
- * It has a price: the new primary too wants two replicas, and they are sent to it one at a time (`parallel-syncs 1`).
- * If the replica beyond the partition comes before the second one it holds that place until `failover-timeout`, 18 s.
- * (So it does with a real Redis 7.0, seen with a replica that was stopped.)
+ * `min-replicas-to-write 2` has a cost: the new primary also needs two replicas, which are reconfigured one at a time
+ * (`parallel-syncs 1`). If the unreachable replica is tried before the second reachable one, it blocks that replica
+ * until `failover-timeout` (18 s). Real Redis 7.0 does the same with a stopped replica.
  *
- * Source: Kyle Kingsbury, "Jepsen: Redis" (2013), for the plan. There 56 % of the acknowledged writes were lost; the
- * share is the length of the partition by the number of clients on either side, so it is a figure of the plan and not
- * of Redis.
+ * Source: Kyle Kingsbury, "Jepsen: Redis" (2013), for the plan. That test lost 56% of the acknowledged writes. The
+ * percentage depends on the partition's length and the number of clients on each side, not on Redis.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
@@ -48,10 +45,10 @@ export const minorityPrimary: Scenario = {
   expects: {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
-    // Measured: 1402 to 1453, a third of everything that was acknowledged: two clients, ten a second each, for 60 s of
-    // partition and the 10 to 13 s until the sentinels reach and demote their primary.
+    // Measured: 1402 to 1453, a third of all acknowledged writes. Two clients make ten writes a second each, for the 60
+    // s partition and the 10 to 13 s until the sentinels demote the old primary.
     lost: { min: 1300, max: 1600 },
-    // The clients beside it get no error, although their writes are discarded.
+    // The clients on the old primary's side get no error, although their writes are discarded.
     unavailableMs: { max: 0 },
     downtimeMs: { min: 3000 },
   },
@@ -72,9 +69,9 @@ export const minorityPrimaryMinReplicas: Scenario = {
   expects: {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
-    // Measured: 200 or 201: two clients for max-lag, which is counted in whole seconds and looked at once a second.
+    // Measured: 200 or 201, the writes of two clients during `min-replicas-max-lag`, which is checked in whole seconds.
     lost: { min: 180, max: 240 },
-    // Measured: 6 to 24 s on the side of the majority, see above.
+    // Measured: 6 to 24 s on the majority side, where the new primary must wait for two replicas.
     unavailableMs: { min: 3000, max: 30_000 },
   },
 };

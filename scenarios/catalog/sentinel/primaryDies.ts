@@ -1,11 +1,10 @@
 /**
- * The primary of the Compose file goes, and the sentinels promote a replica without anybody's help: killed, without
- * power on a network that loses segments, and standing still in a command that takes longer than
- * `down-after-milliseconds`. Each time the old primary comes back, calls itself a primary, and is made a replica by the
- * sentinels.
+ * Scenarios in which the primary fails and the sentinels promote a replica automatically. The primary is killed, loses
+ * power during packet loss, is partitioned, or blocks in a command for longer than `down-after-milliseconds`. Each time
+ * it returns as a primary, and the sentinels demote it.
  *
- * How long it takes: 3 s of silence, a tenth to one of a second until the leader begins, an election, the promotion,
- * and the time in which clients ask again.
+ * The outage consists of 3 s until SDOWN, 0.1 to 1 s until a sentinel starts the failover, the election, the promotion,
+ * and the time until clients query the sentinels again.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
@@ -13,8 +12,8 @@ import { at, boot, command, kill, lossy, partition, power, start } from '../../a
 import { COMPOSE, clientsOf, composeClients, watched } from './deployment.ts';
 
 /**
- * No sooner than 3 s after the last sign of life, and none took longer than 6.3 s in 200 runs: the margin above is for
- * a client that needs two more attempts of a second each.
+ * The expected outage of a failover. Detection takes at least 3 s, and the longest of 200 runs took 6.3 s. The upper
+ * margin allows a client two more attempts of a second each.
  */
 const OUTAGE_MS = { min: 3000, max: 9000 } as const;
 
@@ -29,14 +28,14 @@ export const primaryKilled: Scenario = {
   expects: {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
-    // Its kernel still sends what it had acknowledged.
+    // After the kill, the primary's kernel still sends the acknowledged writes to the replicas.
     lost: { max: 0 },
     // Measured: 4.2 to 4.6 s.
     unavailableMs: OUTAGE_MS,
   },
 };
 
-/** A bad day of the network between the primary and its replicas: only so is there a window to measure. */
+/** The packet loss between the primary and its replicas, which makes the replication lag large enough to measure. */
 const LOSS_PERCENT = 30;
 
 export const primaryPowerLoss: Scenario = {
@@ -53,9 +52,9 @@ export const primaryPowerLoss: Scenario = {
   expects: {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
-    // Measured: 0 to 63, half of the runs below 6. Not more than was written while segments were lost.
+    // Measured: 0 to 63 writes, below 6 in half of the runs. The bound is all writes made during the packet loss.
     lost: { max: 150 },
-    // Measured: 4.9 to 6.3 s: clients of a silent machine wait for their second to pass.
+    // Measured: 4.9 to 6.3 s. A machine without power closes no connections, so clients wait for their 1 s timeout.
     unavailableMs: OUTAGE_MS,
   },
 };
@@ -76,19 +75,19 @@ export const primaryPaused: Scenario = {
     'A command that runs longer than down-after triggers a failover: the old primary resumes as a primary and is then demoted.',
   topology: sleepers,
   workload: clientsOf(sleepers),
-  // Between two full seconds: struck at one, some outages would end just before and others just after a probe's second.
+  // Inject between whole seconds. Otherwise outages would end either just before or just after a probe's timeout.
   plan: [command(at(20_400), 'the primary', 'DEBUG', 'SLEEP', String(SLEEP_SECONDS))],
   expects: {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
-    // Whatever waits in the sleeper's kernel is executed after its clients gave up: never acknowledged.
+    // Writes buffered during the sleep are executed after their clients time out, so they are never acknowledged.
     lost: { max: 0 },
     // Measured: 4.9 s.
     unavailableMs: OUTAGE_MS,
   },
 };
 
-/** C1 stays with the primary that is cut off, and does not listen to news. */
+/** C1 is partitioned together with the old primary, and does not subscribe to the sentinels' announcements. */
 export const primaryIsolated: Scenario = {
   ...common,
   name: 'sentinel/primary-isolated',
@@ -107,7 +106,7 @@ export const primaryIsolated: Scenario = {
   expects: {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
-    // Measured: 370 to 374: ten a second, for 25 s of partition and the 12 s until the sentinels reach and demote it.
+    // Measured: 370 to 374 writes, ten a second for the 25 s partition and the 12 s until the old primary is demoted.
     lost: { min: 300, max: 450 },
     unavailableMs: OUTAGE_MS,
   },

@@ -1,7 +1,6 @@
 /**
- * A primary whose disk is full answers PING with MISCONF, which is no valid answer: the sentinels hold it to be down
- * and replace it, though its process lives and its network is fine. The same disk, without sentinels, is
- * `persistence/full-disk-primary`.
+ * A primary with a full disk replies MISCONF to PING. Sentinel treats that reply as invalid, so it replaces the primary
+ * although its process and network are healthy. `persistence/full-disk-primary` has the same fault without sentinels.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
@@ -14,8 +13,7 @@ const topology = watched({
   quorum: 2,
   placement: 'apart',
   restart: 'always',
-  // Redis's own delay: without it a replica that cannot write the snapshot asks for the next one at once, hundreds a
-  // second.
+  // Keep Redis's default delay, or a replica that cannot write the snapshot retries hundreds of times a second.
   directives: [...PERSISTED, ['repl-diskless-sync-delay', '5']],
 });
 

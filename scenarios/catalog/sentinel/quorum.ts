@@ -1,8 +1,8 @@
 /**
- * Who must live for a failover. The quorum says how many must find the primary down; a majority of all sentinels that
- * are known, dead ones included, must elect the leader. Two sentinels of which one dies with the primary can do
- * nothing, whatever the quorum; three machines survive the loss of one; and quorum 2 of 5 with three dead finds the
- * primary down, and no more.
+ * Scenarios on how many sentinels a failover needs. The quorum must agree that the primary is down, and a majority of
+ * all known sentinels, including dead ones, must elect the leader. If one of two sentinels dies with the primary, no
+ * failover is possible with any quorum. Three machines survive the loss of one. Quorum 2 of 5 with three sentinels dead
+ * reaches ODOWN, but elects no leader.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { nobodyElected, sentinelsHold } from '../../authoring/expectations.ts';
@@ -23,10 +23,10 @@ export const twoSentinels: Scenario = {
   expects: {
     verdicts: nobodyElected,
     failovers: { max: 0 },
-    // Measured: 1 to 30. The primary returns with what its append-only file has (everysec), and its replica gives up
-    // the rest.
+    // Measured: 1 to 30 writes. The primary restarts from its AOF (everysec), and the replica discards any later
+    // writes.
     lost: { max: 70 },
-    // From the power loss to the boot, and a second of the clients'.
+    // The outage lasts from the power loss to the boot, plus a second for the clients to reconnect.
     unavailableMs: { min: 30_000, max: 36_000 },
   },
 };
@@ -45,9 +45,9 @@ export const besideEachRedis: Scenario = {
   expects: {
     verdicts: sentinelsHold,
     failovers: { min: 1, max: 1 },
-    // Measured: none. On a flawless network the window is below a millisecond.
+    // Measured: no writes lost. On a healthy network, the replication lag is below a millisecond.
     lost: { max: 3 },
-    // Measured: 5.2 to 6.6 s; none sooner than 3 s after the last sign of life.
+    // Measured: 5.2 to 6.6 s. A failover cannot start sooner than 3 s after the primary's last reply.
     unavailableMs: { min: 3000, max: 9000 },
   },
 };
@@ -72,7 +72,7 @@ export const quorumAgainstMajority: Scenario = {
     verdicts: nobodyElected,
     failovers: { max: 0 },
     lost: { max: 0 },
-    // From the kill to the start of the same primary.
+    // The outage lasts from the kill until the same primary restarts.
     unavailableMs: { min: 30_000, max: 33_000 },
   },
 };

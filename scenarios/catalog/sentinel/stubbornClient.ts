@@ -1,8 +1,7 @@
 /**
- * Two clients, one deployment, one failure. C1 asks the sentinels once, at its start, and keeps the address for ever;
- * C2 asks again before each connect. The primary is killed and started again ten seconds later, when another one
- * serves: C1 finds its server back and writes to it, until the sentinels make that a replica. So its writes are first
- * lost and then refused, for ever.
+ * Compares two clients in one failover. C1 asks the sentinels for the primary only at start-up; C2 asks before each
+ * connection. The primary is killed, and restarts ten seconds later, after the failover. C1 reconnects and writes to it
+ * until the sentinels demote it. Those writes are lost, and all of C1's later writes are rejected.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold } from '../../authoring/expectations.ts';
@@ -19,12 +18,12 @@ export const stubbornClient: Scenario = {
   durationMs: 60_000,
   settlingMs: 40_000,
   expects: {
-    // The probe that does as C1 does never writes again: for it there is no service.
+    // The availability probe that keeps the old address, like C1, can never write again.
     verdicts: { ...sentinelsHold, 'service-restored': 'violated' },
     failovers: { min: 1, max: 1 },
-    // Measured: 103 to 106, all of them C1's: ten a second from the start at 30 s until the old primary is demoted.
+    // Measured: 103 to 106 writes, all from C1: ten a second from the old primary's restart until its demotion.
     lost: { min: 80, max: 140 },
-    // Of the best-placed zone, where they ask: 4.3 to 4.6 s.
+    // Measured: 4.3 to 4.6 s in the least affected zone, whose clients query the sentinels again.
     unavailableMs: { min: 3000, max: 8000 },
     downtimeMs: { min: 60_000 },
   },

@@ -1,7 +1,7 @@
 /**
- * What Sentinel cannot see: a primary that is away for less than `down-after-milliseconds`. Without persistence it
- * comes back empty and empties its replicas before anybody holds it to be down; and one that stands still again and
- * again, never for long enough, is an outage that nobody reacts to.
+ * Failures that Sentinel misses because they are shorter than `down-after-milliseconds`. A primary without persistence
+ * restarts empty and wipes its replicas before it is marked as down. A primary that pauses briefly but repeatedly
+ * causes an outage without a failover.
  */
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import { nothingNoticed } from '../../authoring/expectations.ts';
@@ -22,9 +22,9 @@ export const unpersistedPrimaryReborn: Scenario = {
   expects: {
     verdicts: nothingNoticed,
     failovers: { max: 0 },
-    // Everything of 20 s, three clients, ten a second each: 599 or 600.
+    // All writes of the first 20 s are lost: 599 or 600, from three clients at ten a second each.
     lost: { min: 590, max: 610 },
-    // Too short for a probe to fail.
+    // The restart is too quick for an availability probe to fail.
     unavailableMs: { max: 1000 },
   },
 };
@@ -50,7 +50,7 @@ export const flappingPrimary: Scenario = {
     verdicts: nothingNoticed,
     failovers: { max: 0 },
     lost: { max: 0 },
-    // Eight times 2.5 s, and at each end the time to a new attempt.
+    // Eight pauses of 2.5 s, each followed by the time until the next attempt.
     unavailableMs: { min: 19_500, max: 24_000 },
   },
 };

@@ -1,7 +1,7 @@
 /**
- * Which replica a leader may promote. The one with the lowest `replica-priority`, never one with 0; and none whose link
- * to the primary has been down for longer than ten times `down-after-milliseconds` and the time that the primary is
- * held to be down: rather no primary than one with data of long ago.
+ * Scenarios on replica selection. The leader promotes the replica with the lowest `replica-priority`, but never one
+ * with 0. It also skips a replica whose link has been down for longer than ten times `down-after-milliseconds` plus the
+ * primary's time in SDOWN, preferring downtime to very stale data.
  */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { nobodyChosen, sentinelsHold } from '../../authoring/expectations.ts';
@@ -18,7 +18,7 @@ const ranked = watched({
   directivesOf: { n3: [['replica-priority', '10']], n4: [['replica-priority', '0']] },
 });
 
-/** Then the one of priority 10 dies together with the one of 100, and priority 0 is all that is left. */
+/** After the first failover, the nodes with priority 10 and 100 both die, leaving only the replica with priority 0. */
 export const replicaPriorities: Scenario = {
   name: 'sentinel/replica-priorities',
   teaches:
@@ -51,7 +51,7 @@ const lone = watched({
   placement: 'apart',
   downAfterMs: 1000,
   failoverTimeoutMs: 10_000,
-  // By default a replica takes a silent link to be up for a minute, and would be promoted.
+  // With the default `repl-timeout`, the replica would report a silent link as up for a minute, and be promoted.
   directives: [...PERSISTED, ['repl-timeout', '5']],
 });
 
@@ -68,7 +68,7 @@ export const staleReplicaRefused: Scenario = {
     verdicts: nobodyChosen,
     failovers: { max: 0 },
     lost: { max: 0 },
-    // From the kill to the start, 17 s.
+    // The outage lasts 17 s, from the primary's kill until its restart.
     unavailableMs: { min: 16_500, max: 20_000 },
   },
 };

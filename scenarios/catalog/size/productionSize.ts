@@ -7,7 +7,7 @@ import { clientsOf, watched } from '../sentinel/deployment.ts';
 
 const GIB = 1024 * BYTES_PER_MIB;
 
-/** `node`: what each data node has in addition. */
+/** Builds a deployment with the given dataset size, and its clients. `node` has extra settings for each data node. */
 const sized = (
   gibibytes: number,
   directives: ProcessSpec['directives'],
@@ -37,7 +37,7 @@ export const resyncLoop: Scenario = {
     lost: { max: 0 },
     logs: [
       { text: 'overcoming of output buffer limits', times: { min: 3 } },
-      // Only during the warm-up.
+      // A full sync succeeds only during the warm-up.
       { text: SYNCED, times: { max: 2 } },
     ],
   },

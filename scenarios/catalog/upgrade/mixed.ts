@@ -1,4 +1,4 @@
-/** Servers of several versions in one deployment, as they are for days where an upgrade is done step by step. */
+/** Deployments that mix server versions, as they do for days during a gradual upgrade. */
 import type { Scenario } from '../../../sim/scenario.ts';
 import { slotClients, threeAndThree } from '../cluster/deployment.ts';
 import { sentinelsHold, slotsChangeHands } from '../../authoring/expectations.ts';

@@ -1,6 +1,6 @@
 /**
- * A primary, two replicas and three sentinels go from Redis 7.0 to 8.2, one node after the other. Snapshots decide
- * which order works: a newer server reads those of an older one, and not the other way round.
+ * A primary and two replicas, monitored by three sentinels, are upgraded from Redis 7.0 to 8.2 one at a time. The order
+ * matters because a newer server can read an older server's snapshots, but not the reverse.
  */
 import type { PlanEntry, Scenario } from '../../../sim/scenario.ts';
 import { sentinelsHold, serviceHolds } from '../../authoring/expectations.ts';
@@ -10,11 +10,13 @@ import { topologyOf } from '../../authoring/topologies.ts';
 
 const NEWER = 'redis-8.2';
 
-/** Whoever cannot read a snapshot asks for the next at once; a primary waits so long before it makes one. */
+/**
+ * Redis's default delay before a full sync. It throttles a replica that retries because it cannot read the snapshot.
+ */
 const USUAL_DELAY: readonly string[] = ['repl-diskless-sync-delay', '5'];
 
 const topology = watched({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives: [USUAL_DELAY] });
-/** A failover by hand needs no election. */
+/** The expected verdicts for a manual failover, which needs no election. */
 const nobodyVotes = {
   'one-leader-per-epoch': 'not exercised',
   'failover-needs-quorum-and-majority': 'not exercised',
@@ -36,9 +38,7 @@ export const replicasFirst: Scenario = {
   expects: { verdicts: { ...sentinelsHold, ...nobodyVotes }, failovers: { min: 1, max: 1 } },
 };
 
-/**
- * The only upgraded replica has the greater chance: the sentinels take the one with more data, and that may be either.
- */
+/** Makes the sentinels prefer the upgraded replica n2. Otherwise they would pick whichever replica has more data. */
 const preferred: PlanEntry = command(at(25_000), 'n3', 'CONFIG', 'SET', 'replica-priority', '200');
 
 export const failoverTooEarly: Scenario = {
