@@ -1,6 +1,7 @@
 /**
- * Node's modules as an application finds them in the virtual world. Those without time, chance or promises are Node's
- * own. Those that make promises make them in the application's realm: Node's own would go on only after the run.
+ * The Node.js built-in modules of a simulated application. Modules that use no time, randomness or promises are Node's
+ * own. The others create their promises in the application's realm, because promises of the outer realm would settle
+ * only after the run.
  */
 import assert from 'node:assert';
 import asyncHooks from 'node:async_hooks';
@@ -42,7 +43,7 @@ export interface InsideHttp {
   readonly servers: ReadonlySet<unknown>;
 }
 
-/** Modules that the virtual world lacks, and what that is. */
+/** The built-in modules that the simulation does not support, each with a description for error messages. */
 const ABSENT: Readonly<Record<string, string>> = {
   child_process: 'child processes',
   cluster: 'child processes (run several instances instead)',
@@ -54,7 +55,7 @@ const ABSENT: Readonly<Record<string, string>> = {
 export interface BuiltinParts extends SocketWorld {
   readonly host: AppHost;
   readonly realm: Realm;
-  /** A module of ours that runs inside the application's context. */
+  /** Loads one of the `inside/*.cjs` modules, which run in the application's context. */
   readonly inside: (name: string) => unknown;
   readonly timerFunctions: Readonly<Record<string, unknown>>;
   readonly process: unknown;
@@ -62,14 +63,16 @@ export interface BuiltinParts extends SocketWorld {
   readonly name: string;
   readonly disk: AppDisk;
   readonly say: (text: string) => void;
-  /** `require` as a module at that path has it. */
+  /** Returns the `require` function for the module at `path`. */
   requireFor(path: string): unknown;
 }
 
-/** The class with functions that make the realm's promises. Its own class, so that the other realm's stays as it is. */
+/**
+ * Builds the `events` module, whose `once` and `on` use the application's promises. Node's own class is not modified.
+ */
 const eventsOf = ({ once, on }: Promising): unknown => {
   class AppEmitter extends EventEmitter {}
-  // Old code calls the class as a function on its own object, which a class does not allow.
+  // A plain function, because legacy code uses `EventEmitter.call(this)`, which a class does not allow.
   function Emitter(this: unknown, ...given: readonly unknown[]): unknown {
     return new.target === undefined
       ? EventEmitter.call(this as EventEmitter, ...(given as []))
@@ -79,7 +82,7 @@ const eventsOf = ({ once, on }: Promising): unknown => {
   return Object.assign(Emitter, events, { once, on, EventEmitter: Emitter, default: Emitter });
 };
 
-/** `createServer` works, and requests to others need a stand-in. */
+/** Builds the `http` or `https` module. `createServer` works, but outgoing requests need a mock. */
 const httpOf = ({ inside, refuse }: BuiltinParts, name: string): unknown => {
   const { http: own } = inside('http') as InsideHttp;
   const ask = (call: string) => (): never => refuse(`${name}.${call}`, 'HTTP requests', standInFor(name));
@@ -90,7 +93,7 @@ const httpOf = ({ inside, refuse }: BuiltinParts, name: string): unknown => {
   };
 };
 
-/** A small machine that is the same for everybody. */
+/** Builds the `os` module, which describes the same small machine on every real host. */
 const osOf = (hostname: string): Readonly<Record<string, unknown>> => ({
   EOL: '\n',
   constants: os.constants,
@@ -114,7 +117,7 @@ const osOf = (hostname: string): Readonly<Record<string, unknown>> => ({
   networkInterfaces: () => ({}),
 });
 
-/** What is there from the beginning. */
+/** Returns the built-in modules that are created at process start, by name. */
 const knownOf = (parts: BuiltinParts, promising: Promising): Readonly<Record<string, unknown>> => {
   const { realm, timerFunctions, performance, name: hostname, requireFor } = parts;
   const dns = dnsOf(parts);
@@ -155,7 +158,7 @@ const knownOf = (parts: BuiltinParts, promising: Promising): Readonly<Record<str
   };
 };
 
-/** `require` of a built-in module. Some are made when somebody asks for them. */
+/** Returns the loader of built-in modules. Some modules are created lazily, on first use. */
 export const builtinsOf = (parts: BuiltinParts): ((name: string) => unknown) => {
   const { realm, timerFunctions, inside, refuse } = parts;
   const promising = inside('promises') as Promising;
@@ -181,14 +184,16 @@ export const builtinsOf = (parts: BuiltinParts): ((name: string) => unknown) => 
   return builtin;
 };
 
-/** Libraries load such modules and may never use them: only a use is an error. */
+/**
+ * Returns a stub for an unsupported module. Only calls throw, since libraries often load modules that they never use.
+ */
 const absent = (module: string, refuse: SocketWorld['refuse']): unknown =>
   new Proxy(
     {},
     {
       get: (_, key) => {
         if (key === '__esModule' || key === 'then' || typeof key === 'symbol') return undefined;
-        // It is the main thread, and the primary process.
+        // Flags such as `isMainThread` and `isPrimary` are true: the application is never a worker.
         if (/^is[A-Z]/.test(key)) return key !== 'isWorker';
         return function used() {
           return refuse(`${module}.${key}`, ABSENT[module] ?? `module '${module}'`, standInFor(module));

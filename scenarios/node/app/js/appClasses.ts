@@ -1,7 +1,7 @@
-/** Classes of Node that an application finds among its globals. */
+/** The Node.js classes that are exposed as globals to a simulated application. */
 import { notHere } from './notHere.ts';
 
-/** Binary data come from Node's realm, so the application must know them by Node's classes. */
+/** The outer realm's binary classes. Buffers are created there, so the application needs these for `instanceof`. */
 const BINARY = {
   ArrayBuffer,
   SharedArrayBuffer,
@@ -34,13 +34,10 @@ const WEB = {
   btoa,
 } as const;
 
-/**
- * Their promises and messages are Node's, which would come only after the run: others may be told from them, but none
- * can be made.
- */
+/** Unsupported classes, whose promises and messages would arrive only after the run. Only `instanceof` works. */
 const LATE = { Blob, BroadcastChannel, MessageChannel, ReadableStream, TransformStream, WritableStream } as const;
 
-/** Packages try what there is, so this is told to them alone. */
+/** Returns stubs whose constructors throw. Nothing is logged, because packages probe for these classes. */
 const lateClasses = (): Readonly<Record<string, unknown>> =>
   Object.fromEntries(
     Object.entries(LATE).map(([name, Real]) => [
@@ -56,7 +53,10 @@ const lateClasses = (): Readonly<Record<string, unknown>> =>
 
 export const CLASSES: Readonly<Record<string, unknown>> = { ...BINARY, ...WEB, ...lateClasses() };
 
-/** Reading one of these makes Node load its HTTP client, whose WebAssembly reserves gigabytes of address space. */
+/**
+ * Returns lazy getters for the fetch classes. Reading one makes Node load its HTTP client, whose WebAssembly reserves
+ * gigabytes of address space.
+ */
 export const fetchClasses = (): PropertyDescriptorMap =>
   Object.fromEntries(
     (['FormData', 'Headers', 'Request'] as const).map((name) => {

@@ -1,14 +1,17 @@
-/** `console` of an application: Node's own, on the process's output, with durations and stacks of the virtual world. */
+/**
+ * An application's `console`: Node's `Console` on the simulated process's output, with simulated time for
+ * `console.time` and the application's stack for `console.trace`.
+ */
 import { Console } from 'node:console';
 import { format } from 'node:util';
 import { MS_PER_SECOND } from '../../../../engine/core/units.ts';
 
 export interface ConsoleParts {
-  /** Streams of the process. */
+  /** The simulated process's standard output. */
   readonly stdout: NodeJS.WritableStream;
   readonly stderr: NodeJS.WritableStream;
   nowMs(): number;
-  /** The frames of whoever calls. */
+  /** Returns the caller's stack trace. */
   stack(): string;
 }
 

@@ -1,5 +1,6 @@
 /**
- * `crypto` and `zlib` of an application: chance comes from the world, and what Node leaves to threads is done at once.
+ * An application's `crypto` and `zlib`. Randomness comes from the simulation, and work that Node would send to its
+ * thread pool runs on the next tick.
  */
 import crypto from 'node:crypto';
 import zlib from 'node:zlib';
@@ -13,13 +14,13 @@ interface Parts {
 
 const randomBytes = (host: RuntimeHost, count: number): Buffer => Buffer.from(host.entropy(count), 'latin1');
 
-/** 53 random bits, as `Math.random` gives them. */
+/** Returns a number in [0, 1) made of 53 simulated random bits, as a replacement for `Math.random`. */
 export const randomFraction = (host: RuntimeHost): number => {
   const bytes = randomBytes(host, 7);
   return ((bytes[0] ?? 0) & 0x1f) / 2 ** 5 + bytes.readUIntBE(1, 6) / 2 ** 53;
 };
 
-/** What needs chance comes from the world's; hashes and ciphers are Node's. */
+/** Builds the `crypto` module. Random values come from the simulation; hashes and ciphers are Node's own. */
 export const cryptoOf = ({ host, realm }: Parts): Readonly<Record<string, unknown>> => {
   const fill = (target: ArrayBufferView): ArrayBufferView => {
     new Uint8Array(target.buffer, target.byteOffset, target.byteLength).set(randomBytes(host, target.byteLength));
@@ -56,7 +57,9 @@ export const cryptoOf = ({ host, realm }: Parts): Readonly<Record<string, unknow
   };
 };
 
-/** Compression in one go; its streams are Node's, which stand still during a run. */
+/**
+ * Builds the `zlib` module with its one-shot functions only, since Node's zlib streams make no progress during a run.
+ */
 export const zlibOf = (realm: RuntimeRealm): Readonly<Record<string, unknown>> => {
   const calls = Object.entries(zlib).filter(([name, call]) => name.endsWith('Sync') && typeof call === 'function') as [
     string,

@@ -1,6 +1,6 @@
 /**
- * `require` and `import` of an application: its files and packages from the disk, and built-in modules as the simulation
- * has them. CommonJS and ES modules can load each other, as in Node.
+ * Implements `require` and `import` for an application. Its files and packages come from the disk, and built-in modules
+ * from the simulation. CommonJS and ES modules can load each other, as in Node.
  */
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
@@ -33,23 +33,26 @@ type Wrapped = (
 ) => void;
 
 /**
- * The path of a module of ours that runs inside the application's context; `bin/lib.config.ts` puts them in the same
- * place.
+ * Returns the path of a Faultline module that runs in the application's context. `bin/lib.config.ts` keeps these
+ * modules at the same relative path in the build.
  */
 export const insidePath = (name: string): string =>
   join(dirname(fileURLToPath(import.meta.url)), 'inside', `${name}.cjs`);
 
-/** What `inside/transports.cjs` exports: modules for pino's packages, by the package that asks and the name. */
+/**
+ * The export of `inside/transports.cjs`, which creates thread-free replacements for pino's dependencies, by module
+ * name.
+ */
 type Transports = (load: (name: string) => unknown) => Readonly<Record<string, unknown>>;
 
-/** The modules through which pino's packages use threads, by the package that asks for them. */
+/** Maps each module through which pino uses threads to the packages that get a replacement for it. */
 const OF_THREADS: ReadonlyMap<string, readonly string[]> = new Map([
   ['thread-stream', ['pino']],
   ['real-require', ['pino']],
   ['worker_threads', ['pino-abstract-transport']],
 ]);
 
-/** A native add-on, or a package that holds one for a platform. */
+/** Matches the name of a native add-on, or of a platform-specific package that contains one. */
 const ADD_ON = /\.node$|-linux-x64/;
 
 export class AppModules {
@@ -62,9 +65,9 @@ export class AppModules {
   private transports: ReturnType<Transports> | null = null;
   /** The last native add-on that a module has asked for. */
   private addOn: { readonly path: string; readonly asker: Asker } | null = null;
-  /** What the user has put in the place of built-in modules and packages. */
+  /** The user's mocks of built-in modules and packages, by module name. */
   standIns: ReadonlyMap<string, unknown> = new Map();
-  /** Gets what each CommonJS module exports, as soon as it is loaded. */
+  /** Called with the exports of each CommonJS module as soon as it has loaded. */
   loaded: (path: string, exports: unknown) => void = () => {};
 
   constructor(realm: Realm, compiled: CompiledModules, problems: LoadProblems, builtin: (name: string) => unknown) {
@@ -74,7 +77,7 @@ export class AppModules {
     this.builtin = builtin;
   }
 
-  /** Of a CommonJS module that was loaded before. */
+  /** Returns the exports of a CommonJS module, or `undefined` if it has not been loaded. */
   exportsOf(path: string): unknown {
     return this.modules.get(path)?.exports;
   }
@@ -120,7 +123,7 @@ export class AppModules {
     return module.exports();
   }
 
-  /** `require` as the module at that path has it. */
+  /** Returns the `require` function for the module at `path`. */
   requireFor(path: string): (name: string) => unknown {
     const asker = { path };
     const resolve = (name: string): string => (isBuiltin(name) ? name : this.resolve(name, asker, 'require'));
@@ -132,7 +135,7 @@ export class AppModules {
     return Object.assign(require, { resolve, cache: {}, main: undefined });
   }
 
-  /** Returns the loader of a module that is not a file: a mock, a built-in module or a replacement of ours. */
+  /** Returns the loader for a mock, a built-in module or a Faultline replacement, or null if `name` must be a file. */
   private provided(name: string, path: string): (() => unknown) | null {
     const plain = plainName(name);
     if (this.standIns.has(plain)) return () => this.standIns.get(plain);
@@ -168,7 +171,7 @@ export class AppModules {
       wrapped.call(exports, exports, this.requireFor(path), module, path, dirname(path), this.importFor(path));
     } catch (error) {
       this.modules.delete(path);
-      // Loaders of add-ons try several files, and then throw an error of their own.
+      // Add-on loaders try several files and then throw their own error, so report the unsupported add-on instead.
       const { addOn } = this;
       throw addOn?.asker.path === path && packageOf(path) !== null
         ? this.problems.native(addOn.path, addOn.asker, error)
@@ -218,11 +221,11 @@ export class AppModules {
       : new ForeignModule(provided);
   }
 
-  /** `import(…)` as the module at that path has it. */
+  /** Returns the dynamic `import()` function for the module at `path`. */
   private importFor(path: string): (name: unknown) => Promise<unknown> {
     return (name) => {
       const Own = this.realm.global['Promise'] as PromiseConstructor;
-      // The module is found while the caller is on the stack, which an error then names.
+      // Resolve the module synchronously, so that the stack of any error includes the caller.
       return new Own<Importable>((resolve) => resolve(this.find(String(name), { path }))).then(
         (module) => module.evaluate()?.then(() => module.namespace()) ?? module.namespace(),
       );

@@ -1,4 +1,4 @@
-/** `net`, `tls` and `dns` of an application, on the virtual network. */
+/** An application's `net`, `tls` and `dns` modules, on the simulated network. */
 import { isIP, isIPv4, isIPv6 } from 'node:net';
 import type { Bytes } from '../../../../engine/index.ts';
 import { utf8 } from '../../../../engine/index.ts';
@@ -42,7 +42,7 @@ export const netOf = (world: SocketWorld): Net => {
   };
 };
 
-/** Nobody listens on the virtual network: a connection by TLS is a plain one that says that it is secure. */
+/** Implements `tls.connect` as a plain connection that reports itself as secure. Simulated traffic is not encrypted. */
 const secured =
   (connect: (...given: readonly unknown[]) => AppSocket) =>
   (...given: readonly unknown[]): AppSocket => {
@@ -59,7 +59,10 @@ const secured =
     });
   };
 
-/** Clients ask for these records to find hosted services, as for `mongodb+srv:`. They would catch a mere error. */
+/**
+ * Builds the `dns.resolve*` functions, which clients use to find hosted services such as `mongodb+srv:`. They abort the
+ * run, because a client would catch an ordinary error.
+ */
 export const recordsOf = ({ realm, abort }: SocketWorld): Readonly<Record<string, unknown>> =>
   Object.fromEntries(
     ['resolve', 'resolveSrv', 'resolveTxt'].map((call) => [

@@ -1,6 +1,6 @@
 /**
- * One start of an application's process: its globals, its `process`, its output. An error that nobody catches ends it,
- * as Node does it.
+ * One incarnation of an application's process: its globals, its `process` object and its output. An uncaught error
+ * terminates it, as in Node.
  */
 import { EventEmitter } from 'node:events';
 import { constants } from 'node:os';
@@ -38,28 +38,28 @@ export interface AppLife {
   readonly sources: Sources;
   readonly disk: AppDisk;
   readonly watchdog: Watchdog;
-  /** `null` before a run, when there is no deployment. */
+  /** The router of the application's connections, or `null` before a run, when there is no deployment. */
   readonly destinations: Destinations | null;
 }
 
-/** `inside/globals.cjs`. */
+/** The function that `inside/globals.cjs` exports. */
 type InsideGlobals = (
   now: () => number,
   random: () => number,
   shown: (path: string, line: number, column: number) => string | null,
 ) => void;
-/** `inside/calls.cjs`. */
+/** The function that `inside/calls.cjs` exports. */
 type InsideCalls = (
   asked: AppHost['call'],
   subscribes: (channel: string, isWanted: boolean) => void,
 ) => (path: string, exports: unknown) => void;
 
-/** The status of a process that a signal has ended is this and the signal's number. */
+/** The base exit status of a process terminated by a signal. The signal's number is added to it. */
 const SIGNALLED = 128;
 
 const IN_PACKAGE = /[\\/]node_modules[\\/]/;
 
-/** What `process.exit` throws, so that nothing behind it runs. */
+/** Thrown by `process.exit`, so that the code after the call does not run. */
 class Exited extends Error {}
 
 export class AppProcess {
@@ -68,10 +68,10 @@ export class AppProcess {
   private readonly realm: Realm;
   private readonly problems: LoadProblems;
   private readonly process: EventEmitter = new EventEmitter();
-  /** What the application was told that the virtual world lacks; each is said once at most. */
+  /** The errors about unsupported features thrown so far, so that each is logged at most once. */
   private readonly refused: Set<string> = new Set();
   private isOver = false;
-  /** Something may still happen: it has timers, connections or servers. */
+  /** Returns whether timers, connections or servers still keep the process alive. */
   private isWaiting: () => boolean = () => true;
 
   constructor(host: AppHost, life: AppLife) {
@@ -104,8 +104,8 @@ export class AppProcess {
   }
 
   /**
-   * Only loads the stand-ins: what they are for must be known before the application is bundled. Returns `null` if their
-   * module waits for a timer or a connection.
+   * Loads only the mocks, since the bundler must know which modules they replace. Returns `null` if the mocks module
+   * waits for a timer or a connection.
    */
   readStandIns(): StandIns | null {
     const modules = this.globals();
@@ -118,7 +118,9 @@ export class AppProcess {
     return found;
   }
 
-  /** Puts them in their places. Their module itself still finds what was there before. */
+  /**
+   * Loads the mocks module, installs its mocks and calls `done`. The mocks module itself loads against the originals.
+   */
   private standIns(modules: AppModules, done: (standIns: StandIns) => void): void {
     const { standIns: module } = this.life.spec;
     if (module === undefined) {
@@ -133,7 +135,7 @@ export class AppProcess {
     });
   }
 
-  /** Makes all that an application finds. Returns what loads its modules. */
+  /** Installs the application's globals and built-in modules, and returns its module loader. */
   private globals(): AppModules {
     const {
       host,
@@ -193,8 +195,8 @@ export class AppProcess {
   }
 
   /**
-   * A library may look what there is, and go on without it. What the program's own files ask for is told at once, in
-   * case they go on too.
+   * Throws an error about an unsupported feature. If the caller is the application's own code, the error is also
+   * logged, in case it is caught. Libraries may probe for features silently.
    */
   private refuse(error: ScenarioError): never {
     const frames = this.frames();
@@ -205,18 +207,18 @@ export class AppProcess {
     throw error;
   }
 
-  /** Of whoever calls, as lines of a stack. */
+  /** Returns the caller's stack frames, one per line. */
   private frames(): readonly string[] {
     const Own = this.realm.global['Error'] as ErrorConstructor;
     return String(new Own().stack).split('\n').slice(1);
   }
 
-  /** The same with those of packages in between, and without those that have no file. */
+  /** Returns a deeper stack than `frames`, to reach past library code, and drops the frames that have no file. */
   private placedFrames(): readonly string[] {
     return this.realm.withLongStacks(() => this.frames()).filter((frame) => /[\\/].*:\d+:\d+\)?$/.test(frame));
   }
 
-  /** As the author has it; null: it is none of his. */
+  /** Maps a stack position to `file:line:column` in the original source. Returns null for Faultline's own code. */
   private shownPlace(path: string, line: number, column: number): string | null {
     if (isOurs(path)) return null;
     const place = this.life.sources.original({ path, line, column });
@@ -288,8 +290,8 @@ export class AppProcess {
   }
 
   /**
-   * As Node does it: whoever does not listen for a signal ends at once. Whoever does ends by itself when nothing is
-   * left to wait for.
+   * Delivers a signal as Node does. Without a listener, the process is terminated immediately. With one, it exits once
+   * nothing keeps it alive.
    */
   private signal(name: string): void {
     const { realm, process, host } = this;
@@ -326,7 +328,7 @@ export class AppProcess {
 
   private uncaught(error: unknown, origin: Origin, promise?: unknown): void {
     if (error instanceof Exited || this.isOver) return;
-    // What the virtual world lacks is told to whoever started the run.
+    // An error about an unsupported feature ends the whole run, and is reported to the user.
     if (error instanceof ScenarioError) throw error;
     const explanation = this.problems.explanationOf(error);
     if (explanation !== null) throw explanation;
@@ -334,7 +336,7 @@ export class AppProcess {
       (name) => this.process.listenerCount(name) > 0,
     );
     if (listened !== undefined) {
-      // A handler may hide it, but a failed assertion fails the run.
+      // Log an assertion error even if a handler catches it, because a failed assertion must fail the run.
       if (String((error as Error | null)?.name).endsWith('AssertionError')) this.say(`[handled ${String(error)}]`);
       this.realm.enter(
         () => void this.process.emit(listened, error, listened === 'unhandledRejection' ? promise : origin),

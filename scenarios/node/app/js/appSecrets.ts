@@ -12,7 +12,7 @@ import type { AppSpec } from '../appSpec.ts';
 
 type Variables = Readonly<Record<string, string>>;
 
-/** A shorter value is part of a password only by chance. */
+/** The minimum length at which a value counts as part of a password. Shorter matches are likely coincidences. */
 const PART_LENGTH_MIN = 6;
 
 /**
@@ -43,7 +43,7 @@ export const withSecretNames = (apps: readonly AppSpec[], topologies: readonly T
 export const isSecretOf = ({ env, secretNames = [] }: AppSpec, name: string): boolean =>
   secretNames.includes(name) || holdsSecret(name, env[name] ?? '', []);
 
-/** The secrets in its variables, besides the passwords of the deployment. */
+/** Returns the secrets in an application's environment variables, apart from the deployment's passwords. */
 export const secretsOf = ({ env, service }: Pick<AppSpec, 'env' | 'service'>): readonly string[] =>
   Object.entries(env).flatMap(([name, value]) => [
     ...secretsInVariable(name, value),
@@ -51,14 +51,14 @@ export const secretsOf = ({ env, service }: Pick<AppSpec, 'env' | 'service'>): r
   ]);
 
 /**
- * Stands for a password whose placeholder is not the same in all scenarios. A run of a saved scenario accepts it: see
- * `ClientSecrets`.
+ * The placeholder for a password whose own placeholder differs between scenarios. Runs of saved scenarios accept it:
+ * see `ClientSecrets`.
  */
 const ANY_PASSWORD = 'redacted';
 
 /**
- * The variables with placeholders for their secrets. With these the application logs in to the saved scenarios as it
- * did with the real ones.
+ * Returns the application's environment with placeholders for secrets. The saved scenarios accept these placeholders in
+ * place of the real passwords.
  */
 export const redactedEnv = (app: AppSpec, scenarios: readonly ResolvedScenario[]): Variables => {
   const tables = scenarios.map((scenario) => Placeholders.of(scenario.topology, scenario));
@@ -74,8 +74,8 @@ export const redactedEnv = (app: AppSpec, scenarios: readonly ResolvedScenario[]
   );
   return Object.fromEntries(
     Object.entries(app.env).map(([name, value]) => {
-      // A value such as `redis` or `1` in a variable like REDIS_HOST equals the password by chance, and the application
-      // needs it.
+      // Keep a value such as `redis` in REDIS_HOST, which matches the password by coincidence. The application needs
+      // it.
       const isChance =
         !isSecretName(name) && passwords.includes(value) && new Redactor([value], names).text(value) === value;
       if (isChance || !isSecretOf(marked, name)) return [name, value];

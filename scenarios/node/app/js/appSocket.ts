@@ -1,7 +1,7 @@
 /**
- * `net.Socket` of an application, on the virtual network. Client libraries use it as an emitter of events with `write`,
- * `end` and `destroy`, so that is all it is. Whoever pipes or iterates it gets that from the application's streams,
- * which know how to treat such an old stream.
+ * An application's `net.Socket`, on the simulated network. It is only an event emitter with `write`, `end` and
+ * `destroy`, which is what client libraries use. For piping and iteration, the application's `stream` module treats it
+ * as a legacy stream.
  */
 import { EventEmitter } from 'node:events';
 import type stream from 'node:stream';
@@ -24,21 +24,18 @@ const CODES: Readonly<Record<NetError, string>> = {
   badAddress: 'EADDRNOTAVAIL',
 };
 
-/** What sockets have in common: the process that they belong to. */
+/** The services of a simulated process that all its sockets share. */
 export interface SocketWorld {
   readonly host: RuntimeHost;
   readonly realm: RuntimeRealm;
   readonly timers: AppTimers;
-  /** `null` before a run, when there is no deployment. */
+  /** The router of the application's connections, or `null` before a run, when there is no deployment. */
   readonly destinations: Destinations | null;
-  /** Ends the run with this line and the current stack. */
+  /** Aborts the run with this message and the current stack. */
   readonly abort: (problem: Said) => void;
-  /** `node:stream`, as the process has it. */
+  /** Returns the simulated process's `node:stream` module. */
   readonly streams: () => typeof stream;
-  /**
-   * Throws the line that says what the virtual world lacks, and tells it at once, since the application may catch it
-   * and go on.
-   */
+  /** Throws an error about an unsupported feature, and also logs it, since the application may catch the error. */
   readonly refuse: (call: string, what: string, wayOut: string) => never;
 }
 
@@ -53,7 +50,7 @@ interface ConnectOptions {
 
 type Listener = (...values: readonly unknown[]) => void;
 
-/** The options that the arguments of `net.connect` stand for. */
+/** Normalises the arguments of `net.connect` to an options object. */
 export const connectOptionsOf = ([first, second]: readonly unknown[]): ConnectOptions =>
   typeof first === 'object' && first !== null
     ? first
@@ -73,7 +70,7 @@ export class AppSocket extends EventEmitter {
   private readonly world: SocketWorld;
   private connection: Connection | null = null;
   private attempt: { cancel(): void } | null = null;
-  /** Written before there was a connection. */
+  /** The data written before the connection was established. */
   private waiting: Bytes[] = [];
   private isFull = false;
   private hasEnded = false;
@@ -206,7 +203,7 @@ export class AppSocket extends EventEmitter {
     return this;
   }
 
-  /** Without a delay, Linux would wait for two hours, which is not simulated. */
+  /** Sets TCP keepalive. Linux's default delay of two hours, which applies if none is given, is not simulated. */
   setKeepAlive(isEnabled: boolean = false, delayMs: number = 0): this {
     if (this.connection === null) return this.once('connect', () => this.setKeepAlive(isEnabled, delayMs));
     const idleMs = isEnabled ? Math.floor(delayMs / MS_PER_SECOND) * MS_PER_SECOND || this.keepAliveMs : 0;
@@ -307,7 +304,7 @@ export class AppSocket extends EventEmitter {
     this.emit('drain');
   }
 
-  /** The peer closed it, or it broke. */
+  /** Called when the peer closes the connection or a network error breaks it. */
   private ended(problem: NetError | null): void {
     this.connection = null;
     if (problem !== null) {
@@ -319,9 +316,7 @@ export class AppSocket extends EventEmitter {
     this.close();
   }
 
-  /**
-   * Everything is written. As in Node it is closed when the peer has closed it too: one that is silent keeps it open.
-   */
+  /** Half-closes the socket after the last write. As in Node, it stays open until the peer closes its side too. */
   private finish(): void {
     this.connection?.shutdown?.();
     this.world.realm.tick(() => {
@@ -357,7 +352,7 @@ export class AppSocket extends EventEmitter {
     this.idle = this.idleMs > 0 ? this.world.timers.set(this.idleMs, () => this.emit('timeout')).unref() : null;
   }
 
-  /** As Node words it, and of the application's own class, so that `instanceof Error` holds there. */
+  /** Creates a Node-style socket error with the application's `Error` class, so that `instanceof Error` works there. */
   private error(code: string, syscall: string, place: string): Error {
     const Own = this.world.realm.global['Error'] as ErrorConstructor;
     return Object.assign(new Own([syscall, code, place].filter((word) => word !== '').join(' ')), {

@@ -1,11 +1,11 @@
-/** Timers of an application, on the process's clock: what `setTimeout` and its relatives are there. */
+/** An application's `setTimeout`, `setInterval` and `setImmediate`, on the simulated process's clock. */
 import type { Timer } from '../../../../engine/index.ts';
 import { ms } from '../../../../engine/index.ts';
 import { Handle } from './handle.ts';
 import type { RuntimeHost, RuntimeRealm } from './runtime.ts';
 import { MICROS_PER_SECOND, NANOS_PER_MICRO } from '../../../../engine/core/units.ts';
 
-/** Node's own limits: what is out of them becomes 1. */
+/** Node's maximum timer delay. As in Node, a delay that is out of range becomes 1 ms. */
 const DELAY_MS_MAX = 2_147_483_647;
 
 /** The result of `process.hrtime(since)` at this time of the monotonic clock. */
@@ -57,7 +57,7 @@ export class AppTimer {
     return this;
   }
 
-  /** So that an object may be kept as a number, as browsers' code does. */
+  /** Converts the timer to a numeric ID, for code that stores timers as numbers as in a browser. */
   [Symbol.toPrimitive](): number {
     return this.timers.idOf(this);
   }

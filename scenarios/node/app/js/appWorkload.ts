@@ -1,4 +1,4 @@
-/** An application as workloads of a run: one for each instance, on a machine of its own. */
+/** Turns an application into workloads of a run: one for each instance, each on its own machine. */
 import type { WorkloadFactory } from '../../../../sim/run/own.ts';
 import { Destinations } from '../destinations.ts';
 import { Watchdog } from '../watchdog/watchdog.ts';
@@ -10,7 +10,7 @@ import { type AppSpec, instanceNames } from '../appSpec.ts';
 import { serviceEnv } from '../serviceEnv.ts';
 import { Sources, modulesOf } from './sources.ts';
 
-/** `compiled`: what was compiled for the same files with other settings. */
+/** Returns a workload for each instance. Pass `compiled` to reuse modules compiled for the same files. */
 export const appWorkloads = (
   spec: AppSpec,
   compiled: CompiledModules = new CompiledModules(spec.stopsAtFirstLine === true ? spec.file : null),

@@ -1,7 +1,4 @@
-/**
- * What Node calls a handle: a timer or a connection that keeps its process running while it is active, unless it was
- * told not to (`unref`).
- */
+/** A Node-style handle: a timer or connection that keeps its process alive while active, unless `unref` was called. */
 import type { RuntimeRealm } from './runtime.ts';
 
 export class Handle {

@@ -1,10 +1,10 @@
-/** A world in which nothing ever happens. What a module of the user's exports is read there, before any run. */
+/** An inert host whose timers and connections never fire. It is used to read a user module's exports before a run. */
 import { type Timer, micros, unixMs } from '../../../../engine/index.ts';
 import type { AppHost } from '../../../../sim/app/appHost.ts';
 
 const nothing = (): void => {};
 
-/** `log` gets what is printed. */
+/** Creates an inert host that passes printed lines to `log`. */
 export const idleHost = (log: (line: string) => void): AppHost => ({
   pid: 1,
   wallMs: () => unixMs(0),

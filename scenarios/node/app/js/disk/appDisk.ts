@@ -1,14 +1,13 @@
 /**
- * The disk of one instance of an application: what it has written, in memory, over the real disk. It lasts for one run,
- * across restarts.
+ * The disk of one application instance: an in-memory overlay on the real disk. It lasts for one run, across restarts.
  *
- * Always holds: the real disk is only read.
+ * Invariant: the real disk is only read.
  */
 import fs from 'node:fs';
 import { constants } from 'node:os';
 import { basename, dirname, join, sep } from 'node:path';
 
-/** The size of all files that an instance has written. */
+/** The maximum total size of the files that an instance can write. */
 const DISK_BYTES_MAX = 256 * 2 ** 20;
 
 const REASONS = {
@@ -21,7 +20,7 @@ const REASONS = {
   ENOTEMPTY: 'directory not empty',
 } as const;
 
-/** An error as Node words it. */
+/** Creates a file system error with Node's message and fields. */
 export const fileError = (code: keyof typeof REASONS, syscall: string, path?: string): Error =>
   Object.assign(new Error(`${code}: ${REASONS[code]}, ${syscall}${path === undefined ? '' : ` '${path}'`}`), {
     code,
@@ -35,21 +34,23 @@ export interface Entry {
   readonly kind: 'file' | 'directory';
   readonly createdMs: number;
   changedMs: number;
-  /** It may be longer than `size`; the rest is zeros. */
+  /** The file's contents. The buffer may be longer than `size`; the rest is zeros. */
   bytes: Buffer;
   size: number;
 }
 
-/** All paths are absolute. */
+/** An in-memory overlay file system. All methods take absolute paths. */
 export class AppDisk {
-  /** `null`: it was removed. */
+  /** The created or changed entries by path. `null` marks a real file or directory as removed. */
   private readonly entries: Map<string, Entry | null> = new Map();
   private usedBytes = 0;
 
-  /** Returns `null` if nothing is at the path, and `undefined` if the real disk decides. */
+  /**
+   * Looks up a path in the overlay. Returns `null` if it does not exist, or `undefined` to fall back to the real disk.
+   */
   entry(path: string): Entry | null | undefined {
     if (this.entries.size === 0 || this.entries.has(path)) return this.entries.get(path);
-    // Whatever was created or removed hides what the real disk has below it.
+    // A directory that was created or removed in the overlay hides everything below it on the real disk.
     return dirname(path) === path || this.entry(dirname(path)) === undefined ? undefined : null;
   }
 
@@ -69,7 +70,7 @@ export class AppDisk {
     return entry;
   }
 
-  /** The file at that path, to be changed. A real one is copied first. */
+  /** Returns the writable entry of a file, first copying it from the real disk if necessary. */
   changeable(path: string, nowMs: number): Entry {
     const known = this.entry(path);
     if (known !== undefined && known !== null) return known;
@@ -103,7 +104,7 @@ export class AppDisk {
     if (this.entry(path) === undefined && fs.existsSync(path)) this.entries.set(path, null);
   }
 
-  /** Open files stay open. */
+  /** Renames a file or directory. Open file descriptors stay valid. */
   rename(from: string, to: string, nowMs: number): void {
     const kind = this.kindOf(from);
     if (kind === null) throw fileError('ENOENT', 'rename', from);

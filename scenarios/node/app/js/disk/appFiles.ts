@@ -20,9 +20,11 @@ interface Streams {
   readonly Writable: unknown;
 }
 
-/** The functions whose callback also gets the buffer, and the name of the count in what their promise resolves to. */
+/**
+ * The functions whose callback also gets the buffer, mapped to the name of the byte count in their promise's result.
+ */
 const COUNTS: Readonly<Record<string, string>> = { read: 'bytesRead', write: 'bytesWritten', writev: 'bytesWritten' };
-/** The methods of a `FileHandle`. `stat` is `fstat`, and so on. */
+/** The `fs` functions that become `FileHandle` methods, without a leading `f`: `fstat` becomes `stat`. */
 const OF_HANDLES: readonly string[] = [
   ...['appendFile', 'close', 'read', 'readFile', 'write', 'writeFile', 'writev'],
   ...['fchmod', 'fchown', 'fdatasync', 'fstat', 'fsync', 'ftruncate', 'futimes'],
@@ -96,7 +98,7 @@ const promisesOf = ({ realm }: FileParts, callbacks: Functions, WriteStream: Con
   };
 };
 
-/** Packages look what there is, so only a call is an error. */
+/** Wraps a module so that unsupported functions throw only when called, since packages probe for them. */
 const refusing = (module: string, known: Functions, refuse: BuiltinParts['refuse']): Functions =>
   new Proxy(known, {
     get: (_, name) =>

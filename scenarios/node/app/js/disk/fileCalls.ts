@@ -28,14 +28,14 @@ interface OpenFile {
   position: number;
 }
 
-/** The functions, by their names without `Sync`. */
+/** The supported `fs` functions, named without the `Sync` suffix. */
 export const FILE_CALLS = [
   ...['access', 'exists', 'lstat', 'readdir', 'readFile', 'readlink', 'realpath', 'stat'],
   ...['appendFile', 'copyFile', 'mkdir', 'mkdtemp', 'rename', 'rm', 'rmdir', 'truncate', 'unlink', 'writeFile'],
   ...['close', 'fstat', 'ftruncate', 'open', 'read', 'write', 'writev'],
 ] as readonly string[];
 
-/** The functions that have no effect. */
+/** The `fs` functions that are accepted but do nothing. */
 export const IGNORED_CALLS: readonly string[] = [
   ...['chmod', 'chown', 'utimes'],
   ...['fchmod', 'fchown', 'fdatasync', 'fsync', 'futimes'],
@@ -296,7 +296,9 @@ export class FileCalls {
       : file;
   }
 
-  /** Returns what the application has put at the path, or `null` if the real disk decides. */
+  /**
+   * Returns the overlay's entry for a path, or `null` to fall back to the real disk. Throws ENOENT if it was removed.
+   */
   private own(path: Path, syscall: string): Entry | null {
     const entry = this.disk.entry(pathOf(path));
     if (entry === null) throw fileError('ENOENT', syscall, String(path));
@@ -304,7 +306,7 @@ export class FileCalls {
   }
 }
 
-/** Reads the arguments after the data of `read` and `write`, in all of Node's forms. */
+/** Parses the offset, length and position arguments of `read` and `write`, in all the forms that Node accepts. */
 const partOf = (data: Data, range: readonly unknown[]): { readonly part: Buffer; readonly position: number | null } => {
   const [first, second, third] = range;
   const positionOf = (value: unknown): number | null => (typeof value === 'number' && value >= 0 ? value : null);

@@ -1,8 +1,8 @@
 // @ts-check
 /**
- * Sees what an application asks of its client library, what it gets, and what the library sends again: the promise that
- * its code waits for may come to another end than the command on its connection. Libraries are recognised by their
- * classes, so forks and renamed packages are too. This file is loaded inside the application's context.
+ * Instruments Redis client libraries to record an application's calls, their results, and the library's retries. The
+ * promise that the application awaits can end differently from the command on the wire. Libraries are recognised by
+ * their classes, so forks and renamed packages work too. This file is loaded inside the application's context.
  */
 'use strict';
 
@@ -17,10 +17,13 @@ const has = (prototype, ...names) =>
 
 const WATCHED = new WeakSet();
 
-/** Gets every module that was loaded. @type {(asked: Asked, subscribes: Subscribes) => (path: string, loaded: any) => void} */
+/**
+ * Returns a hook that instruments any Redis client classes that a loaded module exports.
+ * @type {(asked: Asked, subscribes: Subscribes) => (path: string, loaded: any) => void}
+ */
 module.exports = (asked, subscribes) => (_path, loaded) => {
   if (Object(loaded) !== loaded) return;
-  // Getters may load further modules.
+  // Read property descriptors rather than values, because getters may load further modules.
   for (const { value } of Object.values(Object.getOwnPropertyDescriptors(loaded))) {
     const prototype = typeof value === 'function' ? value.prototype : undefined;
     if (Object(prototype) !== prototype || WATCHED.has(prototype)) continue;
@@ -29,14 +32,17 @@ module.exports = (asked, subscribes) => (_path, loaded) => {
       watchIoredis(prototype, asked, subscribes);
     else if (has(prototype, 'sendCommand', 'fillResult')) watchPipeline(prototype);
     else if (has(prototype, 'sendCommand', '_execute')) watchService(prototype, asked);
-    // Version 4 sends most commands by a private method, so a count of its calls would be incomplete.
+    // This excludes node-redis 4, which sends most commands through a private method that cannot be counted.
     else if (has(prototype, 'SUBSCRIBE', ...Object.keys(SENDERS))) watchNodeRedis(prototype, asked, subscribes);
   }
 };
 
 const messageOf = (/** @type {any} */ error) => String(error?.message ?? error);
 
-/** Has `heard` called before a method, if the class has it. @type {(prototype: any, method: string, heard: (client: any, ...given: any[]) => void) => void} */
+/**
+ * Patches a method, if the class has it, so that `heard` is called first.
+ * @type {(prototype: any, method: string, heard: (client: any, ...given: any[]) => void) => void}
+ */
 const before = (prototype, method, heard) => {
   const real = prototype[method];
   if (typeof real !== 'function') return;
@@ -46,10 +52,16 @@ const before = (prototype, method, heard) => {
   };
 };
 
-/** The channels and patterns that each client wants, with their kind. @type {WeakMap<object, Map<string, string>>} */
+/**
+ * The channels and patterns that each client subscribes to, with their command prefix ('', 'p' or 's').
+ * @type {WeakMap<object, Map<string, string>>}
+ */
 const CHANNELS = new WeakMap();
 
-/** `command` 'close' leaves all of them. @type {(subscribes: Subscribes, client: object, command: string, named: any[]) => void} */
+/**
+ * Updates a client's subscriptions for a command. The pseudo-command 'close' ends them all.
+ * @type {(subscribes: Subscribes, client: object, command: string, named: any[]) => void}
+ */
 const noteChannels = (subscribes, client, command, named) => {
   const [matched, kind = '', leaves] = /^([ps]?)(un)?subscribe$/i.exec(command) ?? [];
   if (matched === undefined && command !== 'close') return;
@@ -78,10 +90,16 @@ const watchEnds = (command, settled) => {
   };
 };
 
-/** For a cluster's pipeline and each of its commands: what to do when the pipeline ends. @type {WeakMap<object, (() => void)[]>} */
+/**
+ * The callbacks to run when a cluster pipeline settles, keyed by the pipeline and by each of its commands.
+ * @type {WeakMap<object, (() => void)[]>}
+ */
 const PIPELINE_ENDS = new WeakMap();
 
-/** A cluster's pipeline sends failed commands again, so the application gets only their last results. @type {(prototype: any) => void} */
+/**
+ * Instruments ioredis pipelines. In a cluster they retry failed commands, so only the last results count.
+ * @type {(prototype: any) => void}
+ */
 const watchPipeline = (prototype) => {
   const { sendCommand } = prototype;
   prototype.sendCommand = function queued(/** @type {any} */ command, /** @type {any[]} */ ...rest) {
@@ -94,7 +112,10 @@ const watchPipeline = (prototype) => {
   };
 };
 
-/** Each attempt gets new ends. @type {(command: any, call: (error: string | null) => void, ends: (() => void)[]) => void} */
+/**
+ * Reports the result of a pipelined command's last attempt. Each attempt has a new `resolve` and `reject`.
+ * @type {(command: any, call: (error: string | null) => void, ends: (() => void)[]) => void}
+ */
 const watchAttempts = (command, call, ends) => {
   const { initPromise } = command;
   /** @type {string | null} */
@@ -108,7 +129,11 @@ const watchAttempts = (command, call, ends) => {
   ends.push(() => call(last));
 };
 
-/** A command may pass here several times, and on the way through a cluster its ends are replaced. @type {(prototype: any, asked: Asked, subscribes: Subscribes) => void} */
+/**
+ * Instruments an ioredis client class. Each command is wrapped only once, although it may pass `sendCommand`
+ * several times, and a cluster client replaces its `resolve` and `reject`.
+ * @type {(prototype: any, asked: Asked, subscribes: Subscribes) => void}
+ */
 const watchIoredis = (prototype, asked, subscribes) => {
   const { sendCommand } = prototype;
   /** The calls of each client that have no result yet. @type {WeakMap<object, Set<Call>>} */
@@ -136,7 +161,7 @@ const watchIoredis = (prototype, asked, subscribes) => {
       };
       if (ends === undefined) watchEnds(command, settled);
       else watchAttempts(command, settled, ends);
-      // A cluster replaces the connections on which it subscribes.
+      // Ignore the internal subscriber connections of a cluster client, because it replaces them.
       if (!String(this.options?.connectionName).startsWith('ioredis-cluster'))
         noteChannels(subscribes, this, name === 'quit' ? 'close' : name, name === 'quit' ? [] : command.args);
       command.toWritable = (/** @type {any[]} */ ...given) => {
@@ -151,7 +176,7 @@ const watchIoredis = (prototype, asked, subscribes) => {
 };
 
 /**
- * Set while the client of a sentinel or a cluster hands a call to one of its connections. It gets each command.
+ * Receives each command while a node-redis Sentinel or Cluster client delegates a call to one of its connections.
  * @type {((command: string) => void) | null}
  */
 let handedOver = null;
@@ -159,14 +184,20 @@ let handedOver = null;
 /** @type {(commands: any) => string[]} */
 const namesOf = (commands) => Array.from(commands, ({ args }) => String(args[0]));
 
-/** The methods that send commands, with the commands that the application gets results for. @type {Record<string, (...given: any[]) => string[]>} */
+/**
+ * The node-redis methods that send commands. Each function names the commands whose results the caller gets.
+ * @type {Record<string, (...given: any[]) => string[]>}
+ */
 const SENDERS = {
   sendCommand: (args) => [String(args?.[0] ?? '')],
   _executePipeline: namesOf,
   _executeMulti: () => ['exec'],
 };
 
-/** It never sends a command again. @type {(prototype: any, asked: Asked, subscribes: Subscribes) => void} */
+/**
+ * Instruments the single-connection client of node-redis, which never retries a command.
+ * @type {(prototype: any, asked: Asked, subscribes: Subscribes) => void}
+ */
 const watchNodeRedis = (prototype, asked, subscribes) => {
   for (const method of ['', 'P', 'S'].flatMap((kind) => [`${kind}SUBSCRIBE`, `${kind}UNSUBSCRIBE`]))
     before(prototype, method, (client, named = []) => noteChannels(subscribes, client, method, [named].flat()));
@@ -186,7 +217,10 @@ const watchNodeRedis = (prototype, asked, subscribes) => {
   }
 };
 
-/** It sends a command again where that failed for reasons of its own, so its own promise counts. @type {(prototype: any, asked: Asked) => void} */
+/**
+ * Instruments a node-redis Sentinel or Cluster client. It retries commands, so its outer promise gives the result.
+ * @type {(prototype: any, asked: Asked) => void}
+ */
 const watchService = (prototype, asked) => {
   const real = prototype._execute;
   prototype._execute = function sent(/** @type {any[]} */ ...given) {
@@ -208,7 +242,10 @@ const watchService = (prototype, asked) => {
   };
 };
 
-/** Rejected where nobody handles it, as the promise itself would be. @type {(made: Promise<any>, calls: Call[]) => Promise<any>} */
+/**
+ * Reports a promise's result to `calls`. Rethrows errors, so that an unhandled rejection stays unhandled.
+ * @type {(made: Promise<any>, calls: Call[]) => Promise<any>}
+ */
 const watched = (made, calls) =>
   made.then(
     (value) => {

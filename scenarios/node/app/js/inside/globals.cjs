@@ -1,8 +1,14 @@
 // @ts-check
-/** Makes clock, dice, signals and stacks of an application's context the world's. This file is loaded inside it. */
+/**
+ * Replaces the clock, randomness, abort signals and stack traces of an application's context with simulated ones. This
+ * file is loaded inside that context.
+ */
 'use strict';
 
-/** A place as a stack shows it; null: the frame is none of the application's. @typedef {(path: string, line: number, column: number) => string | null} Shown */
+/**
+ * Formats a source position for a stack trace, or returns null if the frame is not the application's.
+ * @typedef {(path: string, line: number, column: number) => string | null} Shown
+ */
 
 /** @type {(now: () => number, random: () => number, shown: Shown) => void} */
 module.exports = (now, random, shown) => {
@@ -49,8 +55,8 @@ class Response {
 }
 
 /**
- * A promise calls a handler by the queue of the place where the handler was made. `console.log` and its like are made
- * outside, where the queue stands still during a run, so a function from here calls them.
+ * Patches `then` to wrap handlers from the outer realm, such as `console.log`. A handler runs on the microtask queue of
+ * the realm that created it, and the outer queue does not advance during a run.
  */
 const callAllHandlersHere = () => {
   const { prototype } = Promise;
@@ -67,7 +73,10 @@ const callAllHandlersHere = () => {
   });
 };
 
-/** Stacks end where the world calls the application. @type {(shown: Shown) => (error: unknown, sites: readonly NodeJS.CallSite[]) => string} */
+/**
+ * Builds a stack formatter that cuts the stack where the simulator calls into the application.
+ * @type {(shown: Shown) => (error: unknown, sites: readonly NodeJS.CallSite[]) => string}
+ */
 const stacksWith = (shown) => (error, sites) => {
   const outermost = sites.findIndex((site) => site.getFileName() === 'faultline:pump');
   const frames = sites.slice(0, outermost < 0 ? undefined : outermost).flatMap((site) => {
@@ -81,7 +90,10 @@ const stacksWith = (shown) => (error, sites) => {
   return [Error.prototype.toString.call(error), ...frames.map((frame) => `    at ${frame}`)].join('\n');
 };
 
-/** Plain calls of `Date` answer with text, as ever. @type {(now: () => number) => DateConstructor} */
+/**
+ * Builds a `Date` class on the simulated clock. As usual, calling it without `new` returns a string.
+ * @type {(now: () => number) => DateConstructor}
+ */
 const ownDate = (now) => {
   const Real = Date;
   /** @type {any} */
@@ -96,7 +108,10 @@ const ownDate = (now) => {
   return Own;
 };
 
-/** `AbortSignal.timeout` by the world's timers; all else is Node's. @type {() => typeof AbortSignal} */
+/**
+ * Builds an `AbortSignal` whose `timeout` uses simulated timers. The rest is Node's.
+ * @type {() => typeof AbortSignal}
+ */
 const ownSignal = () => {
   const Real = AbortSignal;
   /** @type {any} */
