@@ -1,6 +1,6 @@
 /**
- * The page: a run in the worker, seen in the diagram and on the timeline. The choice stands in the address, so that a
- * link shows the same run. `window.faultline` is the same for tests.
+ * The entry point of the web UI. A worker computes a run, which is shown in the diagram and on the timeline. The URL
+ * identifies the run, so a link reproduces it. `window.faultline` exposes runs to tests.
  */
 import { isCheckDocument } from '../scenarios/check/isCheckDocument.ts';
 import { findLesson } from '../scenarios/index.ts';
@@ -42,7 +42,7 @@ declare global {
   }
 }
 
-/** The engine is loaded while the first moments are read. */
+/** The delay before the engine is loaded in the background, while the user reads the start screen. */
 const ENGINE_AFTER_MS = 800;
 const SPLIT_BRAIN = 'lessons/split-brain';
 
@@ -58,7 +58,7 @@ const lessonRoot = element('section', { id: 'lesson', hidden: '', 'aria-label': 
 dock.panel('story').append(lessonRoot, element('div', { id: 'story' }));
 const stage = new Stage(client, session, dock);
 
-/** The first screen: a recorded run plays beside the choices. */
+/** Shows the start screen, with a recorded run playing next to the main choices. */
 const greet = (recorded: BoardSource): void => {
   const { player } = stage;
   dock.greet(
@@ -82,7 +82,7 @@ const choice = new Choice(client);
 const use = new AppController({ stage, session, choice });
 stage.listener = use;
 
-/** Resolves to whether the run is shown. */
+/** Opens a built-in scenario, and resolves to whether its run is shown. */
 const run = (scenario: string, seed: number): Promise<boolean> =>
   use.address.open({ kind: 'named', scenario, seed }).then(
     () => true,
@@ -102,7 +102,7 @@ use.logs = logs;
 use.claims = new ClaimsLoader(find('story', HTMLElement));
 const quorum = new QuorumSheet(client, (name, scenario, seed) => use.openFile(name, scenario, seed));
 
-/** A lesson that came with the link of its run: nothing of the run is to be seen before it is known what may be. */
+/** Starts the custom lesson in the URL. The run stays hidden until the lesson has decided how much to reveal. */
 const teachOwn = async (): Promise<void> => {
   const own = await lessonIn(location.href);
   if (own === null) return;
@@ -118,7 +118,7 @@ const teachOwn = async (): Promise<void> => {
   }).start();
 };
 
-/** What the address names, or the file that the page was given. */
+/** Opens the content that the URL names, or else the file supplied to the web UI. */
 const open = async (): Promise<void> => {
   if (!asked.has('lesson') && hasLesson(location.href)) {
     await teachOwn();
@@ -168,7 +168,7 @@ sheet('lessons').append(lessons.root);
 const lessonName = asked.get('lesson');
 const isLesson = lessonName !== null && findLesson(lessonName) !== null;
 
-/** Whoever comes with nothing in hand, or with what cannot be opened, sees what it is about, and the ways on. */
+/** Shows the start screen and preloads the engine. Used when there is nothing to open, or opening fails. */
 const welcomeAll = (): void => {
   if (opening === null) return;
   greet(opening);

@@ -1,6 +1,6 @@
 /**
- * The words of a lesson: where one is, the narration, the question, the comparison. It draws what it is given and says
- * what was pressed; `lesson.ts` knows the course of it.
+ * Renders a lesson's panel: the navigation, narration, question and comparison. It only draws the given state and
+ * reports clicks; `LessonPlay` controls the flow.
  */
 import { lessons } from '../../scenarios/catalog/lessons/index.ts';
 import type { Lesson, LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
@@ -19,7 +19,7 @@ import { language, number, text, textOf } from '../texts/text.ts';
 import { lessonAddress, lessonTitle } from './lessonList.ts';
 import { loadTimeText, unbroken } from '../board/statusRows.ts';
 
-/** Where one is in a lesson, in this order but for the question, which stands behind one of the steps. */
+/** A screen of a lesson. Screens appear in this order, except that the question follows one of the steps. */
 export type Place =
   | { readonly kind: 'intro' }
   | { readonly kind: 'step'; readonly index: number }
@@ -38,23 +38,23 @@ export interface PanelState {
   readonly options: readonly string[];
   readonly places: readonly Place[];
   readonly at: number;
-  /** The last place that may be gone to. */
+  /** The index of the furthest screen that the student may open. */
   readonly furthest: number;
-  /** Of the current step; null where there is none, or where it is not known yet. */
+  /** The current step's position in the run, or null if there is none or it is not known yet. */
   readonly anchor: FoundAnchor | null;
-  /** Null: the question is open. Empty: the answer was revealed without a prediction. */
+  /** The student's answer: null while the question is open, or empty if it was revealed without a prediction. */
   readonly answer: string | null;
-  /** Null: it is still under way, and the introduction is all there is to see. */
+  /** The lesson's main run, or null while it is being computed and only the introduction is available. */
   readonly a: RunView | null;
   readonly compared: Compared | null;
-  /** Null: the task's run is not on the stage. */
+  /** The grade of the student's task, or null if the task's run is not displayed. */
   readonly grade: TaskGrade | null;
 }
 
 export interface PanelEvents {
   go(place: number): void;
   answered(option: string): void;
-  /** Records of the current step. */
+  /** Opens the trace records of the current step. */
   open(): void;
   /** Plays the task's run to its end. */
   watch(): void;
@@ -62,7 +62,7 @@ export interface PanelEvents {
 
 const NARRATION: Readonly<Record<string, string>> = language === 'ko' ? lessonsKorean : lessonsEnglish;
 
-/** A shorter message is read from its label. */
+/** Messages up to this length fit in their diagram label, so the panel does not repeat them. */
 const LABEL_LENGTH = 12;
 
 const say = (lesson: Lesson, part: string): string => unbroken(NARRATION[`lesson.${lesson.name}.${part}`] ?? '');
@@ -152,7 +152,7 @@ const stepBody = ({ lesson, anchor }: PanelState, index: number, events: PanelEv
   );
 };
 
-/** The whole of the step's message, for which the diagram may have no room. */
+/** Renders the full text of the step's message, which may not fit in the diagram. */
 const messageBody = (messages: readonly Flight[]): readonly HTMLElement[] => {
   const [first] = messages;
   if (first === undefined || first.text.length <= LABEL_LENGTH) return [];
@@ -204,7 +204,7 @@ const answeredBody = (lesson: Lesson, answer: string): readonly HTMLElement[] =>
   element('p', {}, say(lesson, 'reveal')),
 ];
 
-/** The right answer is always the green one. `given`: null if it was revealed without a prediction. */
+/** Renders the graded answer, with the correct answer in green. `given` is null if the student made no prediction. */
 export const gradedAnswer = (given: string | null, right: string): readonly HTMLElement[] => [
   ...(given === null || given === right
     ? []
@@ -212,7 +212,7 @@ export const gradedAnswer = (given: string | null, right: string): readonly HTML
   element('p', { class: 'good verdict' }, text(given === right ? 'lessons.right' : 'lessons.shown', { answer: right })),
 ];
 
-/** Runs that part sooner than this do so since the setting stands in their configuration files. */
+/** Runs that diverge before this time do so merely because the changed setting is in their configuration files. */
 const AT_ONCE_MICROS = 1_000_000;
 
 const compareBody = (state: PanelState): readonly HTMLElement[] => {

@@ -1,7 +1,4 @@
-/**
- * Which lessons are done, kept in the browser. A browser that keeps nothing forgets them with the page, and that is
- * all.
- */
+/** Records completed lessons in local storage. Without storage, progress lasts until the page is closed. */
 const KEPT = 'faultline.lessons';
 
 export class LessonProgress {
@@ -28,12 +25,12 @@ export class LessonProgress {
     try {
       localStorage.setItem(KEPT, JSON.stringify([...this.names]));
     } catch {
-      // Private windows may forbid it: progress lasts as long as the page.
+      // Private windows may block storage. Progress then lasts until the page is closed.
     }
   }
 }
 
-/** What stands there may be anybody's: names and nothing else. */
+/** Reads the stored lesson names. The stored value is untrusted, so only strings are accepted. */
 const read = (): readonly string[] => {
   try {
     const kept: unknown = JSON.parse(localStorage.getItem(KEPT) ?? '[]');

@@ -1,7 +1,4 @@
-/**
- * Plays a lesson of somebody's own on the stage: from moment to moment, with what follows its question covered until
- * there is an answer.
- */
+/** Plays a custom lesson step by step, hiding everything after its question until the student answers. */
 import { button, element } from '../ui/dom.ts';
 import type { OwnLesson } from '../model/ownLesson.ts';
 import type { Stage } from '../app/stage.ts';
@@ -22,10 +19,10 @@ export class OwnLessonPlay {
   private readonly edit: () => void;
   private readonly places: readonly Place[];
   private at = 0;
-  /** Null: the question is open. `REVEALED`: the answer was shown without a prediction. */
+  /** The index of the chosen answer: null while the question is open, or `REVEALED` if there was no prediction. */
   private answer: number | null = null;
 
-  /** `edit` opens it for changes. */
+  /** `edit` opens the lesson in the editor. */
   constructor(lesson: OwnLesson, root: HTMLElement, stage: Stage, edit: () => void) {
     this.lesson = lesson;
     this.root = root;

@@ -1,12 +1,15 @@
-/** A presentation remote, or the same keys on a keyboard, steps through a lesson. */
+/** Lets a presentation remote, or the same keys on a keyboard, step through a lesson. */
 
 const STEPS: Readonly<Record<string, 1 | -1>> = { PageDown: 1, ArrowRight: 1, n: 1, PageUp: -1, ArrowLeft: -1, p: -1 };
 
-/** These use the keys themselves. The answers of a question do not: the up and down arrows choose among them. */
+/**
+ * Selects the elements that handle these keys themselves. Radio buttons are excluded, since up and down still choose an
+ * answer.
+ */
 const OWN_KEYS = 'input:not([type=radio]), select, textarea, [role=listbox], [role=menu], dialog';
 const OWN_ARROWS = '[role=tablist], .stage';
 
-/** Takes precedence over the page's other shortcuts. */
+/** Listens for the remote's keys, with precedence over the web UI's other shortcuts. */
 export const listenToRemote = (step: (by: 1 | -1) => void): void => {
   const listener = (event: KeyboardEvent): void => {
     const { key, target } = event;
@@ -20,6 +23,6 @@ export const listenToRemote = (step: (by: 1 | -1) => void): void => {
   document.addEventListener('keydown', listener, { capture: true });
 };
 
-/** The value of the answer that is selected under `root`; null: none is. */
+/** Returns the value of the answer selected under `root`, or null if none is selected. */
 export const selectedAnswer = (root: HTMLElement): string | null =>
   root.querySelector<HTMLInputElement>('.prediction input:checked')?.value ?? null;

@@ -1,4 +1,4 @@
-/** The bars of one incident, with their axis and legend. */
+/** Renders the timeline bars of one incident found in logs, with their axis and legend. */
 import { MS_PER_DAY, MS_PER_SECOND } from '../../engine/core/units.ts';
 import { clockText, dayText } from '../../sim/logs/logTime.ts';
 import type { LogBar, LogBars } from '../model/logBars.ts';
@@ -18,10 +18,10 @@ const LABELS = {
 const labelOf = ({ what, fromMs, toMs }: LogBar): string =>
   text(LABELS[what], { seconds: Math.round((toMs - fromMs) / MS_PER_SECOND) });
 
-/** `10:08:30`, or the day at midnight. */
+/** Returns the label of an axis tick: a time such as `10:08:30`, or the date at midnight. */
 const tickText = (ms: number): string => (ms % MS_PER_DAY === 0 ? dayText(ms).slice(-5) : clockText(ms).slice(0, -2));
 
-/** Nothing if the logs show neither roles nor an outage. */
+/** Renders an incident's lanes, or nothing if the logs show neither roles nor an outage. */
 export const logLanes = ({ fromMs, toMs, ticks, writes, servers, rivals }: LogBars): readonly HTMLElement[] => {
   const percent = (ms: number): number => (100 * (ms - fromMs)) / (toMs - fromMs);
   const barView = (bar: LogBar): HTMLElement =>

@@ -1,4 +1,4 @@
-/** "Explain my logs": logs that are pasted, chosen or dropped are read in the page, and never leave it. */
+/** The "Explain my logs" dialog. Pasted, selected or dropped logs are read in the browser and never leave it. */
 import { type HandedFile, handedByDrop } from '../check/handedFiles.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
 import { language, text } from '../texts/text.ts';
@@ -28,12 +28,12 @@ export class LogsSheet {
     sheet('logs').append(this.again, this.form, this.status, this.problem, this.result);
   }
 
-  /** Whether a drop is meant for this sheet. */
+  /** Returns whether dropped files are meant for this dialog. */
   wants({ files }: DataTransfer): boolean {
     return sheet('logs').open || [...files].some(({ name }) => LOG_NAME.test(name));
   }
 
-  /** To be called while the event lasts. */
+  /** Explains the dropped log files. Must be called during the drop event. */
   drop(transfer: DataTransfer): Promise<void> {
     return this.explain(handedByDrop(transfer));
   }

@@ -1,6 +1,6 @@
 /**
- * A report of logs in the page. It opens with the answer of the terminal. Each statement opens to its lines, and the
- * timeline has a column for each server.
+ * Renders a log report in the web UI. It starts with the same headline as on the terminal. Each statement expands to
+ * its log lines, and the timeline has a column per server.
  */
 import { said } from '../../engine/core/said.ts';
 import type { Incident, LogStatement } from '../../sim/logs/incidents/finding.ts';
@@ -27,14 +27,16 @@ import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 import { logLanes } from './logLanes.ts';
 
-/** The latest are shown. */
+/** The maximum number of incidents shown. The most recent are kept. */
 const INCIDENTS_MAX = 100;
 const ROWS_MAX = 2000;
-/** Further events of an incident, and further messages, are folded. */
+/** The number of events shown for an incident; the rest are collapsed. `MESSAGES_MAX` does the same for messages. */
 const EVENTS_MAX = 5;
 const MESSAGES_MAX = 3;
 
-/** An inference is marked as such, and opens to its assumptions. */
+/**
+ * Renders a statement that expands to its log lines. An inferred statement is labelled, and also shows its assumption.
+ */
 const statementView = (statement: LogStatement, speak: Speak): HTMLElement => {
   const { basis, assumption, lines } = statement;
   const badge = assumption === undefined ? [] : [' ', element('small', {}, text('logs.inferred'))];
@@ -130,7 +132,7 @@ export const logsView = (report: LogReport, speak: Speak): readonly HTMLElement[
     ...(isCut ? [said`Only the last ${INCIDENTS_MAX} incidents and ${ROWS_MAX} events are shown.`] : []),
     ...limitPhrases(report),
   ];
-  // What came before the first symptom, such as the start of the servers, is folded.
+  // Collapse the events before the first symptom, such as server start-up.
   const fromMs = incidents.at(-Math.min(incidents.length, INCIDENTS_MAX))?.fromMs ?? -Infinity;
   const rows = timeline.slice(-ROWS_MAX);
   const [earlier, later] = [rows.filter(({ atMs }) => atMs < fromMs), rows.filter(({ atMs }) => atMs >= fromMs)];
@@ -138,7 +140,7 @@ export const logsView = (report: LogReport, speak: Speak): readonly HTMLElement[
   return [
     element('h3', { class: 'log-answer', tabindex: '-1' }, headline.join(' ') || speak(said`What these messages mean`)),
     ...(isFirst ? messages : []),
-    // The answer is about the gravest incident, so that comes first.
+    // The headline is about the most severe incident, so list that incident first.
     ...[...new Set([...byHarm(incidents).slice(0, 1), ...incidents.slice(-INCIDENTS_MAX)])].map((one) =>
       incidentView(one, report, speak),
     ),

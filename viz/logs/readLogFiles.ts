@@ -1,4 +1,4 @@
-/** Streams files into a report of logs. It is loaded with the first logs. */
+/** Streams log files into a log report. The module is loaded on first use. */
 import { said } from '../../engine/core/said.ts';
 import { BYTES_PER_MIB } from '../../engine/core/units.ts';
 import { encodingOf } from '../../sim/importers/textEncoding.ts';
@@ -7,10 +7,10 @@ import { HEAD_BYTES, contentOf, leadingZeros, notText } from '../../sim/logs/rea
 import { type LogReport, analyseLogs } from '../../sim/logs/logReport.ts';
 import type { HandedFile } from '../check/handedFiles.ts';
 
-/** The page is given a turn after so many bytes. */
+/** The number of bytes after which reading yields to the browser's event loop. */
 const PAUSE_BYTES = 4 * BYTES_PER_MIB;
 
-/** Rejects with `ConfigError` if no file has a line of a server. */
+/** Reads and analyses log files. Rejects with `ConfigError` if no file contains a server log line. */
 export const readLogFiles = async (
   files: readonly HandedFile[],
   onProgress: (megabytes: number) => void,

@@ -1,11 +1,11 @@
 /**
- * What a person may do to a run at a place and a time, as plain data: which choices there are, what each asks for, and
- * the plan entries that a choice becomes. The menu draws them; a fork takes the entries.
+ * The actions that a user can apply to a run at a given target and time, as plain data: the choices, their form fields,
+ * and the plan steps that they produce. The menu renders the choices, and a fork executes the steps.
  *
- * Most come from the table of kinds itself (`sim/fault`): whatever has a label there is offered, with its parameters.
- * What stands here are the forms that one kind has for people: partitions, restarting and resuming.
+ * Most actions come from the table of fault kinds in `sim/fault`: every kind with a label is offered, with its
+ * parameters. This file adds convenience variants for partitions, restarting and resuming.
  *
- * Always holds: what is done at an event of time T strikes at T + 1 µs, so the event itself stays as it was.
+ * Invariant: an action chosen at an event at time T is injected at T + 1 µs, so that event is unaffected.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -17,30 +17,30 @@ import { Board, type BoardSource } from './story/boardState.ts';
 import type { PlanEntry, PlanValue } from '../../sim/scenario.ts';
 import { MS_PER_DAY } from '../../engine/core/units.ts';
 
-/** Where the menu was asked for. */
+/** The target and time for which the action menu was opened. */
 export interface Place {
   /** The simulated time, in microseconds. */
   readonly at: number;
   readonly what: 'server' | 'client' | 'link' | 'time';
-  /** Of a server or a client. */
+  /** The name of the target, if it is a server or a client. */
   readonly node: string;
-  /** Of a link. */
+  /** The sending end, if the target is a link. `to` is the receiving end. */
   readonly from: string;
   readonly to: string;
-  /** Of a server. Without it, all actions are offered. */
+  /** The target server's status. If it is absent, all actions are offered. */
   readonly standing?: Standing;
-  /** A client that stays with the node when that is isolated. */
+  /** A client that stays connected to the node when the node is isolated. */
   readonly companion?: string;
 }
 
-/** What decides which actions apply to a server. */
+/** The status of a server, which determines the actions that apply to it. */
 export interface Standing {
   readonly state: 'running' | 'paused' | 'down' | 'off';
   readonly isReplica: boolean;
   readonly isPod: boolean;
 }
 
-/** `at`: simulated microseconds. */
+/** Returns a server's status at time `at`, in simulated microseconds. */
 export const standingAt = (source: BoardSource, node: string, at: number): Standing => {
   const server = new Board(source).stateAt(at).servers.find(({ name }) => name === node);
   const { state = 'dead', troubles = [], kind, holds = null, pod } = server ?? {};
@@ -52,14 +52,14 @@ export const standingAt = (source: BoardSource, node: string, at: number): Stand
 };
 
 /**
- * `ms`: a length of time; empty where it may be: until settling. `node`: one of the others, or empty: all of them.
- * `nodes`: those of one side, the rest is the other.
+ * The type of a form field. `ms` is a duration; if optional and empty, it lasts until the recovery phase. `node` is
+ * another node, or empty for all others. `nodes` lists one side of a partition.
  */
 export type FieldKind = 'ms' | 'number' | 'node' | 'nodes';
 
 export interface ActionField {
   readonly name: string;
-  /** In English; the texts of the page may have another one. */
+  /** The default English label, which the web UI's texts may override. */
   readonly label: string;
   readonly kind: FieldKind;
   readonly initial: string;
@@ -68,12 +68,12 @@ export interface ActionField {
   readonly max: number;
 }
 
-/** What was filled in, by the field's name. Names of a side are separated by line feeds. */
+/** The values entered in a form, by field name. The names of a partition side are separated by line feeds. */
 export type ActionValues = Readonly<Record<string, string>>;
 
 export interface Action {
   readonly name: string;
-  /** Returns the English text. */
+  /** The action's English label. */
   readonly label: string;
   readonly fields: readonly ActionField[];
 }
@@ -104,7 +104,7 @@ const SERVER = ['server'] as const;
 const LINKS = ['link', 'server', 'client'] as const;
 const ANYWHERE = ['time', 'server', 'client', 'link'] as const;
 
-/** Forms of one kind that stand for what people mean by it. */
+/** Convenience actions, each a variant of a fault kind that matches a common intent. */
 const FORMS: readonly ActionRow[] = [
   {
     name: 'cutOneWay',
@@ -156,7 +156,10 @@ const FORMS: readonly ActionRow[] = [
   { name: 'resume', label: 'Resume', on: SERVER, fields: [], build: ({ node }) => ({ do: 'repair', target: node }) },
 ];
 
-/** The row of a kind that people can choose: it asks for the numbers that it needs, and for how long. */
+/**
+ * Returns the menu action for a fault kind, with fields for its parameters and duration, or null if the kind has no
+ * label.
+ */
 const rowOf = ({ name, label, takes, parameters, needsTarget, isOver }: KindRow): ActionRow | null => {
   if (label === null) return null;
   const isOnLinks = Object.hasOwn(takes, 'from');
@@ -185,16 +188,16 @@ const rowOf = ({ name, label, takes, parameters, needsTarget, isOver }: KindRow)
   };
 };
 
-/** Links both ways between the node and whom the form names; of a link the one direction. */
+/** Returns the endpoints of a link fault: one direction for a link, or else the peer named in the form, if any. */
 const endsOf = ({ what, from, to }: Place, values: ActionValues): Readonly<Record<string, PlanValue>> => {
   if (what === 'link') return { from, to };
   return (values['to'] ?? '') === '' ? {} : { to: values['to'] ?? '' };
 };
 
-/** In the order of the menu. */
+/** All actions, in menu order. */
 export const ACTIONS: readonly ActionRow[] = [...KINDS.flatMap((kind) => rowOf(kind) ?? []), ...FORMS];
 
-/** The states in which an action has an effect. The others apply in all. */
+/** The server states in which each action has an effect. Unlisted actions apply in every state. */
 const STATES: Readonly<Record<string, readonly Standing['state'][]>> = {
   ...Object.fromEntries(['kill', 'terminate', 'restart'].map((name) => [name, ['running', 'paused']])),
   ...Object.fromEntries(['pause', 'slow', 'promote'].map((name) => [name, ['running']])),
@@ -243,11 +246,11 @@ const QUICK: Readonly<Record<Place['what'], readonly QuickName[]>> = {
 };
 const QUICK_MAX = 4;
 
-/** The usual actions there. They need no values: a fault lasts until something ends it. */
+/** Returns the common actions for a target. They need no input: each fault lasts until something ends it. */
 export const quickActionsAt = (place: Place): readonly QuickName[] =>
   QUICK[place.what].filter((name) => applies(name, place)).slice(0, QUICK_MAX);
 
-/** What can be done there, with what each asks for. The ends of a link are known: it asks for no other. */
+/** Returns the actions available for a target, with their fields. A link needs no field for the other endpoint. */
 export const actionsAt = (place: Place): readonly Action[] =>
   ACTIONS.filter(({ name, on }) => on.includes(place.what) && applies(name, place)).map(({ name, label, fields }) => ({
     name,
@@ -255,7 +258,7 @@ export const actionsAt = (place: Place): readonly Action[] =>
     fields: place.what === 'link' ? fields.filter(({ kind }) => kind !== 'node') : fields,
   }));
 
-/** The entries that a choice becomes. Throws `ScenarioError`, one line, for what is filled in wrong. */
+/** Converts a chosen action into plan steps. Throws a one-line `ScenarioError` if a field is invalid. */
 export const entriesFor = (name: string, place: Place, values: ActionValues): readonly PlanEntry[] => {
   const row = ACTIONS.find((one) => one.name === name);
   if (row === undefined || !row.on.includes(place.what))

@@ -1,6 +1,6 @@
 /**
- * The places of a run that a lesson speaks of: strikes of the plan, and records that match a pattern. Found by one
- * walk.
+ * Finds the points of a run that a lesson refers to, in one pass: executed plan steps, and records that match a
+ * pattern.
  */
 import type { LessonAnchor } from '../../scenarios/catalog/lessons/lesson.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -15,17 +15,17 @@ export interface FoundAnchor {
   /** The simulated time, in microseconds. */
   readonly at: number;
   readonly node: string;
-  /** If the record is a message: that, and its copies to other nodes. */
+  /** If the record is a message, this message and its copies to other nodes. */
   readonly messages?: readonly Flight[];
 }
 
-/** Value of `b` in the record of a plan entry that took effect: see `sim/fault/planRunner.ts`. */
+/** The value of `b` in the trace record of a plan step that took effect: see `sim/fault/planRunner.ts`. */
 const INJECTED = 1;
 
-/** Messages that arrive this close to each other were sent together. */
+/** Messages that arrive within this time of each other are treated as sent together. */
 const TOGETHER_MICROS = 1000;
 
-/** One for each anchor; null where the run has no such place. */
+/** Returns the position of each anchor in the run, or null for an anchor that does not occur. */
 export const findAnchors = (
   recording: Recording,
   anchors: readonly LessonAnchor[],
@@ -56,7 +56,7 @@ export const findAnchors = (
   });
 };
 
-/** Epochs are left out: no lesson explains those in a message. */
+/** Returns a message's text without its epochs, which no lesson explains. */
 const textOf = (recording: Recording, message: number): string =>
   recording.withNames(recording.text(message)).replaceAll(/ (?:config-)?epoch=\d+/g, '');
 
@@ -88,7 +88,10 @@ const isAt = (recording: Recording, row: number, anchor: LessonAnchor): boolean 
   );
 };
 
-/** `note.role` is a note of that kind, any other kind a record of it; fields are compared as text, as in a plan. */
+/**
+ * Returns whether a trace record matches a pattern. Kinds such as `note.role` match instrumentation events. Fields are
+ * compared as text, as in a plan.
+ */
 const matches = (recording: Recording, row: number, { kind, node, fields = {} }: EventPattern): boolean => {
   const isNote = recording.rows.kind[row] === KIND.note;
   if (isNote ? kind !== `note.${recording.word(row)}` : kind !== recording.kindName(row)) return false;

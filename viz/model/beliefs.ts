@@ -1,17 +1,17 @@
 /**
- * Belief lanes: whom each sentinel, node and client holds to be the primary, from when to when. In a cluster the
- * question is asked of one slot: whom each node holds to own it.
+ * Computes which node each sentinel, data node and client sees as the primary over time. For a cluster, it also
+ * computes which node each member sees as the owner of one slot.
  *
- * Always holds: the spans of one believer follow each other without overlap; a dead process believes nothing.
+ * Invariant: the spans of one observer are in order and do not overlap. A dead process has no span.
  */
 import type { Note } from '../../engine/core/notes.ts';
 import { KIND } from '../../sim/time/kinds.ts';
 import type { Recording } from './recording.ts';
 
 export interface BeliefSpan {
-  /** `address:port`, or a cluster node's ID; null: that there is none. */
+  /** The primary as `address:port` or a cluster node ID, or null if the observer sees no primary. */
   readonly primary: string | null;
-  /** The simulated time, in microseconds. */
+  /** The start of the span, in simulated microseconds. */
   readonly from: number;
   readonly to: number;
   readonly row: number;
@@ -31,8 +31,8 @@ interface OpenBelief {
 }
 
 /**
- * `slot`: whose owner is asked for in a cluster. `addressOf`: `address:port` of a data node by its name. `processesOn`:
- * who dies when this node of the trace loses its power.
+ * Builds each observer's view of the primary. `slot` is the cluster slot to track, `addressOf` returns a data node's
+ * `address:port`, and `processesOn` lists the processes that die when a machine loses power.
  */
 export const buildBeliefs = (
   recording: Recording,
@@ -69,7 +69,7 @@ export const buildBeliefs = (
   return [...open].map(([believer, { spans }]) => ({ believer, spans })).filter(({ spans }) => spans.length > 0);
 };
 
-/** A cluster's node has a belief about a slot beside the one about whom it follows. */
+/** Returns the key for a cluster node's view of a slot's owner, which is tracked separately from its own primary. */
 const ofSlot = (node: string, slot: number): string => `${node} (slot ${slot})`;
 
 const close = (belief: OpenBelief, at: number): void => {

@@ -1,4 +1,7 @@
-/** Groups of clients whose downtime differs by less than a second. They are named together, with the figures of the first. */
+/**
+ * Merges groups of clients whose downtime differs by less than a second. A cohort is reported once, with the metrics of
+ * its first group.
+ */
 import { DOWNTIME_PARTS, downtimeParts } from '../../sim/outcome/downtimeParts.ts';
 import type { ClientGroup, Downtime } from '../../sim/outcome/outcome.ts';
 import { compareSeverity, downtimeSeverity } from '../../sim/outcome/severity.ts';
@@ -13,11 +16,14 @@ export type Cohort = readonly [ClientGroup, ...ClientGroup[]];
 
 const NAMES_MAX = 3;
 
-/** Null if its downtime was not measured. */
+/** Returns how a client group recovered, or null if its downtime was not measured. */
 export const recoveryOf = ({ downtime }: ClientGroup): Downtime['recovery'] | null =>
   downtime.measured ? downtime.value.recovery : null;
 
-/** The most affected come first, and those that are cut off last. So the first group has the deployment's downtime. */
+/**
+ * Returns the cohorts, most affected first and partitioned clients last. The first group therefore has the deployment's
+ * downtime.
+ */
 export const cohortsOf = ({ outcome }: Grouped): readonly Cohort[] => {
   const { groups = [], endMs = 0 } = outcome?.availability ?? {};
   const isLike = (one: ClientGroup, other: ClientGroup): boolean => {
@@ -40,7 +46,7 @@ export const cohortsOf = ({ outcome }: Grouped): readonly Cohort[] => {
   return cohorts;
 };
 
-/** The clients among these members of groups, or else the zones of the availability probes. */
+/** Returns a phrase that lists the clients among `members`, or else the zones of the availability probes. */
 export const membersPhrase = ({ outcome, clients = [], apps = [] }: Grouped, members: readonly string[]): Wording => {
   const names = [...clients, ...apps].map(({ name }) => name).filter((name) => members.includes(name));
   if (names.length > 0) return listed(names, NAMES_MAX);

@@ -1,4 +1,4 @@
-/** Two runs side by side in a few figures and verdicts: what one change did. */
+/** Compares the metrics and verdicts of two runs, to show the effect of one change. */
 import { FIGURES } from '../../sim/outcome/figures.ts';
 import { groupBy } from '../../sim/groupBy.ts';
 import { DOWNTIME_PARTS, type DowntimePart, downtimeParts } from '../../sim/outcome/downtimeParts.ts';
@@ -8,18 +8,18 @@ import type { Wording } from '../../sim/text/phrase.ts';
 import { type Cohort, type Grouped, cohortsOf, membersPhrase, recoveryOf } from './cohorts.ts';
 
 export interface FigurePair {
-  /** In `figures.ts`; `what`: the same in English. */
+  /** The metric's name in `FIGURES`. `what` is its English description. */
   readonly name: string;
   readonly what: string;
-  /** Null: there was nothing to measure. */
+  /** The metric's value in the left run, or null if there was nothing to measure. */
   readonly left: number | null;
   readonly right: number | null;
   readonly isMs: boolean;
-  /** Which of the two did better; null: they are equal, or it cannot be said. */
+  /** The run that did better, or null if they are equal or cannot be ranked. */
   readonly better: 'left' | 'right' | null;
 }
 
-/** A check whose verdicts differ. */
+/** An invariant whose verdict differs between the two runs. */
 export interface VerdictPair {
   readonly name: string;
   readonly left: string;
@@ -32,9 +32,9 @@ export interface PartFigure {
   readonly recovery: Downtime['recovery'] | null;
 }
 
-/** One part of the downtime of the same clients in both runs. A side is null if its run does not have them. */
+/** One part of the downtime of the same clients in both runs. A side is null if its run lacks these clients. */
 export interface DowntimePair {
-  /** Null: all clients. */
+  /** The clients that the row describes, or null for all clients. */
   readonly clients: Wording | null;
   readonly part: DowntimePart;
   readonly left: PartFigure | null;
@@ -48,11 +48,11 @@ export interface Comparison {
   readonly verdicts: readonly VerdictPair[];
 }
 
-/** What neither run has to show is left out. */
+/** Compares two run reports, omitting metrics that neither run has. */
 export const compareReports = (left: RunReport, right: RunReport): Comparison => {
   const figures = FIGURES.filter(({ name }) => name !== 'unavailableMs' && name !== 'downtimeMs')
     .map(({ name, what, of, isMs, isBad }): FigurePair => {
-      // Writes that nobody could verify are not known to have survived.
+      // If the writes could not be verified, the loss is unknown rather than zero.
       const known = (run: RunReport): number | null =>
         name === 'lost' && run.outcome?.data.measured === false ? null : of(run);
       const [one, other] = [known(left), known(right)];
@@ -66,7 +66,7 @@ export const compareReports = (left: RunReport, right: RunReport): Comparison =>
   return { downtimes: compareDowntime(left, right), figures, verdicts };
 };
 
-/** Each run groups its clients by how they fared, so clients share a row only if they fared alike in both. */
+/** Compares the downtime of two runs. Clients share a row only if their downtime was similar within each run. */
 export const compareDowntime = (left: Grouped, right: Grouped): readonly DowntimePair[] => {
   const [before, after] = [cohortsOf(left), cohortsOf(right)];
   const placeOf = (cohorts: readonly Cohort[], member: string): number =>
@@ -89,7 +89,7 @@ export const compareDowntime = (left: Grouped, right: Grouped): readonly Downtim
   });
 };
 
-/** Figures are shown to a tenth of a second. */
+/** The precision with which downtime is displayed and ranked: a tenth of a second. */
 const SHOWN_MS = 100;
 
 const rankOf = (figure: PartFigure | null): number | null => {

@@ -2,13 +2,13 @@
 import type { Recording } from './recording.ts';
 
 export interface Difference {
-  /** Row in both; in one of them it may be the end. */
+  /** The first differing row of both traces. It may be just past the end of the shorter trace. */
   readonly row: number;
-  /** Virtual microseconds at which they part. */
+  /** The time at which the runs diverge, in virtual microseconds. */
   readonly at: number;
 }
 
-/** Null: the two are the same, record by record. */
+/** Returns the first difference between two traces, or null if all their records are equal. */
 export const firstDifference = (left: Recording, right: Recording): Difference | null => {
   const shared = Math.min(left.count, right.count);
   const [a, b] = [left.rows, right.rows];

@@ -1,6 +1,6 @@
 /**
- * The events of a run as text, a window at a time: the list that says in words what the picture shows. A filter is a
- * search's pattern; the rows that it leaves are kept for the next window.
+ * Lists a run's events as text, one page at a time, as the textual counterpart of the timeline. Filters use search
+ * patterns, and the matching rows are cached for the next page.
  */
 import { KIND } from '../../sim/time/kinds.ts';
 import type { PhraseTable } from '../../engine/core/message.ts';
@@ -9,18 +9,18 @@ import { NONE, type Recording } from './recording.ts';
 import { type Pattern, matcherOf } from './search.ts';
 import { describe } from './story/why.ts';
 
-/** At most so many rows in one answer. */
+/** The maximum number of event rows in one response. */
 export const EVENTS_MAX = 500;
 
 export interface EventRequest {
   readonly node: string;
   readonly kind: string;
   readonly word: string;
-  /** All of its words must stand in the text. */
+  /** The search text. An event must contain all of its words. */
   readonly text: string;
-  /** Place of the first row that is wanted; null: where `around` is seen. */
+  /** The index of the first row to return, or null to centre the window on `around`. */
   readonly from: number | null;
-  /** Virtual microseconds: the last event at or before it is the middle of the window. */
+  /** A time in virtual microseconds. The window is centred on the last event at or before it. */
   readonly around: number;
   readonly count: number;
 }
@@ -34,11 +34,11 @@ export interface EventRow {
 }
 
 export interface EventWindow {
-  /** Events that the filter leaves. */
+  /** The number of events that match the filter. */
   readonly total: number;
-  /** Place of the first of `rows` among them. */
+  /** The index of the first of `rows` among the matching events. */
   readonly from: number;
-  /** Place of the last event at or before `around`; `NONE` when there is none. */
+  /** The index of the last matching event at or before `around`, or `NONE` if there is none. */
   readonly nowPlace: number;
   readonly rows: readonly EventRow[];
 }
@@ -52,7 +52,7 @@ export class EventList {
   private readonly recording: Recording;
   private readonly sentences: PhraseTable;
   private filter = '';
-  /** Null: all rows. */
+  /** The trace rows that match the filter, or null if there is no filter. */
   private rows: Int32Array | null = null;
 
   constructor(recording: Recording, sentences: PhraseTable = SENTENCES.en) {
@@ -81,7 +81,7 @@ export class EventList {
     return this.rows === null ? place : (this.rows[place] as number);
   }
 
-  /** The last place whose event lies at or before `at`. */
+  /** Returns the index of the last matching event at or before `at`. */
   private placeAt(at: number): number {
     const { recording } = this;
     let low = 0;
@@ -126,7 +126,7 @@ export const eventRow = (recording: Recording, row: number, sentences: PhraseTab
   text: describe(recording, row, sentences),
 });
 
-/** What messages there are, the most frequent first. */
+/** Counts the run's messages by type, most frequent first. */
 export const messageWords = (recording: Recording): readonly WordCount[] => {
   const counts = new Map<string, number>();
   for (let index = 0; index < recording.messageCount; index++) {

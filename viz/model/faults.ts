@@ -1,4 +1,4 @@
-/** Faults and actions of the plan as spans: from the fault to its end, with what they stood on. */
+/** Converts the plan's faults and actions into time spans, from injection to end, with their targets. */
 import type { StrikeReport } from '../../sim/report.ts';
 import type { RunReport } from '../../sim/report.ts';
 import { KIND } from '../../sim/time/kinds.ts';
@@ -7,23 +7,23 @@ import type { Lane } from './lanes.ts';
 import { NONE, type Recording } from './recording.ts';
 
 export interface FaultSpan {
-  /** Place in the plan. */
+  /** The step's index in the plan. */
   readonly ordinal: number;
   readonly kind: string;
   readonly isAction: boolean;
-  /** Names that the target resolved to; of a partition every machine of it. */
+  /** The names that the target resolved to. For a partition, these are all the machines involved. */
   readonly names: readonly string[];
-  /** Sides of a partition, as names of machines; empty for all others. */
+  /** The sides of a partition, as machine names. Empty for other faults. */
   readonly groups: readonly (readonly string[])[];
   readonly isOneWay: boolean;
-  /** Virtual microseconds; equal for what lasts no time. */
+  /** The start of the fault, in virtual microseconds. It equals `to` for an instantaneous step. */
   readonly from: number;
   readonly to: number;
   readonly row: number;
   readonly outcome: string;
 }
 
-/** Values of `b` in the records of plan entries: see `sim/fault/planRunner.ts`. */
+/** The values of `b` in the trace records of plan steps: see `sim/fault/planRunner.ts`. */
 const INJECTED = 1;
 const ENDED = 2;
 
@@ -49,7 +49,9 @@ export const buildFaults = (
   });
 };
 
-/** Without power is a machine only until somebody boots it, whatever the plan still has open. */
+/**
+ * Returns when a machine next booted after a power loss. The boot ends the fault even if its plan step is still active.
+ */
 const bootedAt = (lanes: readonly Lane[], { names, from }: FaultSpan): number =>
   Math.min(
     ...lanes
@@ -71,7 +73,7 @@ const spanOf = (
 ): FaultSpan => {
   const from = recording.rows.at[row] as number;
   const kind = findKind(entry.do);
-  // What cannot end is not drawn as a span.
+  // A step that has no duration is drawn as an instant, not as a span.
   const isInstant = typeof kind?.isOver === 'string' || (entry.do === 'kill' && entry.forMs === undefined);
   return {
     ordinal,

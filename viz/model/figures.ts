@@ -1,19 +1,17 @@
-/**
- * The figures of a run that lessons speak of, read from what the page is told of it; and whether a claim holds of them.
- */
+/** Computes the metrics that lessons refer to, from the web UI's view of a run. */
 import type { LessonFigure } from '../../scenarios/catalog/lessons/lesson.ts';
 import { refusedMsOf } from '../../sim/outcome/releasedFigures.ts';
 import type { StoredFile } from './mechanism/cards.ts';
 import type { RunView } from './runStore.ts';
 import { Board, type BoardState } from './story/boardState.ts';
 
-/** What became of a failover that came to its end: see `FailoverReport` and `ClusterFailoverReport`. */
+/** The outcomes of a completed failover: see `FailoverReport` and `ClusterFailoverReport`. */
 const SUCCEEDED: readonly string[] = ['switched', 'serves'];
 
-/** The stage just before the recovery phase. */
+/** Returns the state of the whiteboard just before the recovery phase. */
 export const lastState = (run: RunView): BoardState => new Board(run).stateAt(run.recoveryAt - 1);
 
-/** The replies to clients that are one of these errors. */
+/** Returns the error replies to clients that have one of these error codes. */
 export const errorsOf = ({ board }: RunView, codes: readonly string[]): RunView['board']['flights'] =>
   board.flights.filter(({ kind, text }) => kind === 'reply' && codes.some((code) => text.startsWith(`${code} `)));
 
@@ -22,7 +20,10 @@ const loadedFile = (run: RunView): StoredFile | null =>
     .servers.flatMap(({ files }) => Object.values(files ?? {}))
     .find((file) => file !== null && file.loadMs !== null) ?? null;
 
-/** A count, a size, a time in simulated ms, or a name for `chosen`. Null: there is none. */
+/**
+ * Returns a lesson metric: a count, a size, a time in simulated ms, or a node name for `chosen`. Returns null if it has
+ * no value.
+ */
 export const figureOf = (run: RunView, figure: LessonFigure): number | string | null => {
   const { report, moments, names } = run;
   const succeeded = (report.failovers ?? []).filter(({ outcome }) => SUCCEEDED.includes(outcome));

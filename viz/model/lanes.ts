@@ -1,15 +1,15 @@
 /**
- * Lanes of the timeline: for each process and client what it was, from when to when, grouped by zone and machine.
+ * Builds the lanes of the timeline: the state of each process and client over time, grouped by zone and machine.
  *
- *   dead --start--> starting --role--> primary | waiting --transfer--> syncing --connected--> replica   (data nodes, cluster nodes)
- *   replica --its primary's connection ends--> waiting
+ * State transitions:
+ *   dead --start--> starting --role--> primary | waiting --transfer--> syncing --connected--> replica
+ *   replica --link to primary lost--> waiting
  *   dead --start--> sentinel --leader of an epoch--> leader --failover over--> sentinel
  *   dead --start--> proxy
- *   any --pause--> paused --unpause--> what it was;   any --kill, exit, power--> dead
- *   client: idle --first answer--> served <--answers--> outage
+ *   any --pause--> paused --unpause--> previous state;   any --kill, exit, power--> dead
+ *   client: idle --first reply--> served <--replies--> outage
  *
- * Always holds: the spans of a lane follow each other without a gap from 0 to the end of the run, and neighbours
- * differ.
+ * Invariant: a lane's spans cover the whole run without gaps, and adjacent spans have different states.
  */
 import { type DomainEvent, isAbort } from '../../sim/events/domainEvent.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
@@ -39,10 +39,10 @@ export type LaneKind = 'data' | 'sentinel' | 'proxy' | 'client' | 'probe' | 'oth
 
 export interface LaneSpan {
   readonly state: LaneState;
-  /** The simulated time, in microseconds. */
+  /** The start of the span, in simulated microseconds. */
   readonly from: number;
   readonly to: number;
-  /** Row of the record that began it; `NONE` for the first. */
+  /** The row of the trace record that began the span, or `NONE` for the first span. */
   readonly row: number;
 }
 
@@ -54,7 +54,7 @@ export interface Lane {
   readonly spans: readonly LaneSpan[];
 }
 
-/** Whether it is a process of the deployment. */
+/** Returns whether the lane is a process of the deployment: a data node, a sentinel or a proxy. */
 export const isDeployed = ({ kind }: Pick<Lane, 'kind'>): boolean => ['data', 'sentinel', 'proxy'].includes(kind);
 
 const OF_LINK: Partial<Record<DomainEvent['kind'], LaneState>> = {
@@ -79,7 +79,7 @@ class OpenLane {
   readonly machine: string;
   readonly zone: string;
   readonly spans: LaneSpan[] = [];
-  /** What a paused process is again when it goes on. */
+  /** The state to which a paused process returns when it resumes. */
   private awake: LaneState;
   private state: LaneState;
   private since = 0;
@@ -200,7 +200,7 @@ const ofDataNode = (now: LaneState, event: DomainEvent): LaneState | undefined =
 const ofSentinel = (event: DomainEvent): LaneState | undefined =>
   isAbort(event) ? 'sentinel' : OF_SENTINEL[event.kind];
 
-/** Clients above, then zone by zone. Names hold digits, so `node-10` comes behind `node-9`. */
+/** Orders lanes with clients first, then by zone. Digits compare numerically, so `node-10` follows `node-9`. */
 const inDrawingOrder = (left: Lane, right: Lane): number =>
   rank(left) - rank(right) ||
   byText(left.zone, right.zone) ||

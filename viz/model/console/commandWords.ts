@@ -1,8 +1,8 @@
-/** What a console knows of Redis's commands: their names for completion, and whether they change anything. */
+/** Redis command metadata for the console: names for completion, and whether a command changes anything. */
 import { SENTINEL_COMMANDS } from '../../../engine/protocol/sentinelNames.ts';
 import { COMMAND_FACTS } from '../../../engine/server/catalogue/commandFacts.ts';
 
-/** ACL categories by name, such as `config|set`. */
+/** ACL categories by command name, such as `config|set`. */
 const CATEGORIES: ReadonlyMap<string, readonly string[]> = new Map(
   COMMAND_FACTS.map((fact) => {
     const [name = '', categories = ''] = fact.split(';');
@@ -10,11 +10,14 @@ const CATEGORIES: ReadonlyMap<string, readonly string[]> = new Map(
   }),
 );
 
-/** Administrative commands that only report. */
+/** Matches the administrative commands that are read-only. */
 const REPORTS =
   /^(?:role|lastsave|(?:slowlog|latency)\|(?!reset).*|.*\|(?:get.*|list|help|info.*|log|users|ckquorum|myid|masters?|replicas|slaves|sentinels|count-failure-reports))$/;
 
-/** `write`: it may change data. `control`: it may change a server's configuration, role or process. */
+/**
+ * Classifies a command: `write` if it may change data, `control` if it may change a server's configuration, role or
+ * process.
+ */
 export const categoriesOf = (argv: readonly string[]): readonly ('write' | 'control')[] => {
   const [first = '', second = ''] = argv.map((word) => word.toLowerCase());
   const name = first === 'sentinel' || CATEGORIES.has(`${first}|${second}`) ? `${first}|${second}` : first;
@@ -25,7 +28,7 @@ export const categoriesOf = (argv: readonly string[]): readonly ('write' | 'cont
   ];
 };
 
-/** Offered first. */
+/** The common commands, which completion offers first. */
 const COMMON: readonly string[] = ['set', 'get', 'del', 'incr', 'info', 'role', 'wait', 'keys', 'sentinel', 'cluster'];
 
 /** The lines that complete the command or subcommand at the end of `line`. */

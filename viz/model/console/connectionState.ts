@@ -4,14 +4,14 @@
  */
 export type Commands = readonly (readonly string[])[];
 
-/** By the part of a connection's state that they replace. */
+/** The commands with a lasting effect on a connection, mapped to the part of its state that they set. */
 const LASTING: ReadonlyMap<string, string> = new Map([
   ['select', 'database'],
   ['readonly', 'reads'],
   ['readwrite', 'reads'],
 ]);
 
-/** Their result depends on what has happened to the connection since an earlier time. */
+/** The commands that cannot run on a fresh connection, because their result depends on the connection's history. */
 const UNREPEATABLE: readonly string[] = ['watch', 'wait', 'waitaof'];
 
 export const EARLIER_MAX = 100;
@@ -26,7 +26,7 @@ const isInTransaction = (earlier: Commands): boolean => earlier.some((argv) => n
 export const executedBy = (earlier: Commands, argv: readonly string[]): Commands =>
   isInTransaction(earlier) ? (nameOf(argv) === 'exec' ? earlier : []) : [argv];
 
-/** What the next command must be preceded by. */
+/** Returns the commands that must be replayed before the next command, once `argv` has run. */
 export const stateAfter = (earlier: Commands, argv: readonly string[], isError: boolean): Commands => {
   const name = nameOf(argv);
   if (name === 'reset' || name === 'quit') return [];

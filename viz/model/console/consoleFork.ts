@@ -1,6 +1,6 @@
 /**
- * A command that is typed into a finished run. The run forks, and a console beside the node sends the command as an
- * outside client, so the write ledger follows it.
+ * Executes a command typed into a finished run. The run forks, and a console next to the node sends the command as an
+ * outside client, so that the write ledger tracks it.
  */
 import { type Reply, ReplyDecoder, ScenarioError, bytes, encodeCommand } from '../../../engine/index.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -19,28 +19,34 @@ import { replyText } from '../replyText.ts';
 export interface ConsoleChange {
   readonly kind: 'console';
   readonly node: string;
-  /** Simulated microseconds. */
+  /** The time of the command, in simulated microseconds. */
   readonly at: number;
   readonly argv: readonly string[];
-  /** Sent first, to restore the state of the connection. */
+  /** The commands that are sent first to restore the state of the connection. */
   readonly earlier?: Commands;
 }
 
-/** What came of the command. */
+/** The result of a console command. */
 export interface ConsoleResult {
-  /** Null: none came within `REPLY_MICROS`. */
+  /** The formatted reply, or null if none arrived within `REPLY_MICROS`. */
   readonly reply: string | null;
-  /** `none`: it was not an acknowledged write. A number is its place among the run's lost writes. */
+  /**
+   * The outcome of the write. `none` means that it was not an acknowledged write; a number is its index in the run's
+   * lost writes.
+   */
   readonly fate: 'none' | 'kept' | 'unknown' | number;
 }
 
-/** From connecting to sending. */
+/** The delay between connecting and sending the command. */
 const CONNECT_MICROS = 1000;
 const REPLY_MICROS = 10_000_000;
 
 const consoleOf = (node: string): string => `cli-${node}`;
 
-/** Throws `ScenarioError` if there is no such node, or if clients have stopped by then. */
+/**
+ * Returns the scenario with a console command added. Throws `ScenarioError` if the node does not exist or clients have
+ * stopped by then.
+ */
 export const withCommand = (
   { scenario, report }: Played,
   { node, at, argv, earlier = [] }: ConsoleChange,
@@ -77,7 +83,7 @@ export const withCommand = (
   };
 };
 
-/** Puts the console on the side of a partition that its node's machine was on. */
+/** Adds the console to the same side of a partition as its node's machine. */
 const beside = (entry: PlanEntry, step: StrikeReport | undefined, machine: string, name: string): PlanEntry => {
   const groups = entry.with?.['groups'] as readonly (readonly string[])[] | undefined;
   const side = step?.sides?.findIndex((names) => names.includes(machine)) ?? -1;
@@ -86,7 +92,7 @@ const beside = (entry: PlanEntry, step: StrikeReport | undefined, machine: strin
   return { ...entry, with: { ...entry.with, groups: groups.with(side, [...own, name]) } };
 };
 
-/** `visit`: the forked run, just before the command. */
+/** Executes the command and returns its result. `visit` is the forked run, stopped just before the command. */
 export const resultOf = (
   { scenario, report }: Played,
   visit: Visit,

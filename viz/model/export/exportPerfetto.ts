@@ -1,8 +1,8 @@
 /**
- * A run in the JSON of Chrome's trace viewer and of Perfetto: machines are processes, lanes are threads, states are
- * slices, moments are instants, messages are flows, faults are slices of a process of their own.
+ * Exports a run as JSON for Perfetto and Chrome's trace viewer. Machines become processes, lanes threads, states
+ * slices, moments instants, and messages flows. Faults are slices of a separate process.
  *
- * Source: the Trace Event Format, JSON object form; times are microseconds, which is what the run counts in.
+ * Source: the Trace Event Format, JSON object form. Its times are in microseconds, like the run's.
  */
 import type { FaultSpan } from '../faults.ts';
 import type { Lane } from '../lanes.ts';
@@ -10,7 +10,7 @@ import type { Moment } from '../moments.ts';
 import type { Played } from '../play.ts';
 import type { Recording } from '../recording.ts';
 
-/** More messages than that are left out, and counted in `otherData`. */
+/** The maximum number of exported messages. The rest are omitted and counted in `otherData`. */
 const FLOWS_MAX = 200_000;
 
 export interface PictureParts {
@@ -24,7 +24,7 @@ interface Place {
   readonly tid: number;
 }
 
-/** The process of the faults; machines count from 2. */
+/** The Perfetto process ID for faults. Machines are numbered from 2. */
 const FAULTS_PID = 1;
 
 export const perfettoText = ({ recording, report }: Played, { lanes, moments, faults }: PictureParts): string => {
@@ -67,7 +67,7 @@ export const perfettoText = ({ recording, report }: Played, { lanes, moments, fa
   return `{"displayTimeUnit":"ms","otherData":${JSON.stringify(about)},"traceEvents":[\n${events.join(',\n')}\n]}\n`;
 };
 
-/** Where each lane stands, and the names of these places. */
+/** Assigns a process ID and thread ID to each lane, and emits the metadata events that name them. */
 const placesOf = (
   lanes: readonly Lane[],
   add: (event: Readonly<Record<string, unknown>>) => void,
@@ -92,7 +92,7 @@ const placesOf = (
   );
 };
 
-/** A flow begins where the message left and ends where it arrived. Returns how many were left out. */
+/** Emits a flow from sender to receiver for each message, and returns the number of messages omitted. */
 const addFlows = (
   recording: Recording,
   places: ReadonlyMap<string, Place>,

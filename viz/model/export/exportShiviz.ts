@@ -1,8 +1,8 @@
 /**
- * A window of a run as a log with vector clocks, for ShiViz: what happened on each lane, and what of it was known
- * where. The clocks are made from parents: an event knows all that the event that caused it knew.
+ * Exports a time range of a run as a log with vector clocks, for ShiViz. The clocks are derived from the trace's parent
+ * links: each event inherits the clock of its cause.
  *
- * Always holds: a host's own count goes up by one with each of its lines; an event's clock is greater than that of its
+ * Invariant: a host's own count goes up by one with each of its lines; an event's clock is greater than that of its
  * cause.
  * Source: ShiViz's input format: the expression of a line, an empty line (one execution only), then two lines for each
  * event.
@@ -12,14 +12,14 @@ import { NONE, type Recording } from '../recording.ts';
 import { describe } from '../story/why.ts';
 import { microsAsSeconds } from '../../../engine/core/units.ts';
 
-/** ShiViz draws all that it is given: more lines than that it does not stand. */
+/** The maximum number of exported events. ShiViz draws all of its input and cannot handle more. */
 export const LINES_MAX = 5000;
 
 const EXPRESSION = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})';
 
 /**
- * `from` and `to`: virtual microseconds. `isLane`: who may have a line. What is left out is counted in the last line,
- * as an event.
+ * Returns the ShiViz log for `from` to `to`, in virtual microseconds. `isLane` selects the nodes. A final event gives
+ * the number of omitted events.
  */
 export const shivizText = (
   recording: Recording,
@@ -29,7 +29,7 @@ export const shivizText = (
 ): string => {
   const all = choose(recording, from, to, isLane);
   const chosen = all.length > LINES_MAX ? all.slice(0, LINES_MAX - 1) : all;
-  /** Place in `chosen` of the nearest event at or above each row on the way of its causes. */
+  /** Maps each exported trace row to its index in `chosen`, for finding an event's nearest exported cause. */
   const nearest = new Map<number, number>();
   const clocks: ReadonlyMap<number, number>[] = [];
   const lastOf = new Map<number, number>();
@@ -61,7 +61,10 @@ export const shivizText = (
   return `${EXPRESSION}\n\n${lines.join('\n')}\n`;
 };
 
-/** Named messages, what was noted and decided, what clients saw; not the timers and syncs between. */
+/**
+ * Selects the rows to export: named messages, instrumentation events, decisions and client operations, but not timers
+ * or fsyncs.
+ */
 const choose = (
   recording: Recording,
   from: number,
@@ -80,7 +83,7 @@ const choose = (
   return chosen;
 };
 
-/** The nearest chosen event among parents. An invocation stands behind nothing that was chosen. */
+/** Returns the index of a row's nearest exported ancestor. A client invocation has no exported ancestor. */
 const causeOf = (
   { rows }: Recording,
   row: number,

@@ -1,6 +1,6 @@
 /**
- * A run as the text of a file, in the formats that people save. Apart from the run store: the worker loads it when the
- * first is asked for.
+ * Converts a run to the file formats that users can save. It is separate from the run store, so that the worker loads
+ * it on first use.
  */
 import { saveRun, savedRunText } from '../../../scenarios/authoring/savedRun.ts';
 import { perfettoText } from './exportPerfetto.ts';
@@ -11,7 +11,10 @@ import { buildMoments } from '../moments.ts';
 import type { Played } from '../play.ts';
 import type { ExportFormat } from '../runStore.ts';
 
-/** `from` and `to`, virtual microseconds, are the window that is seen: ShiViz gets no more than that. */
+/**
+ * Returns a run in an export format. `from` and `to` are the visible range in virtual microseconds, which limits only
+ * ShiViz.
+ */
 export const exportText = (played: Played, format: ExportFormat, from: number, to: number): string => {
   const { scenario, seed, recording, report } = played;
   const lanes = buildLanes(recording, scenario);
