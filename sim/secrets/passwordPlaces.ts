@@ -1,14 +1,14 @@
 /**
- * Where passwords appear in directives, commands and scenarios. Only the position decides, never the value, so the
- * password `redis` leaves a service called `redis` alone.
+ * Finds the passwords in directives, commands and scenarios. They are recognised by position, never by value, so the
+ * password `redis` does not affect a service called `redis`.
  *
  * Source: redis.conf, sentinel.conf and the command reference of Redis 7.0.
  */
 import { mapSent } from '../proxy/sentPasswords.ts';
 
 /**
- * Maps one password. A password that is known only by its SHA-256 is passed as `#HASH`. `user`: set where a client logs
- * in with it.
+ * Returns the replacement for a password. A password known only by its SHA-256 is passed as `#HASH`. `user` is set if a
+ * client logs in with the password.
  */
 export type MapPassword = (password: string, user?: string) => string;
 
@@ -17,10 +17,10 @@ const PARAMETER = /^(?:requirepass|(?:master|primary)auth|tls-(?:client-)?key-fi
 /** Whether the value of this configuration parameter is a password. */
 export const isPasswordParameter = (name: string): boolean => PARAMETER.test(name);
 
-/** A password as ACL rules give it by its SHA-256. */
+/** Returns whether the text is a password's SHA-256 hash in the `#HASH` form of ACL rules. */
 export const isPasswordHash = (text: string): boolean => /^#[0-9a-f]{64}$/.test(text);
 
-/** An empty value means that there is no password. */
+/** Applies `map` to a password. An empty value means that there is no password, and stays unchanged. */
 const mapValue = (value: string, map: MapPassword, user?: string): string =>
   value === '' || value === '""' ? value : map(value, user);
 
@@ -30,7 +30,9 @@ const mapFrom = (
   map: (word: string, index: number) => string,
 ): readonly string[] => words.map((word, index) => (index < first ? word : map(word, index)));
 
-/** `>password` and `#hash` add a password, `<password` and `!hash` remove one. */
+/**
+ * Applies `map` to the password in an ACL rule: `>password` and `#hash` add one, `<password` and `!hash` remove one.
+ */
 const mapRule = (rule: string, map: MapPassword): string => {
   const [sign, rest] = [rule.charAt(0), rule.slice(1)];
   const isHash = '#!'.includes(sign) && isPasswordHash(`#${rest}`);
@@ -40,7 +42,7 @@ const mapRule = (rule: string, map: MapPassword): string => {
   return isPasswordHash(mapped) ? `${adds ? '#' : '!'}${mapped.slice(1)}` : `${adds ? '>' : '<'}${mapped}`;
 };
 
-/** A line of redis.conf, sentinel.conf or haproxy.cfg with its passwords mapped. */
+/** Applies `map` to each password in a line of redis.conf, sentinel.conf or haproxy.cfg. */
 export const mapDirective = (words: readonly string[], map: MapPassword): readonly string[] => {
   const [name = '', option = ''] = words.map((word) => word.toLowerCase());
   if (name === 'tcp-check' && option === 'send') return mapFrom(words, 2, (sent) => mapSent(sent, map));
@@ -56,10 +58,10 @@ export const mapDirective = (words: readonly string[], map: MapPassword): readon
 };
 
 const WITH_PASSWORDS = /^(?:auth|hello|migrate|config|sentinel|acl)$/i;
-/** Arguments of MIGRATE before its options. */
+/** The number of arguments of MIGRATE before its options, including the command name. */
 const MIGRATE_WORDS = 6;
 
-/** A command with its passwords mapped. */
+/** Applies `map` to each password in a command's arguments. */
 export const mapCommand = (argv: readonly string[], map: MapPassword): readonly string[] => {
   if (!WITH_PASSWORDS.test(argv[0] ?? '')) return argv;
   const lower = argv.map((word) => word.toLowerCase());
@@ -83,12 +85,12 @@ export const mapCommand = (argv: readonly string[], map: MapPassword): readonly 
   }
 };
 
-/** Fields that hold no settings. */
+/** The fields that hold no settings, and so are not searched for passwords. */
 const OPAQUE: readonly string[] = ['redacted', 'phrases', 'apps'];
 
 /**
- * A copy of a topology or a scenario with every `password`, `directives` and `argv` in it mapped, in the order of its
- * fields.
+ * Copies a topology or scenario, applying `map` to the passwords in each `password`, `directives` and `argv` field, in
+ * field order.
  */
 export const mapPasswords = <Value>(value: Value, map: MapPassword): Value => {
   if (typeof value !== 'object' || value === null) return value;
@@ -99,7 +101,7 @@ export const mapPasswords = <Value>(value: Value, map: MapPassword): Value => {
       if (name === 'directives' && Array.isArray(field))
         return [name, field.map((words: readonly string[]) => mapDirective(words, map))];
       if (name === 'argv' && Array.isArray(field)) {
-        // A word may be an object that stands for a node ID.
+        // An argument may be an `{idOf}` object, which represents a node ID.
         const words = mapCommand(
           field.map((word: unknown) => (typeof word === 'string' ? word : '')),
           map,

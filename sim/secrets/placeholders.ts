@@ -2,9 +2,9 @@
  * Replaces the passwords of a deployment with placeholders when it is loaded, so that nothing made from it can contain
  * them.
  *
- * Always holds: a placeholder depends only on the order in which passwords first appear. Equal passwords get the same
- * one, different passwords different ones. The real values stay in `topology.redacted`, a `Map`: it reaches worker
- * threads, and JSON has `{}` in its place.
+ * Invariant: a placeholder depends only on the order in which passwords first appear. Two passwords share a placeholder
+ * exactly if they are equal. The real values stay in `topology.redacted`, which is a `Map` so that it reaches worker
+ * threads but becomes `{}` in JSON.
  */
 import { toHex, bytes, isBytes, utf8 } from '../../engine/core/bytes.ts';
 import { sha256 } from '../../engine/core/sha256.ts';
@@ -20,11 +20,11 @@ const hashOf = (password: string): string => `#${toHex(sha256(isBytes(password) 
 export const realPasswords = ({ redacted }: Topology): ReadonlyMap<string, string> =>
   redacted !== undefined && Symbol.iterator in redacted ? (redacted as ReadonlyMap<string, string>) : new Map();
 
-/** Hands out placeholders and remembers them. */
+/** Assigns placeholders to passwords, and remembers the mapping. */
 export class Placeholders {
   /** The real passwords by their placeholders. */
   readonly real: Map<string, string>;
-  /** What stays as it is: placeholders that were handed out, and passwords that are no secret. */
+  /** The values that are never replaced: existing placeholders, and passwords that are not secret. */
   private readonly kept: Set<string>;
   private readonly known: Map<string, string> = new Map();
   private count = 0;
@@ -35,15 +35,12 @@ export class Placeholders {
     for (const [placeholder, password] of real) this.bind(placeholder, password);
   }
 
-  /**
-   * Continues the numbering of a scenario or topology that runs. The passwords that it has in plain text stay as they
-   * are.
-   */
+  /** Continues the placeholder numbering of a running scenario or topology. Its plain-text passwords stay unchanged. */
   static of(topology: Topology, whole: object = topology): Placeholders {
     return new Placeholders(realPasswords(topology), passwordsOf(whole));
   }
 
-  /** Null: the password has not been seen. */
+  /** Returns the placeholder of a password, or null if the password has not been seen. */
   find(password: string): string | null {
     const known = this.known.get(password) ?? (this.kept.has(password) ? password : undefined);
     if (known !== undefined) return known;
@@ -51,7 +48,7 @@ export class Placeholders {
     return this.known.get(hash) ?? (this.kept.has(hash) ? password : null);
   }
 
-  /** The placeholder of a password; a new one if it has not been seen. */
+  /** Returns the placeholder of a password, and creates it if the password is new. */
   for(password: string): string {
     const found = this.find(password);
     if (found !== null) return found;
@@ -93,7 +90,7 @@ export const redactTopology = (topology: Topology): Topology =>
  */
 export const redactSecrets = <Kind extends ResolvedScenario>(scenario: Kind): Kind => {
   if (scenario.workload.apps !== undefined || scenario.workload.outside !== undefined) return scenario;
-  // The topology is numbered first, whatever the order of the fields.
+  // The topology's passwords get their placeholders first, whatever the order of the scenario's fields.
   const topology = redactTopology(scenario.topology);
   return redact({ ...scenario, topology }, topology, (replaced, redacted) => ({
     ...replaced,
@@ -101,7 +98,7 @@ export const redactSecrets = <Kind extends ResolvedScenario>(scenario: Kind): Ki
   }));
 };
 
-/** The reverse, as far as the real passwords are known. */
+/** Replaces a scenario's placeholders with the real passwords, where those are known. */
 export const revealSecrets = <Kind extends ResolvedScenario>(scenario: Kind): Kind => {
   const real = realPasswords(scenario.topology);
   if (real.size === 0) return scenario;

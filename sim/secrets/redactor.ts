@@ -1,7 +1,7 @@
 /**
  * Removes known secrets from free text: messages that quote a file, and what an application prints.
  *
- * Always holds: a secret that could be an ordinary word or number is replaced only where the text calls it a password.
+ * Invariant: a secret that could be an ordinary word or number is replaced only where the text calls it a password.
  *
  *   distinctive   12 characters or more, or 8 with different kinds    everywhere, also URL-encoded, escaped, in Base64 and in hex
  *   word-like     shorter                                              as a whole word, and its encodings as whole words
@@ -20,13 +20,13 @@ const COMMON =
 const WEAK = /^(?:.{0,4}|[A-Za-z]{5}|[\d.]{0,7})$/s;
 const DISTINCTIVE = /^(?:.{12,}|(?=.*[A-Za-z])(?=.*[^A-Za-z]).{8,})$/s;
 
-/** The password of a URL. It may contain `@`: the last one ends it. */
+/** Matches the password in a URL. The password may contain `@`, so it extends to the last `@`. */
 export const URL_PASSWORD: RegExp = /(\b[a-z][a-z0-9+.-]{0,30}:\/\/[^\s:/@]{0,200}:)([^\s/]{1,400})(?=@)/gi;
 
 /** A long user name without a password is a token, as in a Sentry DSN or a Git URL. */
 const URL_TOKEN = /(\b[a-z][a-z0-9+.-]{0,30}:\/\/)[\w.~%-]{16,400}(?=@)/gi;
 
-/** What comes directly before a password. */
+/** Matches text that introduces a password, such as `requirepass` or `password=`. */
 const ANNOUNCED = new RegExp(
   `(?:${[
     String.raw`(?:requirepass|\wauth|-pass|password|\bauth(?:\s+default)?|auth-pass\s+\S+|\s-a)["',]*\s+(?:is\s+|-\s+)?`,
@@ -39,13 +39,18 @@ const CONTEXT_LENGTH = 120;
 const WORD_BEFORE = /(?<!%[0-9A-Fa-f]?|\\)\w$|\w[./-]$/;
 const WORD_AFTER = /^(?:\w|[./-]\w)/;
 
-/** The shortest part of a secret that is recognised alone: a line of it, or its start in a quotation that was cut. */
+/**
+ * The minimum lengths at which parts of a secret are recognised: one of its lines, or its start in a truncated quote.
+ */
 const LINE_LENGTH_MIN = 16;
 const START_LENGTH_MIN = 6;
 
 type Strength = 'distinctive' | 'word' | 'weak';
 
-/** The names of a deployment's servers: a password that equals one cannot be told from it in free text. */
+/**
+ * Returns the names of a deployment's servers. In free text, a password that equals a name is indistinguishable from
+ * it.
+ */
 export const namesIn = ({ processes, proxies = [] }: Topology): readonly string[] =>
   [...processes, ...proxies].flatMap(({ name, machine, aliases }) => [name, machine, ...aliases]);
 
@@ -53,10 +58,10 @@ export class Redactor {
   private readonly forms: Map<string, Strength> = new Map();
   private readonly secrets: Set<string> = new Set();
   private readonly names: ReadonlySet<string>;
-  /** Longest first, so that a secret which contains another is replaced whole. */
+  /** The secrets' forms, sorted longest first so that a secret that contains another is replaced whole. */
   private ordered: readonly (readonly [string, Strength])[] | null = null;
 
-  /** `names`: words that have another meaning in these texts. */
+  /** `names` lists words that also have a harmless meaning in the texts, such as server names. */
   constructor(secrets: Iterable<string>, names: Iterable<string> = []) {
     this.names = new Set(names);
     for (const secret of secrets) this.add(secret);
@@ -74,7 +79,7 @@ export class Redactor {
     for (const line of secret.split(/\r?\n/)) if (line.length >= LINE_LENGTH_MIN) this.add(line);
   }
 
-  /** Whether `everywhere` can replace anything. */
+  /** Whether any secret is distinctive enough for `everywhere` to replace it. */
   get hasDistinctive(): boolean {
     return this.sorted().some(([, strength]) => strength === 'distinctive');
   }
@@ -88,7 +93,7 @@ export class Redactor {
     );
   }
 
-  /** Replaces the secrets that it was given. */
+  /** Replaces the registered secrets in a text. Short or common secrets are replaced only in a matching context. */
   known(text: string, replacement: string): string {
     return this.sorted().reduce(
       (rest, [form, strength]) =>
@@ -113,7 +118,7 @@ export class Redactor {
       );
   }
 
-  /** Only the values of a message can contain a secret. */
+  /** Redacts a message. Only its values can contain a secret, so its template is unchanged. */
   sentence(sentence: Sentence): Sentence {
     return typeof sentence === 'string' ? this.quotation(sentence) : new Said(sentence.code, this.valuesOf(sentence));
   }
@@ -131,7 +136,7 @@ export class Redactor {
     );
   }
 
-  /** A quotation from a file may have been cut within a secret. */
+  /** Redacts a quotation from a file, which may have been truncated in the middle of a secret. */
   private quotation(given: string): string {
     const text = this.text(given);
     const body = text.replace(/…$/, '');
@@ -156,7 +161,7 @@ export class Redactor {
   }
 }
 
-/** The text that these bytes are in UTF-8; the text itself if they are none. */
+/** Decodes a byte string as UTF-8. Returns the input unchanged if it is not valid UTF-8 bytes. */
 const decoded = (text: string): string => {
   try {
     return isBytes(text) ? decodeURIComponent(percentEncoded(text, /[^\w]/g)) : text;
@@ -168,13 +173,13 @@ const decoded = (text: string): string => {
 const percentEncoded = (raw: string, pattern: RegExp): string =>
   raw.replace(pattern, (byte) => `%${toHex(bytes(byte)).toUpperCase()}`);
 
-/** `asPart`: also as a part of a longer text in Base64. */
+/** Returns the encoded forms of a secret. `asPart` adds the forms that it has inside a longer Base64 text. */
 const encodings = (secret: string, asPart: boolean): readonly string[] => {
   const text = decoded(secret);
   const raw = utf8(text);
   const hex = toHex(raw);
   const json = JSON.stringify(text).slice(1, -1);
-  // By encodeURIComponent, by URLSearchParams, by the URL parser, and with everything escaped.
+  // The URL encodings of encodeURIComponent, URLSearchParams and the URL parser, and the fully escaped form.
   const urls = [/[^\w.!~*'()-]/g, /[^\w.*-]/g, /[^\w.!~*'()$%&+,-]/g, /[^\w.~-]/g].map((pattern) =>
     percentEncoded(raw, pattern),
   );
@@ -198,7 +203,7 @@ const encodings = (secret: string, asPart: boolean): readonly string[] => {
   ];
 };
 
-/** The digits that depend on these bytes alone, when `shift` other bytes come before them in their group of three. */
+/** Returns the Base64 digits that depend only on `raw`, when `shift` other bytes precede it in a group of three. */
 const base64Within = (raw: string, shift: number): string =>
   toBase64(bytes('\0'.repeat(shift) + raw)).slice(
     Math.ceil((shift * 4) / 3),

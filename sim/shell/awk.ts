@@ -1,6 +1,6 @@
 /**
- * `awk`, as far as start scripts use it to pick values from replies: patterns, comparisons, variables, `if`, `print`,
- * `getline`, `sub` and `gsub`. It has no loops, so its work is bounded by its input.
+ * Models the subset of `awk` that start scripts use to pick values from replies: patterns, comparisons, variables,
+ * `if`, `print`, `getline`, `sub` and `gsub`. It has no loops, so its work is bounded by its input.
  *
  * Source: POSIX, "awk". Debian has mawk. Only in BusyBox does a carriage return separate fields like a blank.
  */
@@ -15,21 +15,23 @@ type Action = () => void;
 
 const SIGNS_MAX = 300;
 const INTEGER_MAX = 2_147_483_647;
-/** A slash begins a regular expression unless it follows a value. */
+/** Matches one awk token. A slash begins a regular expression unless it follows a value. */
 const SIGN = /"(?:\\.|[^"\\])*"|(?<![\w)"] *)\/(?:\\.|[^/\\\n])+\/|\w+|[=!<>+]=|!~|&&|\|\||\+\+|[^ \t]/g;
 const KEYWORDS =
   /^(?:BEGIN|END|if|else|print|printf|exit|next|getline|g?sub|for|while|do|in|function|delete|length|RS|ORS|FNR|FILENAME|ENVIRON|IGNORECASE)$/;
 
 const isNumber = (value: Value): boolean => /^[ \t]*-?\d+(?:\.\d+)?[ \t]*$/.test(String(value));
 const numberOf = (value: Value): number => Number.parseFloat(String(value)) || 0;
-/** The result of a calculation. Implementations print fractions and large numbers differently. */
+/**
+ * Throws unless a result is a 32-bit integer, since awk implementations print fractions and large numbers differently.
+ */
 const exact = (number: number): number => {
   if (!Number.isInteger(number) || Math.abs(number) > INTEGER_MAX) throw new SyntaxError('unsupported number');
   return number;
 };
 const isTrue = (value: Value): boolean => (isNumber(value) ? numberOf(value) !== 0 : value !== '');
 
-/** Whether a comparison holds, by the sign of the difference. */
+/** For each comparison operator, the signs of the operands' difference for which it is true. */
 const COMPARISONS: ReadonlyMap<string, readonly number[]> = new Map([
   ['==', [0]],
   ['!=', [-1, 1]],
@@ -44,7 +46,7 @@ const difference = (left: Value, right: Value): number =>
     ? Math.sign(numberOf(left) - numberOf(right))
     : Number(String(left) > String(right)) - Number(String(left) < String(right));
 
-/** Reads a program into closures over its own state. Throws `SyntaxError` for what it does not understand. */
+/** Compiles an awk program into closures and runs it. Throws `SyntaxError` for unsupported constructs. */
 class Awk {
   private readonly left: string[];
   private readonly variables: Map<string, Value>;
@@ -149,7 +151,7 @@ class Awk {
     return expression;
   }
 
-  /** `/text/` or `"text"`. */
+  /** Parses a regular expression, written as `/text/` or `"text"`. */
   private pattern(): Expression {
     const sign = this.left.pop() ?? '';
     if (!/^["/]./.test(sign)) throw new SyntaxError('a pattern is missing');
@@ -244,7 +246,7 @@ class Awk {
     return () => Number(holds.includes(difference(left(), right())));
   }
 
-  /** Values that follow each other are one text. */
+  /** Parses a concatenation of adjacent values. */
   private joined(): Term {
     const terms = [this.sum()];
     while (/^["$(\w]/.test(this.left.at(-1) ?? '')) terms.push(this.sum());

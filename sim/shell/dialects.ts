@@ -1,5 +1,5 @@
 /**
- * How the shells of images differ.
+ * The differences between the shells found in container images.
  *
  * Source: the behaviour of Bash 5.2, dash 0.5.12 and BusyBox 1.35, which `test/interop/shells.test.ts` compares.
  */
@@ -8,15 +8,20 @@ import type { ImageShell } from '../topology/startScript.ts';
 export type ShellName = 'bash' | Exclude<ImageShell, 'alpine'>;
 
 export interface Dialect {
-  /** `sh`: that of an unknown image. A script is assumed to use only the extensions that its shell has. */
+  /**
+   * The shell's name. `sh` is an unknown image's shell, which is assumed to have every extension that a script uses.
+   */
   readonly name: ShellName | 'sh';
-  /** It has arrays, `((`, `<<<`, brace expansion and `${a^^}`. */
+  /** Whether the shell has arrays, `((`, `<<<`, brace expansion and `${a^^}`. */
   readonly isBash: boolean;
-  /** It has what ash has taken from Bash: `${a/b/c}`, `${a:1}`, `$'…'`, `&>`, `function`, `<(…)`, `==` and `pipefail`. */
+  /**
+   * Whether the shell has the extensions that ash shares with Bash: `${a/b/c}`, `${a:1}`, `$'…'`, `&>`, `function`,
+   * `<(…)`, `==` and `pipefail`.
+   */
   readonly isExtended: boolean;
-  /** The builtins of Bash that it lacks. */
+  /** The Bash builtins that this shell lacks. */
   readonly missing: readonly string[];
-  /** The status with which it exits after an error in an expansion. */
+  /** The shell's exit status after an error in an expansion. */
   readonly errorStatus: number;
 }
 
@@ -38,7 +43,7 @@ export const DIALECTS: Readonly<Record<Dialect['name'], Dialect>> = {
 
 export const dialectOfSh = (sh: ImageShell | undefined): Dialect => DIALECTS[sh === 'alpine' ? 'ash' : (sh ?? 'sh')];
 
-/** The dialect of a program; null: it is no shell. `sh`: the image's `/bin/sh`, if it is known. */
+/** Returns a program's shell dialect, or null if it is not a shell. `sh` is the image's `/bin/sh`, if known. */
 export const dialectOf = (program: string, sh: ImageShell | undefined): Dialect | null => {
   const [, name] = /^(?:\/(?:\S*\/)?)?(sh|bash|ash|dash)$/.exec(program) ?? [];
   if (name === undefined) return null;

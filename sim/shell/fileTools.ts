@@ -1,7 +1,7 @@
 /**
- * Programs that make, move and list files. Owners, permissions and times are not modelled.
+ * Models the programs that create, move and list files. Owners, permissions and times are not modelled.
  *
- * Always holds: a program fails only where the files are known. Elsewhere, the image is assumed to have the directories
+ * Invariant: a program fails only where the files are known. Elsewhere, the image is assumed to have the directories
  * that a script uses.
  * Source: POSIX, "Utilities"; GNU coreutils and BusyBox for their usual options.
  */
@@ -22,7 +22,7 @@ const LONG = {
   verbose: 'v',
 };
 
-/** The last failure, if there is one. */
+/** Combines the results for several operands: the last failure if any, or null if any operand is unsupported. */
 const overall = (
   results: readonly (ToolResult | null)[],
   options: Options,
@@ -73,7 +73,7 @@ const touch: Action = (path, _options, { files }) => {
 
 type Transfer = (from: string, to: string, options: Options, place: ToolPlace) => ToolResult | null;
 
-/** A program with sources and a target, which may be their directory. */
+/** Creates a tool like `cp`, which takes sources and a target that may be a directory. */
 const transfer =
   (letters: string, action: Transfer): Tool =>
   (args, _input, place) => {
@@ -133,7 +133,7 @@ const install: Tool = (args, ...rest) =>
         return copied(from, to, false, place);
       }))(args, ...rest);
 
-/** `chown` and `chmod` only need their files to exist. */
+/** Models `chown`, `chgrp` and `chmod`, which succeed unless a file is known to be missing. */
 const changeAccess: Tool = (args, _input, place) => {
   const [, ...paths] = args.filter((word) => !word.startsWith('-'));
   return paths.some((path) => place.unknown.sourceIn(path) === null && isMissing(path, place)) ? failure() : DONE;

@@ -1,7 +1,8 @@
 /**
- * Programs with which start scripts wait and ask: `sleep`, name lookups, port checks and `redis-cli`.
+ * Models the programs with which start scripts wait and use the network: `sleep`, DNS lookups, port checks,
+ * `redis-cli`.
  *
- * Always holds: each program takes time, so a loop without `sleep` still lets the clock advance.
+ * Invariant: each program takes time, so a loop without `sleep` still lets the clock advance.
  * Source: the manuals of getent, dig, nslookup, host, nc and ping; wait-for-it.
  */
 import type { NetError } from '../../engine/index.ts';
@@ -16,7 +17,7 @@ import type { Waits } from './waits.ts';
 /** How long a program takes to start. */
 const SPAWN_MS = 5;
 const PING_WAIT_SECONDS = 10;
-/** Nothing listens there, so a machine that is up refuses the connection. */
+/** A port on which nothing listens. `ping` is modelled by connecting to it, which a running machine refuses. */
 const CLOSED_PORT = 1;
 const WAIT_FOR_SECONDS = 15;
 const SLEEP_MS_MAX = 86_400_000;
@@ -31,12 +32,12 @@ const UNKNOWN_NAME = 'Name or service not known';
 const LOOKUPS: readonly string[] = ['getent', 'dig', 'nslookup', 'host'];
 const PORT_CHECKS: readonly string[] = ['nc', 'ncat', 'netcat', 'ping'];
 
-/** The names of the programs that ask the network, other than redis-cli. */
+/** The names of the programs that use the network, other than redis-cli. */
 export const ASKING: readonly string[] = [...LOOKUPS, ...PORT_CHECKS];
 
 const UNIT_MS: Readonly<Record<string, number>> = { '': 1000, s: 1000, m: 60_000, h: 3_600_000, d: SLEEP_MS_MAX };
 
-/** A duration as `sleep` and `timeout` take it; null: it is none. */
+/** Parses a duration argument of `sleep` or `timeout` into milliseconds. Returns null if it is invalid. */
 export const durationMsOf = (word: string): number | null => {
   const [, number, unit = ''] = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(word) ?? [];
   if (number === undefined) return word.startsWith('inf') ? SLEEP_MS_MAX : null;
@@ -56,7 +57,7 @@ export class NetworkTools {
     return name === 'sleep' || ASKING.includes(name) || TOOL_PROGRAM.test(name);
   }
 
-  /** Null: the call is not understood. */
+  /** Runs `sleep` or a network tool. Returns null if the call is not supported. */
   *run(name: string, args: readonly string[], input: () => string): Running<ToolResult | null> {
     const { waits, place } = this;
     if (place.unknown.sourceIn(args.join('')) !== null) return null;
@@ -83,7 +84,10 @@ export class NetworkTools {
     return typeof link !== 'string';
   }
 
-  /** `wait-for-it host:port -t seconds`: whether the port has opened in time. Null: the call is not understood. */
+  /**
+   * Runs `wait-for-it host:port -t seconds`. Returns whether the port opened in time, or null for unsupported
+   * arguments.
+   */
   *waitFor(args: readonly string[]): Running<boolean | null> {
     const options = Options.of(args, 'sqh:p:t:', { strict: 's', quiet: 'q', host: 'h', port: 'p', timeout: 't' });
     const [host = options?.value('h'), port = options?.value('p')] = options?.operands[0]?.split(':') ?? [];
@@ -98,8 +102,8 @@ export class NetworkTools {
   }
 
   /**
-   * The container's own names are in its /etc/hosts. Shorter forms of a pod's name are assumed to resolve before it is ready,
-   * as they must have done at its installation.
+   * Resolves a host name. The container's own names are in its /etc/hosts. Shorter forms of its pod's name are assumed
+   * to resolve before the pod is ready, as they must have done at installation.
    */
   private *addressesOf(name: string): Running<readonly string[]> {
     const { waits, place } = this;
@@ -123,7 +127,7 @@ export class NetworkTools {
       program === 'getent'
         ? /^(?:hosts|ahosts(?:v4)?)$/.test(args[0] ?? '')
         : program !== 'dig' || args.includes('+short');
-    // An address would be looked up in reverse.
+    // Reverse lookups of addresses are not modelled.
     if (
       !isPlain ||
       other !== undefined ||

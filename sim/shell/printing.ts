@@ -1,5 +1,5 @@
 /**
- * `echo` and `printf`.
+ * Models the shell builtins `echo` and `printf`.
  *
  * Source: POSIX, "printf". dash's `echo` always interprets backslashes and has only `-n`; the others need `-e`.
  */
@@ -8,7 +8,7 @@ import { integerOf } from './shellArithmetic.ts';
 import { isAscii, shellEscaped } from './shellText.ts';
 import { type ToolPlace, type ToolResult, printed } from './tool.ts';
 
-/** Null: it is not understood. */
+/** Runs `echo`. Returns null for an unsupported escape sequence. */
 export const echo = (args: readonly string[], dialect: Dialect, place: ToolPlace): ToolResult | null => {
   const isDash = dialect.name === 'dash';
   const first = args.findIndex((word, index) => (isDash ? index > 0 || word !== '-n' : !/^-[neE]+$/.test(word)));
@@ -25,7 +25,7 @@ export const echo = (args: readonly string[], dialect: Dialect, place: ToolPlace
 
 const CONVERSION = /^%(-?)(0?)(\d{0,3})(?:\.(\d{1,3}))?([sbdiuxo])$/;
 
-/** Null: it is not understood. */
+/** Formats a value with one `printf` conversion, such as `%5s`. Returns null if the conversion is not supported. */
 const converted = (conversion: string, value: string, dialect: Dialect, { unknown }: ToolPlace): string | null => {
   const [, left, zero, width, precision, letter = ''] = CONVERSION.exec(conversion) ?? [];
   if (letter === '') return null;
@@ -43,7 +43,7 @@ const converted = (conversion: string, value: string, dialect: Dialect, { unknow
   return (left === '-' ? text?.padEnd(Number(width)) : text?.padStart(Number(width), zero || ' ')) ?? null;
 };
 
-/** What `printf` prints; null: it is not understood. */
+/** Returns the output of `printf`, or null if the call is not supported. */
 export const formatted = (args: readonly string[], dialect: Dialect, place: ToolPlace): string | null => {
   const [format, ...values] = args[0] === '--' ? args.slice(1) : args;
   if (format === undefined || /^-[^-]|^--./s.test(args[0] ?? '')) return null;

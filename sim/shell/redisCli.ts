@@ -1,6 +1,6 @@
 /**
- * `redis-cli` and `valkey-cli` in a script: one connection, and the output that they print when it is not a terminal.
- * `test/realtime/startScripts.test.ts` compares it with the real programs.
+ * Models `redis-cli` and `valkey-cli` in a script: one connection, and their output when stdout is not a terminal.
+ * `test/realtime/startScripts.test.ts` compares the model with the real programs.
  *
  * Source: the behaviour of redis-cli 6.2 to 8.8 and valkey-cli 9.
  */
@@ -15,7 +15,7 @@ import type { Waits } from './waits.ts';
 export type Connect = (host: string, port: number) => Running<Link | string>;
 
 interface Call {
-  /** By the option's name; a flag has an empty value. */
+  /** The option values by name. A flag has an empty value. */
   readonly options: ReadonlyMap<string, string>;
   readonly argv: readonly string[];
 }
@@ -24,14 +24,14 @@ const PORT = '6379';
 const WITH_VALUE = /^(?:-[hpanut]|--(?:pass|user|sni|cert|key|cacert|cacertdir))$/;
 const FLAG = /^(?:-[ec2]|--(?:raw|no-raw|csv|tls|insecure|no-auth-warning))$/;
 const URL = /^(?:redis|valkey)s?:\/\/(?:(?:([^:@]*):)?([^@]*)@)?([^:/@]+)(?::(\d+))?(?:\/(\d*))?$/;
-/** Their replies are printed as they are, in every format. */
+/** Matches the commands whose replies are printed verbatim in every output format. */
 const VERBATIM = /^(?:info|cluster (?:nodes|info)|client (?:list|info))(?: |$)/i;
-/** They keep the connection open for more replies. */
+/** Matches the commands that keep the connection open for more replies. */
 const ENDLESS = /^(?:[ps]?subscribe|monitor|p?sync)$/i;
 const WITHOUT_TIMEOUT: readonly VersionName[] = ['redis-6.2', 'redis-7.0', 'redis-7.2'];
 const WARNING = "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n";
 
-/** A text is what redis-cli complains about. Null: an option is not modelled. */
+/** Parses redis-cli's arguments. Returns its error message if they are invalid, or null for an unmodelled option. */
 const callOf = (args: readonly string[], version: VersionName): Call | string | null => {
   const options = new Map<string, string>();
   let at = 0;
@@ -67,7 +67,7 @@ const csv = (reply: Reply): string => {
   return typeof reply === 'object' || typeof reply === 'symbol' ? 'NULL' : String(reply);
 };
 
-/** As on a terminal. */
+/** Formats a reply as redis-cli does on a terminal. */
 const formatted = (reply: Reply, indent: string = ''): string => {
   if (reply instanceof ErrorReply) return `(error) ${reply.text}`;
   if (reply instanceof Status) return reply.text;
@@ -80,13 +80,13 @@ const formatted = (reply: Reply, indent: string = ''): string => {
   return members.length === 0 ? '(empty array)' : members.join(`\n${indent}`);
 };
 
-/** What redis-cli prints for the reply to `argv`, by default as it does to a pipe. */
+/** Returns redis-cli's output for the reply to `argv`. The default format is the raw format used for pipes. */
 export const printedReply = (reply: Reply, argv: readonly string[], options: Call['options'] = new Map()): string => {
   if (VERBATIM.test(argv.join(' '))) return raw(reply);
   return `${options.has('--csv') ? csv(reply) : options.has('--no-raw') ? formatted(reply) : raw(reply)}\n`;
 };
 
-/** What the program needs besides its arguments. */
+/** The environment in which the modelled redis-cli runs. */
 export interface CliPlace {
   readonly waits: Waits;
   readonly connect: Connect;
@@ -94,7 +94,7 @@ export interface CliPlace {
   input(): string;
 }
 
-/** Null: the call is not understood. */
+/** Runs the modelled redis-cli. Returns null if the call is not supported. */
 export function* runCli(args: readonly string[], place: CliPlace): Running<ToolResult | null> {
   const { version } = place.waits.around;
   const call = callOf(args, version);

@@ -1,6 +1,6 @@
 /**
- * `sed`, as far as start scripts use it: addresses and ranges, and the commands `s`, `d`, `p`, `q`, `n`, `a`, `i` and
- * `c`, also in braces.
+ * Models the subset of `sed` that start scripts use: addresses and ranges, and the commands `s`, `d`, `p`, `q`, `n`,
+ * `a`, `i` and `c`, also in braces.
  *
  * Source: POSIX, "sed"; GNU sed for its usual options.
  */
@@ -9,18 +9,18 @@ import { escaped, linesOf } from './shellText.ts';
 import type { ShellWork } from './shellWork.ts';
 import { DONE, Options, type Tool, type ToolPlace, failure, printed, withText } from './tool.ts';
 
-/** The editor at one line of its input. */
+/** The state of sed while it processes one input line. */
 interface Cycle {
   readonly lines: readonly string[];
-  /** Each with its line end. */
+  /** The output lines so far, each with its line ending. */
   readonly output: string[];
-  /** That of the last line, which may be missing. */
+  /** The line ending of the last input line, or '' if it has none. */
   lastEnd: string;
   readonly isQuiet: boolean;
   index: number;
   line: string;
   appended: string[];
-  /** `deleted`: the line is not printed. `quit`: it is the last one. */
+  /** Why the cycle ended early: `deleted` suppresses the line, and `quit` makes it the last line. */
   end: 'deleted' | 'quit' | null;
 }
 
@@ -31,7 +31,7 @@ const ADDRESS = /^\s*(\$|\d+|\/(?:\\.|[^/\\])*\/)/;
 const SUBSTITUTION = /^s([^\w\s\\])((?:\\[^]|(?!\1)[^\\])*)\1((?:\\[^]|(?!\1)[^\\])*)\1([giIp]*|[1-9]\d?)(?=[\s;}]|$)/s;
 const BRACES_MAX = 8;
 
-/** `isEnded`: with a line end, even if the input has none. */
+/** Prints the current line. `isEnded` adds a line ending even if the input has none. */
 const print = ({ output, line, lines, index, lastEnd }: Cycle, isEnded: boolean = false): void =>
   void output.push(line + (index === lines.length - 1 && !isEnded ? lastEnd : '\n'));
 
@@ -50,7 +50,7 @@ class SedReader {
     this.work = work;
   }
 
-  /** The commands up to the end, or to a closing brace; null: one is not understood. */
+  /** Parses commands up to the script's end or a closing brace. Returns null if any command is not supported. */
   edits(depth: number = 0): Edit | null {
     const edits: Edit[] = [];
     for (this.take(/^[\s;]*/); depth > 0 ? this.take(/^\}/) === null : this.left !== ''; this.take(/^[\s;]*/)) {
@@ -88,7 +88,7 @@ class SedReader {
     let isInside = false;
     return (cycle) => {
       const wasInside = cycle.index > 0 ? isInside : from === '0';
-      // `n` may have skipped the last line of the range. Only BusyBox then takes one more.
+      // `n` may have skipped the last line of the range. Only BusyBox then includes one more line.
       const isPast = !this.isBusyBox && wasInside && /^\d/.test(to) && cycle.index + 1 > Number(to);
       if (isPast || (!wasInside && !first(cycle))) return (isInside = false);
       isInside = /^\d/.test(to) ? cycle.index + 1 < Number(to) : !wasInside || !last(cycle);
@@ -103,7 +103,7 @@ class SedReader {
     return expression === null ? null : ({ line }) => expression.find(line) !== null;
   }
 
-  /** An empty one would stand for the last that was used. */
+  /** Compiles a regular expression. An empty pattern, which would reuse the previous expression, is not supported. */
   private expression(pattern: string, ignoresCase: boolean): Expression | null {
     const { isExtended, work } = this;
     return pattern === '' ? null : expressionOf(pattern, { program: 'sed', isExtended, ignoresCase }, work);
@@ -150,7 +150,7 @@ class SedReader {
     const ordinal = Number.parseInt(flags) || null;
     // BusyBox counts empty matches and those at the beginning differently.
     if (ordinal !== null && this.isBusyBox && /[*^$?<]/.test(from)) return null;
-    // A number is that of a group.
+    // Split the replacement into literal strings and numbers of capture groups.
     const pieces = (to.match(/\\[^]|&|[^\\&]+/g) ?? []).map((piece) =>
       piece === '&'
         ? 0
@@ -173,7 +173,9 @@ class SedReader {
   }
 }
 
-/** An unknown text may have any lines, so the result is unknown too. The container's own address is only passed on. */
+/**
+ * Applies a sed script to a text. Text with unknown parts stays unknown, unless that part is the container's address.
+ */
 const edited = (text: string, edit: Edit, isQuiet: boolean, { unknown }: ToolPlace): string => {
   if (unknown.sourceIn(text) !== null && !unknown.isOwnAddress(text)) return text;
   const lines = linesOf(text);
@@ -194,7 +196,7 @@ const edited = (text: string, edit: Edit, isQuiet: boolean, { unknown }: ToolPla
 const LONG = { 'in-place': 'i', expression: 'e', quiet: 'n', 'regexp-extended': 'E', 'follow-symlinks': 'u' };
 
 export const sed: Tool = (args, input, place) => {
-  // What follows -i in the same word is the suffix of a backup.
+  // Text attached to `-i` is the suffix of a backup file.
   const inPlace = /^(-[nEr]*i)(.+)$/;
   const suffix = args.map((word) => inPlace.exec(word)?.[2]).find((found) => found !== undefined);
   const options = Options.of(

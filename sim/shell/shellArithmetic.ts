@@ -1,11 +1,11 @@
 /**
- * Arithmetic with integers of 64 bits: `$(( … ))`, `(( … ))` and `let`.
+ * Evaluates 64-bit integer shell arithmetic: `$(( … ))`, `(( … ))` and `let`.
  *
  * Source: POSIX, "Arithmetic Expansion"; Bash, "Shell Arithmetic".
  */
 
 export interface Variables {
-  /** The shell has `**`, `++`, `--`, the comma and `base#digits`. */
+  /** Whether the shell has `**`, `++`, `--`, the comma operator and `base#digits`. */
   readonly isExtended: boolean;
   get(name: string): string | undefined;
   set(name: string, value: string): void;
@@ -20,7 +20,7 @@ type Operation = (left: bigint, right: Term) => bigint | boolean;
 
 const shiftOf = (right: Term): bigint => BigInt.asUintN(6, right());
 
-/** From the weakest binding to the strongest. A division by zero throws `RangeError`. */
+/** The binary operators, from the lowest precedence to the highest. A division by zero throws `RangeError`. */
 const LEVELS: readonly ReadonlyMap<string, Operation>[] = (
   [
     { '||': (left, right) => left !== 0n || right() !== 0n },
@@ -48,7 +48,7 @@ const LEVELS: readonly ReadonlyMap<string, Operation>[] = (
 const wrapped = (value: bigint | boolean): bigint => BigInt.asIntN(BITS, BigInt(value));
 const isName = (sign: string = ''): boolean => /^[A-Za-z_]\w*$/.test(sign);
 
-/** A decimal, octal or hexadecimal integer as C writes it; null: it is none. */
+/** Parses a decimal, octal or hexadecimal integer in C syntax. Returns null if the text is invalid or out of range. */
 export const integerOf = (text: string): bigint | null => {
   const [, sign, digits] = /^[ \t\n]*([-+]?)(0[xX][\da-fA-F]{1,15}|0[0-7]{0,20}|[1-9]\d{0,18})$/.exec(text) ?? [];
   if (digits === undefined) return null;
@@ -56,7 +56,7 @@ export const integerOf = (text: string): bigint | null => {
   return wrapped(value) === value ? value : null;
 };
 
-/** Reads an expression into closures, so that a branch that is not taken has no effect. Throws `SyntaxError`. */
+/** Compiles an expression into closures, so that a branch that is not taken has no effect. Throws `SyntaxError`. */
 class Calculation {
   private readonly left: string[];
   private readonly variables: Variables;
@@ -159,7 +159,7 @@ class Calculation {
   }
 }
 
-/** Null: it is not understood, or is an error such as a division by zero. */
+/** Evaluates an arithmetic expression. Returns null if it is unsupported or fails, as on a division by zero. */
 export const calculated = (text: string, variables: Variables): bigint | null => {
   try {
     return new Calculation(text, variables).value();

@@ -1,5 +1,5 @@
 /**
- * What a real shell or tool prints where a script is wrong, without the shell's name and line number.
+ * The error messages that a real shell or tool prints for a broken script, without the shell's name and line number.
  *
  * Source: Bash 5.2, dash 0.5.12 and BusyBox 1.35, which `test/interop/brokenScripts.test.ts` compares.
  */
@@ -9,22 +9,22 @@ import type { ToolPlace } from '../tool.ts';
 export interface Failure {
   readonly line: number;
   readonly output: string;
-  /** The command is an option or an address: the rest of the line before it. */
+  /** Whether the command name is an option or an address, and so probably belongs to the previous line. */
   readonly isFragment: boolean;
 }
 
-/** A text that no shell can read. */
+/** A syntax error in a script, which a real shell would also reject. */
 export interface InvalidSyntax {
-  /** The lines that the shell has run before, and the others. */
+  /** The lines that the shell runs before the error. `rest` has the remaining lines. */
   readonly before: string;
   readonly rest: string;
   readonly output: string | undefined;
 }
 
-/** No program has such a name. */
+/** Returns whether a command name looks like an option or an address, which no program is named after. */
 export const isFragment = (name: string): boolean => /^(?:--?[a-z][\w-]*|[\w.-]+:\d+)$/.test(name);
 
-/** Null: the command is not known to fail with a message. */
+/** Returns the error that a command prints, or null if the command is not known to fail with a message. */
 export const failureOf = ([name = '', ...args]: readonly string[], place: ToolPlace): Failure | null => {
   const { files, values, work, isBusyBox } = place;
   const { line } = work;
@@ -40,15 +40,17 @@ export const failureOf = ([name = '', ...args]: readonly string[], place: ToolPl
   return { line, output: `${name}: ${isBusyBox ? ofBusyBox : ofDebian}: No such file or directory`, isFragment: false };
 };
 
-/** `document`: a here-document, which takes the rest of the text without an error. */
+/**
+ * The kind of a syntax error. `document` is an unclosed here-document, which silently consumes the rest of the text.
+ */
 export type SyntaxMistake = 'token' | 'quote' | 'document';
 
 const TOKEN = /^(?:$|&&|\|\||;(?![;&])|[a-z][\w-]*(?![^\s;]))/;
 const RESERVED = /^(?:\W+|if|then|elif|else|fi|for|while|until|do|done|case|esac)$/;
 
 /**
- * `start`: the offset of the outermost command. `at`: that of the mistake. Null: the text may be valid, with a
- * construct that the reader does not know.
+ * Describes a syntax error at offset `at`, in the outermost command that begins at `start`. Returns null if the text
+ * may be a valid construct that the parser does not support.
  */
 export const invalidSyntax = (
   mistake: SyntaxMistake,

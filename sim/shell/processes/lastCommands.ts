@@ -1,5 +1,5 @@
 /**
- * The commands of `sh -c TEXT` that replace the shell even without `exec`, unless a trap is set.
+ * Finds the commands of `sh -c TEXT` that replace the shell process even without `exec`, unless a trap is set.
  *
  * Source: the behaviour of Bash 5.2, BusyBox 1.35 and Debian 12's dash, which never does this.
  * `test/interop/processOne.test.ts` compares them.
@@ -9,7 +9,7 @@ import type { Command, Script } from '../shellTree.ts';
 
 export const lastCommands = (script: Script, text: string, { name }: Dialect): readonly Command[] => {
   const rest = text.slice(script.at(-1)?.end);
-  // A shell reads line by line, and has to know that nothing follows.
+  // A shell reads line by line, and replaces itself only if it knows that no line follows.
   if (name === 'dash' || (name === 'ash' ? rest : rest.slice(0, -1)).includes('\n')) return [];
   return name === 'ash' ? inAsh(script) : inBash(script, text);
 };
@@ -30,7 +30,10 @@ const inAsh = (script: Script): readonly Command[] => {
   return command.kind === 'group' ? inAsh(command.body) : [];
 };
 
-/** Bash looks only at the right side of the outermost operator of the last line. */
+/**
+ * Returns the command that Bash implicitly execs. It considers only the right side of the last line's outermost
+ * operator.
+ */
 const inBash = (script: Script, text: string): readonly Command[] => {
   const command = lastOf(script);
   if (command?.kind !== 'simple' || command.redirections.length > 0) return [];

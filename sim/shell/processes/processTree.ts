@@ -1,14 +1,17 @@
 /**
- * The processes between a container's command and the command that is being followed.
+ * Tracks the chain of processes from a container's command down to the command that is being interpreted.
  *
- * Always holds: a program that replaces another has its ID and its parent.
+ * Invariant: a program that replaces a process keeps that process's ID and parent.
  * Source: POSIX shell command language, "Shell Execution Environment"; the documentation of tini, dumb-init and sudo.
  */
 import type { Command } from '../shellTree.ts';
 import type { ShellValues } from '../shellValues.ts';
 import type { Running } from '../surroundings.ts';
 
-/** An `init` passes signals to its child and exits with it. A `groupInit` passes them to all its descendants. */
+/**
+ * The kind of a process. An `init` forwards signals to its child and exits with it. A `groupInit` forwards them to all
+ * its descendants.
+ */
 type Kind = 'shell' | 'init' | 'groupInit' | 'program' | 'unknown';
 
 export interface Process {
@@ -17,7 +20,7 @@ export interface Process {
   readonly kind: Kind;
   readonly traps: ReadonlyMap<string, string>;
   readonly isBash: boolean;
-  /** The commands that replace it without `exec`. */
+  /** The commands that replace this shell process even without `exec`. */
   readonly last: readonly Command[];
 }
 
@@ -28,7 +31,7 @@ export const lineageOf = (process: Process | null): readonly Process[] =>
 export const isInit = ({ kind }: Process): boolean => kind === 'init' || kind === 'groupInit';
 
 export class ProcessTree {
-  /** Null: the container's command has not started yet. */
+  /** The process that is currently executing, or null if the container's command has not started yet. */
   current: Process | null = null;
   private readonly values: ShellValues;
   /** Whether the next program replaces the current process. */
@@ -44,15 +47,15 @@ export class ProcessTree {
     return this.count + 1;
   }
 
-  /** The shell is about to run this command. */
+  /** Called before the shell runs a command, to decide whether the command replaces the shell process. */
   begin(command: Command): void {
     this.replaces = this.current?.last.includes(command) === true && ![...this.values.traps.values()].some(Boolean);
   }
 
-  /** The process of a program that starts now. */
+  /** Creates the process for a program that starts now. */
   next(kind: Kind, last: readonly Command[] = [], replaces: boolean = this.replaces): Process {
     const { current, values } = this;
-    // A program loses the traps of its shell, but keeps ignoring what that has ignored.
+    // A program does not inherit its shell's traps, but ignored signals stay ignored.
     const ignored = new Map([...(current?.traps ?? [])].filter(([, action]) => action === ''));
     const { id, parent } = replaces && current !== null ? current : { id: ++this.count, parent: current };
     return { id, parent, kind, last, traps: kind === 'shell' ? values.traps : ignored, isBash: values.dialect.isBash };
@@ -68,7 +71,7 @@ export class ProcessTree {
     return yield* this.within(this.next('shell', last, false), running);
   }
 
-  /** Runs the command behind these words, such as `exec` or `tini --`. Most such programs become that command. */
+  /** Runs a command that has a prefix such as `exec` or `tini --`. Most prefix programs replace themselves with it. */
   *behind<Result>([path = '', ...flags]: readonly string[], running: Running<Result>): Running<Result> {
     const name = path.replace(/^.*\//, '');
     const has = (flag: RegExp): boolean => flags.some((word) => flag.test(word));

@@ -2,7 +2,7 @@
 import type { ShellFiles } from '../shellFiles.ts';
 import type { ToolPlace } from '../tool.ts';
 
-/** Empty if neither the command nor its file sets it. */
+/** Returns a setting from the server's command line or configuration file, or '' if neither sets it. */
 const settingOf = (name: string, server: readonly string[], files: ShellFiles): string => {
   const [, path = ''] = server;
   const file = /^[^-]/.test(path) ? (files.at(path)?.text ?? '') : '';
@@ -13,7 +13,7 @@ const settingOf = (name: string, server: readonly string[], files: ShellFiles): 
 export const isDaemon = (server: readonly string[], files: ShellFiles): boolean =>
   settingOf('daemonize', server, files).toLowerCase() === 'yes';
 
-/** The command of the same server if it did not detach itself. */
+/** Returns the server's command line with `daemonize` turned off. */
 export const inForeground = (server: readonly string[], files: ShellFiles): readonly string[] => {
   const rest = server.filter((word, index) => word !== '--daemonize' && server[index - 1] !== '--daemonize');
   return isDaemon(rest, files) ? [...rest, '--daemonize', 'no'] : rest;

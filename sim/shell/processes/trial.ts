@@ -1,8 +1,8 @@
 /**
- * An experiment on a start script that stays beside its server. The script is followed until it only waits. Then either
- * the container gets SIGTERM, or the server is killed, and the script is followed further.
+ * An experiment on a start script that keeps running alongside its server. The script is interpreted until it only
+ * waits. Then either the container gets SIGTERM or the server is killed, and interpretation continues.
  *
- * Always holds: a result that depends on timing, or on a command that is not understood, is `unknown`.
+ * Invariant: a result that depends on timing, or on a command that is not understood, is `unknown`.
  * Source: pid_namespaces(7): process 1 ignores a signal for which it has no handler, and its exit kills all others;
  * POSIX shell command language, "Signals and Error Handling": a trap waits for a command in the foreground, but
  * interrupts `wait`.
@@ -16,10 +16,10 @@ import type { ToolPlace } from '../tool.ts';
 import { type Process, type ProcessTree, isInit, lineageOf } from './processTree.ts';
 import { reachesServer } from './serverSettings.ts';
 
-/** `leaves`: the script ends by itself while its server runs in the background. */
+/** How the script reacts in the experiment. `leaves` means that it exits while its server runs in the background. */
 export type TrialResult = Wrapper[keyof Wrapper] | 'leaves' | 'unknown';
 
-/** Ends a trial. */
+/** Thrown to end the experiment as soon as its result is known. */
 export class Decided extends Error {
   readonly result: TrialResult;
 
@@ -29,28 +29,28 @@ export class Decided extends Error {
   }
 }
 
-/** What a trial needs of the shell. */
+/** The parts of the shell interpreter that the experiment uses. */
 export interface TrialShell {
   readonly processes: ProcessTree;
   readonly place: ToolPlace;
   readonly server: readonly string[] | null;
   evaluate(text: string, isTested: boolean): Running<Status>;
-  /** Ends the job in the background, if the current command is part of one. */
+  /** Stops interpreting the background job that contains the current command, if there is one. */
   leaveJob(): void;
 }
 
 interface Job {
   readonly id: number;
   readonly parent: number | undefined;
-  /** Null: it keeps running. */
+  /** The job's exit status, or null if it keeps running. */
   status: Status | null;
 }
 
 const KILLED = 137;
 const INTERRUPTED = 143;
-/** A script that sleeps so long only keeps its container alive. */
+/** A `sleep` of at least this length counts as endless: it only keeps the container alive. */
 const ENDLESS_MS = 3_600_000;
-/** A trap waits for a `sleep` in the foreground. A longer one may use up the grace period. */
+/** The longest foreground `sleep` that delays a trap harmlessly. A longer sleep may use up the grace period. */
 const PROMPT_MS = 2000;
 
 export const isEndless = (words: readonly string[]): boolean =>
@@ -70,18 +70,18 @@ export class Trial {
   /** The IDs of the jobs that the current command is part of. */
   private readonly open: number[] = [];
 
-  /** `hasInit`: the container's command is not process 1, but gets the signal. */
+  /** `hasInit` means that an init runs as process 1, and forwards the signal to the container's command. */
   constructor(event: 'stop' | 'crash', hasInit: boolean) {
     this.event = event;
     this.hasInit = hasInit;
   }
 
-  /** `$!`. */
+  /** The ID of the last background job, which is the value of `$!`. */
   get lastJob(): string {
     return String(this.jobs.at(-1)?.id ?? '');
   }
 
-  /** The script continues without a command that is not understood. */
+  /** Called when the interpreter skips an unsupported command, which makes the result uncertain. */
   skipped(): void {
     if (this.hasHappened) throw new Decided('unknown');
     if (this.server !== null) this.doubts++;
@@ -99,7 +99,10 @@ export class Trial {
     }
   }
 
-  /** The status of the server's command. A job keeps that of a crash until the script waits for it. */
+  /**
+   * Called when the script starts its server. Returns the command's status. In a background job, the script sees a
+   * crash only when it waits for the job.
+   */
   *started(shell: TrialShell, server: Process, isDaemon: boolean): Running<Status> {
     this.server = isDaemon ? { ...server, id: 0, parent: null } : server;
     if (isDaemon) return 0;
@@ -108,7 +111,7 @@ export class Trial {
     return KILLED;
   }
 
-  /** The status of a command that waits or signals; null for any other. */
+  /** Handles a command that waits or sends a signal, and returns its status. Returns null for any other command. */
   *command(shell: TrialShell, name: string, args: readonly string[]): Running<Status | null> {
     const sleepMs = name === 'sleep' ? (durationMsOf(args[0] ?? '') ?? 0) : 0;
     if (isEndless([name, ...args]) || sleepMs >= ENDLESS_MS)
@@ -128,13 +131,13 @@ export class Trial {
     return null;
   }
 
-  /** A loop does not end by itself. `isWatching`: it may notice that the server is gone. */
+  /** Called for a loop that does not terminate. `isWatching` means that the loop may notice the server's exit. */
   *looping(shell: TrialShell, isWatching: boolean): Running<void> {
     if (isWatching && this.event === 'crash') throw new Decided('unknown');
     yield* this.block(shell, shell.processes.current, this.sleepMs > PROMPT_MS);
   }
 
-  /** The result if the container's command ends with this status. */
+  /** Returns the experiment's result when the container's command exits with this status. */
   ended(status: number): TrialResult {
     if (!this.hasHappened) return this.server !== null && this.doubts + this.sleepMs === 0 ? 'leaves' : 'unknown';
     if (this.sleepMs > (this.serverState === 'signalled' ? 0 : PROMPT_MS)) return 'unknown';
@@ -171,7 +174,7 @@ export class Trial {
     if (!this.hasHappened) return 0;
     if (this.event === 'crash') return 1;
     if (args[0] === '-0' && this.serverState === 'running') return 0;
-    // dash knows no signal by a name that begins with SIG.
+    // dash does not accept signal names with the SIG prefix.
     const signal = this.server?.isBash === true ? /^-(?:s )?(?:(?:SIG)?TERM|15) / : /^-(?:s )?(?:TERM|15) /;
     for (const word of args.join(' ').replace(signal, '').split(' ')) {
       const job = this.jobs.find(({ id }) => String(id) === word);
@@ -187,7 +190,9 @@ export class Trial {
     this.sleepMs = 0;
   }
 
-  /** The process waits without end. Returns if a trap has interrupted it. `isSlow`: a trap would run late. */
+  /**
+   * Handles a process that waits forever. Returns only if a trap interrupts it. `isSlow` means a trap would run late.
+   */
   private *block(shell: TrialShell, blocked: Process | null, isSlow: boolean = false): Running<Status> {
     shell.leaveJob();
     const lineage = lineageOf(blocked);
@@ -197,7 +202,7 @@ export class Trial {
     const receiver = lineage.find((process) => !isInit(process));
     const trap = receiver?.traps.get('TERM');
     if (trap === undefined) {
-      // Bash handles the signal in order to run this trap.
+      // Bash catches SIGTERM in order to run an EXIT trap.
       if (receiver?.isBash === true && receiver.traps.has('EXIT')) throw new Decided('unknown');
       throw new Decided(this.hasInit || receiver !== lineage[0] ? 'exits' : 'ignores');
     }
