@@ -1,11 +1,14 @@
-/** The run in which a student does a lesson's task, and the grade of a fork of it. */
+/** Builds the scenario for a lesson's task, and grades the student's forks of its run. */
 import { type Lesson, stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { LessonTask, TaskClaim } from '../../scenarios/catalog/lessons/tasks.ts';
 import { errorsOf, figureOf, lastState } from './figures.ts';
 import type { ForkChange, RunView } from './runStore.ts';
 import { Board } from './story/boardState.ts';
 
-/** `otherMeans`: the goal is reached, but the student has used something that the lesson is not about. */
+/**
+ * The grade of a task. `otherMeans` means that the student reached the goal with an action that the lesson is not
+ * about.
+ */
 export type TaskGrade = 'open' | 'missed' | 'otherMeans' | 'solved';
 
 const SAMPLE_MICROS = 1_000_000;
@@ -49,7 +52,7 @@ const meansOf = (change: ForkChange): readonly string[] =>
     ? change.entries.map((entry) => entry.do)
     : [change.kind === 'console' ? (change.argv[0]?.toLowerCase() ?? '') : change.kind];
 
-/** `changes`: all forks from the task's run to `run`. That run misses the goal, so they are its cause. */
+/** Grades `run`. `changes` are the forks that led to it from the task's run, which on its own misses the goal. */
 export const gradeTask = ({ by, goal }: LessonTask, run: RunView, changes: readonly ForkChange[]): TaskGrade => {
   if (changes.length === 0) return 'open';
   if (!goal.every((claim) => claimHolds(run, claim))) return 'missed';

@@ -1,16 +1,16 @@
 /**
- * What led to a record and what followed from it: its parent, what its decision rested on (`because`), and the other
- * way round. A note causes nothing by itself: what its node did next in the same turn followed from it, and what it did
- * next as the leader of a failover.
+ * Finds the causes and effects of a trace record, from parent links and from the records that a decision was based on
+ * (`because`). An instrumentation event has no children, so its effects are what its node did next in the same turn or
+ * as the leader of a failover.
  *
- * Always holds: causes have smaller rows, effects have larger ones.
+ * Invariant: causes have smaller row numbers than their effects.
  */
 import type { Note } from '../../engine/core/notes.ts';
 import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
 import { KIND } from '../../sim/time/kinds.ts';
 import { NONE, type Recording } from './recording.ts';
 
-/** At most so many are lit in either direction. */
+/** The limit on the number of causes, or of effects, collected for one record. */
 const LIT_MAX = 2000;
 
 const STEPS_OF_LEADER: ReadonlySet<string> = new Set<string>([
@@ -24,10 +24,10 @@ const STEPS_OF_LEADER: ReadonlySet<string> = new Set<string>([
 
 export class Links {
   private readonly recording: Recording;
-  /** First child of each row, and the next child of the same parent; `NONE` ends. */
+  /** The first child of each row. With `nextSibling` it forms linked lists of children that end in `NONE`. */
   private readonly firstChild: Int32Array;
   private readonly nextSibling: Int32Array;
-  /** Rows whose decisions rest on a row. */
+  /** For each row, the rows whose decisions were based on it. */
   private readonly reasonsFor: Map<number, number[]> = new Map();
 
   constructor(recording: Recording) {
@@ -35,7 +35,7 @@ export class Links {
     const { rows, count } = recording;
     this.firstChild = new Int32Array(count).fill(NONE);
     this.nextSibling = new Int32Array(count).fill(NONE);
-    // From the end, so that each list stands in the order of rows.
+    // Iterate backwards, so that each list of children is in row order.
     for (let row = count - 1; row >= 0; row--) {
       const parent = (rows.parent[row] as number) - 1;
       if (parent < 0) continue;
@@ -51,12 +51,12 @@ export class Links {
     }
   }
 
-  /** Row of the parent; `NONE`: nothing caused it. */
+  /** Returns the row of a record's parent, or `NONE` if nothing caused it. */
   parent(row: number): number {
     return (this.recording.rows.parent[row] as number) - 1;
   }
 
-  /** Rows that the decision in this record rests on. */
+  /** Returns the rows on which the decision in this record was based. */
   because(row: number): readonly number[] {
     const detail = this.recording.detail(row);
     const list = detail?.['because'] ?? (detail?.['note'] as { readonly because?: unknown } | undefined)?.because;
@@ -70,7 +70,7 @@ export class Links {
     return [...found, ...(this.reasonsFor.get(row) ?? [])];
   }
 
-  /** All that led to `row`, nearest first, without itself. */
+  /** Returns the direct and indirect causes of `row`, nearest first. */
   causes(row: number): readonly number[] {
     return this.reach(row, (from) => {
       const reasons = this.because(from);
@@ -81,7 +81,8 @@ export class Links {
   }
 
   /**
-   * What was noted inside an event before `row`: a decision rests on the vote, not on the message that asked for it.
+   * Returns the instrumentation events emitted within `event` before `row`. A decision is based on the vote, not on the
+   * message that requested it.
    */
   private notedIn(event: number, row: number): readonly number[] {
     return this.children(event).filter(
@@ -89,13 +90,13 @@ export class Links {
     );
   }
 
-  /** All that followed from `row`, nearest first, without itself. */
+  /** Returns the direct and indirect effects of `row`, nearest first. */
   effects(row: number): readonly number[] {
     const next = this.recording.rows.kind[row] === KIND.note ? [...this.behind(row), ...this.ledBy(row)] : [];
     return this.reach(row, (from) => (from === row ? [...this.children(row), ...next] : this.children(from)));
   }
 
-  /** What came behind a note in the same turn of its node. */
+  /** Returns the records that follow an instrumentation event in the same turn of its node. */
   private behind(row: number): readonly number[] {
     const found: number[] = [];
     for (let next = this.nextSibling[row] as number; next !== NONE; next = this.nextSibling[next] as number)
@@ -104,7 +105,7 @@ export class Links {
   }
 
   /**
-   * The steps of the failover that an elected sentinel leads: timers begin them, so no parent ties them to the
+   * Returns the failover steps led by an elected sentinel. Timers start them, so no parent link ties them to the
    * election.
    */
   private ledBy(row: number): readonly number[] {

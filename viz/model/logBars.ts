@@ -1,4 +1,7 @@
-/** One incident of logs as bars on a linear time axis: failed writes, the role of each data node, and two primaries. */
+/**
+ * Converts an incident found in logs into bars on a linear time axis: failed writes, each data node's role, and periods
+ * with two primaries.
+ */
 import { MS_PER_DAY, MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { LoggedRole } from '../../sim/logs/history/loggedRoles.ts';
 import type { Incident } from '../../sim/logs/incidents/finding.ts';
@@ -13,11 +16,11 @@ export interface LogBar {
 export interface LogBars {
   readonly fromMs: number;
   readonly toMs: number;
-  /** Round times of the clock. */
+  /** The axis ticks, at round clock times. */
   readonly ticks: readonly number[];
   readonly writes: readonly LogBar[];
   readonly servers: readonly { readonly name: string; readonly bars: readonly LogBar[] }[];
-  /** When the former primary and its successor both had that role. */
+  /** The periods in which both the former primary and its successor were primaries. */
   readonly rivals: readonly LogBar[];
 }
 
@@ -46,7 +49,10 @@ const roleBars = (roles: readonly LoggedRole[]): readonly LogBar[] =>
     toMs: roles[index]?.fromMs ?? Infinity,
   }));
 
-/** Only its demotion proves that the former primary kept its role until then. */
+/**
+ * Returns the periods with two primaries. Only a logged demotion proves that the former primary kept its role that
+ * long.
+ */
 const rivalsOf = ({ node, successor }: Incident, servers: LogBars['servers']): readonly LogBar[] => {
   const barsOf = (server: string | undefined): readonly LogBar[] =>
     servers.find(({ name }) => name === server)?.bars ?? [];

@@ -1,8 +1,8 @@
 /**
- * What happened at an instant and is worth a mark on its lane: votes, epochs, promotions, down and objectively down,
- * elections, slots that change hands, processes that end by themselves, the first violation of a check.
+ * Extracts the events that get a marker on a timeline lane: votes, epochs, promotions, SDOWN and ODOWN, elections, slot
+ * changes, process exits and the first violation of each invariant.
  *
- * Always holds: moments stand in the order of their times.
+ * Invariant: moments are sorted by time.
  */
 import type { ClusterNote, Note } from '../../engine/core/notes.ts';
 import type { DomainEvent } from '../../sim/events/domainEvent.ts';
@@ -41,15 +41,15 @@ export interface Moment {
   readonly at: number;
   readonly node: string;
   readonly kind: MomentKind;
-  /** In Redis's words where it has some: `+odown mymain #quorum 2/2`. */
+  /** The marker's label, in Redis's own wording where there is one, such as `+odown mymain #quorum 2/2`. */
   readonly label: string;
-  /** The same as a code with values; nothing where Redis's words are all there is. */
+  /** The label in localisable form. Absent if the label only quotes Redis. */
   readonly phrase?: Phrase;
-  /** The node that it is about, such as the one that is suspected. */
+  /** The node that the moment is about, such as the suspected node. */
   readonly subject?: string;
 }
 
-/** Events that stand as marks in the server's own words. A cluster's have the code of their phrase. */
+/** The events whose markers quote the server's own text. Cluster events also have a phrase code. */
 const QUOTED: Partial<
   Record<DomainEvent['kind'], readonly [kind: MomentKind, clusterCode?: Exclude<ClusterNote['event'], 'told'>]>
 > = {
@@ -88,17 +88,17 @@ export const buildMoments = (recording: Recording, report: RunReport): readonly 
     if (verdict !== 'violated' || event === 0) continue;
     const said = phrase('moment.violation', { check: name, detail: found });
     const moment = momentAt(recording, event - 1, { kind: 'violation', said });
-    // A busy process handles a message long after its arrival.
+    // Use the violation's own time, since a busy process may handle a message long after it arrives.
     moments.push(violation === undefined ? moment : { ...moment, at: Math.round(violation.atMs * 1000) });
   }
   return moments.sort((left, right) => left.at - right.at || left.row - right.row);
 };
 
-/** The role that a process starts with is no promotion or demotion. */
+/** Returns whether a record comes from a process start. An initial role is not a promotion or demotion. */
 const isAtStart = ({ rows }: Recording, row: number): boolean =>
   rows.kind[(rows.parent[row] as number) - 1] === KIND.start;
 
-/** What makes a moment of a record. */
+/** The kind and label that turn a trace record into a moment. */
 interface Meaning {
   readonly kind: MomentKind;
   readonly said: Wording;

@@ -1,9 +1,9 @@
 /**
- * Operations of the clients with their fates: what was acknowledged, what failed, what nobody knows, and what was
- * acknowledged and lost all the same. Each lost write points to the record that doomed it and the one that took it.
+ * The clients' operations and their outcomes: acknowledged, failed, unknown, or acknowledged but lost. Each lost write
+ * points to the record that made the loss inevitable and to the record that erased the write.
  *
- * Always holds: a client's operations stand together, in the order of their completion. A run has a hundred thousand of
- * them, so they are columns, and what is gravest in a stretch is found by blocks: see `gravest`.
+ * Invariant: each client's operations are contiguous, in order of completion. A run can have a hundred thousand, so
+ * they are stored in columns, and `gravest` uses blocks to find the worst outcome in a range.
  */
 import type { LostWrite, RunReport } from '../../sim/report.ts';
 import { KIND } from '../../sim/time/kinds.ts';
@@ -12,29 +12,32 @@ import { nextAtLeast } from './sorted.ts';
 
 export type Fate = 'acknowledged' | 'failed' | 'unknown' | 'lost';
 
-/** From the least grave on: columns of fates hold places in this list. */
+/** The operation outcomes, from least to most severe. The `fate` column holds indexes into this list. */
 export const FATES: readonly Fate[] = ['acknowledged', 'failed', 'unknown', 'lost'];
 const LOST = 3;
 
 export interface Loss {
   readonly write: LostWrite;
-  /** Row of its acknowledgement; `NONE` when it is not in the recording. */
+  /** The trace row of the write's acknowledgement, or `NONE` if it is not in the recording. */
   readonly row: number;
-  /** Row of the first and the last event of its chain; `NONE` when the end of the run is all there is. */
+  /**
+   * The trace row of the first event that led to the loss; `lostRow` is the last. Both are `NONE` if only the end of
+   * the run shows the loss.
+   */
   readonly doomedRow: number;
   readonly lostRow: number;
 }
 
 export interface OperationColumns {
-  /** Where the operations of a client begin, by index of `Recording.nodes`; one more than there are nodes. */
+  /** The index of each client's first operation, in the order of `Recording.nodes`, plus a final end index. */
   readonly starts: Int32Array;
-  /** When it was completed, virtual microseconds. */
+  /** The completion time of each operation, in virtual microseconds. */
   readonly at: Float64Array;
-  /** Place in `FATES`. */
+  /** The outcome of each operation, as an index into `FATES`. */
   readonly fate: Uint8Array;
-  /** Row of the completion. */
+  /** The trace row of each operation's completion. */
   readonly row: Int32Array;
-  /** The gravest of each block of `BLOCK` operations, and of each block of as many blocks. */
+  /** The worst operation in each block of `BLOCK` operations. `largeBlocks` has the worst in each `BLOCK` blocks. */
   readonly blocks: Int32Array;
   readonly largeBlocks: Int32Array;
 }
@@ -42,12 +45,12 @@ export interface OperationColumns {
 const BLOCK = 32;
 const LARGE_BLOCK = BLOCK * BLOCK;
 
-/** What the page is told of all of them at once; the others come by windows of time. */
+/** The summary of all operations that the web UI receives up front. Details are fetched per time range. */
 export interface OperationsView {
   readonly losses: readonly Loss[];
   /**
-   * The gravest of all clients in each of `STRIP_COLUMNS` equal parts of the run: its place in `FATES` and one more, 0
-   * for none.
+   * The worst outcome in each of `STRIP_COLUMNS` equal parts of the run: its index in `FATES` plus 1, or 0 for no
+   * operations.
    */
   readonly strip: Uint8Array;
 }
@@ -118,7 +121,7 @@ const stripOf = (columns: OperationColumns, { endAt, nodes }: Recording): Uint8A
   return strip;
 };
 
-/** The gravest of each `BLOCK` candidates, the first of equals. */
+/** Returns the operation with the worst outcome in each group of `BLOCK` candidates. The first wins a tie. */
 const gravestOf = (fate: Uint8Array, candidates: Int32Array): Int32Array => {
   const made = new Int32Array(Math.ceil(candidates.length / BLOCK));
   for (let block = 0; block < made.length; block++) {
@@ -132,7 +135,7 @@ const gravestOf = (fate: Uint8Array, candidates: Int32Array): Int32Array => {
   return made;
 };
 
-/** The gravest operation of `[from, to)`, the first of equals; `to` must lie behind `from`. */
+/** Returns the operation with the worst outcome in the non-empty range `[from, to)`. The first wins a tie. */
 export const gravest = ({ fate, blocks, largeBlocks }: OperationColumns, from: number, to: number): number => {
   let best = from;
   for (let place = from; place < to;) {
@@ -150,8 +153,7 @@ export const gravest = ({ fate, blocks, largeBlocks }: OperationColumns, from: n
 };
 
 /**
- * Calls `found` with the gravest operation of a client in each column that has one; `edges`: times that bound the
- * columns.
+ * Calls `found` with a client's worst operation in each non-empty column. `edges` are the times that bound the columns.
  */
 export const gravestByColumn = (
   columns: OperationColumns,
@@ -163,7 +165,7 @@ export const gravestByColumn = (
   const end = starts[node + 1] as number;
   let from = nextAtLeast(at, edges[0] as number, starts[node] as number, end);
   for (let column = 0; column + 1 < edges.length && from < end; column++) {
-    // Where nothing lies before the next edge the search ends at once.
+    // The search returns immediately if no operation lies before the next edge.
     const to = nextAtLeast(at, edges[column + 1] as number, from, end);
     if (to > from) found(gravest(columns, from, to), column);
     from = to;

@@ -1,7 +1,6 @@
 /**
- * A lesson of somebody's own: moments of a run with their words, and a question behind one of them. It travels in the
- * link of its run, or as a file that holds that link. Either may come from a stranger: everything is checked, and
- * bounded.
+ * A custom lesson: annotated moments of a run, with a question after one of them. It is shared in the run's link, or in
+ * a file that contains the link. Both are untrusted, so all input is validated and limited in size.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
@@ -13,13 +12,13 @@ export interface OwnStep {
 }
 
 export interface OwnQuestion {
-  /** Place of the step behind which it is asked. */
+  /** The index of the step after which the question is asked. */
   readonly after: number;
   readonly text: string;
   readonly options: readonly string[];
-  /** Place among the options. */
+  /** The index of the correct option. */
   readonly answer: number;
-  /** What is said when it was answered. */
+  /** The explanation shown after the question is answered. */
   readonly reveal: string;
 }
 
@@ -29,7 +28,7 @@ export interface OwnLesson {
   readonly question: OwnQuestion | null;
 }
 
-/** A file: the lesson with the query and fragment that open its run. */
+/** A custom lesson file: the lesson, plus the URL query and fragment that open its run. */
 export interface OwnLessonFile extends OwnLesson {
   readonly faultlineLesson: 1;
   readonly run: string;
@@ -39,7 +38,7 @@ export const STEPS_MAX = 40;
 export const OPTIONS_MAX = 8;
 export const TEXT_MAX = 2000;
 
-/** Throws `ScenarioError`, one line. */
+/** Validates a custom lesson. Throws a one-line `ScenarioError` if it is invalid. */
 export const readOwnLesson = (value: unknown): OwnLesson => {
   const { title, steps, question } = fieldsOf(value, said`lesson`);
   if (!Array.isArray(steps) || steps.length === 0 || steps.length > STEPS_MAX)
@@ -58,7 +57,10 @@ export const readOwnLesson = (value: unknown): OwnLesson => {
   };
 };
 
-/** Null: the text is no such file. Throws `ScenarioError` where it is one, and is broken. */
+/**
+ * Parses a lesson file. Returns null if the text is not a lesson file, and throws `ScenarioError` if it is a corrupt
+ * one.
+ */
 export const readOwnLessonFile = (text: string): OwnLessonFile | null => {
   if (!/^\s*\{\s*"faultlineLesson"/.test(text)) return null;
   let value: unknown;

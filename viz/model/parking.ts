@@ -1,29 +1,31 @@
 /**
- * Live worlds parked along a run, so that a look at one of its instants does not begin at its start. A world cannot be
- * copied and does not go back: one that is looked at goes on to the instant, and if it was asked something it is gone.
- * Others are brought up in its place, a little at each `tend`: some at equal distances along the run, some right before
- * what was looked at last, where the next look goes.
+ * Keeps paused ("parked") simulations along a run, so that inspecting an instant need not replay from the start. A
+ * simulation cannot be copied or rewound: it is advanced to the instant, and is used up if it is queried. Each `tend`
+ * call advances a replacement a little. Some are spaced evenly along the run, and some wait just before the last
+ * inspected instant, where the next request is likely.
  *
- * Always holds: a parked world has seen nothing but the run, so it does not matter from which of them an instant is
- * reached.
+ * Invariant: a parked simulation has only executed the run, so an instant is the same whichever simulation reaches it.
  */
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import type { TraceDetail, TraceSink } from '../../sim/trace/traceEvent.ts';
 import { Visit } from '../../sim/run/visit.ts';
 import type { Recording } from './recording.ts';
 
-/** Worlds at equal distances along a run, at most. */
+/** The maximum number of paused simulations spaced evenly along a run. */
 export const LADDER_MAX = 6;
 /**
- * A world grows with its history, by some 70 bytes a row: the rows behind all of the ladder together are no more than
- * this. The longest run that a page opens keeps one there, and one near the last look.
+ * The limit on the total trace rows executed by the evenly spaced simulations, which grow by about 70 bytes per row.
+ * The longest run that the web UI opens keeps one of these, and one near the last inspected instant.
  */
 const LADDER_ROWS_MAX = 3_500_000;
-/** How many rows before the last look the near worlds stand. */
+/** How many rows before the last inspected row the nearby simulations are paused. */
 const NEAR_ROWS: readonly number[] = [2000, 6000];
-/** What is run at one `tend`: some milliseconds of work. */
+/** The number of rows simulated per `tend` call, which takes a few milliseconds. */
 const TEND_ROWS = 2000;
-/** Details are kept of so many rows before one that was asked for, and behind it: people go on step by step. */
+/**
+ * The number of rows before a requested row whose details are cached, since users step through records. The next
+ * constant counts rows after it.
+ */
 const DETAILS_BEFORE = 8000;
 const DETAILS_BEHIND = 1000;
 const UNHEARD: TraceSink = { record: () => undefined };
@@ -33,9 +35,9 @@ export class Parking {
   private readonly seed: number;
   private readonly bugs: readonly string[];
   private readonly recording: Recording;
-  /** By their times. */
+  /** The paused simulations, sorted by time. */
   private parked: Visit[] = [];
-  /** On its way to a place of its own. */
+  /** The simulation that is currently being advanced, and its target time. */
   private moving: { readonly visit: Visit; readonly to: number } | null = null;
   private ladder: readonly number[] = [];
   private near: readonly number[] = [];
@@ -48,12 +50,12 @@ export class Parking {
     this.recording = recording;
   }
 
-  /** Times at which worlds stand now, virtual microseconds. */
+  /** The times at which simulations are currently paused, in virtual microseconds. */
   get places(): readonly number[] {
     return this.parked.map(({ at }) => at);
   }
 
-  /** A visit right behind everything that happens at `atMicros`. It is the caller's, who may disturb it. */
+  /** Returns a simulation advanced past all events at `atMicros`. The caller owns it and may change its state. */
   take(atMicros: number): Visit {
     const visit = this.nearest(atMicros) ?? this.begin(UNHEARD);
     visit.advance(atMicros);
@@ -61,7 +63,7 @@ export class Parking {
     return visit;
   }
 
-  /** What the trace said of a record that the recording kept nothing of. */
+  /** Recovers, by replaying, the trace detail of a record that the recording did not keep. */
   detail(row: number): TraceDetail | null {
     const known = this.details.get(row);
     if (known !== undefined) return known;
@@ -77,7 +79,7 @@ export class Parking {
     visit.attach(sink);
     visit.advance(rows.at[Math.min(count - 1, row + DETAILS_BEHIND)] as number);
     visit.attach(null);
-    // What comes behind settling (the final read) no visit sees.
+    // A replay stops after the recovery phase, so records of the final read have no detail.
     if (!found.has(row)) found.set(row, null);
     this.details = found;
     this.park(visit);
@@ -86,8 +88,8 @@ export class Parking {
   }
 
   /**
-   * Brings a world a little nearer to a place that has none. False: every place has its world, or nobody has looked
-   * yet.
+   * Advances a simulation a little towards a target time that has none. Returns false if all targets are filled or
+   * nothing has been inspected yet.
    */
   tend(): boolean {
     this.moving ??= this.next();
@@ -103,7 +105,7 @@ export class Parking {
     return true;
   }
 
-  /** The world that stands nearest before `at` or at it, taken from its place; null: none does. */
+  /** Removes and returns the latest simulation at or before `at`, or null if there is none. */
   private nearest(at: number): Visit | null {
     const { moving } = this;
     const parked = this.parked.findLast((visit) => visit.at <= at);
@@ -115,19 +117,22 @@ export class Parking {
     return parked ?? null;
   }
 
-  /** Watched from the start: what records list as reasons is kept for a world that is. */
+  /** Starts a new simulation. It needs a trace sink from the start, or it would not track the causes of its records. */
   private begin(sink: TraceSink): Visit {
     const visit = new Visit(this.scenario, this.seed, sink, this.bugs);
     visit.attach(null);
     return visit;
   }
 
-  /** Each of its worlds takes so much room that there are as few as will do. */
+  /** Whether the run is so long that as few simulations as possible should be kept in memory. */
   private get isLong(): boolean {
     return 2 * this.recording.count > LADDER_ROWS_MAX;
   }
 
-  /** The next looks will be about `row`. `end`: no visit gets further, virtual microseconds. */
+  /**
+   * Sets the target times for upcoming requests near `row`. `end` is the latest time that a replay reaches, in virtual
+   * microseconds.
+   */
   private wantNear(row: number, end: number): void {
     const { rows, count } = this.recording;
     const timesOf = (wanted: readonly number[]): readonly number[] =>
@@ -138,14 +143,14 @@ export class Parking {
     this.ladder = timesOf(Array.from({ length: steps }, (_, step) => Math.floor((count * (step + 1)) / (steps + 1))));
     this.near = timesOf(NEAR_ROWS.slice(0, this.isLong ? 1 : NEAR_ROWS.length).map((before) => row - before));
     if (this.moving === null) return;
-    // What is near comes first: who was on the way elsewhere waits.
+    // Nearby targets have priority, so pause the simulation that was heading elsewhere.
     this.park(this.moving.visit);
     this.moving = null;
   }
 
   /**
-   * What to bring up next: first what is near. From the nearest world that has no place of its own, else from the
-   * start.
+   * Picks the next target time, nearby targets first, and the simulation to advance to it: the nearest spare, or else a
+   * new one.
    */
   private next(): Parking['moving'] {
     const places = new Set([...this.near, ...this.ladder]);
@@ -158,8 +163,8 @@ export class Parking {
   }
 
   /**
-   * Puts a world where it stands. Of those without a place this one is kept, and of a run that is not long the one that
-   * has come furthest.
+   * Stores a simulation at its current time. Other simulations that are not at a target are dropped, except the
+   * furthest if the run is not long.
    */
   private park(visit: Visit): void {
     const places = new Set([...this.near, ...this.ladder]);

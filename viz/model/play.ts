@@ -16,8 +16,8 @@ export interface Played extends SavedExtras {
 }
 
 /**
- * Runs in steps of a virtual second; each says how many virtual ms have passed. Throws `ScenarioError` where it cannot
- * be run.
+ * Runs a scenario in steps of one virtual second, yielding the elapsed virtual ms. Throws `ScenarioError` if it cannot
+ * run.
  */
 export function* play(resolved: ResolvedScenario, seed: number, extras: SavedExtras = {}): Generator<number, Played> {
   const scenario = expandScenario(resolved, seed);

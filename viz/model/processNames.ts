@@ -1,4 +1,4 @@
-/** Processes by what others call them: addresses, names, aliases, and a cluster's IDs. */
+/** Maps the identifiers of processes (addresses, names, aliases and cluster node IDs) to process names. */
 import type { Note } from '../../engine/core/notes.ts';
 import type { Played } from './play.ts';
 import type { Recording } from './recording.ts';
@@ -7,7 +7,7 @@ import { allProcesses } from '../../sim/topology/proxies.ts';
 
 const CLUSTER_ID_LENGTH = 40;
 
-/** Everything that a belief may call a process. */
+/** Returns every identifier by which a node may refer to a process, paired with the process's name. */
 export const namesOf = ({
   scenario: { topology },
   recording,
@@ -21,7 +21,7 @@ export const namesOf = ({
   return [...places, ...clusterIds(recording), ...(topology.proxies === undefined ? [] : routes(recording, places))];
 };
 
-/** A proxy may use several servers at once. */
+/** Translates lists of endpoints into lists of names, since a proxy may route to several servers at once. */
 const routes = (
   recording: Recording,
   places: readonly (readonly [string, string])[],
@@ -37,7 +37,7 @@ const routes = (
   return [...found];
 };
 
-/** A cluster's node says its own ID with its epochs. */
+/** Returns the cluster node IDs, which each node reports in its epoch events. */
 const clusterIds = (recording: Recording): readonly (readonly [string, string])[] => {
   const ids = new Map<string, string>();
   for (const [row, detail] of recording.detailed()) {
@@ -47,7 +47,7 @@ const clusterIds = (recording: Recording): readonly (readonly [string, string])[
   return [...ids].filter(([id]) => id.length === CLUSTER_ID_LENGTH);
 };
 
-/** A sentinel says its own ID when it votes. */
+/** Returns the sentinel IDs, which each sentinel reports when it votes. */
 export const voterIds = (recording: Recording): readonly (readonly [string, string])[] =>
   [...recording.detailed()].flatMap(([row, detail]) => {
     const note = detail['note'] as Note | undefined;

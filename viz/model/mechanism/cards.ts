@@ -1,4 +1,7 @@
-/** What the card of a data node lists at one time: the write that is followed, its keys, and what has just been erased. */
+/**
+ * Computes the data listed on a data node's card at a given time: the followed write, the keys, and recently erased
+ * keys.
+ */
 import type { KeyPreview } from '../../../engine/keyspace/preview.ts';
 import { firstNot } from '../sorted.ts';
 import { type Content, isSameKey, isSameValue } from './contents.ts';
@@ -15,9 +18,9 @@ import { type FileKind, type Statuses, seriesAt } from './statuses.ts';
 /** A lost write, which can be followed through the run. */
 export interface FollowedWrite {
   readonly command: string;
-  /** When it was acknowledged. Null if a person typed it, who knows it by its command. */
+  /** The time of the write's acknowledgement. Null if the user typed the write, which is then shown by its command. */
   readonly acknowledgedMs: number | null;
-  /** The row of its acknowledgement. */
+  /** The trace row of the write's acknowledgement. */
   readonly row: number;
   readonly position: Position;
 }
@@ -25,30 +28,35 @@ export interface FollowedWrite {
 export interface Datum {
   /** A key with its value, or the followed write. */
   readonly what: KeyPreview | FollowedWrite;
-  /** `erased`: by a crash, a restart or a full sync. `deleted`: by a command or its expiry. */
+  /**
+   * Whether the node has the item. `erased` means lost in a crash, restart or full sync; `deleted` means removed by a
+   * command or expiry.
+   */
   readonly state: 'held' | 'erased' | 'deleted';
   readonly isOnDisk: boolean;
 }
 
 export interface Card {
-  /** The most important first. */
+  /** The items listed on the card, most important first. */
   readonly data: readonly Datum[];
-  /** The keys in memory; null if the card does not list them. */
+  /** The number of keys in memory, or null if the card does not list keys. */
   readonly keys: number | null;
   readonly isEmpty: boolean;
-  /** The node has had keys by this time. */
+  /** Whether the node has held any key up to this time. */
   readonly hasHadKeys: boolean;
 }
 
 export interface StoredFile {
   readonly bytes: number;
-  /** Null if the cards do not list keys. */
+  /** The keys in the file, or null if the cards do not list keys. */
   readonly keys: readonly KeyPreview[] | null;
-  /** The acknowledged writes in it. */
+  /** The number of acknowledged writes in the file. */
   readonly writes: number;
-  /** Its end was not fsynced when the power failed, so it may hold more than `keys` and `writes`. */
+  /**
+   * Whether the file's tail was not fsynced when the power failed, so that it may hold more than `keys` and `writes`.
+   */
   readonly isTorn: boolean;
-  /** How long it took to load, if the running process started from it. */
+  /** The time taken to load the file, or null if the running process did not start from it. */
   readonly loadMs: number | null;
 }
 
@@ -56,7 +64,7 @@ export const isKey = (what: Datum['what']): what is KeyPreview => 'key' in what;
 
 export interface CardSource {
   readonly statuses: Statuses;
-  /** The run has too many writes for a list of keys. */
+  /** Whether the run has too many writes for the cards to list keys. */
   readonly isSummary: boolean;
   readonly tree: WriteTree;
   readonly node: string;
@@ -65,7 +73,7 @@ export interface CardSource {
   readonly followed: FollowedWrite | null;
 }
 
-/** What has left a running node stays on its card for this long, in simulated microseconds. */
+/** How long a removed key stays on a running node's card, in simulated microseconds. */
 const LINGER_MICROS = 5_000_000;
 
 export class Cards {
@@ -86,7 +94,7 @@ export class Cards {
       Infinity;
   }
 
-  /** Null: its data cannot be observed. */
+  /** Returns the node's card at a given time, or null if its data cannot be observed. */
   cardAt(time: number, isDead: boolean, isCovered: boolean): Card | null {
     const { changes, lockKeys } = this.source;
     const place = this.placeAt(time);
@@ -101,7 +109,7 @@ export class Cards {
     const stored = this.keysIn('disk', time);
     const isStored = (key: KeyPreview): boolean => stored.some((one) => isSameValue(one, key));
     if (isDead) {
-      // What was written to the AOF may survive without an fsync.
+      // Data written to the AOF may survive without an fsync.
       const written = [...stored, ...this.keysIn('aof', time)];
       const erased = content.keys.filter((key) => !written.some((one) => isSameValue(one, key)));
       const data = [...erased.map((what) => gone(what, true)), ...stored.map((what) => held(what, true))];
@@ -112,7 +120,10 @@ export class Cards {
     return { data: data.map(({ datum }) => datum), keys: content.count, ...fill };
   }
 
-  /** Null: there is no such file. `isOff`: its machine has no power. */
+  /**
+   * Returns the node's RDB file or AOF at a given time, or null if it does not exist. `isOff` means that the machine
+   * has no power.
+   */
   fileAt(file: FileKind, time: number, isOff: boolean): StoredFile | null {
     const { statuses, tree, isSummary, changes } = this.source;
     const [bytes, load] = [seriesAt(statuses[file], time), seriesAt(statuses.load, time)];
@@ -147,7 +158,9 @@ export class Cards {
     return [isHeld ? held(what, isOnDisk) : gone(what, true)];
   }
 
-  /** The keys on its disk: those that it had in memory when it was at the position of its files. */
+  /**
+   * Returns the keys in a file or on disk: the keys that the node had in memory when it was at that file's position.
+   */
   private keysIn(track: FileKind | 'disk', time: number): readonly KeyPreview[] {
     if (this.tracks === undefined) return [];
     const { at, branch, count } = this.tracks.memory;
@@ -165,20 +178,23 @@ export class Cards {
     return changes[first]?.at ?? 0;
   }
 
-  /** A node that was only behind loses nothing when its data is replaced. */
+  /**
+   * Returns whether the node still has all its earlier writes after its data was replaced, because it was merely
+   * behind.
+   */
   private hasLostNothing(from: number, to: number): boolean {
     if (this.tracks === undefined) return false;
     const before = positionAt(this.tracks.memory, from);
     return before.count > 0 && includesWrite(this.source.tree.branches, positionAt(this.tracks.memory, to), before);
   }
 
-  /** Keys that have just gone, and values that a restart or a full sync has just replaced. */
+  /** Returns the keys that were just removed, and the values that a restart or a full sync just replaced. */
   private goneAt(time: number, place: number): readonly { readonly datum: Datum; readonly at: number }[] {
     const { changes } = this.source;
     const now = changes[place] as Content;
     const found: { readonly datum: Datum; readonly at: number }[] = [];
     const seen: KeyPreview[] = [];
-    // A key that is not listed may still exist.
+    // Skip the search if the key list is incomplete, since an unlisted key may still exist.
     for (let back = now.count > now.keys.length ? 0 : place; back > 0; back--) {
       const { at, isReplaced } = changes[back] as Content;
       if (time - at >= LINGER_MICROS) break;
@@ -198,7 +214,9 @@ export class Cards {
   }
 }
 
-/** A collection that has only grown has lost nothing. */
+/**
+ * Returns whether a key still has all of its former content: it is unchanged, or is a collection that has only grown.
+ */
 const hasAllOf = (one: KeyPreview, former: KeyPreview): boolean =>
   isSameValue(one, former) ||
   (isSameKey(one, former) &&

@@ -5,7 +5,7 @@ import type { Change } from './gauges.ts';
 import type { Suspicion, Suspicions } from './suspicions.ts';
 import { BUS_TEXTS } from '../../../engine/cluster/busText.ts';
 
-/** An election stays on the stage for this long. Requests within it are one election. */
+/** How long an election stays on the whiteboard. Vote requests within this time count as one election. */
 const SHOWN_MICROS = 3_000_000;
 
 export const buildClusterElections = (

@@ -1,4 +1,7 @@
-/** What a process's role does not tell: whether it is loading or blocked, its pod's status, and its priority. */
+/**
+ * Tracks a process's state apart from its role: whether it is loading or blocked, its pod's status, and its replica
+ * priority.
+ */
 import type { Note } from '../../../engine/core/notes.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
 import { KIND } from '../../../sim/time/kinds.ts';
@@ -7,17 +10,17 @@ import type { FaultSpan } from '../faults.ts';
 import type { Recording } from '../recording.ts';
 import type { Change } from './gauges.ts';
 
-/** As `kubectl get pods` shows it. `absent`: the pod does not exist at this time. */
+/** A pod's status, as in `kubectl get pods`. `absent` means that the pod does not exist at that time. */
 export type PodState = 'ready' | 'notReady' | 'pending' | 'terminating' | 'absent';
 
 export interface Conditions {
   readonly node: string;
   readonly loading: readonly Change<boolean>[];
-  /** Its main thread is in one long command or disk operation. */
+  /** Whether the main thread is blocked in a long command or disk operation, over time. */
   readonly blocked: readonly Change<boolean>[];
-  /** Empty if it does not run in a pod. */
+  /** The pod's status over time. Empty if the process does not run in a pod. */
   readonly pod: readonly Change<PodState>[];
-  /** `replica-priority`; empty while it is the default. */
+  /** The node's `replica-priority` over time. Empty if it is never set. */
   readonly priority: readonly Change<number>[];
 }
 
@@ -38,7 +41,10 @@ export const buildConditions = (
   }));
 };
 
-/** A node loads from its start, or from dropping its data for a full sync, until it reports its new history. */
+/**
+ * Returns when each node is loading: from its start, or from flushing its data for a full sync, until it reports its
+ * new replication history.
+ */
 const loadingOf = (recording: Recording): ReadonlyMap<string, readonly Change<boolean>[]> => {
   const found = new Map<string, Change<boolean>[]>();
   for (let row = 0; row < recording.count; row++) {
@@ -57,7 +63,7 @@ const loadingOf = (recording: Recording): ReadonlyMap<string, readonly Change<bo
   return found;
 };
 
-/** From its configuration, and from each CONFIG SET of the plan. */
+/** Returns a node's `replica-priority` over time, from its configuration and the plan's CONFIG SET commands. */
 const prioritiesOf = (
   name: string,
   { topology, plan }: ExpandedScenario,

@@ -7,11 +7,11 @@ import type { DataGauge } from '../../../sim/trace/traceEvent.ts';
 import { StatusReader, type Statuses } from './statuses.ts';
 
 export interface Content extends DataPreview {
-  /** The simulated time from which it applies, in microseconds. */
+  /** The simulated time from which this content applies, in microseconds. */
   readonly at: number;
-  /** Only expiring keys are listed. */
+  /** Whether this is a summary that lists only expiring keys. */
   readonly isSummary: boolean;
-  /** The node started or loaded a snapshot, so no command removed what it had before. */
+  /** Whether the data was replaced by a start or a snapshot load, rather than changed by commands. */
   readonly isReplaced: boolean;
 }
 
@@ -30,7 +30,7 @@ interface Watched {
   isReplaced: boolean;
 }
 
-/** A summary with many expiring keys is that of a cache, and lists none. */
+/** The maximum number of expiring keys in a summary. A node with more is assumed to be a cache, and lists none. */
 const EXPIRING_MAX = 4;
 
 export const isSameKey = (one: KeyPreview, other: KeyPreview): boolean =>
@@ -39,12 +39,12 @@ export const isSameKey = (one: KeyPreview, other: KeyPreview): boolean =>
 export const isSameValue = (one: KeyPreview, other: KeyPreview): boolean =>
   isSameKey(one, other) && one.size === other.size && one.items.join() === other.items.join();
 
-/** Either all cards of a run list their keys, or none does. */
+/** Returns whether any node's keys were summarised, in which case no card of the run lists keys. */
 export const isSummarised = (contents: readonly NodeContents[]): boolean =>
   contents.some(({ changes }) => changes.at(-1)?.isSummary === true);
 
 export class Contents {
-  /** The number of changes of a node that are kept with all their keys. */
+  /** The number of changes per node that are recorded with all keys. Later changes are summarised. */
   detailedMax = 60;
   private readonly watched: Map<string, Watched> = new Map();
   private readonly touched: Watched[] = [];
@@ -61,7 +61,7 @@ export class Contents {
     });
   }
 
-  /** Something is about to happen at a node. */
+  /** Marks a node as about to change, so that its data is read once time advances. */
   touch(at: number, node: string, isReplacing: boolean): void {
     if (at > this.touchedAt) this.read();
     this.touchedAt = at;
@@ -71,7 +71,7 @@ export class Contents {
     if (!this.touched.includes(watched)) this.touched.push(watched);
   }
 
-  /** A fault may change the disk of any node. */
+  /** Marks all nodes as about to change, since a fault may affect any node's disk. */
   touchAll(at: number): void {
     for (const node of this.watched.keys()) this.touch(at, node, false);
   }
@@ -80,7 +80,7 @@ export class Contents {
     this.watched.get(node)?.reader.readLog(at, message);
   }
 
-  /** Of the nodes that have run a data server. */
+  /** Returns the recorded contents of all nodes that have run a data server. */
   all(): readonly NodeContents[] {
     this.read();
     return [...this.watched].flatMap(
@@ -113,7 +113,7 @@ export class Contents {
   }
 }
 
-/** Of the number of keys, a summary tells only whether it is zero. */
+/** Returns whether two summaries are equal. Key counts are compared only as zero or non-zero. */
 const isSameSummary = (one: Content, other: Content): boolean =>
   one.isSummary &&
   Math.sign(one.count) === Math.sign(other.count) &&

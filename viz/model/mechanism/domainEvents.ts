@@ -1,15 +1,21 @@
-/** The domain events of a recording. Its nodes' addresses are unknown, so they stand in place of names. */
+/**
+ * Decodes the domain events of a recording. Addresses cannot be resolved here, so events contain addresses instead of
+ * node names.
+ */
 import type { Note } from '../../../engine/core/notes.ts';
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
 import { NoteDecoder } from '../../../sim/events/noteDecoder.ts';
 import type { Recording } from '../recording.ts';
 
-/** Only a sentinel's instrumentation events have these kinds, and it emits one of them before any other. */
+/**
+ * Returns whether an instrumentation event identifies its node as a sentinel. A sentinel's first event is always of
+ * this kind.
+ */
 const isOfSentinel = (note: Note): boolean =>
   note.kind === 'sentinel' || (note.kind === 'belief' && note.name !== undefined);
 
-/** The row of an event is `event - 1`. */
+/** Returns the domain events of a recording. The trace row of each is its `event` field minus 1. */
 export const domainEventsOf = (recording: Recording): readonly DomainEvent[] => {
   const events: DomainEvent[] = [];
   const sentinels = new Set<string>();

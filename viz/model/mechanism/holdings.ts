@@ -1,6 +1,6 @@
 /**
- * The acknowledged writes of each data node at one time, compared with those of the newest primary of its shard. They
- * are the writes that the ledger counts, so probes and writes without a reply are left out.
+ * The acknowledged writes of each data node at a given time, compared with those of its shard's newest primary. As in
+ * the write ledger, probes and writes without a reply are not counted.
  */
 import type { LaneState } from '../lanes.ts';
 import {
@@ -15,36 +15,41 @@ import {
 } from './writeTree.ts';
 
 export interface Holding {
-  /** The writes in memory, oldest first, by the primary that executed them. `term` numbers those primaries. */
+  /**
+   * The writes in memory, oldest first, in ranges by the primary that executed them. `term` is that primary's index.
+   */
   readonly parts: readonly { readonly from: number; readonly to: number; readonly term: number }[];
   readonly count: number;
-  /** How many of them are on disk. Of a dead node: how many writes its files hold. */
+  /** The number of the node's writes that are on disk. For a dead node, the number of writes in its files. */
   readonly onDisk: number;
-  /** The newest running primary of its shard, if that is another node. */
+  /** The newest running primary of the node's shard, if that is another node. */
   readonly newest: string | null;
-  /** How many of its writes that primary does not have, and how many of that primary's it lacks. */
+  /**
+   * The number of this node's writes that the newest primary lacks. `behind` counts that primary's writes that this
+   * node lacks.
+   */
   readonly diverged: number;
   readonly behind: number;
-  /** It has no data at all, although the run has had writes. */
+  /** Whether the node has no data at all, although the run has had writes. */
   readonly isEmpty: boolean;
-  /** It has loaded a file whose writes cannot be identified, so `count` is a lower bound. */
+  /** Whether the node loaded a file whose writes cannot be identified, so that `count` is a lower bound. */
   readonly isPartlyUnknown: boolean;
-  /** The most writes that any node has had so far: the scale of all strips. */
+  /** The most writes that any node has had so far, which sets the scale of all write strips. */
   readonly scale: number;
 }
 
 export interface Holder {
   readonly name: string;
   readonly state: LaneState;
-  /** The node that it replicates from; itself if it is a primary. */
+  /** The name of this node's primary, or its own name if it is a primary. */
   readonly holds: string | null;
-  /** Of a cluster's primary: the slots that it claims. */
+  /** The slots that the node claims, if it is a cluster primary. */
   readonly slots: string;
-  /** When it took that role, in simulated microseconds. */
+  /** When the node took its current role, in simulated microseconds. */
   readonly since: number;
 }
 
-/** `owners`: the primaries of a cluster, in the order of their colours. */
+/** Returns each node's writes at a given time. `owners` lists a cluster's primaries in the order of their colours. */
 export const holdingsAt = (
   tree: WriteTree,
   holders: readonly Holder[],

@@ -1,4 +1,6 @@
-/** When each client believes that it holds a lock: from the reply until it sends the release, or its lease ends. */
+/**
+ * Computes when each client believes that it holds a lock: from the reply until it sends the release or its lease ends.
+ */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { LOCK_DEFAULT } from '../../../sim/client/work/lockWork.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
@@ -7,7 +9,7 @@ import type { Recording } from '../recording.ts';
 export interface LockHold {
   readonly client: string;
   readonly key: string;
-  /** Simulated microseconds. */
+  /** The start of the hold, in simulated microseconds. */
   readonly from: number;
   readonly to: number;
 }
@@ -26,6 +28,6 @@ export const buildLocks = (recording: Recording, { workload }: ExpandedScenario)
     } else if (what === 'release' && held !== undefined)
       holds.set(token, { ...held, to: Math.min(held.to, Number(invokedAt)) });
   }
-  // An empty hold marks a client that asks for locks.
+  // Add an empty hold for every locking client, to mark it as a client that uses locks.
   return [...holds.values(), ...[...lockers.keys()].map((client) => ({ client, key: '', from: 0, to: 0 }))];
 };

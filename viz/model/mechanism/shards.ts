@@ -1,8 +1,8 @@
-/** Groups the data nodes of a run by the primary that they replicate from at first. */
+/** Groups the data nodes of a run by their initial primary. */
 import { type Lane, byText } from '../lanes.ts';
 import type { RunView } from '../runStore.ts';
 
-/** Each shard begins with that primary. */
+/** Returns the lanes of each shard, with its initial primary first. */
 export const shardsOf = ({
   lanes,
   beliefs,

@@ -5,9 +5,9 @@ import { firstNot } from '../sorted.ts';
 
 export type FileKind = 'rdb' | 'aof';
 
-/** A value over time, in columns, because an offset changes with every write. */
+/** A value over time. It is stored in columns, because an offset changes with every write. */
 interface Series<Value> {
-  /** Simulated microseconds, ascending. */
+  /** The times of the changes, in ascending simulated microseconds. */
   readonly at: number[];
   readonly values: (Value | null)[];
 }
@@ -20,7 +20,7 @@ export interface Statuses {
   /** The sizes of the files, in bytes. */
   readonly rdb: Series<number>;
   readonly aof: Series<number>;
-  /** What its log says of its last start. */
+  /** The file that the node loaded at its last start and how long that took, according to its log. */
   readonly load: Series<{ readonly file: FileKind; readonly ms: number }>;
 }
 
@@ -64,7 +64,7 @@ export class StatusReader {
     aof: newSeries(),
     load: newSeries(),
   };
-  /** Kept for the time in which the server is down. */
+  /** The server's last known file names, kept so that its files can be found while it is down. */
   private fileNames: ServerStatus['fileNames'] | undefined;
 
   read(at: number, gauge: DataGauge): void {

@@ -1,4 +1,4 @@
-/** What each sentinel thinks of its primary over time: whether it is down, and how an election is going. */
+/** Tracks each sentinel's view of its primary over time: whether it is down, and the progress of an election. */
 import type { SentinelNote } from '../../../engine/core/notes.ts';
 import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
 import type { ExpandedScenario } from '../../../sim/scenario.ts';
@@ -8,19 +8,22 @@ import type { Message } from '../story/flights.ts';
 import type { Change } from './gauges.ts';
 
 export interface Suspicion {
-  /** The `address:port` of the primary that it has marked SDOWN; null: none. */
+  /** The `address:port` of the primary that the sentinel has marked SDOWN, or null. */
   readonly suspect: string | null;
   readonly isOdown: boolean;
   readonly quorum: number;
-  /** The votes that it needs to lead a failover: the quorum, or a majority of the sentinels that it knows if larger. */
+  /** The votes needed to lead a failover: the quorum or a majority of the known sentinels, whichever is larger. */
   readonly needed: number;
-  /** `forced`: by SENTINEL FAILOVER, which needs no votes. `lost` lasts until it tries again or the primary is up. */
+  /**
+   * The state of the sentinel's election. `forced` means SENTINEL FAILOVER, which needs no votes. `lost` lasts until a
+   * retry or until the primary is back.
+   */
   readonly election: 'none' | 'running' | 'won' | 'forced' | 'lost';
-  /** Larger for a later election. */
+  /** The election's epoch, which is larger for a later election. */
   readonly epoch: number;
-  /** Those whose votes it has received in that election. */
+  /** The nodes whose votes the candidate has received in this election. */
   readonly voters: readonly string[];
-  /** The `address:port` of each other sentinel that it knows. */
+  /** The `address:port` of each peer that the sentinel knows. */
   readonly peers?: readonly string[];
 }
 
@@ -34,7 +37,7 @@ const CALM = { suspect: null, isOdown: false, election: 'none', epoch: -1, voter
 /** A sentinel's state for one monitored primary. */
 interface Watch {
   state: Suspicion;
-  /** Their addresses, by ID. */
+  /** The addresses of the other known sentinels, by ID. */
   readonly peers: Map<string, string>;
 }
 
@@ -61,7 +64,7 @@ export const buildSuspicions = (recording: Recording, { topology }: ExpandedScen
     sentinel.watches.set(monitored, watch);
     const changed = { ...watch.state, ...change, peers: [...watch.peers.values()] };
     watch.state = { ...changed, needed: Math.max(changed.quorum, Math.floor((watch.peers.size + 1) / 2) + 1) };
-    // Of several monitored primaries, one that is in trouble is shown.
+    // If the sentinel monitors several primaries, show one that is suspected or has an election.
     const states = [...sentinel.watches.values()].map(({ state }) => state);
     const value = states.find(({ suspect, election }) => suspect !== null || election !== 'none') ?? watch.state;
     if (JSON.stringify(value) !== JSON.stringify(sentinel.changes.at(-1)?.value))
@@ -70,10 +73,10 @@ export const buildSuspicions = (recording: Recording, { topology }: ExpandedScen
   return [...sentinels].map(([node, { changes }]) => ({ node, changes }));
 };
 
-/** The decoded reply of a sentinel that has voted contains this. */
+/** The text that identifies a vote in a sentinel's decoded reply. */
 export const VOTE_TEXT = 'vote=';
 
-/** Moves each vote to the record in which it reaches its candidate, and leaves out one that never does. */
+/** Moves each vote to the trace record in which it reaches its candidate, and drops votes that never arrive. */
 const withVotesOnArrival = (
   recording: Recording,
   events: readonly DomainEvent[],
@@ -85,7 +88,7 @@ const withVotesOnArrival = (
   for (let index = 0; index < messageCount; index++)
     if (messages.isDropped[index] === 0 && recording.text(index).includes(VOTE_TEXT))
       replies.push({ ...recording.message(index), event: (messages.row[index] as number) + 1 });
-  // A trace file has only the names of messages.
+  // An imported trace file has only the names of messages, so its votes cannot be matched.
   if (replies.length === 0 && recording.contents.all().length === 0) return events;
   return events
     .flatMap((event) => {
@@ -108,7 +111,7 @@ const newWatch = (directives: readonly (readonly string[])[], name: string): Wat
   ),
 });
 
-/** Null: the event changes nothing. */
+/** Returns how an event changes a sentinel's state, or null if the event is irrelevant. */
 const changeOf = (watch: Watch, event: DomainEvent): Partial<Suspicion> | null => {
   switch (event.kind) {
     case 'voted':

@@ -1,20 +1,25 @@
-/** How far a group of nodes is from a failover: who suspects the primary, and then who has voted in the latest election. */
+/**
+ * Summarises a group of nodes' progress towards a failover: which suspect the primary, then which voted in the latest
+ * election.
+ */
 import type { BoardServer } from '../story/boardState.ts';
 
 export interface Tally {
-  /** `suspected`: some sentinels see the primary as down. `down`: they have reached the quorum. */
+  /** The stage of the failover. `suspected` means SDOWN on some sentinels, and `down` means ODOWN. */
   readonly stage: 'suspected' | 'down' | 'running' | 'won' | 'forced' | 'lost';
   /** The suspected primary, or the candidate of the election. */
   readonly name: string;
   readonly count: number;
   readonly needed: number;
-  /** Those that suspect the primary, or voted for the candidate. */
+  /** The nodes that suspect the primary, or that voted for the candidate. */
   readonly voters: readonly string[];
 }
 
 const ELECTIONS = ['won', 'forced', 'running', 'lost'] as const;
 
-/** `servers`: those on one side of a partition, or all. Null: no running sentinel suspects anything. */
+/**
+ * Returns the tally for one side of a partition, or for all servers. Returns null if there is no suspicion or election.
+ */
 export const tallyOf = (servers: readonly BoardServer[]): Tally | null => {
   const sentinels = servers.flatMap(({ name, state, suspicion }) =>
     suspicion === undefined || state === 'paused' ? [] : [{ name, ...suspicion }],

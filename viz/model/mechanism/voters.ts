@@ -1,16 +1,16 @@
-/** Who may vote for a failover on each side of a partition: the sentinels, or the primaries of a cluster that have slots. */
+/** Counts the failover voters on each side of a partition: sentinels, or cluster primaries that own slots. */
 import type { BoardState } from '../story/boardState.ts';
 import { votersIn } from '../story/ownedSlots.ts';
 
 export interface Voters {
   readonly kind: 'sentinels' | 'primaries';
-  /** Those that run on this side, and all that the deployment has. */
+  /** The number of voters running on this side. `all` is the total in the deployment. */
   readonly count: number;
   readonly all: number;
   readonly isMajority: boolean;
 }
 
-/** A primary that has been replaced does not count. Null: the deployment has no elections. */
+/** Counts the voters on one side, excluding replaced primaries. Returns null if the deployment has no elections. */
 export const votersOf = (side: readonly string[], { servers, slots }: BoardState): Voters | null => {
   const owners = votersIn(slots);
   const voters = servers.filter(({ name, kind }) => (owners.length > 0 ? owners.includes(name) : kind === 'sentinel'));

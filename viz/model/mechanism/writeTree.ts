@@ -13,11 +13,11 @@ import type { Recording } from '../recording.ts';
 import { firstAtLeast } from '../sorted.ts';
 
 export interface Branch {
-  /** The primary that executed its writes; `''`: this is a file of unknown origin, without writes of its own. */
+  /** The primary that executed the branch's writes, or `''` for a file of unknown origin, which adds no writes. */
   readonly author: string;
-  /** The branch that it continues; `ROOT`: none. */
+  /** The index of the branch that this branch continues, or `ROOT`. */
   readonly parent: number;
-  /** The number of writes before its first. */
+  /** The number of writes before the branch's first write. */
   readonly base: number;
 }
 
@@ -30,9 +30,9 @@ export interface Position {
 export const ROOT = -1;
 export const NO_WRITES: Position = { branch: ROOT, count: 0 };
 
-/** Positions over time, in columns. */
+/** Positions in the write tree over time, stored in columns. */
 export interface Track {
-  /** Simulated microseconds, ascending. */
+  /** The times of the changes, in ascending simulated microseconds. */
   readonly at: readonly number[];
   readonly branch: readonly number[];
   readonly count: readonly number[];
@@ -41,21 +41,21 @@ export interface Track {
 export interface NodeTracks {
   readonly node: string;
   readonly memory: Track;
-  /** What is in its RDB file or fsynced to its AOF. */
+  /** The writes that are in the node's RDB file or fsynced to its AOF. */
   readonly disk: Track;
   readonly rdb: Track;
-  /** What is written to its AOF, whether fsynced or not. */
+  /** The writes in the node's AOF, whether fsynced or not. */
   readonly aof: Track;
 }
 
 export interface WriteTree {
   readonly branches: readonly Branch[];
-  /** For each branch: the `count` of each write in it that the ledger counts as acknowledged, ascending. */
+  /** For each branch, the ascending `count` values of the writes that the ledger counts as acknowledged. */
   readonly acknowledged: readonly (readonly number[])[];
-  /** The most writes that any node has had so far. */
+  /** The position with the most writes that any node has reached, over time. */
   readonly longest: Track;
   readonly nodes: readonly NodeTracks[];
-  /** The positions of the writes that were asked for. */
+  /** The positions of the writes that the caller of `buildWriteTree` asked to locate. */
   readonly located: readonly Position[];
 }
 
@@ -64,7 +64,7 @@ export const positionAt = ({ at, branch, count }: Track, time: number): Position
   return place < 0 ? NO_WRITES : { branch: branch[place] as number, count: count[place] as number };
 };
 
-/** The last position in each branch on the way to `position`, from the root on. */
+/** Returns the path from the root to `position`, as the last position in each branch. */
 export const pathTo = (branches: readonly Branch[], position: Position): readonly Position[] => {
   const path: Position[] = [];
   for (let step = position; step.branch !== ROOT;) {
@@ -115,13 +115,13 @@ class OpenTrack implements Track {
 
 const closed = ({ at, branch, count }: OpenTrack): Track => ({ at, branch, count });
 
-/** The stream under one replication ID. */
+/** The replication stream under one replication ID. */
 interface History {
   readonly parent: History | null;
-  /** The offset at which it begins, and the data there. */
+  /** The offset at which this history begins. `start` is the position in the write tree at that offset. */
   readonly from: number;
   readonly start: Position;
-  /** The end offsets of its own writes, and their branch. */
+  /** The end offsets of the writes executed under this replication ID. They form the branch `branch`. */
   readonly offsets: number[];
   branch: number;
 }
@@ -146,7 +146,7 @@ class OpenNode {
 
 const [WRITTEN, SYNCED] = [hashText('written'), hashText('synced')];
 
-/** Branches are numbered in the order of their creation, so the later position has the larger number. */
+/** Returns the later of two positions. Branches are numbered in order of creation, so a larger number is later. */
 const laterOf = (one: Position, other: Position): Position =>
   (one.branch - other.branch || one.count - other.count) > 0 ? one : other;
 
@@ -155,7 +155,10 @@ class Builder {
   readonly longest: OpenTrack = new OpenTrack();
   private readonly histories: Map<string, History> = new Map();
 
-  /** The recording keeps only the offset of frequent notes: their replication ID is the node's current one. */
+  /**
+   * Applies an instrumentation event to a node. Frequent events are recorded with only an offset, so the node's current
+   * replication ID is assumed.
+   */
   apply(node: OpenNode, recording: Recording, row: number): void {
     const [at, offset] = [recording.rows.at[row] as number, recording.rows.a[row] as number];
     const word = recording.word(row);
@@ -175,7 +178,7 @@ class Builder {
     node.disk.move(at, laterOf(node.rdb.last, node.synced.last));
   }
 
-  /** `offsets`: of writes, by replication ID. Returns their counts by branch. */
+  /** Converts write offsets, grouped by replication ID, into position counts grouped by branch. */
   countsOf(offsets: ReadonlyMap<string, readonly number[]>): readonly (readonly number[])[] {
     const counts = this.branches.map((): number[] => []);
     for (const [id, own] of offsets) {
@@ -187,14 +190,14 @@ class Builder {
     return counts.map((own) => own.sort((left, right) => left - right));
   }
 
-  /** `place`: `id:offset`. */
+  /** Returns the tree position of a write given as `id:offset`. */
   locate(place: string): Position {
     const [id = '', offset] = place.split(':');
     return resolve(this.histories.get(id), Number(offset));
   }
 
   private write({ history, isReplica, memory }: OpenNode, author: string, at: number, offset: number): void {
-    // What a writable replica executes is not part of the stream.
+    // Writes executed on a writable replica are not part of the replication stream.
     if (history === null || isReplica) return;
     if (history.offsets.length === 0)
       history.branch = this.branches.push({ author, parent: history.start.branch, base: history.start.count }) - 1;
@@ -216,14 +219,14 @@ class Builder {
     }
     const position = resolve(node.history, offset);
     node.memory.move(at, position);
-    // A start shows what the files really held.
+    // A start reveals what the files really held, so correct their tracks.
     if (reason !== 'start' && reason !== 'load') return;
     for (const file of [node.rdb, node.aof, node.synced])
       if (sharedPosition(this.branches, file.last, position).count < file.last.count) file.move(at, position);
   }
 }
 
-/** `places`: of the writes to locate, each as `id:offset`. */
+/** Builds the write tree of a run. `places` lists the writes to locate, each as `id:offset`. */
 export const buildWriteTree = (
   recording: Recording,
   lanes: readonly Lane[],
