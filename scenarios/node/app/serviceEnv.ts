@@ -1,18 +1,20 @@
 /**
- * Where Redis is, as environment variables that most applications know. What the user sets himself counts before these.
+ * The conventional environment variables that tell an application where Redis is. The user's variables override them.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { serviceWay } from '../../../sim/topology/serviceWay.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 
-/** `addressOf` turns a `host:port` of the deployment into the one that the application must use. */
+/**
+ * Returns the `REDIS_*` variables. `addressOf` maps a deployment's `host:port` to the one that the application uses.
+ */
 export const serviceEnv = (
   topology: Topology,
   addressOf: (place: string) => string = (place) => place,
   isTls: boolean = false,
 ): Readonly<Record<string, string>> => {
   const way = serviceWay(topology);
-  // Several services: the user says which.
+  // With several Redis services there is no default, so the user must set the variables.
   if (way instanceof ScenarioError) return {};
   const { server, sentinel, cluster, password } = way;
   const secret = password === undefined ? {} : { REDIS_PASSWORD: password };

@@ -1,7 +1,7 @@
 /**
- * Reads an application from the command line or a test. A TypeScript or ES module entry is first bundled by the user's
- * own Vite, as CommonJS unless it needs top-level `await`; packages that are CommonJS stay where they are. Without Vite,
- * JavaScript is loaded file by file.
+ * Loads an application for the CLI or a test. A TypeScript or ES module entry is first bundled with the user's Vite, as
+ * CommonJS unless it needs top-level `await`. CommonJS packages are not bundled. Without Vite, JavaScript is loaded
+ * file by file.
  */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
@@ -50,12 +50,14 @@ export interface AppOptions {
 }
 
 const INSTANCES_MAX = 100;
-/** One day. */
+/** The largest allowed `watchdogMs`: one day. */
 export const WATCHDOG_MS_MAX = 86_400_000;
-/** One terabyte. */
+/** The largest allowed `watchdogMemoryMb`: one terabyte. */
 export const WATCHDOG_MB_MAX = 1_048_576;
 
-/** Rejects with a `ScenarioError` that names the file. */
+/**
+ * Validates the options and bundles the application and its mocks. Rejects with a `ScenarioError` that names the file.
+ */
 export const loadApp = async (path: string, options: AppOptions = {}): Promise<AppSpec> => {
   const file = resolve(path);
   const {
@@ -86,7 +88,7 @@ export const loadApp = async (path: string, options: AppOptions = {}): Promise<A
   const standIns = await loadStandIns(
     options.standIns instanceof URL ? fileURLToPath(options.standIns) : options.standIns,
   );
-  // It needs the whole runtime, and every command loads this file.
+  // Import lazily: reading mocks needs the whole application runtime, and every command loads this file.
   const { readStandIns } = await import('./readStandIns.ts');
   const { modules } = readStandIns({ ...spec, bundle: null, standIns });
   return { ...spec, standIns, ...(await bundleOf(path, file, modules)) };
@@ -116,7 +118,7 @@ const loadStandIns = async (path: string): Promise<AppModule> => {
   return bundleOf(path, file);
 };
 
-/** `replaced`: packages that stay outside, since something else stands in their places. */
+/** Bundles a module with Vite if it needs that. The packages in `replaced` are mocked, so they stay external. */
 const bundleOf = async (
   path: string,
   file: string,
@@ -137,9 +139,9 @@ const bundleOf = async (
   }
 };
 
-/** What is used of Vite, which is the user's. */
+/** The part of Vite's API that is used here. Vite is loaded from the user's project. */
 interface Vite {
-  /** Since it bundles by Rolldown. */
+  /** Present in Vite versions that bundle with Rolldown. */
   readonly rolldownVersion?: string;
   build(config: object): Promise<unknown>;
 }
@@ -154,7 +156,7 @@ const bundled = async (
   replaced: Pick<ReadonlyMap<string, unknown>, 'has'>,
   format: 'cjs' | 'es',
 ): Promise<string> => {
-  /** Whether a run can load it by `require`. */
+  /** Whether an import stays external to the bundle, because a run can load it with `require`. */
   const staysOutside = (id: string): boolean => {
     if (isBuiltin(id) || replaced.has(id)) return true;
     if (id.startsWith('.') || isAbsolute(id) || id.startsWith('\0')) return false;
@@ -170,7 +172,7 @@ const bundled = async (
     logLevel: 'silent',
     ssr: { noExternal: true, target: 'node' },
     build: {
-      // Nothing is written, but places in the map are seen from there.
+      // Nothing is written to `outDir`, but the paths in the source map are relative to it.
       ssr: file,
       write: false,
       outDir: dirname(file),
@@ -197,7 +199,9 @@ interface BuildError {
   readonly loc?: { readonly line: number; readonly column: number; readonly file?: string };
 }
 
-/** Vite names the file that imports a missing package, but not the line. */
+/**
+ * Describes a Vite error about an unresolved import, adding the line that Vite omits. Returns null for other errors.
+ */
 const unresolvedIn = (error: unknown): Sentence | null => {
   const [, name, file] = /failed to resolve import "(.+?)" from "(.+?)"/.exec(String(error)) ?? [];
   if (name === undefined || file === undefined || !existsSync(file)) return null;
@@ -206,11 +210,11 @@ const unresolvedIn = (error: unknown): Sentence | null => {
   return notFound(`${shownPath(file)}${index < 0 ? '' : `:${index + 1}`}`, name);
 };
 
-/** The first error, in one line and with its place, where Vite names one. */
+/** Formats the first build error on one line, with its location if Vite provides one. */
 const reasonOf = (error: unknown, path: string): Sentence => {
   const { errors: [first] = [] } = error as { readonly errors?: readonly BuildError[] };
   const { message, loc } = first ?? ({ message: error instanceof Error ? error.message : String(error) } as BuildError);
-  // Colours, and the name that the bundler has for the error.
+  // Strip ANSI colours and the bundler's error code prefix.
   const [reason = ''] = message
     .replaceAll(/\x1b\[[\d;]*m/g, '')
     .replace(/^\[\w+\]\s*/, '')
@@ -221,14 +225,14 @@ const reasonOf = (error: unknown, path: string): Sentence => {
     : said`line ${loc.line} of ${shownPath(loc.file)}: ${reason}`;
 };
 
-/** Returns `null` if Vite is not installed and the file can do without it. */
+/** Imports Vite. If it is not installed, returns `null` for JavaScript and throws for a file that needs compiling. */
 const viteFor = async (path: string, file: string): Promise<Vite | null> => {
   const places = [file, import.meta.url];
   for (const place of places) {
     try {
       return (await import(pathToFileURL(createRequire(place).resolve('vite')).href)) as Vite;
     } catch {
-      // The next place may have it.
+      // Vite was not found from here; try the next location.
     }
   }
   if (!needsCompiling(file)) return null;

@@ -1,10 +1,10 @@
-/** What the virtual world does not have. */
+/** Errors for Node.js features that the simulation does not support. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 
-/** The way out for whatever can be replaced. */
+/** Returns the advice to provide a mock for an unsupported module or global. */
 export const standInFor = (name: string): string =>
   `provide a mock for ${name} (--mocks FILE, or the standIns option of app())`;
 
-/** One line that names the call, what is missing, and the way out. */
+/** Creates a one-line error that names the call, the unsupported feature and a workaround. */
 export const notHere = (call: string, what: string, wayOut: string): ScenarioError =>
   new ScenarioError(`${call}: the simulation does not support ${what}; ${wayOut}`);

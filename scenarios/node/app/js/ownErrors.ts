@@ -1,6 +1,6 @@
 /**
- * Errors that are thrown in the user's own checks, workloads and properties: where that was, in his files and not in
- * ours.
+ * Locates errors thrown in custom checks, workloads and properties, by keeping only the stack frames in the user's
+ * files.
  */
 import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,22 +9,22 @@ import { messageOf } from '../../../../sim/explore/failureClass.ts';
 import type { Place } from './sources.ts';
 import { shownPath } from '../../io/files.ts';
 
-/** The function, where it has a name; then file, line and column. */
+/** Matches a stack frame, and captures the function name (if any), file, line and column. */
 const FRAME = /^\s+at (?:(.+?) \()?((?:file:\/\/|\/|[A-Za-z]:\\).+?):(\d+):(\d+)\)?$/;
 const OUR_ROOMS: readonly string[] = ['dist', 'engine', 'sim', 'scenarios'];
 
-/** The file, by its path or address, is a part of this package. */
+/** Whether a path or file URL belongs to Faultline itself. */
 export const isOurs = (place: string): boolean => {
   const path = place.startsWith('file:') ? fileURLToPath(place) : place;
   return OUR_ROOMS.some((room) => path.startsWith(`${packageRoot()}${sep}${room}${sep}`));
 };
 
 /**
- * The frames of an error, or of what caused it, that stand in the user's files: `program (work.mjs:3:9)`. Innermost
- * first. `original`: where a place came from.
+ * Returns the stack frames of an error, or else of its cause, that are in the user's files, innermost first: `program
+ * (work.mjs:3:9)`. `original` maps a position back to its source.
  */
 export const ownFrames = (error: unknown, original: (place: Place) => Place = (place) => place): readonly string[] => {
-  // Not by its class: an application's errors come from another realm.
+  // `instanceof Error` would not work here, because an application's errors come from another realm.
   if (typeof error !== 'object' || error === null || !('stack' in error)) return [];
   const frames = String(error.stack)
     .split('\n')
@@ -47,6 +47,6 @@ export const ownFrames = (error: unknown, original: (place: Place) => Place = (p
   return frames.length > 0 ? frames : ownFrames('cause' in error ? error.cause : null, original);
 };
 
-/** An error in one line, with where it was thrown. */
+/** Formats an error on one line, followed by its stack frames in the user's files. */
 export const placedMessage = (error: unknown): string =>
   [messageOf(error), ...ownFrames(error).map((frame) => `at ${frame}`)].join(', ');

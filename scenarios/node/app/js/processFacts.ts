@@ -22,7 +22,7 @@ const RESOURCES = [
   'involuntaryContextSwitches',
 ] as const;
 
-/** As `os.freemem()`. */
+/** The result of `process.availableMemory()`, which matches the simulated `os.freemem()`. */
 const AVAILABLE_BYTES = 2 ** 29;
 
 export const processFacts = (): Readonly<Record<string, unknown>> => {

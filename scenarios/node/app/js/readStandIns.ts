@@ -1,7 +1,4 @@
-/**
- * Looks what a module of stand-ins exports, before any run: it is loaded as in a run, on a Host on which nothing
- * happens.
- */
+/** Reads the exports of a mocks module before any run, by loading it as a run would, but on an inert Host. */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
 import { shownPath } from '../../io/files.ts';
@@ -14,7 +11,7 @@ import { idleHost } from './idleHost.ts';
 import { Sources, modulesOf } from './sources.ts';
 import type { StandIns } from './standIns.ts';
 
-/** Throws a `ScenarioError` that names the module, and what is wrong with it. */
+/** Loads an application's mocks. Throws a `ScenarioError` that names the module and the problem. */
 export const readStandIns = (spec: AppSpec): StandIns => {
   const lines: string[] = [];
   const host = idleHost((line) => void lines.push(line));

@@ -1,21 +1,21 @@
 /**
- * The JavaScript world of one process of an application: a context with globals and a queue of microtasks of its own.
- * Node drains its own queue only after the whole run; this one is drained inside the event that called the application,
- * so that virtual time stands still meanwhile.
+ * The JavaScript realm of one application process: a `vm` context with its own globals and microtask queue. Node drains
+ * its main queue only after the whole run. This queue is drained within the event that called the application, so no
+ * simulated time passes.
  *
- * Always holds: `enter` returns when nothing is left to do at this instant. Callbacks of the host reach the application
- * through it alone.
+ * Invariant: `enter` returns only when no ticks or microtasks are left. All Host callbacks reach the application
+ * through `enter`.
  */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import { type Context, Script, constants, createContext, runInContext } from 'node:vm';
 import { UnhandledRejections } from './unhandledRejections.ts';
 
 type Call = () => void;
-/** As Node names where it comes from. */
+/** The origin of an uncaught error, as Node passes it to `uncaughtException` listeners. */
 export type Origin = 'uncaughtException' | 'unhandledRejection';
 type Failed = (error: unknown, origin: Origin, promise?: unknown) => void;
 
-/** Runs what is due. Being a script of the context, its end makes the context's microtasks run. */
+/** Runs the pending ticks. It is a script because the context drains its microtasks whenever a script ends. */
 const PUMP: Script = new Script('__pump()', { filename: 'faultline:pump' });
 
 const FRAMES_MAX = 100;
@@ -23,14 +23,14 @@ const FRAMES_MAX = 100;
 export class Realm {
   readonly context: Context;
   readonly global: Record<string, unknown>;
-  /** The application uses AsyncLocalStorage: what it is called for later must find what was stored. */
+  /** Whether AsyncLocalStorage is in use, so that timers and ticks must preserve their async context. */
   keepsStores = false;
   /**
-   * How many timers, connections and look-ups wait for something. Node ends a process that has none; here one that was
-   * asked to end.
+   * The number of pending timers, connections and DNS lookups. Unlike in Node, reaching 0 ends the process only after a
+   * signal.
    */
   waiting = 0;
-  /** Called whenever nothing is left to do at this instant. */
+  /** Called whenever all pending ticks and microtasks have run. */
   atRest: Call | null = null;
   /** Called when the application is entered, and when it has returned. */
   onTurn: (isInside: boolean) => void = () => {};
@@ -39,13 +39,13 @@ export class Realm {
   private readonly failed: Failed;
   private readonly rejections: UnhandledRejections = new UnhandledRejections();
   private isInside = false;
-  /** True in what a service's users do, who live in its process and do not keep it running. */
+  /** Stores true while the `users` mock runs. It shares the application's process, but must not keep it alive. */
   private readonly users: AsyncLocalStorage<boolean> = new AsyncLocalStorage();
 
-  /** `failed` gets what the application throws and nobody there catches. */
+  /** `failed` receives the application's uncaught exceptions and unhandled rejections. */
   constructor(failed: Failed) {
     this.failed = failed;
-    // Its globals are looked up as ordinary ones, which takes a seventieth of the time.
+    // DONT_CONTEXTIFY gives the context an ordinary global object, whose lookups are 70 times faster.
     this.context = createContext(constants.DONT_CONTEXTIFY, { microtaskMode: 'afterEvaluate' });
     this.global = runInContext('globalThis', this.context) as Record<string, unknown>;
     this.global['__pump'] = () => {
@@ -54,8 +54,8 @@ export class Realm {
   }
 
   /**
-   * Calls into the application, then runs its ticks and microtasks in turn until there are none. A rejected promise
-   * that nobody has handled by then fails. From inside it is a tick.
+   * Calls into the application, then runs its ticks and microtasks until none is left, and reports unhandled
+   * rejections. If called from within the application, it only queues a tick.
    */
   enter(call: Call): void {
     this.due.push(call);
@@ -81,7 +81,7 @@ export class Realm {
     this.abortion ??= error;
   }
 
-  /** Errors that are made during the call have a stack that reaches through packages to the user's own files. */
+  /** Runs `call` with a higher stack trace limit, so that stacks reach past library code to the user's files. */
   withLongStacks<Value>(call: () => Value): Value {
     const Own = this.global['Error'] as ErrorConstructor;
     const { stackTraceLimit } = Own;
@@ -93,17 +93,17 @@ export class Realm {
     }
   }
 
-  /** `process.nextTick` */
+  /** Queues a callback, like `process.nextTick`. */
   tick(call: Call): void {
     this.due.push(call);
   }
 
-  /** The call as a timer or tick must make it, once it is due. */
+  /** Binds a timer or tick callback to the current async context, if AsyncLocalStorage is in use. */
   inContext(call: Call): Call {
     return this.keepsStores ? AsyncResource.bind(call) : call;
   }
 
-  /** Calls as one of the service's users, or for them as the service. */
+  /** Runs `call` as code of the `users` mock if `areUsers` is true, and otherwise as code of the application. */
   asUsers<Value>(areUsers: boolean, call: () => Value): Value {
     this.keepsStores = true;
     return this.users.run(areUsers, call);
@@ -119,7 +119,7 @@ export class Realm {
 
   private pump(): void {
     try {
-      // Without the lines of source that Node would put into the error's stack.
+      // `displayErrors: false` stops Node from adding source lines to an error's stack.
       PUMP.runInContext(this.context, { displayErrors: false });
     } catch (error) {
       if (this.abortion === null) this.failed(error, 'uncaughtException');

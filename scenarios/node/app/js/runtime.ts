@@ -1,4 +1,4 @@
-/** What simulated timers, sockets and randomness need of the process that uses them: an application, or a script's task. */
+/** The interfaces that simulated timers, sockets and randomness need from an application process or a script's task. */
 import type { AppHost } from '../../../../sim/app/appHost.ts';
 import type { Realm } from './realm.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Where the lines of an application's modules came from: something stands before the first, and Vite puts a map behind
- * what it has bundled.
+ * Maps positions in an application's modules back to the original source, allowing for the wrapper on the first line
+ * and for Vite's inline source maps.
  */
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { dirname, resolve } from 'node:path';
@@ -9,14 +9,14 @@ import { HEAD_LENGTH } from './modules/moduleText.ts';
 
 export interface Place {
   readonly path: string;
-  /** Both from 1. */
+  /** The line number. Lines and columns start at 1. */
   readonly line: number;
   readonly column: number;
 }
 
 const MAP = /\n\/\/# sourceMappingURL=data:application\/json;(?:charset=[\w-]+;)?base64,([\w+/=]+)\s*$/;
 
-/** Of several modules. Their maps are read when somebody asks for a place in them. */
+/** The source maps of an application's bundles, each parsed on first use. */
 export class Sources {
   private readonly modules: ReadonlyMap<string, string>;
   private readonly maps: Map<string, SourceMap | null> = new Map();
@@ -25,7 +25,7 @@ export class Sources {
     this.modules = new Map(modules.flatMap(({ file, bundle }) => (bundle === null ? [] : [[file, bundle]])));
   }
 
-  /** As the author has it. */
+  /** Returns the position in the original source that corresponds to a position in the running code. */
   original({ path, line, column: shifted }: Place): Place {
     const column = line === 1 ? Math.max(1, shifted - HEAD_LENGTH) : shifted;
     const found = this.mapOf(path)?.findEntry(line - 1, column - 1);

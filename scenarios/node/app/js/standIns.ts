@@ -1,6 +1,7 @@
 /**
- * What the user hands over for that which the virtual world lacks: a module that exports `modules` (in the place of
- * built-in modules and packages, by their names), `globals`, and `users`, which plays those who use a web service.
+ * The user's mocks for features that the simulation lacks. The mocks module can export `modules` (replacements for
+ * built-in modules and packages, by name), `globals`, and `users`, a function that simulates the users of a web
+ * service.
  */
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
@@ -15,13 +16,13 @@ export const NO_STAND_INS: StandIns = { modules: new Map(), globals: {}, users: 
 
 const EXPORTS: readonly string[] = ['modules', 'globals', 'users'];
 
-/** `fs` and `node:fs` are the same. */
+/** Strips the `node:` prefix from a module name. */
 export const plainName = (name: string): string => name.replace(/^node:/, '');
 
 const isTable = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
-/** Throws a `ScenarioError` for exports that would have no effect. `path`: as the user knows it. */
+/** Validates a mocks module's exports. Throws a `ScenarioError` that names `path` if an export would have no effect. */
 export const standInsOf = (path: string, exported: unknown): StandIns => {
   const named = Object.fromEntries(Object.entries(exported as object).filter(([name]) => name !== '__esModule'));
   const other = Object.keys(named).find((name) => !EXPORTS.includes(name));

@@ -1,10 +1,10 @@
 /**
- * Promises that were rejected and that nobody has handled. Node tells of them when it is idle, which would be after the
- * run; `_tickCallback` is what it calls then, and does nothing else where nothing else waits. It costs a tenth of a
- * microsecond.
+ * Collects unhandled promise rejections during a run. Node reports them only when it is idle, which would be after the
+ * run, so this file calls Node's `_tickCallback` directly. With no other ticks pending, that call has no other effect
+ * and takes a tenth of a microsecond.
  */
 
-/** Node's process, with what is there but not written down. */
+/** Node's `process` object, including the undocumented `_tickCallback`. */
 interface NodeProcess {
   _tickCallback?(): void;
   emit(name: string, ...values: readonly unknown[]): boolean;
@@ -20,7 +20,7 @@ export class UnhandledRejections {
   private readonly emit: NodeProcess['emit'] = this.node.emit;
   private found: Rejection[] = [];
 
-  /** Those since the last call. Nobody else hears of them. */
+  /** Returns the unhandled rejections since the last call, and hides them from the real process's listeners. */
   take(): readonly Rejection[] {
     const { node, found } = this;
     const { emit } = node;

@@ -1,10 +1,10 @@
-/** The CPU time of a thread, as another thread can read it. */
+/** Reads a thread's CPU time from another thread. */
 import { readFileSync, readlinkSync } from 'node:fs';
 import { MICROS_PER_MS } from '../../../../engine/core/units.ts';
 
 /** Linux reports CPU time in hundredths of a second. */
 const MS_PER_TICK = 10;
-/** The position of `utime` among the fields that follow the thread's name; `stime` is next. */
+/** The index of `utime` among the `/proc` stat fields after the thread's name. `stime` follows it. */
 const UTIME = 11;
 
 /** The file with the calling thread's CPU time. Null where there is no `/proc`. */
@@ -17,7 +17,7 @@ export const cpuFileOfThread = (): string | null => {
   }
 };
 
-/** Without a file, it is that of the whole process. */
+/** Returns the CPU time from a thread's `/proc` stat file, or that of the whole process if `file` is null. */
 export const cpuMs = (file: string | null): number => {
   if (file === null) {
     const { user, system } = process.cpuUsage();

@@ -5,7 +5,7 @@
  * A slice is itself evaluated through the inspector, because a termination unwinds the stack only as far as the
  * innermost evaluation. The `timeout` of `vm` also returns to its caller, but it counts real time.
  *
- * Always holds: a termination never reaches code outside its slice.
+ * Invariant: a termination never reaches code outside its slice.
  */
 import { Session } from 'node:inspector';
 import { runInThisContext } from 'node:vm';
@@ -15,17 +15,17 @@ import { cpuFileOfThread } from './cpuTime.ts';
 import { CELLS, CELL_COUNT, STOPPING, type SamplerSetup } from './samplerSetup.ts';
 
 export interface Slice {
-  /** The CPU time after which it is terminated. */
+  /** The CPU time after which this slice of work is terminated. */
   readonly limitMs: number;
-  /** It is sampled whenever the process has grown by a part of this. */
+  /** The memory limit. The slice is sampled whenever the process has grown by a fixed fraction of it. */
   readonly memoryMb: number;
-  /** Must not throw. */
+  /** Performs the slice's work. Must not throw. */
   work(): void;
-  /** `isLate`: the slice is about to be terminated. Returns whether to terminate it because of its memory. */
+  /** Returns whether the slice must be terminated for its memory use. `isLate` means that its CPU time has run out. */
   sample(isLate: boolean): boolean;
 }
 
-/** Slice numbers wrap around before they overflow their cell. */
+/** Wraps slice numbers around before they overflow their 32-bit cell in shared memory. */
 const SLICE_MASK = 0x3fff_ffff;
 
 export class Sampler {
@@ -37,7 +37,7 @@ export class Sampler {
   private isWorking = true;
 
   constructor() {
-    // A test runner may load this module several times in one thread, and in a context of its own.
+    // Pick an unused hook name on the real global: a test runner may load this module repeatedly, in its own contexts.
     const global = runInThisContext('globalThis') as Record<symbol, unknown>;
     let copy = 0;
     while (Symbol.for(hookName(copy)) in global) copy++;
@@ -52,7 +52,7 @@ export class Sampler {
       connected().disconnect();
       new Worker(builtProgram('samplerWorker'), { workerData, execArgv: [], env: {} }).on('error', failed).unref();
     } catch {
-      // Node's permission model forbids the inspector.
+      // Node's permission model may forbid the inspector, in which case sampling is unavailable.
       failed();
     }
   }
@@ -61,7 +61,7 @@ export class Sampler {
     return this.isWorking;
   }
 
-  /** Returns false if the slice was terminated. */
+  /** Runs a slice of work under the sampler thread's supervision. Returns false if the slice was terminated. */
   run(slice: Slice): boolean {
     const { cells } = this;
     const session = connected();
@@ -70,7 +70,7 @@ export class Sampler {
     Atomics.store(cells, CELLS.limitMs, slice.limitMs);
     Atomics.store(cells, CELLS.memoryMb, slice.memoryMb);
     Atomics.store(cells, CELLS.isFull, 0);
-    // A session of the same thread is synchronous.
+    // An inspector session on the same thread is synchronous, so the slice has ended when `post` returns.
     session.post('Runtime.evaluate', { expression: `globalThis[Symbol.for('${this.hook}')].work()` }, () => {});
     session.disconnect();
     this.slice = null;
@@ -85,7 +85,7 @@ export class Sampler {
     Atomics.store(cells, CELLS.slice, number);
     if (Atomics.exchange(cells, CELLS.isAwake, 1) === 0) Atomics.notify(cells, CELLS.isAwake);
     this.slice?.work();
-    // A termination that is on its way must find the slice.
+    // If a termination is already under way, wait for it here so that it cannot hit code outside the slice.
     while (Atomics.compareExchange(cells, CELLS.slice, number, number + 1) === STOPPING)
       Atomics.wait(cells, CELLS.slice, STOPPING);
     this.isComplete = true;
@@ -106,5 +106,5 @@ const hookName = (copy: number): string => `faultline.sampler.${threadId}.${copy
 
 let sampler: Sampler | null = null;
 
-/** Starts it on first use. */
+/** Returns this thread's sampler, starting it on first use. */
 export const samplerOfThread = (): Sampler => (sampler ??= new Sampler());

@@ -1,4 +1,4 @@
-/** What `sampler.ts` shares with its thread. */
+/** The memory layout and setup data that `sampler.ts` shares with its worker thread. */
 
 /**
  * Indexes into the shared memory. `slice` is odd while a slice runs; `isAwake` is 0 while the thread sleeps. `isFull`
@@ -7,14 +7,17 @@
 export const CELLS = { slice: 0, limitMs: 1, memoryMb: 2, isAwake: 3, isFull: 4 } as const;
 export const CELL_COUNT = 5;
 
-/** The thread writes this to `slice` before it terminates one. Whoever changes that cell first decides the slice's end. */
+/**
+ * The value that the sampler thread writes to the `slice` cell before it terminates a slice. Whichever thread changes
+ * that cell first decides whether the slice completes.
+ */
 export const STOPPING = -1;
 
 export interface SamplerSetup {
   readonly cells: Int32Array;
-  /** The registered symbol of the global object with the hooks of the watched thread. */
+  /** The `Symbol.for` key under which the watched thread's global object holds the sampler's hooks. */
   readonly hook: string;
-  /** Of the watched thread; 0 for the main thread. */
+  /** The ID of the watched thread, or 0 for the main thread. */
   readonly threadId: number;
   /** The file with the watched thread's CPU time; null if the system has none. */
   readonly cpuFile: string | null;

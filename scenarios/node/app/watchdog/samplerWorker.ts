@@ -11,11 +11,11 @@ import { BYTES_PER_MB } from './memory.ts';
 import { CELLS, STOPPING, type SamplerSetup } from './samplerSetup.ts';
 
 const POLL_MS = 25;
-/** Each poll counts for at least this, so that a thread that is blocked forever is stopped too. */
+/** The minimum CPU time charged per poll, so that a thread that blocks forever is stopped too. */
 const CHARGE_MS_MIN = POLL_MS / 20;
-/** Several stacks are taken, since one may fall between two microtasks. */
+/** The number of stack samples taken before a termination, since a single sample may fall between two microtasks. */
 const STACKS = 5;
-/** Memory is measured whenever the process has grown by this part of the limit. */
+/** Memory is sampled whenever the process has grown by this fraction of the limit. */
 const GROWTH = 0.25;
 
 const { cells, hook, threadId, cpuFile } = workerData as SamplerSetup;
@@ -23,12 +23,12 @@ const { cells, hook, threadId, cpuFile } = workerData as SamplerSetup;
 /** Sends a request to the inspector of one thread, and waits for the reply. */
 type Post = (method: string, params?: object) => Promise<unknown>;
 
-/** Other threads are left alone: a sample would swallow a termination that falls into it. */
+/** Connects to the inspector of the watched thread only. A sample in another thread could swallow its termination. */
 const reach = async (session: Session): Promise<Post> => {
   if (threadId === 0) return (method, params) => session.post(method, params);
   const sessionId = await new Promise<string>((resolve) => {
     session.on('NodeWorker.attachedToWorker', ({ params }) => {
-      // The title is like '[worker 3]'.
+      // The worker's title contains its thread ID, as in '[worker 3]'.
       if (/\d+/.exec(params.workerInfo.title)?.[0] === String(threadId)) resolve(params.sessionId);
     });
     void session.post('NodeWorker.enable', { waitForDebuggerOnStart: false });
@@ -42,7 +42,7 @@ const reach = async (session: Session): Promise<Post> => {
 
 /** Takes samples, and terminates the slice if it has reached a limit. */
 const interrupt = async (slice: number, isLate: boolean): Promise<void> => {
-  // Pending replies do not keep a thread alive.
+  // Keep this thread alive with a timer, because pending inspector replies do not.
   const alive = setInterval(() => {}, POLL_MS);
   const session = new Session();
   session.connectToMainThread();
@@ -63,7 +63,7 @@ const follow = async (slice: number): Promise<void> => {
   let bytes = process.memoryUsage.rss();
   for (await sleep(POLL_MS); Atomics.load(cells, CELLS.slice) === slice; await sleep(POLL_MS)) {
     const [realNow, cpuNow, bytesNow] = [performance.now(), cpuMs(cpuFile), process.memoryUsage.rss()];
-    // The CPU time of a whole process can grow faster than that of any one thread.
+    // If only the whole process's CPU time is known, cap it at the wall time, which one thread cannot exceed.
     usedMs += Math.max(CHARGE_MS_MIN, Math.min(cpuNow - cpu, cpuFile === null ? realNow - real : Infinity));
     [real, cpu] = [realNow, cpuNow];
     const isLate = usedMs > Atomics.load(cells, CELLS.limitMs);

@@ -1,8 +1,8 @@
 // @ts-check
 /**
- * `http.createServer` of an application in the virtual world. There is no network under it: whoever plays the service's
- * users hands requests to its handler (`request`), which finds what Node would give it. This file is loaded inside the
- * application's context.
+ * `http.createServer` for a simulated application. It uses no network: the `users` mock calls `request`, which passes
+ * Node-style request and response objects to the server's handler. This file is loaded inside the application's
+ * context.
  */
 'use strict';
 
@@ -14,7 +14,7 @@ const { Readable, Writable } = require('stream');
 
 const DEFAULT_PORT = 80;
 
-/** What `require('http')` answers with. The two tables are Node's: whoever loads this file fills them in. */
+/** The exports of `require('http')`. The loader fills in `STATUS_CODES` and `METHODS` from Node's own module. */
 const http = {
   /** @type {Record<number, string>} */
   STATUS_CODES: {},
@@ -25,7 +25,7 @@ const http = {
   validateHeaderValue: () => {},
 };
 
-/** The connection that a request would have come over. */
+/** Creates a stub socket for an incoming request. */
 const userSocket = () =>
   Object.assign(new EventEmitter(), {
     remoteAddress: '127.0.0.1',
@@ -84,13 +84,13 @@ class OutgoingMessage extends Writable {
     this.statusMessage = undefined;
     this.headersSent = false;
     this.sendDate = true;
-    /** Headers by their names in small letters. @type {Map<string, [name: string, value: any]>} */
+    /** The headers, keyed by lower-case name. @type {Map<string, [name: string, value: any]>} */
     this.fields = new Map();
     /** @type {Buffer[]} */
     this.chunks = [];
   }
 
-  // Old packages ask for these.
+  // Older packages read the legacy properties `finished` and `_header`.
   get finished() {
     return this.writableEnded;
   }
@@ -152,7 +152,7 @@ class OutgoingMessage extends Writable {
     if (!this.headersSent) this._implicitHeader();
   }
 
-  /** Packages put their own `writeHead` in the place of ours, and must be asked. */
+  /** Sends the default headers through `this.writeHead`, because packages may have replaced that method. */
   _implicitHeader() {
     this.writeHead(this.statusCode);
   }
@@ -208,11 +208,11 @@ class ServerResponse extends OutgoingMessage {
   detachSocket() {}
 }
 
-/** Those that listen, by their ports. @type {Map<number, Server>} */
+/** The listening servers, by port. @type {Map<number, Server>} */
 const listening = new Map();
-/** Those that listen, or have requests to answer: they keep the process running. @type {Set<Server>} */
+/** The servers that are listening or have open requests, and so keep the process alive. @type {Set<Server>} */
 const servers = new Set();
-/** Requests from before anybody listened; null once somebody did. @type {(() => void)[] | null} */
+/** Requests queued until the first server listens; null after that. @type {(() => void)[] | null} */
 let early = [];
 
 class Server extends EventEmitter {
@@ -262,8 +262,8 @@ class Server extends EventEmitter {
   }
 
   /**
-   * Takes no more requests; `done` is called when those that are open have been answered. @param {(error?: Error) =>
-   * void} [done]
+   * Stops accepting requests, and calls `done` once the open requests have finished.
+   * @param {(error?: Error) => void} [done]
    */
   close(done) {
     if (!this.listening) {
@@ -305,7 +305,10 @@ class Server extends EventEmitter {
   closeAllConnections() {}
 }
 
-/** What the handler reads. @type {(asked: Asked, path: string, host: string) => { req: IncomingMessage, content: Buffer | null }} */
+/**
+ * Builds the request object and body that the server's handler receives.
+ * @type {(asked: Asked, path: string, host: string) => { req: IncomingMessage, content: Buffer | null }}
+ */
 const messageOf = ({ method, headers = {}, body }, path, host) => {
   const isData = body === undefined || typeof body === 'string' || body instanceof Uint8Array;
   const content = body === undefined ? null : Buffer.from(isData ? /** @type {string} */ (body) : JSON.stringify(body));
@@ -326,7 +329,10 @@ const messageOf = ({ method, headers = {}, body }, path, host) => {
 /** @type {(place: URL) => Server | undefined} */
 const serverFor = ({ port }) => (port === '' ? [...listening.values()][0] : listening.get(Number(port)));
 
-/** Hands a request to whoever listens. It waits where nobody has done so yet. @type {(asked: Asked) => Promise<Answered>} */
+/**
+ * Sends a request to the application's server. Waits if no server has started listening yet.
+ * @type {(asked: Asked) => Promise<Answered>}
+ */
 const request = (asked) =>
   new Promise((resolve, reject) => {
     const place = new URL(asked.url ?? '/', 'http://localhost');

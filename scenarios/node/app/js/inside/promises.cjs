@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Functions of Node that answer by promises, for an application in the virtual world. This file is loaded inside its
- * context, like a module of its own: promises that Node makes outside would go on only after the run.
+ * Node's promise-based functions, reimplemented for a simulated application. This file is loaded inside the
+ * application's context, because promises that Node creates outside it would settle only after the run.
  */
 'use strict';
 
@@ -12,7 +12,10 @@
 const abortError = ({ reason }) =>
   Object.assign(new Error('The operation was aborted', { cause: reason }), { name: 'AbortError', code: 'ABORT_ERR' });
 
-/** Calls `ended` when the signal says so. Returns what takes the listener away. @type {(signal: AbortSignal | undefined, ended: (error: Error) => void) => () => void} */
+/**
+ * Calls `ended` when the signal aborts. Returns a function that removes the listener.
+ * @type {(signal: AbortSignal | undefined, ended: (error: Error) => void) => () => void}
+ */
 const onAbort = (signal, ended) => {
   if (signal === undefined) return () => {};
   const heard = () => ended(abortError(signal));
@@ -20,7 +23,10 @@ const onAbort = (signal, ended) => {
   return () => signal.removeEventListener('abort', heard);
 };
 
-/** Emitters and event targets alike. @type {(source: any, name: string | symbol, call: Call) => () => void} */
+/**
+ * Adds a listener to an `EventEmitter` or `EventTarget`, and returns a function that removes it.
+ * @type {(source: any, name: string | symbol, call: Call) => () => void}
+ */
 const listen = (source, name, call) => {
   if (typeof source.on === 'function') {
     source.on(name, call);
@@ -30,7 +36,10 @@ const listen = (source, name, call) => {
   return () => source.removeEventListener(name, call);
 };
 
-/** `events.once` @type {(source: any, name: string | symbol, options?: Abortable) => Promise<unknown[]>} */
+/**
+ * Implements `events.once`.
+ * @type {(source: any, name: string | symbol, options?: Abortable) => Promise<unknown[]>}
+ */
 const once = (source, name, { signal } = {}) =>
   new Promise((resolve, reject) => {
     if (signal?.aborted === true) {
@@ -51,7 +60,7 @@ const once = (source, name, { signal } = {}) =>
   });
 
 /**
- * `events.on`: what was emitted waits until somebody asks for it.
+ * Implements `events.on`. Emitted events are buffered until the iterator consumes them.
  * @type {(source: any, name: string | symbol, options?: Abortable & { close?: readonly string[] }) => AsyncIterableIterator<unknown[]>}
  */
 const on = (source, name, { signal, close = [] } = {}) => {
@@ -114,7 +123,7 @@ const on = (source, name, { signal, close = [] } = {}) => {
 
 const custom = Symbol.for('nodejs.util.promisify.custom');
 
-/** `util.promisify` @type {(call: any) => unknown} */
+/** Implements `util.promisify`. @type {(call: any) => unknown} */
 const promisify = (call) => {
   if (typeof call !== 'function')
     throw Object.assign(new TypeError('The "original" argument must be of type function'), {
@@ -135,7 +144,7 @@ const promisify = (call) => {
   );
 };
 
-/** `util.callbackify` @type {(call: (...values: any[]) => Promise<unknown>) => Call} */
+/** Implements `util.callbackify`. @type {(call: (...values: any[]) => Promise<unknown>) => Call} */
 const callbackify = (call) =>
   function called(/** @type {any[]} */ ...values) {
     const done = values.pop();
@@ -146,7 +155,10 @@ const callbackify = (call) =>
     );
   };
 
-/** A promise of a timer, which the signal ends. @type {(begin: (done: () => void) => () => void, value: unknown, options?: Abortable) => Promise<any>} */
+/**
+ * Returns a promise that resolves when a timer fires, or rejects if the signal aborts first.
+ * @type {(begin: (done: () => void) => () => void, value: unknown, options?: Abortable) => Promise<any>}
+ */
 const timed = (begin, value, { signal } = {}) =>
   new Promise((resolve, reject) => {
     if (signal?.aborted === true) {
@@ -185,7 +197,10 @@ const soon = (value, options) =>
     options,
   );
 
-/** Ticks that nobody has asked for yet are not lost. @type {(delay?: number, value?: unknown, options?: Abortable) => AsyncGenerator<unknown>} */
+/**
+ * Implements `setInterval` of `timers/promises`. Ticks are queued until the iterator consumes them.
+ * @type {(delay?: number, value?: unknown, options?: Abortable) => AsyncGenerator<unknown>}
+ */
 const every = async function* every(delay, value, { signal } = {}) {
   let due = 0;
   let wake = () => {};

@@ -1,7 +1,6 @@
 // @ts-check
 /**
- * `readline` on any stream, for an application in the virtual world. There is no terminal, so lines are only cut, never
- * edited.
+ * `readline` for a simulated application. There is no terminal, so it only splits a stream into lines, without editing.
  */
 'use strict';
 
@@ -41,7 +40,7 @@ class Interface extends EventEmitter {
 
   /** @param {string} text */
   cut(text) {
-    // A \r at the end may be half of a line's end.
+    // Do not split at a trailing \r, which may be the first half of \r\n.
     const lines = (this.line + text).split(/\r\n|\n|\r(?!$)/);
     this.line = lines.pop() ?? '';
     for (const line of lines) this.tell(line);
@@ -114,7 +113,10 @@ class PromisingInterface extends Interface {
   }
 }
 
-/** Old code hands over the streams themselves. @type {(Made: typeof Interface) => (input: any, output?: NodeJS.WritableStream) => Interface} */
+/**
+ * Builds `createInterface`, which accepts an options object or the legacy arguments `(input, output)`.
+ * @type {(Made: typeof Interface) => (input: any, output?: NodeJS.WritableStream) => Interface}
+ */
 const creator = (Made) => (input, output) =>
   new Made(typeof input.on === 'function' ? { input, ...(output === undefined ? {} : { output }) } : input);
 

@@ -1,8 +1,8 @@
 // @ts-check
 /**
- * Node's streams, for an application in the virtual world: those of the package readable-stream, which are Node's own
- * for other places. This file is loaded inside the application's context, so that its promises and ticks go on while
- * virtual time stands still.
+ * The `stream` module of a simulated application, provided by readable-stream, the portable copy of Node's streams.
+ * This file is loaded inside the application's context, so that its promises and ticks run without simulated time
+ * advancing.
  */
 'use strict';
 

@@ -5,11 +5,14 @@
  */
 'use strict';
 
-/** `load` returns a built-in module, or a promise of the namespace of a file. @type {(load: (name: string) => any) => object} */
+/**
+ * Creates the replacement modules. `load` returns a built-in module, or a promise of a file's namespace.
+ * @type {(load: (name: string) => any) => object}
+ */
 const transportsOf = (load) => {
   /** @type {typeof import('node:events')} */
   const EventEmitter = load('events');
-  // pino sends its configuration before a transport can listen for it.
+  // Store pino's configuration, because pino sends it before a transport can listen for it.
   /** @type {unknown} */
   let config;
   const parentPort = {

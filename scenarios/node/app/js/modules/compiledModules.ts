@@ -1,4 +1,4 @@
-/** The modules of an application as compiled scripts, and where their names lead. They run in any number of worlds. */
+/** Caches an application's compiled modules and resolved module paths, which any number of runs can share. */
 import { readFileSync } from 'node:fs';
 import { extname } from 'node:path';
 import { Script } from 'node:vm';
@@ -8,17 +8,17 @@ import { type EsText, commonJsText, esText } from './moduleText.ts';
 
 export interface Compiled {
   readonly script: Script;
-  /** `null` for CommonJS. */
+  /** The imports and exports of an ES module, or `null` for CommonJS. */
   readonly es: Omit<EsText, 'code'> | null;
 }
 
-/** What is wrong with the text of a module. */
+/** A syntax error in a module's source. */
 export interface SyntaxProblem {
   readonly reason: string;
   readonly line: number;
 }
 
-/** V8's reasons for which Node tries a file without a declared type as an ES module. */
+/** Matches the V8 syntax errors after which Node retries a file without a declared type as an ES module. */
 const ES_SYNTAX = /import statement|token 'export'|import\.meta|await is only valid|has already been declared/;
 
 export class CompiledModules {
@@ -41,7 +41,9 @@ export class CompiledModules {
     return made;
   }
 
-  /** The file that a name means in that directory. Looking for it takes longer than running most modules. */
+  /**
+   * Resolves a module name from `directory`. The result is cached, as resolving takes longer than running most modules.
+   */
   resolve(directory: string, name: string, by: 'require' | 'import'): string {
     const key = `${by}\0${directory}\0${name}`;
     const place = this.places.get(key) ?? (by === 'import' ? resolveImport : resolveCommonJs)(directory, name);
@@ -62,7 +64,7 @@ const compile = ({ file, bundle, isEsBundle = false }: AppModule, prefix: string
   if ('script' in common) return common;
   const es = extname(file) === '.cjs' ? common : asEs();
   if ('script' in es || ES_SYNTAX.test(common.reason)) return es;
-  // An unclosed bracket is noticed in the line that closes the function.
+  // Clamp the line number: an unclosed bracket is reported at the wrapper's last line, beyond the end of the source.
   return { ...common, line: Math.min(common.line, source.trimEnd().split('\n').length) };
 };
 
@@ -72,7 +74,7 @@ const attempt = (make: () => Compiled): Compiled | SyntaxProblem => {
   } catch (error) {
     const { name, message, stack = '', loc } = error as Error & { readonly loc?: { readonly line: number } };
     if (name !== 'SyntaxError') throw error;
-    // Node puts the place of V8's error into the first line of the stack.
+    // For V8's syntax errors, Node puts the location in the first line of the stack.
     const line = loc?.line ?? Number(/^.*:(\d+)\n/.exec(stack)?.[1] ?? 1);
     return { reason: message.replace(/ \(\d+:\d+\)$/, ''), line };
   }

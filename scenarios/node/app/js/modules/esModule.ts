@@ -10,11 +10,11 @@ import type { EsText, Imported } from './moduleText.ts';
 
 type Getter = () => unknown;
 
-/** Whatever can be imported. */
+/** A module of any kind that an ES module can import. */
 export interface Importable {
-  /** Returns `null` if it has finished, or else a promise of the application's realm. */
+  /** Runs the module. Returns `null` if it finished synchronously, or else a promise of the application's realm. */
   evaluate(): Promise<unknown> | null;
-  /** Returns `null` if there is no such export. `seen` ends cycles of `export *`. */
+  /** Returns a getter for an export, or `null` if there is no such export. `seen` breaks cycles of `export *`. */
   binding(name: string, seen?: Set<Importable>): Getter | null;
   names(seen?: Set<Importable>): readonly string[];
   namespace(): object;
@@ -48,7 +48,7 @@ export class ForeignModule implements Importable {
   }
 }
 
-/** `extra`: further properties. */
+/** Builds a module's namespace object, with the properties in `extra` added. */
 const namespaceOf = (module: Importable, extra: PropertyDescriptorMap = {}): object => {
   const namespace = Object.create(null, { [Symbol.toStringTag]: { value: 'Module' } }) as object;
   for (const name of module.names().toSorted())
@@ -56,12 +56,12 @@ const namespaceOf = (module: Importable, extra: PropertyDescriptorMap = {}): obj
   return Object.defineProperties(namespace, extra);
 };
 
-/** What a module needs of its process. */
+/** The services that an ES module needs from its simulated process. */
 export interface EsParts {
   readonly realm: Realm;
   /** The function behind `import(…)`, with `import.meta` as its property. */
   readonly importer: object;
-  /** Finds the module that a statement in that line names. */
+  /** Finds the module `name`, which the statement on `line` imports. */
   find(name: string, line: number): Importable;
   /** Returns the error for an import that the other module does not export. */
   missing(imported: Imported): unknown;
@@ -94,7 +94,7 @@ export class EsModule implements Importable {
     void this.body.next();
   }
 
-  /** Finds the modules that it imports. It must be registered before, since they may import it in turn. */
+  /** Resolves this module's imports. The module must already be in the cache, since imports can be cyclic. */
   link(): void {
     for (const [name, line] of this.text.requests) this.dependencies.set(name, this.parts.find(name, line));
     for (const [local, imported] of this.text.imports) {
@@ -103,7 +103,7 @@ export class EsModule implements Importable {
     }
   }
 
-  /** Whether it, or a module that it imports, has a top-level `await`. */
+  /** Whether this module, or any module that it imports, has a top-level `await`. */
   isAsync(seen: Set<EsModule> = new Set()): boolean {
     if (seen.has(this)) return false;
     seen.add(this);
@@ -147,7 +147,7 @@ export class EsModule implements Importable {
     return (this.made ??= namespaceOf(this));
   }
 
-  /** What `require` returns for it, by Node's rules. */
+  /** Returns the value that `require` gives for this ES module, following Node's rules. */
   exports(): unknown {
     const chosen = this.binding('module.exports');
     if (chosen !== null) return chosen();

@@ -1,6 +1,6 @@
 /**
- * Errors of loading a module. The application gets them as Node words them, since packages catch them to test for
- * optional dependencies. One that nobody catches ends the run with a line that names the place and the way out.
+ * Creates module loading errors. The application gets Node's own wording, since packages catch these errors to detect
+ * optional dependencies. An uncaught one ends the run with a message that gives the location and a remedy.
  */
 import { extname } from 'node:path';
 import { type Sentence, said } from '../../../../../engine/core/said.ts';
@@ -12,7 +12,7 @@ import type { Sources } from '../sources.ts';
 import type { SyntaxProblem } from './compiledModules.ts';
 import type { Imported } from './moduleText.ts';
 
-/** The statement that asks for a module. Without a line, it is a call on the current stack. */
+/** The location of an import. If `line` is absent, the import is a call on the current stack. */
 export interface Asker {
   readonly path: string;
   readonly line?: number;
@@ -23,7 +23,7 @@ const PACKAGE = /.*[\\/]node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/;
 /** The name of the package that a file belongs to, or `null` for a file of the user's own. */
 export const packageOf = (path: string): string | null => PACKAGE.exec(path)?.[1]?.replace('\\', '/') ?? null;
 
-/** The message for a module that does not exist. `place`: the file and line that ask for it. */
+/** Returns the message for a missing module. `place` is the file and line of the import. */
 export const notFound = (place: string, name: string): Sentence =>
   /^(?:[./]|file:)/.test(name)
     ? said`${place}: cannot find module '${name}'`
@@ -39,7 +39,7 @@ export class LoadProblems {
     this.sources = sources;
   }
 
-  /** Returns what ends the run if the error is not caught, or `null` if it is not about loading. */
+  /** Returns the explanation that ends the run if `error` goes uncaught, or `null` if it is not a loading error. */
   explanationOf(error: unknown): ApplicationError | null {
     return this.explanations.get(error as object) ?? null;
   }
@@ -49,7 +49,9 @@ export class LoadProblems {
     return this.explained(error, said`${this.placeOf(error, { path, line })}: syntax error: ${reason}`);
   }
 
-  /** `cause`: the error of Node's resolver, which names a file that does not exist as the asker. */
+  /**
+   * Creates the error for an unresolved import. Node's error, `cause`, is rewritten because it names a dummy importer.
+   */
   unresolved(name: string, asker: Asker, by: 'require' | 'import', cause: unknown): Error {
     const { code = '', message } = cause as NodeJS.ErrnoException;
     if (code !== 'MODULE_NOT_FOUND') {
@@ -84,7 +86,7 @@ export class LoadProblems {
     );
   }
 
-  /** `error`: what the package threw in turn, if it caught the first error. */
+  /** Creates the error for a native add-on. If a package caught that and threw its own, pass the latter as `error`. */
   native(
     path: string,
     asker: Asker,
@@ -112,7 +114,7 @@ export class LoadProblems {
     return error;
   }
 
-  /** For a call, the innermost line of the user's own files. */
+  /** Returns the `file:line` of an import. For a call, that is the innermost stack frame in the user's own files. */
   private placeOf(error: Error, { path, line }: Asker): string {
     if (line === undefined) return /([^(]+:\d+):\d+\)?$/.exec(ownFrames(error)[0] ?? '')?.[1] ?? shownPath(path);
     const place = this.sources.original({ path, line, column: 1 });

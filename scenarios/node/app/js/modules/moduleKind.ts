@@ -1,4 +1,4 @@
-/** What kind of module a file is, and to which file a name leads. */
+/** Determines whether a file is CommonJS or an ES module, and resolves module names to files. */
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, extname, join } from 'node:path';
@@ -12,8 +12,7 @@ interface Package {
 }
 
 /**
- * Conditions of a package's `exports` that count. Node's own `require` would also take ES modules, by the condition
- * `module-sync`.
+ * The `exports` conditions that `require` matches. Unlike Node's, they omit `module-sync`, which selects ES modules.
  */
 const OF_REQUIRE: readonly string[] = ['node', 'require', 'default'];
 const OF_IMPORT: readonly string[] = ['node', 'import', 'module-sync', 'default'];
@@ -25,7 +24,7 @@ const packageIn = (directory: string): Package | null => {
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Package) : null;
 };
 
-/** The nearest directory upwards whose package.json has what is wanted. */
+/** Searches upwards from `directory` for the nearest package.json that satisfies `isWanted`. */
 const findPackage = (
   directory: string,
   isWanted: (found: Package) => boolean,
@@ -38,14 +37,14 @@ const findPackage = (
 /** Whether the file is TypeScript or JSX. */
 export const needsCompiling = (file: string): boolean => /^\.(?:[mc]?tsx?|jsx)$/.test(extname(file));
 
-/** By the file's ending and the `type` of its package. */
+/** Whether a file is CommonJS, judging by its extension and the `type` of its package. */
 export const isCommonJs = (file: string): boolean => {
   const ending = extname(file);
   if (ending !== '.js') return ending !== '.mjs' && !needsCompiling(file);
   return findPackage(dirname(file), () => true)?.found.type !== 'module';
 };
 
-/** The file that `require(name)` means in that directory: an ES module only where the package has no other. */
+/** Resolves `require(name)` from `directory`. Picks an ES module only if the package offers no CommonJS file. */
 export const resolveCommonJs = (directory: string, name: string): string => {
   const place = createRequire(join(directory, 'module.cjs')).resolve(name);
   if (isCommonJs(place) || /^[./]/.test(name)) return place;
@@ -55,7 +54,7 @@ export const resolveCommonJs = (directory: string, name: string): string => {
   return owner === null || target === null ? place : join(owner.directory, target);
 };
 
-/** The file that `import` means in that directory. Like a bundler, it also accepts a path without an extension. */
+/** Resolves an `import` from `directory`. Like a bundler, it also accepts a path without an extension. */
 export const resolveImport = (directory: string, name: string): string => {
   if (name.startsWith('file:')) return resolveCommonJs(directory, fileURLToPath(name));
   if (name.startsWith('#')) {
@@ -70,7 +69,9 @@ export const resolveImport = (directory: string, name: string): string => {
     : realpathSync(join(owner.directory, target));
 };
 
-/** The package that the directory belongs to, if it has that name, or else the nearest installed one. */
+/**
+ * Finds the package `name`: the package that contains `directory` if it has that name, or else the nearest installed.
+ */
 const packageNamed = (directory: string, name: string): ReturnType<typeof findPackage> => {
   const own = findPackage(directory, () => true);
   if (own?.found.name === name) return own;
@@ -96,7 +97,7 @@ const exported = (exports: unknown, path: string, conditions: readonly string[])
   return null;
 };
 
-/** The first condition that counts and leads somewhere. */
+/** Resolves a conditional export to the target of the first matching condition that has one. */
 const chosen = (target: unknown, conditions: readonly string[]): string | null => {
   if (typeof target === 'string') return target;
   if (typeof target !== 'object' || target === null) return null;

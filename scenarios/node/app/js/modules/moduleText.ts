@@ -1,12 +1,12 @@
 /**
- * Turns the text of a module into that of a function. Node's own ES modules cannot be used in a run: they need a flag in
- * `vm`, and are linked asynchronously.
+ * Wraps a module's source in a function. A run cannot use Node's own ES modules: in `vm` they need a flag, and they are
+ * linked asynchronously.
  *
  * An ES module becomes a generator. Its first step hoists the declarations and hands over the exports, and its second
  * runs the body. Imports are the properties of a `with` scope, so they are live and no identifier is rewritten.
  *
- * Always holds: the code keeps its lines, and its columns after a head of `HEAD_LENGTH`, so stacks, source maps and
- * breakpoints need no further map.
+ * Invariant: wrapping keeps line numbers, and columns apart from a prefix of `HEAD_LENGTH` on the first line. Stacks,
+ * source maps and breakpoints therefore need no extra mapping.
  */
 import {
   type AnyNode,
@@ -18,13 +18,13 @@ import {
   parse,
 } from 'acorn';
 
-/** The number of characters before the first line of every module. */
+/** The fixed length of the wrapper code that is prepended to the first line of every module. */
 export const HEAD_LENGTH = 160;
 
-/** Replaces the keyword in `import(…)` and `import.meta`, and has its length. */
+/** The identifier that replaces the keyword in `import(…)` and `import.meta`. Its equal length preserves columns. */
 const IMPORT = '$mport';
 const DEFAULT = '$efault';
-/** Looking a global up through `with` is slow, so those that hot loops use are bound inside it. */
+/** Frequently used globals that are bound locally, because looking up a global through `with` is slow. */
 const INTRINSICS: readonly string[] = ['Math', 'JSON', 'Object', 'Array', 'Number', 'String'];
 
 /** An export of another module. `name` is `null` for its namespace. */
@@ -39,11 +39,11 @@ export interface EsText {
   readonly code: string;
   /** Whether it has a top-level `await`. */
   readonly isAsync: boolean;
-  /** The modules that it names, in order, with the line of each. */
+  /** The modules that this module imports from, in order, each with the line of its first import. */
   readonly requests: ReadonlyMap<string, number>;
-  /** By local name. */
+  /** The imported bindings, by local name. */
   readonly imports: ReadonlyMap<string, Imported>;
-  /** By exported name. */
+  /** The re-exported bindings, by exported name. */
   readonly reexports: ReadonlyMap<string, Imported>;
   /** The modules of `export * from`. */
   readonly stars: readonly string[];
@@ -55,10 +55,10 @@ interface Edit {
   readonly text: string;
 }
 
-/** Finds `import(` outside comment lines, which spares most files the parser. */
+/** Matches `import(` outside comment lines. Most files do not match, and so need not be parsed. */
 const MAY_IMPORT = /^(?![ \t]*(?:\*|\/\/|\/\*\*)).*\bimport\s*\(/m;
 
-/** `prefix`: statements to run first. */
+/** Wraps CommonJS source in a function. `prefix` holds statements to run first. */
 export const commonJsText = (source: string, prefix: string): string => {
   const head = `(function (exports, require, module, __filename, __dirname, ${IMPORT}) {${prefix}`;
   return `${head.padEnd(HEAD_LENGTH)}${MAY_IMPORT.test(source) ? withOwnImport(source) : source}\n})`;
@@ -69,12 +69,12 @@ const withOwnImport = (source: string): string => {
     const program = parse(source, { ecmaVersion: 'latest', allowReturnOutsideFunction: true });
     return edited(source, scan(program).edits);
   } catch {
-    // V8 reports the syntax error.
+    // Leave unparsable source unchanged; V8 reports the syntax error when it compiles it.
     return source;
   }
 };
 
-/** Throws the parser's `SyntaxError`, which has the line in `loc`. */
+/** Converts an ES module's source to a function. Throws the parser's `SyntaxError`, which has the line in `loc`. */
 export const esText = (source: string, prefix: string): EsText => {
   const program = parse(source, { ecmaVersion: 'latest', sourceType: 'module', locations: true });
   const { edits, isAsync } = scan(program);
