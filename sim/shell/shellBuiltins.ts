@@ -1,5 +1,5 @@
 /**
- * The shell's own commands that change its state, with the options that are supported. Those that run other commands are
+ * The shell builtins that change the shell's state, with their supported options. Builtins that run other commands are
  * in `shellCommands.ts`.
  *
  * Source: POSIX shell command language, "Special Built-In Utilities"; Bash, "Shell Builtin Commands".
@@ -12,7 +12,7 @@ import { type Status, UnknownStatus } from './shellText.ts';
 import { BLANKS, type ShellOption, type Variable } from './shellValues.ts';
 import { DONE, FAILED, Options, type ToolPlace, type ToolResult, failure, printed } from './tool.ts';
 
-/** Ends a shell, a function or so many loops. After `exec`, the shell is gone, and runs no trap. */
+/** Thrown to leave a shell, a function or a number of loops. After `exec`, the shell is gone and runs no trap. */
 export class Leaving extends Error {
   readonly what: 'exit' | 'exec' | 'return' | 'break' | 'continue';
   readonly status: Status;
@@ -32,7 +32,7 @@ export interface BuiltinPlace {
   readonly words: ShellExpansion;
 }
 
-/** Null: the call is not understood. */
+/** A shell builtin. It returns null if the call is not supported. */
 type Builtin = (args: readonly string[], shell: BuiltinPlace) => ToolResult | null;
 
 const NAME = /^[A-Za-z_]\w*$/;
@@ -40,12 +40,12 @@ const NAME = /^[A-Za-z_]\w*$/;
 const LETTERS: Readonly<Record<string, ShellOption>> = { e: 'errexit', u: 'nounset', a: 'allexport', f: 'noglob' };
 const OF_SET: readonly string[] = [...Object.values(LETTERS), 'pipefail'];
 const OF_SHOPT: readonly string[] = ['nocasematch', 'nullglob', 'dotglob', 'inherit_errexit'];
-/** They only change what is logged, or matter only to traps and terminals. */
+/** The `set` options that are ignored, because they affect only logging, traps or terminals. */
 const IGNORED: readonly string[] = 'x v m h E T xtrace verbose monitor errtrace functrace'.split(' ');
 
 /**
- * Applies the options of `set` or `sh`, and returns the words after them; null if there are none, not even `--`.
- * `others`: letters that the caller handles.
+ * Applies the options of `set` or `sh`, and returns the operands. Returns null if there are none, not even `--`.
+ * `others` lists the option letters that the caller handles.
  */
 export const setOptions = (
   args: readonly string[],
@@ -137,7 +137,7 @@ const changeDirectory: Builtin = (args, { place: { values, files, unknown } }) =
 
 const SIGNALS: ReadonlyMap<string, string> = new Map(Object.entries({ 0: 'EXIT', 15: 'TERM' }));
 
-/** Only a `Trial` sends a signal to a script. */
+/** The `trap` builtin. Signal traps run only in a `Trial`, since nothing else sends a signal to a script. */
 const trap: Builtin = (args, { place: { values } }) => {
   const [action = '', ...signals] = args[0] === '--' ? args.slice(1) : args;
   const names = signals.map((signal) => SIGNALS.get(signal) ?? signal.toUpperCase());
@@ -206,7 +206,7 @@ const print: Builtin = (args, { place }) => {
   return text === null ? null : printed(name === undefined ? text : '');
 };
 
-/** The status of `(( … ))` and `let`. Throws `UnknownStatus`. */
+/** Converts the value of `(( … ))` or `let` to an exit status. Throws `UnknownStatus` if the value is unknown. */
 export const ofNumber = (number: string, { unknown }: ToolPlace): ToolResult =>
   unknown.known(number) === '0' ? FAILED : DONE;
 
@@ -233,13 +233,13 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map(
 
 /** What `export`, `local`, `readonly` and `declare` do to a variable before and after they assign to it. */
 export interface Declaration {
-  /** Names, and `name=value` where that was the result of an expansion. */
+  /** The variable names to declare. An operand that came from an expansion may also be `name=value`. */
   readonly operands: readonly string[];
   begin(name: string): void;
   end(name: string): void;
 }
 
-/** Null: the call is not understood. */
+/** Parses a call of `export`, `local`, `readonly` or `declare`. Returns null if it is not supported. */
 export const declarationOf = ([command, ...args]: readonly string[], { values }: ToolPlace): Declaration | null => {
   const { dialect, scopes } = values;
   const letters = command === 'export' ? 'n' : command === 'readonly' ? 'aA' : 'aAirxg';
@@ -257,7 +257,7 @@ export const declarationOf = ([command, ...args]: readonly string[], { values }:
       const before = values.variable(name);
       if (scope?.has(name) === false) {
         scope.set(name, before);
-        // In dash, a local variable begins with the value of the one that it hides.
+        // In dash, a local variable starts with the value of the variable that it shadows.
         if (dialect.name !== 'dash')
           values.restore(name, { members: new Map(), isExported: before.isExported === true });
       }

@@ -1,7 +1,7 @@
 /**
- * The single commands of a script: functions, other scripts, the shell's own commands, programs, and the server.
+ * Runs the simple commands of a script: functions, other scripts, builtins, programs, and the server.
  *
- * Always holds: a command that is not understood is reported, and its output is unknown.
+ * Invariant: a command that is not understood is reported, and its output is unknown.
  */
 import { type Sentence, said } from '../../engine/core/said.ts';
 import type { ImageShell } from '../topology/startScript.ts';
@@ -33,38 +33,41 @@ export interface Container extends ContainerFiles {
   /** Whether the platform adds this variable, whose value is not known yet. */
   hasVariableLater?(name: string): boolean;
   readonly ownName: string;
-  /** With its domain, as `hostname -f` prints it; missing: it has none. */
+  /** The host name with its domain, as `hostname -f` prints it. Absent if there is no domain. */
   readonly fullName?: string;
   /** The server that the image's own entrypoint starts. */
   readonly program: string;
-  /** The image's `/bin/sh`; missing: it is not known. */
+  /** The image's `/bin/sh`. Absent if it is not known. */
   readonly sh?: ImageShell | undefined;
-  /** Missing: other servers are assumed to be there, and their replies are unknown. */
+  /** The network and clock of a live run. If absent, other servers are assumed to be up, with unknown replies. */
   readonly surroundings?: Surroundings;
-  /** Present if the script is followed beyond the start of its server. */
+  /** The signal or crash experiment. If present, the script is interpreted beyond the start of its server. */
   readonly trial?: Trial;
 }
 
-/** A construct that is not supported, and that the script has continued without. */
+/** An unsupported construct that the interpreter skipped. */
 export interface Skipped {
   readonly construct: string;
   readonly line: number;
 }
 
-/** Only the server is left: ends every script that led to it. */
+/** Thrown when only the server is left running, to unwind every script that led to it. */
 export class Ended extends Error {}
 
-/** Ends a job in the background. */
+/** Thrown to stop interpreting a background job. */
 class Abandoned extends Error {}
 
-/** What commands need of the shell that calls them. `isTested`: the status is a condition, so `set -e` does not apply. */
+/**
+ * The interpreter functions that commands call. `isTested` means that the status is a condition, so `set -e` does not
+ * apply.
+ */
 interface Shell {
   script(script: Script, isTested: boolean): Running<Status>;
   subshell(running: Running<Status>): Running<Status>;
   words(): ShellExpansion;
 }
 
-/** Commands that run the command behind them: `exec`, `env`, `eval`. */
+/** The maximum nesting depth of commands that run other commands, such as `exec`, `env` and `eval`. */
 const CALLS_MAX = 150;
 const CONSTRUCT_LENGTH_MAX = 80;
 const SKIPPED_MAX = 100;
@@ -74,7 +77,7 @@ const NOT_FOUND = 127;
 /** The image's own entrypoint. */
 const OWN_ENTRYPOINT = /(?:^|\/)docker-entrypoint\.sh$/;
 const WAIT_FOR = /(?:^|\/)wait[-_]?for(?:[-_]?it)?(?:\.sh)?$/;
-/** They run the command behind them; so many words stand before it, options aside. */
+/** The programs that run another command, each with its number of operands before that command. */
 const WRAPPERS: ReadonlyMap<string, number> = new Map([
   ...'exec builtin command nohup time sudo setpriv tini dumb-init setsid nice busybox'
     .split(' ')
@@ -82,15 +85,15 @@ const WRAPPERS: ReadonlyMap<string, number> = new Map([
   ['gosu', 1],
   ['su-exec', 1],
 ]);
-/** Their options that do not change the command, and those of them that have a value. */
+/** Matches the wrapper options that do not affect the wrapped command. `WITH_VALUE` matches those that take a value. */
 const OF_WRAPPER =
   /^(?:command -p|time -p|nice -\d+|sudo -E|setsid -w|tini -[gsvw]+|dumb-init (?:-c|--single-child)|setpriv --.*)$/;
 const WITH_VALUE = /^(?:exec -a|nice -n|sudo -[ug]|setpriv --re[ug]id)$/;
-/** Directories in which programs are looked for. */
+/** The directories of `PATH`. */
 const PROGRAMS: readonly string[] = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
-/** A script may wait for them, so they are assumed to succeed even where that decides something. */
+/** Unmodelled programs that are assumed to succeed, even in a condition, since a script may wait for them. */
 const ASSUMED: readonly string[] = ['curl', 'kill'];
-/** They take any arguments, also unknown ones. */
+/** The programs that accept any arguments, including arguments with unknown values. */
 const PASSING: readonly string[] = [...WITHOUT_EFFECT, 'echo', 'printf', 'chown', 'chgrp', 'chmod'];
 const SETTINGS_FILE = /^[\w./-]+\.(?:conf|acl)$/;
 /** Variables of the shell and of the image whose values are not modelled. */
@@ -117,12 +120,12 @@ export class ShellCommands {
   readonly place: ToolPlace;
   readonly streams: ShellStreams;
   readonly processes: ProcessTree;
-  /** The texts of the scripts that have been run, also of those that could not be read. */
+  /** The texts of all scripts that were run, including scripts that could not be parsed. */
   readonly scripts: Set<string> = new Set();
   readonly skipped: Skipped[] = [];
   readonly failures: Failure[] = [];
   server: readonly string[] | null = null;
-  /** Those of the shell that has started the server. */
+  /** The variables of the shell that started the server. */
   variables: ReadonlyMap<string, string> = new Map();
   order: readonly string[] | null = null;
   looksUp = false;
@@ -130,7 +133,7 @@ export class ShellCommands {
   private readonly container: Container;
   private readonly shell: Shell;
   private readonly network: NetworkTools | null;
-  /** By their dialects and texts. */
+  /** A cache of parsed scripts, keyed by dialect and text. */
   private readonly trees: Map<string, Script> = new Map();
   private readonly sinceMs: number;
   private calls = 0;
@@ -177,7 +180,7 @@ export class ShellCommands {
     if (this.jobs > 0) throw new Abandoned();
   }
 
-  /** Nothing that follows will ever run. */
+  /** Stops interpretation at a command that never returns. Reports a problem if the script has started nothing. */
   waitForever(): never {
     this.leaveJob();
     if (this.server !== null || this.order !== null) throw new Ended();
@@ -189,7 +192,7 @@ export class ShellCommands {
     return this.network === null || (yield* this.network.isOpen(host, port));
   }
 
-  /** Runs a job that ends with `&`. With surroundings, it is followed up to its first wait. */
+  /** Runs a background job (`&`). In a live run, the job is interpreted only up to its first wait. */
   *inBackground({ commands: [first], operator }: Step, job: Running<Status>): Running<Status> {
     const was = this.isInBackground;
     this.isInBackground = this.place.isLive || first?.kind === 'simple';
@@ -207,7 +210,7 @@ export class ShellCommands {
     return 0;
   }
 
-  /** `mayBeFunction`: false behind `command`, `exec` and their likes. */
+  /** Runs a simple command. `mayBeFunction` is false after prefixes such as `command` and `exec`. */
   *call(words: readonly string[], isTested: boolean, mayBeFunction: boolean = true): Running<Status> {
     if (++this.calls > CALLS_MAX) throw this.endless();
     try {
@@ -238,12 +241,12 @@ export class ShellCommands {
   }
 
   *evaluate(text: string, isTested: boolean): Running<Status> {
-    // An unknown word is passed on like any other, but any other unknown text could be any command.
+    // A single unknown word can be passed on, but any other unknown text could contain any command.
     if (this.place.unknown.doubtIn(text) !== null) return this.emit(['eval', text], null);
     return yield* this.shell.script(this.read(text), isTested);
   }
 
-  /** Emits the result of a command. One that needs an unknown text has an unknown output and status. */
+  /** Runs a command and emits its result. If the command depends on unknown text, its output and status are unknown. */
   *completed(words: readonly string[], running: Running<ToolResult | null>): Running<Status> {
     try {
       return this.emit(words, yield* running);
@@ -254,7 +257,7 @@ export class ShellCommands {
     }
   }
 
-  /** Writes the result of a command, and returns its status. `result`: null if the command is not understood. */
+  /** Writes a command's output, and returns its status. `result` is null if the command is not supported. */
   emit(words: readonly string[], result: ToolResult | null): Status {
     const { status, output, errors = '' } = result ?? this.unsupported(words);
     this.streams.write(2, errors ?? `${this.place.unknown.mark(`${words[0]} 2>&1`)}\n`);
@@ -277,7 +280,10 @@ export class ShellCommands {
     return unknown.mark(construct);
   }
 
-  /** Arguments may be passwords, so the report has only the options. A configuration file that it names may have changed. */
+  /**
+   * Reports an unsupported command with only its options, since arguments may be passwords. Any configuration file that
+   * it names may have changed, and so becomes partly unknown.
+   */
   private unsupported([name = '', ...args]: readonly string[]): ToolResult {
     const { files, isLive } = this.place;
     const isOwn = BUILTINS.has(name) || TOOLS.has(name) || /^(?:declare|local|export)$/.test(name);
@@ -287,7 +293,7 @@ export class ShellCommands {
     const mayWrite = !isOwn || /^(?:cp|mv|ln|tee|install|dos2unix|sed .*-\w*i\w*)\b/.test(construct);
     for (const path of mayWrite ? args.filter((word) => SETTINGS_FILE.test(word)) : [])
       if (!files.isDirectory(path)) files.write(path, `${files.at(path)?.text ?? ''}${output}`);
-    // A loop over options or lines would never end if these succeeded.
+    // Never assume that `getopts` or `read` succeeds, or a loop over options or lines would not end.
     const isAssumed = ASSUMED.includes(name) || (isLive && name !== 'getopts' && name !== 'read');
     return { output, status: isAssumed ? 0 : new UnknownStatus(construct) };
   }
@@ -310,7 +316,9 @@ export class ShellCommands {
     return isUnknown || this.container.hasVariableLater?.(name) === true ? unknown.markWord(`$${name}`) : undefined;
   }
 
-  /** Empty lines before a mounted script only give it its place in a file. */
+  /**
+   * Normalises a script's line endings. A live run also drops the leading empty lines, which only align line numbers.
+   */
   private asRead(given: string): string {
     return (this.place.isLive ? given.replace(/^\n+/, '') : given).replaceAll('\r\n', '\n');
   }
@@ -318,7 +326,7 @@ export class ShellCommands {
   private read(given: string): Script {
     const { values } = this.place;
     this.scripts.add(given);
-    // A real shell takes the CR for a part of the last word, but the copy that is deployed may not have it.
+    // A real shell treats the CR as part of the last word, but the deployed copy of the script may not have it.
     if (/^.*\r\n/.test(given.replace(/^\n+/, ''))) this.skip('CR LF');
     const text = this.asRead(given);
     const key = `${values.dialect.name} ${text}`;
@@ -327,7 +335,7 @@ export class ShellCommands {
     return script;
   }
 
-  /** The command behind `exec` and its likes; null: it is none of them. */
+  /** Returns the command that a wrapper such as `exec` runs, or null if this is not a supported wrapper call. */
   private wrapped(name: string, args: readonly string[]): readonly string[] | null {
     const short = name.replace(/^.*\//, '');
     if (OWN_ENTRYPOINT.test(name) && this.scriptAt(name) === null) return prefixed(args, this.container.program);
@@ -341,7 +349,7 @@ export class ShellCommands {
     return first < 0 ? [] : args.slice(first + before + (args[first] === '--' ? 1 : 0));
   }
 
-  /** `env`, in a subshell. */
+  /** Runs `env`. The caller provides the subshell. */
   private *withVariables(args: readonly string[]): Running<Status> {
     const { values } = this.place;
     values.execute();
@@ -374,7 +382,7 @@ export class ShellCommands {
     }
   }
 
-  /** Unless it is strict, wait-for-it runs its command even if the port stays closed. */
+  /** Runs wait-for-it. Unless it is strict, it runs its command even if the port stays closed. */
   private *waitFor(name: string, args: readonly string[]): Running<Status> {
     const end = args.includes('--') ? args.indexOf('--') : args.length;
     const [own, words] = [args.slice(0, end), args.slice(end + 1)];
@@ -407,7 +415,9 @@ export class ShellCommands {
     return yield* this.nested(this.read(text), hasArguments ? args : null, isTested);
   }
 
-  /** A script that `return` ends. `args`: null if it shares those of its caller. */
+  /**
+   * Runs a function body or sourced script, which `return` can end. If `args` is null, it keeps the caller's arguments.
+   */
   private *nested(script: Script, args: readonly string[] | null, isTested: boolean): Running<Status> {
     const { values } = this.place;
     const { args: before, mayReturn } = values;
@@ -422,7 +432,10 @@ export class ShellCommands {
     }
   }
 
-  /** Without surroundings nothing happens after the start, so a script in the background is followed to its server. */
+  /**
+   * Runs a nested script. Outside a live run nothing happens after the start, so even a background script is
+   * interpreted up to its server.
+   */
   private *followed(script: Script, isTested: boolean): Running<Status> {
     const was = this.isInBackground;
     this.isInBackground &&= this.place.isLive;
@@ -433,7 +446,7 @@ export class ShellCommands {
     }
   }
 
-  /** `sh -c TEXT`, `sh FILE`, and a script that is piped into a shell. It runs in a subshell. */
+  /** Runs `sh -c TEXT`, `sh FILE`, or a script that is piped into a shell. The caller provides the subshell. */
   private *interpreter(dialect: Dialect, words: readonly string[]): Running<Status> {
     const { values, files, unknown } = this.place;
     const [name = '', ...given] = words;
@@ -458,7 +471,7 @@ export class ShellCommands {
     return yield* this.processes.run('shell', this.followed(script, false), last);
   }
 
-  /** A builtin, a script of the container, or a program. Null: it is not understood. */
+  /** Runs a builtin, a script in the container, or a program. Returns null if the command is not supported. */
   private *resultOf(words: readonly string[]): Running<ToolResult | null> {
     const { place, streams } = this;
     const [name = '', ...args] = words;
@@ -472,7 +485,7 @@ export class ShellCommands {
     const { trial } = this.container;
     const status = trial === undefined ? null : yield* trial.command(this, short, args);
     if (status !== null) return { status, output: '' };
-    // Behind a server in the background only waiting is left.
+    // The server runs in the background and the script only waits from here on, so interpretation ends.
     const isIdle = isEndless([short, ...args]);
     if (this.server !== null && (short === 'wait' || isIdle) && this.jobs === 0) throw new Ended();
     if (isIdle && !place.isLive) this.waitForever();
@@ -487,7 +500,7 @@ export class ShellCommands {
     throw new Abandoned();
   }
 
-  /** A file is run by the program that its first line names, or else by the current shell. */
+  /** Runs a script file with the shell named in its shebang line, or else with the current shell. */
   private *executed(path: string, args: readonly string[]): Running<ToolResult | null> {
     const [, line] = /^\n*#! *(?:\S*\/env +(?:-S +)?)?(.*)/.exec(this.place.files.at(path)?.text ?? '') ?? [];
     const [program = '', ...flags] = line?.trim().split(/ +/) ?? [this.place.values.dialect.name];
@@ -512,13 +525,16 @@ export class ShellCommands {
     const isClear = PASSING.includes(name) || unknown.doubtIn(args.join('')) === null;
     const result = isClear ? (TOOLS.get(name)?.(args, () => this.streams.takeInput(), this.place) ?? null) : null;
     if (result !== null || !(QUERIES.includes(name) || SERVER_PROGRAM.test(name))) return result;
-    // The official entrypoint has `find . ! -user redis -exec chown redis {} +`.
+    // Of the `find` actions, allow only access changes, as in the official entrypoint's `-exec chown redis {} +`.
     if (/(?:^| )-(?:delete|exec(?:dir)? (?!ch(?:own|mod|grp) ))/.test(args.join(' '))) return null;
     const source = /^(?:command|which|type|hash)$/.test(name) ? [name, ...args].join(' ') : name;
     return { status: new UnknownStatus(source, true), output: `${unknown.mark(source)}\n` };
   }
 
-  /** Other servers are there and reply, but nobody knows what. An address stands as the name that it belongs to. */
+  /**
+   * Models a network tool without a network: other servers are assumed to be up, with unknown replies. A DNS lookup
+   * returns the name itself in place of its address.
+   */
   private assumed(name: string, args: readonly string[]): ToolResult | null {
     const { unknown } = this.place;
     if (name === 'sleep') return DONE;
@@ -541,13 +557,13 @@ export class ShellCommands {
     return printed(unknown.markWord(`redis-cli ${text}`));
   }
 
-  /** The path of the container's script with this name; null: there is none. */
+  /** Returns the path of the container's script with this name, or null if there is none. */
   private scriptAt(name: string): string | null {
     const paths = name.includes('/') ? [name] : PROGRAMS.map((directory) => `${directory}/${name}`);
     return paths.find((path) => this.place.files.at(path) !== null) ?? null;
   }
 
-  /** Only a trial follows a script beyond a server in the foreground. */
+  /** Starts the server. If it runs in the foreground, interpretation ends here, except in a `Trial`. */
   private *start(given: readonly string[]): Running<Status> {
     const { files, values } = this.place;
     if (this.server !== null)

@@ -1,7 +1,7 @@
 /**
- * What the words of a script come to: variables, outputs of commands, arithmetic, fields and the names of files.
+ * Expands the words of a shell script: variables, command substitution, arithmetic, field splitting and globs.
  *
- * Always holds: an expansion that is not supported is reported, and its result is unknown. So is whatever is computed
+ * Invariant: an expansion that is not supported is reported, and its result is unknown. So is whatever is computed
  * from an unknown text.
  * Source: POSIX shell command language, "Word Expansions"; Bash, "Shell Parameter Expansion" and "Arrays".
  */
@@ -16,11 +16,11 @@ import type { ToolPlace } from './tool.ts';
 
 type Parameter = Extract<Part, { kind: 'variable' }>;
 
-/** What an expansion needs of its shell. */
+/** The interpreter functions that word expansion calls. */
 export interface Expander {
-  /** What a script prints, for `$(…)`. */
+  /** Runs a script and returns its output, for `$(…)`. */
   outputOf(script: Script): Running<string>;
-  /** A variable that must have a value has none. */
+  /** Aborts the script because a required variable is not set. */
   missing(): never;
 }
 
@@ -32,13 +32,13 @@ const joined = (pieces: readonly Piece[]): string => pieces.map(({ text }) => te
 const hasArguments = (part: Part): boolean =>
   part.kind === 'variable' && (part.name === '@' || part.word.some(hasArguments));
 
-/** dash splits a word wrongly in which an expansion without quotes follows `"$@"`. */
+/** Returns whether an unquoted expansion follows `"$@"` in a word. dash splits such words incorrectly. */
 const splitsAfterArguments = (word: Word): boolean => {
   const at = word.findIndex(hasArguments);
   return at >= 0 && word.slice(at + 1).some((part) => part.kind !== 'text' && !part.isQuoted);
 };
 
-/** For messages. */
+/** Formats a parameter expansion for messages. */
 const spelled = ({ prefix, name, index, operator }: Parameter): string =>
   `\${${prefix}${name}${index === null ? '' : `[${typeof index === 'string' ? index : '…'}]`}${operator && `${operator}…`}}`;
 
@@ -58,12 +58,12 @@ export class ShellExpansion {
     this.shell = shell;
   }
 
-  /** The word as one text. */
+  /** Expands a word to a single string, without field splitting. */
   *textOf(word: Word): Running<string> {
     return joined(yield* this.piecesOf(word));
   }
 
-  /** What is quoted stands for itself. */
+  /** Expands a word to a glob pattern, in which quoted characters match literally. */
   *patternOf(word: Word): Running<string> {
     const pattern = (yield* this.piecesOf(word)).map(patternOfPiece).join('');
     return this.isPortable(pattern) ? pattern : this.place.skip('[^');
@@ -75,14 +75,14 @@ export class ShellExpansion {
     for (const part of withHome(word))
       for (const piece of yield* this.piecesOfPart(part)) {
         this.place.work.made(piece.text.length);
-        // A loop that waits may let a variable grow.
+        // Limit the length, since a wait loop may keep growing a variable.
         this.place.work.kept((length += piece.text.length));
         pieces.push(piece);
       }
     return pieces;
   }
 
-  /** The arguments that these words are. */
+  /** Expands words to the arguments of a command, with brace expansion, field splitting and globbing. */
   *fieldsOf(words: readonly Word[]): Running<readonly string[]> {
     const { values, work } = this.place;
     const all: (readonly string[])[] = [];
@@ -115,7 +115,7 @@ export class ShellExpansion {
     return this.calculate(yield* this.textOf(word));
   }
 
-  /** A decimal integer, or an unknown text. */
+  /** Evaluates an arithmetic expression. Returns a decimal integer, or a marker for unknown text. */
   calculate(text: string): string {
     const { values, work, unknown } = this.place;
     const construct = `$((${text}))`;
@@ -130,7 +130,8 @@ export class ShellExpansion {
       set: (name: string, value: string): void => values.set(name, value),
     };
     const assigns = /\+\+|--|(?<![=!<>])=(?!=)|<<=|>>=/.test(text);
-    // Older versions of ash also evaluate the branch that is not taken, and read a variable after an assignment behind it.
+    // Older versions of ash also evaluate the branch that is not taken, and may read a variable after a later
+    // assignment.
     const isNumber = (name: string): boolean => integerOf(values.get(name) || '0') !== null;
     const isUnordered = values.dialect.name === 'ash' && /\?|&&|\|\||\w.*\(/.test(text);
     if (isUnordered && (assigns || text.match(/\b[A-Za-z_]\w*/g)?.every(isNumber) === false))
@@ -143,7 +144,7 @@ export class ShellExpansion {
     }
   }
 
-  /** The key of an array's member; null: it is not known, which has been reported. */
+  /** Evaluates an array subscript. If its value is unknown, reports it as unsupported and returns null. */
   key(name: string, index: string): string | null {
     const { isKeyed, members } = this.place.values.variable(name);
     const key = isKeyed === true ? index : this.calculate(index);
@@ -158,7 +159,7 @@ export class ShellExpansion {
     return this.key(name, text.replace(/^(["'])(.*)\1$/s, '$2'));
   }
 
-  /** `name=(a b)` and `name=([key]=a)`. */
+  /** Performs an array assignment: `name=(a b)` or `name=([key]=a)`. */
   private *assignList(name: string, words: readonly Word[], isAppended: boolean): Running<void> {
     const { values, work, unknown } = this.place;
     const members = new Map(isAppended ? values.variable(name).members : []);
@@ -180,7 +181,9 @@ export class ShellExpansion {
     values.setMembers(name, members, true);
   }
 
-  /** Only some versions of dash take `[^a]` for `[!a]`. */
+  /**
+   * Returns whether all versions of the shell read a pattern alike. Only some versions of dash treat `[^a]` as `[!a]`.
+   */
   private isPortable(pattern: string): boolean {
     return this.place.values.dialect.isExtended || !/(?<!\\)\[\^/.test(pattern);
   }
@@ -222,14 +225,16 @@ export class ShellExpansion {
     return this.spread(part, result ?? [this.place.skip(spelled(part))]);
   }
 
-  /** The value, or those of `$@` or an array; none if it is not set. Null: it is not supported. */
+  /**
+   * Returns a parameter's values: several for `$@` or an array, and none if it is unset. Returns null if unsupported.
+   */
   private *membersOf(part: Parameter): Running<readonly string[] | null> {
     const { values, work } = this.place;
     const { prefix, name, index } = part;
     const { members, isKeyed } = values.variable(name);
     if (isAll(part)) {
       work.looked(members.size + values.args.length);
-      // Bash has the members of an associative array in the order of their hashes.
+      // Bash lists the members of an associative array in hash order, which is not modelled.
       if (isKeyed === true && members.size > 1 && prefix !== '#') this.place.skip(spelled(part));
       return index === null ? values.args : [...(prefix === '!' ? members.keys() : members.values())];
     }
@@ -252,7 +257,7 @@ export class ShellExpansion {
     ]);
   }
 
-  /** `${a:-word}`, and the same with `+`, `=` and `?`. */
+  /** Expands `${a:-word}`, and its variants with `+`, `=` and `?`. */
   private *defaulted(part: Parameter, members: readonly string[]): Running<readonly Piece[]> {
     const { values, unknown } = this.place;
     const { name, operator, word, isQuoted } = part;
@@ -265,7 +270,7 @@ export class ShellExpansion {
       if (part.index !== null || !/^[A-Za-z_]/.test(name)) return this.spread(part, [this.place.skip(spelled(part))]);
       values.set(name, yield* this.textOf(word));
       const value = values.get(name) ?? '';
-      // dash does not split what is quoted in the word.
+      // dash does not split the quoted parts of the default value.
       const isUnclear =
         !values.dialect.isExtended && !isQuoted && word.some((one) => one.isQuoted) && !/^[\w./]+$/.test(value);
       return this.spread(part, [isUnclear ? unknown.mark(spelled(part)) : value]);
@@ -275,7 +280,7 @@ export class ShellExpansion {
     return pieces.map((piece) => (piece.kind === 'literal' ? { ...piece, kind: 'expanded' } : piece));
   }
 
-  /** Null: it is not supported. */
+  /** Applies a length, slice, case, trim or replace operator to a parameter's values. Returns null if unsupported. */
   private *changed(part: Parameter, members: readonly string[]): Running<readonly string[] | null> {
     const { values, work, unknown } = this.place;
     const { prefix, operator, word } = part;
@@ -294,7 +299,7 @@ export class ShellExpansion {
       return given === '' ? members.map((text) => text.replace(operator.length > 1 ? /.+/s : /./s, change)) : null;
     }
     if (!operator.startsWith('/')) return members.map((text) => without(text, operator, given, work));
-    // Since Bash 5.2, `&` stands for the match. In ash, `#` and `%` are part of the pattern.
+    // Since Bash 5.2, `&` in a replacement inserts the match. In ash, `#` and `%` are part of the pattern.
     const hasMatch = pieces.some(({ kind, text }) => kind !== 'quoted' && /[&\\]/.test(text));
     if (hasMatch || (!values.dialect.isBash && /[#%]/.test(operator))) return null;
     return members.map((text) =>
@@ -302,7 +307,7 @@ export class ShellExpansion {
     );
   }
 
-  /** `${a:from:count}`, of characters or of members. */
+  /** Expands `${a:from:count}`, which slices a string or an array. */
   private sliced(part: Parameter, members: readonly string[], range: string): readonly string[] | null {
     const { values } = this.place;
     const [from = 0, count = Infinity, other] = range.split(':').map((text) => Number(this.calculate(text)));

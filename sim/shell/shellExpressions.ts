@@ -1,19 +1,19 @@
 /**
- * The regular expressions of `sed` and `grep`.
+ * A matcher for the regular expressions of `sed`, `grep` and `awk`.
  *
- * Always holds: a search counts each character that it looks at, since JavaScript's own expressions may take for ever,
- * and nothing can stop them.
- * Source: POSIX, "Regular Expressions"; GNU's `\s`, `\w`, `\<` and their likes.
+ * Invariant: a search charges each character that it examines to the work limit. JavaScript's own matcher is
+ * unsuitable, since it can take unbounded time and cannot be interrupted.
+ * Source: POSIX, "Regular Expressions"; GNU extensions such as `\s`, `\w` and `\<`.
  */
 import type { ShellWork } from './shellWork.ts';
 
 const LENGTH_MAX = 2000;
-/** Parts of an expression, with each repetition of a group counted. A search needs stack for each. */
+/** The maximum number of parts in an expression, counting each repetition of a group. Each part uses stack space. */
 const PARTS_MAX = 2000;
-/** A search, or a group in it, costs as much as to look at so many characters. */
+/** The fixed cost of starting a search or entering a group, in characters examined. */
 const CHARACTERS_OF_CALL = 20;
 
-/** Whether it is one of those that a sign stands for. */
+/** Tests whether a character matches one token of a pattern. */
 export type IsCharacter = (character: string) => boolean;
 
 const CLASSES: Readonly<Record<string, string>> = {
@@ -31,7 +31,7 @@ const CLASSES: Readonly<Record<string, string>> = {
   punct: '!-\\/:-@\\[-`{-~',
 };
 
-/** The letters that each program understands behind a backslash, and those that it understands in brackets. */
+/** The characters that each program accepts after a backslash: outside brackets, and inside brackets. */
 const ESCAPES = {
   grep: ['sSwWb<>', ''],
   muslGrep: ['sSwWb<>dD', ''],
@@ -42,19 +42,19 @@ const ESCAPES = {
 
 interface Syntax {
   readonly program: keyof typeof ESCAPES;
-  /** Brackets and `+?|` are signs without a backslash. */
+  /** Whether the syntax is extended (ERE), in which `(){}+?|` are operators without a backslash. */
   readonly isExtended: boolean;
   readonly ignoresCase?: boolean;
 }
 
-/** Null: it is not understood. */
+/** Compiles a regular expression. Returns null if it is invalid or not supported. */
 export const expressionOf = (pattern: string, syntax: Syntax, work: ShellWork): Expression | null => {
   if (pattern.length > LENGTH_MAX) return null;
   const signs = signsIn(pattern, work);
   try {
     return new Expression(
       signs.map((sign, index) => {
-        // Elsewhere they stand for themselves.
+        // In basic syntax, `^` and `$` are anchors only at the ends of a branch, and a leading `*` is literal.
         const isFirst = /^\\[(|]$/.test(signs[index - 1] ?? '\\(');
         const isLast = /^\\[)|]$/.test(signs[index + 1] ?? '\\)');
         const isPlain = sign === '$' ? !isLast : sign === '^' ? !isFirst : sign === '*' && isFirst;
@@ -75,7 +75,9 @@ export const bracketOf = (sign: string): string =>
     .replace(/^(\[\^?)\]/, '$1\\]')
     .replace(/(?!^)\[/g, '\\[');
 
-/** `sign`: in JavaScript's notation; null: it is none, such as `[z-a]`. */
+/**
+ * Compiles a token in JavaScript's notation into a character test. Returns null for an invalid token, such as `[z-a]`.
+ */
 export const characterOf = (sign: string, ignoresCase: boolean): IsCharacter | null => {
   const [plain] = /^[^\\.]$|(?<=^\\)\W$/.exec(sign) ?? [];
   if (plain !== undefined && !ignoresCase) return (character) => character === plain;
@@ -87,14 +89,14 @@ export const characterOf = (sign: string, ignoresCase: boolean): IsCharacter | n
   }
 };
 
-/** Whether the rest of the expression fits from a place in the text on. */
+/** Tests whether the rest of the expression matches from this offset in the text. */
 type Next = (at: number) => boolean;
 type Part = (next: Next) => Next;
 
 export interface Match {
   readonly start: number;
   readonly end: number;
-  /** The whole, and each group in brackets. */
+  /** The text of the whole match, followed by the text of each capture group. */
   readonly texts: readonly string[];
 }
 
@@ -108,24 +110,24 @@ export class Expression {
   private readonly fits: Next;
   private readonly ignoresCase: boolean;
   private readonly work: ShellWork;
-  /** Begin and end of each group; those of the whole have number 0. */
+  /** The start and end offsets of each capture group. Group 0 is the whole match. */
   private readonly places: (readonly [number, number] | undefined)[] = [];
-  /** What does not fit at one place fits nowhere behind it. */
+  /** Whether the expression begins with `^` or `.*`, so that only the first start offset needs to be tried. */
   private readonly isAtBegin: boolean;
   private longest: Expression['places'] = [];
   private text = '';
   private parts = 0;
 
   /**
-   * `signs`: each as JavaScript writes it. Throws `SyntaxError` for what is no expression, and for groups that are
-   * repeated without a limit.
+   * Compiles tokens in JavaScript's notation. Throws `SyntaxError` for an invalid expression, and for a group with
+   * unbounded repetition.
    */
   constructor(signs: readonly string[], { program, ignoresCase = false }: Syntax, work: ShellWork) {
     this.ignoresCase = ignoresCase;
     this.work = work;
     this.isAtBegin = /^(?:\^|\.\*)/.test(signs.slice(0, 2).join('')) && !signs.includes('|');
     const left = [...signs].reverse();
-    // Of several choices, POSIX takes the longest and Perl the first.
+    // Among alternatives, POSIX takes the longest match and Perl the first.
     const triesAll = program !== 'perl' && signs.includes('|');
     this.fits = this.group(left, { count: 0 })((at) => {
       if (at > (this.longest[0]?.[1] ?? -1)) this.longest = [...this.places];
@@ -134,7 +136,7 @@ export class Expression {
     if (left.length > 0) throw new SyntaxError('unmatched closing bracket');
   }
 
-  /** The first match that begins at `from` or behind it; null: there is none. */
+  /** Returns the first match that begins at or after `from`, or null if there is none. */
   find(text: string, from: number = 0): Match | null {
     this.text = text;
     this.places.fill(undefined);
@@ -152,7 +154,7 @@ export class Expression {
     return null;
   }
 
-  /** The text with `put` in the place of the first match, or of all. */
+  /** Replaces the first match, or all matches if `isGlobal` is set, with the result of `put`. */
   replaced(text: string, isGlobal: boolean, put: (match: Match) => string): string {
     let [done, kept] = ['', 0];
     for (
@@ -160,7 +162,7 @@ export class Expression {
       match !== null;
       match = isGlobal ? this.find(text, match.end + Number(match.start === match.end)) : null
     ) {
-      // No empty match follows directly on another one.
+      // Skip an empty match that directly follows another match.
       if (match.end === kept && kept > 0) continue;
       done += text.slice(kept, match.start) + put(match);
       kept = match.end;
@@ -168,7 +170,7 @@ export class Expression {
     return done + text.slice(kept);
   }
 
-  /** Texts with `|` between them. */
+  /** Parses a group of alternatives separated by `|`. */
   private group(left: string[], groups: { count: number }): Part {
     const number = groups.count++;
     const choices = [this.sequence(left, groups)];
@@ -235,7 +237,7 @@ export class Expression {
     return this.repeated(isIt, repeatOf(left) ?? [1, 1]);
   }
 
-  /** As many characters as there are, then one less each time. */
+  /** Matches a repeated character greedily, and backtracks one character at a time. */
   private repeated(isIt: IsCharacter, [min, max]: readonly [number, number]): Part {
     return (next) => (at) => {
       let end = at;
@@ -247,7 +249,7 @@ export class Expression {
   }
 }
 
-/** How often the sign before it may stand there; null: nothing is said, and a `{` is one. */
+/** Consumes a quantifier and returns its minimum and maximum. Returns null if there is none; a `{` is then literal. */
 const repeatOf = (left: string[]): readonly [number, number] | null => {
   const [whole = '', sign = '', least = '', comma = '', most = ''] =
     /^(?:([*+?])|\{(?=,?\d)(\d*)(,?)(\d*)\})/.exec(left.slice(-LONGEST_REPEAT).reverse().join('')) ?? [];
@@ -256,19 +258,19 @@ const repeatOf = (left: string[]): readonly [number, number] | null => {
   return REPEATS[sign] ?? [Number(least), comma === '' ? Number(least) : most === '' ? Infinity : Number(most)];
 };
 
-/** Signs of `{1000,1000}`. */
+/** The length of the longest supported quantifier, `{1000,1000}`. */
 const LONGEST_REPEAT = 11;
 
 const isOfWord = (character: string | undefined): boolean => character !== undefined && /\w/.test(character);
 
-/** `[a-z]`, characters behind a backslash, and single ones. */
+/** Splits a pattern into tokens: bracket expressions such as `[a-z]`, escaped characters and single characters. */
 export const signsIn = (pattern: string, work: ShellWork): readonly string[] => {
-  // Each bracket may be looked for up to the end.
+  // Charge for the worst case, in which each `[` causes a scan to the end of the pattern.
   work.looked(pattern.length * pattern.split('[').length);
   return pattern.match(/\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\\[^]|[^]/g) ?? [];
 };
 
-/** In JavaScript's notation. */
+/** Translates one token of a POSIX regular expression into JavaScript's notation. */
 const signOf = (sign: string, { program, isExtended }: Syntax): string => {
   const [letters, inBrackets] = ESCAPES[program];
   if (sign.startsWith('[') && sign.length > 1)

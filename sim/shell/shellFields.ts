@@ -1,5 +1,5 @@
 /**
- * How one word becomes several: by braces before it is expanded, and at the characters of `IFS` afterwards.
+ * Splits one shell word into several: by brace expansion before other expansions, and at `IFS` characters after them.
  *
  * Source: POSIX shell command language, "Field Splitting"; Bash, "Brace Expansion".
  */
@@ -8,7 +8,7 @@ import type { Part, Word } from './shellTree.ts';
 import { BLANKS } from './shellValues.ts';
 import type { ShellWork } from './shellWork.ts';
 
-/** A piece of an expanded word. Only what is `expanded` is split. A `gap` separates the members of `$@` or an array. */
+/** A piece of an expanded word. Only `expanded` pieces are split. A `gap` separates the members of `$@` or an array. */
 export interface Piece {
   readonly kind: 'literal' | 'quoted' | 'expanded' | 'gap';
   readonly text: string;
@@ -16,9 +16,9 @@ export interface Piece {
 
 export interface Field {
   text: string;
-  /** The text with backslashes before what is quoted. */
+  /** The field as a glob pattern, with quoted wildcards escaped. */
   pattern: string;
-  /** Its place in the text of the pieces. */
+  /** The field's offset in the concatenated text of the pieces. */
   readonly start: number;
 }
 
@@ -69,14 +69,16 @@ const wordOf = (atoms: readonly Atom[]): Word => {
   return parts;
 };
 
-/** The parts before and after the first `sign` that is not quoted; null: there is none. */
+/** Splits a word at the first unquoted `sign`. Returns null if there is none. */
 export const splitWord = (word: Word, sign: string): readonly [Word, Word] | null => {
   const atoms = atomsOf(word);
   const at = atoms.indexOf(sign);
   return at < 0 ? null : [wordOf(atoms.slice(0, at)), wordOf(atoms.slice(at + 1))];
 };
 
-/** The members of `{1..3}` or `{a..c}`; none if it is no range. Null: it is not supported. */
+/**
+ * Expands a range such as `{1..3}` or `{a..c}`. Returns an empty list if the text is no range, and null if unsupported.
+ */
 const rangeOf = (text: string): readonly string[] | null => {
   const [, from = '', to = '', step = '1'] =
     /^(\d{1,9}|[a-z])\.\.(\d{1,9}|[a-z])(?:\.\.([1-9]\d{0,8}))?$/.exec(text) ?? [];
@@ -92,7 +94,9 @@ const rangeOf = (text: string): readonly string[] | null => {
   });
 };
 
-/** The results of the first braces that have any; none if there are no such braces. Null: they are not supported. */
+/**
+ * Expands the first expandable pair of braces. Returns an empty list if there is none, and null if it is unsupported.
+ */
 const expandedOnce = (atoms: readonly Atom[], work: ShellWork): readonly (readonly Atom[])[] | null => {
   for (let open = atoms.indexOf('{'); open >= 0; open = atoms.indexOf('{', open + 1)) {
     work.looked(atoms.length);
@@ -108,7 +112,7 @@ const expandedOnce = (atoms: readonly Atom[], work: ShellWork): readonly (readon
     const text = (members[0] ?? []).map((atom) => (typeof atom === 'string' ? atom : '$')).join('');
     const all = members.length > 1 ? members : rangeOf(text)?.map((member) => [...member]);
     if (all?.length === 0) continue;
-    // In `$a{1,2}`, the members continue the name.
+    // `$a{1,2}` is not supported, because the expanded members would become part of the variable's name.
     const before = atoms[open - 1];
     if (all === undefined || (typeof before === 'object' && before.kind === 'variable' && !before.isQuoted))
       return null;
@@ -118,7 +122,7 @@ const expandedOnce = (atoms: readonly Atom[], work: ShellWork): readonly (readon
   return [];
 };
 
-/** `a{1..3}b` and `a{x,y}b`. Null: it is not supported. */
+/** Performs brace expansion, as in `a{1..3}b` and `a{x,y}b`. Returns null for unsupported forms. */
 export const braced = (word: Word, work: ShellWork): readonly Word[] | null => {
   if (!word.some((part) => part.kind === 'text' && !part.isQuoted && part.text.includes('{'))) return [word];
   const words: Word[] = [];

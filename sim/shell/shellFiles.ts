@@ -1,31 +1,31 @@
-/** A container's files while its start script runs: those that were there, and what the script makes of them. */
+/** A container's file system while its start script runs: the initial files, and the script's changes to them. */
 import { fits, hasWildcard } from './shellPatterns.ts';
 import type { ShellWork } from './shellWork.ts';
 
 /** A file in a container as its server finds it. */
 export interface StartFile {
-  /** The place of the text for messages; `key`: it is the value of that key. */
+  /** The source file that the text came from, for messages. `key` is set if the text is the value of a key there. */
   readonly file: string;
   readonly key: string | null;
   readonly text: string;
-  /** It is made anew at every start. */
+  /** Whether the file is regenerated at every start. */
   readonly isRewritten: boolean;
-  /** The command whose output is in it, which nobody knows before it runs. */
+  /** The command whose output the file contains, if that output cannot be known before the command runs. */
   readonly unknown?: string;
 }
 
-/** What is in the container before its script runs. */
+/** The files that exist in the container before its script runs. */
 export interface ContainerFiles {
-  /** Null: there is no such file. */
+  /** Returns the file at a path, or null if there is none. */
   find(path: string): StartFile | null;
   hasDirectory(path: string): boolean;
-  /** Paths of files that are known to be there, for patterns; if missing: none. */
+  /** Returns the paths of the files that are known to exist, for globbing. If absent, no paths are known. */
   paths?(): readonly string[];
-  /** The directories that may have other files than `paths`, such as those of the host. */
+  /** The directories that may contain files beyond `paths`, such as directories mounted from the host. */
   readonly unlisted?: readonly string[];
-  /** Called for each change. `text`: null if the file is removed. */
+  /** Called for each change of a file. `text` is null if the file is removed. */
   changed?(path: string, text: string | null): void;
-  /** Place of what the script writes. */
+  /** The source file to which messages attribute the text that the script writes. */
   readonly file: string;
   readonly key: string;
 }
@@ -34,9 +34,11 @@ const DEVICE = /^\/(?:dev|proc|sys)\//;
 /** Files that an image, the kernel or the platform may have, although the deployment's files do not show them. */
 const OF_SYSTEM =
   /^\/(?:(?:dev|proc|sys|usr\/share|(?:var\/)?run\/secrets)\/|etc\/(?:resolv\.conf|hosts|passwd|\w+-release)$)/;
-/** Images have nothing in them. */
+/** The directories that are empty in the images. */
 const EMPTY: readonly string[] = ['/data', '/tmp'];
-/** Only files outlive a start, so this hidden one stands for a directory that a script has made. */
+/**
+ * The name of a hidden file that represents a directory created by a script, since only files persist across starts.
+ */
 const DIRECTORY_MARK = '.faultline-directory';
 
 const WRITTEN_LINES_MAX = 5000;
@@ -49,23 +51,25 @@ export class ShellFiles {
   private readonly work: ShellWork;
   /** Files that the kernel and the container's runtime provide. */
   private readonly provided: ReadonlyMap<string, string>;
-  /** Null: it was removed. */
+  /** The files that the script has written, by absolute path. Null marks a removed file. */
   private readonly files: Map<string, StartFile | null>;
   private readonly removed: Set<string> = new Set();
-  /** A symbolic link is a copy of its file. These are the links, and the files that they lead to. */
+  /** The target of each symbolic link, by the link's path. A link is modelled as a copy of its target. */
   private readonly links: Map<string, string> = new Map();
   private readonly skip: (construct: string) => void;
-  /** The files that the commands of the current pipe have read; null: none runs. */
+  /** The files that the commands of the current pipeline have read, or null outside a pipeline. */
   reads: Set<string> | null = null;
-  /** Those of its earlier commands, which really run at the same time as the current one. */
+  /**
+   * The files read by earlier commands of the pipeline, which a real shell runs concurrently with the current command.
+   */
   contested: ReadonlySet<string> = new Set();
-  /** For each line that has been written, the line of the script. */
+  /** The script line that wrote each line of text, keyed by that text. */
   readonly writtenAt: Map<string, number> = new Map();
   directory = '/data';
-  /** Counts what changed: a loop that changes nothing waits for others. */
+  /** The number of file changes so far. A loop that changes nothing is treated as a wait loop. */
   changes = 0;
 
-  /** `files`: those of an earlier start. */
+  /** `files` are the files left by an earlier start. */
   constructor(
     container: ContainerFiles,
     files: ReadonlyMap<string, StartFile>,
@@ -104,7 +108,7 @@ export class ShellFiles {
     return this.at(path)?.text ?? null;
   }
 
-  /** Whether all files around this path are known, so that one that is not found does not exist. */
+  /** Returns whether all files in this path's directory are known, so that a file that is not found does not exist. */
   isComplete(path: string): boolean {
     return EMPTY.some((directory) => isWithin(this.absolute(path), directory)) && !this.isUnlisted(path);
   }
@@ -122,7 +126,7 @@ export class ShellFiles {
     return this.links.has(this.absolute(path));
   }
 
-  /** The paths that fit a pattern, in order. Null: they are not known. */
+  /** Returns the sorted paths that match a glob pattern, or null if a directory's contents are unknown. */
   matching(pattern: string, withHidden: boolean): readonly string[] | null {
     let found: readonly string[] = [''];
     for (const [index, part] of pattern.split('/').entries()) {
@@ -144,8 +148,8 @@ export class ShellFiles {
   }
 
   /**
-   * The names of the files and directories in a directory, in order. Null: they are not known. A data directory on the
-   * host is assumed to have only data, unless `isForSettings`.
+   * Returns the sorted names in a directory, or null if they are unknown. A data directory mounted from the host is
+   * assumed to contain only data, unless `isForSettings` is set.
    */
   list(directory: string, isForSettings: boolean = false): readonly string[] | null {
     const place = this.absolute(directory);
@@ -174,7 +178,7 @@ export class ShellFiles {
     );
   }
 
-  /** With the directories above it. */
+  /** Creates a directory and any missing parents. */
   makeDirectory(path: string): void {
     const { file, key } = this.container;
     const missing: string[] = [];
@@ -183,7 +187,7 @@ export class ShellFiles {
     for (const place of missing) this.put(`${place}/${DIRECTORY_MARK}`, { file, key, text: '', isRewritten: true });
   }
 
-  /** `isCounted`: false if the caller counts the change itself. */
+  /** Writes a file. Pass false for `isCounted` if the caller updates `changes` itself. */
   write(path: string, text: string, isCounted: boolean = true): void {
     this.work.kept(text.length);
     if (DEVICE.test(path)) return;
@@ -194,7 +198,7 @@ export class ShellFiles {
     this.put(this.absolute(path), { file, key, ...before, text, isRewritten: true });
   }
 
-  /** With all that is known of the file. */
+  /** Copies a file, including its source location and other metadata. */
   copy(from: string, to: string): void {
     const source = this.at(from);
     if (source === null) return;
@@ -208,7 +212,7 @@ export class ShellFiles {
     this.links.set(this.absolute(to), this.absolute(from));
   }
 
-  /** A file, or a directory with all that is in it. */
+  /** Removes a file, or a directory with all its contents. */
   remove(path: string): void {
     const place = this.absolute(path);
     const isDirectory = this.isDirectory(place);
@@ -217,7 +221,7 @@ export class ShellFiles {
     if (isDirectory) this.removed.add(place);
   }
 
-  /** All that it has made, or that was there from an earlier start. */
+  /** Returns all files that the script has written, in this start or an earlier start. */
   all(): ReadonlyMap<string, StartFile> {
     return new Map([...this.files].flatMap(([path, file]) => (file === null ? [] : [[path, file] as const])));
   }

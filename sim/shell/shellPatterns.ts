@@ -1,5 +1,5 @@
 /**
- * Patterns of the shell: `*.conf`.
+ * Matches shell glob patterns such as `*.conf`.
  *
  * Source: POSIX, "Pattern Matching Notation".
  */
@@ -9,7 +9,7 @@ import type { ShellWork } from './shellWork.ts';
 const STAR = '*';
 type Sign = IsCharacter | typeof STAR;
 
-/** `*`, `?` and `[a-z]`. A character behind a backslash stands for itself. */
+/** Parses a glob pattern with `*`, `?` and `[a-z]`. A character after a backslash is literal. */
 const readPattern = (pattern: string, work: ShellWork, ignoresCase: boolean = false): readonly Sign[] =>
   signsIn(pattern.replace(/(?<!\\)\[!/g, '[^'), work).map((sign): Sign => {
     if (sign === STAR) return STAR;
@@ -19,11 +19,11 @@ const readPattern = (pattern: string, work: ShellWork, ignoresCase: boolean = fa
     return (character) => character === plain || (ignoresCase && character.toLowerCase() === plain?.toLowerCase());
   });
 
-/** Whether the whole text fits. */
+/** Returns whether the whole text matches a glob pattern. */
 export const fits = (text: string, pattern: string, work: ShellWork, ignoresCase: boolean = false): boolean =>
   fitsSigns(text, readPattern(pattern, work, ignoresCase), work);
 
-/** A pattern that only this text fits. */
+/** Escapes a text into a glob pattern that matches only that text. */
 export const literalPattern = (text: string): string => text.replace(/[*?[\]\\]/g, '\\$&');
 
 export const hasWildcard = (pattern: string): boolean => /[*?]|\[[^[]*\]/.test(pattern.replace(/\\[^]/g, '_'));
@@ -40,7 +40,7 @@ const fitsSigns = (text: string, signs: readonly Sign[], work: ShellWork): boole
       at++;
       next++;
     } else if (star >= 0) {
-      // The last `*` takes one character more.
+      // Backtrack: let the last `*` match one more character.
       next = star + 1;
       at = ++resume;
     } else return false;
@@ -49,11 +49,11 @@ const fitsSigns = (text: string, signs: readonly Sign[], work: ShellWork): boole
   return next === signs.length;
 };
 
-/** `${text#pattern}` and its likes: what is left without the shortest or longest beginning or end that fits. */
+/** Implements `${text#pattern}`, `##`, `%` and `%%`: removes the shortest or longest matching prefix or suffix. */
 export const without = (text: string, operator: string, pattern: string, work: ShellWork): string => {
   const signs = readPattern(pattern, work);
   const isStart = operator.startsWith('#');
-  // The shortest piece first, or the longest.
+  // `#` and `%` try the shortest piece first, and `##` and `%%` the longest.
   const isUpwards = isStart !== (operator.length === 2);
   for (let count = 0; count <= text.length; count++) {
     work.looked(1);
@@ -64,7 +64,10 @@ export const without = (text: string, operator: string, pattern: string, work: S
   return text;
 };
 
-/** `${text/pattern/put}`. `operator`: `/` for the first match, `//` for all, `/#` and `/%` at the beginning and the end. */
+/**
+ * Implements `${text/pattern/put}`. `operator` is `/` for the first match, `//` for all, `/#` for a prefix or `/%` for
+ * a suffix.
+ */
 export const replaced = (
   text: string,
   operator: string,
