@@ -1,4 +1,4 @@
-/** One run of a fault case, and what of it the table needs. */
+/** Runs a fault case once, and extracts the results that the table of `check` needs. */
 import { said } from '../../engine/core/said.ts';
 import { assert } from '../../engine/core/errors.ts';
 import { lastErrorOf } from '../../sim/app/crashes.ts';
@@ -41,9 +41,9 @@ export type Availability = DowntimeCategory;
 /** The part of a run's outcome that is shown in a table row. */
 export interface RowOutcome extends Pick<RunOutcome, 'data' | 'redundancy' | 'restarted' | 'size'>, Causes {
   readonly downtime: Measurement<Downtime>;
-  /** The part of this downtime in which writes were acknowledged and later lost. Absent if there is none. */
+  /** The part of `downtime` in which writes were acknowledged and later lost. Absent if there is none. */
   readonly discardedMs?: number;
-  /** The client group that had this downtime, if that group is an application. */
+  /** The name of the application that had the row's downtime, or null if the built-in clients had it. */
   readonly application: string | null;
   /** Clients that were cut off by the fault and did not recover while it was active. */
   readonly stranded: readonly string[];
@@ -66,13 +66,13 @@ export interface CaseOutcome {
   /** Write downtime of the built-in clients between the injection and the end of the fault, in simulated ms. */
   readonly writeOutageMs: number;
   readonly readOutageMs: number;
-  /** The write downtime of a rollout's client without a timeout, if it differs. The others leave it out. */
+  /** The write downtime of the rollout client that has no timeout. `writeOutageMs` excludes that client. */
   readonly waitingOutageMs?: number;
   /** Number of failovers that reached the point of announcing a new primary to clients. */
   readonly switches: number;
-  /** What the run's race was about, if it had one. */
+  /** The kind of race in the run, if a returning server raced with replication or a failover. */
   readonly race?: Race['about'];
-  /** Set if the run violated the simulator's own invariants. Nothing is measured then, and it supports no statement. */
+  /** Set if the run violated the simulator's own invariants. Such a run has no measurements and proves nothing. */
   readonly isUnsound?: true;
   /** Set if a sentinel entered TILT mode. */
   readonly hasTilted?: true;
@@ -87,11 +87,13 @@ export interface CaseOutcome {
   readonly problems: readonly Wording[];
   /** Results for each application, by name. Absent if no application ran. */
   readonly apps?: readonly CaseApp[];
-  /** What went wrong for all applications together. Absent if no application ran. */
+  /** The problems of all applications together, such as lost jobs. Absent if no application ran. */
   readonly harms?: Harms;
   /** Why no client was served, or why no server is available at the end. `null` if neither is the case. */
   readonly unserved: Unserved | null;
-  /** For a run without faults: the first server that has not taken its place. Absent if all have. */
+  /**
+   * Why the deployment did not form in a run without faults, such as a replica that never synced. Absent if it formed.
+   */
   readonly unformed?: Unserved;
   /** The nodes that accept writes at the end of the run. */
   readonly primaries: readonly string[];
@@ -99,17 +101,17 @@ export interface CaseOutcome {
   readonly leftBehind: readonly string[];
   /** As in the scope of the run. */
   readonly unmodelled?: readonly string[];
-  /** The versions in the scope of the run, if real binaries ran. */
+  /** The server versions, if real binaries ran. */
   readonly realVersions?: readonly string[];
-  /** What start scripts did in the run that is not modelled. Absent if there is nothing. */
+  /** The unmodelled actions of start scripts during the run. Absent if there were none. */
   readonly omissions?: readonly RunOmission[];
-  /** The settings that the run did not use. It stands for the run of any deployment that differs only in these. */
+  /** The settings that the run never used. Its result is also valid for deployments that differ only in these. */
   readonly unused?: UnusedSettings;
 }
 
 export interface Unserved {
   readonly text: string;
-  /** The same text in localisable form. */
+  /** `text` in localisable form. */
   readonly phrase?: Phrase;
 }
 
@@ -118,7 +120,7 @@ export interface CaseApp {
   readonly name: string;
   readonly outageMs: number;
   readonly downtime: Measurement<Downtime>;
-  /** Whether at least one of its commands succeeded. */
+  /** Whether at least one of the instance's commands succeeded. */
   readonly hasWorked: boolean;
   readonly writes: { readonly acknowledged: number; readonly lost: number };
   readonly executedTwice: number;
@@ -129,8 +131,8 @@ export interface CaseApp {
 const NO_WRITES: CaseApp['writes'] = { acknowledged: 0, lost: 0 };
 
 /**
- * The workloads of `parts` are applications. What was lost of theirs is told beside the rest, so that the deployment's
- * figures stay its own.
+ * Runs a fault case with one seed. Custom workloads are treated as applications, whose writes are reported separately
+ * so that they do not affect the deployment's write counts.
  */
 export const runFaultCase = (
   scenario: ResolvedScenario,
@@ -189,7 +191,7 @@ export const runFaultCase = (
   };
 };
 
-/** The first violated invariant of the simulator. Those about clients and applications are none. */
+/** Returns the first violated invariant of the simulator, ignoring those about clients and applications. */
 const violatedIn = (report: RunReport): string | undefined =>
   failuresOf(report).find(
     ({ kind, about }) =>
@@ -244,7 +246,7 @@ const outcomeOf = (
   return {
     seed,
     outcome: {
-      // Clients that ask another sentinel would write to the other primary.
+      // With two primaries, the loss is unknown: clients that asked another sentinel would write to the other primary.
       data:
         isSplit(report) && data.measured && data.value.rpoMs !== null ? notMeasured(phrase('unmeasured.split')) : data,
       downtime:
@@ -284,7 +286,7 @@ const outcomeOf = (
   };
 };
 
-/** The built-in clients may have been lucky with the sentinel that they asked. */
+/** Whether the run ends with disagreeing sentinels and several primaries, which the built-in clients may not notice. */
 const isSplit = ({ verdicts }: RunReport): boolean =>
   ['sentinels-agree', 'one-writable-primary'].every((check) =>
     verdicts.some(({ name, verdict }) => name === check && verdict === 'violated'),
@@ -333,7 +335,7 @@ const unformedIn = ({ nodes, sentinels = [], verdicts, outcome }: RunReport): Pi
   return { unformed: statement(why === undefined ? unsynced : said`${unsynced}: ${why}`) };
 };
 
-/** What caused the harm of a run. Each is absent if there was no such harm, or if the run does not show its cause. */
+/** The causes of a run's data loss and downtime. Each is absent if it did not occur or its cause is not evident. */
 interface Causes {
   readonly lossCause?: Statement;
   readonly downtimeCause?: Statement;

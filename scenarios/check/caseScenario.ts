@@ -1,6 +1,6 @@
 /**
- * The scenario of a fault case: the deployment with clients in every zone, the failure in mid-traffic, and as long a time
- * with it as a deployment of this configuration may need to recover by itself.
+ * Builds the scenario of a fault case: the deployment with clients in every zone, and a fault injected under load. The
+ * fault lasts as long as this configuration may need to recover automatically.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -17,25 +17,28 @@ import { onEveryShard } from './largeClusters.ts';
 import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 import { allProcesses, proxiesNoticeWithinMs } from '../../sim/topology/proxies.ts';
 
-/** By now sentinels know each other and the replicas, and a cluster is made. */
+/** The time of the fault. By then, sentinels have discovered each other and the replicas, and a cluster has formed. */
 export const FAULT_MS = 20_000;
-/** Longer than repl-timeout: what was cut off is back in step by the end. */
+/** The length of the recovery phase. It exceeds `repl-timeout`, so that partitioned replicas resync before the end. */
 export const SETTLING_MS = 70_000;
-/** The client of a rollout that never gives up a request. */
+/** The name of the client in a rollout run that has no request timeout. */
 export const WAITING_CLIENT = 'no-timeout';
-/** Clients and probes hear of a switch within this. */
+/** The time allowed for clients and availability probes to find a new primary. */
 const NEWS_MS = 15_000;
 const WITHIN_MS_MIN = 30_000;
 const WITHIN_MS_MAX = 600_000;
-/** Of hundreds of pods not every one is seen to be replaced. */
+/** The longest time simulated for an update or drain. With hundreds of pods, the run ends before all are replaced. */
 const UPKEEP_MS_MAX = 1_800_000;
-/** From SDOWN to the switch; an election that fails is not tried again before twice failover-timeout. */
+/**
+ * The time allowed from SDOWN to the switch of primary. A failed election is retried only after twice
+ * `failover-timeout`.
+ */
 const ELECTION_MS = 30_000;
-/** Until a replica stands for election: PFAIL after one node timeout, FAIL and the vote in up to two more. */
+/** The node timeouts allowed for a cluster failover: one for PFAIL, and up to two more for FAIL and the vote. */
 const NODE_TIMEOUTS = 3;
 const NODE_TIMEOUT_MS_DEFAULT = 15_000;
 
-/** The longest `cluster-node-timeout`, or what it is by default. */
+/** Returns the longest `cluster-node-timeout` of any process, using Redis's default where it is not set. */
 export const nodeTimeoutMsOf = ({ processes }: Topology): number =>
   Math.max(
     0,
@@ -45,7 +48,7 @@ export const nodeTimeoutMsOf = ({ processes }: Topology): number =>
 const readyWithinMs = ({ probes: { startup, readiness } = {} }: ProcessSpec): number =>
   Math.max(...[startup, readiness].map((probe) => (probe ? probe.delayMs + (probe.successes + 1) * probe.everyMs : 0)));
 
-/** From the SIGTERM of a pod until it is ready again: at most its grace period, its start, and what its probes take. */
+/** Returns the longest time from a pod's SIGTERM until it is ready again: its grace period, start-up and probes. */
 export const replacedWithinMs = (topology: Topology, name: string): number => {
   const [machines, processes] = [topology.machines, allProcesses(topology)];
   const readyMs = processes.filter(({ machine }) => machine === name).map(readyWithinMs);
@@ -56,7 +59,7 @@ export const replacedWithinMs = (topology: Topology, name: string): number => {
 };
 
 /**
- * From the last answer of a data node that hangs until its liveness probe has brought it back; 0: no probe does that.
+ * Returns the longest time that a liveness probe takes to get a hung data node or proxy replaced, or 0 without probes.
  */
 const probedWithinMs = (topology: Topology): number =>
   Math.max(
@@ -68,10 +71,12 @@ const probedWithinMs = (topology: Topology): number =>
     ),
   );
 
-/** An operator may need a pass to notice a change, and another to finish its repair. */
+/** Returns the time allowed for an operator: one reconcile pass to notice a change, and one to finish the repair. */
 const reconciledWithinMs = ({ operator }: Topology): number => (operator === undefined ? 0 : 2 * RECONCILE_EVERY_MS);
 
-/** From the loss of its node until a Deployment has replaced one of these that is no replica; 0: none does. */
+/**
+ * Returns the longest time that a Deployment takes to replace a non-replica after its node is lost, or 0 if none does.
+ */
 const evictedWithinMs = (topology: Topology, processes: readonly ProcessSpec[]): number =>
   Math.max(
     0,
@@ -84,7 +89,7 @@ const evictedWithinMs = (topology: Topology, processes: readonly ProcessSpec[]):
     }),
   );
 
-/** How long a failure stands: what a deployment of this configuration needs to recover by itself, if it ever does. */
+/** Returns how long a fault lasts: the time that this deployment needs to recover automatically, if it can. */
 export const withinOf = (topology: Topology): number => {
   const downAfter = downAfterMsOf(topology);
   const needed =
@@ -93,7 +98,7 @@ export const withinOf = (topology: Topology): number => {
       : downAfter > 0
         ? downAfter + ELECTION_MS
         : Math.max(evictedWithinMs(topology, topology.processes), ...topology.processes.map(readyWithinMs));
-  // Nothing but its Deployment replaces the only proxy.
+  // A single proxy has no standby, so recovery has to wait until its Deployment replaces it.
   const { proxies = [] } = topology;
   const ofProxy = evictedWithinMs(topology, proxies.length === 1 ? proxies : []);
   const longest =
@@ -102,7 +107,7 @@ export const withinOf = (topology: Topology): number => {
   return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, longest + NEWS_MS));
 };
 
-/** How long the run of a fault case goes on behind the fault: an update takes its time. */
+/** Returns how long a fault case runs after the fault. Updates and drains may need longer than `withinMs`. */
 const lastingMs = (topology: Topology, { failures }: FaultCase, withinMs: number): number => {
   const upkeep = failures.filter(isUpkeep).flatMap(({ component }) => component.machines);
   const updated = failures.flatMap(({ component, fault }) => (fault === 'rolling update' ? component.machines : []));
@@ -119,7 +124,10 @@ const lastingMs = (topology: Topology, { failures }: FaultCase, withinMs: number
   );
 };
 
-/** `apps` take part as workloads. Throws `ScenarioError` for a deployment whose clients would not know where to go. */
+/**
+ * Builds the scenario of a fault case, with `apps` as extra workloads. Throws `ScenarioError` if it is unclear how
+ * clients should connect.
+ */
 export const caseScenario = (
   topology: Topology,
   faultCase: FaultCase,
@@ -142,7 +150,7 @@ export const caseScenario = (
     durationMs: FAULT_MS + lastingMs(topology, faultCase, withinMs),
     settlingMs: SETTLING_MS + reconciledWithinMs(topology),
     restartsIfDown: true,
-    // Who is replaced, and whether anybody serves in the end, is what the table tells.
+    // Failovers and the recovery of service are results for the table, so any outcome is accepted.
     expects: {
       verdicts: { [SERVICE_CHECK]: 'any', ...(apps.length === 0 ? {} : { [APPS_CHECK]: 'any' }) },
       failovers: { min: 0 },
@@ -150,7 +158,7 @@ export const caseScenario = (
   };
 };
 
-/** The scenario of a fault by the name that `--show` takes. Throws `ScenarioError` if there is no such fault. */
+/** Returns the scenario of a fault, given the name that `--show` takes. Throws `ScenarioError` for an unknown fault. */
 export const scenarioCalled = (
   topology: Topology,
   text: string,
@@ -164,7 +172,7 @@ export const scenarioCalled = (
   return { ...varied(scenario, variant), name: variedName(scenario.name, variant) };
 };
 
-/** The deployment with its clients and nothing broken. Throws `ScenarioError` as `caseScenario` does. */
+/** Returns the baseline scenario: the deployment and its clients, without faults. Throws like `caseScenario`. */
 export const wholeScenario = (topology: Topology): ResolvedScenario => ({
   ...whole(topology),
   plan: [],

@@ -41,17 +41,24 @@ import { downtimeHarm, lossHarm } from './summary/harms.ts';
 export interface LoadOptions extends DeploymentChoice, SizeChoice {
   /** Reads files referenced by the given files. Default: no other files exist. */
   readonly read?: ReadText;
-  /** A placement file, which assigns processes to machines and zones. `isExcerpt`: the text is a part of that file. */
+  /**
+   * A placement file, which assigns processes to machines and zones. `isExcerpt` is set if the text is only part of the
+   * file.
+   */
   readonly place?: DeploymentFile & { readonly isExcerpt?: true };
   /** Place each container of a Compose project on a separate host. Default: all containers share one host. */
   readonly spread?: boolean;
-  /** A supervisor, such as systemd, restarts the servers of configuration files. Default: nothing does. */
+  /**
+   * Whether a supervisor, such as systemd, restarts servers that are defined by configuration files. Default: `false`.
+   */
   readonly supervised?: boolean;
-  /** A file that Compose reads by default, but that is not among the files. The report and its rollouts warn of it. */
+  /**
+   * An override file that Compose reads by default, but that was not passed. The report and its rollouts warn of it.
+   */
   readonly unreadOverride?: string | undefined;
   /** Other files that may belong to the deployment. The report names those that the given ones do not refer to. */
   readonly unreadFiles?: readonly string[];
-  /** How DNS behaves: its time to live, and how long it takes to deny a name. Default: no cache and no delay. */
+  /** The DNS time to live, and the delay for looking up an unknown name. Default: no cache and no delay. */
   readonly dns?: Dns;
   /** Services that are run as applications in the simulation. */
   readonly services?: readonly string[];
@@ -60,8 +67,9 @@ export interface LoadOptions extends DeploymentChoice, SizeChoice {
 /** Options for `checkDeployment`. All are optional. */
 export interface CheckDeploymentOptions extends LoadOptions {
   /**
-   * Number of runs per single fault. Setting it disables all shortcuts. Default: up to 12 as needed, and 30
-   * for a race, for one of each group of interchangeable faults, and each run ends once its outcome can no longer change.
+   * Number of runs per single fault. Setting it disables all shortcuts. By default, a fault gets up to 12 runs as
+   * needed (30 for a race), only one of each group of interchangeable faults is run, and a run ends once its outcome is
+   * certain.
    */
   readonly seeds?: number;
   /** The first seed. Default: 1. */
@@ -85,7 +93,7 @@ export interface CheckDeploymentOptions extends LoadOptions {
   readonly fix?: boolean;
   /** With `fix`: include the fixes that need a migration. Default: `false`. */
   readonly migrate?: boolean;
-  /** The ID of a finding whose fix is compared with the whole table, with all the seeds that it needs: see `mend.worse`. */
+  /** The ID of a finding whose fix is tested against every fault, with as many seeds as needed. See `mend.worse`. */
   readonly finding?: string;
   /** The IDs of findings that are accepted, and so are not proposed as the first change. */
   readonly acceptedFindings?: readonly string[];
@@ -140,8 +148,8 @@ const SEEDS_DEFAULT = 12;
 const PAIR_SEEDS_DEFAULT = 4;
 
 /**
- * Rejects with `ScenarioError` for files that cannot be used, and with `ConfigError` for such options; never for a
- * deployment that fails. `loaded`: the result of `loadDeployment`, if the caller has it.
+ * Checks a deployment. `loaded` is the result of `loadDeployment`, if the caller already has it. Rejects with
+ * `ScenarioError` for invalid files and `ConfigError` for invalid options, but not because the check fails.
  */
 export const checkDeployment = async (
   files: readonly DeploymentFile[],
@@ -180,7 +188,7 @@ export const checkDeployment = async (
       .join();
   const rounds = wantsFindings ? SEARCHES_MAX : 0;
   let found: Found | undefined;
-  // The search gives some rows more seeds, which may show a new harm. No run is repeated.
+  // Search again if the extra seeds of a search revealed new loss or downtime. Earlier runs are reused.
   for (let round = 0, known = ''; round < rounds && (round === 0 || known !== levels()); round++) {
     known = levels();
     found = await decideFixes(await findFindings(given, tools), {
@@ -223,7 +231,10 @@ export const checkDeployment = async (
   };
 };
 
-/** Null if the topology has none of the faults. A number of seeds that was given stays. */
+/**
+ * Runs the fault table of a topology, or returns null if no selected fault applies. Uses one seed per fault, unless
+ * `isThorough` is set or the user chose the number of seeds.
+ */
 const tableOf = async (
   topology: Topology,
   { onProgress: _onProgress, ...plan }: TablePlan,
@@ -235,7 +246,7 @@ const tableOf = async (
   return selectedFaults(topology, own).length === 0 ? null : new FaultTable(topology, own).run();
 };
 
-/** The topology that a check runs, with placeholders for its passwords. Throws `ScenarioError`. */
+/** Imports the topology that a check runs, with placeholders for its passwords. Throws `ScenarioError`. */
 export const loadDeployment = ({ files, place, variables }: Deployment, options: LoadOptions): Topology => {
   const choice = { ...options, variables: { ...options.variables, ...variables } };
   const { read = noOtherFiles, unreadFiles = [], unreadOverride } = options;
@@ -253,7 +264,7 @@ export const loadDeployment = ({ files, place, variables }: Deployment, options:
   return withDns(options.spread === true ? spread : placed, options.dns);
 };
 
-/** Throws `ConfigError`. */
+/** Converts the check's options into a `TablePlan`. Throws `ConfigError` for invalid options. */
 const planOf = (
   options: CheckDeploymentOptions & { readonly runner: CheckRunner },
   requirements: Requirements | null,

@@ -1,6 +1,6 @@
 /**
- * What `faultline check --html` puts into its page: the table and all that is needed to run each of its fault cases again. It
- * may be opened from anywhere, so the topology is validated like any, and the rest is read as far as the page shows it.
+ * The data that `faultline check --html` embeds in its report: the results table and everything needed to rerun each
+ * fault case. It is untrusted, so its topology is validated, and the rest is read only as far as it is displayed.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -13,7 +13,7 @@ import type { OpeningLine } from './summary/opening.ts';
 import type { CheckReport } from './table.ts';
 import { emptyTopology } from '../authoring/unstartedReport.ts';
 
-/** Raised when an older document could no longer be read. */
+/** The version of the document format. It is raised when older documents can no longer be read. */
 const CHECK_DOCUMENT_VERSION = 1;
 
 export interface CheckDocument {
@@ -21,9 +21,11 @@ export interface CheckDocument {
   readonly topology: Topology;
   readonly report: CheckReport;
   readonly findings: readonly Finding[];
-  /** The table of the fixed files; null: nothing was fixed. */
+  /** The report for the fixed files, or null if nothing was fixed. */
   readonly mended: CheckReport | null;
-  /** The first lines, as the command printed them. If absent, they follow from the other fields. */
+  /**
+   * The opening lines of the report, as the command printed them. If absent, they are derived from the other fields.
+   */
   readonly opening?: readonly OpeningLine[];
 }
 
@@ -34,7 +36,7 @@ export const checkDocument = (
   fixed: CheckReport | null,
 ): CheckDocument => ({ faultlineCheck: CHECK_DOCUMENT_VERSION, topology, report, findings, mended: fixed });
 
-/** Null where a text is no such document. Throws `ScenarioError` where it says that it is one, and is not. */
+/** Parses a check document. Returns null for other text, and throws `ScenarioError` for an invalid document. */
 export const readCheckDocument = (text: string): CheckDocument | null => {
   if (!isCheckDocument(text)) return null;
   let value: unknown;

@@ -1,6 +1,6 @@
 /**
- * `checkDeployment` with a default runner. It is apart so that the web UI, which runs on workers, does not load the
- * simulator twice.
+ * `checkDeployment` with a default runner. It is a separate module so that the web UI, which runs on workers, does not
+ * load the simulator twice.
  */
 import type { DeploymentFile } from '../../sim/importers/deployment/importDeployment.ts';
 import type { Described } from '../../sim/schema/field.ts';

@@ -1,9 +1,9 @@
 /**
- * What of a deployment can fail as one, or is changed as one: each set of pods, process, machine and zone, and the
- * links of a machine or between zones.
+ * Lists the components of a deployment that fail or are updated as a unit: sets of pods, processes, machines, zones,
+ * and the links between machines or zones.
  *
- * Always holds: no two components mean the same. A zone of one machine is that machine; a process alone on its machine
- * still is another thing than it, since a machine takes the process's restart policy along.
+ * Invariant: no two components are equivalent. A process that is alone on its machine is still distinct from the
+ * machine, because its restart policy cannot act while the machine is down.
  */
 import { groupBy } from '../../sim/groupBy.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
@@ -30,10 +30,10 @@ export interface Component {
   readonly isSharedHost?: true;
 }
 
-/** Of more machines than this not every pair's link is a component of its own: their number grows with the square. */
+/** The most machines for which each link between two is a component, since the number of links grows quadratically. */
 const LINKED_MACHINES_MAX = 6;
 
-/** In the order in which tables show them. */
+/** Returns the components of a topology, in the order in which tables show them. */
 export const componentsOf = (topology: Topology): readonly Component[] => {
   const { machines } = topology;
   const processes = allProcesses(topology);
@@ -86,7 +86,7 @@ export const componentsOf = (topology: Topology): readonly Component[] => {
   ];
 };
 
-/** One for each zone with several containers whose host nothing names. */
+/** Returns an assumed shared Docker host for each zone that has several containers without a specified host. */
 export const sharedHosts = (topology: Topology): readonly Component[] => {
   const { machines, unplaced = [] } = topology;
   const processes = allProcesses(topology);
@@ -131,6 +131,6 @@ const links = (
   return [...zonePairs, ...machinePairs];
 };
 
-/** Each two of a list, in its order. */
+/** Returns all unordered pairs of a list's items, in list order. */
 export const pairsOf = <Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] =>
   items.flatMap((left, index) => items.slice(index + 1).map((right) => [left, right] as const));

@@ -1,9 +1,9 @@
 /**
- * Every single failure of a deployment and every pair of them, as entries of a plan. What people do to pods each week
- * counts as one: an update comes more often than any failure.
+ * Lists every single fault of a deployment and every pair of faults, and converts them to plan steps. Routine pod
+ * maintenance counts as a fault, since updates are more frequent than any failure.
  *
- * Always holds: a failure stands until settling ends it, but what a restart policy starts again runs again at once: a
- * process that is killed is not kept down. A fault case's name is unique, and `failureCalled` finds the fault case by it.
+ * Invariant: a fault lasts until the recovery phase, but restart policies still apply, so a killed process is not kept
+ * down. Each fault case has a unique name, by which `faultCaseNamed` finds it.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -41,22 +41,22 @@ export interface FaultCase {
   readonly failures: readonly Failure[];
 }
 
-/** The clients of a zone's name go with it; of a machine one client does. */
+/** The clients that a fault can affect. A zone is partitioned with all its clients, and a machine with one client. */
 export interface Bystanders {
-  /** Names of clients and probes in a zone. */
+  /** Returns the names of the clients and availability probes in a zone. */
   readonly inZone: (zone: string) => readonly string[];
-  /** Clients that stay with a machine when it is cut off with some. */
+  /** The clients that stay on a machine's side in a `partition with clients` fault. */
   readonly beside: readonly string[];
   /** All clients and probes. */
   readonly all?: readonly string[];
-  /** Processes of applications, which fail with their computer and their zone. */
+  /** The application instances, which fail together with their host or zone. */
   readonly apps?: readonly PlacedApp[];
 }
 
 export interface PlacedApp {
   readonly name: string;
   readonly zone: string;
-  /** The host that it shares with others, or `null` if it has a dedicated host. */
+  /** The host that the application shares with others, or `null` if it has a dedicated host. */
   readonly host: string | null;
   /** The application's file, for use in messages. */
   readonly file?: string;
@@ -76,14 +76,14 @@ const cellOf = (failures: readonly Failure[]): FaultCase => ({
 });
 
 /**
- * Every single failure. A sentinel's machine with clients beside it is nothing that its partition alone does not show.
+ * Returns every single fault. Machines without a data node get no `partition with clients`, as it shows nothing new.
  */
 export const singleFailures = (topology: Topology): readonly FaultCase[] =>
   componentsOf(topology).flatMap((component) =>
     faultsOf(component, topology).map((fault) => cellOf([{ component, fault }])),
   );
 
-/** A Kubernetes operator is down, alone and while the first primary fails. */
+/** Returns the fault cases in which the Kubernetes operator is down: alone, and while the first primary fails. */
 export const operatorFailures = (topology: Topology): readonly FaultCase[] => {
   const { operator, processes, cluster } = topology;
   if (operator === undefined) return [];
@@ -140,15 +140,18 @@ export const LAG_MS = 500;
 /** How long a server is down in `restart` and `replace`: too short for a failover. */
 export const RESTART_MS = 500;
 
-/** Pairs leave out upkeep, the variants of a crash, and the shared host, which contains all the others. */
+/**
+ * Whether a fault is used in pairs. Maintenance, crash variants and the shared host, which contains everything, are
+ * not.
+ */
 const isPaired = ({ component, fault }: Failure): boolean =>
   component.isSharedHost !== true && ['kill', 'pause', 'power', 'partition', 'partition with clients'].includes(fault);
 
-/** Somebody does it, and the platform repairs it by itself. */
+/** Whether a fault is planned maintenance, after which the platform restores the servers automatically. */
 export const isUpkeep = ({ fault }: Failure): boolean =>
   fault === 'rolling update' || fault === 'drain' || fault === 'replace';
 
-/** Every two failures that can be at once, and of which neither contains the other. */
+/** Returns every pair of faults that can occur simultaneously and do not overlap. */
 export const pairedFailures = (topology: Topology): readonly FaultCase[] =>
   pairsOf(
     singleFailures(topology)
@@ -161,7 +164,7 @@ export const pairedFailures = (topology: Topology): readonly FaultCase[] =>
 const overlap = (left: Failure, right: Failure): boolean => {
   const shares = left.component.machines.some((machine) => right.component.machines.includes(machine));
   if (left.component.kind === 'links' || right.component.kind === 'links') {
-    // Links of a machine that is dark, or cut off, carry nothing anyhow.
+    // The links of a machine that is powered off or partitioned carry no traffic anyway.
     const ends = (failure: Failure): readonly string[] => [...failure.component.machines, ...failure.component.others];
     const [links, other] = left.component.kind === 'links' ? [left, right] : [right, left];
     if (other.component.kind === 'links') return false;
@@ -174,7 +177,7 @@ const overlap = (left: Failure, right: Failure): boolean => {
   return shares;
 };
 
-/** The fault case of that name. Throws `ScenarioError` where there is none. */
+/** Returns the fault case with the given name. Throws `ScenarioError` if there is none. */
 export const faultCaseNamed = (topology: Topology, name: string): FaultCase => {
   const singles = [...singleFailures(topology), ...operatorFailures(topology).slice(0, 1)];
   const failures = name
@@ -200,7 +203,7 @@ export const faultCaseNamed = (topology: Topology, name: string): FaultCase => {
 
 const FAILURES_MAX = 2;
 
-/** The steps that inject a fault case's faults, all at `atMs`. Replication lag begins before that. */
+/** Returns the steps that inject a case's faults at `atMs`. Any replication lag begins earlier. */
 export const planOf = (
   { failures }: FaultCase,
   atMs: number,
@@ -268,7 +271,9 @@ const entriesOf = (
 const isLocalTo = (machines: readonly string[], { processes, proxies = [], isLocal }: Topology): boolean =>
   isLocal === true && proxies.length === 0 && processes.every(({ machine }) => machines.includes(machine));
 
-/** The applications that are where these machines are: on one of their hosts, or in a zone that they fill. */
+/**
+ * Returns the applications that share a host with these machines, or are in a zone that the machines cover entirely.
+ */
 const appsOn = (
   side: readonly string[],
   { kind }: Component,

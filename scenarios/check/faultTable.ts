@@ -1,8 +1,8 @@
 /**
- * Runs the selected faults of one topology, and makes a report of the runs that are done.
+ * Runs the selected faults of one topology, and builds a report from the completed runs.
  *
- * Unless the number of seeds is given, one fault stands for those that are interchangeable with it, and gets only the
- * seeds that it needs.
+ * Unless the number of seeds is specified, only one of each group of interchangeable faults is run, with only as many
+ * seeds as it needs.
  */
 import { ConfigError, ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -43,7 +43,7 @@ export interface CheckProgress {
   readonly report: () => CheckReport;
 }
 
-/** The seeds of single faults or of pairs: exactly `max` each, or as many as needed. */
+/** The number of seeds for each fault case: exactly `max` if `isExact`, or else as many as needed up to `max`. */
 export interface Seeds {
   readonly max: number;
   readonly isExact: boolean;
@@ -56,14 +56,14 @@ export interface TablePlan {
   readonly requirements: Requirements | null;
   readonly withinMs?: number | undefined;
   readonly only?: string | undefined;
-  /** The names of the only faults to run. */
+  /** If set, only the faults with these names are run. */
   readonly names?: readonly string[];
   readonly isCache?: boolean;
   readonly apps?: readonly PlacedApp[] | undefined;
   readonly onProgress?: ((progress: CheckProgress) => void) | undefined;
 }
 
-/** A row with its runs. */
+/** A fault case with its table row and the runs behind that row. */
 export interface Measured {
   readonly faultCase: FaultCase;
   readonly row: CheckRow;
@@ -76,17 +76,19 @@ const measuredOf = (faultCase: FaultCase, sample: RaceSample): Measured => ({
   runs: lossRunsOf(sample),
 });
 
-/** A verdict that at most this fraction of the seeds show may be absent from the seeds of a twin. */
+/** A verdict seen in at most this fraction of seeds is too rare to be reused for an interchangeable fault. */
 const RARE = 1 / 3;
 
-/** Sets are updated each week. Processes fail more often than machines, and two faults at once are rarer than one. */
+/** Ranks a fault case by rarity, lowest for the most likely: updates, then processes, then machines. Pairs add up. */
 const likeliness = ({ failures }: FaultCase): number =>
   failures.reduce((sum, { component: { kind } }) => sum + COMPONENT_KINDS.indexOf(kind), 0);
 
-/** After these faults of a primary, data is lost most often. */
+/** The faults of a primary that most often lose data. */
 const LOSING: readonly FailureFault[] = ['lag then crash', 'partition with clients', 'replace', 'restart'];
 
-/** If time runs out, the faults of the primaries have been run, and of them those that usually lose data. */
+/**
+ * Returns a fault's run priority, in case time runs out: a primary's data-losing faults first, then its other faults.
+ */
 const urgency = ({ failures }: FaultCase, primaries: readonly string[]): number => {
   const [only, other] = failures;
   if (other !== undefined || only?.component.processes.some((name) => primaries.includes(name)) !== true) return 2;
@@ -111,7 +113,7 @@ export const selectedFaults = (topology: Topology, plan: TablePlan): readonly Fa
 
 export class FaultTable {
   readonly cells: readonly FaultCase[];
-  /** Why the deployment does not form, or serves no client, even without a fault. */
+  /** Why the deployment does not form or serves no client even without a fault, or null if it works. */
   unserved: Unserved | null = null;
   readonly topology: Topology;
   private readonly plan: TablePlan;
@@ -130,13 +132,15 @@ export class FaultTable {
     this.withinMs = plan.withinMs ?? withinOf(topology);
     this.cells = all.filter((faultCase) => isSelected(faultCase, plan));
     if (this.cells.length === 0) throw new ConfigError(said`--only: no fault name contains '${plan.only ?? ''}'`);
-    // An application may prefer some nodes.
+    // An application may prefer some nodes, so with applications no faults are treated as interchangeable.
     const comparable =
       (plan.apps ?? []).length > 0 ? [] : this.cells.filter((faultCase) => !this.seedsOf(faultCase).isExact);
     this.twins = new Map(comparable.length === 0 ? [] : twinsOf(topology, comparable));
   }
 
-  /** Rejects with `ScenarioError` for an application that does not work even without a fault. */
+  /**
+   * Runs the baseline and all selected faults. Rejects with `ScenarioError` if an application fails without any fault.
+   */
   async run(): Promise<CheckReport> {
     const { topology, plan, cells, twins } = this;
     this.notify('baseline');
@@ -159,9 +163,7 @@ export class FaultTable {
     return this.report();
   }
 
-  /**
-   * Runs these faults with at least as many seeds as their rows have, so that both rest on the same evidence.
-   */
+  /** Runs each fault with at least as many seeds as it has in `rows`, so that the two tables are comparable. */
   async match(rows: readonly CheckRow[]): Promise<void> {
     const wanted = new Map(
       rows.flatMap(({ cell: name, runs }) =>
@@ -177,7 +179,7 @@ export class FaultTable {
     );
   }
 
-  /** The faults that were run. */
+  /** Returns the results of the faults that have been run. */
   measured(): readonly Measured[] {
     return [...this.samples].flatMap(([one, sample]) => (sample.outcomes.length === 0 ? [] : measuredOf(one, sample)));
   }
@@ -203,7 +205,7 @@ export class FaultTable {
     });
   }
 
-  /** Takes over the further seeds that findings have run, where they show more than a row does. */
+  /** Adds the extra seeds that were run for findings to each row whose result they change, and returns the report. */
   adopt(): CheckReport {
     const kindOf = ({ verdict, availability, outcome: { data } }: CheckRow): string =>
       JSON.stringify([verdict, availability, data.measured && data.value.extent]);

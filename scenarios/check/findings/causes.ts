@@ -1,4 +1,6 @@
-/** Finds the causes of harms by experiment: each fault is repeated with the fixes that the rules propose for its harm. */
+/**
+ * Finds the causes of data loss and downtime by experiment: each fault is rerun with the fixes that the rules propose.
+ */
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { FaultTable } from '../faultTable.ts';
@@ -9,7 +11,7 @@ import { type Harm, isLessened, levelOf } from './harm.ts';
 
 type Causes = readonly Proposal[];
 
-/** Yields the sets to try, and gets the level of harm that each leaves. Returns the smallest of the best sets. */
+/** Yields sets of fixes to try, and receives the `HARM` level that remains with each. Returns the smallest best set. */
 function* search(candidates: Causes): Generator<Causes, Causes, number> {
   let [best, least]: [Causes, number] = [[], Infinity];
   for (const set of [...candidates.map((one) => [one]), ...(candidates.length > 1 ? [candidates] : [])]) {
@@ -23,7 +25,7 @@ function* search(candidates: Causes): Generator<Causes, Causes, number> {
   return best;
 }
 
-/** A harm that the first seed shows at its full level needs no other seeds. A fix is then compared with that run. */
+/** Chooses the runs to compare a fix with. The first seed alone suffices if it shows the full loss or downtime. */
 const evidenceOf = (harm: Harm): { readonly shown: Harm; readonly seeds: number } => {
   const first = rowOf(harm.faultCase, harm.runs.slice(0, 1));
   if (!isLessened(harm, first)) return { shown: harm, seeds: 1 };
@@ -32,7 +34,7 @@ const evidenceOf = (harm: Harm): { readonly shown: Harm; readonly seeds: number 
     : { shown: harm, seeds: harm.row.runs };
 };
 
-/** For each harm, those of its candidates whose fixes lessen it most. A harm is missing if time ran out. */
+/** Maps each loss or downtime to the candidate fixes that reduce it most. Entries are missing if time ran out. */
 export const findCauses = async (
   candidates: ReadonlyMap<Harm, Causes>,
   table: FaultTable,

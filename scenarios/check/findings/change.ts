@@ -1,6 +1,6 @@
 /**
- * What a change to a deployment's files does to its servers, as one topology: it starts as the old deployment, and has
- * the definitions that replaced containers get.
+ * Models a change to a deployment's files as one topology, which starts as the old deployment and includes the new
+ * definitions that replaced containers get.
  */
 import { unmanaged } from '../../../sim/operators/unmanaged.ts';
 import { addressAt } from '../../../sim/topology/addresses.ts';
@@ -17,11 +17,13 @@ import { isPod } from '../../../sim/importers/roles.ts';
 export interface Change {
   readonly before: Topology;
   readonly after: Topology;
-  /** The servers of both. Added pods are spare; other added servers must be stopped when the run begins. */
+  /**
+   * The old and new servers combined. Added pods are spare; other added servers must be stopped when the run begins.
+   */
   readonly both: Topology;
-  /** Servers that the platform replaces, as they were. */
+  /** The old definitions of the servers that the platform replaces. */
   readonly changed: readonly ProcessSpec[];
-  /** Those of them that are placed on another machine, or in another zone. */
+  /** The changed servers that move to another machine or zone. */
   readonly moved: readonly ProcessSpec[];
   readonly added: readonly ProcessSpec[];
   readonly removed: readonly ProcessSpec[];
@@ -83,7 +85,10 @@ const asSpare = (machine: MachineSpec): MachineSpec =>
 const placeOf = (topology: Topology, process: ProcessSpec): string =>
   `${hostOf(topology, process)} ${topology.machines.find(({ name }) => name === process.machine)?.zone}`;
 
-/** All that makes a platform replace a container. A disruption budget does not, nor what an operator sets at run time. */
+/**
+ * Serialises the settings whose change makes the platform replace a container. That excludes disruption budgets and
+ * whatever an operator sets at run time.
+ */
 const definitionOf = (topology: Topology, process: ProcessSpec): string => {
   const { operator } = topology;
   const {
@@ -95,14 +100,17 @@ const definitionOf = (topology: Topology, process: ProcessSpec): string => {
   return JSON.stringify([own, placeOf(topology, process), pod?.mayShare]);
 };
 
-/** A new volume starts empty, and so does a container on another machine. A pod's volume moves with it. */
+/**
+ * Builds a process's next definition. Its data starts empty on a new volume or another machine; a pod's volume moves
+ * with it.
+ */
 const revisionOf = (old: ProcessSpec, fresh: ProcessSpec, isMoved: boolean): Revision => {
   const keeping = configFileOf(fresh);
   return {
     directives: fresh.directives,
     ...(fresh.entrypoint === undefined ? {} : { entrypoint: fresh.entrypoint }),
     ...(fresh.wrapper === undefined ? {} : { wrapper: fresh.wrapper }),
-    // The file that a data node keeps is the one that was edited.
+    // The fix edits the very file that a data node keeps, so the new directives replace it.
     configFile: fresh.kind === 'redis' && (keeping === 'kept' || keeping === 'set') ? 'rewritten' : keeping,
     persistentData: fresh.persistentData,
     startsEmpty: !old.persistentData || isMoved,
@@ -110,8 +118,8 @@ const revisionOf = (old: ProcessSpec, fresh: ProcessSpec, isMoved: boolean): Rev
 };
 
 /**
- * The new topology with the names and addresses that its servers have in the old one. A Compose service that is scaled
- * up keeps its container, which the importer then numbers.
+ * Gives the new topology's servers the names and addresses that they have in the old one. A Compose service that is
+ * scaled up keeps its container, although the importer then adds a number to its name.
  */
 export const aligned = (after: Topology, before: Topology): Topology => {
   const has = ({ machines }: Topology, wanted: string): boolean => machines.some(({ name }) => name === wanted);

@@ -17,13 +17,15 @@ interface Chosen extends Loaded {
 }
 
 export interface Fixing {
-  /** Null if no change can be applied, or if time ran out before its rollout was known. */
+  /** The fixed deployment and its report. Null if no fix applies, or if time ran out before its rollout was known. */
   readonly fixed: (Chosen & Checked) | null;
-  /** Null if the fixes of the findings leave no requirement unmet. */
+  /** The search for settings that meet the requirements, or null if the findings' fixes already meet them. */
   readonly search: RequirementSearch | null;
 }
 
-/** All fixes that are safe together, and the settings that the requirements need. With `migrate`, also unsafe ones. */
+/**
+ * Chooses the fixes that are safe together, plus settings that the requirements need. `migrate` allows unsafe fixes.
+ */
 export const chooseFixes = async (
   given: Checked,
   { fixes, shown }: Found,
@@ -67,7 +69,7 @@ export const chooseFixes = async (
   return { fixed: all === null ? fixed : { ...all, report }, search };
 };
 
-/** All of the fixes if they can be rolled out together, otherwise as many as can, in their order. */
+/** Returns all the fixes if they can be rolled out together, or else adds them in order, skipping those that cannot. */
 const compatible = async (
   fixes: readonly CombinedFix[],
   together: (some: readonly CombinedFix[]) => Promise<Chosen | null>,
@@ -82,7 +84,10 @@ const compatible = async (
   return chosen;
 };
 
-/** A run of a migration ends at its first harm, such as clients that are locked out, and so hides those of other fixes. */
+/**
+ * Adds each fix's own steps to a combined migration. The combined run stops at its first problem, such as locked-out
+ * clients, which hides the problems of other fixes.
+ */
 const withNeedsOf = (fixes: readonly CombinedFix[], rollout: Rollout): Rollout => {
   const having = (safety: Rollout['safety']): readonly CombinedFix[] =>
     fixes.filter((fix) => fix.rollout?.safety === safety);

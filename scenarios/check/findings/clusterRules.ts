@@ -1,4 +1,4 @@
-/** What is wrong with clusters: how many primaries, with how many replicas, and where they stand. */
+/** Finding rules for clusters: the number of primaries and replicas, their placement, and the node timeout. */
 import { said } from '../../../engine/core/said.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import { type ProcessSpec, type Topology, hostOf } from '../../../sim/topology/topology.ts';
@@ -20,7 +20,7 @@ import { nodeTimeoutMsOf } from '../caseScenario.ts';
 
 const PRIMARIES_WANTED = 3;
 
-/** The most crowded of some places, and how many of the primaries are there. */
+/** Returns the host or zone with the most primaries, and those primaries. */
 const crowded = (
   topology: Topology,
   placeOf: (process: ProcessSpec) => string,
@@ -35,7 +35,7 @@ const crowded = (
 
 const isHalf = (count: number, of: number): boolean => count * 2 >= of;
 
-/** One or two primaries: whoever is left is no majority. */
+/** With only one or two primaries, no majority remains after one fails. */
 const tooFewPrimaries: FindingRule = {
   id: 'cluster-without-spare-majority',
   severity: 'high',
@@ -90,7 +90,7 @@ const crowdedMachine: FindingRule = {
       where: originsOf(there),
       control: caseProof(`${there[0]?.name}/pause`),
       mend: placedApart(topology, there),
-      // Wherever the first of them is by then.
+      // Power off whichever host has the first of these primaries, since the fix may have moved it.
       proof: caseProofOf((one) =>
         one.processes.filter(({ name }) => name === there[0]?.name).map((process) => `${hostOf(one, process)}/power`),
       ),
@@ -123,10 +123,7 @@ const crowdedZone: FindingRule = {
   },
 };
 
-/**
- * Computers dealt to the zones in turn, in the order in which the cluster is made: primaries first, then their
- * replicas.
- */
+/** Returns a fix that assigns hosts to zones round-robin, in cluster creation order: primaries, then replicas. */
 const spread = (topology: Topology, zones: readonly string[]): Fix => {
   const created = (topology.cluster?.create ?? []).flatMap((name) =>
     topology.processes.filter((process) => process.name === name),

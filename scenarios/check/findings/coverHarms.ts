@@ -1,7 +1,8 @@
 /**
- * Accounts for the harms of a table.
+ * Assigns each data loss and downtime (harm) in the results table to the findings that cause it.
  *
- * Always holds: each is inherent, or is covered by a finding of at least its severity, or leaves a finding undecided.
+ * Invariant: each harm is inherent in the kind of deployment, is covered by a finding of at least its severity, or
+ * leaves a finding undecided.
  */
 import { groupBy } from '../../../sim/groupBy.ts';
 import { applyFix } from '../../../sim/importers/fix/applyFix.ts';
@@ -16,20 +17,23 @@ import { type Proposal, type Suspect, fixesOf, proposalsOf } from './findingRule
 import { type Harm, harmsOf, inherentWords } from './harm.ts';
 import { UNEXPLAINED } from './unexplained.ts';
 
-/** A harm, and the proposals whose fixes lessen it together. `faults`: its fault, and those that this stands for. */
+/** A loss or downtime with the proposals whose fixes together reduce it. `faults` includes interchangeable faults. */
 export interface Covered extends Harm {
   readonly causes: readonly Proposal[];
   readonly faults: readonly string[];
 }
 
 export interface Coverage extends Required<Pick<CheckReport, 'inherent'>> {
-  /** In the order of the report. */
+  /** The losses and downtimes that findings account for, in report order. */
   readonly covered: readonly Covered[];
-  /** False if time ran out first. */
+  /** Whether every loss and downtime was examined before time ran out. */
   readonly isCovered: boolean;
 }
 
-/** `proved`: the suspects that their own runs have shown. `others`: the faults that rules have run, selected or not. */
+/**
+ * Assigns the table's losses and downtimes to causes. `proved` lists the problems that a rule's own run has confirmed.
+ * `others` names the faults that rules have run, whether selected or not.
+ */
 export const coverHarms = async (
   table: FaultTable,
   proved: readonly Suspect[],
@@ -47,7 +51,7 @@ export const coverHarms = async (
   const testable = proposals.filter(({ suspicion: { mend } }) => mend !== null && applyFix(topology, mend) !== null);
   const proofOf = ({ id }: Proposal): Harm | undefined =>
     harms.find(({ row }) => proved.some((one) => one.id === id && one.proof.name === row.cell));
-  // Of two fixes that help alike, prefer that of a rule about this very fault, or of one that has no other evidence.
+  // Among equally helpful fixes, prefer a rule that was proved by this fault, then a rule without a run of its own.
   const specific = testable.filter(({ suspicion }) => suspicion.proof(topology) === null);
   const candidatesFor = (harm: Harm): readonly Proposal[] => {
     const rank = (one: Proposal): number =>
@@ -64,7 +68,7 @@ export const coverHarms = async (
     // One rule's fix may include that of another.
     const isIncluded = (one: Proposal): boolean => fixesOf([...tested, one]).length === fixesOf(tested).length;
     if (tested.length > 0) return testable.filter((one) => tested.includes(one) || (proofOf(one) && isIncluded(one)));
-    // Without a fix to try, a rule that a failed primary has proved stands for the other faults of primaries.
+    // If a rule has no fix to try but one primary fault has proved it, it also covers the other primary faults.
     const untested = proposals.findLast(
       (one) => !testable.includes(one) && proofOf(one) && one.suspicion.mayCause(harm),
     );
