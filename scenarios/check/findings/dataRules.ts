@@ -1,4 +1,4 @@
-/** What is wrong with data nodes: what they keep, what they accept, and from whom. */
+/** Finding rules for data nodes: persistence, restarts, write safety and authentication. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { type ProcessSpec, directiveOf, hostOf, passwordOf } from '../../../sim/topology/topology.ts';
 import type { CaseOutcome } from '../caseRun.ts';
@@ -33,7 +33,7 @@ const losesMuch = (run: CaseOutcome): boolean => lossHarm(run) > HARM.small;
 const showsEmptied = ({ before: { acknowledged, lost } }: CaseOutcome): Said =>
   said`${lost} of the ${acknowledged} writes from the ${FAULT_MS / MS_PER_SECOND} s before the fault were lost`;
 
-/** A primary that comes back empty before anybody has noticed empties its replicas. */
+/** A primary that restarts empty before a failover wipes its replicas. */
 const restartsEmpty: FindingRule = {
   id: 'restarts-empty',
   severity: 'critical',
@@ -61,7 +61,7 @@ const restartsEmpty: FindingRule = {
   },
 };
 
-/** A container that is replaced brings nothing along that is not on a volume. */
+/** A replaced container loses all data that is not on a volume. */
 const noVolume: FindingRule = {
   id: 'no-volume',
   severity: 'critical',
@@ -71,7 +71,7 @@ const noVolume: FindingRule = {
   suspect: (topology) => {
     const primary = primariesOf(topology).find((one) => !one.persistentData);
     if (primary === undefined) return null;
-    // A pod may hand over to a replica before it is replaced.
+    // A pod may fail over to a replica before it is replaced, so the proof must delete all pods together.
     const areAllHit = isPod(topology, primary) && replicationsOf(topology).some((link) => link.primary === primary);
     const { path, unusedMount } = primary.dataDirectory ?? {};
     const unkept =
@@ -92,7 +92,7 @@ const noVolume: FindingRule = {
         : caseProof(`${primary.name}/replace`),
       isBad: losesMuch,
       shows: showsEmptied,
-      // A cluster node also loses its identity.
+      // Without a volume, a cluster node also loses its identity, which can cause a permanent outage.
       mayCause: ({ kind, level }) => kind === 'loss' || (topology.cluster !== undefined && level === HARM.endless),
       mend: { kind: 'volume', ...(unusedMount === undefined ? path && { directory: path } : { mount: unusedMount }) },
       alongWith: [
@@ -104,7 +104,7 @@ const noVolume: FindingRule = {
   },
 };
 
-/** An isolated primary with clients beside it goes on accepting what will be thrown away. */
+/** A primary that is partitioned together with clients keeps accepting writes that are later discarded. */
 const minReplicasUnset: FindingRule = {
   id: 'min-replicas-unset',
   severity: 'high',
@@ -174,7 +174,7 @@ const noFsync: FindingRule = {
   },
 };
 
-/** One replica, and writes that need it. */
+/** If `min-replicas-to-write` requires every replica, losing any replica blocks writes. */
 const minReplicasNeedsAll: FindingRule = {
   id: 'min-replicas-needs-every-replica',
   severity: 'high',
@@ -200,7 +200,7 @@ const minReplicasNeedsAll: FindingRule = {
   },
 };
 
-/** One node: whatever ends it ends the service. */
+/** With a single node, any failure of that node stops the service. */
 const singleNode: FindingRule = {
   id: 'single-node',
   severity: 'medium',
@@ -220,7 +220,7 @@ const singleNode: FindingRule = {
   },
 };
 
-/** What ends stays ended. */
+/** Without a restart policy, a server that exits stays down. */
 const noRestartPolicy: FindingRule = {
   id: 'no-restart-policy',
   severity: 'high',
@@ -279,7 +279,7 @@ const noExec: FindingRule = {
   },
 };
 
-/** What a stranger asks for: harmless, and enough to own the server. */
+/** The command that an unauthenticated client sends. It is harmless, but proves full control of the server. */
 const STRANGER = ['CONFIG', 'SET', 'maxclients', '10000'] as const;
 
 const emptyPassword: FindingRule = {

@@ -1,9 +1,9 @@
 /**
- * Decides each fix: it is recommended, a trade-off or rejected. Chooses the change to make first. Reports and `--fix`
- * only read the result.
+ * Classifies each fix as recommended, a trade-off or rejected, and chooses the change to make first. Reports and
+ * `--fix` only read the result.
  *
- * Always holds: a first fix that was simulated was compared with all selected faults, and `worse` lists each one that
- * it makes worse.
+ * Invariant: if the fix to make first can be simulated, it has been tested against all selected faults, and `worse`
+ * lists each fault that it makes worse.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { statement } from '../../../sim/outcome/outcome.ts';
@@ -21,7 +21,7 @@ import { severityOf } from './harm.ts';
 
 export interface DecisionTools {
   readonly table: FaultTable;
-  /** The table of a fixed topology. Unless `isThorough`, with one seed for each fault. */
+  /** Runs the fault table of a fixed topology, with only one seed per fault unless `isThorough` is set. */
   readonly tableOf: (topology: Topology, isThorough: boolean) => Promise<CheckReport | null>;
   /** The ID of a finding whose fix the user has asked about. */
   readonly asked: string | undefined;
@@ -33,7 +33,7 @@ type Mend = NonNullable<Finding['mend']>;
 
 const NAMED_MAX = 6;
 
-/** The findings with their decisions, and the fixes that `--fix` may write. */
+/** Returns the findings with a decision on each fix, and the fixes that `--fix` may write. */
 export const decideFixes = async (found: Found, tools: DecisionTools): Promise<Found> => {
   const decided = new Map(found.findings.map((finding) => [finding.id, withDecision(finding)]));
   const compare = async ({ id }: Finding): Promise<Finding> => {
@@ -50,7 +50,7 @@ export const decideFixes = async (found: Found, tools: DecisionTools): Promise<F
   const lead = rankedRows(tools.table.report())[0]?.cell;
   const candidates = [
     ...helping(harms.filter((harm) => harm.row.cell === lead || severityOf(harm) !== 'low')),
-    // An undecided finding may be more severe.
+    // Do not choose by severity while a finding is undecided, since that finding may be more severe.
     ...found.findings.flatMap(({ id, severity }) =>
       severity === 'low' || found.unfinished.length > 0 ? [] : { id, first: {} },
     ),
@@ -58,7 +58,7 @@ export const decideFixes = async (found: Found, tools: DecisionTools): Promise<F
   ];
   for (const { id, first } of candidates) {
     const finding = decided.get(id) as Finding;
-    // One server is a choice, and no defect.
+    // `single-node` is never the first change, because running one server is a choice rather than a defect.
     if (
       (finding.isAdvisory && !finding.covers?.includes(lead ?? '')) ||
       tools.accepted.includes(id) ||
@@ -85,7 +85,7 @@ const decision = (kind: FixDecision['kind'], reason: Said): FixDecision => ({ ki
 
 const deciding = (finding: Finding, mend: Mend): Finding => ({ ...finding, mend });
 
-/** From the runs of its own proof, and of the problems that it brings up. */
+/** Decides on a finding's fix from the runs of its proof, and from any new problems that the fix causes. */
 const withDecision = (finding: Finding): Finding => {
   const { mend, phrases = {} } = finding;
   if (mend === null) return finding;
@@ -107,7 +107,7 @@ const withDecision = (finding: Finding): Finding => {
   return deciding(finding, { ...mend, decision: own });
 };
 
-/** From the table of the fixed files. A fix must not cause the worst kinds of harm. */
+/** Revises the decision on a fix using the fixed files' fault table. A fix with a grave side effect is rejected. */
 const withTable = async (finding: Finding, mend: Mend, after: CheckReport, table: FaultTable): Promise<Finding> => {
   if (after.unserved !== undefined) {
     const why = wordsIn(after.phrases ?? {})(after.unserved);

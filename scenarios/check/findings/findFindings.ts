@@ -1,8 +1,8 @@
 /**
- * Finds what is wrong with a deployment and how to fix it. A harm of the table or a rule's own run must show each
- * problem, a run with the fix must show it no more, and a run of the rollout decides how the fix can be applied.
+ * Finds a deployment's problems and their fixes. Each problem must appear in the fault table or in its rule's own run,
+ * and must disappear in a run with the fix. A simulated rollout then decides how the fix can be applied.
  *
- * Always holds: every finding is about the given files. A problem that only a fix brings up is part of that fix.
+ * Invariant: every finding is about the original files. A problem that only a fix introduces is part of that fix.
  */
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import type { Redactor } from '../../../sim/secrets/redactor.ts';
@@ -37,7 +37,7 @@ export interface FindingsTools extends Omit<RolloutTools, 'shown'> {
   readonly load: Load;
   /** Removes secrets from the lines that fixes quote. */
   readonly redactor: Redactor;
-  /** The file that has the placement and nothing else; null if there is none. */
+  /** The name of the dedicated placement file, or null if there is none. */
   readonly placeFile: string | null;
 }
 
@@ -46,25 +46,27 @@ export interface CombinedFix {
   readonly id: string;
   readonly fixes: readonly Fix[];
   readonly fixed: Loaded;
-  /** Null if time ran out before it was known. */
+  /** How to apply the fix, or null if time ran out before that was known. */
   readonly rollout: Rollout | null;
 }
 
 export interface Found extends Pick<Coverage, 'covered' | 'inherent'> {
-  /** The most severe first. */
+  /** The findings, the most severe first. */
   readonly findings: readonly Finding[];
   readonly fixes: readonly CombinedFix[];
-  /** Rules whose runs were not all made, or violated an invariant. */
+  /** The IDs of the rules whose runs were not completed or violated an invariant. */
   readonly unfinished: readonly string[];
-  /** See `untestedFindings`. */
+  /**
+   * The IDs of the rules that could not be tested, because another problem masks them or `--only` limits the faults.
+   */
   readonly untested: readonly string[];
   /** The losses that the table and the findings show. */
   readonly shown: readonly ShownLoss[];
 }
 
-/** Of each proof, at most. */
+/** The number of seeds with which a suspected problem is tested before it is dismissed. */
 const PROOF_SEEDS = 5;
-/** One fix may bring up the next: sentinels that were added have settings of their own. */
+/** The maximum number of rounds of follow-up fixes. For example, added sentinels may need fixes of their own. */
 const ROUNDS_MAX = 2;
 
 export const findFindings = (given: Loaded, tools: FindingsTools): Promise<Found> => new Search(given, tools).run();
@@ -145,7 +147,7 @@ class Search {
     return this.loaded.get(key) ?? null;
   }
 
-  /** The suspects whose harm also occurs without the condition that they blame: the name of that run, by ID. */
+  /** Finds the suspected problems whose outage also occurs in their control run. Returns that run's name by rule ID. */
   private async masked(suspects: readonly Suspect[], { topology }: Loaded): Promise<ReadonlyMap<string, string>> {
     const controls = suspects.flatMap(({ id, suspicion }) => {
       const control = suspicion.control?.(topology);
@@ -156,7 +158,9 @@ class Search {
     return new Map(failed.map(({ id, name }) => [id, inWords(name)]));
   }
 
-  /** The problems that runs show. Those that depend on speeds are marked if other speeds give another answer. */
+  /**
+   * Returns the problems that runs confirm. A problem is marked as marginal if other machine speeds change the result.
+   */
   private async prove(suspects: readonly Suspect[]): Promise<readonly Problem[]> {
     const problems = await this.reproduce(suspects);
     const isFound = (suspect: Suspect): boolean => problems.some((problem) => problem.suspect === suspect);
@@ -176,7 +180,9 @@ class Search {
     ];
   }
 
-  /** One run that shows a problem suffices. To dismiss it, all seeds must miss it, including those of the table. */
+  /**
+   * Runs each suspect's proof. One bad run confirms a problem; dismissing it takes all seeds, including the table's.
+   */
   private async reproduce(suspects: readonly Suspect[]): Promise<readonly Problem[]> {
     const made = new Map(suspects.map((one) => [one, this.tools.runs.made(one.proof.scenario, 'findings').length]));
     const samples = await this.sample(suspects, (suspect, outcomes) =>
@@ -194,7 +200,7 @@ class Search {
     });
   }
 
-  /** Repeats the proof of each problem on `start` with its fix. */
+  /** Applies each problem's fix to `start`, and reruns its proof. */
   private async verify(problems: readonly Problem[], start: Loaded): Promise<void> {
     const { load } = this.tools;
     const tried = problems.flatMap((problem) => {
@@ -202,7 +208,7 @@ class Search {
       const proof = loaded === null || loaded === start ? null : problem.suspect.suspicion.proof(loaded.topology);
       return loaded === null || proof === null ? [] : [{ ...problem.suspect, proof, problem, loaded }];
     });
-    // A problem that not every seed shows can be missed by a few.
+    // Use all seeds for a problem that only some seeds show, since a few runs could miss it.
     const samples = await this.sample(tried, ({ problem: { finding }, seedsMax = PROOF_SEEDS }, outcomes) =>
       finding.proof.bad < finding.proof.runs ? PROOF_SEEDS : seedsNeeded(outcomes, { max: seedsMax }),
     );
@@ -214,11 +220,14 @@ class Search {
     }
   }
 
-  /** Looks for problems of the files with all fixes, and makes each a part of its cause. False if no fix has grown. */
+  /**
+   * Finds new problems in the fully fixed files, and folds each into the fix that causes it. Returns whether a fix
+   * grew.
+   */
   private async fold(problems: readonly Problem[], masked: readonly string[]): Promise<boolean> {
     const { given, tools } = this;
     const good = problems.filter(isFixed);
-    // Some fixes can only be made in the files, which lack the manual ones.
+    // Apply manual fixes last: some other fixes can only be applied to the files, which lack the manual changes.
     const ordered = good.toSorted((left, right) => Number(!right.fixed.isManual) - Number(!left.fixed.isManual));
     const all = ordered.reduce((loaded: Loaded, { fixes }) => withFixes(loaded, fixes, tools.load) ?? loaded, given);
     if (all === given) return false;
@@ -239,7 +248,7 @@ class Search {
     return grown.size > 0;
   }
 
-  /** The first fix that brings up the problem on its own; else the last one that its rule suspects. */
+  /** Returns the first fix that causes the problem alone, or else the last fix after which its rule suspects it. */
   private async causeOf({ finding }: Problem, fixes: readonly Problem[]): Promise<Problem> {
     const candidates = fixes.flatMap((fix) =>
       suspectsOf((fix.fixed as Loaded).topology).flatMap((suspect) =>

@@ -1,4 +1,7 @@
-/** A rule proposes a cause and a fix from the configuration. Only runs make it a finding, and decide its fix. */
+/**
+ * The types of findings and their rules. A rule proposes a cause and a fix from the configuration; only runs can
+ * confirm the finding and verify the fix.
+ */
 import type { Sentence } from '../../../engine/core/said.ts';
 import type { Statement } from '../../../sim/outcome/outcome.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
@@ -10,40 +13,43 @@ import type { Edit } from '../../../sim/importers/fix/editFiles.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
 import type { Harm } from './harm.ts';
 
-/** The run that would show it. */
+/** A run that would demonstrate a suspected problem. */
 export interface Proof {
-  /** A fault case of the table, by its name, or the name of a plan of the rule's own. */
+  /** The name of a fault case in the table, or a description of the rule's custom plan. */
   readonly name: Sentence;
   readonly scenario: ResolvedScenario;
 }
 
-/** Null if the deployment has nothing to strike. */
+/** Builds the run that would demonstrate a problem. Returns null if the deployment has no target for the fault. */
 export type Prover = (topology: Topology) => Proof | null;
 
 export interface Suspicion {
-  /** What is wrong, and what it brings about, in one sentence. */
+  /** The problem and its consequence, in one sentence. */
   readonly says: Sentence;
-  /** In place of the rule's own. */
+  /** Overrides the rule's severity. */
   readonly severity?: FindingSeverity;
-  /** Origins of the processes that it is about. */
+  /** The definition locations of the affected processes. */
   readonly where: readonly string[];
-  /** The rule's own run. Without one, only a harm of the table can show it. */
+  /** Builds the run that would demonstrate the problem. Without it, only the fault table can confirm the problem. */
   readonly proof?: Prover;
-  /** That run without the condition that the rule blames. If writes stay down in it too, the proof shows nothing. */
+  /** Builds a control run without the suspected condition. If writes stay down there too, `proof` shows nothing. */
   readonly control?: Prover;
-  /** Whether a run shows it. Default: writes stay down while the fault lasts. */
+  /** Whether a run shows the problem. Default: writes stay down while the fault lasts. */
   readonly isBad?: (outcome: CaseOutcome) => boolean;
-  /** What a run showed, bad or not, in figures. Default: its downtime. */
+  /** Describes the relevant measurements of a run, whether or not it shows the problem. Default: its downtime. */
   readonly shows?: (outcome: CaseOutcome) => Sentence;
-  /** The harms that it may cause, on which its fix is tried. Default: lasting outages, unless it has `isBad`. */
+  /**
+   * Whether the problem may cause a loss or downtime, so that the fix is tried on it. Default: true for lasting
+   * outages, unless `isBad` is set.
+   */
   readonly mayCause?: (harm: Harm) => boolean;
-  /** Set if it blocks every failover, even with all sentinels up. */
+  /** Set if the problem blocks every failover, even with all sentinels up. */
   readonly neverFailsOver?: boolean;
-  /** The smallest change; null: there is none of this kind. */
+  /** The smallest change that fixes the problem, or null if there is no automatic fix. */
   readonly mend: Fix | null;
   /** Changes without which `mend` cannot work. They become a part of the fix. */
   readonly alongWith?: readonly Fix[];
-  /** What a human would do where these files cannot say the fix. */
+  /** Advice for fixing the problem manually, if the fix cannot be expressed in the files. */
   readonly advice?: Sentence;
 }
 
@@ -57,29 +63,34 @@ export interface Suspicion {
  */
 export type FindingSeverity = 'critical' | 'high' | 'medium' | 'low';
 
-/** The most urgent first. */
+/** All severities, the most urgent first. */
 export const FINDING_SEVERITIES: readonly FindingSeverity[] = ['critical', 'high', 'medium', 'low'];
 
-/** 0 for the most urgent. */
+/** Returns the rank of a severity, with 0 for the most urgent. */
 export const urgencyOf = (severity: FindingSeverity): number => FINDING_SEVERITIES.indexOf(severity);
 
 export interface FindingRule {
   readonly id: string;
-  /** That of the usual harm. A finding that covers harms of the table has theirs instead. */
+  /** The default severity. A finding that explains loss or downtime in the fault table takes its severity from that. */
   readonly severity: FindingSeverity;
   /** What the finding means for any deployment, in Markdown, for `docs/reference/findings.md`. */
   readonly meaning: string;
-  /** The usual fix, for the same page. */
+  /** The usual fix, in Markdown, for `docs/reference/findings.md`. */
   readonly fix: string;
-  /** It speaks of what is missing: where the importer left out one that may be of this kind, nobody knows. */
+  /**
+   * The kind of process that the rule reports as missing. The rule is skipped if an ignored service may be of this
+   * kind.
+   */
   readonly lacks?: ProcessKind;
-  /** Its only harm is lost data, so it does not apply to a cache. Its runs are searched for races. */
+  /**
+   * Set if the rule is only about data loss. It then does not apply to a cache, and its runs are searched for races.
+   */
   readonly isAboutLoss?: true;
-  /** It is about a declared size. One seed decides it, and it is also tried at half and twice the speeds. */
+  /** Set if the rule concerns a declared dataset size. It then runs with one seed, also at half or twice the speeds. */
   readonly dependsOnSpeeds?: true;
-  /** The seeds that verify its fix, if its proof is long and has no race. Default: as many as the outcomes need. */
+  /** The maximum number of seeds that verify the fix, for a long proof without a race. Default: as many as needed. */
   readonly seedsMax?: number;
-  /** Whether it rests on an assumption about the environment that the user has not confirmed. */
+  /** Whether the finding relies on an assumption about the environment that the user has not confirmed. */
   readonly isAdvisory?: (topology: Topology) => boolean;
   readonly suspect: (topology: Topology) => Suspicion | null;
 }
@@ -88,8 +99,8 @@ export interface FindingRule {
 export interface Rollout {
   /**
    * - `direct`: the platform's usual command lost no write and kept the clients working.
-   * - `steps`: the listed steps did.
-   * - `migration`: no known procedure did. The steps are advice and were not simulated.
+   * - `steps`: the change is safe if the listed steps are followed.
+   * - `migration`: no known procedure was safe. The steps are advice and were not simulated.
    */
   readonly safety: 'direct' | 'steps' | 'migration';
   /** `false` if the platform's way of updating is not modelled. `safety` is then `migration`, and `evidence` the reason. */
@@ -97,23 +108,23 @@ export interface Rollout {
   /** What happened when the change was applied with the platform's usual command, or `null` if nothing went wrong. */
   readonly hazard: string | null;
   readonly steps: readonly string[];
-  /** What the runs assumed, and must be checked before the first step. */
+  /** The assumptions of the simulated rollout, which must be checked before the first step. */
   readonly conditions?: readonly string[];
-  /** What the runs of the steps showed. For a migration: of the last procedure that was tried. */
+  /** The result of simulating the steps or, for a migration, the last procedure that was tried. */
   readonly evidence: string;
-  /** Number of those runs; 0 if the change restarts nothing, or if other runs of the check decided it. */
+  /** The number of simulated rollouts. 0 if the change restarts nothing, or if other runs of the check decided it. */
   readonly runs: number;
-  /** Localisable forms of these messages, keyed by their English text. */
+  /** Localisable forms of the rollout's messages, keyed by their English text. */
   readonly phrases: Readonly<Record<string, Phrase>>;
 }
 
-/** A problem that the given files do not have, but that a fix would bring up. */
+/** A problem that the original files do not have, but that a fix would introduce. */
 export interface FoldedFinding {
   readonly id: string;
   readonly says: string;
-  /** Absent in reports from earlier versions. */
+  /** The severity of the new problem. Absent in reports from earlier versions. */
   readonly severity?: FindingSeverity;
-  /** Whether the fix includes a change that prevents it. */
+  /** Whether the fix includes a change that prevents this problem. */
   readonly isFixed: boolean;
   readonly advice?: string;
 }
@@ -121,9 +132,9 @@ export interface FoldedFinding {
 /** Whether to make a change, and why. Its text is a clause, such as "it makes none of 24 faults worse". */
 export interface FixDecision extends Statement {
   /**
-   * - `recommended`: it removes the problem, and no run with it was worse.
-   * - `trade-off`: it removes the problem, but some fault does more harm with it.
-   * - `rejected`: it does not help, or it causes a grave problem. `--fix` does not write it.
+   * - `recommended`: the fix removes the problem, and makes no run worse.
+   * - `trade-off`: the fix removes the problem, but makes some fault worse.
+   * - `rejected`: the fix does not help, or causes a grave problem. `--fix` does not write it.
    */
   readonly kind: 'recommended' | 'trade-off' | 'rejected';
 }
@@ -132,17 +143,20 @@ export interface FixDecision extends Statement {
 export interface Finding {
   /** The ID of the rule. */
   readonly id: string;
-  /** Absent in reports from earlier versions. */
+  /** The finding's severity. Absent in reports from earlier versions. */
   readonly severity?: FindingSeverity;
-  /** Set if it rests on an assumption about the environment, and so fails no check. `--slow-dns` confirms that one. */
+  /**
+   * Set if the finding relies on an unconfirmed assumption about the environment, and so does not fail the check. An
+   * option such as `--slow-dns` confirms the assumption.
+   */
   readonly isAdvisory?: true;
-  /** What is wrong, and its consequence. */
+  /** A description of the problem and its consequence. */
   readonly says: string;
   /** Where the affected processes are defined. */
   readonly where: readonly string[];
-  /** The faults whose data loss or downtime it accounts for, the worst first. Absent if there are none. */
+  /** The faults whose data loss or downtime the finding explains, the worst first. Absent if there are none. */
   readonly covers?: readonly string[];
-  /** Set if it blocks every failover, even with all sentinels up. */
+  /** Set if the problem blocks every failover, even with all sentinels up. */
   readonly neverFailsOver?: true;
   /**
    * Only in reports from earlier versions: the problem appeared after other fixes were applied. Such a problem is now in
@@ -155,7 +169,7 @@ export interface Finding {
     readonly failure: string;
     /** The first seed that shows the problem. */
     readonly seed: number;
-    /** Set if it shows only under this other assumption. */
+    /** The variant of the fault that shows the problem. Absent if the default assumptions show it. */
     readonly variant?: Variant;
     readonly evidence: string;
     /** The number of runs. */
@@ -164,8 +178,8 @@ export interface Finding {
     readonly bad: number;
   };
   /**
-   * What that run shows: whether acknowledged writes are lost, and whether writes stay unavailable while the fault is
-   * active. `losesAll`: a shard or the dataset is lost. Absent in reports from earlier versions.
+   * The result of the proof: whether acknowledged writes are lost, and whether writes stay unavailable while the fault
+   * is active. `losesAll` is set if a shard or the dataset is lost. Absent in reports from earlier versions.
    */
   readonly harm?: { readonly losesData: boolean; readonly staysDown: boolean; readonly losesAll?: true };
   /**
@@ -173,18 +187,18 @@ export interface Finding {
    * only at half the speeds, at which its proof was run.
    */
   readonly marginal?: 'faster' | 'slower';
-  /** Set on the finding to deal with first. `helps`: a fault of the table that does less harm with its fix. */
+  /** Set on the finding to deal with first. `helps` names a fault in the table whose result its fix improves. */
   readonly first?: { readonly helps?: string };
-  /** What to do manually when `mend` is `null`. */
+  /** Advice for fixing the problem manually when `mend` is `null`. */
   readonly advice?: string;
   /** The fix, or `null` if no change could be simulated. */
   readonly mend: {
-    /** The change, in words. */
+    /** A description of the change. */
     readonly change: string;
-    /** The same as an instruction. Absent in reports from earlier versions, as is `decision`. */
+    /** The change phrased as an instruction. Absent in reports from earlier versions, as is `decision`. */
     readonly instruction?: string;
     readonly decision?: FixDecision;
-    /** Set if it was tried on the model, but no edit of the files imports as that. It has no edits and no diff. */
+    /** Set if the fix was simulated but cannot be written to the files automatically. It then has no edits or diff. */
     readonly isManual?: true;
     /** The changed lines. */
     readonly edits: readonly Edit[];
@@ -193,11 +207,14 @@ export interface Finding {
     readonly evidence: string;
     /** The change as a unified diff, with secrets redacted. Absent in reports from earlier versions, as is `cost`. */
     readonly diff?: string;
-    /** What the fix gives up or uses. */
+    /** The trade-off of the fix, or the resources that it needs. */
     readonly cost?: string;
-    /** What the fix makes worse: in the run of its proof, and in the whole table if that was `compared`. */
+    /** The results that the fix makes worse: in the finding's proof, and in the whole table if `compared` is set. */
     readonly worse?: readonly Statement[];
-    /** The number of faults that were run again with the fix: for the first finding, and that of the option `finding`. */
+    /**
+     * The number of faults rerun with the fix. Set for the first finding, and for the one that the `finding` option
+     * names.
+     */
     readonly compared?: number;
     /** Problems that arise only from this fix. */
     readonly folded?: readonly FoldedFinding[];
@@ -208,7 +225,7 @@ export interface Finding {
   readonly phrases?: Readonly<Record<string, Phrase>>;
 }
 
-/** The order of a report: the first thing to change, and advisories last. */
+/** Sorts findings for a report: the finding to fix first, then the others, with advisories last. */
 export const inReadingOrder = (findings: readonly Finding[]): readonly Finding[] => {
   const rank = ({ first, isAdvisory }: Finding): number => (first !== undefined ? 0 : isAdvisory === true ? 2 : 1);
   return findings.toSorted((left, right) => rank(left) - rank(right));

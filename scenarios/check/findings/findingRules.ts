@@ -1,4 +1,4 @@
-/** All rules, and what becomes of a suspicion once it has been run. */
+/** The list of all finding rules, and the functions that turn a rule's suspicion into a finding after its runs. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { instructionOfFixes } from '../../../sim/importers/fix/fixInstruction.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
@@ -37,7 +37,7 @@ export const FINDING_RULES: readonly FindingRule[] = [
   ...Object.values(UNEXPLAINED),
 ];
 
-/** What a rule proposes for one deployment. */
+/** A problem and fix that a rule proposes for one deployment, with defaults filled in. */
 export interface Proposal extends Pick<
   FindingRule,
   'id' | 'severity' | 'isAboutLoss' | 'seedsMax' | 'dependsOnSpeeds'
@@ -46,18 +46,21 @@ export interface Proposal extends Pick<
   readonly suspicion: Suspicion & Required<Pick<Suspicion, 'proof' | 'isBad' | 'shows' | 'mayCause'>>;
 }
 
-/** A proposal with the run that would show it. */
+/** A proposed problem, with the run that would demonstrate it. */
 export interface Suspect extends Proposal {
   readonly proof: Proof;
-  /** For a rule that depends on speeds: the same suspect on machines that are so many times as fast, if there is one. */
+  /**
+   * Returns this suspect on machines `factor` times as fast, or null if it does not apply. Only for speed-dependent
+   * rules.
+   */
   readonly atSpeed?: (factor: number) => Suspect | null;
 }
 
-/** Whether a finding with this ID would fail no check of the deployment. */
+/** Whether a finding with this ID is only advisory, and so would not fail the deployment's check. */
 export const isAdvisory = (id: string, topology: Topology): boolean =>
   FINDING_RULES.find((rule) => rule.id === id)?.isAdvisory?.(topology) === true;
 
-/** The rules that apply. A cache can be rebuilt, so losing its data is no problem. */
+/** Returns the rules that apply. A cache can be rebuilt, so rules about data loss do not apply to it. */
 export const rulesFor = (isCache: boolean): readonly FindingRule[] =>
   FINDING_RULES.filter(({ isAboutLoss }) => !isCache || isAboutLoss !== true);
 
@@ -75,7 +78,7 @@ export const proposalsOf = (topology: Topology): readonly Proposal[] =>
 export const fixesOf = (proposals: readonly Proposal[]): readonly Fix[] =>
   distinctFixes(proposals.flatMap(({ suspicion: { mend, alongWith = [] } }) => (mend ? [mend, ...alongWith] : [])));
 
-/** The proposals that have a run of their own. */
+/** Returns the proposed problems whose rule provides a run to demonstrate them. */
 export const suspectsOf = (topology: Topology, isCache: boolean = false): readonly Suspect[] =>
   rulesFor(isCache).flatMap((rule) => {
     const proposal = proposalOf(rule, topology);
@@ -84,7 +87,7 @@ export const suspectsOf = (topology: Topology, isCache: boolean = false): readon
     return proposal && proof ? [{ ...proposal, proof, ...(rule.dependsOnSpeeds && { atSpeed }) }] : [];
   });
 
-/** Its proof changes the speeds of the fixed files in the same way. */
+/** Evaluates a rule at scaled machine speeds. The resulting proof also scales the speeds of the fixed deployment. */
 const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): Suspect | null => {
   const changed = topologyAtSpeed(topology, factor);
   const own = changed && proposalOf(rule, changed);
@@ -97,7 +100,7 @@ const suspectAtSpeed = (rule: FindingRule, topology: Topology, factor: number): 
   return proof && { ...own, severity: 'low', suspicion, proof, atSpeed: () => null };
 };
 
-/** A proposal that a harm of the table proves. */
+/** Turns a proposal into a suspect whose proof is the table's fault that caused `harm`. */
 export const suspectOfHarm = (proposal: Proposal, harm: Harm, topology: Topology): Suspect => {
   const suspicion = {
     ...proposal.suspicion,
@@ -109,13 +112,13 @@ export const suspectOfHarm = (proposal: Proposal, harm: Harm, topology: Topology
   return { ...proposal, suspicion, proof: suspicion.proof(topology) as Proof };
 };
 
-/** The runs that show the problem. One that violated an invariant shows nothing. */
+/** Returns the runs that show the problem, ignoring runs that violated a simulator invariant. */
 export const badRuns = <Run extends CaseOutcome>({ suspicion }: Suspect, runs: readonly Run[]): readonly Run[] =>
   runs.filter((run) => run.isUnsound !== true && suspicion.isBad(run));
 
 const shownBy = ({ suspicion }: Suspect, run: VariedOutcome): Sentence => assuming(suspicion.shows(run), run.variant);
 
-/** The finding, as far as its runs show one; null: nothing happened, so nothing is claimed. */
+/** Builds a finding from a suspect's runs, or returns null if no run shows the problem. */
 export const findingOf = (suspect: Suspect, outcomes: readonly VariedOutcome[]): Omit<Finding, 'mend'> | null => {
   const { id, severity, isAdvisory, suspicion, proof } = suspect;
   const bad = badRuns(suspect, outcomes);
@@ -150,7 +153,7 @@ export interface Verification {
   readonly worse: readonly Statement[];
 }
 
-/** Whether the runs on the fixed files show the problem no more, and what they show instead. */
+/** Judges whether the problem is gone in the runs on the fixed files, and what became worse. */
 export const verificationOf = (
   suspect: Suspect,
   before: readonly CaseOutcome[],

@@ -1,10 +1,10 @@
-/** What every report says about a fix and its rollout: the terminal, Markdown, the web UI and the patch file. */
+/** The text that describes a fix and its rollout in the terminal, Markdown, the web UI and the patch file. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import type { Statement } from '../../../sim/outcome/outcome.ts';
 import type { Phrase, Wording } from '../../../sim/text/phrase.ts';
 import type { Finding, Rollout, FindingSeverity, FixDecision } from './finding.ts';
 
-/** Paragraphs, followed by numbered steps. */
+/** The description of a fix: paragraphs, followed by numbered steps. */
 export interface FixWords {
   readonly paragraphs: readonly Said[];
   readonly steps: readonly Wording[];
@@ -78,13 +78,13 @@ const remedyWords = ({ mend, advice, phrases = {} }: Finding): FixWords => {
   };
 };
 
-/** `compared`: the number of faults that were run again with the change, if the table was. */
+/** Describes what a change makes worse. `compared` is the number of faults rerun with it, if the table was rerun. */
 export const worseWords = (worse: readonly Statement[], compared?: number): readonly Said[] =>
   worse.length === 0 && compared !== undefined
     ? [said`Worse: nothing, in ${compared} {0|fault|faults} with the change.`]
     : worse.map(({ phrase }) => said`Worse: this change ${phrase}.`);
 
-/** What to do: the fix, or what is suggested if there is none that can be used. */
+/** Returns the instruction for a finding's fix, or its advice if it has no fix. */
 export const instructionWords = ({ mend, advice, phrases = {} }: Finding): Wording => {
   const words = wordsIn(phrases);
   if (mend === null) return advice === undefined ? said`none is known for these files` : words(advice);
@@ -92,7 +92,7 @@ export const instructionWords = ({ mend, advice, phrases = {} }: Finding): Wordi
   return mend.isManual === true && isUsable(mend) ? said`${instruction} (by hand)` : instruction;
 };
 
-/** The decision in brackets. Null for a fix that is simply recommended. */
+/** Returns the decision on a fix as a remark in brackets, or null if the fix is simply recommended. */
 export const decisionWords = ({ mend, advice }: Finding): Said | null => {
   if (mend === null) return advice === undefined ? null : said`(not simulated)`;
   const { kind = mend.verified ? 'recommended' : 'rejected', phrase = mend.evidence } = mend.decision ?? {};
@@ -100,7 +100,7 @@ export const decisionWords = ({ mend, advice }: Finding): Said | null => {
   return kind === 'trade-off' ? said`(a trade-off: ${phrase})` : said`(rejected, because ${phrase})`;
 };
 
-/** The fix in one line, with its decision, and a caution unless it can be deployed directly. */
+/** Describes a fix in one line, with its decision, and with a caution unless it can be deployed directly. */
 export const briefFixWords = (finding: Finding): Said => {
   const { mend } = finding;
   const [instruction, decision] = [instructionWords(finding), decisionWords(finding)];
@@ -110,7 +110,7 @@ export const briefFixWords = (finding: Finding): Said => {
   return caution === null ? said`Fix: ${whole}.` : said`Fix: ${whole}. CAUTION: ${caution}`;
 };
 
-/** Null if the change can be deployed directly. */
+/** Returns a warning about deploying a change, or null if it can be deployed directly. */
 export const cautionWords = (rollout: Rollout | undefined): Said | null => {
   if (rollout?.safety === 'direct') return null;
   if (rollout === undefined || (rollout.isSimulated === false && rollout.hazard === null))

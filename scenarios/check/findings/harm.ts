@@ -1,7 +1,7 @@
 /**
- * The harms of a table, which findings must cover.
+ * Extracts and rates the harms in the results table: each fault's data loss and downtime, which findings must explain.
  *
- * Always holds: in one kind of deployment, more harm from the same fault never has a lower severity.
+ * Invariant: in one kind of deployment, more harm from the same fault never has a lower severity.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { failsOver, primariesOf } from '../../../sim/importers/roles.ts';
@@ -15,11 +15,11 @@ import type { FindingSeverity } from './finding.ts';
 /** The data loss or the downtime of one fault. */
 export interface Harm extends Measured {
   readonly kind: 'loss' | 'downtime';
-  /** A member of `HARM`. */
+  /** How serious the loss or downtime is, as a value of `HARM`. */
   readonly level: number;
   readonly hitsPrimary: boolean;
   readonly hitsOnlyProxy: boolean;
-  /** Set if it is the downtime of a failed primary in a deployment that has no failover. */
+  /** Whether this is the downtime of a failed primary in a deployment that has no failover. */
   readonly isByDesign: boolean;
 }
 
@@ -27,13 +27,13 @@ export const levelOf = (row: CheckRow, kind: Harm['kind']): number => {
   const { data, downtime, application } = row.outcome;
   const [loss, outage] = [lossHarm(row), downtimeHarm(row)];
   const isUnknown = kind === 'loss' ? !data.measured : !downtime.measured && application === null;
-  // What is unknown may be anything. A violated invariant fails the check by itself.
+  // Treat an unmeasured result as serious, unless the run violated an invariant, which fails the check anyway.
   if (isUnknown && row.isUnsound !== true && Math.max(loss, outage) < HARM.outage) return HARM.outage;
-  // A loss of unknown size is not known to be small. The finding for the outage covers its row.
+  // Do not rate an unmeasured loss as small. The finding for the outage already covers this row.
   return kind === 'downtime' ? outage : isUnknown ? HARM.none : loss;
 };
 
-/** In the order in which a sentence about the fault tells them. */
+/** Returns the data loss and the downtime of a fault, in that order, omitting those that did not occur. */
 export const harmsOf = (measured: Measured, topology: Topology, isCache: boolean): readonly Harm[] => {
   const hit = measured.faultCase.failures.flatMap(({ component }) => component.processes);
   const ends = measured.faultCase.failures.flatMap(({ component }) => [...component.machines, ...component.others]);
@@ -53,16 +53,19 @@ export const severityOf = ({ row, kind, level, isByDesign }: Harm): FindingSever
   return kind === 'loss' && level >= HARM.wide && isLikely(row) ? 'critical' : 'high';
 };
 
-/** Whether the same fault does clearly less of this harm in `after`. */
+/** Whether the same fault causes clearly less of this loss or downtime in `after`. */
 export const isLessened = ({ row, kind, level }: Harm, after: CheckRow): boolean => {
   const { data } = after.outcome;
-  // This reason stands only for a bounded loss.
+  // `unmeasured.split` only ever replaces a bounded loss, which is better than losing everything.
   if (level === HARM.emptied && !data.measured) return data.reason.phrase.code === 'unmeasured.split';
   if (isUnmeasured(row) && !isUnmeasured(after) && levelOf(after, kind) < level) return true;
   return rowChanges(row, after, '').some((change) => change.kind === kind && change.direction === 'better');
 };
 
-/** The harm in words, if every deployment of its kind has it. `isUnexplained`: no finding covers it. */
+/**
+ * Describes a loss or downtime that is inherent in this kind of deployment, or returns null. `isUnexplained` means that
+ * no finding covers it.
+ */
 export const inherentWords = (harm: Harm, isUnexplained: boolean): Said | null => {
   const { row, kind, level, isByDesign } = harm;
   if (level === HARM.small) return kind === 'loss' ? said`small losses` : said`brief downtime`;

@@ -2,7 +2,7 @@
  * Looks for settings with which a deployment meets its requirements. Each candidate is an experiment on the faults that
  * break them.
  *
- * Always holds: a setting is kept only if it ends a breach in the runs, causes no new one in the whole table, and can be rolled out.
+ * Invariant: a setting is kept only if it ends a breach in the runs, causes no new one in the whole table, and can be rolled out.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
@@ -16,22 +16,22 @@ import type { CheckReport, CheckRow } from '../table.ts';
 import { type Remedy, remediesFor, whyUnavoidable } from './remedies.ts';
 import { type Load, type Loaded, withFixes } from '../../../sim/importers/fix/withFix.ts';
 
-/** What `--fix` did about unmet requirements. */
+/** The result of the search by `--fix` for settings that meet the requirements. */
 export interface RequirementSearch {
   /** The settings that were added to the fixes, each with its cost. */
   readonly added: readonly Statement[];
-  /** The breaches that remain, and what was tried for them. */
+  /** The requirement breaches that remain, and the settings that were tried for them. */
   readonly remaining: readonly Statement[];
 }
 
-/** Files, and the table that they have. */
+/** A loaded deployment with its check report. */
 export interface Checked extends Loaded {
   readonly report: CheckReport;
 }
 
 export interface SearchTools {
   readonly load: Load;
-  /** The table of a topology; with `names`, of these faults only. */
+  /** Runs the fault table of a topology, limited to the faults in `names` if that is given. */
   readonly tableOf: (topology: Topology, names?: readonly string[]) => Promise<CheckReport>;
   /** Whether the fixes can still be rolled out if these changes are added. */
   readonly canRollOut: (fixes: readonly Fix[]) => Promise<boolean>;
@@ -43,7 +43,7 @@ interface RowBreach extends Breach {
 
 const keyOf = ({ cell, about }: Breach): string => `${cell} ${about}`;
 
-/** The runs are within the limit, but the setting allows more. */
+/** Whether a breach is only potential: the runs stayed within the loss limit, but the configuration allows more. */
 const isOnlyAllowed = ({ reason }: Breach): boolean => reason.code === 'require.rpoAllowed';
 
 const describe = (remedy: Remedy): Said => said`${allOf(remedy.map(describeFix), 'list')}`;
@@ -60,7 +60,7 @@ export const meetRequirements = async (
     remediesFor(breach, breach.row, requirements, topology);
   let current = start;
   const kept: Remedy[] = [];
-  /** By remedy: why it was rejected although it helps; null if it does not help. */
+  /** The remedies tried so far. The value is why a helpful remedy was rejected, or null if there was no objection. */
   const tried = new Map<string, Said | null>();
   for (;;) {
     const breaches = breachesIn(current.report);

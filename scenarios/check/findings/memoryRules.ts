@@ -1,4 +1,4 @@
-/** What the platform does to a server that needs more memory than its container may take. */
+/** The finding rule for servers that exceed their container's memory limit. */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
 import type { ClientSpec } from '../../../sim/scenario.ts';
@@ -12,13 +12,15 @@ import { originsOf } from './proofs.ts';
 import { BYTES_PER_MIB, MS_PER_SECOND, msAsSeconds } from '../../../engine/core/units.ts';
 import { dataNodesOf, primaryOf } from '../../../sim/importers/roles.ts';
 
-/** What a child copies while it saves, and what replicas and clients are owed, must fit in besides. */
+/** The fraction of the memory limit available for data. The rest is for copy-on-write and output buffers. */
 const SHARE_OF_DATA = 0.75;
-/** A proof has so much memory, and `maxmemory` in proportion: what fills it takes seconds then, and not hours. */
+/**
+ * The memory limit in the rule's run, with `maxmemory` scaled to match, so that it fills in seconds rather than hours.
+ */
 const PROOF_BYTES = 16 * BYTES_PER_MIB;
 const FILLER = { operationsPerSecond: 100, valueBytes: 5000 } as const;
 
-/** Long enough to fill that memory, and to see what follows. */
+/** The length of the run: enough to fill `PROOF_BYTES` of memory and observe the consequences. */
 const FILLING_MS = 50_000;
 
 const isDead = ({ readOutageMs }: CaseOutcome): boolean => readOutageMs > MS_PER_SECOND;
@@ -30,7 +32,7 @@ const showsReads = (outcome: CaseOutcome): Said =>
       ? said`writes continue`
       : said`writes are rejected, but reads continue`;
 
-/** Every node has the same data, so all of them are killed, and again when they have loaded them. */
+/** Every node has the same data, so all are OOM-killed, and killed again after reloading it. */
 const memoryLimitKills: FindingRule = {
   id: 'memory-limit-kills',
   severity: 'high',

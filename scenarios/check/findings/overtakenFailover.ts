@@ -1,6 +1,7 @@
 /**
- * A long `failover-timeout`: a failover stays open while one replica cannot follow. If the new primary fails in that
- * time, the sentinel that leads it and the others end with different primaries; see `incidents/redis-7145`.
+ * The finding rule for a long `failover-timeout`. A failover stays in progress while one replica cannot sync. If the
+ * new primary fails meanwhile, the leader and the other sentinels choose different primaries; see
+ * `incidents/redis-7145`.
  */
 import { said } from '../../../engine/core/said.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
@@ -18,29 +19,29 @@ import { originsOf, primaryOff } from './proofs.ts';
 import { dataNodesOf, primaryOf, replicasOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 
 const SENTINELS_WANTED = 3;
-/** Shorter than what lies between the two failures. */
+/** The recommended `failover-timeout`, which is shorter than the time between the proof's two failures. */
 const FAILOVER_TIMEOUT_MS_WANTED = 20_000;
 const PRIORITY_DEFAULT = 100;
 
-/** The others have left the primary by then. */
+/** How long a primary stays paused beyond `down-after-milliseconds`, so that it has been replaced when it resumes. */
 const BEYOND_DOWN_AFTER_MS = 6000;
-/** Until a primary that came back follows the new one, and has its data. */
+/** The time allowed for the old primary to rejoin as a replica and sync. */
 const BACK_IN_STEP_MS = 22_000;
 const CUT_BEFORE_MS = 2000;
-/** As long as the nodes may follow each other. */
+/** The time simulated after the second failure, during which the two nodes may replicate from each other. */
 const AFTERWARDS_MS = 60_000;
-/** Of one failover, beyond down-after-milliseconds, at most. */
+/** The longest that a normal failover takes beyond `down-after-milliseconds`. */
 const SWITCH_MS = 15_000;
 /**
- * One for each primary that fails. One more undoes the second: that is the failover that stayed open, and no other
- * cause of an outage.
+ * The normal number of primary switches: one per failure. A third shows that the stalled failover undid the second,
+ * which rules out other causes of the outage.
  */
 const SWITCHES_EXPECTED = 2;
 
 const priorityOf = (replica: ProcessSpec): number =>
   Number(directiveOf(replica, 'replica-priority')?.[0] ?? PRIORITY_DEFAULT);
 
-/** Null: no replica could be kept from the others without cutting off more than it. */
+/** Builds a run with two successive primary failures. Returns null if no replica can be partitioned on its own. */
 const proof = (topology: Topology): Proof | null => {
   const primary = primaryOf(topology);
   const [favourite, ...kept] = replicasOf(topology)

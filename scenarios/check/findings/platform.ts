@@ -1,7 +1,7 @@
 /**
- * What deploys the checked files, and the commands that do it.
+ * Detects the platform that deploys the checked files, and builds its deployment commands.
  *
- * Always holds: a command repeats every file, profile and variable that the check was given, and shows no secret.
+ * Invariant: a command repeats every file, profile and variable that the check was given, and shows no secret.
  */
 import { type Sentence, allOf, said } from '../../../engine/core/said.ts';
 import { ComposeReader } from '../../../sim/importers/compose/composeReader.ts';
@@ -22,13 +22,13 @@ import { isPod, serviceOf } from '../../../sim/importers/roles.ts';
 import { isBuilt } from '../../../sim/importers/fix/composeServices.ts';
 
 export interface Platform {
-  /** `helm` includes the controllers that install charts. `manual`: plain configuration files. */
+  /** The deployment tool. `helm` includes controllers that install charts; `manual` means plain configuration files. */
   readonly kind: 'compose' | 'swarm' | 'helm' | 'kubectl' | 'manual';
-  /** The instruction that deploys the changed files, and so replaces these servers. `isPart`: and no others. */
+  /** Returns the instruction that deploys the changed files to these servers. With `isPart`, no others are replaced. */
   readonly deploy: (processes: readonly ProcessSpec[], isPart: boolean) => Sentence;
 }
 
-/** What the check was given besides the files. */
+/** The inputs of the check other than the deployment files. */
 export interface Invocation extends DeploymentChoice {
   /** The names of the `variables` that come from the environment. Their values are never printed. */
   readonly inherited?: readonly string[];
@@ -45,7 +45,7 @@ export const platformOf = (
   const { processes } = topology;
   if (processes.some((process) => isPod(topology, process))) return ofKubernetes(files, topology);
   if (!files.some((file) => deploymentKind(file) === 'yaml')) return { kind: 'manual', deploy: restart };
-  // Only a swarm has restart delays of its own.
+  // Only Docker Swarm sets custom restart delays.
   const isSwarm = processes.some(({ restartDelays }) => restartDelays !== undefined);
   const projects = projectsOf(files, invocation);
   const deploy: Platform['deploy'] = (some, isPart) => {
@@ -82,7 +82,10 @@ export const platformOf = (
   return { kind: isSwarm ? 'swarm' : 'compose', deploy };
 };
 
-/** A replica that returns before its primary has stopped begins a full sync, which delays that stop. */
+/**
+ * Returns the instruction for a manual restart. All servers stop first, because a replica that returns before its
+ * primary has stopped begins a full sync, which delays that stop.
+ */
 const restart = (processes: readonly ProcessSpec[]): Sentence => {
   const text =
     processes.length === 1
@@ -93,7 +96,7 @@ const restart = (processes: readonly ProcessSpec[]): Sentence => {
     : text;
 };
 
-/** Standard input has a name in brackets. */
+/** Returns `flag FILE` for each file. Standard input, whose name is in angle brackets, becomes `-`. */
 const flagged = (flag: string, files: readonly DeploymentFile[]): readonly string[] =>
   files.map(({ file }) => `${flag} ${/^<.*>$/.test(file) ? '-' : quoteArgument(file)}`);
 
@@ -110,10 +113,12 @@ const withEnvFile = (files: readonly DeploymentFile[], invocation: Invocation): 
   };
 };
 
-/** Every shell has these. */
+/** Environment variables that every shell sets, which printed commands therefore omit. */
 const OF_SHELL: readonly string[] = ['PWD', 'HOME', 'USER', 'PATH', 'SHELL'];
 
-/** A variable whose value is not shown must be set, or the command fails before it changes anything. */
+/**
+ * Returns a command's variable assignments. Hidden values use `${NAME:?}`, so the command fails early if one is unset.
+ */
 const variablesIn = (
   files: readonly DeploymentFile[],
   { variables = {}, inherited = [] }: Invocation,

@@ -1,4 +1,4 @@
-/** What is wrong with pods: what people do to them each week, and what the platform does by itself. */
+/** Finding rules for Kubernetes pods: scaling, drains, updates, scheduling and probes. */
 import { said } from '../../../engine/core/said.ts';
 import { SERVICE_CHECK } from '../../../sim/run/judge.ts';
 import { patienceMs } from '../../../sim/topology/platform.ts';
@@ -11,16 +11,16 @@ import { caseProof, originsOf, planProof, primaryOff, showsSwitches } from './pr
 import { downAfterMsOf, hostOf } from '../../../sim/topology/topology.ts';
 import { primaryOf, runningNodesOf, sentinelsOf, surges } from '../../../sim/importers/roles.ts';
 
-/** So many pods come and go. */
+/** The number of pods that the scaling run adds and then removes. */
 const ADDED = 2;
-/** Until the sentinels of the new pods are known, and until the last of them has ended. */
+/** The time allowed for the new pods' sentinels to be discovered, and again for them to terminate. */
 const KNOWN_MS = 10_000;
 
-/** That of the pod with that name. */
+/** Returns the StatefulSet or Deployment of the named pod. */
 const setOf = (topology: Topology, name: string | undefined): string | undefined =>
   topology.machines.find((machine) => machine.name === name)?.pod?.set;
 
-/** The set with the primary and all sentinels; null: they are not in one set. */
+/** Returns the set of pods that contains the primary and all sentinels, or null if they are not in one set. */
 const sentinelSetOf = (topology: Topology): string | null => {
   const set = setOf(topology, primaryOf(topology)?.machine);
   return set !== undefined && sentinelsOf(topology).every(({ machine }) => setOf(topology, machine) === set)
@@ -28,7 +28,7 @@ const sentinelSetOf = (topology: Topology): string | null => {
     : null;
 };
 
-/** Sentinels never forget one another: whoever is scaled away counts for every majority after that. */
+/** Sentinels never forget each other, so those removed by scaling down still count towards the majority. */
 const forgottenSentinels: FindingRule = {
   id: 'forgotten-sentinels',
   severity: 'low',
@@ -39,7 +39,7 @@ const forgottenSentinels: FindingRule = {
   suspect: (topology) => {
     const count = sentinelsOf(topology).length;
     const majority = Math.floor((count + ADDED) / 2) + 1;
-    // Without the primary's pod one sentinel less is there.
+    // Losing the primary's pod also loses one sentinel.
     if (count < 2 || sentinelSetOf(topology) === null || count - 1 >= majority) return null;
     return {
       says: said`after scaling from ${count} to ${count + ADDED} pods and back, the sentinels still count the removed pods: a failover needs ${majority} of ${count + ADDED} votes, but without the primary's pod only ${count - 1} {4|remains|remain}`,
@@ -77,7 +77,7 @@ const scaledAndBack = (topology: Topology): Proof | null => {
   };
 };
 
-/** The primary's node dies, and two of the sentinels' pods with it: those that are left elect nobody. */
+/** If the primary's node fails and takes two sentinel pods with it, the remaining sentinels cannot elect a leader. */
 const podsMayShareNode: FindingRule = {
   id: 'pods-may-share-a-node',
   severity: 'high',
@@ -110,7 +110,7 @@ const podsMayShareNode: FindingRule = {
   },
 };
 
-/** The primary's pod, and of the sentinels' set as many others as make two where both may be on one node. */
+/** Returns the primary's pod, plus enough pods that may share its node to put two sentinels on that node. */
 const sharingWithPrimary = (topology: Topology): readonly string[] => {
   const primary = primaryOf(topology)?.machine;
   const set = setOf(topology, sentinelsOf(topology)[0]?.machine);
@@ -121,11 +121,11 @@ const sharingWithPrimary = (topology: Topology): readonly string[] => {
   return [primary, ...others.slice(0, setOf(topology, primary) === set ? 1 : 2).map(({ name }) => name)];
 };
 
-/** Until there is room for a pod whose node was drained: somebody, or a program, adds a node first. */
+/** The time for which an evicted pod cannot be scheduled, until an administrator or autoscaler adds a node. */
 const NO_ROOM_MS = 60_000;
 const OUTAGE_MS_LONG = 30_000;
 
-/** Nodes are drained two at a time, and nothing holds the second one back. */
+/** A disruption budget that lets several nodes drain simultaneously can evict a majority of the sentinels. */
 const budgetTooWide: FindingRule = {
   id: 'disruption-budget-too-wide',
   severity: 'medium',
@@ -162,12 +162,15 @@ const budgetTooWide: FindingRule = {
   },
 };
 
-/** How long a slow command, a fork or a full disk may hold a server that is healthy. */
+/** How long a slow command, a fork or a full disk may block a healthy server. */
 const HICCUP_MS = 15_000;
-/** What a liveness probe should put up with. */
+/** How long a liveness probe should tolerate an unresponsive server. */
 const PATIENCE_MS = 30_000;
 
-/** The primary is ended, and hands over, although it would have gone on sooner than its sentinels give it up. */
+/**
+ * A strict liveness probe terminates a slow primary and causes a failover, although it would have recovered before
+ * SDOWN.
+ */
 const probeEndsSlowNodes: FindingRule = {
   id: 'probe-ends-slow-nodes',
   severity: 'medium',
