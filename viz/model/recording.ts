@@ -1,9 +1,9 @@
 /**
- * A run as the timeline keeps it: every record of the trace as a row of typed columns, and the details of the rare
- * ones. The details of the common ones (bytes of a stream, answers of a poll) are not kept: who wants one runs again up
- * to it.
+ * Stores a run's trace for the timeline: each record is a row of typed columns, and rare records also keep their
+ * details. The details of frequent records (stream bytes, poll replies) are dropped, and are recovered by replaying the
+ * run.
  *
- * Always holds: row i is record i + 1 of the trace; a parent's row is before its child's; times never go back.
+ * Invariant: row i is record i + 1 of the trace, a parent's row precedes its children, and times never decrease.
  */
 import { withoutAnsi } from '../../sim/text/withoutAnsi.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
@@ -26,11 +26,11 @@ import {
 
 const ROWS_FIRST = 1 << 16;
 const MESSAGES_FIRST = 1 << 14;
-/** A run from a link may ask for any number. */
+/** The maximum number of trace records. A run from an untrusted link could otherwise produce any number. */
 export const RECORDS_MAX: number = SHOWN_EVENTS_MAX;
-/** Notes that come with every write: they are rows without a detail. */
+/** The instrumentation events that accompany every write. Their details are not kept. */
 const COMMON_NOTES: ReadonlySet<string> = new Set(['stream', 'write', 'logged']);
-/** Kinds whose details say nothing that the columns do not. */
+/** The record kinds whose details add nothing to the columns. */
 const PLAIN_KINDS: ReadonlySet<KindName> = new Set<KindName>([
   'segment',
   'timer',
@@ -39,11 +39,14 @@ const PLAIN_KINDS: ReadonlySet<KindName> = new Set<KindName>([
   'window',
   'keepAlive',
 ]);
-/** Of so many messages, so many bytes are kept. The type of a message on the cluster bus is in its first 14. */
+/**
+ * The maximum number of messages whose first `PAYLOAD_BYTES` are kept. A cluster bus message keeps only 14 bytes, which
+ * include its type.
+ */
 const PAYLOADS_MAX = 200_000;
 const PAYLOAD_BYTES = 200;
 const BUS_BYTES = 14;
-/** Messages whose names say all that matters. */
+/** The routine messages, whose payloads are not kept because their names are enough. */
 const ROUTINE: ReadonlySet<string> = new Set([
   '',
   '+PONG',
@@ -57,31 +60,31 @@ export const NONE = -1;
 
 /** Messages that arrived, in the order of their arrival. */
 export interface MessageColumns {
-  /** Row of the arrival. */
+  /** The trace row of each message's arrival. */
   row: Int32Array;
-  /** The simulated time, in microseconds. */
+  /** The time at which each message was sent, in simulated microseconds. */
   sentAt: Float64Array;
   from: Uint16Array;
   bytes: Int32Array;
   connection: Int32Array;
-  /** The index of its decoded text. */
+  /** The index of each message's decoded text. */
   text: Int32Array;
-  /** 1 if it reached its machine, but was not delivered. */
+  /** 1 for each message that reached its machine but was not delivered. */
   isDropped: Uint8Array;
 }
 
 export interface RowColumns {
   /** The simulated time, in microseconds. */
   at: Float64Array;
-  /** Id of the parent; 0: none. */
+  /** The ID of each record's parent, or 0 if it has none. */
   parent: Int32Array;
   kind: Uint8Array;
-  /** Index in `words`: the note's kind, the message's name, `''`. */
+  /** An index into `words`, giving an instrumentation event's kind, a message's name, or `''`. */
   word: Uint16Array;
   node: Uint16Array;
   a: Float64Array;
   b: Float64Array;
-  /** Row of `messages` for a segment, else `NONE`. */
+  /** The index into `messages` if the record is a network segment, otherwise `NONE`. */
   message: Int32Array;
 }
 
@@ -120,12 +123,12 @@ export class Recording implements TraceSink {
   private readonly texts: string[] = [];
   private readonly textIndex: Map<string, number> = new Map();
   private readonly decoder: MessageDecoder | null;
-  /** The processes by their addresses and IDs, for `withNames`. */
+  /** Process names by address and by ID, used by `withNames`. */
   names: ReadonlyMap<string, string> = new Map();
-  /** Later records, such as those of the final read, are not drawn. */
+  /** The time after which records, such as those of the final read, are not drawn. */
   shownUntil: number = Infinity;
 
-  /** Without a decoder, a message has the text that its record gives it, or else its name. */
+  /** If `decoder` is null, a message's text is taken from its record, or else is the message's name. */
   constructor(decoder: MessageDecoder | null = null) {
     this.decoder = decoder;
   }
@@ -176,7 +179,7 @@ export class Recording implements TraceSink {
     return this.payloads.get(message) ?? '';
   }
 
-  /** What a message says, with the addresses and IDs that it contains. */
+  /** Returns a message's decoded text, with addresses and IDs not yet replaced by names. */
   text(message: number): string {
     return this.texts[this.messages.text[message] as number] as string;
   }
@@ -201,12 +204,12 @@ export class Recording implements TraceSink {
     };
   }
 
-  /** What the trace said beyond the columns; null where that was nothing or is not kept. */
+  /** Returns a record's details beyond its columns, or null if it has none or they were not kept. */
   detail(row: number): TraceDetail | null {
     return this.details.get(row) ?? null;
   }
 
-  /** The trace may have said something that was not kept: running again tells. */
+  /** Returns whether a record's details may have been dropped, in which case a replay can recover them. */
   hasDropped(row: number): boolean {
     return isPlain(this.kindName(row), this.word(row));
   }
@@ -245,12 +248,12 @@ export class Recording implements TraceSink {
     return this.count === 0 ? 0 : Math.min(this.shownUntil, this.rows.at[this.count - 1] as number);
   }
 
-  /** Gives a name its index; the same for the same name. */
+  /** Returns the index of a node name, assigning a new index on first use. */
   indexOfNode(name: string): number {
     return interned(name, this.nodes, this.nodeIndex);
   }
 
-  /** Reads the states that no record reports. */
+  /** Samples the state that trace records do not report, such as pod readiness and node contents. */
   protected sample({ at, kind, node, detail }: TraceRecord): void {
     const note = kind === 'note' ? (detail?.['note'] as Note | undefined) : undefined;
     this.gauges.sample(at);
@@ -276,7 +279,7 @@ export class Recording implements TraceSink {
     this.rows.message[row] = at;
     const word = detail['message'] as string;
     const text = this.decoder?.decode(detail, payload) ?? String(detail['text'] ?? word);
-    // A part of a payload would keep all of it in memory.
+    // Copy the text, since a substring would keep the whole payload in memory.
     messages.text[at] = this.textIndex.get(text) ?? interned(detach(text as Bytes), this.texts, this.textIndex);
     messages.isDropped[at] = Number(detail['dropped'] !== undefined);
     if (!ROUTINE.has(word) && this.payloads.size < PAYLOADS_MAX) this.payloads.set(at, payloadKept(word, payload));
@@ -286,7 +289,7 @@ export class Recording implements TraceSink {
 
 const REPLACING: readonly string[] = ['start', 'load', 'emptied', 'full-sync'];
 
-/** The part of a message that is kept. */
+/** Returns the prefix of a message's payload that the recording keeps. */
 export const payloadKept = (word: string, payload: string): string => {
   const length = word === 'bus' ? BUS_BYTES : PAYLOAD_BYTES;
   return payload.length <= length ? payload : detach(payload.slice(0, length) as Bytes);
@@ -305,7 +308,7 @@ const interned = (name: string, names: string[], index: Map<string, number>): nu
 
 type Column = Float64Array | Int32Array | Uint8Array | Uint16Array;
 
-/** The same columns with twice the room. */
+/** Returns a copy of the columns with twice the capacity. */
 const grown = <Columns extends { [Name in keyof Columns]: Column }>(columns: Columns): Columns => {
   const larger: Record<string, Column> = {};
   for (const [name, column] of Object.entries<Column>(columns)) {

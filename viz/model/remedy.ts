@@ -1,7 +1,8 @@
 /**
- * What would have helped: the search of `--why`, limited to the settings that the web UI can fork a run with.
+ * Finds a setting that would have improved a run. It is the `--why` search, limited to settings that the web UI can
+ * change in a fork.
  *
- * Always holds: a remedy is offered only after it has helped with several seeds, at an affordable cost.
+ * Invariant: a remedy is offered only after it has helped with several seeds, at an affordable cost.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { anomaliesOf } from '../../sim/story/dataSteps.ts';
@@ -16,7 +17,7 @@ import { type Observation, observe } from '../../sim/why/observation.ts';
 import { type DowntimePair, compareDowntime } from './comparison.ts';
 import type { ForkChange } from './runStore.ts';
 
-/** Its texts are `remedy.CODE` and `remedy.CODE.cost`. */
+/** The identifier of a remedy. Its texts have the keys `remedy.CODE` and `remedy.CODE.cost`. */
 export type RemedyCode =
   | 'minReplicas'
   | 'maxLag'
@@ -29,7 +30,7 @@ export type RemedyCode =
   | 'retry'
   | 'validity';
 
-/** By the IDs of changes. */
+/** For each remedy, the pattern that matches the IDs of its `--why` changes. */
 const CODES: Readonly<Record<RemedyCode, RegExp>> = {
   minReplicas: /^min-replicas-to-write=/,
   maxLag: /^min-replicas-max-lag=/,
@@ -51,7 +52,10 @@ export interface Candidate {
 }
 
 export interface Remedy extends Candidate {
-  /** `anomaly`: clients no longer see a broken guarantee, such as a lock with two holders. */
+  /**
+   * The problem that the remedy reduces. `anomaly` is a broken guarantee that clients see, such as a lock with two
+   * holders.
+   */
   readonly helps: 'loss' | 'anomaly' | 'downtime';
   readonly before: Observation;
   readonly after: Observation;
@@ -83,9 +87,10 @@ function* reportOf({ scenario, seed }: Trial): Generator<number, RunReport | nul
   }
 }
 
-/** Makes the runs in steps of about one simulated second. */
+/** Searches for a remedy, yielding after about each simulated second of its trial runs. */
 export function* advise(scenario: ExpandedScenario, report: RunReport): Generator<number, Advice> {
-  // None of the settings gets a replica in sync, and a faster failover would distract from it.
+  // Offer nothing for a loss of redundancy alone: no setting here resyncs a replica, and a faster failover would be a
+  // distraction.
   if (report.ledger.lost === 0 && report.explanation?.accounts?.redundancy !== undefined)
     return { remedy: null, tried: [] };
   const trials = searchCauses(scenario, report, { replay: null, only: (change) => candidateOf(change) !== null });
@@ -104,7 +109,7 @@ export function* advise(scenario: ExpandedScenario, report: RunReport): Generato
   const all = changesOf(scenario);
   const candidates = (changes: readonly ChangeReport[]): readonly Candidate[] =>
     all.filter(({ id }) => changes.some((one) => one.id === id)).flatMap((change) => candidateOf(change) ?? []);
-  // Less downtime would distract from a broken guarantee.
+  // If a guarantee was broken, ignore remedies that only reduce downtime, since they would be a distraction.
   const harms = anomaliesOf(report.verdicts).length > 0 ? HARMS.slice(0, -1) : HARMS;
   const [remedy = null] = harms.flatMap((harm) =>
     experiments

@@ -1,4 +1,4 @@
-/** A server's reply as redis-cli shows it to a person. */
+/** Formats a server's reply as redis-cli does. */
 import {
   BooleanReply,
   DoubleReply,
@@ -12,7 +12,7 @@ import {
   quote,
 } from '../../engine/index.ts';
 
-/** Texts with line feeds (INFO) come as they are; lists are numbered, nested ones indented. */
+/** Formats a reply. Multi-line text such as INFO is unquoted, lists are numbered, and nested lists are indented. */
 export const replyText = (reply: Reply, indent: string = ''): string => {
   if (reply === null) return '(nil)';
   if (typeof reply === 'number' || typeof reply === 'bigint') return `(integer) ${reply}`;

@@ -1,8 +1,8 @@
 /**
- * What the page's worker holds: the runs that were opened, as a tree of forks, and the answers to all that the page
- * asks of them. No DOM, no worker: the tests call it directly.
+ * The state of the web UI's worker: the open runs as a tree of forks, and the handlers for all requests about them. It
+ * uses no DOM or worker API, so tests call it directly.
  *
- * Always holds: a run is never changed; a fork is a new run whose plan or setting differs from its parent's.
+ * Invariant: a run is never changed; a fork is a new run whose plan or setting differs from its parent's.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -51,7 +51,7 @@ import { type Evidence, evidenceOfRun, recordedFailure } from './story/evidence.
 import { thrownText, withProperty } from '../../sim/run/property.ts';
 import { expandScenario } from '../../sim/fault/expandPlan.ts';
 
-/** Runs that are kept at once; the leaf that was not asked for the longest goes first. */
+/** The maximum number of runs kept in memory. The least recently used run without forks is evicted first. */
 export const RUNS_MAX = 12;
 
 /** What changed between a run and its parent. */
@@ -59,7 +59,8 @@ export type ForkChange =
   | ConsoleChange
   | { readonly kind: 'plan'; readonly entries: readonly PlanEntry[] }
   /**
-   * A directive of a process, or of all of a kind: `min-replicas-to-write`, `sentinel down-after-milliseconds mymain`.
+   * Changes a directive, such as `min-replicas-to-write` or `sentinel down-after-milliseconds mymain`, on one process
+   * or on all of a kind.
    */
   | {
       readonly kind: 'setting';
@@ -73,17 +74,17 @@ export interface Fork {
   readonly change: ForkChange;
 }
 
-/** What a run was opened from, and whether it is what the file said. */
+/** The source of a run, with the data needed to verify that it matches its file. */
 export type Origin =
   | { readonly kind: 'fresh' }
-  /** The file says which hash it must come to. */
+  /** A saved run, with the trace hash that its file expects. */
   | { readonly kind: 'saved'; readonly traceHash: string }
-  /** The first record that differs from the file, counted from 1; null: none does. */
+  /** A rerun of a trace file. `differsAt` is the first differing record, counted from 1, or null if all match. */
   | { readonly kind: 'trace'; readonly differsAt: number | null }
-  /** Nothing was run: these are the trace's records. */
+  /** A trace file that is shown from its own records, without running anything. */
   | { readonly kind: 'traceAlone'; readonly hasBinaries?: boolean };
 
-/** What the matches of a search are, the first of them as text. */
+/** The matches of a search. The first few also come as text, in `first`. */
 export interface SearchView {
   readonly rows: Int32Array;
   readonly isCut: boolean;
@@ -93,7 +94,7 @@ export interface SearchView {
 
 export type ExportFormat = 'report' | 'run' | 'perfetto' | 'shiviz';
 
-/** What the page is told of a run at once; messages come by windows of time. */
+/** The data about a run that the web UI receives up front. Messages are fetched per time range. */
 export interface RunView {
   readonly id: number;
   readonly fork: Fork | null;
@@ -105,48 +106,48 @@ export interface RunView {
   readonly operations: OperationsView;
   readonly timers: readonly TimerSpan[];
   readonly beliefs: readonly Belief[];
-  /** By the indices that slices use. */
+  /** The node names, at the indexes that timeline slices use. */
   readonly nodes: readonly string[];
   readonly words: readonly string[];
   readonly records: number;
-  /** Process by `address:port`, as beliefs name primaries; under each alias too. In a cluster by the node's ID. */
+  /** Pairs of identifier and process name. Identifiers are `address:port`, `alias:port` and cluster node IDs. */
   readonly names: readonly (readonly [string, string])[];
-  /** Virtual microseconds of the last record. */
+  /** The end of the time axis, in virtual microseconds. */
   readonly endAt: number;
-  /** When the recovery phase begins, which repairs what is left of the faults. */
+  /** The start of the recovery phase, which repairs any remaining faults. */
   readonly recoveryAt: number;
-  /** Times of records at equal distances in their order, first and last included. */
+  /** The times of evenly spaced trace records, including the first and the last. */
   readonly steps: Float64Array;
   readonly board: BoardFacts;
   /** How many steps at the end of the plan were added by forks. */
   readonly injected: number;
-  /** Of its violations and of a failed test. That of a lost write comes on request. */
+  /** The evidence for the run's violations and for a failed test. Evidence for a lost write is fetched on request. */
   readonly evidence: readonly Evidence[];
   readonly test: SavedTest | null;
   /** The bugs that were injected into the engine. */
   readonly planted: readonly string[];
 }
 
-/** What is known of a run before it is computed. */
+/** The facts about a run that are known before it is computed. */
 export interface RunOutline {
   readonly name: string;
   readonly lengthMs: number;
   readonly lanes: readonly Lane[];
 }
 
-/** One record, opened. */
+/** The details of one selected trace record. */
 export interface RecordView {
   readonly row: number;
   readonly at: number;
   readonly node: string;
   readonly kind: string;
   readonly text: string;
-  /** What the trace says of it, as JSON. */
+  /** The record's trace details, as JSON. */
   readonly detail: string;
   readonly why: readonly string[];
-  /** Null unless it is a message. */
+  /** The record's arrow on the timeline, or null if the record is not a message. */
   readonly arrow: Arrow | null;
-  /** The nearest few. */
+  /** The record's nearest few causes. */
   readonly causes: readonly EventRow[];
   readonly effects: readonly EventRow[];
 }
@@ -157,7 +158,7 @@ interface Opened {
   readonly source: ResolvedScenario;
   readonly played: Played;
   readonly operations: Operations;
-  /** Made for the filter that was asked for last. */
+  /** The message index, cached for the most recently requested filter. */
   messages: MessageIndex | null;
   links: Links | null;
   decisions: CauseRecords | null;
@@ -168,34 +169,34 @@ interface Opened {
   advice: Generator<number, Advice> | Advice | null;
 }
 
-/** Matches that come as text at once. */
+/** The number of search matches that are returned with their text. */
 const MATCHES_SHOWN = 200;
 const LINKS_SHOWN = 4;
 
-/** A run that is made in steps, each of which says how many virtual ms have passed. */
+/** A run being computed in steps. Each step yields the elapsed virtual milliseconds. */
 export type Opening = Generator<number, RunView>;
 
 export class RunStore {
   private readonly runs: Map<number, Opened> = new Map();
-  /** Worlds along the run that was looked into last: of one run only, since they take room. */
+  /** The paused simulations along the most recently inspected run. Only one run has them, to save memory. */
   private parking: { readonly run: number; readonly worlds: Parking } | null = null;
   private opened = 0;
   private sentences: PhraseTable = SENTENCES.en;
-  /** Hears of each run that begins, except forks. */
+  /** Called when a run other than a fork starts. */
   onBegin: (outline: RunOutline) => void = () => undefined;
 
-  /** What is said of records from now on is said so. */
+  /** Sets the phrase table, and so the language, in which records are described from now on. */
   speak(sentences: PhraseTable): void {
     this.sentences = sentences;
     for (const run of this.runs.values()) Object.assign(run, { decisions: null, events: null });
   }
 
-  /** Throws `ScenarioError` if the input is invalid. */
+  /** Opens a run of a scenario. Throws `ScenarioError` if the input is invalid. */
   open(source: ResolvedScenario, seed: number): Opening {
     return this.keep(source, seed, null);
   }
 
-  /** What a file or a link holds. Throws `ScenarioError`. */
+  /** Opens the run or trace from a file or a link. Throws `ScenarioError` if it is invalid. */
   *openSource({ scenario, seed, traceHash, trace, extras }: Source): Opening {
     if (scenario !== null) {
       const view = yield* this.keep(scenario, seed, null, extras);
@@ -210,7 +211,7 @@ export class RunStore {
     });
   }
 
-  /** A new run from `parent`: everything is as there, except for `change`. */
+  /** Creates a new run that is identical to `parent` except for `change`. */
   *fork(parent: number, change: ForkChange): Opening {
     const { played } = this.runnable(parent);
     const { scenario, seed } = played;
@@ -220,7 +221,7 @@ export class RunStore {
         : change.kind === 'console'
           ? withCommand(played, change)
           : { ...scenario, topology: withSetting(scenario, change) };
-    // A change may come from a link: what it makes is as bounded as any scenario of a stranger.
+    // The change may come from a link, so validate the result like any untrusted scenario.
     const checked = validateScenario(source, 'fork');
     return yield* this.keep(
       { ...source, plan: checked.plan },
@@ -242,7 +243,7 @@ export class RunStore {
     };
   }
 
-  /** Throws `RangeError` for a row that is not there. */
+  /** Returns the details of a trace record. Throws `RangeError` if the row does not exist. */
   record(run: number, row: number): RecordView {
     const opened = this.run(run);
     const { recording } = opened.played;
@@ -269,9 +270,7 @@ export class RunStore {
     };
   }
 
-  /**
-   * What the server would answer to `commands` right behind `atMicros`, each as a text; why not, where it says nothing.
-   */
+  /** Returns a server's formatted replies to `commands` just after `atMicros`, or the reason for a missing reply. */
   ask(run: number, atMicros: number, name: string, commands: readonly (readonly string[])[]): readonly string[] {
     const { world } = this.worldsOf(this.runnable(run)).take(Math.floor(atMicros));
     const answers = ask(world, name, commands);
@@ -281,18 +280,18 @@ export class RunStore {
     });
   }
 
-  /** What came of the command that `run` was forked with. */
+  /** Returns the result of the console command that created the fork `run`. */
   consoleResult(run: number, change: ConsoleChange): ConsoleResult {
     const opened = this.runnable(run);
     return resultOf(opened.played, this.worldsOf(opened).take(change.at), change);
   }
 
-  /** Whom everybody holds to own `slot`, in a cluster. */
+  /** Returns each node's view of the owner of `slot` in a cluster. */
   beliefs(run: number, slot: number): readonly Belief[] {
     return beliefsOf(this.run(run).played, slot);
   }
 
-  /** A little work ahead of the next look into the run. False: there is none. */
+  /** Does a little background work to speed up the next inspection of a run. Returns false if there is none to do. */
   tend(): boolean {
     return this.parking?.worlds.tend() ?? false;
   }
@@ -305,7 +304,7 @@ export class RunStore {
     return this.run(run).played.recording;
   }
 
-  /** Runs that are still open, by id: the others must be run again. */
+  /** Returns the IDs of the runs still in memory. Any other run must be recomputed. */
   openRuns(): readonly number[] {
     return [...this.runs.keys()];
   }
@@ -316,7 +315,7 @@ export class RunStore {
     return opened.events.window(request);
   }
 
-  /** Throws `ScenarioError` for a query that cannot be read. */
+  /** Searches a run's records. Throws `ScenarioError` if the query is invalid. */
   search(run: number, text: string): SearchView {
     const { recording } = this.run(run).played;
     const { rows, isCut, undecided } = search(recording, parseQuery(text), this.sentences);
@@ -336,7 +335,7 @@ export class RunStore {
     return presetsFor(this.runnable(run).played.scenario);
   }
 
-  /** Does one step of the search for a remedy. Null: ask again. */
+  /** Does one step of the search for a remedy. Returns null if the search needs more calls. */
   advice(id: number): Advice | null {
     const run = this.runnable(id);
     const search = run.advice ?? advise(run.played.scenario, run.played.report);
@@ -348,12 +347,15 @@ export class RunStore {
     return step.done === true ? step.value : null;
   }
 
-  /** What files are written from: see `exports.ts`. `mustRun`: it is to be run again from that file. */
+  /**
+   * Returns a run's data for export (see `exports.ts`). If `mustRun` is true, the run must be repeatable from the
+   * exported file.
+   */
   played(run: number, mustRun: boolean): Played {
     return (mustRun ? this.runnable(run) : this.run(run)).played;
   }
 
-  /** One that can be run again. */
+  /** Returns an open run that can be repeated. Throws `ScenarioError` if only its trace is available. */
   private runnable(id: number): Opened {
     const run = this.run(id);
     if (run.isTraceAlone)
@@ -364,7 +366,7 @@ export class RunStore {
   private run(id: number): Opened {
     const run = this.runs.get(id);
     if (run === undefined) throw new ScenarioError(said`run ${id} is no longer open`);
-    // What was asked for last goes last: the run that is shown is asked all the time.
+    // Move the run to the end of the LRU order. This protects the displayed run, which is queried constantly.
     this.runs.delete(id);
     this.runs.set(id, run);
     return run;
@@ -442,7 +444,7 @@ export class RunStore {
     };
   }
 
-  /** Forgets the run that was not asked for the longest, of those that no other was forked from. */
+  /** Evicts the least recently used run that has no forks, if there are too many runs. */
   private makeRoom(): void {
     if (this.runs.size <= RUNS_MAX) return;
     const parents = new Set([...this.runs.values()].map(({ fork }) => fork?.parent));
@@ -459,7 +461,7 @@ const outlineOf = (source: ResolvedScenario, seed: number): RunOutline => {
   return { name, lengthMs: durationMs + settlingMs, lanes: buildLanes(new Recording(), scenario) };
 };
 
-/** The final read is left out, unless the run fails in it. */
+/** Returns the end of the time axis. The final read is excluded unless the run fails during it. */
 const axisEnd = ({ outcome }: RunReport, evidence: readonly Evidence[]): number =>
   Math.max(
     Math.round((outcome?.availability.endMs ?? Infinity) * 1000),
@@ -473,7 +475,10 @@ const messageDetail = (recording: Recording, row: number): object => {
   return { connection: connection[message], from, sent, bytes: bytes[message], message: recording.text(message) };
 };
 
-/** What became of an acknowledged write: where it was doomed, and where its last copy went. */
+/**
+ * For the acknowledgement of a lost write, returns the rows at which the loss became inevitable and the last copy was
+ * erased.
+ */
 const lostLater = ({ losses }: Operations, row: number): readonly number[] => {
   const loss = losses.find((one) => one.row === row);
   return loss === undefined ? [] : [...new Set([loss.doomedRow, loss.lostRow])].filter((later) => later > row);

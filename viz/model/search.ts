@@ -1,12 +1,12 @@
 /**
- * Search over the records of a run. A pattern is words, and `node:`, `kind:`, `word:` for exact fields; two patterns
- * with `not followed by` find what did not happen:
+ * Searches the records of a run. A pattern consists of free words, and of `node:`, `kind:` and `word:` for exact
+ * fields. Two patterns joined by `not followed by` find events that did not happen:
  *
  *   vote node:redis-sentinel-2
  *   kind:complete failed
  *   word:sentinel +sdown not followed by +odown within 5000 ms on the same node
  *
- * Always holds: matches are rows in their order; a search looks at each row once.
+ * Invariant: matches are in row order, and a search visits each row once.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -16,14 +16,14 @@ import { NONE, type Recording } from './recording.ts';
 import { describe } from './story/why.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
-/** More matches than that are not listed. */
+/** The maximum number of matches that a search returns. */
 export const MATCHES_MAX = 10_000;
-/** Patterns come from links too. */
+/** The maximum length of a query, which may come from an untrusted link. */
 const QUERY_LENGTH_MAX = 300;
 
 /**
- * Every field that is not empty must fit; every one of `words` must stand somewhere in the record's text. All in lower
- * case.
+ * A search pattern, in lower case. Each non-empty field must match exactly, and each of `words` must occur in the
+ * record's text.
  */
 export interface Pattern {
   readonly node: string;
@@ -34,21 +34,24 @@ export interface Pattern {
 
 export interface Query {
   readonly find: Pattern;
-  /** What must not have come within `withinMs` after it. */
+  /** The `not followed by` clause: a pattern that must not occur within `withinMs` after a match. */
   readonly absent: { readonly pattern: Pattern; readonly withinMs: number; readonly isSameNode: boolean } | null;
 }
 
 export interface Matches {
   readonly rows: Int32Array;
-  /** There were more than `MATCHES_MAX`. */
+  /** Whether the result was truncated at `MATCHES_MAX` matches. */
   readonly isCut: boolean;
-  /** Not followed by anything, but the run ended too soon to tell: they are not among `rows`. */
+  /**
+   * The number of `not followed by` candidates that are too close to the end of the run to decide. They are not in
+   * `rows`.
+   */
   readonly undecided: number;
 }
 
 const ABSENT = /^(.*?)\s+not followed by\s+(.*?)\s+within\s+(\d+(?:\.\d+)?)\s*(ms|s)(?:\s+on\s+(the same|any) node)?$/i;
 
-/** Throws `ScenarioError`, one line, for what is no pattern. */
+/** Parses a search query. Throws a one-line `ScenarioError` if it is invalid. */
 export const parseQuery = (text: string): Query => {
   if (text.length > QUERY_LENGTH_MAX)
     throw new ScenarioError(said`a search query must be at most ${QUERY_LENGTH_MAX} characters`);
@@ -79,7 +82,9 @@ const parsePattern = (text: string): Pattern => {
   return { ...fields, words };
 };
 
-/** True for the rows that a pattern means, whose texts are those of `sentences`. Names are looked up once. */
+/**
+ * Returns a predicate for the rows that match a pattern, with texts rendered from `sentences`. Names are resolved once.
+ */
 export const matcherOf = (
   recording: Recording,
   { node, kind, word, words }: Pattern,
@@ -95,7 +100,7 @@ export const matcherOf = (
     (words.length === 0 || includesAll(textOf(recording, row, sentences), words));
 };
 
-/** What a person may look for in a record, in lower case. */
+/** Returns the searchable text of a record, in lower case. */
 const textOf = (recording: Recording, row: number, sentences: PhraseTable): string => {
   const message = recording.rows.message[row] as number;
   const detail = message === NONE ? recording.detail(row) : recording.text(message);
@@ -119,7 +124,10 @@ export const search = (
   const { rows } = recording;
   const follows = matcherOf(recording, absent.pattern, sentences);
   const within = absent.withinMs * MICROS_PER_MS;
-  /** When the next follower came, by node; -1 for any of them. From the end, so that it is known at each match. */
+  /**
+   * The time of the next match of the second pattern, by node, or under -1 for any node. Rows are scanned backwards to
+   * fill it.
+   */
   const nextAt = new Map<number, number>();
   let undecided = 0;
   for (let row = recording.count - 1; row >= 0; row--) {

@@ -1,6 +1,6 @@
 /**
- * Settings that are worth changing in an A/B comparison: the directives that decide how failover behaves, with what
- * this deployment gives them now. The page offers them; any other directive can be named as well.
+ * The settings suggested for an A/B comparison: the directives that affect failover, with their current values in this
+ * deployment. The user can also enter any other directive.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -10,18 +10,18 @@ import type { ForkChange } from './runStore.ts';
 import { withDirective } from '../../sim/topology/editProcess.ts';
 
 export interface Preset {
-  /** As people call it: `quorum`, `down-after-milliseconds`. */
+  /** The setting's common name, such as `quorum` or `down-after-milliseconds`. */
   readonly label: string;
-  /** See `ForkChange`. */
+  /** The kind of process that the setting applies to: see `ForkChange`. */
   readonly process: 'data' | 'sentinels';
   readonly directive: string;
-  /** Words of the value that stay as they are, with a space behind them; mostly none. */
+  /** The fixed arguments before the editable value, with a trailing space. Usually empty. */
   readonly lead: string;
-  /** Of the first process that has it; else the server's default. */
+  /** The current value in the first process that sets it, or else the server's default. */
   readonly value: string;
 }
 
-/** Of data nodes, with Redis's defaults. */
+/** The suggested directives for data nodes, with Redis's defaults. */
 const DATA: readonly (readonly [string, string])[] = [
   ['min-replicas-to-write', '0'],
   ['min-replicas-max-lag', '10'],
@@ -40,7 +40,7 @@ const CLUSTER: readonly (readonly [string, string])[] = [
   ['cluster-migration-barrier', '1'],
   ['cluster-allow-reads-when-down', 'no'],
 ];
-/** Of sentinels, for each primary that they watch. */
+/** The suggested Sentinel directives for each monitored primary, with their defaults. */
 const SENTINEL: readonly (readonly [string, string])[] = [
   ['down-after-milliseconds', '30000'],
   ['failover-timeout', '180000'],
@@ -81,7 +81,7 @@ const ofSentinels = (sentinels: readonly ProcessSpec[], name: string): readonly 
   ];
 };
 
-/** Names under which sentinels watch primaries. */
+/** Returns the names of the primaries that the sentinels monitor. */
 const watchedBy = (sentinels: readonly ProcessSpec[]): readonly string[] => [
   ...new Set(
     sentinels.flatMap(({ directives }) =>
@@ -100,14 +100,14 @@ const firstValue = (processes: readonly ProcessSpec[], name: readonly string[]):
   return null;
 };
 
-/** The last one counts, as in a configuration file. */
+/** Returns a directive's value in a process. As in a configuration file, the last occurrence wins. */
 const valueOf = ({ directives }: ProcessSpec, name: readonly string[]): string | null =>
   directives
     .findLast((words) => name.every((word, index) => words[index] === word))
     ?.slice(name.length)
     .join(' ') ?? null;
 
-/** The deployment with one directive changed. Throws `ScenarioError` where no process is meant. */
+/** Returns the topology with one directive changed. Throws `ScenarioError` if no process matches. */
 export const withSetting = (
   { topology }: ResolvedScenario,
   { process, directive, value }: Extract<ForkChange, { kind: 'setting' }>,

@@ -1,8 +1,8 @@
-/** Searches in sorted columns: what a window of time shows is found, never looked for from the beginning. */
+/** Binary searches in sorted columns, used to find a time range without scanning from the start. */
 
 type Sorted = ArrayLike<number>;
 
-/** The first place in `[from, to)` whose value is not below `value`; `to` when there is none. */
+/** Returns the first index in `[from, to)` whose value is at least `value`, or `to` if there is none. */
 export const firstAtLeast = (values: Sorted, value: number, from: number, to: number): number => {
   let low = from;
   let high = to;
@@ -14,7 +14,7 @@ export const firstAtLeast = (values: Sorted, value: number, from: number, to: nu
   return low;
 };
 
-/** As `firstAtLeast`, quick where that place is near `from`: for one who goes through a column in steps. */
+/** Like `firstAtLeast`, but faster when the result is near `from`, as when stepping through a column. */
 export const nextAtLeast = (values: Sorted, value: number, from: number, to: number): number => {
   let step = 1;
   let low = from;
@@ -25,7 +25,7 @@ export const nextAtLeast = (values: Sorted, value: number, from: number, to: num
   return firstAtLeast(values, value, low, Math.min(to, low + step));
 };
 
-/** The first item that is not `before`; `items` have all that are before the others. */
+/** Returns the index of the first item for which `before` is false. All items for which it is true must come first. */
 export const firstNot = <Item>(items: readonly Item[], before: (item: Item) => boolean): number => {
   let low = 0;
   let high = items.length;

@@ -1,13 +1,14 @@
 /**
- * What a person opens: a file or a link's text becomes a scenario and a seed, or a trace. Everything comes from
- * strangers, so all of it is validated and bounded; what is wrong is one line.
+ * Converts a file or a link's text into a scenario and a seed, or into a trace. All input is untrusted, so it is
+ * validated and limited in size. Errors are one line long.
  *
- *   a saved run or a failure      its scenario and seed, and the hash that it must come to
- *   a report (`run --json`)       the scenario of that name with the report's plan and seed, and its hash
- *   a trace (`run --trace`)       the same, and every record is compared; not one of our scenarios: shown from its records
- *   a scenario                    as it is, with the page's seed
+ * Each kind of input yields:
+ *   a saved run or a failure      its scenario, seed and expected trace hash
+ *   a report (`run --json`)       the built-in scenario of that name, with the report's plan, seed and hash
+ *   a trace (`run --trace`)       a rerun that is compared with each record, or only the records if not built in
+ *   a scenario                    the scenario itself, with the web UI's current seed
  *   a Compose file, Helm values,
- *   a redis.conf, a nodes.conf    the main job for that deployment
+ *   a redis.conf, a nodes.conf    the default scenario for that deployment
  */
 import { withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
@@ -25,27 +26,27 @@ import { validateScenario } from '../../sim/validate/validateScenario.ts';
 import { FAULTLINE } from '../../sim/text/command.ts';
 import { type TraceFile, readTraceHeader } from './traceFile.ts';
 
-/** Characters of a file. */
+/** The maximum length of an opened file, in characters. */
 export const SOURCE_LENGTH_MAX = 268_435_456;
 
 export interface Source {
-  /** Null: the trace names none of ours. */
+  /** The scenario to run, or null for a trace that cannot be rerun from a built-in scenario. */
   readonly scenario: ResolvedScenario | null;
   readonly seed: number;
-  /** What the run must come to, where the file says. */
+  /** The expected trace hash, if the file has one. */
   readonly traceHash: string | null;
   readonly trace: TraceFile | null;
   readonly extras?: SavedExtras;
 }
 
-/** Throws `ScenarioError` if the input is invalid. */
+/** Returns the built-in scenario with this name. Throws `ScenarioError` if there is none. */
 export const namedScenario = (name: string, readText: ReadText): ResolvedScenario => {
   const scenario = findScenario(name);
   if (scenario === null) throw new ScenarioError(said`unknown scenario '${name.slice(0, 80)}'`);
   return resolve(scenario, readText);
 };
 
-/** `seed`: for what brings none along. Throws `ScenarioError`. */
+/** Parses an opened file. `seed` applies if the file has none. Throws `ScenarioError` if the file is invalid. */
 export const readSource = (text: string, name: string, seed: number, readText: ReadText): Source => {
   if (text.length > SOURCE_LENGTH_MAX) throw new ScenarioError(said`${name}: exceeds ${SOURCE_LENGTH_MAX} characters`);
   const trace = readTraceHeader(text, name);
@@ -88,7 +89,7 @@ const fromSavedRun = (value: unknown, name: string): Source => {
   return { scenario, seed, traceHash, trace: null, extras };
 };
 
-/** Null: it is no report. */
+/** Reads a run report as a source, or returns null if the value is not a report. */
 const fromReport = (value: unknown, name: string, readText: ReadText): Source | null => {
   if (typeof value !== 'object' || value === null || !('ledger' in value) || !('traceHash' in value)) return null;
   const { scenario, seed, traceHash, plan, timers, drawnByVersion } = value as { readonly [name: string]: unknown };
@@ -110,7 +111,7 @@ const fromReport = (value: unknown, name: string, readText: ReadText): Source | 
   return { scenario: found, seed, traceHash, trace: null };
 };
 
-/** Our scenario of that name with that plan; null when there is none. */
+/** Returns the named built-in scenario with the given plan, or null if there is no such scenario. */
 const planned = (
   {
     scenario,

@@ -3,7 +3,10 @@ import { STARTS, type Setup } from './setup.ts';
 
 export interface Challenge {
   readonly name: 'failover' | 'lose' | 'wipe' | 'stall' | 'fence' | 'survive';
-  /** `play`: the user's moves on this deployment are graded. `build`: the user's deployment is tried with fixed faults. */
+  /**
+   * The type of challenge: `play` grades the user's moves on this deployment, and `build` tests the user's deployment
+   * with fixed faults.
+   */
   readonly kind: 'play' | 'build';
   readonly setup: Setup;
 }

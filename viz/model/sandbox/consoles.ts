@@ -15,20 +15,23 @@ import type { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
 import { replyText } from '../replyText.ts';
 import type { Typed } from './script.ts';
 
-/** A command and what came of it. Times are simulated microseconds. */
+/** A console command and its result. Times are in simulated microseconds. */
 export interface Exchange extends Typed {
   readonly at: number;
-  /** When it was last written to a connection; null: that has not opened. */
+  /** When the command was last written to a connection, or null if the connection has not opened yet. */
   sentAt: number | null;
-  /** The nodes that MOVED replies sent it to. */
+  /** The nodes to which MOVED replies redirected the command. */
   readonly redirects: string[];
-  /** The slot that they named. */
+  /** The slot named in the MOVED replies. */
   slot?: string;
-  /** As redis-cli prints it. A subscription's messages are appended. */
+  /** The reply, as redis-cli prints it. A subscription's messages are appended. */
   reply: string;
-  /** `closed`: the connection failed or ended first, so the command may or may not have been executed. */
+  /**
+   * The command's state. `closed` means that the connection ended before the reply, so the command may or may not have
+   * run.
+   */
   state: 'waiting' | 'ok' | 'error' | 'closed';
-  /** Why it was closed; null if that was orderly. */
+  /** The error that closed the connection, or null for an orderly close. */
   problem: NetError | null;
   endedAt: number | null;
 }
@@ -70,7 +73,7 @@ export class Consoles {
     if (line.waiting.push(exchange) === 1) this.write(line);
   }
 
-  /** One command at a time: the next waits for its reply. */
+  /** Sends the first waiting command. Commands are not pipelined: each waits for the previous reply. */
   private write({ connection, waiting: [exchange] }: Line): void {
     if (connection === null || exchange === undefined) return;
     exchange.sentAt = this.run.world.applications.outside.find(({ name }) => name === exchange.client)?.nextMicros ?? 0;
@@ -93,7 +96,7 @@ export class Consoles {
             decoder.push(chunk);
             for (let reply = decoder.next(); reply !== undefined; reply = decoder.next()) this.replied(line, reply);
           } catch {
-            // SYNC and PSYNC are answered with a replication stream.
+            // Disconnect on data that cannot be decoded, such as the replication stream after SYNC or PSYNC.
             this.hangUp(client, node);
           }
         },

@@ -1,22 +1,27 @@
-/** Where the write of a console command is now, according to the write ledger. */
+/** Finds which nodes currently have the write of a console command, according to the write ledger. */
 import type { NodeView } from '../../../sim/verify/views/nodeView.ts';
 import type { Operation } from '../../../sim/client/history.ts';
 import type { World } from '../../../sim/run/world.ts';
 import type { Exchange } from './consoles.ts';
 
 export interface Copies {
-  /** The data nodes that have it in memory. */
+  /** The data nodes that have the write in memory. */
   readonly holders: readonly string[];
-  /** A second primary of its shard, or a new one, that does not have it. Either of two primaries may be the one that stays. */
+  /**
+   * A second or new primary of the same shard that lacks the write. Either of two primaries may be the one that
+   * remains.
+   */
   readonly rival: string | null;
-  /** Data nodes that are down or loading: their disks may have it. */
+  /** The data nodes that are down or loading, whose disks may have the write. */
   readonly unknown: readonly string[];
 }
 
-/** No node has it, and none can bring it back. */
+/** Returns whether no node has the write and none can restore it. */
 export const isLost = ({ holders, unknown }: Copies): boolean => holders.length + unknown.length === 0;
 
-/** The ledger's operation of each command that was a write. It begins microseconds after the command was sent. */
+/**
+ * Maps each write command to its operation in the ledger. An operation begins microseconds after its command is sent.
+ */
 export const operationsOf = ({ history }: World, exchanges: readonly Exchange[]): ReadonlyMap<Exchange, Operation> => {
   const sent = exchanges.toSorted((left, right) => (left.sentAt ?? 0) - (right.sentAt ?? 0));
   return new Map(
@@ -28,7 +33,7 @@ export const operationsOf = ({ history }: World, exchanges: readonly Exchange[])
   );
 };
 
-/** Null if no node has executed it. */
+/** Returns which nodes have a write, or null if no node has executed it. */
 export const copiesOf = (world: World, operation: Operation): Copies | null => {
   const { ledger, tree } = world.observers;
   const write = ledger.write(operation);

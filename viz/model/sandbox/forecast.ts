@@ -1,6 +1,6 @@
 /**
- * The explanation of a sandbox session. It is that of a finished run: a copy of the session is played on without further
- * moves, so it also tells exactly what will happen unless the user acts.
+ * Explains a sandbox session. A copy of the session is run ahead without further moves and explained as a finished run,
+ * so the result also predicts exactly what will happen unless the user acts.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { ExplanationStep } from '../../../sim/story/step.ts';
@@ -10,26 +10,28 @@ import { Sandbox } from './sandbox.ts';
 import { END_MICROS, type Script, START_MICROS } from './script.ts';
 
 export interface Told extends Sentence, Pick<ExplanationStep, 'weight'> {
-  /** It tells a move of the user. */
+  /** Whether the step describes a move made by the user. */
   readonly isInjected: boolean;
 }
 
 export interface Forecast {
-  /** In the order of time. */
+  /** The steps of the explanation, in time order. */
   readonly steps: readonly Told[];
-  /** It is right up to this simulated time, in microseconds. */
+  /** The simulated time up to which the forecast is valid, in microseconds. */
   readonly until: number;
 }
 
 const AHEAD_MICROS = 45_000_000;
-/** Lighter steps are listed, but never announced. */
+/** The minimum weight of a step that is announced in advance. Less important steps are only listed. */
 const ANNOUNCED_WEIGHT = 50;
-/** Of steps this close, the caption tells the most important. */
+/** Among steps within this time of each other, the caption shows the most important. */
 const TOGETHER_MICROS = 200_000;
-/** A step that is never announced does not replace a more important caption that is younger than this. */
+/** How long a more important caption is protected from being replaced by a minor, unannounced step. */
 const READING_MICROS = 2_000_000;
 
-/** These judge a whole run, whose end the user has yet to decide. */
+/**
+ * Returns whether a step judges the run as a whole. Such steps do not apply while the user can still change the ending.
+ */
 const isVerdict = (step: ExplanationStep): boolean =>
   isOneOf(step, ['begins', 'ends', 'doomed', 'outage', 'served', 'stuck', 'stranded', 'violated', 'unsynced', 'loop']);
 
@@ -37,7 +39,7 @@ export const forecast = (script: Script): Forecast => {
   const until = Math.min(END_MICROS, Math.max(script.now, script.moves.at(-1)?.at ?? 0) + AHEAD_MICROS);
   if (script.moves.length === 0) return { steps: [], until: END_MICROS };
   const all = new Sandbox({ ...script, now: until }).run.finish().explanation?.steps ?? [];
-  // The step that ends the partition says more than the move that asked for it.
+  // Drop a `heal` step that has a simultaneous `healed` step, which is more informative.
   const isRepeated = ({ code, atMs }: ExplanationStep): boolean =>
     code === 'heal' && all.some((other) => other.code === 'healed' && other.atMs === atMs);
   const steps = all
@@ -53,7 +55,7 @@ export const forecast = (script: Script): Forecast => {
   return { steps: steps.filter(({ at }) => at >= START_MICROS && at < until), until };
 };
 
-/** What has just happened. */
+/** Returns the step that the caption should show for what has just happened. */
 export const latestOf = (steps: readonly Told[], now: number): Told | undefined => {
   const past = steps.filter(({ at }) => at <= now);
   const replaces = (next: Told, shown: Told): boolean =>
@@ -63,6 +65,6 @@ export const latestOf = (steps: readonly Told[], now: number): Told | undefined 
   return past.reduce<Told | undefined>((shown, next) => (shown && !replaces(next, shown) ? shown : next), undefined);
 };
 
-/** What happens next unless the user acts. */
+/** Returns the next important step that will happen unless the user acts. */
 export const pendingOf = (steps: readonly Told[], now: number): Told | undefined =>
   steps.find(({ at, weight }) => at > now && weight >= ANNOUNCED_WEIGHT);

@@ -1,4 +1,4 @@
-/** What the page shows of an interactive run at one instant. */
+/** Builds the frames that the web UI displays for an interactive run, each for one instant. */
 import { findKind } from '../../../sim/fault/kinds.ts';
 import { type InteractiveRun, WARM_UP_MS } from '../../../sim/live/interactiveRun.ts';
 import type { LiveEvent } from '../../../sim/live/liveEvents.ts';
@@ -14,12 +14,12 @@ export interface Server {
   readonly kind: 'redis' | 'sentinel' | 'proxy';
   readonly state: 'running' | 'paused' | 'down' | 'off';
   readonly role: 'primary' | 'replica' | null;
-  /** The outside clients that no partition separates from it. */
+  /** The outside clients that are not partitioned from this server. */
   readonly reachedBy: readonly string[];
 }
 
 export interface Shown extends Exchange {
-  /** Null: it is not a write, or no node has executed it. */
+  /** The nodes that have the command's write, or null if it is not a write or no node has executed it. */
   readonly copies: Copies | null;
 }
 
@@ -32,10 +32,10 @@ export interface Scene {
 }
 
 export interface Frame {
-  /** Simulated microseconds. */
+  /** The time of the frame, in simulated microseconds. */
   readonly now: number;
   readonly traceHash: string;
-  /** Null: it is the same as in the last frame. */
+  /** The scene, or null if it is unchanged since the last frame. */
   readonly scene: Scene | null;
 }
 
@@ -70,7 +70,7 @@ export class Frames {
     const operations = exchanges === null ? null : operationsOf(world, exchanges);
     const active = world.plan.active();
     const strikes = world.plan.reports();
-    // The deployment's first syncs are of no interest.
+    // Skip the events of the warm-up, such as the deployment's initial syncs.
     const fromMs = Math.min(WARM_UP_MS, Math.floor(strikes[0]?.atMs ?? Infinity));
     return {
       board: liveBoard(run, recording, exchanges),

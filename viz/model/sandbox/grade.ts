@@ -40,12 +40,12 @@ export type ConditionName =
 export interface Condition {
   readonly name: ConditionName;
   readonly isMet: boolean;
-  /** The session that decided it, if that is not the user's own. */
+  /** The session that tested this condition, if it was not the user's own. */
   readonly trial?: Script;
 }
 
 const SECOND = 1_000_000;
-/** How long a deployment may take to accept writes again, and how long an outage must last. */
+/** The time within which a deployment must accept writes again. An outage must last this long to count. */
 const RECOVERY_SECONDS = 15;
 const FENCE_SECONDS = 5;
 const NETWORK: readonly string[] = ['partition', 'heal', 'repair', 'clog', 'jitter', 'lossy', 'bandwidth', 'reset'];
@@ -71,7 +71,10 @@ const canWrite = (sandbox: Sandbox, client: string): boolean =>
 const stepsOf = ({ moves }: Script): readonly (Step & { readonly at: number })[] =>
   moves.flatMap((move) => ('step' in move ? [{ ...move.step, at: move.at }] : []));
 
-/** Commands such as REPLICAOF, SHUTDOWN and DEBUG would be faults by other means. */
+/**
+ * Returns whether the user ran an administrative command, such as REPLICAOF, SHUTDOWN or DEBUG, which could substitute
+ * for a fault.
+ */
 const usesAdmin = (script: Script): boolean =>
   script.moves.some((move) => 'argv' in move && categoriesOf(move.argv).includes('control')) ||
   stepsOf(script).some((step) => ['command', 'promote', 'follow'].includes(step.do));
@@ -104,7 +107,7 @@ const wipe = (script: Script): readonly Condition[] => {
   const steps = stepsOf(script).filter((step) => step.do !== 'repair' || step.target !== undefined);
   const before = new Sandbox({ ...script, now: steps[0]?.at ?? script.now });
   const { world } = before.run;
-  // A key that has expired or was deleted is nothing to lose.
+  // Check that the node has keys, since an expired or deleted key cannot be lost.
   const hasKeys = (): boolean => {
     before.act({ client: CLI2, node: 'n1', argv: ['INFO', 'keyspace'] });
     pass(before, 0.1);
@@ -129,7 +132,7 @@ const wipe = (script: Script): readonly Condition[] => {
 const stall = (script: Script): readonly Condition[] => {
   const steps = stepsOf(script);
   const sandbox = new Sandbox({ ...script, now: Math.min(script.now, END_MICROS - 2 * RECOVERY_SECONDS * SECOND) });
-  // One move, so that later ones are not replayed.
+  // Make a harmless move, which discards any later moves.
   sandbox.act({ client: CLI1, node: 'n1', argv: [] });
   pass(sandbox, RECOVERY_SECONDS);
   const running = sandbox.frames.scene().servers.filter(({ state }) => state === 'running');
@@ -147,7 +150,7 @@ const stall = (script: Script): readonly Condition[] => {
   ];
 };
 
-/** Writes once, injects the steps, waits, and asks `isMet`, which may finish the run. */
+/** Tests a deployment: writes once, injects the steps, waits, and evaluates `isMet`, which may finish the run. */
 const trial = (
   name: ConditionName,
   setup: Setup,
@@ -163,7 +166,7 @@ const trial = (
   return { name, isMet: isMet(sandbox) && hasWritten, trial: sandbox.script };
 };
 
-/** Some primary acknowledges a write, and has the one from before the fault. */
+/** Returns whether some primary acknowledges a new write and still has the write from before the fault. */
 const survives = (sandbox: Sandbox): boolean => {
   if (!canWrite(sandbox, CLI2)) return false;
   const { exchanges } = sandbox.frames.scene();
@@ -204,7 +207,9 @@ const GRADERS: Readonly<Record<Challenge['name'], (script: Script) => readonly C
   survive,
 };
 
-/** The experiment of `--why`: the same run without its steps has neither a loss nor a failover. */
+/**
+ * Returns whether the faults caused the result, as `--why` tests it: without them, the run has no loss and no failover.
+ */
 const needsFaults = (script: Script): boolean => {
   const { run } = new Sandbox({ ...script, now: Math.min(END_MICROS, script.now + RECOVERY_SECONDS * SECOND) });
   const scenario = run.recording();
@@ -215,14 +220,16 @@ const needsFaults = (script: Script): boolean => {
 
 const SCRIPTS_AND_FLUSHES = /^(?:eval|fcall|flush)/i;
 
-/** What is solved stays so without these commands. */
+/** Returns whether the conditions that are met would still be met without the EVAL, FCALL and FLUSH commands. */
 const needsNoScript = (name: Challenge['name'], script: Script, conditions: readonly Condition[]): boolean => {
   const moves = script.moves.filter((move) => !('argv' in move && SCRIPTS_AND_FLUSHES.test(move.argv[0] ?? '')));
   if (moves.length === script.moves.length) return true;
   return GRADERS[name]({ ...script, moves }).every(({ isMet }, index) => isMet || conditions[index]?.isMet === false);
 };
 
-/** The challenge is solved if all conditions are met. Moves after the time that is shown do not count. */
+/**
+ * Returns a challenge's conditions; it is solved if all are met. Moves after the current playback time do not count.
+ */
 export const grade = ({ name, kind, setup }: Challenge, whole: Script): readonly Condition[] => {
   const script = { ...whole, moves: whole.moves.filter(({ at }) => at < whole.now) };
   if (kind === 'build') return script.setup.isCluster ? [{ name: 'noCluster', isMet: false }] : GRADERS[name](script);
@@ -233,7 +240,7 @@ export const grade = ({ name, kind, setup }: Challenge, whole: Script): readonly
     { name: 'byFaults', isMet: needsFaults(script) },
     { name: 'noScript', isMet: needsNoScript(name, script, conditions) },
   ];
-  // Nothing has a right cause before it has happened.
+  // Do not list a condition about causes as met until the goal has been reached.
   return [
     ...conditions,
     { name: 'noAdmin', isMet: !usesAdmin(script) },

@@ -1,4 +1,4 @@
-/** What the board draws of a run that is still going. */
+/** Builds the whiteboard's data for a run that is still in progress. */
 import type { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
 import type { World } from '../../../sim/run/world.ts';
 import { KIND } from '../../../sim/time/kinds.ts';
@@ -34,12 +34,12 @@ const DRAWN: ReadonlySet<string> = new Set([
   'note',
 ]);
 
-/** Whether the primary is down, and then the ID of a candidate. This recording decodes nothing else. */
+/** Matches a sentinel's vote reply: a down flag, then a candidate's ID. The live recording decodes no other message. */
 const VOTE_REPLY = /\*3\r\n:[01]\r\n\$40\r\n/;
 
 /**
- * Keeps only the records that the board draws: it is rebuilt several times a second, and nearly all records are timers
- * and pings. Rows are renumbered, so causes cannot be followed.
+ * A recording with only the records that the board draws, since the board is rebuilt several times a second and most
+ * records are timers and pings. Rows are renumbered, so causes cannot be traced.
  */
 export class BoardRecording extends Recording {
   /** States that have not ended are drawn until this time. */
@@ -72,10 +72,13 @@ export class BoardRecording extends Recording {
   }
 }
 
-/** How long a board stays right if nothing happens, in simulated microseconds. */
+/** How long a board stays valid if nothing happens, in simulated microseconds. */
 const AHEAD_MICROS = 1_000_000;
 
-/** `exchanges`: of the consoles; null if the clients are not consoles. */
+/**
+ * Builds the board of an interactive run. `exchanges` are the console commands, or null if the clients are not
+ * consoles.
+ */
 export const liveBoard = (
   { world, nowMicros }: InteractiveRun,
   recording: BoardRecording,
@@ -99,7 +102,7 @@ export const liveBoard = (
     names: [...names, ...lanes.map(({ name }) => [name, name] as const)],
     endAt,
     nodes: recording.nodes,
-    // A timeout is only known when it has expired.
+    // A live run shows no timers, because a timeout is known only once it has expired.
     timers: [],
     beliefs: [
       ...beliefsOf(played, 0),
@@ -134,7 +137,7 @@ const travelling = ({ kernel }: World): readonly Message[] =>
     ];
   });
 
-/** A console is drawn connected to the node of its last command. */
+/** Returns the node that a console is drawn connected to over time: the node of its latest command. */
 const usedBy = (believer: string, exchanges: readonly Exchange[], endAt: number): Belief => ({
   believer,
   spans: exchanges.map(({ node, redirects, at }, index) => ({

@@ -4,13 +4,16 @@ import { InteractiveRun } from '../../../sim/live/interactiveRun.ts';
 import { Frames } from './frame.ts';
 import { BoardRecording } from './liveBoard.ts';
 
-/** `behind`: more is waiting. `limit`: the recording has ended. `diverged`: the copy differs from the original. */
+/**
+ * The state of the mirrored run: `behind` if more data is waiting, `limit` if the recording has ended, `diverged` if it
+ * differs from the original.
+ */
 export type MirrorState = 'current' | 'behind' | 'limit' | 'diverged';
 
 export class Mirror {
   readonly run: InteractiveRun;
   readonly frames: Frames;
-  /** Which of the deployment's runs it copies. */
+  /** The number of the deployment's run that this mirror copies. */
   readonly number: number;
 
   constructor(number: number, { scenario, seed }: NonNullable<RecordingPart['start']>) {

@@ -2,7 +2,7 @@
  * A sandbox session: an interactive run that follows a script. Going back in time starts a new run; later moves stay in
  * the script and happen again, until a new move replaces them.
  *
- * Always holds: the run at a time depends only on the script, not on the way there.
+ * Invariant: the run's state at a given time depends only on the script, not on how the user navigated there.
  */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
@@ -21,13 +21,15 @@ import { type Deed, END_MICROS, MOVES_MAX, type Move, SEED, START_MICROS, type S
 import { CONSOLES } from './setup.ts';
 import { topologyFor } from './topology.ts';
 
-/** A move takes this long, so that its reply and its first effects show even while time is paused. */
+/** The simulated time that a move takes, so that its reply and first effects appear even while playback is paused. */
 const MOVE_MICROS = 5000;
 
 export type Hindrance = 'delay' | 'reset';
 
 const DELAY_MS = 5000;
-/** A link takes its delay when the sender begins the turn that writes the message. */
+/**
+ * How long before a message its delay must be injected, since a link's delay is fixed when the sender's turn begins.
+ */
 const BEFORE_SENDING_MICROS = 100;
 
 const limitReached = (): ScenarioError =>
@@ -37,7 +39,7 @@ interface Parts {
   readonly run: InteractiveRun;
   readonly consoles: Consoles;
   readonly frames: Frames;
-  /** The number of moves that have been made in it. */
+  /** The number of the script's moves that this run has executed. */
   made: number;
 }
 
@@ -59,7 +61,7 @@ export class Sandbox {
   private moves: readonly Move[];
   private parts: Parts;
 
-  /** Throws `ScenarioError` if a step is impossible. */
+  /** Replays a script up to its current time. Throws `ScenarioError` if a step is invalid. */
   constructor(script: Script) {
     const { moves, now } = script;
     this.opened = script;
@@ -97,7 +99,9 @@ export class Sandbox {
     this.run.advance(until);
   }
 
-  /** Makes a move now, in place of all later ones. Throws `ScenarioError`, and changes nothing, if it is invalid. */
+  /**
+   * Makes a move now and discards all later moves. Throws `ScenarioError`, and changes nothing, if the move is invalid.
+   */
   act(deed: Deed): void {
     const { made } = this.parts;
     const at = this.run.nowMicros;
@@ -123,7 +127,7 @@ export class Sandbox {
         ? { do: 'clog', with: { from, to, delayMs: DELAY_MS }, forMs: 1 }
         : { do: 'reset', with: { from, to } };
     let when = Math.floor(how === 'delay' ? sentAt - BEFORE_SENDING_MICROS : Math.min(now, (sentAt + at) / 2) - 1);
-    // A step takes a microsecond.
+    // Keep clear of the other moves, since a plan step takes a microsecond.
     for (const move of this.moves.toReversed()) if (Math.abs(move.at - when) < 2) when = move.at - 2;
     when = Math.max(when, START_MICROS + 2);
     if (this.moves.length >= MOVES_MAX) throw limitReached();

@@ -1,7 +1,7 @@
 /**
- * Everything that was done in a sandbox. It reproduces the session, and is what a share link holds.
+ * The script of a sandbox session: all of the user's moves. It reproduces the session and is stored in share links.
  *
- * Always holds: a script that `readScript` returns is bounded in time, in size and in its deployment.
+ * Invariant: a script that `readScript` returns is bounded in time, in size and in its deployment.
  */
 import { isBytes } from '../../../engine/core/bytes.ts';
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -12,7 +12,7 @@ import { text } from '../../../sim/schema/parameters.ts';
 import { readAs } from '../../../sim/schema/readField.ts';
 import { CONSOLES, type Count, PERSISTENCES, type Setup, boundsOf, serversOf } from './setup.ts';
 
-/** A command at a console. Without words, the console closes its connection to the node. */
+/** A command typed at a console. An empty `argv` closes the console's connection to the node. */
 export interface Typed {
   readonly client: string;
   readonly node: string;
@@ -21,21 +21,21 @@ export interface Typed {
 
 export type Deed = { readonly step: Step } | Typed;
 
-/** `at`: simulated microseconds. */
+/** A user action with its time `at`, in simulated microseconds. */
 export type Move = Deed & { readonly at: number };
 
 export interface Script {
   readonly setup: Setup;
-  /** In chronological order. */
+  /** The user's moves, in chronological order. */
   readonly moves: readonly Move[];
   /** The simulated time that is shown, in microseconds. */
   readonly now: number;
-  /** Absent in links that ran with aligned timers. */
+  /** The timer mode. It is absent in links that ran with aligned timers. */
   readonly timers?: 'spread';
 }
 
 export const SEED = 1;
-/** A session begins when the deployment has had time to form. */
+/** The simulated time at which a session starts, after the deployment has had time to form. */
 export const START_MICROS = 15_000_000;
 export const END_MICROS = 600_000_000;
 export const MOVES_MAX = 500;
@@ -65,7 +65,7 @@ const readSetup = (value: unknown): Setup => {
   return { ...setup, isCluster };
 };
 
-/** Throws `ScenarioError` unless a console of this setup could have sent it. */
+/** Validates a console command. Throws `ScenarioError` unless a console of this setup could have sent it. */
 export const checkTyped = ({ client, node, argv }: Typed, setup: Setup, place: string): void => {
   if (!CONSOLES.some((name) => name === client)) throw invalid(`${place}.client`);
   if (!serversOf(setup).includes(node)) throw invalid(`${place}.node`);
@@ -74,7 +74,10 @@ export const checkTyped = ({ client, node, argv }: Typed, setup: Setup, place: s
     throw new ScenarioError(said`${place}: exceeds ${COMMAND_LENGTH_MAX} characters`);
 };
 
-/** Steps are validated when they are injected. Throws `ScenarioError`. */
+/**
+ * Validates a script from a link, and throws `ScenarioError` if it is invalid. Plan steps are validated when they are
+ * injected.
+ */
 export const readScript = (value: unknown): Script => {
   const script = readAs<Script>(SCRIPT, value, 'link');
   const setup = readSetup(script.setup);
@@ -91,7 +94,10 @@ export const readScript = (value: unknown): Script => {
   return { ...script, setup, moves };
 };
 
-/** The same session on another deployment. Moves lose the servers that it lacks, or are dropped with them. */
+/**
+ * Adapts a session to another deployment. Missing servers are removed from partitions, and other moves that name them
+ * are dropped.
+ */
 export const onSetup = (script: Script, setup: Setup): Script => {
   const kept = serversOf(setup);
   const gone = new Set<unknown>(serversOf(script.setup).filter((name) => !kept.includes(name)));

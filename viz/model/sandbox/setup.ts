@@ -4,18 +4,18 @@ export const PERSISTENCES = ['none', 'everysec', 'always'] as const;
 
 export interface Setup {
   readonly isCluster: boolean;
-  /** Only a cluster has several. */
+  /** The number of primaries. Only a cluster has more than one. */
   readonly primaries: number;
-  /** Of each primary. */
+  /** The number of replicas per primary. */
   readonly replicas: number;
   readonly sentinels: number;
   readonly quorum: number;
-  /** `down-after-milliseconds`, or `cluster-node-timeout`. */
+  /** The failure detection timeout: `down-after-milliseconds`, or `cluster-node-timeout` in a cluster. */
   readonly timeoutMs: number;
-  /** `min-replicas-to-write` and `min-replicas-max-lag`. */
+  /** The value of `min-replicas-to-write`. `maxLagSeconds` is `min-replicas-max-lag`. */
   readonly minReplicas: number;
   readonly maxLagSeconds: number;
-  /** `appendfsync` of the AOF; `none`: there is no AOF. */
+  /** The `appendfsync` policy, or `none` to disable the AOF. */
   readonly persistence: (typeof PERSISTENCES)[number];
 }
 
@@ -35,7 +35,7 @@ const STANDALONE: Setup = {
 
 export type Start = 'standalone' | 'replication' | 'sentinel' | 'cluster';
 
-/** The deployments of `shapeTopology`. */
+/** The preset deployments, which match those of `shapeTopology`. */
 export const STARTS: Readonly<Record<Start, Setup>> = {
   standalone: STANDALONE,
   replication: { ...STANDALONE, replicas: 2 },
@@ -46,7 +46,10 @@ export const STARTS: Readonly<Record<Start, Setup>> = {
 export const startOf = ({ isCluster, sentinels, replicas }: Setup): Start =>
   isCluster ? 'cluster' : sentinels > 0 ? 'sentinel' : replicas > 0 ? 'replication' : 'standalone';
 
-/** Small enough for a phone's stage, and for a browser to simulate faster than real time. */
+/**
+ * Returns the allowed range of each setting. Deployments must fit a phone screen and simulate faster than real time in
+ * a browser.
+ */
 export const boundsOf = (isCluster: boolean): Readonly<Record<Count, readonly [min: number, max: number]>> => ({
   primaries: isCluster ? [3, 4] : [1, 1],
   replicas: isCluster ? [0, 2] : [0, 4],
