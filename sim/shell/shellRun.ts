@@ -1,12 +1,14 @@
 /**
- * Follows a container's command and its scripts to the server that they start, without executing anything: lists,
- * pipes, conditions, loops and redirections. `shellCommands.ts` has the single commands.
+ * Interprets a container's command and its scripts up to the server that they start, without executing any real
+ * program. This file handles lists, pipes, conditions, loops and redirections; `shellCommands.ts` handles simple
+ * commands.
  *
- * With surroundings, a script waits and asks as a real one does. Without them, what it waits for is assumed to come, and
- * what is known only at run time (its address, another server's reply) may be printed, but decides nothing.
+ * In a live run, which provides a clock and a network, a script waits and queries servers like a real script. Otherwise
+ * its waits are assumed to succeed, and run-time values (its address, a server's reply) may be printed but must not
+ * decide anything.
  *
- * Always holds: steps and texts are bounded. A construct that is not supported is reported as skipped. If the server's
- * command or configuration depends on an unknown text or status, that is a `ShellProblem`.
+ * Invariant: the number of steps and the size of texts are bounded. An unsupported construct is reported as skipped. If
+ * the server's command or configuration depends on an unknown text or status, a `ShellProblem` is thrown.
  * Source: POSIX shell command language; `dialects.ts` has what differs between shells.
  */
 import { said } from '../../engine/core/said.ts';
@@ -26,52 +28,54 @@ import type { Assignment, Command, Redirection, Script, Step, Word } from './she
 import type { Running } from './surroundings.ts';
 import { type ToolPlace, type ToolResult, failure } from './tool.ts';
 
-/** What became of it. */
+/** The result of interpreting a container's command. */
 export interface Followed {
-  /** The server's command; null: none is started. */
+  /** The server's command line, or null if no server is started. */
   readonly server: readonly string[] | null;
-  /** Whether the server is not the container's own process, or a child of its init. */
+  /**
+   * Whether the server runs under a wrapper process, rather than as the container's main process or its init's child.
+   */
   readonly isWrapped: boolean;
-  /** The exit status, if the script has ended by itself. */
+  /** The script's exit status, if it exited. */
   readonly status: number;
-  /** The line of its last command. */
+  /** The line number of the last command that ran. */
   readonly line: number;
   readonly skipped: readonly Skipped[];
   readonly failures: readonly Failure[];
-  /** For each line that it has written to a file, without the blanks around it: the line of the script. */
+  /** The script line that wrote each line of text to a file, keyed by the trimmed text. */
   readonly writtenAt: ReadonlyMap<string, number>;
-  /** The arguments of the redis-cli that creates a cluster; null: none does. */
+  /** The arguments of the script's `redis-cli --cluster create`, or null if it creates no cluster. */
   readonly order: readonly string[] | null;
   readonly files: ReadonlyMap<string, StartFile>;
-  /** Names stand in the result for addresses that it looked up. */
+  /** Whether the script looked up addresses. The result then has host names in place of those addresses. */
   readonly looksUp: boolean;
-  /** The variables that it has set; null: the value is known only at run time. Its own address is left out. */
+  /** The variables that the script set, except to its own address. A value is null if it is known only at run time. */
   readonly variables: ReadonlyMap<string, string | null>;
-  /** The texts of the scripts that it has run. */
+  /** The texts of all scripts that were run. */
   readonly scripts: readonly string[];
 }
 
 type Of<Kind extends Command['kind']> = Extract<Command, { kind: Kind }>;
 
 const ROUNDS_MAX = 1000;
-/** In a trial with surroundings, a loop beside the server is taken for endless after so many rounds. */
+/** In a live `Trial`, a loop that runs alongside the server counts as endless after this many iterations. */
 const TRIAL_ROUNDS = 100;
-/** Commands within commands, also through functions. A function may call itself to try again. */
+/** The maximum nesting depth of commands, including function calls. A function may call itself to retry. */
 const NESTING_MAX = 250;
 
 const INCLUDED = /(?<=^(?:include|aclfile) "?)[^\s"]+/gm;
 const ANNOUNCES = /^(?:--)?(?:\w+-)?announce-ip$/;
 
-/** In dash and ash, the variables before them last. */
+/** The special builtins. In dash and ash, variable assignments before them outlast the command. */
 const SPECIAL: readonly string[] = [':', '.', 'eval', 'set', 'shift', 'unset', 'trap'];
 
-/** The words without the options that announce one of these addresses. A server announces its own anyway. */
+/** Removes the `announce-ip` options whose value is the server's own address, which it would announce anyway. */
 export const withoutAnnounced = (words: readonly string[], isOwn: (text: string) => boolean): readonly string[] => {
   const isAt = (index: number): boolean => ANNOUNCES.test(words[index - 1] ?? '') && isOwn(words[index] ?? '');
   return words.filter((_word, index) => !isAt(index) && !isAt(index + 1));
 };
 
-/** The same for the lines of a file. */
+/** Removes the `announce-ip` lines of a configuration file whose value is the server's own address. */
 export const withoutAnnouncedLines = (text: string, isOwn: (text: string) => boolean): string =>
   text
     .split('\n')
@@ -88,10 +92,10 @@ export class ShellRun {
   private readonly words: ShellExpansion;
   private nesting = 0;
   private readonly streams: ShellStreams;
-  /** The status of the last `$(…)` in that command. */
+  /** The status of the last `$(…)` in the current command. */
   private substituted: Status = 0;
 
-  /** `files`: those of an earlier start. */
+  /** `files` are the files left by an earlier start. */
   constructor(container: Container, files: ReadonlyMap<string, StartFile> = new Map()) {
     this.container = container;
     this.commands = new ShellCommands(container, files, {
@@ -109,12 +113,12 @@ export class ShellRun {
     });
   }
 
-  /** The texts of the scripts that it has read so far. */
+  /** The texts of the scripts that have been read so far. */
   get scripts(): readonly string[] {
     return [...this.commands.scripts];
   }
 
-  /** `words`: the container's command. */
+  /** Interprets the container's command, up to the server that it starts. */
   *follow(words: readonly string[]): Running<Followed> {
     const { commands, place } = this;
     const { unknown } = place;
@@ -135,7 +139,7 @@ export class ShellRun {
         return [path, { ...file, text, ...(source === null ? {} : { unknown: source }) }];
       }),
     );
-    // The server's words, the files that they name, and the files that these include.
+    // Look for unknown text in the server's arguments, the files that they name, and the files included from there.
     const read = new Set(server);
     for (const text of read)
       for (const path of server?.includes(text) === true ? [text] : (text.match(INCLUDED) ?? []))
@@ -169,7 +173,7 @@ export class ShellRun {
     );
   }
 
-  /** A status on which the next command depends. Throws `UnknownStatus`. */
+  /** Resolves a status that decides the next command. Throws `UnknownStatus` if it is unknown and cannot be assumed. */
   private decided(status: Status): number {
     if (typeof status === 'number') return status;
     if (!status.isAssumed) throw status;
@@ -177,7 +181,7 @@ export class ShellRun {
     return 0;
   }
 
-  /** `isTested`: the status is a condition, so `set -e` does not apply. */
+  /** Runs a list of commands. `isTested` means that the status is a condition, so `set -e` does not apply. */
   private *script(script: Script, isTested: boolean): Running<Status> {
     const { values } = this.place;
     if (script.length === 0) values.status = 0;
@@ -200,7 +204,7 @@ export class ShellRun {
     return values.status;
   }
 
-  /** Whether it only succeeds and logs, like the end of `a || true`. */
+  /** Returns whether a step always succeeds and at most writes to the log, like the `true` in `a || true`. */
   private isIdle({ commands: [command, other], isNegated }: Step): boolean {
     if (command?.kind !== 'simple' || other !== undefined || isNegated) return false;
     const { words, redirections } = command;
@@ -212,7 +216,7 @@ export class ShellRun {
     );
   }
 
-  /** Each command of a pipe reads what the one before it prints. */
+  /** Runs a pipeline, one command at a time. Each command reads the previous command's output. */
   private *pipe({ commands }: Step, isTested: boolean): Running<Status> {
     const { files, values } = this.place;
     const [only] = commands;
@@ -273,7 +277,7 @@ export class ShellRun {
     const { options, dialect } = this.place.values;
     if (dialect.name !== 'dash' && !options.has('inherit_errexit')) options.delete('errexit');
     const [command] = script[0]?.commands ?? [];
-    // `$(< file)`.
+    // Bash's `$(< file)` is equivalent to `$(cat < file)`.
     if (dialect.isBash && command?.kind === 'simple' && command.words.length + command.assignments.length === 0)
       return yield* this.command({ ...command, words: [[{ kind: 'text', text: 'cat', isQuoted: true }]] }, false);
     return yield* this.script(script, false);
@@ -323,13 +327,13 @@ export class ShellRun {
     return this.place.values.dialect.isBash && isSign(words[0], '[[');
   }
 
-  /** Null: it fails. */
+  /** Opens the stream of a redirection. Returns null if that fails. */
   private *opened({ operator, target }: Redirection): Running<Stream | null> {
     const [first] = target;
     if (operator === '<(' && first?.kind === 'command') return reading(yield* this.outputOf(first.script));
     if (operator === '<<') return reading(yield* this.words.textOf(target));
     const { values, work } = this.place;
-    // Bash expands the target like an argument, and wants one result.
+    // Bash expands a redirection's target like an argument, and requires exactly one result.
     const [text = '', other] = values.dialect.isBash
       ? yield* this.words.fieldsOf([target])
       : [yield* this.words.textOf(target)];
@@ -414,7 +418,7 @@ export class ShellRun {
     }
   }
 
-  /** The status of a loop's body; null: it has left the loop. */
+  /** Runs one iteration of a loop's body. Returns its status, or null after `break`. */
   private *round(body: Script, isTested: boolean): Running<Status | null> {
     const { values } = this.place;
     values.loops++;
@@ -431,8 +435,8 @@ export class ShellRun {
   }
 
   /**
-   * With surroundings, `ShellWork` and `Waits` bound a loop. Without them, one that is stuck is assumed to end if others
-   * can change what it tests.
+   * Runs a `while` or `until` loop. In a live run, `ShellWork` and `Waits` bound it. Otherwise, a loop that makes no
+   * progress is assumed to end if other processes can change its condition.
    */
   private *loop(command: Of<'while'>, isTested: boolean): Running<Status> {
     const { values, files, unknown, isLive, work } = this.place;
@@ -448,7 +452,7 @@ export class ShellRun {
       if (ended === null) return 0;
       status = ended;
       const isTried = trial !== undefined && this.commands.server !== null;
-      // The next round may start the server again.
+      // The loop's next iteration may restart the server.
       if (isTried && server === null) continue;
       if (isLive ? !isTried || rounds < TRIAL_ROUNDS : changes() !== before && rounds < ROUNDS_MAX) continue;
       if (!isLive && unknown.assumptions !== assumptions) return 0;
@@ -480,7 +484,7 @@ export class ShellRun {
     for (const assignment of assignments) yield* this.words.assign(assignment);
     if (name === undefined) return this.substituted;
     if (SPECIAL.includes(name) && !values.dialect.isBash) return yield* this.commands.call(fields, isTested);
-    // Variables before a command are that command's alone.
+    // Assignments before a command apply only to that command.
     values.changes = changes;
     for (const [one] of before) values.change(one, { isExported: true });
     try {
@@ -490,7 +494,7 @@ export class ShellRun {
     }
   }
 
-  /** `export`, `local` and their likes. Their values are expanded before any variable changes. */
+  /** Runs a declaration such as `export` or `local`. All values are expanded before any variable changes. */
   private *declared(assignments: readonly Assignment[], fields: readonly string[]): Running<Status> {
     const { values, work } = this.place;
     if (values.dialect.isBash && fields[0] === 'export' && fields[1] === '-f') {
@@ -518,7 +522,7 @@ export class ShellRun {
   }
 }
 
-/** The status of commands, or how they were left. */
+/** Runs commands and returns their status, or the `Leaving` error that ended them early. */
 function* untilLeft(running: Running<Status>): Running<Status | Leaving> {
   try {
     return yield* running;
@@ -528,7 +532,9 @@ function* untilLeft(running: Running<Status>): Running<Status | Leaving> {
   }
 }
 
-/** Whether `set -e` applies to its status. That of a compound command comes from a command to which it has not applied. */
+/**
+ * Returns whether `set -e` applies to a step's status. A compound command's failure comes from an exempt inner command.
+ */
 const endsShell = ({ commands: [first, second] }: Step): boolean =>
   second !== undefined ||
   first?.kind === 'simple' ||

@@ -1,19 +1,19 @@
 /**
  * The file descriptors of a shell, and the redirections that change them.
  *
- * Always holds: a file is truncated when it is opened, and has each text as soon as it is written.
+ * Invariant: a file is truncated when it is opened, and writes to it are not buffered.
  * Source: POSIX shell command language, "Redirection".
  */
 import { type ToolPlace, textAt } from './tool.ts';
 
 export interface Stream {
-  /** What has not been read yet. */
+  /** The input that has not been read yet. */
   text: string;
-  /** Null: what is written only goes to the log, or nowhere. */
+  /** Writes to the stream. Null if output only goes to the log or is discarded. */
   readonly write: ((text: string) => void) | null;
-  /** The file that it reads or writes. */
+  /** The path of the file that the stream reads or writes. */
   readonly path?: string;
-  /** Called when the command that has opened it ends. */
+  /** Called when the command that opened the stream ends. */
   readonly close?: () => void;
 }
 
@@ -57,7 +57,7 @@ export class ShellStreams {
     if (text !== '') this.open.get(descriptor)?.write?.(text);
   }
 
-  /** What is written to it can be read from it. */
+  /** Creates a pipe: a stream from which everything written to it can be read. */
   pipe(): Stream {
     const { work } = this.place;
     const stream: Stream = {
@@ -71,7 +71,7 @@ export class ShellStreams {
     return stream;
   }
 
-  /** The stream for `<`, `>`, `>>`, `<&` or `>&`; null: it cannot be opened. */
+  /** Opens the stream for `<`, `>`, `>>`, `<&` or `>&`. Returns null if it cannot be opened. */
   opened(operator: string, target: string): Stream | null {
     const { files, unknown, skip } = this.place;
     const unsupported = (): Stream => reading(skip(`${operator} ${target}`));
@@ -85,10 +85,10 @@ export class ShellStreams {
       return text === null ? null : { ...reading(text), path: files.absolute(target) };
     }
     if (/^\/(?:dev|proc|sys)\//.test(target)) return reading('');
-    // The image's Dockerfile may have made the directory.
+    // Do not fail on a missing directory, since the image's Dockerfile may have created it.
     if (files.lacksDirectory(target)) unsupported();
     const path = files.absolute(target);
-    // Each descriptor would write at its own position.
+    // Opening a file twice is not modelled: each descriptor would write at its own offset.
     if (this.truncated.has(path)) unsupported();
     return this.file(path, operator === '>>');
   }

@@ -1,8 +1,8 @@
 /**
- * Reads shell scripts into a tree: lists, pipes, conditions, loops, functions, here-documents and expansions.
+ * Parses shell scripts into a tree: lists, pipes, conditions, loops, functions, here-documents and expansions.
  *
- * Always holds: what it returns is bounded by the script's length; a construct that it does not know, or that the
- * script's shell does not have, is a `ShellProblem`.
+ * Invariant: the tree's size is bounded by the script's length. A construct that the parser does not know, or that the
+ * script's shell lacks, throws `ShellProblem`.
  * Source: POSIX shell command language; of Bash, what start scripts of containers use (`[[`, `((`, `function`, `<<<`, arrays).
  */
 
@@ -13,7 +13,7 @@ import { shellEscaped } from './shellText.ts';
 import type { Assignment, Command, Part, Redirection, Script, Step, Word } from './shellTree.ts';
 import { isSign } from './shellWords.ts';
 
-/** Why a script cannot be followed. `line` counts within the script, from 1. */
+/** An error that prevents a script from being interpreted. `line` counts within the script, from 1. */
 export class ShellProblem extends Error {
   readonly said: Sentence;
   readonly line: number;
@@ -27,16 +27,16 @@ export class ShellProblem extends Error {
   }
 }
 
-/** The problem of an extension that the script's shell does not have. */
+/** Creates the error for a Bash extension that the script's shell lacks. */
 export const notInDialect = (construct: string, { name }: Dialect, line: number): ShellProblem =>
   new ShellProblem(said`'${construct}' needs Bash, but the script runs in ${name}`, line);
 
-/** Characters of a script, and how deeply constructs may stand in each other. */
+/** The maximum length of a script in characters, and the maximum nesting depth of its constructs. */
 const LENGTH_MAX = 100_000;
 const DEPTH_MAX = 40;
 
 const CLOSING: ReadonlySet<string> = new Set(['then', 'elif', 'else', 'fi', 'do', 'done', 'esac', '}']);
-/** Their arguments are assignments. */
+/** The builtins whose arguments are parsed as assignments. */
 export const DECLARING: readonly string[] = ['export', 'local', 'readonly', 'declare', 'typeset'];
 const NAME = /[A-Za-z_]\w*/y;
 const BLANK = /(?:[ \t]|\\\n)+/y;
@@ -92,7 +92,7 @@ class ShellReader {
     return this.problem(said`unexpected '${found}': a command cannot start here`, 'token');
   }
 
-  /** Counted on from the last place that was asked for. */
+  /** The current line number, counted incrementally from the last queried offset. */
   private get line(): number {
     if (this.at < this.counted.at) this.counted = { at: 0, line: this.firstLine };
     let { at, line } = this.counted;
@@ -110,7 +110,7 @@ class ShellReader {
     if (!this.dialect[kind]) throw notInDialect(construct, this.dialect, this.line);
   }
 
-  /** In dash, `a &> f` is a job in the background, followed by a redirection. */
+  /** Whether a redirection starts here. In dash, `a &> f` is a background job followed by a redirection. */
   private get isAtRedirection(): boolean {
     return this.peek(REDIRECTION) !== null && (this.dialect.isExtended || this.text[this.at] !== '&');
   }
@@ -136,7 +136,7 @@ class ShellReader {
     this.at = end < 0 ? this.text.length : end;
   }
 
-  /** A line end, behind which the texts of here-documents stand. */
+  /** Consumes a newline, and the bodies of any here-documents that follow it. */
   private newline(): void {
     this.at++;
     for (const { end, isLiteral, isIndented, redirection } of this.awaited) {
@@ -158,12 +158,12 @@ class ShellReader {
     this.awaited = [];
   }
 
-  /** The text of a here-document: like one in double quotes, without their end. */
+  /** Parses the body of a here-document, like text in double quotes but without a closing quote. */
   private document(text: string, line: number = this.line): Word {
     return this.inner(() => new ShellReader(text, this.dialect, line, this.depth).quoted(null));
   }
 
-  /** Reads what stands in another construct. */
+  /** Parses a nested construct with `read`, enforcing the depth limit. */
   private inner<T>(read: () => T): T {
     if (++this.depth > DEPTH_MAX) throw this.problem(said`constructs are nested more than ${DEPTH_MAX} deep`);
     const found = read();
@@ -175,7 +175,7 @@ class ShellReader {
     return this.inner(() => this.steps());
   }
 
-  /** Commands up to a word or sign that only closes something. */
+  /** Parses commands up to a closing keyword or operator, such as `fi` or `)`. */
   private steps(): Script {
     const steps: Step[] = [];
     let operator: Step['operator'] = ';';
@@ -205,7 +205,7 @@ class ShellReader {
     return steps;
   }
 
-  /** Blanks, comments and line ends. */
+  /** Skips blanks, comments and newlines. */
   private separators(): void {
     for (this.blanks(); this.text[this.at] === '\n'; this.blanks()) this.newline();
   }
@@ -215,7 +215,7 @@ class ShellReader {
     return word !== null && CLOSING.has(word);
   }
 
-  /** Takes a word of the language where it stands. */
+  /** Consumes a keyword and the blanks after it, if it comes next. Returns whether it did. */
   private takes(pattern: RegExp): boolean {
     const found = this.take(pattern) !== null;
     if (found) this.blanks();
@@ -325,7 +325,7 @@ class ShellReader {
     return body;
   }
 
-  /** Whether the two parentheses are closed together. Otherwise they begin subshells. */
+  /** Whether the `((` here is closed by `))`, and so is arithmetic. Otherwise it opens two subshells. */
   private get isAtCalculation(): boolean {
     let [at, open] = [this.at + 2, 1];
     for (; open > 0 && at < this.text.length; at++)
@@ -337,7 +337,7 @@ class ShellReader {
     return this.document(this.parenthesised());
   }
 
-  /** The text in `(( … ))`. */
+  /** Consumes `(( … ))`, and returns the text inside. */
   private parenthesised(): string {
     const begin = this.at;
     let open = 0;
@@ -382,7 +382,7 @@ class ShellReader {
     const words: Word[] = [];
     const redirections: Redirection[] = [];
     let wordsStart = this.at;
-    // In `[[ … ]]` signs of the language are words.
+    // Inside `[[ … ]]`, shell operators are parsed as words.
     const isTest = this.dialect.isExtended && this.peek(/\[\[(?=\s)/y) !== null;
     for (this.blanks(); this.at < this.text.length; this.blanks()) {
       if (words.length === 0) wordsStart = this.at;
@@ -402,7 +402,7 @@ class ShellReader {
     return { kind: 'simple', line, assignments, words, wordsStart, redirections };
   }
 
-  /** A sign or a regular expression in `[[ … ]]`; null: an ordinary word follows. */
+  /** Parses an operator or a regular expression in `[[ … ]]`. Returns null if an ordinary word follows. */
   private testWord(before: Word | undefined): Word | null {
     if (this.dialect.isBash) this.separators();
     if (this.dialect.isBash && isSign(before, '=~')) {
@@ -428,7 +428,7 @@ class ShellReader {
     return { ...target, isList: true, words };
   }
 
-  /** A word that must be there. */
+  /** Parses a word, and throws if there is none. */
   private nextWord(): Word {
     const { at } = this;
     const word = this.readWord();
@@ -464,7 +464,7 @@ class ShellReader {
     return redirection;
   }
 
-  /** One word. */
+  /** Parses one word, up to the first unquoted character for which `isEnd` is true. */
   private readWord(isEnd: (character: string) => boolean = (character) => /[ \t\n;&|<>()]/.test(character)): Word {
     const parts: Part[] = [];
     let text = '';
@@ -504,7 +504,7 @@ class ShellReader {
     return parts;
   }
 
-  /** What stands in double quotes, whose end is taken too; null: up to the end of the text. */
+  /** Parses double-quoted text up to and including `end`, or to the end of the input if `end` is null. */
   private quoted(end: '"' | '}' | null): Word {
     const parts: Part[] = [];
     let text = '';
@@ -536,7 +536,7 @@ class ShellReader {
     }
   }
 
-  /** Behind a `$` or a backquote. */
+  /** Parses an expansion that starts with `$` or a backquote. */
   private expansion(isQuoted: boolean): Part {
     if (this.text[this.at] === '`') {
       const [, inside] = this.take(/`((?:\\[^]|[^`\\])*)`/y) ?? [];
@@ -573,13 +573,13 @@ class ShellReader {
     return this.parameter(isQuoted);
   }
 
-  /** Behind `${`. */
+  /** Parses the rest of a parameter expansion after `${`. */
   private parameter(isQuoted: boolean): Part {
     const [prefix = ''] = this.take(/[#!](?=[\w@*])/y) ?? [];
     const [, name, subscript] = this.take(/([A-Za-z_]\w*|[@*#?$!]|\d+)(?:\[([^\]]+)\])?/y) ?? [];
     if (name === undefined) throw this.problem(said`'\${' without a name`);
     const [operator = ''] = this.take(EXPANSION) ?? [];
-    // A default in double quotes is read as they are. A pattern has its own quotes.
+    // Inside double quotes, a default value is parsed as quoted text, but a pattern has its own quoting.
     const isInQuotes = isQuoted && /[-=?+]/.test(operator);
     const word =
       operator === '' ? [] : this.inner(() => (isInQuotes ? this.quoted('}') : this.readWord((sign) => sign === '}')));

@@ -1,5 +1,5 @@
 /**
- * Conditions: `test`, `[ … ]` and `[[ … ]]`.
+ * Evaluates shell conditions: `test`, `[ … ]` and `[[ … ]]`.
  *
  * Source: POSIX, "test"; Bash, "Conditional Constructs".
  */
@@ -12,7 +12,7 @@ import type { Word } from './shellTree.ts';
 import type { Running } from './surroundings.ts';
 import { DONE, FAILED, type ToolPlace, type ToolResult, failure } from './tool.ts';
 
-/** Whether a comparison holds, by the sign of the difference. */
+/** For each numeric comparison operator, the signs of the operands' difference for which it is true. */
 const NUMBERS: ReadonlyMap<string, readonly number[]> = new Map([
   ['-eq', [0]],
   ['-ne', [-1, 1]],
@@ -28,14 +28,14 @@ const BINARY = /^(?:==?|!=|=~|[<>]|-(?:eq|ne|[lg][te]|[no]t|ef))$/;
 const PROGRAM = /\/s?bin\//;
 
 class Unsupported extends Error {}
-/** The shell rejects the condition, as it does when an unquoted variable is empty or has several words. */
+/** Thrown for a condition that the shell rejects, as when an unquoted variable is empty or has several words. */
 class Malformed extends Error {}
 
 type Condition = () => Running<boolean>;
 
 /** The words of a condition. Those of Bash's `[[` are expanded only when they are needed. */
 interface Operands {
-  /** Null: the word cannot be an operator. */
+  /** The text of each word for matching operators, or null for a word that cannot be an operator. */
   readonly signs: readonly (string | null)[];
   readonly form: '[' | '[[' | 'ash';
   text(index: number, use: 'text' | 'pattern' | 'expression' | 'number'): Running<string>;
@@ -51,7 +51,7 @@ class ConditionReader {
     this.place = place;
   }
 
-  /** Null: it is not understood. Throws `UnknownStatus`. */
+  /** Evaluates the condition. Returns null if it is unsupported, and throws `UnknownStatus` for unknown values. */
   *result(): Running<ToolResult | null> {
     const { signs, form } = this.operands;
     try {
@@ -61,7 +61,7 @@ class ConditionReader {
       if (this.at < signs.length) throw new Malformed();
       return (yield* condition()) ? DONE : FAILED;
     } catch (error) {
-      // Shells differ in what they make of operators in the place of operands.
+      // Shells differ in how they treat an operator where an operand is expected.
       const isClear = form === '[' && !signs.some((sign) => /^(?:-[ao]|[()!])$/.test(sign ?? ''));
       if (error instanceof Malformed) return isClear ? failure(2) : null;
       if (error instanceof Unsupported) return null;
@@ -80,7 +80,7 @@ class ConditionReader {
     const right = this.joined(isEither);
     return function* () {
       const first = yield* left();
-      // `test` rejects a bad operand on either side.
+      // `test` does not short-circuit, so it rejects a bad operand on either side.
       return first === isEither && !isPlain
         ? first
         : (yield* right()) === isEither || first === isEither
@@ -159,7 +159,7 @@ class ConditionReader {
   }
 }
 
-/** `test`, `[`, and the `[[` of ash, whose words are expanded like those of any command. Throws `UnknownStatus`. */
+/** Evaluates `test`, `[` or ash's `[[`, whose arguments are already expanded. May throw `UnknownStatus`. */
 export function* tested([name, ...args]: readonly string[], place: ToolPlace): Running<ToolResult | null> {
   const signs = name === 'test' ? args : args.slice(0, -1);
   if (name !== 'test' && args.at(-1) !== (name === '[' ? ']' : ']]')) return failure(2);
@@ -170,7 +170,7 @@ export function* tested([name, ...args]: readonly string[], place: ToolPlace): R
   return yield* new ConditionReader({ signs, form: name === '[[' ? 'ash' : '[', text }, place).result();
 }
 
-/** The `[[` of Bash: words are not split, and what is quoted is no pattern. Throws `UnknownStatus`. */
+/** Evaluates Bash's `[[`, in which words are not split and quoted text is literal. May throw `UnknownStatus`. */
 export function* testedWords(
   all: readonly Word[],
   expansion: ShellExpansion,

@@ -1,7 +1,10 @@
-/** Texts of scripts. What nobody knows before a container runs, such as its address, has a mark in its place. */
+/**
+ * Text helpers for the shell interpreter. A value that is unknown until the container runs, such as its address, is
+ * represented by a marker character.
+ */
 import type { Dialect } from './dialects.ts';
 
-/** As `$(…)` takes an output. A regular expression would look at the same line ends again and again. */
+/** Removes trailing newlines, as `$(…)` does. A regular expression would rescan the same newlines repeatedly. */
 export const withoutLineEnds = (text: string): string => {
   let end = text.length;
   while (text[end - 1] === '\n') end--;
@@ -14,15 +17,15 @@ export const textOf = (lines: readonly string[]): string => lines.map((line) => 
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', a: '\x07', b: '\b', f: '\f', v: '\v' };
 
-/** The text with the characters that its backslashes stand for, as `sed`, `awk` and `tr` read them. */
+/** Decodes backslash escapes as `sed`, `awk` and `tr` do. */
 export const escaped = (text: string): string =>
   text.replace(/\\([ntrafv\\"]|[01][0-7]{2})/g, (_whole, sign: string) =>
     sign.length > 1 ? String.fromCharCode(Number.parseInt(sign, 8)) : (ESCAPES[sign] ?? sign),
   );
 
 /**
- * The same as a shell reads them: in an argument of `echo` or `%b`, in the format of `printf`, or in `$'…'`. Null: one
- * of them is not supported.
+ * Decodes backslash escapes as a shell does in an argument of `echo` or `%b`, in a `printf` format, or in `$'…'`.
+ * Returns null if an escape is not supported.
  */
 export const shellEscaped = (
   text: string,
@@ -44,20 +47,22 @@ export const shellEscaped = (
   return isSupported ? result : null;
 };
 
-/** Programs count bytes or characters, depending on their locale. */
+/**
+ * Returns whether a text is pure ASCII. For other text, programs count bytes or characters, depending on their locale.
+ */
 export const isAscii = (text: string): boolean => !/[^\0-\x7f]/.test(text);
 
-/** A mark is one private character, so that no operation on a text can split it. */
+/** Matches the markers of unknown text. Each is one private-use character, so that no string operation can split it. */
 const MARKS = /[\uE000-\uF8FF]/g;
 const FIRST_MARK = 0xe000;
 const SOURCES_MAX = 6400;
 const OWN_ADDRESS = 'hostname -i';
-/** The source of a mark that an earlier script has left in a file. */
+/** The command reported as the source of an unknown-text marker that an earlier script left in a file. */
 const IN_FILE = 'cat';
 
-/** A status that depends on something unknown, whose source is the message. It is thrown where it would decide anything. */
+/** An exit status that depends on an unknown value, whose source is the message. Thrown if it would decide a branch. */
 export class UnknownStatus extends Error {
-  /** It counts as success instead, and is reported as an omission. */
+  /** Whether the status is assumed to be success and reported as not modelled, instead of being thrown. */
   readonly isAssumed: boolean;
 
   constructor(source: string, isAssumed: boolean = false) {
@@ -69,19 +74,19 @@ export class UnknownStatus extends Error {
 export type Status = number | UnknownStatus;
 
 export class UnknownTexts {
-  /** Counts the results that others may change, such as a reply or a file's existence. A loop may wait for these. */
+  /** Counts the uses of external state, such as a reply or a file's existence, for which a loop may be waiting. */
   assumptions = 0;
   private readonly sources: string[] = [];
   private readonly words: Set<string> = new Set();
 
-  /** Any text, possibly empty. `source`: the command that would print it. */
+  /** Returns a marker for arbitrary unknown text, possibly empty. `source` is the command that would print it. */
   mark(source: string): string {
     if (!this.sources.includes(source) && this.sources.length < SOURCES_MAX) this.sources.push(source);
     const index = this.sources.indexOf(source);
     return String.fromCharCode(FIRST_MARK + (index < 0 ? SOURCES_MAX - 1 : index));
   }
 
-  /** A text that is assumed to be one word, such as an address, a process id or a reply. */
+  /** Returns a marker for unknown text that is assumed to be one word, such as an address, a process ID or a reply. */
   markWord(source: string): string {
     this.words.add(source);
     return this.mark(source);
@@ -95,12 +100,12 @@ export class UnknownTexts {
     return this.words.has(source);
   }
 
-  /** The command whose output is part of the text; null: everything in it is known. */
+  /** Returns the command whose unknown output is part of the text, or null if the whole text is known. */
   sourceIn(text: string): string | null {
     return this.sourcesIn(text).find((source) => source !== OWN_ADDRESS) ?? this.sourcesIn(text)[0] ?? null;
   }
 
-  /** The same for outputs of which not even the number of words is known. */
+  /** Like `sourceIn`, but ignores unknown output that is assumed to be a single word. */
   doubtIn(text: string): string | null {
     return this.sourcesIn(text).find((source) => !this.isWord(source)) ?? null;
   }
@@ -109,14 +114,14 @@ export class UnknownTexts {
     return this.sourceIn(text) === OWN_ADDRESS;
   }
 
-  /** The same text. Throws `UnknownStatus` if a part of it is unknown. */
+  /** Returns the text unchanged, or throws `UnknownStatus` if any part of it is unknown. */
   known(text: string): string {
     const source = this.sourceIn(text);
     if (source !== null) throw new UnknownStatus(source);
     return text;
   }
 
-  /** For messages. */
+  /** Replaces the markers of unknown text with `…`, for messages. */
   spelled(text: string): string {
     return text.replace(MARKS, '…');
   }

@@ -1,8 +1,8 @@
 /**
- * Programs that start scripts call to make texts, as far as they are used there. They only see the
- * container's files as the script left them; nothing is executed.
+ * Models the text-processing programs that start scripts call, to the extent that scripts use them. They see only the
+ * container's modelled files, and no real program is executed.
  *
- * Always holds: a program with an option that is not modelled is not understood.
+ * Invariant: a call with an option that is not modelled is reported as unsupported.
  * Source: POSIX, "Utilities"; GNU coreutils and grep for their usual options.
  */
 import { toHex, utf8 } from '../../engine/core/bytes.ts';
@@ -18,11 +18,11 @@ import { type Expression, expressionOf } from './shellExpressions.ts';
 import { escaped, isAscii, linesOf, textOf } from './shellText.ts';
 import { DONE, FAILED, Options, type Tool, type ToolPlace, type ToolResult, printed, withText } from './tool.ts';
 
-/** They change nothing that a server reads. What they print only goes to the log. */
+/** The programs that change nothing that a server reads, and whose output only goes to the log. */
 export const WITHOUT_EFFECT: readonly string[] =
   'true : sync apk apt apt-get yum locale-gen wait clear logger usermod adduser addgroup stty tput'.split(' ');
 
-/** They change nothing either, but their output and status depend on things that are not modelled. */
+/** The programs that change nothing, but whose output and status depend on state that is not modelled. */
 export const QUERIES: readonly string[] =
   'ulimit umask sysctl ls ps df free find du mount type hash command which env printenv id uname date nproc stat'.split(
     ' ',
@@ -32,7 +32,7 @@ const SEQUENCE_MAX = 1000;
 
 type Filter = (text: string, options: Options, place: ToolPlace) => string | null;
 
-/** A program that changes the text of its files or its input. An unknown text stays unknown. */
+/** Creates a tool that transforms the text of a file or of its input. Unknown text stays unknown. */
 const filter =
   (letters: string, change: Filter, long?: Readonly<Record<string, string>>): Tool =>
   (args, input, place) => {
@@ -93,7 +93,7 @@ const SETS: ReadonlyMap<string, string> = new Map([
   ['space', '\t\n\v\f\r '],
 ]);
 
-/** `a-z` as all of its characters. */
+/** Expands the ranges and classes in a `tr` set, such as `a-z`, to all their characters. */
 const charactersOf = (text: string): string =>
   escaped(text)
     .replace(/\[:(\w+):\]/g, (whole, name: string) => SETS.get(name) ?? whole)
@@ -104,7 +104,7 @@ const charactersOf = (text: string): string =>
       );
     });
 
-/** The first or the last lines, or characters. */
+/** Creates `head` if `isFirst` is set, and otherwise `tail`. */
 const some = (isFirst: boolean): Tool => {
   const chosen = filter(
     'n:c:q',
@@ -136,7 +136,7 @@ const GREP_LONG = {
   'invert-match': 'v',
 };
 
-/** Null: it is not understood. */
+/** Compiles a `grep` pattern according to the options. Returns null if it is not supported. */
 const grepExpression = (
   pattern: string,
   options: Options,
@@ -248,7 +248,9 @@ const joinWords: Tool = (args, input, { isBusyBox }) => {
   return printed(`${words.map((word) => word.replace(quoted, '$1$2$3')).join(' ')}\n`);
 };
 
-/** `$NAME` and `${NAME}` in a text; only the named ones, if any are named. */
+/**
+ * Models `envsubst`, which replaces `$NAME` and `${NAME}` in its input. An argument limits it to the named variables.
+ */
 const substitute: Tool = ([named, other], input, { values, work }) => {
   if (other !== undefined || named?.startsWith('-') === true) return null;
   const variable = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g;
@@ -286,7 +288,7 @@ const calculate: Tool = (args, _input, { work, unknown }) => {
   return value === null ? null : printed(`${value}\n`, Number(value === 0n));
 };
 
-/** A program that takes a path apart. */
+/** Creates a tool that extracts part of a path, such as `basename`. */
 const ofPath =
   (change: (path: string, other: string) => string): Tool =>
   ([path, other = '', ...rest], _input, { unknown }) =>
@@ -309,10 +311,10 @@ const nameOf: Tool = (args, _input, { ownName, fullName, address, unknown }) => 
 const digest = (hash: typeof sha1): Tool =>
   filter('', (text, { operands: [name = '-'] }) => `${toHex(hash(utf8(text)))}  ${name}\n`);
 
-/** Without a new value, it prints the current one. */
+/** Models `ulimit` and `umask` when they set a value. Printing the current value is not supported. */
 const setLimit: Tool = (args) => (args.at(-1)?.startsWith('-') === false ? DONE : null);
 
-/** By their names. */
+/** The modelled programs, by name. */
 export const TOOLS: ReadonlyMap<string, Tool> = new Map(
   Object.entries({
     ...Object.fromEntries(WITHOUT_EFFECT.map((name): readonly [string, Tool] => [name, () => DONE])),

@@ -1,9 +1,9 @@
 /** The syntax tree of a shell script, as `shellSyntax.ts` reads it. */
 
-/** A piece of a word. What is quoted is never split. */
+/** A part of a shell word. Quoted parts are never split into fields. */
 export type Part =
   | { readonly kind: 'text'; readonly text: string; readonly isQuoted: boolean }
-  /** `${name[index]}` with an operator such as `:-` and the word behind it; both may be empty. */
+  /** A parameter expansion, `${name[index]}`, with an optional operator such as `:-` and that operator's word. */
   | {
       readonly kind: 'variable';
       /** `#` for a length, `!` for an indirection or the keys of an array. */
@@ -20,9 +20,9 @@ export type Part =
 export type Word = readonly Part[];
 
 export interface Redirection {
-  /** `<`, `>`, `>>`, `<<` (a text), `<(` (the output of a command), `<&` or `>&`. */
+  /** The operator: `<`, `>`, `>>`, `<<` (a here-document), `<(` (a command's output), `<&` or `>&`. */
   readonly operator: string;
-  /** `both`: standard output and standard error. */
+  /** The redirected file descriptor, or `both` for standard output and standard error. */
   readonly descriptor: number | 'both';
   readonly target: Word;
 }
@@ -39,7 +39,7 @@ export interface Assignment {
 export type Command = { readonly line: number; readonly redirections: readonly Redirection[] } & (
   | {
       readonly kind: 'simple';
-      /** The offset of its first word in the text. */
+      /** The offset of the command's first word in the script's text. */
       readonly wordsStart: number;
       readonly assignments: readonly Assignment[];
       readonly words: readonly Word[];
@@ -47,7 +47,7 @@ export type Command = { readonly line: number; readonly redirections: readonly R
   | { readonly kind: 'if'; readonly branches: readonly (readonly [Script, Script])[]; readonly otherwise: Script }
   | { readonly kind: 'while'; readonly isUntil: boolean; readonly condition: Script; readonly body: Script }
   | { readonly kind: 'for'; readonly name: string; readonly words: readonly Word[] | null; readonly body: Script }
-  /** `for ((first; condition; next))`. */
+  /** A C-style loop: `for ((first; condition; next))`. */
   | {
       readonly kind: 'counting';
       readonly first: Word;
@@ -60,19 +60,19 @@ export type Command = { readonly line: number; readonly redirections: readonly R
       readonly word: Word;
       readonly branches: readonly { readonly patterns: readonly Word[]; readonly body: Script }[];
     }
-  /** `(( … ))`. */
+  /** An arithmetic command: `(( … ))`. */
   | { readonly kind: 'calculation'; readonly word: Word }
   | { readonly kind: 'group'; readonly body: Script; readonly isSubshell: boolean }
   | { readonly kind: 'function'; readonly name: string; readonly body: Script }
 );
 
-/** Commands joined by pipes, and how they depend on the one before. */
+/** A pipeline, with the operator that joins it to the previous pipeline. */
 export interface Step {
   readonly operator: ';' | '&&' | '||';
   readonly isNegated: boolean;
   readonly commands: readonly Command[];
   readonly isBackground: boolean;
-  /** Its offsets in the text, with a comment behind it, and without the operators around it. */
+  /** The pipeline's offsets in the text, including a trailing comment but not the operators around it. */
   readonly start: number;
   readonly end: number;
 }

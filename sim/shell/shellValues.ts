@@ -4,9 +4,9 @@ import type { Status } from './shellText.ts';
 import type { Script } from './shellTree.ts';
 
 export interface Variable {
-  /** A plain variable has one member, with the key `0`. One without members has no value. */
+  /** The variable's values by key. A scalar has only the key `0`, and an unset variable has no members. */
   readonly members: ReadonlyMap<string, string>;
-  /** It is an associative array. */
+  /** Whether the variable is an associative array. */
   readonly isKeyed?: boolean;
   readonly isArray?: boolean;
   readonly isInteger?: boolean;
@@ -14,7 +14,7 @@ export interface Variable {
   readonly isReadOnly?: boolean;
 }
 
-/** Those of `set` and `shopt` that have an effect. */
+/** The options of `set` and `shopt` that affect the interpreter. */
 export type ShellOption =
   | 'errexit'
   | 'nounset'
@@ -26,7 +26,7 @@ export type ShellOption =
   | 'dotglob'
   | 'inherit_errexit';
 
-/** What variables need of their shell. */
+/** The interpreter functions that the variable store calls. */
 interface Owner {
   /** The value of a variable that the shell or the image provides, such as `RANDOM`. */
   computed(name: string): string | undefined;
@@ -41,24 +41,24 @@ export const exportedVariable = (value: string): Variable => ({ members: new Map
 export class ShellValues {
   private variables: Map<string, Variable>;
   private readonly owner: Owner;
-  /** For each function that runs, the variables that its `local` ones hide. */
+  /** For each running function, the outer variables that its `local` variables shadow. */
   scopes: Map<string, Variable>[] = [];
   functions: Map<string, Script> = new Map();
-  /** The names that `export -f` has been given. */
+  /** The names of the functions exported with `export -f`. */
   readonly exportedFunctions: Set<string> = new Set();
   options: Set<ShellOption> = new Set();
-  /** The commands of traps, by names such as `EXIT` and `TERM`. An empty one ignores its signal. */
+  /** The trap commands, by signal name such as `EXIT` or `TERM`. An empty command ignores the signal. */
   traps: Map<string, string> = new Map();
   dialect: Dialect;
-  /** `$0`. */
+  /** The value of `$0`. */
   name = 'sh';
   args: readonly string[] = [];
-  /** The loops that `break` can leave. */
+  /** The number of enclosing loops that `break` can leave. */
   loops = 0;
   mayReturn = false;
-  /** Of the last command. */
+  /** The exit status of the last command. */
   status: Status = 0;
-  /** Counts what changed: a loop that changes nothing waits for others. */
+  /** The number of variable changes so far. A loop that changes nothing is treated as a wait loop. */
   changes = 0;
 
   constructor(environment: ReadonlyMap<string, string>, dialect: Dialect, owner: Owner) {
@@ -74,7 +74,7 @@ export class ShellValues {
     return this.variable(name).members.get('0') ?? this.owner.computed(name);
   }
 
-  /** As a program sees it. */
+  /** Returns a variable's value as a child process sees it, or undefined if it is not exported. */
   exported(name: string): string | undefined {
     const { isExported, isArray } = this.variable(name);
     return isExported === true && isArray !== true ? this.get(name) : undefined;
@@ -128,7 +128,7 @@ export class ShellValues {
     if (this.variables.delete(name)) this.changes++;
   }
 
-  /** Begins a subshell. The result ends it. */
+  /** Begins a subshell. Returns a function that ends it and restores the parent's state. */
   fork(): () => void {
     const { variables, scopes, functions, options, traps, dialect, name, args, loops, mayReturn, changes } = this;
     Object.assign(this, {
@@ -143,7 +143,7 @@ export class ShellValues {
     return () => void Object.assign(this, before);
   }
 
-  /** The subshell becomes a program, which has only the exported variables. */
+  /** Resets the state as when a subshell executes a program: only exported variables and functions remain. */
   execute(): void {
     this.variables = new Map(
       [...this.all].flatMap(([name, value]) =>

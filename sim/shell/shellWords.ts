@@ -1,11 +1,11 @@
 /**
- * The words of a shell's line: quotes and backslashes.
+ * Splits a shell line into words, handling quotes and backslashes.
  *
  * Source: POSIX shell command language, "Quoting".
  */
 import type { Word } from './shellTree.ts';
 
-/** Words are separated by blanks that are not quoted; null: a quote is not closed. */
+/** Splits text into words at unquoted blanks. Returns null if a quote is not closed. */
 export const splitShellWords = (text: string): readonly string[] | null => {
   const words: string[] = [];
   let word: string | null = null;
@@ -29,7 +29,7 @@ export const splitShellWords = (text: string): readonly string[] | null => {
   return word === null ? words : [...words, word];
 };
 
-/** The index at which the quote is closed; -1: nowhere. */
+/** Returns the index of the matching closing quote, or -1 if there is none. */
 const closingQuote = (text: string, opening: number): number => {
   const quote = text[opening];
   for (let at = opening + 1; at < text.length; at++) {
@@ -39,6 +39,6 @@ const closingQuote = (text: string, opening: number): number => {
   return -1;
 };
 
-/** Whether the word is this text, without quotes. */
+/** Returns whether a word is exactly this text, unquoted. */
 export const isSign = (word: Word | undefined, text: string): boolean =>
   word?.length === 1 && word[0]?.kind === 'text' && !word[0].isQuoted && word[0].text === text;

@@ -1,30 +1,30 @@
 /**
- * What it may cost to follow a script: steps, and characters of text.
+ * Limits the cost of interpreting a script: the number of steps, and the amount of text.
  *
- * Always holds: whoever looks through a text says so while doing it, and whoever makes one before it is there. So every
- * script comes to an end, or waits.
+ * Invariant: code that scans text charges for it while scanning, and code that creates text charges beforehand. So
+ * every script either terminates or waits.
  */
 import { said } from '../../engine/core/said.ts';
 import { ShellProblem } from './shellSyntax.ts';
 
 const STEPS_MAX = 20_000;
 const TEXT_MAX = 1_000_000;
-/** So many characters that are looked at are as much work as a command. */
+/** Scanning this many characters costs as much as running one command. */
 const CHARACTERS_OF_STEP = 1000;
 
 export class ShellWork {
-  /** Of the command that is being followed. */
+  /** The line number of the command that is being interpreted. */
   line = 1;
   private steps = 0;
   private length = 0;
 
-  /** The script has waited. The limits apply to the work between two waits. */
+  /** Resets the counters after the script has waited. The limits apply to the work between two waits. */
   rested(): void {
     this.steps = 0;
     this.length = 0;
   }
 
-  /** A command is followed. Throws `ShellProblem`, as the others do. */
+  /** Charges for one command. Like the other charging methods, it throws `ShellProblem` if a limit is exceeded. */
   step(): void {
     this.looked(CHARACTERS_OF_STEP);
   }
@@ -38,13 +38,13 @@ export class ShellWork {
       );
   }
 
-  /** A text is made, for a variable or for who reads it. */
+  /** Charges for newly created text, such as a variable's value or a command's output. */
   made(characters: number): void {
     this.length += characters;
     this.kept(this.length);
   }
 
-  /** A file has that many from now on. */
+  /** Checks the size of a file or another stored text against the limit. */
   kept(characters: number): void {
     if (characters > TEXT_MAX)
       throw new ShellProblem(

@@ -2,7 +2,7 @@
  * What a running script needs from outside its container: time, DNS and other servers. A script is a generator that
  * pauses at each wait, so the same interpreter runs on a Host and, without any waiting, in the importer.
  *
- * Always holds: a script waits for one thing at a time, and `drive` needs no deeper stack for more waits.
+ * Invariant: a script waits for one thing at a time, and the stack depth of `drive` does not grow with the waits.
  */
 import type { NetError, Reply, VersionName } from '../../engine/index.ts';
 
@@ -11,27 +11,27 @@ export type Cancel = () => void;
 
 /** An open connection. */
 export interface Link {
-  /** `done` gets `undefined` if the connection is lost first. */
+  /** Sends a command and passes its reply to `done`, or `undefined` if the connection is lost first. */
   send(argv: readonly string[], done: (reply: Reply | undefined) => void): Cancel;
   close(): void;
 }
 
-/** Callbacks may be called immediately. */
+/** The clock, DNS and network available to a running script. Callbacks may be called synchronously. */
 export interface Surroundings {
   /** The container's own address. */
   readonly address: string;
   /** The version of the container's redis-cli. */
   readonly version: VersionName;
-  /** Unix time. */
+  /** Returns the Unix time in milliseconds. */
   nowMs(): number;
-  /** An integer from 0 to 32767. */
+  /** Returns a random integer from 0 to 32767, for `$RANDOM`. */
   random(): number;
   sleep(durationMs: number, done: () => void): Cancel;
   lookUp(name: string, done: (addresses: readonly string[]) => void): Cancel;
   open(address: string, port: number, done: (link: Link | NetError) => void): Cancel;
-  /** The script has started its server in the background. */
+  /** Called when the script has started its server in the background. */
   started(words: readonly string[]): void;
-  /** The script continues without the effect or the output of this program. */
+  /** Called when the interpreter skips an unsupported program, and continues without its effect or output. */
   skipped(program: string, line: number): void;
 }
 
@@ -40,7 +40,7 @@ export type Wait = (resume: () => void) => void;
 
 export type Running<Result> = Generator<Wait, Result, void>;
 
-/** Runs a script to its end. `failed` gets what it throws. */
+/** Runs a script to its end, resuming it after each wait. Passes its result to `done`, or its error to `failed`. */
 export const drive = <Result>(
   running: Running<Result>,
   done: (result: Result) => void,
@@ -67,14 +67,14 @@ export const drive = <Result>(
   advance();
 };
 
-/** The result of a script whose surroundings reply immediately. */
+/** Runs a script synchronously and returns its result. Every wait must complete immediately. */
 export const finished = <Result>(running: Running<Result>): Result => {
   let step = running.next();
   while (step.done !== true) {
     try {
       step.value(() => {});
     } catch (error) {
-      // The script may handle it, as it does the end of a rehearsal.
+      // Throw the error into the script, which may handle it, as it does at the end of a dry run.
       step = running.throw(error);
       continue;
     }
