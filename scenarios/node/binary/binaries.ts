@@ -1,7 +1,7 @@
 /**
- * The binaries and modules that the user has named.
+ * The real server binaries and Redis modules that the user has specified.
  *
- * Always holds: they come from flags or library options, never from a file that was read.
+ * Invariant: binary paths come only from flags or library options, never from the contents of a file.
  */
 import { createHash } from 'node:crypto';
 import { accessSync, constants, readFileSync, statSync } from 'node:fs';
@@ -17,22 +17,22 @@ import type { SavedBinary } from '../../authoring/savedRun.ts';
 import { checkPlatform } from './toolchain.ts';
 
 export interface ProgramFile {
-  /** Absolute. */
+  /** The absolute path of the binary or module. */
   readonly path: string;
   readonly sha256: string;
 }
 
 export interface ServerFile extends ProgramFile {
-  /** The process or version that it runs; empty for all others. */
+  /** The process name or version that this binary is used for, or '' if it is the default for all other servers. */
   readonly name: string;
-  /** The modelled version that is nearest to it. Known once it has been tested. */
+  /** The modelled version that is closest to this binary. Set once the binary has been test-run. */
   readonly version?: VersionName;
 }
 
-/** Plain data: it goes to workers. */
+/** The server binaries and modules of a run. This is plain data, so it can be sent to workers. */
 export interface Binaries {
   readonly servers: readonly ServerFile[];
-  /** Every real data node loads these. */
+  /** The Redis modules that every real data node loads. */
   readonly modules: readonly ProgramFile[];
 }
 
@@ -60,7 +60,7 @@ const fileAt = (flag: string, given: string, path: string = resolve(given)): Pro
   return { path, sha256: createHash('sha256').update(content).digest('hex') };
 };
 
-/** As in a shell, a word without a slash is looked up on the PATH. */
+/** Resolves a `--binary` value. As in a shell, a name without a slash is looked up on the PATH. */
 const serverFile = (word: string): ServerFile => {
   const [, name = '', given = word] = NAMED.exec(word) ?? [];
   if (given === '') throw new ConfigError(said`--binary: the path is empty; is the server installed?`);
@@ -70,7 +70,9 @@ const serverFile = (word: string): ServerFile => {
   return { name, ...fileAt('--binary', given, directories.map((one) => resolve(join(one, given))).find(isExecutable)) };
 };
 
-/** `servers`: each `PATH` or `NAME=PATH`. Throws `ConfigError` for a file that is no binary. */
+/**
+ * Locates and hashes the files. Each server is `PATH` or `NAME=PATH`. Throws `ConfigError` if a file is not a binary.
+ */
 export const readBinaries = (servers: readonly string[], modules: readonly string[]): Binaries => {
   if (servers.length === 0) throw new ConfigError(said`--binary-module: requires --binary`);
   const files = servers.map(serverFile);
@@ -84,7 +86,10 @@ export const readBinaries = (servers: readonly string[], modules: readonly strin
   return { servers: files, modules: modules.map((path) => fileAt('--binary-module', path)) };
 };
 
-/** Throws `ConfigError` if a binary is for neither a version nor a server of the scenario. Drawn servers go by version. */
+/**
+ * Throws `ConfigError` if the NAME in `NAME=PATH` is neither a version nor a server of the scenario. Randomly generated
+ * deployments accept only versions.
+ */
 export const checkBinaryNames = (
   { servers }: Binaries,
   { topology, plan = [] }: Pick<ResolvedScenario, 'topology'> & Partial<Pick<ResolvedScenario, 'plan'>>,
@@ -98,10 +103,10 @@ export const checkBinaryNames = (
     throw new ConfigError(said`--binary: ${unknownName(said`server or version`, unknown.name, known)}`);
 };
 
-/** As `--binary` takes it. */
+/** Formats a server binary as a `--binary` value: `PATH` or `NAME=PATH`. */
 export const binaryWord = ({ name, path }: ServerFile): string => (name === '' ? path : `${name}=${path}`);
 
-/** The flags that name them, each with the hash of its file. */
+/** Returns the `--binary` and `--binary-module` flags for these binaries, each with its file's hash. */
 export const binaryFlags = (
   binaries: Binaries | undefined,
 ): readonly { readonly flag: string; readonly hash: string }[] => [
@@ -115,7 +120,7 @@ export const binaryFlags = (
   })),
 ];
 
-/** As a saved run records them. */
+/** Returns the names and hashes by which a saved run identifies its binaries. */
 export const savedBinaries = ({ servers, modules }: Binaries): readonly SavedBinary[] =>
   [...servers, ...modules].map((file) => ({
     ...('name' in file && file.name !== '' ? { name: String(file.name) } : {}),

@@ -1,4 +1,4 @@
-/** A scenario that draws its deployment must draw only the settings and commands that the user's binaries have. */
+/** Restricts randomly generated deployments to the settings and commands that the user's binaries support. */
 import { VERSION_NAMES, type VersionName, versionOf } from '../../../engine/versions.ts';
 import { drawsDeployment } from '../../../sim/fault/expandPlan.ts';
 import type { Software } from '../../../sim/machine/simProcess.ts';
@@ -6,21 +6,24 @@ import type { PlanGenerator, ResolvedScenario } from '../../../sim/scenario.ts';
 import type { Binaries } from './binaries.ts';
 import { serverCommandsOf } from './commands/serverCommands.ts';
 
-/** Major and minor version as one number. */
+/** Encodes a version's major and minor numbers as one comparable integer. */
 const lineOf = (number: string): number => {
   const [major = 0, minor = 0] = number.split('.').map(Number);
   return major * 1000 + minor;
 };
 
-/** The newest modelled version that is not newer. Valkey 7.2 is Redis 7.2, and a build of an unstable branch the newest. */
+/**
+ * Returns the newest modelled version that is not newer than the binary. Valkey 7.2 maps to Redis 7.2, and a build of
+ * the unstable branch to the newest version.
+ */
 export const versionNameOf = ({ product, number }: Software): VersionName =>
   VERSION_NAMES.findLast(
     (name) => versionOf(name).product === product && lineOf(name.slice(product.length + 1)) <= lineOf(number),
   ) ?? (product === 'valkey' ? 'redis-7.2' : 'redis-6.2');
 
 /**
- * Gives the generator the versions and commands of the binaries. Servers start as the version of `--binary PATH`, or
- * else as the oldest of `--binary VERSION=PATH`.
+ * Passes the binaries' versions and commands to the scenario's plan generator. Servers start as the version of
+ * `--binary PATH`, or else as the oldest of `--binary VERSION=PATH`.
  */
 export const withBinaryVersions = (scenario: ResolvedScenario, binaries: Binaries | undefined): ResolvedScenario => {
   const generator = scenario.plan as PlanGenerator;

@@ -1,7 +1,7 @@
 /**
- * Starts real servers without returning to the event loop, through one launcher for each thread (`shim/launcher.c`).
+ * Starts real servers synchronously, through one launcher process per thread (`shim/launcher.c`).
  *
- * Always holds: a server ends when its pipes are closed, and the launcher when this process ends, however that happens.
+ * Invariant: a server exits when its pipes are closed, and the launcher exits when this process does, for any reason.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync, unlinkSync, writeSync } from 'node:fs';
@@ -11,11 +11,13 @@ import { ConfigError, said } from '../../../engine/index.ts';
 import { type Channel, FRAME_MAX, Frames, int32s } from './kernel/wire.ts';
 import { builtTools } from './toolchain.ts';
 
-/** The first frame of the shim: a header and one call. Anything else is a message of the launcher or of the program. */
+/**
+ * The size of the shim's first frame: a header and one call. Other output is a message from the launcher or the binary.
+ */
 const FIRST_FRAME = 72;
 const MESSAGE_MAX = 300;
 
-/** Returns false if the reader is gone. */
+/** Writes `size` bytes to a pipe. Returns false if the reader has closed it. */
 const send = (fd: number, buffer: Buffer, size: number): boolean => {
   try {
     for (let at = 0; at < size;) at += writeSync(fd, buffer, at, size - at);
@@ -26,13 +28,13 @@ const send = (fd: number, buffer: Buffer, size: number): boolean => {
   }
 };
 
-/** Node.js has no blocking pipes of its own. Returns the ends for reading and for writing of a named one. */
+/** Creates a FIFO and returns its read and write descriptors, since Node.js has no blocking pipes of its own. */
 const openPipe = (path: string): readonly [number, number] => {
   execFileSync('mkfifo', [path]);
   const both = openSync(path, constants.O_RDWR);
   const ends = [openSync(path, constants.O_RDONLY), openSync(path, constants.O_WRONLY)] as const;
   closeSync(both);
-  // Not left to `rmSync`: after a `stat` of a pipe, Node.js does not resolve the symbolic link of the next module.
+  // Unlink the FIFO before `rmSync` can `stat` it, which would stop Node.js resolving the next module's symbolic link.
   unlinkSync(path);
   return ends;
 };
@@ -41,11 +43,11 @@ export class Launcher {
   readonly pid: number;
   private readonly orders: number;
   private readonly answers: number;
-  /** Only one server runs at a time, so all share it. */
+  /** The frame buffer. All servers share it, because only one runs at a time. */
   private readonly frame = Buffer.alloc(FRAME_MAX + FIRST_FRAME);
   private readonly frames = new Frames(this.frame);
 
-  /** `shim`: in place of the real one, for testing what holds without it. */
+  /** Spawns the launcher. Tests can pass a replacement `shim`, to check which guarantees hold without the real one. */
   constructor(shim?: string) {
     const tools = builtTools();
     const directory = mkdtempSync(join(tmpdir(), 'faultline-'));
@@ -67,7 +69,7 @@ export class Launcher {
     }
   }
 
-  /** Throws `ConfigError` if the program does not start under the shim. */
+  /** Starts a server and returns the channel to it. Throws `ConfigError` if it does not start under the shim. */
   start(path: string, words: readonly string[]): Channel {
     const { frame, frames } = this;
     const order = Buffer.from([path, basename(path), ...words, ''].join('\0'));

@@ -1,11 +1,11 @@
 /**
  * Ends a run whose application never yields or exhausts memory.
  *
- * The kernel's events are fired in slices of `SLICE_MS` of real time. The `Sampler` terminates a slice that has used the
- * limit plus that much CPU time: then a single event has exceeded the limit. A process that is starved or suspended uses
- * none. Memory is measured between slices, and during a long event by the `Sampler`.
+ * Simulation events run in slices of `SLICE_MS` of real time. The `Sampler` terminates a slice whose CPU time exceeds
+ * the limit plus `SLICE_MS`, which proves that a single event exceeded the limit. A starved or suspended process uses
+ * no CPU time, so it is not stopped. Memory is measured between slices, and by the `Sampler` during a long event.
  *
- * Always holds: the watchdog changes no event. A run either ends with an `ApplicationError` or is as without it.
+ * Invariant: the watchdog changes no event. A run either ends with an `ApplicationError` or is unaffected.
  */
 import { executionAsyncId } from 'node:async_hooks';
 import inspector from 'node:inspector';
@@ -21,15 +21,17 @@ import { type Slice, samplerOfThread } from './sampler.ts';
 
 /** The CPU time that one callback of an application may take, unless the user sets another limit. */
 const WATCHDOG_MS_DEFAULT = 10_000;
-/** The default for one callback. V8 aborts the process if a single array grows to about twice this size. */
+/**
+ * The default memory limit for one callback. V8 aborts the process if a single array grows to about twice this size.
+ */
 const CALLBACK_MB_DEFAULT = 512;
 const SLICE_MS = 100;
 /** The clock is read after every callback of an application, and after this many other events. */
 const EVENTS_PER_READING = 256;
-/** After a collection has freed enough, memory may grow by this part of the limit before the next one is forced. */
+/** The fraction of the memory limit by which usage may grow after a forced garbage collection before the next one. */
 const HEADROOM = 0.125;
 
-/** The process whose code is running. */
+/** The application process whose code is currently running. */
 export interface Watched {
   readonly name: string;
   /** The lines of the current stack. */
@@ -55,7 +57,7 @@ export class Watchdog implements EventGuard {
   private frames: readonly string[] = [];
   private isFull = false;
 
-  /** Adds an application to those that it watches. */
+  /** Adds an application to watch, and raises the limits to the application's if those are higher. */
   add(spec: AppSpec): this {
     const { name, watchdogMs = WATCHDOG_MS_DEFAULT, watchdogMemoryMb } = spec;
     this.names.add(name);
@@ -66,13 +68,13 @@ export class Watchdog implements EventGuard {
     return this;
   }
 
-  /** Notes that a process has been called, or with `null` that it has returned. */
+  /** Records which application process is running, or `null` when it has returned. */
   runs(process: Watched | null): void {
     this.running = process;
     this.eventsUntilReading = 0;
   }
 
-  /** Throws `ApplicationError` when a limit is reached. */
+  /** Runs `work` to completion in supervised slices. Throws `ApplicationError` when a limit is reached. */
   run(work: GuardedWork, now: () => number): void {
     if (this.isOff || isDebugged()) {
       work(null);
@@ -88,7 +90,7 @@ export class Watchdog implements EventGuard {
     return performance.now() >= this.pausesAt;
   };
 
-  /** Returns whether the work is complete. */
+  /** Runs one time slice of `work`, and returns whether the work is complete. */
   private slice(work: GuardedWork, now: () => number): boolean {
     const sampler = samplerOfThread();
     const asyncId = executionAsyncId();
@@ -115,9 +117,12 @@ export class Watchdog implements EventGuard {
     throw new ApplicationError(this.stopped(timeOf(now)), this.frames);
   }
 
-  /** Runs on top of the application's stack, in the middle of a long event. */
+  /**
+   * Called by the sampler in the middle of a long event. Captures the application's stack if a limit is exceeded, and
+   * returns whether the memory limit is.
+   */
   private sample(isLate: boolean): boolean {
-    // Garbage counts: a collection could take longer than the limit.
+    // Include garbage, because collecting it here could take longer than the CPU limit.
     this.isFull ||= usedBytes() > this.bytesAtSlice + this.callbackMb * BYTES_PER_MB;
     const frames = isLate || this.isFull ? (this.running?.frames() ?? []) : [];
     if (frames.length > this.frames.length) this.frames = frames;
@@ -148,7 +153,9 @@ export class Watchdog implements EventGuard {
   }
 }
 
-/** Without the `Sampler`, only the timeout of `vm` can stop running code. Returns false if it did. */
+/**
+ * Runs a slice under the wall-clock timeout of `vm`, for when the `Sampler` is unavailable. Returns false on timeout.
+ */
 const runInRealTime = ({ limitMs, work }: Slice): boolean => {
   try {
     runInNewContext('work()', { work }, { timeout: limitMs, filename: 'faultline:watchdog' });
@@ -167,8 +174,8 @@ interface NodeProcess {
 }
 
 /**
- * Code that is terminated inside `AsyncLocalStorage` leaves its entries on Node's stack of async contexts, and Node
- * would abort at the next callback. Only its handling of an uncaught exception clears that stack.
+ * Clears Node's stack of async contexts by faking an uncaught exception, which is the only way to clear it. Code
+ * terminated inside `AsyncLocalStorage` leaves entries there, and Node would abort at the next callback.
  */
 const unwindAsyncContexts = (): void => {
   const node = process as unknown as NodeProcess;

@@ -1,14 +1,16 @@
 /**
- * The placeholder for an argument. COMMAND DOCS gives only rough types, so the argument's name decides where it can:
- * a `string` may have to be a stream ID, and an `integer` an expiry time. There are few values of each kind, so that
- * one command finds what another has written.
+ * Chooses value templates for the arguments of generated commands. COMMAND DOCS gives only rough types, so the
+ * argument's name decides where possible: a `string` may have to be a stream ID, and an `integer` an expiry time. Each
+ * kind has few values, so that one command finds what another has written.
  */
 import type { ArgumentDoc, CommandDoc } from './commandDocs.ts';
 
 const STREAM_ID = '<reply:XADD>';
 const SMALL = '<1|2|3>';
 
-/** Patterns for `group/COMMAND/TOKEN/name`, and the alternatives for such an argument. The first match applies. */
+/**
+ * Patterns that match an argument's `group/COMMAND/TOKEN/name`, each with candidate values. The first match applies.
+ */
 const BY_NAME: readonly (readonly [RegExp, ...string[]])[] = [
   [/\/BLOCK\//, '20'],
   [/\/timeout$/, '0.02'],
@@ -18,7 +20,7 @@ const BY_NAME: readonly (readonly [RegExp, ...string[]])[] = [
   [/\/seconds$/, '<seconds>'],
   [/\/ttl$/, '0', '<ms>'],
   [/\/min-idle-time$/, '<0|0|100>'],
-  // Database 0 has the keys that the ledger follows.
+  // Avoid database 0, which holds the keys that the write ledger tracks.
   [/[/-]db$|\/SWAPDB\//, '<1|2>'],
   [/^scripting\/.*serialized-value$/, '<reply:FUNCTION-DUMP>'],
   [/serialized-value$/, '<reply:DUMP>'],
@@ -49,7 +51,7 @@ const BY_TYPE: Readonly<Record<string, readonly string[]>> = {
   unknown: [SMALL, '<member>', '<value>'],
 };
 
-/** The most ordinary alternative comes first. */
+/** Returns the candidate value templates for an argument, the most typical first. */
 export const valuesFor = (command: CommandDoc, { name, type, token }: ArgumentDoc): readonly string[] => {
   const path = `${command.group}/${command.name}/${token ?? ''}/${name}`;
   const [, ...named] = BY_NAME.find(([pattern]) => pattern.test(path)) ?? [];

@@ -1,8 +1,8 @@
-/** Reads what a server says about its write commands, in its replies to COMMAND and COMMAND DOCS. */
+/** Parses the descriptions of a server's write commands from its replies to COMMAND and COMMAND DOCS. */
 
 /** An argument as COMMAND DOCS describes it. A `oneof` or a `block` has `parts`. */
 export interface ArgumentDoc {
-  /** In lower case, with hyphens between its words. */
+  /** The argument's name, in lower case with hyphens. */
   readonly name: string;
   readonly type: string;
   readonly token: string | null;
@@ -11,11 +11,11 @@ export interface ArgumentDoc {
 }
 
 export interface CommandDoc {
-  /** In upper case, with a space before a subcommand. */
+  /** The command's name in upper case, with a space before a subcommand. */
   readonly name: string;
-  /** Its data type, or the name of its module. */
+  /** The command's group, such as its data type, or the name of the module that provides it. */
   readonly group: string;
-  /** Those of COMMAND and of COMMAND DOCS. */
+  /** The command's flags from both COMMAND and COMMAND DOCS. */
   readonly flags: readonly string[];
   readonly arguments: readonly ArgumentDoc[];
 }
@@ -25,7 +25,7 @@ type Fields = ReadonlyMap<string, unknown>;
 const listIn = (reply: unknown): readonly unknown[] => (Array.isArray(reply) ? reply : []);
 const wordsIn = (reply: unknown): readonly string[] => listIn(reply).map(String);
 
-/** RESP2 sends a map as a list of names and values. */
+/** Converts a RESP2 map, which is a flat list of names and values, to a `Map` with lower-case keys. */
 const fieldsIn = (reply: unknown): Fields =>
   new Map(
     listIn(reply).flatMap((name, index, all) =>
@@ -47,7 +47,7 @@ const argumentsIn = (fields: Fields): readonly ArgumentDoc[] =>
 /** The number of optional arguments that an undocumented command of variable arity gets. */
 const OPTIONAL_ARGUMENTS = 3;
 
-/** A module need not document its arguments. Its arity and the positions of its keys still give their number. */
+/** Infers the arguments of an undocumented module command from its arity and key positions. */
 const undocumentedArguments = (info: readonly unknown[], nameWords: number): readonly ArgumentDoc[] => {
   const [, arity = 0, , firstKey = 0, lastKey = 0, keyStep = 1] = info.map(Number);
   const required = Math.max(Math.abs(arity), firstKey + 1, lastKey + 1);
@@ -65,7 +65,7 @@ const undocumentedArguments = (info: readonly unknown[], nameWords: number): rea
 
 const SUBCOMMANDS_INDEX = 9;
 
-/** Sorted by name. Empty for a server without COMMAND DOCS. */
+/** Returns the server's write commands, sorted by name. Returns none if the server lacks COMMAND DOCS. */
 export const readWriteCommands = (commandReply: unknown, docsReply: unknown): readonly CommandDoc[] => {
   const allDocs = fieldsIn(docsReply);
   return listIn(allDocs.size === 0 ? [] : commandReply)

@@ -1,8 +1,8 @@
 /**
- * Turns the description of a write command into lines for a `commands` client.
+ * Generates command templates for a `commands` client from the documentation of a write command.
  *
- * The same description always gives the same lines. They follow its grammar, but the server may still reject some,
- * since it does not describe which options exclude each other.
+ * The generated templates are deterministic and follow the command's grammar. The server may still reject some, since
+ * COMMAND DOCS does not describe which options exclude each other.
  */
 import { RandomStream } from '../../../../sim/random/streams.ts';
 import type { ServerCommand } from '../../../../sim/scenario.ts';
@@ -12,7 +12,7 @@ import type { ArgumentDoc, CommandDoc } from './commandDocs.ts';
 
 const DRAWS_PER_COMMAND = 24;
 
-/** The groups whose keys have another name in the built-in lists. */
+/** Maps COMMAND DOCS groups to the key type names of the built-in command lists, where the two differ. */
 const KEY_TYPES: Readonly<Record<string, string>> = {
   generic: 'key',
   server: 'key',
@@ -27,17 +27,17 @@ const keyTypeOf = ({ group }: CommandDoc): string =>
 const hasKey = ({ type, parts }: ArgumentDoc): boolean => type === 'key' || parts.some(hasKey);
 
 const isLeftOut = (command: CommandDoc): boolean =>
-  // Only servers and their developers are meant to send these, such as RESTORE-ASKING and PFDEBUG.
+  // Skip internal and administrative commands, such as RESTORE-ASKING and PFDEBUG.
   command.flags.some((flag) => flag === 'syscmd' || flag === 'admin') ||
-  // It needs another server. The plan's slot migrations send it.
+  // MIGRATE needs a second server, and the plan's slot migrations already exercise it.
   command.name === 'MIGRATE' ||
-  // Without a key, it may delete the writes that the ledger follows, as FLUSHALL does.
+  // Skip keyless commands such as FLUSHALL, which could delete the writes that the ledger tracks.
   !(command.arguments.some(hasKey) || command.group === 'scripting' || command.name === 'SWAPDB');
 
-/** Without `draws`, this is the simplest form. */
+/** Generates one random form of a command, or its simplest form if the random stream is null. */
 const formOf = (command: CommandDoc, draws: RandomStream | null): string => {
   const pick = <Item>(items: readonly Item[]): Item => draws?.pick(items) ?? (items[0] as Item);
-  // All lists of a form have one length, so that they fit each other and counts such as `numkeys`.
+  // All repeated arguments share one length, so that they match each other and counts such as `numkeys`.
   const length = pick([1, 1, 2]);
   const optionsOneIn = pick([2, 4]);
   const valueOf = (argument: ArgumentDoc): readonly string[] => {

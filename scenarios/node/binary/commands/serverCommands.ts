@@ -19,7 +19,7 @@ const SCENARIO: ResolvedScenario = {
   expects: { verdicts: {} },
 };
 
-/** By the hashes of a server and its modules. */
+/** A cache of each binary's commands, keyed by the hashes of the server and its modules. */
 const known: Map<string, readonly ServerCommand[]> = new Map();
 
 const commandsOf = (server: ServerFile, modules: Binaries['modules']): readonly ServerCommand[] => {
@@ -37,7 +37,7 @@ const commandsOf = (server: ServerFile, modules: Binaries['modules']): readonly 
   return known.get(key) ?? [];
 };
 
-/** The commands that all servers have, in the forms that all have. Empty if one of them lacks COMMAND DOCS. */
+/** Returns the commands and forms that all the binaries support. Returns none if any binary lacks COMMAND DOCS. */
 export const serverCommandsOf = ({ servers, modules }: Binaries): readonly ServerCommand[] =>
   servers
     .map((server) => commandsOf(server, modules))

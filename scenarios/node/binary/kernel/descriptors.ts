@@ -1,4 +1,4 @@
-/** The calls that work on any descriptor, and pipes. */
+/** Simulates pipes, and the system calls that work on any file descriptor. */
 import { type Bytes, EMPTY, bytes } from '../../../../engine/index.ts';
 import { CALL, ERROR, OPEN, POLL } from './linux.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Task, Wait, onFile } from './task.ts';
@@ -35,7 +35,7 @@ class PipeReader extends OpenFile {
   }
 }
 
-/** A pipe whose writer has written this and closed it. */
+/** Returns the read end of a pipe that contains `unread` and whose write end is closed. */
 export const pipeWith = (unread: Bytes): OpenFile => {
   const reader = new PipeReader();
   Object.assign(reader.pipe, { unread, isClosed: true });
@@ -70,7 +70,7 @@ class PipeWriter extends OpenFile {
   }
 }
 
-/** An eventfd. */
+/** A simulated `eventfd`. */
 class Counter extends OpenFile {
   count = 0;
 
@@ -90,7 +90,7 @@ class Counter extends OpenFile {
   }
 }
 
-/** Standard output and standard error. */
+/** The server's standard output or standard error, which passes each complete line to `print`. */
 export class Printer extends OpenFile {
   private readonly print: (line: string) => void;
   private begun = '';
@@ -112,7 +112,7 @@ export class Printer extends OpenFile {
   }
 }
 
-/** Adds a file with the blocking mode of `flags`. */
+/** Adds a file to the descriptor table, non-blocking if `flags` has O_NONBLOCK. Returns the descriptor. */
 export const addFile = (task: Task, file: OpenFile, flags: number): number => {
   file.isBlocking = (flags & OPEN.nonBlocking) === 0;
   return task.add(file);
@@ -124,7 +124,7 @@ const openPipe = (task: Task, flags: number): Result => {
 };
 
 export const descriptorCalls = ({ host }: System): Handlers => {
-  /** A blocking descriptor waits where another would fail with EAGAIN. */
+  /** Attempts an I/O call. If it gives EAGAIN on a blocking descriptor, waits and retries until the timeout. */
   const waiting = (file: OpenFile, timeout: number, attempt: () => Result): Result | Wait => {
     const result = attempt();
     if (result !== ERROR.again || !file.isBlocking) return result;

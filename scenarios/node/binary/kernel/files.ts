@@ -1,6 +1,6 @@
 /**
- * The server's files, on the simulated disk. Its data directory is `/data`, and nothing exists beside it, so no path
- * leads to the real machine.
+ * Simulates a real server's file system calls on the simulated disk. Only its data directory, `/data`, exists, so no
+ * path leads to the real machine.
  */
 import { posix } from 'node:path';
 import { type Bytes, EMPTY, type File, type FileError, HostFileError, bytes } from '../../../../engine/index.ts';
@@ -36,7 +36,7 @@ const tried =
 export const inDataDirectory = (path: string): Bytes =>
   bytes(posix.relative(DATA_DIRECTORY, posix.resolve(DATA_DIRECTORY, path)));
 
-/** Relative to the data directory. Throws for a path outside it. */
+/** Returns a path relative to the data directory. Throws if the path is outside it. */
 const inside = (path: string = ''): Bytes => {
   const relative = inDataDirectory(path);
   if (path === '' || `${relative}/`.startsWith('../')) throw new HostFileError('notFound', path);
@@ -62,7 +62,10 @@ class RegularFile extends OpenFile {
     this.witness = witness;
   }
 
-  /** A write waits for a running sync, and the server must see that time pass. */
+  /**
+   * Lets the shim assume that writes succeed, except during an fsync: a write then blocks, and simulated time must
+   * pass.
+   */
   override promises(): number {
     const isSure =
       (this.flags & OPEN.access) !== 0 && this.inode.syncsRunning === 0 && this.disk.room(Infinity) === Infinity;
@@ -77,8 +80,8 @@ class RegularFile extends OpenFile {
   }
 
   /**
-   * The simulated disk only appends. A write over old bytes is therefore durable at once, as if the whole file were
-   * replaced: it must not leave an empty file after a power loss.
+   * Writes at the current position. The simulated disk only appends, so an overwrite truncates and re-appends. It is
+   * made durable immediately, so that a power loss cannot leave an empty file.
    */
   override write(chunk: Bytes, task: Task): number {
     const { file } = this;
@@ -111,7 +114,7 @@ class Directory extends OpenFile {
     this.unlisted = [...names];
   }
 
-  /** The next entry, in the form of `getdents64`. */
+  /** Returns the next directory entry in the format of `getdents64`, or 0 at the end. */
   next(): Result {
     const name = this.unlisted.shift();
     if (name === undefined) return 0;
@@ -129,14 +132,16 @@ class RandomDevice extends OpenFile {
   }
 }
 
-/** The log file of the configuration, which a server may open before it reads that it logs elsewhere. */
+/**
+ * Discards writes to the configured `logfile`, which a server may open before it reads the setting that overrides it.
+ */
 class UnusedLog extends OpenFile {
   override write(chunk: Bytes): number {
     return chunk.length;
   }
 }
 
-/** The paths in a server's own configuration. Its `dir` is another name of the data directory. */
+/** The paths in the server's configuration. `dir` is treated as an alias of the data directory. */
 export interface ConfiguredPaths {
   readonly dir: string | undefined;
   readonly logFile: string | undefined;
@@ -193,7 +198,10 @@ const done =
     return 0;
   };
 
-/** Reading fails on a disk that has errors, also through the calls of `descriptors.ts`, which these wrap. */
+/**
+ * Returns the file system call handlers. Also wraps `read` from `descriptors.ts`, so that disk errors become errno
+ * values.
+ */
 export const fileCalls = (
   system: System,
   witness: Witness,

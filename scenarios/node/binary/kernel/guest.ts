@@ -1,8 +1,8 @@
 /**
- * A real server as a program on the Host. At the end of each turn, its threads run one at a time, in a fixed order, until
- * all of them wait.
+ * Runs a real server binary on the simulated Host. At the end of each event loop turn, its threads run one at a time,
+ * in a fixed order, until all of them are blocked.
  *
- * Always holds: what the server can observe comes from the Host, so its run depends only on the seed and the binary.
+ * Invariant: what the server can observe comes from the Host, so its run depends only on the seed and the binary.
  */
 import { assert } from '../../../../engine/core/errors.ts';
 import { type Bytes, EMPTY, type Host, type Timer, ms } from '../../../../engine/index.ts';
@@ -21,7 +21,10 @@ import { type Handlers, type System, Task, type Thread, Wait } from './task.ts';
 import { CALL_TICKS, CHILDREN, type Call, type Channel, type Result, TICK_NANOS } from './wire.ts';
 import type { Witness } from './witness.ts';
 
-/** Frames in one turn, after which the rest of the world gets its turn. A server that never waits must not stop time. */
+/**
+ * The maximum number of exchanges with the shim per turn, so that a server that never blocks cannot stall simulated
+ * time.
+ */
 const FRAMES_PER_TURN = 1000;
 const SIGNAL_BITS = 0x7f;
 const WRITES: readonly number[] = [CALL.write, CALL.writev, CALL.sendto];
@@ -30,18 +33,18 @@ export interface GuestOptions extends Pick<System, 'address' | 'directory' | 'di
   readonly channel: Channel;
   readonly witness: Witness;
   readonly pid: number;
-  /** Its standard input. */
+  /** The contents of the server's standard input. */
   readonly input: Bytes;
-  /** The libraries that it may load. */
+  /** The paths of the modules that the server may load. */
   readonly modules: readonly string[];
   readonly paths: ConfiguredPaths;
-  /** Charges processor time, which a slow machine multiplies. */
+  /** Charges simulated CPU time to the server. A slow machine multiplies it. */
   work(nanos: number): void;
-  /** Whether it is writing a crash report. With damaged memory, it may die or spin before that is finished. */
+  /** Whether the server is writing a crash report. With corrupt memory, it may die or spin before it finishes. */
   isCrashing?(): boolean;
-  /** The real process has died, which is no event of the simulation. */
+  /** Called when the real process has died for a reason outside the simulation. */
   lost(): never;
-  /** The real process has computed for 5 s without a call. It ends as if it was killed. */
+  /** Called when the real process has run for 5 s without a system call. It is then treated as killed. */
   hung(): void;
 }
 
@@ -57,11 +60,14 @@ export class Guest implements System {
   private readonly main: Task;
   private readonly handlers: Handlers;
   private timer: { readonly handle: Timer; readonly atMicros: number } | null = null;
-  /** The latest time that the server may have read. Its clock must not go back where the machine's is slow. */
+  /**
+   * The latest monotonic time that the server may have read. It keeps the clock from going back on a slow machine
+   * clock.
+   */
   private shownMicros = 0;
-  /** The shim sends it only when it changes. */
+  /** The server's last known replication ID. The shim sends it only when it changes. */
   private replicationId: Bytes = EMPTY;
-  /** The thread that continues without waiting, if the last turn was cut short. */
+  /** The thread to resume first and the result of its call, if the last turn hit `FRAMES_PER_TURN`. */
   private ready: readonly [Thread, Result] | null;
 
   constructor(host: Host, options: GuestOptions) {
@@ -95,7 +101,7 @@ export class Guest implements System {
     this.main.signals.push(SIGTERM);
   }
 
-  /** To be called at the end of each turn. */
+  /** Runs the server's threads until all are blocked. Must be called at the end of each turn. */
   run(): void {
     for (let frames = 0; this.main.status === null; frames++) {
       this.ready ??= this.nextReady();
@@ -123,7 +129,7 @@ export class Guest implements System {
     return null;
   }
 
-  /** Lets the thread run to its next call. Returns the thread again if that call has a result at once. */
+  /** Runs a thread up to its next system call. Returns the thread and the result if that call does not block. */
   private resume(thread: Thread, result: Result): readonly [Thread, Result] | null {
     const { host, options } = this;
     const { task } = thread;
@@ -158,7 +164,10 @@ export class Guest implements System {
     return null;
   }
 
-  /** A server may wake another thread in the middle of a command, as its allocator does. Other calls come after it. */
+  /**
+   * Notifies the observer of a system call, except `futex`: the allocator may wake a thread in the middle of a command,
+   * whereas other calls come after the command.
+   */
   private announce({ number }: Call): void {
     if (number !== CALL.futex) this.options.witness.calling?.();
   }
@@ -170,7 +179,7 @@ export class Guest implements System {
     return children;
   }
 
-  /** A call that gets no reply. */
+  /** Applies a batched call that needs no reply, because the shim has already returned its result to the server. */
   private take(call: Call, thread: Thread): void {
     const { task } = thread;
     const { witness } = this.options;

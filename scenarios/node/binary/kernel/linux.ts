@@ -1,6 +1,6 @@
-/** The numbers of Linux on x86-64 that the simulated kernel uses. */
+/** The x86-64 Linux constants that the simulated kernel uses: system call numbers, errno values, flags and signals. */
 
-/** System calls, and from 1000 the calls of `shim.h`. */
+/** System call numbers. Those from 1000 up are the shim's own calls, defined in `shim.h`. */
 export const CALL = {
   read: 0,
   write: 1,
@@ -88,7 +88,7 @@ export const CALL = {
   spins: 1005,
 } as const;
 
-/** Errors, as the negative results of calls. */
+/** The errno values, negated as system calls return them. */
 export const ERROR = {
   permission: -1,
   notFound: -2,

@@ -1,4 +1,4 @@
-/** The calls that would tell one machine from another. Their answers are the same everywhere. */
+/** Simulates the system calls that reveal details of the machine, so that results are the same on every real host. */
 import { CALL, ERROR } from './linux.ts';
 import { DESCRIPTORS_MAX, type Handler, type Handlers, type System } from './task.ts';
 import { TRANSFER_MAX, int32s, int64s } from './wire.ts';
@@ -10,7 +10,7 @@ const NO_LIMIT = '\xff'.repeat(8);
 const NAMES = ['Linux', 'simulated', '6.1.0', '1', 'x86_64', ''];
 const GET_NAME = 16;
 
-/** They succeed, and change nothing that the simulation has. */
+/** The system calls that always succeed and have no effect in the simulation. */
 const WITHOUT_EFFECT = [
   CALL.start,
   CALL.setitimer,
@@ -31,7 +31,7 @@ const always =
   (output: string, value: number = 0): Handler =>
   () => ({ value, output });
 
-/** `modules`: the libraries that the server may load. */
+/** Returns the handlers for calls about the machine. `modules` lists the libraries that the server may load. */
 export const machineCalls = ({ host }: System, modules: readonly string[]): Handlers => ({
   ...Object.fromEntries(WITHOUT_EFFECT.map((number) => [number, () => 0])),
   [CALL.prctl]: (call) => (call.int(0) === GET_NAME ? ERROR.invalid : 0),

@@ -1,11 +1,11 @@
-/** The calls that wait for descriptors. */
+/** Simulates `poll` and the `epoll` system calls. */
 import { CALL, ERROR, POLL } from './linux.ts';
 import { Socket } from './socket.ts';
 import { type Handler, type Handlers, OpenFile, type System, type Task, Wait, onFile } from './task.ts';
 import { type Call, PROMISE, type Result, type Unread, int32 } from './wire.ts';
 import type { Witness } from './witness.ts';
 
-/** Even a call that only looks takes this long if it finds nothing, so that a loop of them lets the world move. */
+/** The minimum duration of a poll that finds nothing, so that simulated time advances during a busy polling loop. */
 const LOOK_MICROS = 20;
 const ALWAYS_REPORTED = POLL.error | POLL.hangUp;
 const DELETE = 2;

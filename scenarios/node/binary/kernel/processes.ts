@@ -1,4 +1,4 @@
-/** The calls about threads, children, signals and sleep. */
+/** Simulates the system calls for threads, child processes, signals and sleeping. */
 import { CALL, ERROR, SIGKILL } from './linux.ts';
 import { type Handler, type Handlers, type System, Task, type Thread, Wait } from './task.ts';
 import { type Call, type Result, THREADS_MAX, int32s } from './wire.ts';
@@ -13,11 +13,11 @@ const FORK_MICROS = 500;
 
 const never = (): null => null;
 
-/** Ends a process. `status` has the form of `wait4`. */
+/** Terminates a process. `status` is encoded as for `wait4`. */
 const endTask = ({ threads }: System, task: Task, status: number): void => {
   task.status = status;
   threads.splice(0, Infinity, ...threads.filter((thread) => thread.task !== task));
-  // The machine closes the connections of the server itself.
+  // Close only a child's descriptors. The simulated machine closes the connections of the main process.
   if (task.parent !== null) for (const fd of task.files.keys()) task.close(fd);
 };
 
@@ -58,7 +58,7 @@ const futex = ({ host, threads }: System, call: Call, thread: Thread): Result | 
   if (operation === FUTEX.wake || operation === FUTEX.wakeSome) {
     const woken = threads.filter((one) => one.task === thread.task && one.futex === call.long(0)).slice(0, call.int(2));
     for (const one of woken) one.futex = null;
-    // The shim returns this without asking, and C libraries ignore the number.
+    // Return 0 instead of the number woken, to match the shim's local result. C libraries ignore the number.
     return 0;
   }
   if (operation !== FUTEX.wait && operation !== FUTEX.waitUntil) return ERROR.notImplemented;
@@ -72,7 +72,7 @@ const futex = ({ host, threads }: System, call: Call, thread: Thread): Result | 
 export const processCalls = (system: System, witness: Witness): Handlers => {
   const { host, tasks, threads } = system;
   const sleep = (micros: number): Wait => new Wait(never, host.monotonicMicros() + Math.max(1, micros));
-  // A server cannot handle SIGKILL, and the shim ends a process that has no handler.
+  // Queues a signal, with SIGKILL at the front. The shim terminates a process that has no handler for the signal.
   const signal = (pid: number, number: number): number => {
     const task = tasks.find((one) => one.pid === pid);
     if (task === undefined) return ERROR.noProcess;

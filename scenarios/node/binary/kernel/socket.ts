@@ -13,12 +13,12 @@ import { OpenFile, type System } from './task.ts';
 import { PROMISE } from './wire.ts';
 import type { ConnectionWitness, Witness } from './witness.ts';
 
-/** Unread bytes at which the socket stops taking more from the network. */
+/** The size of the receive buffer. When it is full, the socket stops taking data from the network. */
 const RECEIVED_MAX = 256 * 1024;
-/** A socket that does not block may take only a part of a longer write. `promised.c` has the same number. */
+/** The largest write that a non-blocking socket never splits. `promised.c` has the same constant. */
 const WHOLE_WRITE_MAX = 4096;
 const CUTS_PER_MILLION = 250_000;
-/** How long a socket has no room after it has cut a write. */
+/** How long a socket stays unwritable after a partial write. */
 const CROWDED_MS = ms(0.05);
 const ALL = '0.0.0.0';
 const LOOPBACK = '127.0.0.1';
@@ -42,12 +42,12 @@ export class Socket extends OpenFile implements ConnectionHandlers {
   private cancel: (() => void) | null = null;
   private keepAliveMs = ms(0);
   private error = 0;
-  /** Whether writes fail. The first write after the peer's FIN does not. */
+  /** Whether writes fail. The first write after the peer's FIN still succeeds. */
   private isBroken = false;
   private isFull = false;
   private isCrowded = false;
   private isPaused = false;
-  /** Writes that were promised to succeed, and found the connection full. */
+  /** Data from writes that the shim already reported as successful, buffered until the connection has room. */
   private held = '';
 
   constructor(system: System, witness: Witness) {
@@ -107,7 +107,9 @@ export class Socket extends OpenFile implements ConnectionHandlers {
     });
   }
 
-  /** `ownAddress`: that of the machine. The socket has it before the connection is established. */
+  /**
+   * Starts to connect. An unbound socket gets its local address, loopback or the machine's `ownAddress`, immediately.
+   */
   connect({ address, port }: Place, ownAddress: string): void {
     const options = {
       keepAliveMs: this.keepAliveMs,
@@ -144,7 +146,7 @@ export class Socket extends OpenFile implements ConnectionHandlers {
     return result;
   }
 
-  /** A write that cannot fail. */
+  /** Sends data unconditionally, buffering it if the connection is full. */
   send(chunk: Bytes): void {
     this.seen?.wrote(chunk);
     if (this.isFull) this.held += chunk;
@@ -178,7 +180,10 @@ export class Socket extends OpenFile implements ConnectionHandlers {
     this.end(error === null ? 0 : ERROR[error], error !== null);
   }
 
-  /** Linux takes as much as its buffer has room for, which depends on much that is not simulated. The seed decides. */
+  /**
+   * Returns the part of a write that the socket accepts. Linux's free buffer space is not modelled, so large writes are
+   * cut short at random.
+   */
   private partOf(chunk: Bytes): Bytes {
     const { host, cuts } = this.system;
     if (this.isBlocking || chunk.length <= WHOLE_WRITE_MAX || !cuts.chance(CUTS_PER_MILLION)) return chunk;

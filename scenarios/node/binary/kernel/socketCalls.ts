@@ -1,4 +1,4 @@
-/** The calls that create and set up sockets, and the resolver. */
+/** Simulates the system calls that create and configure sockets, and DNS resolution. */
 import { bytes } from '../../../../engine/index.ts';
 import { addFile } from './descriptors.ts';
 import { CALL, ERROR } from './linux.ts';
@@ -10,10 +10,10 @@ import type { Witness } from './witness.ts';
 const FAMILY = { unix: 1, ipv4: 2 } as const;
 const STREAM = 1;
 const TYPE_BITS = 0xf;
-/** Socket options, as 100 times the level plus the name. */
+/** Socket options, encoded as `100 * level + optname`. */
 const OPTION = { error: 104, readTimeout: 120, writeTimeout: 121, keepAliveIdle: 604 } as const;
 
-/** Nobody connects over a Unix socket in the simulation, so it only has to exist. */
+/** A stub Unix socket. A server may listen on one, but no simulated client connects to it. */
 class UnixSocket extends OpenFile {}
 
 const addressBytes = (address: string): string => String.fromCharCode(...address.split('.').map(Number));
@@ -33,14 +33,14 @@ const onSocket = (handle: (socket: Socket, call: Call, thread: Thread) => Result
     file instanceof Socket ? handle(file, call, thread) : file instanceof UnixSocket ? 0 : ERROR.notSocket,
   );
 
-/** Waits for a callback of the host. */
+/** Returns an uninterruptible `Wait` that ends when `begin` calls `done`. */
 export const until = (begin: (done: (result: Result) => void) => void): Wait => {
   let result: Result | null = null;
   begin((given) => (result = given));
   return new Wait(() => result, Infinity, 0, false);
 };
 
-/** hiredis learns how an attempt has ended by connecting again. */
+/** Implements `connect`. A repeated call returns the outcome of the first attempt, which hiredis relies on. */
 const connect = (socket: Socket, call: Call, ownAddress: string): Result | Wait => {
   const outcome = (): number | null =>
     socket.state === 'connecting' ? null : socket.takeError() || (socket.peer === null ? ERROR.aborted : 0);

@@ -8,25 +8,25 @@ import { type Call, PROMISE, type Result } from './wire.ts';
 
 export const DESCRIPTORS_MAX = 16_384;
 
-/** What a descriptor refers to. A child shares it with its parent. */
+/** The open file behind a descriptor. A forked child shares it with its parent. */
 export abstract class OpenFile {
   users = 0;
   isBlocking = true;
-  /** How long a blocking call waits, in microseconds. */
+  /** The timeout of a blocking read, in microseconds. */
   readTimeout: number = Infinity;
   writeTimeout: number = Infinity;
 
-  /** The `POLL` bits that are set. */
+  /** Returns the `POLL` bits for which the file is ready. */
   readiness(): number {
     return 0;
   }
 
-  /** The `PROMISE` bits that are set. */
+  /** Returns the `PROMISE` bits, which tell the shim what it may assume about the file without asking the simulator. */
   promises(): number {
     return this.isBlocking ? PROMISE.isOpen : PROMISE.isOpen | PROMISE.isNonBlocking;
   }
 
-  /** Returns an error, such as `ERROR.again`, in place of bytes. */
+  /** Returns the bytes read, or an error code such as `ERROR.again`. */
   read(_size: number, _task: Task): Bytes | number {
     return ERROR.invalid;
   }
@@ -36,19 +36,19 @@ export abstract class OpenFile {
     return ERROR.invalid;
   }
 
-  /** Called when its last descriptor is closed. */
+  /** Called when the last descriptor of this file is closed. */
   close(): void {}
 }
 
-/** The server's process, or a child of it. */
+/** A process in the simulated kernel: the server or one of its children. */
 export class Task {
   readonly pid: number;
   readonly parent: Task | null;
   readonly files: (OpenFile | undefined)[];
   readonly signals: number[] = [];
-  /** In the form of `wait4`; null while it runs. */
+  /** The exit status, encoded as for `wait4`, or null while the process runs. */
   status: number | null = null;
-  /** Whether its parent has learned of its end. */
+  /** Whether the parent has reaped this process with `wait4`. */
   isCollected = false;
 
   constructor(pid: number, parent: Task | null) {
@@ -58,7 +58,7 @@ export class Task {
     for (const file of this.files) if (file !== undefined) file.users++;
   }
 
-  /** Returns the lowest free descriptor. */
+  /** Assigns the lowest free descriptor to `file` and returns it. */
   add(file: OpenFile): number {
     const free = this.files.indexOf(undefined);
     const fd = free < 0 ? this.files.length : free;
@@ -77,11 +77,11 @@ export class Task {
   }
 }
 
-/** A call that has not returned yet. */
+/** A blocked system call. */
 export class Wait {
-  /** Returns null while the call must go on waiting. */
+  /** Retries the call. Returns its result, or null if it is still blocked. */
   readonly attempt: () => Result | null;
-  /** On the monotonic clock. */
+  /** The time at which the call times out, on the monotonic clock. */
   readonly untilMicros: number;
   readonly late: Result;
   readonly isInterruptible: boolean;
@@ -100,24 +100,24 @@ export class Wait {
 }
 
 export interface Thread {
-  /** Its baton in the shim. */
+  /** The index of the thread's slot in the shim, through which it gets its turn to run. */
   readonly slot: number;
   readonly id: number;
   readonly task: Task;
-  /** Null while it runs. */
+  /** The call in which the thread is blocked, or null while it runs. */
   wait: Wait | null;
-  /** The address of the futex that it waits on. */
+  /** The address of the futex that the thread waits on, or null. */
   futex: number | null;
 }
 
-/** What a call can use. */
+/** The simulated resources that system call handlers can use. */
 export interface System {
   readonly host: Host;
-  /** That of its machine. */
+  /** The IP address of the server's machine. */
   readonly address: string;
   readonly directory: DataDirectory;
   readonly disk: Disk;
-  /** Decides where writes to sockets are cut. */
+  /** The random stream that decides partial writes to sockets. */
   readonly cuts: RandomStream;
   readonly tasks: Task[];
   readonly threads: Thread[];
@@ -125,10 +125,10 @@ export interface System {
 
 export type Handler = (call: Call, thread: Thread) => Result | Wait;
 
-/** Handlers by the numbers of their calls. */
+/** System call handlers, by call number. */
 export type Handlers = Readonly<Record<number, Handler>>;
 
-/** A handler of a call whose first argument is a descriptor of this class. */
+/** Builds a handler for a call whose first argument must be a descriptor of the file class `kind`. */
 export const onFile =
   <File extends OpenFile>(
     kind: abstract new (...given: never[]) => File,

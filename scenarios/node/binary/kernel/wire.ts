@@ -1,7 +1,7 @@
-/** The frames between the shim and the simulator. `shim.h` describes them. */
+/** Encodes and decodes the frames that the shim and the simulator exchange. `shim.h` describes the format. */
 import { type Bytes, EMPTY } from '../../../../engine/index.ts';
 
-/** The most that one call reads or writes. */
+/** The maximum number of bytes that one system call reads or writes. */
 export const TRANSFER_MAX: number = 256 * 1024;
 export const FRAME_MAX: number = 4 * TRANSFER_MAX;
 export const THREADS_MAX = 256;
@@ -11,21 +11,23 @@ export const CALL_TICKS = 4;
 
 const FRAME_HEADER = 8;
 const ARGUMENTS_AT = 16;
-/** No call that is simulated has a fifth argument that matters. */
+/** The number of 32-bit words decoded per call: four 64-bit arguments. No simulated call needs a fifth. */
 const ARGUMENT_WORDS = 8;
 const CALL_HEADER = 64;
 const REPLY_HEADER = 48;
 const INPUT_HEADER = 16;
-/** As much as a server reads of a connection at once. */
+/** The amount of socket input sent to the shim in advance, which is as much as a server reads in one call. */
 const AHEAD_BYTES = 16 * 1024;
-/** Free descriptors after the last open one, which the shim may give to new sockets. */
+/** The number of free descriptors reported after the last open one. The shim may assign them to new sockets. */
 const SPARE_FDS = 8;
 
-/** What the shim may rely on until the next reply, as bits for each descriptor. A socket's pending error is above them. */
+/**
+ * Per-descriptor flags that the shim may rely on until the next reply. The higher bits hold a socket's pending error.
+ */
 export const PROMISE = {
   isOpen: 1,
   isNonBlocking: 2,
-  /** Writes succeed completely; on a socket, only short ones. */
+  /** Writes are guaranteed to succeed in full. On a socket, this applies only to small writes. */
   takesWrites: 4,
   isEpoll: 8,
   isSocket: 16,
@@ -41,10 +43,10 @@ export const CHILDREN = { none: 0, allRun: 1, someEnded: 2 } as const;
 
 export class Call {
   readonly number: number;
-  /** What the shim has returned to the server, unless this is the last call of its frame. */
+  /** The result that the shim has already returned to the server. Unused for the last call of a frame. */
   readonly result: number;
   readonly input: Bytes;
-  /** The low and high half of each argument. */
+  /** The call's 64-bit arguments, each as a low and a high 32-bit word. */
   private readonly words: readonly number[];
 
   constructor(number: number, result: number, words: readonly number[], input: Bytes) {
@@ -62,17 +64,17 @@ export class Call {
     return (this.int(index) >>> 0) + (this.words[2 * index + 1] ?? 0) * 2 ** 32;
   }
 
-  /** The string arguments. */
+  /** Returns the call's NUL-separated string arguments. */
   texts(): readonly string[] {
     return this.input.split('\0');
   }
 
-  /** The input, for reading a structure. */
+  /** Returns the call's input as a buffer, for reading a C struct. */
   buffer(): Buffer {
     return Buffer.from(this.input, 'latin1');
   }
 
-  /** An input that is a `timespec` or `timeval`, in microseconds. */
+  /** Decodes a `timespec` input to microseconds. For a `timeval`, pass 1 as `fractionsPerMicro`. */
   micros(fractionsPerMicro: number = 1000): number {
     const time = this.buffer();
     return Number(time.readBigInt64LE(0)) * 1e6 + Math.ceil(Number(time.readBigInt64LE(8)) / fractionsPerMicro);
@@ -80,9 +82,9 @@ export class Call {
 }
 
 export interface Frame {
-  /** The processor time used since the reply. */
+  /** The CPU time that the server has used since the last reply, in units of `TICK_NANOS`. */
   readonly ticks: number;
-  /** Only the last one waits for a reply. */
+  /** The server's system calls, in order. Only the last one is waiting for a reply. */
   readonly calls: readonly Call[];
 }
 
@@ -95,7 +97,10 @@ export interface Output {
   readonly ahead?: readonly Unread[];
 }
 
-/** The input of a socket. The server may read its beginning without a reply. */
+/**
+ * A socket's unread input. Its start is sent to the shim in advance, so that the server can read it without a round
+ * trip.
+ */
 export interface Unread {
   readonly fd: number;
   readonly unread: string;
@@ -104,17 +109,17 @@ export interface Unread {
 export interface Reply {
   readonly thread: number;
   readonly pid: number;
-  /** Delivered before the call returns; 0 if there is none. */
+  /** The signal to deliver before the call returns, or 0 for none. */
   readonly signal: number;
   readonly result: Result;
   readonly monotonicMicros: number;
   readonly wallMicros: number;
-  /** One of `CHILDREN`. */
+  /** The state of the process's children, as a value of `CHILDREN`. */
   readonly children: number;
   readonly files: readonly ({ promises(): number } | undefined)[];
 }
 
-/** Reads and writes the frames in one buffer. */
+/** Decodes call frames and encodes replies, using a single shared buffer. */
 export class Frames {
   private readonly buffer: Buffer;
   private readonly view: DataView;
@@ -139,7 +144,7 @@ export class Frames {
     return { ticks: view.getUint32(4, true), calls };
   }
 
-  /** Returns the size of the frame. */
+  /** Encodes a reply into the buffer, and returns its size in bytes. */
   encode(reply: Reply): number {
     const { view } = this;
     const { result, files } = reply;
@@ -180,14 +185,14 @@ export class Frames {
 export const int32 = (value: number): string =>
   String.fromCharCode(value & 255, (value >> 8) & 255, (value >> 16) & 255, value >>> 24);
 
-/** Little-endian integers of 32 bits. */
+/** Encodes values as little-endian 32-bit integers. */
 export const int32s = (...values: readonly number[]): string => values.map(int32).join('');
 
-/** Little-endian integers of 64 bits that are not negative. */
+/** Encodes non-negative values as little-endian 64-bit integers. */
 export const int64s = (...values: readonly number[]): string =>
   values.map((value) => int32s(value % 2 ** 32, Math.floor(value / 2 ** 32))).join('');
 
-/** The pipes to one server. */
+/** The pair of pipes between the simulator and one real server process. */
 export interface Channel {
   /** Sends the reply, and waits for the next frame. Returns null if the server has died. */
   exchange(reply: Reply): Frame | null;

@@ -1,4 +1,7 @@
-/** What the simulated kernel sees a server do. Reports are derived from this alone, so observing changes no run. */
+/**
+ * The observer interface through which the simulated kernel reports a real server's actions. Reports are derived from
+ * these callbacks alone, so observing never changes a run.
+ */
 import type { Bytes, Connection } from '../../../../engine/index.ts';
 import type { Task } from './task.ts';
 
@@ -6,21 +9,21 @@ import type { Task } from './task.ts';
 export interface Position {
   readonly id: Bytes;
   readonly offset: number;
-  /** Whether it has a former ID, which replicas can still continue. */
+  /** Whether the server has a previous replication ID (`replid2`), from which replicas can still resync partially. */
   readonly hasFormerId: boolean;
 }
 
 export interface ConnectionWitness {
   read(chunk: Bytes): void;
-  /** Also called if the peer is gone. */
+  /** Called when the server writes to the connection, even if the peer is gone. */
   wrote(chunk: Bytes): void;
 }
 
-/** Paths are relative to the data directory. */
+/** Callbacks for a real server's actions. Paths are relative to the data directory. */
 export interface Witness {
-  /** Called before each call of the server is handled. */
+  /** Called before the kernel handles a system call of the server. */
   calling?(): void;
-  /** The main thread is about to wait for events. */
+  /** Called when the main thread is about to wait for events. */
   idle?(): void;
   printed?(line: string): void;
   moved?(position: Position): void;
@@ -29,7 +32,7 @@ export interface Witness {
   opened?(path: Bytes, isForWriting: boolean): void;
   readFrom?(path: Bytes, chunk: Bytes): void;
   appended?(path: Bytes, chunk: Bytes, task: Task, hasFailed: boolean): void;
-  /** Returns what to call when the sync has ended. */
+  /** Called when an fsync starts. Returns a callback for when it ends, or null. */
   syncing?(path: Bytes): ((hasFailed: boolean) => void) | null;
   renamed?(from: Bytes, to: Bytes): void;
 }

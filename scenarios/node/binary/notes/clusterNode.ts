@@ -1,4 +1,6 @@
-/** The cluster events of a real node: slots and epochs from `nodes.conf`, decisions from its log, votes from the bus. */
+/**
+ * Derives a real node's cluster events: slots and epochs from `nodes.conf`, decisions from its log, votes from the bus.
+ */
 import { mark } from '../../../../engine/core/marks.ts';
 import {
   type Bytes,
@@ -13,20 +15,24 @@ import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
 import type { ConnectionWitness } from '../kernel/witness.ts';
 import type { Rules } from '../../../../sim/events/logMessages.ts';
 
-/** The header of a message on the bus: where its fields are, and the type of a vote. */
+/**
+ * The layout of a cluster bus message header: its signature, field offsets and size, and the message type of a vote.
+ */
 const BUS = { signature: 'RCmb', length: 4, type: 12, epoch: 20, sender: 40, size: 80, vote: 6 } as const;
 const SETS_SLOTS = /^(?:addslots|delslots|setslot|flushslots|reset|forget)/i;
-/** Valkey deletes such keys when it starts as a primary, and when it is promoted. */
+/**
+ * Matches Valkey's log line on deleting keys in a slot that it does not own, at start-up as a primary or on promotion.
+ */
 const DROPS_SLOT = /^I (?:have keys for|am importing keys from .* to) slot (\d+), .*Deleting keys in the slot/;
 
 interface Member {
   readonly id: Bytes;
-  /** `address:port` */
+  /** The node's endpoint, as `address:port`. */
   readonly place: Bytes;
   readonly isSelf: boolean;
   readonly primary: Bytes;
   readonly epoch: number;
-  /** As the file has them. */
+  /** The node's slot ranges, as written in `nodes.conf`. */
   readonly ranges: readonly string[];
 }
 
@@ -54,9 +60,12 @@ export class ClusterNode {
   private members: readonly Member[] = [];
   private owners: readonly (Bytes | null)[] = new Array<null>(SLOTS).fill(null);
   private readonly assigned: Set<number> = new Set();
-  /** The owners that Valkey has logged for SETSLOT, until its file has them. It passes the command to replicas, and may save later. */
+  /**
+   * The slot owners that Valkey has logged for SETSLOT but not yet saved. It replicates the command, and may write
+   * `nodes.conf` later.
+   */
   private readonly ordered: Map<number, string> = new Map();
-  /** The ranges of each member, as `owners` has them. */
+  /** The members' slot ranges as one string, to detect when `owners` needs updating. */
   private layout = '';
   private readonly dropped: number[] = [];
   private epochs = '';
@@ -68,7 +77,7 @@ export class ClusterNode {
   private isManual = false;
   private election: { readonly epoch: number; readonly primary: Bytes; readonly voters: Set<string> } | null = null;
 
-  /** `onClaimed` gets the slots that the node has lost to another's claim, if it remains a primary. */
+  /** `onClaimed` is called with the slots that this node loses to another node while it remains a primary. */
   constructor(host: Host, directory: DataDirectory, path: Bytes, onClaimed: (slots: ReadonlySet<number>) => void) {
     this.host = host;
     this.directory = directory;
@@ -95,14 +104,17 @@ export class ClusterNode {
     return this.members.find(({ isSelf }) => isSelf);
   }
 
-  /** `isLoaded`: whether the node has a position. Until then, deletions are kept for a later line. */
+  /**
+   * Reports slot deletions found in a log line. They are deferred until the node has a replication position
+   * (`isLoaded`).
+   */
   logged(message: string, isLoaded: boolean): void {
     const slot = DROPS_SLOT.exec(message)?.[1];
     if (slot !== undefined) this.dropped.push(Number(slot));
     if (isLoaded && this.dropped.length > 0) this.onClaimed(new Set(this.dropped.splice(0)));
   }
 
-  /** For a connection that may belong to the bus. */
+  /** Returns an observer that counts the failover votes on a connection, if it carries cluster bus messages. */
   busWitness(): ConnectionWitness {
     let begun = '';
     const read = (chunk: Bytes): void => {
@@ -120,7 +132,7 @@ export class ClusterNode {
   }
 
   commanded([, subcommand, slot, how]: readonly Bytes[]): void {
-    // The slot is reported again, even if its owner stays.
+    // After SETSLOT NODE, report the slot even if its owner is unchanged.
     if (/^setslot node$/i.test(`${subcommand} ${how}`)) this.assigned.add(Number(slot));
     this.isCommanded ||= SETS_SLOTS.test(subcommand ?? '');
   }
@@ -129,7 +141,7 @@ export class ClusterNode {
     this.isChanged ||= path === this.path;
   }
 
-  /** The server saves its changes before it waits, so the file is complete now. */
+  /** Rereads `nodes.conf` if it changed. The server saves before it waits for events, so the file is complete now. */
   idle(): void {
     if (this.isChanged) this.read();
     this.isCommanded = false;
@@ -140,7 +152,7 @@ export class ClusterNode {
     const { host, ordered } = this;
     const text = this.directory.find(this.path)?.content.read() ?? '';
     this.isChanged = false;
-    // Slots are compared by their owners' IDs, which is fast if equal IDs are one string.
+    // Reuse the known ID strings, because comparing slot owners is fast if equal IDs are the same string object.
     const known = new Map(this.members.map(({ id }) => [id, id]));
     this.members = membersIn(text).map((member) => ({ ...member, id: known.get(member.id) ?? member.id }));
     this.importing = [...text.matchAll(/\[(\d+)-<-/g)].map(([, slot]) => Number(slot));
@@ -149,7 +161,7 @@ export class ClusterNode {
     if (self === undefined) return;
     const current = Number(/^vars currentEpoch (\d+)/m.exec(text)?.[1] ?? 0);
     this.currentEpoch = current;
-    // For a replica, the file has the epoch of its primary.
+    // For a replica, `nodes.conf` shows its primary's config epoch rather than its own.
     const isPrimary = self.primary === '-';
     if (isPrimary) this.ownEpoch = self.epoch;
     const epochs = `${self.id} ${current} ${this.ownEpoch}`;
