@@ -99,7 +99,7 @@ export interface CaseOutcome {
   readonly primaries: readonly string[];
   /** Data nodes that are down at the end of the run, or cannot read their primary's snapshots. */
   readonly leftBehind: readonly string[];
-  /** As in the scope of the run. */
+  /** The names of the unmodelled version behaviours and settings on which the result depends. */
   readonly unmodelled?: readonly string[];
   /** The server versions, if real binaries ran. */
   readonly realVersions?: readonly string[];

@@ -95,7 +95,10 @@ const urgency = ({ failures }: FaultCase, primaries: readonly string[]): number 
   return LOSING.includes(only.fault) && only.component.kind !== 'zone' ? 0 : 1;
 };
 
-/** Cluster nodes ping each other at least every half node timeout. In a pod, the kubelet may race with the failover. */
+/**
+ * Returns how much cluster failover times vary with ping timing alone: half a node timeout. Returns 0 outside a
+ * cluster, and for pods, where variation may be a race with the kubelet.
+ */
 const pingPhaseMs = (topology: Topology): number =>
   topology.cluster === undefined || topology.machines.some(({ pod }) => pod) ? 0 : nodeTimeoutMsOf(topology) / 2;
 
