@@ -2,7 +2,7 @@
  * Searches for the size and write rate at which a deployment first breaks: a replica can no longer complete a full sync
  * without an interruption. Without replicas, a background save takes its place.
  *
- * Always holds: each limit lies between a size that a run passed and one that failed, which are 5 % apart at most.
+ * Invariant: each limit lies between a size that a run passed and one that failed, which are 5 % apart at most.
  */
 import { BYTES_PER_MIB } from '../../engine/core/units.ts';
 import { type Measurement, type SizeCause, measured, notMeasured } from '../../sim/outcome/outcome.ts';
@@ -14,7 +14,7 @@ import type { Topology } from '../../sim/topology/topology.ts';
 import type { Runs } from './runs.ts';
 import { backgroundSave, fullSync } from './sizeScenarios.ts';
 
-/** `capacity`: the data do not fit, or the rate cannot be sustained, even without a sync. */
+/** Why a size fails. `capacity` means that the data does not fit or the rate is unsustainable, even without a sync. */
 export type BreakCause = SizeCause | 'capacity';
 
 /** A limit on one quantity, in bytes or bytes a second. */
@@ -27,18 +27,18 @@ export interface Limit {
 
 /** The sizes and write rates that a deployment can sustain. */
 export interface Headroom {
-  /** What must succeed: a full sync of a replica, or a background save if there are no replicas. */
+  /** The operation that must succeed: a full sync of a replica, or a background save if there are no replicas. */
   readonly test: 'sync' | 'save';
   /** The declared size. `null` if there is none. */
   readonly position: { readonly data: number; readonly writeRate: number } | null;
   /** The limit on the dataset size at several write rates, the slowest first. */
   readonly boundary: readonly { readonly writeRate: number; readonly data: Limit }[];
-  /** The limit on the write rate at the declared size. `null` if there is none. */
+  /** The limit on the write rate at the declared size. `null` if no size is declared. */
   readonly writeRate: Limit | null;
 }
 
 const MIB = BYTES_PER_MIB;
-/** For each shard. */
+/** The smallest dataset size that the search tries, per shard. */
 const DATA_MIN = 16 * MIB;
 const DATA_MAX = 64 * 1024 * MIB;
 const RATE_MIN = MIB / 64;
@@ -65,7 +65,10 @@ class Search {
     return { worksUpTo: this.works, breaks: this.breaks };
   }
 
-  /** The value to try next, and its size; null when the limit is known. The ends are tried last. */
+  /**
+   * Returns the next value to try and its dataset size, or null once the limit is known. The range's ends are tried
+   * last.
+   */
   next(): readonly [number, DatasetSize] | null {
     const [low, high] = [this.works ?? this.min, this.breaks?.at ?? this.max];
     const end = this.works === null ? low : this.breaks === null ? high : null;
@@ -79,7 +82,10 @@ class Search {
   }
 }
 
-/** Not measured if time ran out, or if a run neither finished its work nor was interrupted. */
+/**
+ * Searches for the deployment's size and write rate limits. The result is unmeasured if time runs out or no test run
+ * can be built.
+ */
 export const findHeadroom = async (topology: Topology, runs: Runs): Promise<Measurement<Headroom>> => {
   const { size } = topology;
   const shards = shardsOf(topology);
@@ -104,7 +110,7 @@ export const findHeadroom = async (topology: Topology, runs: Runs): Promise<Meas
   });
 };
 
-/** Tries the next value of every search. Returns why the result cannot be known; null if it may be. */
+/** Tries the next value of every search. Returns the reason if the search cannot continue, or else null. */
 const step = async (
   topology: Topology,
   test: Headroom['test'],
@@ -131,7 +137,7 @@ const step = async (
   return null;
 };
 
-/** What the summary says of the headroom. */
+/** Returns the summary lines that describe the headroom. */
 export const headroomPhrases = (headroom: Measurement<Headroom>): readonly Phrase[] => {
   if (!headroom.measured) return [phrase('headroom.unknown', { why: headroom.reason.phrase })];
   const { test, position, boundary, writeRate } = headroom.value;

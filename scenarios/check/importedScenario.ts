@@ -1,10 +1,10 @@
 /**
- * The main job for a stranger's deployment file, whatever it deploys: the computer of its primary loses power, and
- * comes back. What happens meanwhile is up to the deployment: its sentinels or its cluster elect a replica, an operator
- * promotes one (the plan of `replication/primary-power-loss`), or there is nobody to take over.
+ * The default scenario for any user's deployment file: the primary's host loses power and reboots. Depending on the
+ * deployment, the sentinels or the cluster elect a replica, an operator promotes one (the plan of
+ * `replication/primary-power-loss`), or no server can take over.
  *
- * Always holds: no run is expected to show more than its deployment can do. Service is back in the end, and where
- * somebody can be elected somebody is.
+ * Invariant: the scenario expects only what the deployment can do: service is restored in the end, and a failover
+ * happens if one is possible.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -20,8 +20,8 @@ import { locatorOf, zonesOf } from '../../sim/client/usualClients.ts';
 import { phrasesOf } from '../../sim/text/phrase.ts';
 
 /**
- * Creates a chaos scenario for a topology. Throws `ScenarioError` if it is unclear which server the clients should
- * connect to.
+ * Creates the default scenario for a topology, in which the primary's host loses power. Throws `ScenarioError` if it is
+ * unclear which server the clients should connect to.
  */
 export const scenarioFor = (deployment: Topology): ResolvedScenario => {
   const topology = largestService(deployment);
@@ -31,7 +31,7 @@ export const scenarioFor = (deployment: Topology): ResolvedScenario => {
     cluster === undefined ? directiveOf(process, 'replicaof') === null : process.name === cluster.create[0],
   );
   if (primary === undefined) throw new ScenarioError(said`${topology.name}: no primary for clients to connect to`);
-  // Containers of one computer lose their power together.
+  // Containers on one host lose power together.
   const dark = machines.filter(({ name, host = name }) => host === hostOf(topology, primary)).map(({ name }) => name);
   const zone = machines.find(({ name }) => name === primary.machine)?.zone ?? 'zone-a';
   return {
@@ -51,7 +51,7 @@ export const scenarioFor = (deployment: Topology): ResolvedScenario => {
 
 type Job = Pick<ResolvedScenario, 'teaches' | 'plan' | 'durationMs' | 'settlingMs' | 'expects'>;
 
-/** The first of those that have most processes: what stands beside it has clients of its own. */
+/** Returns the independent service with the most processes (the first if tied), with a warning about any others. */
 export const largestService = (deployment: Topology): Topology => {
   const services = servicesOf(deployment);
   const largest = services.reduce((most, service) =>
@@ -73,21 +73,24 @@ export const largestService = (deployment: Topology): Topology => {
 
 const FAULT_MS = 20_000;
 const SETTLING_MS = 60_000;
-/** From the boot to the end of the workload. */
+/** The time from the reboot to the end of the workload. */
 const AFTERWARDS_MS = 30_000;
 
 const expects: Expectations = { verdicts: serviceHolds };
 
 /**
- * Pods without sentinels: their platform brings the primary back, and restarts a replica that somebody has promoted,
- * since that has lost its primary.
+ * Whether the servers are pods without sentinels. The platform then brings the primary back, and would restart a
+ * manually promoted replica because it has lost its primary.
  */
 const isRepairedByPlatform = ({ cluster, machines, processes }: Topology): boolean =>
   cluster === undefined &&
   machines.some(({ pod }) => pod !== undefined) &&
   processes.every(({ kind }) => kind === 'redis');
 
-/** The computer comes back by itself, and on it what a restart policy starts; the rest waits for somebody to do it. */
+/**
+ * Builds the plan for a deployment without failover: the host reboots, and an operator starts any server that has no
+ * restart policy.
+ */
 const withoutHeirs = (topology: Topology, dark: readonly string[]): Job => {
   const { processes, cluster } = topology;
   const nodes = processes.filter(({ kind }) => kind === 'redis');
@@ -113,13 +116,13 @@ const withoutHeirs = (topology: Topology, dark: readonly string[]): Job => {
 };
 
 const DARK_MS = 20_000;
-/** Until somebody has noticed that a server did not come back with its computer. */
+/** The time until an operator notices that a server did not restart with its host. */
 const HAND_MS = 10_000;
 
-/** Sentinels, or the other primaries of a cluster, choose a replica; the old primary comes back, and is made one. */
+/** Builds the plan in which sentinels or a cluster elect a replica, and the old primary later rejoins as a replica. */
 const elected = (topology: Topology, dark: readonly string[]): Job => {
   const isCluster = topology.cluster !== undefined;
-  // Longer than an election takes: three node timeouts, or what sentinels wait and some seconds.
+  // The power stays off for longer than a failover takes: three node timeouts or `down-after`, plus a margin.
   const darkMs = isCluster
     ? Math.max(DARK_CLUSTER_MS, 3 * nodeTimeoutMsOf(topology) + 5000)
     : Math.max(DARK_SENTINEL_MS, downAfterMsOf(topology) + 20_000);
@@ -135,7 +138,7 @@ const elected = (topology: Topology, dark: readonly string[]): Job => {
   };
 };
 
-/** What the defaults of Redis need, and of images that wait for 60 s. */
+/** The minimum power-off times, enough for Redis's default timeouts and for images whose sentinels wait 60 s. */
 const DARK_CLUSTER_MS = 50_000;
 const DARK_SENTINEL_MS = 80_000;
 

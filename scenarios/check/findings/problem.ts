@@ -1,4 +1,4 @@
-/** A finding while its fix is being worked out. */
+/** The working state of a finding while its fix is being determined. */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import { editsOf } from '../../../sim/importers/fix/editFiles.ts';
 import { type Fix, costOfFix, describeFix } from '../../../sim/importers/fix/fix.ts';
@@ -22,18 +22,21 @@ const CONTEXT = 2;
 export interface Problem {
   readonly suspect: Suspect;
   readonly finding: Omit<Finding, 'mend'>;
-  /** The runs of its proof. */
+  /** The runs that tested for the problem. */
   readonly runs: readonly VariedOutcome[];
   readonly fixes: Fix[];
-  /** Problems that its fix brings up. */
+  /** The new problems that this problem's fix introduces. */
   readonly folded: Problem[];
-  /** Null if it has no fix, or if that was not run. */
+  /** The fixed deployment and its verification, or null if there is no fix or it was not run. */
   fixed: (Loaded & Verification) | null;
 }
 
 export const isFixed = (problem: Problem): problem is Problem & { fixed: Loaded } => problem.fixed?.verified === true;
 
-/** The problem of one rule, with the severity of the harms that it covers, and the fixes that the first of them needs. */
+/**
+ * Builds the problem of rule `id`, or returns null. Its severity and fixes follow from the losses and downtimes that it
+ * covers.
+ */
 export const problemOf = (
   id: string,
   proved: readonly Problem[],
@@ -46,7 +49,7 @@ export const problemOf = (
   const proposal = worst?.causes.find((one) => one.id === id);
   if (worst === undefined || proposal === undefined) return own;
   const ofProof = harms.filter(({ row }) => row.cell === own?.finding.proof.failure);
-  // Its own run may show a harm that the table lacks.
+  // The rule's own run may show a loss or downtime that is not in the table.
   const beyond = own !== null && (ofProof.length === 0 || proposal.dependsOnSpeeds) ? own.suspect.severity : 'low';
   const severity = urgencyOf(beyond) < urgencyOf(severityOf(worst)) ? beyond : severityOf(worst);
   const suspect = { ...(own?.suspect ?? suspectOfHarm(proposal, worst, topology)), severity };
@@ -62,7 +65,7 @@ export const problemOf = (
   };
 };
 
-/** The finding with its fix, as reports have it. */
+/** Converts a problem into the finding that reports contain, including its fix. */
 export const reported = (
   { finding, fixes, folded, fixed }: Problem,
   rollout: Rollout | null,

@@ -6,7 +6,7 @@ import type { Change } from './change.ts';
 import type { Procedure, Recipients, Step } from './steps.ts';
 import { dataNodesOf, hasAof, isPod, primaryOf, runningNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 
-/** The platform's own way: everything in one command. */
+/** The step that deploys everything with the platform's usual single command. */
 export const DIRECTLY: Step = { kind: 'deploy' };
 
 const note = (text: Sentence): Step => ({ kind: 'note', text });
@@ -26,17 +26,17 @@ const setOn = (topology: Topology, { words: [name = '', ...values] }: DirectiveF
   to: everyNode(topology),
 });
 
-/** These can be set on running servers, if no way to replace the servers is safe. */
+/** Whether a fix sets a `min-replicas-*` directive, which can be applied at run time if no restart is safe. */
 const isFence = (fix: Fix): fix is DirectiveFix =>
   fix.kind === 'directive' && fix.words[0]?.startsWith('min-') === true;
 
-/** A server behind a shell may be killed without a final save. */
+/** Whether the rollout needs a SAVE first, because a server behind a shell may be killed without a final save. */
 export const savesFirst = ({ changed }: Change): boolean =>
   changed.some((one) => one.kind === 'redis' && one.wrapper && !hasAof(one));
 
 /**
- * The procedures to try if `DIRECTLY` alone will not do, the simplest first. `fixes`: what the change consists of.
- * `hazard`: what deploying it directly does; null if that is harmless.
+ * Returns the procedures to try if a direct deployment is not enough, the simplest first. `hazard` is the damage that a
+ * direct deployment of `fixes` does, or null if it is harmless.
  */
 export const proceduresOf = (change: Change, fixes: readonly Fix[], hazard: Sentence | null): readonly Procedure[] => {
   const first = preparations(change, fixes);
@@ -61,7 +61,7 @@ export const proceduresOf = (change: Change, fixes: readonly Fix[], hazard: Sent
   ];
 };
 
-/** Steps that the change needs however it is applied. */
+/** Returns the preparatory steps that a change needs however it is deployed. */
 export const preparations = ({ before, changed }: Change, fixes: readonly Fix[]): Procedure => {
   const has = (kind: Fix['kind']): boolean => fixes.some((fix) => fix.kind === kind);
   const enableAof: Step = {
@@ -113,8 +113,8 @@ const PRIORITY = 'replica-priority';
 const PRIORITY_DEFAULT = '100';
 
 /**
- * Replicas first, then a failover, then the old primary: with a failover back to the roles in the files, and without.
- * None if no sentinels lead clients to another primary.
+ * Returns staged procedures: update the replicas, fail over, then update the old primary, with and without failing
+ * back. Returns none without sentinels to redirect clients.
  */
 const inStages = ({ before, after, changed, added }: Change): readonly Procedure[] => {
   const primary = primaryOf(before);

@@ -1,4 +1,4 @@
-/** The runs that findings are proved by, and what in their outcomes counts. */
+/** Builds the runs that prove findings, and evaluates and describes their outcomes. */
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import type { PlanEntry } from '../../../sim/scenario.ts';
 import type { Fix } from '../../../sim/importers/fix/fix.ts';
@@ -15,7 +15,7 @@ import { directiveName } from '../../../sim/importers/versionNotes.ts';
 import { primariesOf } from '../../../sim/importers/roles.ts';
 import { HARM, downtimeHarm } from '../summary/harms.ts';
 
-/** The run of that fault case; null where the deployment has no such thing. */
+/** Returns a prover that runs the named fault or pair of faults. It yields null if the deployment has no such case. */
 export const caseProof =
   (...names: readonly string[]) =>
   (topology: Topology): Proof | null => {
@@ -33,7 +33,7 @@ export const caseProof =
       : { name: faultCase.name, scenario: caseScenario(topology, faultCase, withinOf(topology)) };
   };
 
-/** The same where the names depend on the deployment: a service that is given more replicas names them anew. */
+/** Like `caseProof`, but derives the fault names from the topology, since scaling a service renames its containers. */
 export const caseProofOf =
   (namesOf: (topology: Topology) => readonly (string | undefined)[]) =>
   (topology: Topology): Proof | null => {
@@ -41,14 +41,14 @@ export const caseProofOf =
     return names.length === 0 ? null : caseProof(...names)(topology);
   };
 
-/** The machine of the first primary loses power, whatever a fix has named it. */
+/** A prover that cuts power to the first primary's machine, even if a fix has renamed that machine. */
 export const primaryOff: Prover = caseProofOf((topology) =>
   primariesOf(topology)
     .slice(0, 1)
     .map((primary) => `${hostOf(topology, primary)}/power`),
 );
 
-/** A run with a plan of the rule's own, which strikes when a fault case's would. */
+/** Returns a prover that runs a rule's custom plan steps at the usual fault time. */
 export const planProof =
   (name: Sentence, entries: (topology: Topology) => readonly Omit<PlanEntry, 'when'>[]) =>
   (topology: Topology): Proof | null => {
@@ -68,7 +68,7 @@ export const planProof =
 export const isDown = ({ availability }: CaseOutcome): boolean =>
   availability === 'when repaired' || availability === 'not even repaired';
 
-/** For a rule about a deployment in which nothing takes over from a primary. */
+/** The proof and criteria shared by rules about deployments that have no failover. */
 export const WITHOUT_FAILOVER: Pick<Suspicion, 'proof' | 'isBad' | 'mayCause'> = {
   proof: primaryOff,
   isBad: (run) => isDown(run) || (run.switches === 0 && downtimeHarm(run) > HARM.small),
@@ -81,7 +81,7 @@ const AVAILABILITY_WORDS: Readonly<Record<Exclude<CaseOutcome['availability'], '
   'not even repaired': said`writes still fail after the fault is cleared`,
 };
 
-/** How writes fared, in words. */
+/** Describes a run's write downtime, and the number of lost writes if there are any. */
 export const showsOutage = ({ availability, writeOutageMs, lost }: CaseOutcome): Said => {
   const outage =
     availability === 'recovers'
@@ -90,7 +90,7 @@ export const showsOutage = ({ availability, writeOutageMs, lost }: CaseOutcome):
   return lost === 0 ? outage : said`${outage}, and ${lost} acknowledged {1|write is|writes are} lost`;
 };
 
-/** What was lost, in words. */
+/** Describes a run's data loss. */
 export const showsLoss = ({ lost, outcome: { data } }: CaseOutcome): Said =>
   lost === 0 && data.measured
     ? said`no data is lost`
@@ -99,14 +99,14 @@ export const showsLoss = ({ lost, outcome: { data } }: CaseOutcome): Said =>
 export const showsSwitches = ({ switches, lost, writeOutageMs }: CaseOutcome): Said =>
   said`${switches === 0 ? said`no failover` : switches === 1 ? said`1 failover` : said`${switches} failovers`}, ${msAsSeconds(writeOutageMs, 1)} s of write downtime, ${lost} {2|write|writes} lost`;
 
-/** A placement in which each of `moved` has a computer of its own, and everybody else stays where they are. */
+/** Returns a placement fix that gives each process in `moved` its own host, and moves no other process. */
 export const placedApart = (topology: Topology, moved: readonly ProcessSpec[]): Fix =>
   placed(topology, (process) => ({
     host: moved.includes(process) ? process.name : hostOf(topology, process),
     zone: zoneOf(topology, process),
   }));
 
-/** A placement that says of every process where it is. */
+/** Returns a placement fix that assigns every process to a host and zone. */
 export const placed = (
   { processes }: Topology,
   placeOf: (process: ProcessSpec) => { readonly host: string; readonly zone: string },
@@ -129,7 +129,7 @@ export const originsOf = (processes: readonly ProcessSpec[]): readonly string[] 
   ...new Set(processes.map(({ origin }) => origin)),
 ];
 
-/** A fix that sets a directive, under its earlier name if an image may be too old to know this one. */
+/** Returns a fix that sets a directive. It uses the legacy name if an image may be too old for the current name. */
 export const directiveFix = (topology: Topology, name: string, value: string): Fix => ({
   kind: 'directive',
   words: [directiveName(name, topology), value],

@@ -10,17 +10,17 @@ import { directiveFix } from './proofs.ts';
 import { LAG_EXCESS_SECONDS } from '../../../sim/outcome/dataLoss.ts';
 import { dataNodesOf, sentinelsOf } from '../../../sim/importers/roles.ts';
 
-/** Changes that work only together. */
+/** A set of fixes that only work together. */
 export type Remedy = readonly Fix[];
 
-/** Below this, a healthy primary is replaced whenever it is briefly busy. */
+/** The shortest timeout to propose. With less, a healthy primary is replaced whenever it is briefly busy. */
 const TIMEOUT_MS_MIN = 1000;
-/** What a failover takes beyond its timeout. */
+/** The time that a failover takes in addition to the detection timeout. */
 const ELECTION_MS = 3000;
 
 const directive = (...words: readonly string[]): Fix => ({ kind: 'directive', words });
 
-/** For one breach in `row`, the mildest first. */
+/** Returns the candidate remedies for a requirement breach in `row`, the mildest first. */
 export const remediesFor = (
   { about }: Breach,
   row: CheckRow,

@@ -1,9 +1,9 @@
 /**
  * Finds out how a fix can be applied to the running deployment: directly, by a procedure, or only with a migration.
  *
- * Always holds: a way is called safe only on the evidence that a requirement needs, and only if in every run it is
- * completed, no acknowledged write is lost, the old clients are served afterwards, and all replicas are in sync again.
- * It never replaces servers in a way that loses data elsewhere in the report.
+ * Invariant: a procedure is declared safe only after as many runs as a requirement needs. In every run it must
+ * complete, lose no acknowledged write, serve the old clients afterwards, and leave all replicas in sync. It never
+ * replaces servers in a way that loses data elsewhere in the report.
  */
 import { type Sentence, said } from '../../../engine/core/said.ts';
 import type { DeploymentFile } from '../../../sim/importers/deployment/importDeployment.ts';
@@ -46,7 +46,7 @@ export interface ShownLoss {
 
 export interface RolloutTools {
   readonly runs: Runs;
-  /** The seeds of a single fault. */
+  /** The number of seeds for a rollout, which is the same as for a single fault. */
   readonly seeds: Seeds;
   readonly platform: Platform;
   readonly shown: readonly ShownLoss[];
@@ -60,15 +60,15 @@ interface Attempt {
   readonly shown: readonly DataLoss[];
   /** The procedures that are still to be tried. */
   untried: readonly Procedure[];
-  /** What applying the change directly does; null if that is harmless, or not known yet. */
+  /** The damage that deploying the change directly does, or null if it is harmless or not yet known. */
   hazard: Sentence | null;
-  /** What went wrong at the declared size, if the attempt is being repeated without it. */
+  /** The failure at the declared dataset size, if the attempt is being repeated with a tiny dataset. */
   harmAtSize?: Sentence;
-  /** Undefined while it is open; null if time ran out. */
+  /** The resulting rollout. Undefined while the search is in progress, and null if time ran out. */
   result?: Rollout | null;
 }
 
-/** The rollout of each release; null if its runs could not all be made. */
+/** Finds a rollout for each change. An element is null if its runs could not all be completed. */
 export const findRollouts = async (
   releases: readonly Release[],
   tools: RolloutTools,
@@ -120,15 +120,15 @@ const attemptOf = (release: Release, { platform, shown: all }: RolloutTools): At
   if (!touchesServers(change))
     attempt.result = rolloutOf('direct', [platform.deploy([], false)], null, said`no server restarts`, 0);
   else if (platform.kind === 'swarm') attempt.result = onSwarm(attempt, worst);
-  // Clients that are locked out are the first thing to know of, and only a run shows them.
+  // Skip the direct run if it is known to lose data, unless clients may be locked out, which only a run shows.
   else if (worst !== undefined && !needsNewClients(attempt)) fallBack(attempt, lostWrites(worst));
   return attempt;
 };
 
-/** Direct deployment will not do, because of `hazard` or because the change needs preparations. */
+/** Switches to the other procedures when a direct deployment is ruled out by `hazard` or by required preparations. */
 const fallBack = (attempt: Attempt, hazard: Sentence | null): void => {
   const { change, release, shown } = attempt;
-  // Stopped writers have no last writes to lose. Only the AOF or SAVE keeps what a server would come back without.
+  // Stopping the writers prevents the loss of recent writes. Only the AOF or SAVE prevents a loss at restart.
   const isCovered = (procedure: Procedure, { extent }: DataLoss): boolean =>
     extent === 'recent' || extent === 'isolated'
       ? procedure.some(({ kind }) => kind === 'stopWriters')
@@ -141,7 +141,7 @@ const fallBack = (attempt: Attempt, hazard: Sentence | null): void => {
     attempt.result = rolloutOf('migration', migrationOf(attempt), hazard, hazard, 0);
 };
 
-/** Takes the runs of the first untried procedure. */
+/** Evaluates the runs of the attempt's current procedure, and either concludes or moves to the next procedure. */
 const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): void => {
   const { release, change, platform, harmAtSize } = attempt;
   const [procedure = [], ...others] = attempt.untried;
@@ -151,7 +151,8 @@ const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): voi
   const harm = own ?? (isDirect ? attempt.shown.map(lostWrites)[0] : null) ?? null;
   const runs = sample.outcomes.length + (sample.race?.runs ?? 0);
   attempt.untried = others;
-  // A run can pass without them: its replicas sync in no time, and it does not ask whether the change took effect.
+  // A direct run may pass despite missing preparations: its syncs are instant, and it does not check the change's
+  // effect.
   if (isDirect && (harm !== null || preparations(change, release.fixes).length > 0)) {
     fallBack(attempt, harm);
     if (attempt.result) attempt.result = { ...attempt.result, runs };
@@ -165,7 +166,7 @@ const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): voi
     const evidence = evidenceOf(change, procedure, all.filter(countsForDowntime));
     attempt.result = rolloutOf(safety, steps, attempt.hazard ?? harmAtSize ?? null, evidence, runs);
   } else if (others.length === 0 && release.before.size !== undefined && !needsNewClients(attempt)) {
-    // A problem of the size, which may be the one to fix, is no reason to migrate the data.
+    // Retry without the declared size: a size problem, which may be what is being fixed, does not justify a migration.
     const [{ size: _before, ...before }, { size: _after, ...after }] = [release.before, release.after];
     Object.assign(attempt, attemptOf({ ...release, before, after }, tools), { harmAtSize: harm });
   } else if (others.length === 0 || needsNewClients(attempt)) {
@@ -173,7 +174,7 @@ const advance = (attempt: Attempt, sample: RaceSample, tools: RolloutTools): voi
   }
 };
 
-/** How a swarm updates its services (`update_config`) is not modelled. */
+/** Returns an unsimulated rollout for Docker Swarm, whose service updates (`update_config`) are not modelled. */
 const onSwarm = (attempt: Attempt, shown: DataLoss | undefined): Rollout => {
   const { change, release, platform } = attempt;
   const steps =
@@ -188,7 +189,7 @@ const onSwarm = (attempt: Attempt, shown: DataLoss | undefined): Rollout => {
 
 const lostWrites = (loss: DataLoss): Sentence => said`acknowledged writes are lost: ${extentPhrase(loss)}`;
 
-/** Null if the run shows none. */
+/** Describes what went wrong in a rollout run, or returns null if nothing did. */
 const harmOf = (run: VariedOutcome): Sentence | null => {
   const { data, redundancy } = run.outcome;
   if (data.measured && run.lost > 0) return lostWrites(data.value);
@@ -198,7 +199,10 @@ const harmOf = (run: VariedOutcome): Sentence | null => {
   return redundancy.measured && redundancy.value.state === 'degraded' ? said`replicas stay out of sync` : null;
 };
 
-/** Where the primary ends up is a part of the result: the files, and all other runs, assume the roles of the start. */
+/**
+ * Summarises a safe rollout's runs. It mentions a change of primary, as the files and other runs assume the initial
+ * roles.
+ */
 const evidenceOf = ({ before }: Change, procedure: Procedure, outcomes: readonly CaseOutcome[]): Sentence => {
   const longest = (of: (run: CaseOutcome) => number): number => Math.max(...outcomes.map(of));
   const [usualMs, waitingMs] = [longest((run) => run.writeOutageMs), longest((run) => run.waitingOutageMs ?? 0)];
@@ -256,10 +260,10 @@ const withConditions = (rollout: Rollout, { before, changed }: Change): Rollout 
 
 const setsPassword = ({ fixes }: Release): boolean => fixes.some(({ kind }) => kind === 'password');
 
-/** No order of restarts helps clients that lack a password, or whose servers are gone. */
+/** Whether clients must be reconfigured, because the change sets a password or removes their servers. */
 const needsNewClients = ({ release, change }: Attempt): boolean => setsPassword(release) || change.removed.length > 0;
 
-/** What the migration has to do. It is advice: none of it was run. */
+/** Returns the steps of a migration. They are advice and are not simulated. */
 const migrationOf = (attempt: Attempt): readonly Sentence[] => {
   const { release, change, platform } = attempt;
   const dataOf = (processes: Change['added']): string => namesOf(processes.filter(({ kind }) => kind === 'redis'));

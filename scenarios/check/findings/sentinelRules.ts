@@ -1,4 +1,4 @@
-/** What is wrong with sentinels: how many, where, and what they are told. */
+/** Finding rules for sentinels: their number, placement and configuration. */
 import { said } from '../../../engine/core/said.ts';
 import { renamedUnknown } from '../../../sim/topology/renamedCommands.ts';
 import { type ProcessSpec, directiveOf, downAfterMsOf, hostOf } from '../../../sim/topology/topology.ts';
@@ -20,7 +20,9 @@ const SENTINELS_WANTED = 3;
 const THREE_SENTINELS = { kind: 'sentinels', count: SENTINELS_WANTED, quorum: 2 } as const;
 const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
 
-/** The primary's machine fails, and a sentinel's too, unless the first takes enough sentinels along. */
+/**
+ * Returns a proof, with its control, that powers off the primary's machine and, unless `isShared`, a sentinel's too.
+ */
 const withSentinelDown = (primary: ProcessSpec, isShared: boolean): Pick<Suspicion, 'proof' | 'control'> => {
   const both = caseProofOf((one) => {
     const hosts = new Set([primary, ...sentinelsOf(one)].map((process) => hostOf(one, process)));
@@ -31,7 +33,7 @@ const withSentinelDown = (primary: ProcessSpec, isShared: boolean): Pick<Suspici
     : { proof: both, control: primaryOff };
 };
 
-/** One or two sentinels: with one of them gone nobody can be elected. */
+/** With only one or two sentinels, no leader can be elected once a sentinel is down. */
 const tooFewSentinels: FindingRule = {
   id: 'too-few-sentinels',
   severity: 'high',
@@ -81,7 +83,7 @@ const quorumTooHigh: FindingRule = {
   },
 };
 
-/** Quorum 1: one sentinel that does not see the primary makes everybody leave it. */
+/** With quorum 1, a single sentinel that cannot reach the primary triggers a failover. */
 const quorumTooLow: FindingRule = {
   id: 'quorum-too-low',
   severity: 'medium',
@@ -106,7 +108,7 @@ const quorumTooLow: FindingRule = {
   },
 };
 
-/** The machine of the primary takes so many sentinels along that the others are no majority. */
+/** If too many sentinels share the primary's machine, its failure leaves no majority. */
 const sentinelsShareMachine: FindingRule = {
   id: 'sentinels-share-a-machine',
   severity: 'high',
@@ -128,7 +130,7 @@ const sentinelsShareMachine: FindingRule = {
   },
 };
 
-/** How long a command, a fork or a slow save may hold a healthy server. */
+/** How long a slow command, a fork or a save may block a healthy server. */
 const HICCUP_MS = 2500;
 const DOWN_AFTER_MS_WANTED = 5000;
 
@@ -177,7 +179,7 @@ const downAfterTooLong: FindingRule = {
   },
 };
 
-/** Nobody may be promoted. */
+/** If every replica has priority 0, no replica can be promoted. */
 const priorityZeroOnly: FindingRule = {
   id: 'only-replicas-of-priority-0',
   severity: 'high',
@@ -214,7 +216,7 @@ const renamedCommand: FindingRule = {
       says: said`${lines('rename-command')} on the data nodes removes what sentinels send in a failover: no replica is promoted`,
       where: originsOf([...new Set(renamed.flatMap(({ nodes }) => nodes))]),
       proof: primaryOff,
-      // The new name is a secret, which a diff would show.
+      // There is no automatic fix, because its diff would reveal the command's secret new name.
       mend: null,
       advice: renamed.some(({ to }) => to === '')
         ? said`remove ${lines('rename-command')}, and restrict clients with ACL rules instead`
@@ -223,7 +225,7 @@ const renamedCommand: FindingRule = {
   },
 };
 
-/** Replicas and nobody who would promote one. */
+/** Without sentinels, nothing promotes a replica when the primary fails. */
 const noSentinels: FindingRule = {
   id: 'no-sentinels',
   severity: 'medium',

@@ -1,26 +1,28 @@
-/** What a change makes worse: the table of the changed files, compared with the table of the given ones. */
+/** Finds the faults that a change makes worse, by comparing the fault tables of the changed and the original files. */
 import { type Statement, statement } from '../../../sim/outcome/outcome.ts';
 import type { FaultTable } from '../faultTable.ts';
 import { faultKindOf, rowChanges, worstRows, type RowChange } from '../rowChanges.ts';
 import { HARM, byHarm, downtimeHarm, lossHarm } from '../summary/harms.ts';
 import type { CheckReport, CheckRow } from '../table.ts';
 
-/** A fault that a change makes worse. Its text continues "This change …". */
+/** A fault that a change makes worse. Its text completes the sentence "This change …". */
 export interface SideEffect extends Statement {
   /** The name of the fault. */
   readonly cell: string;
-  /** Set if the fault now loses a dataset, ends the service for good, or violates an invariant. */
+  /** Set if the fault now loses a dataset, stops the service permanently, or violates an invariant. */
   readonly isGrave?: true;
 }
 
-/** A row that seems worse may only have had more seeds, so the earlier one gets as many. */
+/**
+ * Returns the faults that are worse in `after`. Seed counts are matched first, as more seeds can make a row look worse.
+ */
 export const sideEffectsOf = async (before: FaultTable, after: CheckReport): Promise<readonly SideEffect[]> => {
   const suspected = worsened(before.report().faults, after);
   await before.match(after.faults.filter((row) => suspected.some(({ cell }) => cell === row.cell)));
   return worsened(before.report().faults, after);
 };
 
-/** A new or renamed fault is compared with the worst earlier fault of its kind. */
+/** Lists the rows that got worse. A new or renamed fault is compared with the worst earlier fault of its kind. */
 const worsened = (before: readonly CheckRow[], { faults, isCache }: CheckReport): readonly SideEffect[] =>
   faults.toSorted(byHarm).flatMap((row) => {
     const same = before.filter(({ cell }) => cell === row.cell);

@@ -1,6 +1,6 @@
 /**
- * What goes wrong only at a declared size. Estimates choose the value of each fix; runs decide whether there is a
- * problem, and whether the fix removes it.
+ * Finding rules for problems that occur only at a declared dataset size. Estimates choose the value of each fix; runs
+ * decide whether there is a problem, and whether the fix removes it.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { BYTES_PER_MIB, MS_PER_SECOND } from '../../../engine/core/units.ts';
@@ -26,7 +26,7 @@ const MARGIN = 1.5;
 const MEMORY_MARGIN = 1.15;
 const GIB = 1024 * BYTES_PER_MIB;
 const REPLICA_LIMIT_DEFAULT: readonly string[] = ['256mb', '64mb', '60'];
-/** The disconnection that a backlog must cover, and the one that a fix covers. */
+/** The length of disconnection that the backlog must cover. The fix sizes it for `BACKLOG_SECONDS`. */
 const BLIP_MS = 10_000;
 const BACKLOG_SECONDS = 60;
 
@@ -54,7 +54,7 @@ const isInterrupted =
       (one) => one.cause === cause && (during ?? one.during) === one.during && (node ?? one.node) === one.node,
     ) === true;
 
-/** Rounded up to whole MB, or from 2 GB on to whole GB. */
+/** Rounds a size up to whole MB, or to whole GB above 2 GB. */
 const roundedUp = (size: number): number =>
   size > 2 * GIB ? Math.ceil(size / GIB) * GIB : Math.ceil(size / BYTES_PER_MIB) * BYTES_PER_MIB;
 
@@ -63,11 +63,11 @@ const asDirective = (size: number): string =>
 
 const secondsFor = (ms: number): number => Math.ceil((ms * MARGIN) / MS_PER_SECOND);
 
-/** What is written while all replicas sync at the same time, as they do after a restart of their primary. */
+/** Returns the bytes written while all replicas sync simultaneously, as they do after their primary restarts. */
 const bufferedBytes = ({ model, timesOfAll }: Sized): number =>
   (model.writeBytesPerSecond * timesOfAll.syncMs) / MS_PER_SECOND;
 
-/** The hard limit, soft limit and soft seconds for replicas, as they are written. */
+/** Returns the hard limit, soft limit and soft seconds of `client-output-buffer-limit replica`, as written. */
 const replicaLimitOf = ({ directives }: ProcessSpec): readonly string[] => {
   const words = directives
     .filter(([name]) => name === 'client-output-buffer-limit')
@@ -140,7 +140,7 @@ const replTimeoutTooShort = rule(
   },
 );
 
-/** `blockedMs`: how long the server may fail its probes. */
+/** Builds a rule for a Kubernetes probe that restarts a server while it is loading or syncing. */
 const probeRule = (id: string, during: 'load' | 'sync', proofOf: (sized: Sized) => Prover): FindingRule =>
   rule(
     {

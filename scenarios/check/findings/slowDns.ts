@@ -17,7 +17,7 @@ import { isOlderThan } from '../../../sim/importers/versionNotes.ts';
 import { dataNodeAt } from '../../../sim/importers/services.ts';
 import { dataNodesOf, sentinelsOf, serviceOf } from '../../../sim/importers/roles.ts';
 
-/** How long the proof assumes that DNS takes to deny a name, unless the user says. */
+/** The assumed time that DNS takes to report an unknown name, unless the user specifies it. */
 export const SLOW_DNS_MS = 3000;
 
 const settingsOf = ({ directives }: ProcessSpec, option: string): readonly (readonly string[])[] =>
@@ -39,13 +39,13 @@ export const hostsOf = (topology: Topology): readonly string[] => [
   ...dataNodesOf(topology).flatMap((node) => firstOf(node, 'replica-announce-ip')),
 ];
 
-/** The container that takes this name with it when it stops. */
+/** Returns the only container with this DNS name, which then resolves only while it runs. Otherwise returns null. */
 const ownerOf = ({ processes }: Topology, host: string): ProcessSpec | null => {
   const [owner, other] = processes.filter(({ name, aliases }) => name === host || aliases.includes(host));
   return owner?.dockerDns === undefined || other !== undefined ? null : owner;
 };
 
-/** Those of the hosts for which a process would wait. */
+/** Returns the hosts whose lookup would block this process while their container is stopped. */
 const slowFor = (topology: Topology, process: ProcessSpec, hosts: readonly string[]): readonly string[] =>
   hosts.filter((host) => ownerOf(topology, host) !== null && isForwarded(resolverOf(topology, process), host));
 
@@ -59,7 +59,7 @@ export const slowDns: FindingRule = {
   fix: 'Set `dns_opt` `ndots:1` and no search domain, or use fixed IP addresses.',
   isAdvisory: ({ dns }) => dns?.unknownNameMs === undefined,
   suspect: (topology) => {
-    // Until then a sentinel resolves a name only once.
+    // Before Redis 6.2.7, a sentinel resolves a name only once.
     if (isOlderThan('6.2.7', topology)) return null;
     const hosts = hostsOf(topology);
     const sentinels = sentinelsOf(topology).filter(
@@ -77,7 +77,7 @@ export const slowDns: FindingRule = {
     const proof = planProof(said`stop ${stopped.join(', ')}, with DNS taking ${time} to deny a name`, () =>
       stopped.map((target) => ({ do: 'stop', target })),
     );
-    // A replica blocks on the name of its primary too, and sentinels do not promote one that seems down.
+    // A replica also blocks on looking up its primary, and sentinels do not promote a replica that seems down.
     const learned = sentinels.some((sentinel) => isOn(sentinel, 'announce-hostnames')) ? hosts : [];
     const nodes = dataNodesOf(topology).filter((node) =>
       slowFor(topology, node, [...firstOf(node, 'replicaof'), ...learned]).some((one) => {

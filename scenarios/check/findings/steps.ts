@@ -16,10 +16,10 @@ import { type Change, isHeldBack } from './change.ts';
 import { type Platform, namesOf } from './platform.ts';
 import { isPod } from '../../../sim/importers/roles.ts';
 
-/** The servers that a command is sent to, and how the instruction calls them. */
+/** The servers that a command is sent to, and how the printed instruction refers to them. */
 export interface Recipients {
   readonly called: Sentence;
-  /** Names, or a role that is resolved when the step is taken. */
+  /** The process names, or a role that is resolved when the step runs. */
   readonly targets: readonly string[];
 }
 
@@ -27,23 +27,28 @@ export type Step =
   /** A check or a remark, which changes no server. */
   | { readonly kind: 'note'; readonly text: Sentence }
   | { readonly kind: 'send'; readonly argv: readonly string[]; readonly to: Recipients; readonly wait?: Sentence }
-  /** Deploys the files. `only`: to these servers alone. */
+  /** Deploys the files to all affected servers, or just to those in `only`. */
   | { readonly kind: 'deploy'; readonly only?: readonly ProcessSpec[]; readonly wait?: Sentence }
   /** Pauses the writes of the primary, and orders a failover of the service `name`. */
   | { readonly kind: 'failOver'; readonly from: Recipients; readonly sentinel: ProcessSpec; readonly name: string }
-  /** Follows `failOver`. The pause would hold the old primary's clients, and the sentinels' commands too. */
+  /**
+   * Demotes and unpauses the old primary after `failOver`. The pause would block its clients and the sentinels'
+   * commands.
+   */
   | { readonly kind: 'demote'; readonly old: Recipients; readonly sentinel: ProcessSpec; readonly name: string }
   | { readonly kind: 'stopWriters' };
 
 export type Procedure = readonly Step[];
 
-/** For a rewrite, a full sync or a failover of a tiny dataset, and for the sentinels to learn of it. */
+/**
+ * The wait after a step: enough for a rewrite, full sync or failover of a tiny dataset, and for sentinels to notice.
+ */
 const WAIT_MS = 20_000;
-/** Commands of one step are typed one after another. */
+/** The interval between the commands of one step. */
 const COMMAND_GAP_MS = 200;
-/** From the promotion until the operator has seen it. */
+/** The time that the operator takes to notice a promotion. */
 const REACTION_MS = 500;
-/** Long enough for an operator to demote the old primary. */
+/** The command that pauses writes for long enough that an operator can demote the old primary. */
 const PAUSE = ['CLIENT', 'PAUSE', '60000', 'WRITE'] as const;
 const RELEASE = [
   ['CLIENT', 'KILL', 'TYPE', 'normal'],
@@ -91,7 +96,7 @@ type Entry = Omit<PlanEntry, 'when'>;
 
 const command = (target: string, argv: readonly string[]): Entry => ({ do: 'command', target, with: { argv } });
 
-/** `failovers`: how many have been ordered so far. */
+/** Converts a rollout step to plan steps. `failovers` is the number of failovers requested so far. */
 const entriesOf = (step: Step, change: Change, beginMs: number, failovers: number): readonly PlanEntry[] => {
   const inTurn = (entries: readonly Entry[]): readonly PlanEntry[] =>
     entries.map((entry, ordinal) => ({ when: at(beginMs + ordinal * COMMAND_GAP_MS), ...entry }));
@@ -134,7 +139,7 @@ const deployEntries = (change: Change, processes: readonly ProcessSpec[]): reado
           : { do: 'recreate', target, with: { graceMs }, forMs: RESTART_MS };
       });
 
-/** All sets are updated at the same time, as their controllers do. */
+/** Returns the plan steps that update and scale all sets of pods simultaneously, as their controllers do. */
 const updatePods = ({ before, after, both, changed, added, removed }: Change): readonly Entry[] => {
   const setOf = ({ machine }: ProcessSpec): string | undefined =>
     both.machines.find(({ name }) => name === machine)?.pod?.set;
@@ -155,7 +160,7 @@ const updatePods = ({ before, after, both, changed, added, removed }: Change): r
   ];
 };
 
-/** Until the next step begins. At a declared size, it must also wait for the restarts, syncs or rewrites of this one. */
+/** Returns the time until the next step. At a declared size, this includes the step's restarts, syncs or rewrites. */
 const lengthOf = (step: Step, { before, both }: Change, isLast: boolean): number => {
   if (step.kind === 'note' || step.kind === 'failOver') return 0;
   const isSlow =
@@ -169,10 +174,12 @@ const lengthOf = (step: Step, { before, both }: Change, isLast: boolean): number
   return ownMs + (times === undefined ? 0 : Math.ceil(times.loadMs + times.saveMs + times.inSyncMs));
 };
 
-/** Longer than any rollout. */
+/** A timeout longer than any rollout, which in effect disables the client's timeout. */
 const NO_TIMEOUT_MS = 3_600_000;
 
-/** The other clients give up after a second and look for another server. Most libraries wait, as ioredis does. */
+/**
+ * Returns an extra client that waits indefinitely, like ioredis and most libraries. The others time out after a second.
+ */
 const waitingClients = (clients: readonly ClientSpec[]): readonly ClientSpec[] =>
   clients
     .slice(0, 1)
@@ -184,7 +191,7 @@ const waitingClients = (clients: readonly ClientSpec[]): readonly ClientSpec[] =
       ...(client.cluster === undefined ? { like: 'ioredis' } : {}),
     }));
 
-/** The old deployment and its clients, with data, while the procedure is followed. */
+/** Builds the scenario in which a procedure is applied to the old deployment while its clients write. */
 export const rolloutScenario = (change: Change, procedure: Procedure): ResolvedScenario => {
   const { before, after, both, added } = change;
   const scenario = wholeScenario(before);

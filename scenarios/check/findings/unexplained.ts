@@ -1,4 +1,4 @@
-/** The findings for harms that no other rule accounts for, so that a missing rule hides nothing. */
+/** Catch-all findings for data loss or downtime that no other rule explains, so that a missing rule hides nothing. */
 import { said } from '../../../engine/core/said.ts';
 import type { Topology } from '../../../sim/topology/topology.ts';
 import { faultClause, failingWords, lossClause } from '../summary/rowWords.ts';
