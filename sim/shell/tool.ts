@@ -1,4 +1,4 @@
-/** What the models of programs such as `grep` have in common: their place, their result, and how they read options. */
+/** Shared code for the models of programs such as `grep`: their context, their result, and option parsing. */
 import type { ShellFiles } from './shellFiles.ts';
 import { type Status, type UnknownTexts, linesOf, textOf } from './shellText.ts';
 import type { ShellValues } from './shellValues.ts';
@@ -7,38 +7,38 @@ import type { ShellWork } from './shellWork.ts';
 export interface ToolResult {
   readonly status: Status;
   readonly output: string;
-  /** Standard error; null: a message whose text is not modelled. */
+  /** The standard error output, or null for an error message whose text is not modelled. */
   readonly errors?: string | null;
 }
 
-/** Where a program runs. */
+/** The context in which a modelled program runs. */
 export interface ToolPlace {
   readonly files: ShellFiles;
   readonly values: ShellValues;
   readonly unknown: UnknownTexts;
   readonly work: ShellWork;
-  /** The container's own name. */
+  /** The container's host name. */
   readonly ownName: string;
   readonly fullName: string;
-  /** Null: it is not known. */
+  /** The container's IP address, or null if it is not known. */
   readonly address: string | null;
-  /** The script has surroundings, so it really waits and asks. */
+  /** Whether the script runs with a clock and a network, so that it really waits and queries other servers. */
   readonly isLive: boolean;
-  /** The image has the programs of BusyBox, not those of Debian. */
+  /** Whether the image has BusyBox's programs rather than Debian's. */
   readonly isBusyBox: boolean;
-  /** In the regular expressions of musl, `\d` is a digit. */
+  /** Whether the image uses musl, in whose regular expressions `\d` matches a digit. */
   readonly hasMusl: boolean;
-  /** Reports a construct that is not supported, and returns the text that stands for its output. */
+  /** Reports an unsupported construct, and returns a marker that represents its unknown output. */
   skip(construct: string): string;
 }
 
-/** Null: the call is not understood. `input` takes what is left of standard input. */
+/** A modelled program. It returns null if the call is not supported. `input` consumes the rest of standard input. */
 export type Tool = (args: readonly string[], input: () => string, place: ToolPlace) => ToolResult | null;
 
 export const printed = (output: string, status: number = 0): ToolResult => ({ status, output });
 export const DONE: ToolResult = printed('');
 export const FAILED: ToolResult = printed('', 1);
-/** An error with a message. */
+/** Returns the result of a program that fails with an error message whose text is not modelled. */
 export const failure = (status: number = 1): ToolResult => ({ status, output: '', errors: null });
 
 export class Options {
@@ -46,8 +46,8 @@ export class Options {
   private readonly given: (readonly [letter: string, value: string])[] = [];
 
   /**
-   * Null: there is another option than these. `letters`: as for getopt, with a colon after those that have a value.
-   * `long`: the letters of long options.
+   * Parses command-line options, or returns null for an unknown option. `letters` is a getopt string, with a colon
+   * after each option that takes a value. `long` maps long options to their letters.
    */
   static of(args: readonly string[], letters: string, long: Readonly<Record<string, string>> = {}): Options | null {
     const options = new Options();
@@ -69,7 +69,7 @@ export class Options {
     return options;
   }
 
-  /** Whether one of these letters is given. */
+  /** Returns whether any of these option letters was given. */
   has(letters: string): boolean {
     return this.given.some(([letter]) => letters.includes(letter));
   }
@@ -84,8 +84,8 @@ export class Options {
 }
 
 /**
- * The text of a file; null: there is none. A file that the image or the platform may have is unknown. With surroundings,
- * the first start has shown which files the script needs, so only those of the system are.
+ * Reads a file, or returns null if it does not exist. A file that the image or platform may provide has unknown text.
+ * In a live run that applies only to system files, since the first start showed which files the script needs.
  */
 export const textAt = (path: string, { files, work, unknown, isLive }: ToolPlace): string | null => {
   if (path === '/dev/null') return '';

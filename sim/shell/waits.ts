@@ -4,10 +4,10 @@ import { ShellProblem } from './shellSyntax.ts';
 import type { ShellWork } from './shellWork.ts';
 import type { Cancel, Running, Surroundings } from './surroundings.ts';
 
-/** Hours of a loop that asks once a second. */
+/** The maximum number of waits in a script. A loop that polls once a second needs hours to reach it. */
 const WAITS_MAX = 200_000;
 
-/** Ends the commands under a time limit. */
+/** Thrown to abort the commands that run under a time limit. */
 class TimedOut extends Error {}
 
 export class Waits {
@@ -27,12 +27,12 @@ export class Waits {
     if (durationMs > leftMs) throw new TimedOut();
   }
 
-  /** The result of an operation. */
+  /** Waits for an asynchronous operation and returns its result, subject to the current deadline. */
   *for<Result>(begin: (done: (result: Result) => void) => Cancel): Running<Result> {
     return yield* this.until(begin, this.deadlineMs);
   }
 
-  /** Null: the time was over first. A limit of 0 is none. */
+  /** Runs a coroutine with a time limit, where 0 means no limit. Returns null if it times out. */
   *within<Result>(limitMs: number, running: Running<Result>): Running<Result | null> {
     const outer = this.deadlineMs;
     const own = limitMs > 0 ? this.around.nowMs() + limitMs : Infinity;

@@ -1,4 +1,4 @@
-/** What runs real server binaries in place of the engine. `scenarios/node/binary` implements it. */
+/** The interface for running real server binaries instead of the engine. `scenarios/node/binary` implements it. */
 import type { Bytes, Directive, Host, LogLevel } from '../../engine/index.ts';
 import type { ProcessSpec } from '../topology/topology.ts';
 import type { SimProcess } from '../machine/simProcess.ts';
@@ -6,31 +6,33 @@ import type { SimProcess } from '../machine/simProcess.ts';
 /** One start of a server, after its entrypoint. */
 export interface ServerStart {
   readonly host: Host & {
-    /** `line`: the message as the server printed it. */
+    /** Logs a message. `line` is the full log line as the server printed it. */
     log(level: LogLevel, message: string, line: string): void;
   };
   readonly spec: ProcessSpec;
   readonly process: SimProcess;
-  /** Its configuration, and the path of the file that contains it; null if it has no file. */
+  /** The server's configuration text. `path` is the file that contains it, or null if the server has no file. */
   readonly text: Bytes;
   readonly path: Bytes | null;
   readonly directives: readonly Directive[];
-  /** When its timer is to fire first, in ms after the start. Undefined: as the server does by itself. */
+  /** The delay of the server's first cron tick in milliseconds, or undefined for the server's default. */
   readonly firstTickMs: number | undefined;
-  /** Whether the directives are the topology's own, so that an error in them ends the run. */
+  /** Whether the directives come from the topology, so that an error in them aborts the run. */
   readonly isChecked: boolean;
 }
 
 /** The real servers of one run. */
 export interface BinaryRun {
-  /** The versions that they have logged, such as `Redis 7.0.15`, and those of servers that the engine has run. */
+  /**
+   * The versions that the real servers have logged, such as `Redis 7.0.15`, and the versions that the engine emulated.
+   */
   readonly versions: ReadonlySet<string>;
-  /** Whether the engine has run any server. */
+  /** Whether any server of this run used the engine instead of a real binary. */
   readonly isMixed: boolean;
-  /** Whether a real server may write for this command without that being seen. */
+  /** Returns whether a real server may perform writes for this command that the simulator cannot observe. */
   readonly hidesWrites?: (command: string) => boolean;
-  /** Returns false if the engine is to run this process. */
+  /** Starts a real server. Returns false if the engine should run this process instead. */
   start(start: ServerStart): boolean;
-  /** Ends those that still run. */
+  /** Terminates the real servers that are still running. */
   close(): void;
 }

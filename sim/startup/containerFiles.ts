@@ -14,18 +14,18 @@ export interface DataFiles {
   remove(name: string): void;
 }
 
-/** Where a container runs. */
+/** The context in which a container's files are resolved. */
 export interface FilesPlace {
   readonly script: StartScript;
   readonly state: ScriptState;
   /** The name of the process. */
   readonly process: string;
   readonly data: DataFiles;
-  /** The script has used a file in a way that is not modelled. */
+  /** Called when the script uses a file in a way that is not modelled. */
   unknown(path: string): void;
 }
 
-/** The files that only the server makes. */
+/** Matches the data files that only the server creates. */
 export const DATA_FILE: RegExp = /(?:\.rdb|\.aof|\.manifest|(?:^|\/)nodes[\w-]*\.conf)$/;
 
 export class KeptFiles implements ContainerFiles {
@@ -41,7 +41,7 @@ export class KeptFiles implements ContainerFiles {
     this.dataKey = this.keyIn(place.script.container, `${place.script.dataPath}/`);
   }
 
-  /** The name of the container among those of its machine. */
+  /** The name that identifies the container on its machine. */
   get owner(): string {
     return this.container === this.place.script.container ? this.place.process : 'init container';
   }
@@ -50,7 +50,7 @@ export class KeptFiles implements ContainerFiles {
     return this.keyIn(this.container, path);
   }
 
-  /** The text of the deployment's own file. */
+  /** Returns a file's text as the deployment provides it, before any change by a script, or null. */
   given(path: string): string | null {
     return this.container.files.find((file) => file.path === path)?.text ?? null;
   }
@@ -101,7 +101,7 @@ export class KeptFiles implements ContainerFiles {
     const { container, place } = this;
     const name = this.dataName(path);
     if (name?.endsWith('.conf') === true) return place.data.read(name);
-    // A script can only tell that a snapshot or an AOF is there.
+    // A script can only test that a snapshot or an AOF exists, so the contents are a dummy.
     if (name !== null) return place.data.list().includes(name) ? 'data\n' : null;
     const kept = place.state.files.get(this.keyOf(path));
     if (kept !== undefined && kept.over === this.given(path)) return kept.text;
@@ -114,7 +114,7 @@ export class KeptFiles implements ContainerFiles {
     return file === undefined ? null : (file.text ?? '');
   }
 
-  /** The name of a data file in the data directory; null: the path is none. */
+  /** Returns a data file's name within the data directory, or null if the path is not a data file. */
   private dataName(path: string): string | null {
     const key = this.keyOf(path);
     return DATA_FILE.test(path) && key.startsWith(this.dataKey) ? key.slice(this.dataKey.length) : null;

@@ -18,15 +18,15 @@ import { type StartScript, withSecrets } from '../topology/startScript.ts';
 export type ScriptNetwork = Pick<Surroundings, 'nowMs' | 'random' | 'sleep' | 'lookUp' | 'open'>;
 
 export interface NetworkPlace {
-  /** The address at which the Host reaches this one; null: it must not be called. */
+  /** Translates an address to the address that the Host connects to. Returns null if connecting is not allowed. */
   reach(address: Bytes): Bytes | null;
-  /** A name is unknown to DNS. */
+  /** Called when a name does not resolve. */
   unresolved(name: string): void;
-  /** A command was sent to a host that is not simulated. */
+  /** Called when the script sends a command to a host that is not simulated. */
   askedOutside(name: string): void;
 }
 
-/** As redis-cli sets it. */
+/** The TCP keepalive interval that redis-cli sets. */
 const KEEP_ALIVE_MS = 15_000;
 
 const nothing: Cancel = () => {};

@@ -1,14 +1,14 @@
 /**
- * Applies what a start script has decided differently from its first start to a process's directives. Whatever else has
- * changed these (the importer, another version, an edited setting) therefore stays in effect.
+ * Merges into a process's directives only what its start script has changed since the first start. Changes from other
+ * sources (the importer, another version, an edited setting) therefore stay in effect.
  */
 import { configName } from '../../engine/index.ts';
 import type { Lines } from './serverLines.ts';
 
-/** Their first value says what they are about. */
+/** The directives whose first argument names their subject, so that they may appear once per subject. */
 const OF_SUBJECT: readonly string[] = ['user', 'rename-command', 'client-output-buffer-limit', 'loadmodule'];
 
-/** Lines with the same key set the same thing. */
+/** Returns a key that is equal for directives that configure the same setting. */
 const keyOf = ([name = '', first = '', ...rest]: readonly string[]): string => {
   if (name === 'sentinel') return `${name} ${first.toLowerCase()} ${rest.length > 1 ? rest[0] : ''}`;
   return OF_SUBJECT.includes(name) ? `${name} ${first}` : configName(name);
@@ -20,7 +20,9 @@ const byKey = (lines: Lines): ReadonlyMap<string, Lines> => {
   return groups;
 };
 
-/** `own`: the process's directives. `first`, `now`: the script's results. */
+/**
+ * Applies the difference between the script's `first` and current (`now`) results to the process's directives, `own`.
+ */
 export const mergeDirectives = (own: Lines, first: Lines, now: Lines): Lines => {
   const [ofOwn, ofFirst, ofNow] = [byKey(own), byKey(first), byKey(now)];
   const kept = own.flatMap((words) => {
@@ -33,6 +35,6 @@ export const mergeDirectives = (own: Lines, first: Lines, now: Lines): Lines => 
       ? after.map((line) => line.map((word, at) => (word === before[0]?.[at] ? (words[at] ?? word) : word)))
       : after;
   });
-  // What was removed from the result of the first start stays removed.
+  // Append only new settings. A setting that was removed from the first start's result stays removed.
   return [...kept, ...now.filter((words) => !ofOwn.has(keyOf(words)) && !ofFirst.has(keyOf(words)))];
 };

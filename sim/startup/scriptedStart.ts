@@ -2,8 +2,8 @@
  * One start of a process that has a start script: the init containers if the pod is new, then the container's command,
  * then the server with the configuration that they have made. The first start uses the results that the importer found.
  *
- * Always holds: whatever cannot be interpreted is reported as an omission. If the server's command then stays unknown, it
- * starts with the process's own directives. `start` is called once at most.
+ * Invariant: anything that cannot be interpreted is reported as not modelled. If the server's command then stays
+ * unknown, the server starts with the topology's directives. `start` is called at most once.
  */
 import {
   type Bytes,
@@ -29,20 +29,22 @@ import type { ScriptState } from './scriptState.ts';
 import type { Lines } from './serverLines.ts';
 import { StoredContainer } from './storedScript.ts';
 
-/** What the platform gives to a start script. */
+/** The services that the platform provides to a start script. */
 export interface ScriptPlatform {
   /** The machine's current address. */
   readonly address: Bytes;
   readonly state: ScriptState;
   readonly data: DataFiles;
-  /** The configuration file of this process's server, as it is now. */
+  /** Returns the current text of the server's configuration file, or null if there is none. */
   config(): string | null;
-  /** The address in the DNS record of a name, even if lookups do not return it now; null: there is no record. */
+  /**
+   * Returns the address in a name's DNS record, even if lookups do not return it now, or null if there is no record.
+   */
   recorded(name: string): string | null;
-  /** The address at which the Host reaches this one; null: it must not be called. */
+  /** Translates an address to the address that the Host connects to. Returns null if connecting is not allowed. */
   reach(address: Bytes): Bytes | null;
   omitted(message: Said): void;
-  /** The init containers have succeeded, and the container itself begins. */
+  /** Called when the init containers have succeeded, and the main container starts. */
   initialised(): void;
 }
 
@@ -50,17 +52,17 @@ export interface ScriptPlatform {
 export interface Launch {
   readonly directives: Lines;
   readonly hasFile: boolean;
-  /** Whether its file still has all that the server wrote to it before. */
+  /** Whether the configuration file still has everything that the server wrote to it earlier. */
   readonly isSaved: boolean;
 }
 
 const INIT_DONE_EVERY_MS = 100;
 
-/** The omission of a program that is not understood. */
+/** Returns the warning that an unsupported program in a start script was skipped. */
 export const skippedProgram = (program: string, line: number): Said =>
   said`line ${line} of the script: '${program}' cannot be interpreted, and is assumed to succeed without any effect`;
 
-/** The omission of a command to a host that is not simulated. */
+/** Returns the warning that a start script queried a host that is not simulated. */
 export const askedOutside = (host: string): Said =>
   said`queries ${host}, which is not simulated and is assumed not to reply`;
 
@@ -105,7 +107,7 @@ export class ScriptedStart {
     this.init = init;
   }
 
-  /** The deployment has been running for long: its files are as its installation left them. */
+  /** Performs the first start without running the scripts. The files are as the deployment's installation left them. */
   first(): void {
     const { main, init, platform } = this;
     for (const stored of [...init.slice(platform.state.initsDone), main]) this.restore(stored);
@@ -158,7 +160,7 @@ export class ScriptedStart {
       });
   }
 
-  /** `done` gets null if the script cannot be interpreted. */
+  /** Runs a container's script, and passes its result to `done`, or null if the script cannot be interpreted. */
   private run(stored: StoredContainer, done: (followed: Followed | null) => void): void {
     const { host, script, platform, spec } = this;
     const { container } = stored;
@@ -169,7 +171,7 @@ export class ScriptedStart {
         const words = [...container.command, ...container.environment, ...container.files.map(({ text }) => text)]
           .join(' ')
           .split(/[^\w.-]+/);
-        // A pod beyond the size of its set is rightly unknown, and so is a name that the script has computed.
+        // Do not warn about the name of a pod beyond the size of its set, or about a name that the script has computed.
         const isKnown = (platform.recorded(name) ?? platform.recorded(name.replace(/\d+/, '0'))) !== null;
         if (name !== '' && !isKnown && words.includes(name)) this.omit(container, askedOutside(name));
       },
@@ -192,7 +194,7 @@ export class ScriptedStart {
     });
   }
 
-  /** `server`: its command; null if that is not known. */
+  /** Starts the server with the command line `server`, which is null if it is not known. */
   private launch(server: readonly string[] | null): void {
     if (this.isLaunched) return;
     this.isLaunched = true;
@@ -222,7 +224,7 @@ export class ScriptedStart {
       platform.state.serve(spec.name, { key, over: main.files.given(configPath), read: () => platform.config() });
   }
 
-  /** The simulation has no cluster IPs and no /etc/hosts, so servers get the name of a Service and the address of an entry. */
+  /** Replaces Service IPs with their names, and /etc/hosts names with their addresses. The simulation has neither. */
   private withHosts(lines: Lines): Lines {
     const { hosts } = this.script;
     const serviceAt = (word: string): string | undefined =>
@@ -241,7 +243,10 @@ export class ScriptedStart {
     return isNamed ? [...changed, ['sentinel', 'resolve-hostnames', 'yes']] : changed;
   }
 
-  /** Without the new lines that a real server may accept, but this one does not. Wrong lines stay, and end the server. */
+  /**
+   * Drops new directives that a real server may accept but the engine does not. Invalid lines stay, and stop the
+   * server.
+   */
   private modelled(lines: Lines): Lines {
     const { directives, version = VERSION_DEFAULT } = this.spec;
     const accepts = (one: VersionName, words: readonly string[]): boolean =>

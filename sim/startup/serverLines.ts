@@ -1,5 +1,5 @@
 /**
- * The configuration that a server's command gives it: the lines of its file, then the options.
+ * Derives a server's configuration from its command line: the lines of its file, followed by its options.
  *
  * Source: server.c of Redis 7.0 (main), for how options are distinguished from the file; valkey-io/valkey-container,
  * `docker-entrypoint.sh`, read for its behaviour.
@@ -20,21 +20,21 @@ export type Lines = readonly (readonly string[])[];
 
 export interface ServerArguments {
   readonly isSentinel: boolean;
-  /** Its path in the container; null: there is none. */
+  /** The path of the configuration file in the container, or null if there is none. */
   readonly configPath: string | null;
-  /** As bytes, and with their current names. */
+  /** The command-line options as directives, in bytes and with canonical names. */
   readonly options: Lines;
-  /** A word that belongs to no option. */
+  /** An argument that belongs to no option, or null if there is none. */
   readonly stray: string | null;
   readonly hasOpenQuote: boolean;
 }
 
 const INCLUDES_MAX = 64;
 
-/** The image's working directory is the data directory. */
+/** Resolves a path against the image's working directory, which is the data directory. */
 export const absolute = (path: string): string => (path.startsWith('/') ? path : `/data/${path.replace(/^\.\//, '')}`);
 
-/** `extraFlags`: the value of `VALKEY_EXTRA_FLAGS`. `isOld`: the server is Redis 7.0.0 or older. */
+/** Parses a server's command line. `extraFlags` is `VALKEY_EXTRA_FLAGS`, and `isOld` means Redis 7.0.0 or older. */
 export const serverArguments = (
   [program = '', ...rest]: readonly string[],
   extraFlags: string = '',
@@ -64,17 +64,17 @@ export const serverArguments = (
 const WITH_SEVERAL_VALUES =
   /^(?:save|bind|replicaof|slaveof|client-output-buffer-limit|oom-score-adj-values|shutdown-on-sig\w+|latency-tracking-info-percentiles)$/i;
 
-/** The only value of a directive that takes several is split once more, and so loses its quotes. */
+/** Splits the single value of a multi-value directive again, as Redis does, which removes its quotes. */
 const splitAgain = (name: string, values: readonly string[]): readonly string[] => {
   const [only = '', other] = values;
   const isQuoted = other === undefined && /["']/.test(only) && WITH_SEVERAL_VALUES.test(name);
   return (isQuoted ? splitArguments(bytes(only)) : null) ?? values;
 };
 
-/** Valkey's new names, which the engine does not know. */
+/** Maps Valkey's new directive names, which the engine does not know, to the Redis names. */
 const OF_VALKEY: Readonly<Record<string, string>> = { primaryauth: 'masterauth', primaryuser: 'masteruser' };
 
-/** A directive with its current name. `replicaof` may have host and port in one word. */
+/** Returns a directive with its canonical name. Splits a `replicaof` that has host and port in one argument. */
 export const canonical = (name: string, values: readonly string[]): readonly string[] => {
   const lower = name.toLowerCase();
   const word = OF_VALKEY[lower] ?? configName(lower);
@@ -85,8 +85,8 @@ export const canonical = (name: string, values: readonly string[]): readonly str
 };
 
 /**
- * The directives, with included files in their places, and at most one `replicaof`. Null: the server cannot read them.
- * `textAt`: null if there is no such file.
+ * Returns a server's directives, with includes expanded and at most one `replicaof`, or null if the server could not
+ * read them. `textAt` returns null for a missing file.
  */
 export const serverLines = (
   { configPath, options, stray, hasOpenQuote }: ServerArguments,

@@ -10,9 +10,9 @@ export interface ScriptPlace extends FilesPlace {
   readonly address: string;
 }
 
-/** What a server is started with. */
+/** The configuration with which a server starts. */
 export interface Configuration extends Pick<ServerArguments, 'isSentinel' | 'configPath'> {
-  /** Null: the server cannot read them. */
+  /** The directives, or null if the server could not read them. */
   readonly lines: Lines | null;
 }
 
@@ -27,7 +27,7 @@ export class StoredContainer {
     this.files = new KeptFiles(container, place);
   }
 
-  /** The text with the identity of this pod. The successor of a pod has the same ordinal. */
+  /** Fills this pod's ordinal and address into a text. A pod's successor has the same ordinal. */
   filled(text: string): string {
     const { machine, address } = this.place;
     return text.replaceAll(OWN_INDEX, /-(\d+)(?:-new\d*)?$/.exec(machine)?.[1] ?? '0').replaceAll(OWN_ADDRESS, address);

@@ -1,7 +1,7 @@
 /**
- * The one account of a run that every report renders: its outcome, its setup, its events and their reasons.
+ * Builds the narrative of a run that every report renders: its outcome, its setup, its events and their reasons.
  *
- * Always holds: each event restates a step of the explanation, and each fault that is named is an event.
+ * Invariant: each event restates a step of the explanation, and each fault that is named is an event.
  */
 import { assert } from '../../engine/core/errors.ts';
 import { groupBy } from '../groupBy.ts';
@@ -18,36 +18,38 @@ import { type Draft, justBefore } from './step.ts';
 import { namesPhrase, sentenceOf, stepPhrases } from './stepWords.ts';
 import { disturbedMs, endsOf } from './symptoms.ts';
 
-/** One event of an account. */
+/** One event in the narrative of a run. */
 export interface AccountEvent extends Statement {
   readonly atMs: number;
-  /** The step that it restates, as an index. */
+  /** The index of the explanation step that the event restates. */
   readonly step: number;
   /** Marks an injected fault, or the loss of acknowledged writes. */
   readonly mark?: 'fault' | 'lost';
-  /** A report without room for all events keeps those of the highest rank. Those below 0 are details. */
+  /** The event's importance. A report with limited space keeps the highest ranks. Ranks below 0 are details. */
   readonly rank: number;
 }
 
-/** What happened in a run, for people. */
+/** A human-readable narrative of a run. */
 export interface RunAccount {
-  /** The outcome, the gravest harm first. Empty if only a trace is left. */
+  /** The run's outcome, with the most severe problem first. Empty if only a trace of the run is available. */
   readonly headline: readonly HeadLine[];
-  /** For each harm, the faults that can explain it, as indexes of steps. Only `--why` shows which of several matter. */
+  /** For each kind of harm, the step indexes of the faults that can explain it. Only `--why` shows which matter. */
   readonly faults: Readonly<Record<HarmName, readonly number[]>>;
   readonly setup: Statement;
-  /** Sorted by time. */
+  /** The run's events, sorted by time. */
   readonly events: readonly AccountEvent[];
-  /** The rules of Redis behind the loss, and where the downtime went. */
+  /** The Redis behaviour that explains the data loss, and a breakdown of the downtime. */
   readonly reasons: readonly Statement[];
 }
 
-/** Steps below `major` are details, and those up to `repeated` are not told. */
+/** Weight thresholds: steps below `major` are details, and steps at or below `repeated` are omitted. */
 const WEIGHT = { major: 50, repeated: 22 } as const;
 const SAME_MS = 100;
-/** What a step's rank gains on its weight. */
+/** The amounts added to a step's weight if it is a harm, such as data loss, or a cause of harm. */
 const BONUS = { harm: 200, cause: 100 } as const;
-/** The titles of these steps say too little without their detail. So do those of all blockers. */
+/**
+ * The steps that are shown with their detail, because the title alone says too little. Recovery blockers always are.
+ */
 const DETAILED: Parameters<typeof isOneOf>[1] = [
   ...(['clockJump', 'wrongName', 'bitRot', 'upgrade', 'moveSlots', 'fixSlots', 'scale', 'recreate'] as const),
   ...([
@@ -63,7 +65,7 @@ const DETAILED: Parameters<typeof isOneOf>[1] = [
   ...(['suspected.unfit', 'promoted.stale', 'promoted.moved', 'discarded.later'] as const),
 ];
 
-/** `steps`: all steps of the explanation, in their order. */
+/** Builds the narrative of a run from all steps of its explanation, given in order. */
 export const accountOf = (course: Course, steps: readonly Draft[], harms: Harms): RunAccount => {
   const { outcome } = course.report;
   const indexesOf = (name: HarmName): readonly number[] =>
@@ -90,7 +92,8 @@ export const accountOf = (course: Course, steps: readonly Draft[], harms: Harms)
 const setupOf = (course: Course, outcome: RunOutcome | undefined): Phrase => {
   const { dataNodes, sentinels, proxies, report } = course;
   const apps = report.apps?.length ?? 0;
-  // The nodes of a cluster start as primaries, and a pod may start late.
+  // Count the roles just before the first fault or promotion: cluster nodes start as primaries, and pods may start
+  // late.
   const atMs = Math.min(
     course.endMs,
     justBefore(disturbedMs(course)),
@@ -133,9 +136,10 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
   const firstViolation = steps.find(
     (step) => isOneOf(step, ['violated']) && step.tone === 'loss' && step.weight > WEIGHT.repeated,
   );
-  // It causes no loss, but explains why an isolated primary loses no more.
+  // A node that marks the cluster down causes no loss, but explains why an isolated primary stops losing writes.
   const firstFenced = steps.find((step) => isOneOf(step, ['clusterDown']));
-  // The headline says what was lost before the faults, and the loss is all that a group without failures suffered.
+  // These steps add nothing: the headline covers losses before the faults, and a group without failed writes had only
+  // the loss.
   const redundant = [
     course.last(['doomed'], justBefore(disturbedMs(course))),
     ...harms.outages.flatMap(({ group, step }) => (failedMs(course, group) < LATE_MS ? [step] : [])),
@@ -145,7 +149,7 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
     if (results.has(step)) return weight + BONUS.harm;
     const isPlanned = planIndexes.length > 0 || isOneOf(step, ['over']);
     if (causes.has(step) && isPlanned) return Math.max(weight, WEIGHT.major) + BONUS.cause;
-    // No other step tells that a sentinel or a proxy is started.
+    // No other step reports the start of a sentinel or a proxy.
     if (isOneOf(step, ['start', 'boot'])) return about.some((node) => course.dataNodes.includes(node)) ? null : 0;
     if (planIndexes.some((index) => course.report.strikes[index]?.refused === true)) return BONUS.cause;
     if (weight <= WEIGHT.repeated || isOneOf(step, ['begins', 'ends'])) return null;
@@ -171,7 +175,7 @@ const eventsOf = (course: Course, steps: readonly Draft[], harms: Harms): readon
     named.every(({ step }) => step.atMs > course.endMs || events.some((event) => steps[event.step] === step)),
     'a named fault is an event',
   );
-  // Several nodes may do the same at about the same time.
+  // Merge events with the same text, since several nodes may do the same at about the same time.
   return groupBy(events, ({ text }) => text)
     .flatMap((same) =>
       same.filter(

@@ -1,4 +1,7 @@
-/** The cause of each harm of a run, for programs: `check` shows these, and the summary has a line for each. */
+/**
+ * The machine-readable causes of a run's data loss, downtime and lost redundancy. `check` shows them, and the summary
+ * has a line for each.
+ */
 import { type Statement, type SummaryLine, statement } from '../outcome/outcome.ts';
 import { type Phrase, phrase } from '../text/phrase.ts';
 import type { Course } from './course.ts';
@@ -8,7 +11,7 @@ import { type LossAccount, lossAccountOf, lossReasonsOf } from './lossAccount.ts
 import { sentences, stepPhrases } from './stepWords.ts';
 import type { Fault } from './symptoms.ts';
 
-/** Each is absent if the run has no such harm. */
+/** The causes of a run's data loss, downtime and lost redundancy. Each is absent if that problem did not occur. */
 export interface Accounts {
   readonly loss?: LossAccount;
   readonly downtime?: DowntimeAccount;

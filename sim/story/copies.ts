@@ -1,6 +1,6 @@
 /**
- * Which lost writes a node had. The ledger explains only the copies that existed when a write was acknowledged; the
- * positions of the nodes also show those that were made later.
+ * Determines which lost writes a node had. The ledger explains only the copies that existed when a write was
+ * acknowledged. The nodes' replication positions also show the copies that were made later.
  */
 import type { Bytes } from '../../engine/index.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
@@ -20,7 +20,7 @@ export class Copies {
     this.tree = tree;
   }
 
-  /** Tests whether a node had a write before a time, and no longer after its sync or restart at that time. */
+  /** Returns a test for whether a node had a write before `atMs`, and lost it in its sync or restart at that time. */
   droppedAt(node: string, atMs: number): (write: LostWrite) => boolean {
     const view = this.views.find(({ name }) => name === node);
     const changes = view === undefined ? [] : this.positions.changes(view);

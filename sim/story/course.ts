@@ -1,4 +1,4 @@
-/** The course of a finished run, as explanations ask about it: the state of a node at a time, and the steps so far. */
+/** The history of a finished run, as explanations query it: each node's state at a time, and the steps added so far. */
 import { groupBy } from '../groupBy.ts';
 import type { RunReport } from '../report.ts';
 import type { ExpandedScenario } from '../scenario.ts';
@@ -10,16 +10,16 @@ import type { MilestoneLog } from './milestones.ts';
 import type { Draft } from './step.ts';
 import type { Fault } from './symptoms.ts';
 
-/** What has watched the run. */
+/** The observers whose records of a run are used to explain it. */
 export interface Witnesses {
   readonly milestones: MilestoneLog;
-  /** Absent if only a trace of the run is left. */
+  /** Determines which lost writes each node had. Absent if only a trace of the run is available. */
   readonly copies?: Copies;
-  /** When the pod of a data node became ready, in ms. Absent too if only a trace is left. */
+  /** Returns the times at which a data node's pod became ready, in ms. Absent if only a trace is available. */
   readonly readiedMs?: (node: string) => readonly number[];
 }
 
-/** A code with all that extend it: `back` includes `back.empty`. */
+/** A step code that also matches every code that extends it. For example, `back` matches `back.empty`. */
 type Family = StepCode | 'back';
 
 export class Course {
@@ -37,13 +37,13 @@ export class Course {
   readonly isCluster: boolean;
   /** When the clients stopped, and the recovery phase began. */
   readonly clientsEndMs: number;
-  /** The end of the run. `knownMs` is earlier if the log of milestones became full. */
+  /** The end of the run. `knownMs` is the end of the recorded events, which is earlier if their log became full. */
   readonly endMs: number;
   readonly knownMs: number;
-  /** In the order in which they were added. */
+  /** The explanation's steps, in the order in which they were added. */
   readonly steps: Draft[] = [];
   readonly faults: Fault[] = [];
-  /** When the state that a blocker or a route reports ended. */
+  /** For each step that reports a recovery blocker or a proxy's route, the time at which that state ended. */
   readonly untilMs: Map<Draft, number> = new Map();
   private readonly byKind: ReadonlyMap<string, readonly DomainEvent[]>;
   private readonly lives: ReadonlyMap<string, readonly DomainEvent[]>;
@@ -84,25 +84,25 @@ export class Course {
     return (this.byKind.get(kind) ?? []) as readonly EventOf<Kind>[];
   }
 
-  /** The last start, change of role or end of a node up to a time. */
+  /** Returns a node's last start, role change or exit at or before `atMs`. */
   stateAt(node: string, atMs: number): DomainEvent | undefined {
     return this.lives.get(node)?.findLast((one) => one.atMs <= atMs);
   }
 
-  /** Null: it is down, or still starting. */
+  /** Returns a node's role at `atMs`, or null if it is down or still starting. */
   roleAt(node: string, atMs: number): EventOf<'role'> | null {
     const state = this.stateAt(node, atMs);
     return state?.kind === 'role' ? state : null;
   }
 
-  /** Its role, or the one that it had when it went down. */
+  /** Returns a node's role at `atMs`, or its last role if it is down. */
   lastRoleAt(node: string, atMs: number): EventOf<'role'> | undefined {
     return this.lives.get(node)?.findLast((one): one is EventOf<'role'> => one.kind === 'role' && one.atMs <= atMs);
   }
 
-  /** When a server that was down at some time from `fromMs` to `toMs` had started again; `fromMs` if it was not down. */
+  /** Returns when a server that was down between `fromMs` and `toMs` restarted, or `fromMs` if it was not down. */
   backMs(node: string, fromMs: number, toMs: number): number {
-    // Of a proxy, only its routes are recorded.
+    // For a proxy, only its routing changes are recorded.
     if (this.proxies.includes(node))
       return this.all('routed').find((one) => one.node === node && one.atMs > fromMs)?.atMs ?? toMs;
     const life = this.lives.get(node) ?? [];
@@ -112,7 +112,9 @@ export class Course {
     return end < 0 ? fromMs : (life.slice(end).find(({ kind }) => kind !== 'ended')?.atMs ?? Infinity);
   }
 
-  /** The node that a replica follows at a time. If it follows a name that was changed, it has gone along on reconnecting. */
+  /**
+   * Returns a replica's primary at `atMs`. If its primary's DNS name was repointed, that takes effect on reconnecting.
+   */
   primaryOf({ node, primary, address, atMs: sinceMs }: EventOf<'role'>, atMs: number): string | null {
     const point = this.report.strikes.findLast(
       ({ entry, atMs: ms, targets }) =>
@@ -153,13 +155,13 @@ export class Course {
     return this.dataNodes.filter((node) => this.roleAt(node, atMs)?.primary === primary);
   }
 
-  /** These names, and the servers and proxies on the machines among them. */
+  /** Returns the given names, plus the servers and proxies that run on any machine among them. */
   withProcesses(names: readonly string[]): readonly string[] {
     const processes = allProcesses(this.scenario.topology).filter(({ machine }) => names.includes(machine));
     return [...new Set([...names, ...processes.map(({ name }) => name)])];
   }
 
-  /** The latest step up to a time with one of these codes, or with a code that extends one. */
+  /** Returns the latest step at or before `atMs` whose code equals or extends one of `codes`. */
   last(codes: readonly Family[], atMs: number, isMeant: (step: Draft) => boolean = () => true): Draft | undefined {
     return this.latest(atMs, (step) => isOneOf(step, codes) && isMeant(step));
   }
@@ -177,7 +179,7 @@ export class Course {
     );
   }
 
-  /** The earliest such step from a time on. */
+  /** Returns the earliest step at or after `atMs` whose code equals or extends one of `codes`. */
   first(codes: readonly Family[], atMs: number, isMeant: (step: Draft) => boolean = () => true): Draft | undefined {
     const found = this.steps.filter((step) => step.atMs >= atMs && isOneOf(step, codes) && isMeant(step));
     return found.sort((left, right) => left.atMs - right.atMs)[0];

@@ -1,4 +1,4 @@
-/** What became of acknowledged writes, and which guarantees were broken. */
+/** Builds the explanation steps for lost writes and violated invariants. */
 import { groupBy } from '../groupBy.ts';
 import { LATE_MS } from '../outcome/spans.ts';
 import type { CauseStep, CopyFate, LostWrite, VerdictReport } from '../report.ts';
@@ -13,10 +13,10 @@ import { type Symptom, behindEnd, stepsBehind, faultsBehind } from './symptoms.t
 import { failedVerdicts } from '../verify/evidence/failedVerdicts.ts';
 
 const WEIGHT = { largest: 98, lock: 98, violated: 94, doomed: 86, further: 63, atEnd: 56, repeated: 20 } as const;
-/** Only the largest losses of a run become steps. */
+/** The maximum number of losses that become explanation steps. The largest are chosen. */
 const LOSSES_MAX = 24;
 
-/** A connection outlasts the routing that made it. */
+/** How long after a proxy's routing has changed a connection may still use the old route. */
 const ROUTED_MS = 15_000;
 
 type Fate = 'discarded' | 'destroyed' | 'stranded' | 'removed';
@@ -27,7 +27,7 @@ const FATES: Readonly<Partial<Record<CopyFate, Fate>>> = {
   kept: 'stranded',
 };
 
-/** What a rule of the ledger says about the disk of a server that went down. */
+/** The disk symptom that each of the ledger's loss rules implies for a server that went down. */
 const ON_DISK: Readonly<Partial<Record<LossRule, Symptom['is']>>> = {
   'rule.diskLied': 'forgotten',
   'rule.diskDamaged': 'damaged',
@@ -46,7 +46,7 @@ export const isPromotion = ({ fate }: CauseStep): boolean => fate === 'promoted'
 
 const fateOf = ({ fate = 'unexplained' }: CauseStep): Fate => FATES[fate] ?? 'removed';
 
-/** What happened to the last copy of a lost write. */
+/** Returns the ledger's record of what happened to the last copy of a lost write. */
 export const lastCopyOf = ({ chain }: LostWrite): CauseStep | undefined =>
   chain
     .filter((step) => !isPromotion(step))
@@ -58,14 +58,14 @@ const isAfterRun = ({ endMs }: Course, write: LostWrite): boolean => {
   return copy !== undefined && copy.atMs > endMs && fateOf(copy) === 'discarded';
 };
 
-/** A replica only repeats the evictions of its primary. */
+/** Returns the node that removed a copy. For an eviction that is the primary, since a replica only repeats it. */
 const actorOf = ({ node, by = node }: CauseStep): string => by;
 
-/** Keys are evicted and deleted one by one, but make one step. */
+/** Returns the key that groups lost copies into one step. Evictions and deletions are grouped by rule, not by time. */
 const keyOf = (copy: CauseStep): string =>
   `${actorOf(copy)} ${fateOf(copy)} ${fateOf(copy) === 'removed' ? copy.ruleId : copy.atMs}`;
 
-/** Returns the losses, the largest first. */
+/** Adds the explanation steps for lost writes. Returns the loss steps, the largest first. */
 export const addLossSteps = (course: Course): readonly Draft[] => {
   const { lostWrites } = course.report.ledger;
   const inOrder = lostWrites.toSorted((left, right) => left.acknowledgedMs - right.acknowledgedMs);
@@ -89,7 +89,7 @@ export const addLossSteps = (course: Course): readonly Draft[] => {
     .sort((left, right) => right.writes - left.writes || left.copy.atMs - right.copy.atMs);
   let untold = lostWrites.length;
   return losses.flatMap(({ copy, write, oldest, writes }, rank) => {
-    // Once all writes are accounted for, the rest are the same writes on other nodes.
+    // Once all lost writes are accounted for, the remaining losses are copies of the same writes on other nodes.
     if (untold <= 0) return [];
     untold -= writes;
     const causes = oldest.flatMap((one) => behindLoss(course, one)).filter((cause) => cause !== undefined);
@@ -97,7 +97,7 @@ export const addLossSteps = (course: Course): readonly Draft[] => {
   });
 };
 
-/** A write that WAIT confirmed is the most surprising loss. */
+/** Builds the step that shows the acknowledgement of a write that is later lost, with any confirmation by WAIT. */
 const doomedStep = (write: LostWrite, lost: number): Draft => {
   const { client, operation, node, acknowledgedMs, acknowledgedBy } = write;
   const replicas = acknowledgedBy ?? 0;
@@ -118,11 +118,11 @@ const doomedStep = (write: LostWrite, lost: number): Draft => {
   });
 };
 
-/** The lost writes that share the fate of one copy, even if another node keeps them for longer. */
+/** Counts the lost writes that a node lost in the same way as `copy`, even if another node kept them for longer. */
 const countAt = ({ report, copies }: Course, copy: CauseStep): number => {
   const [key, fate] = [keyOf(copy), fateOf(copy)];
   const had = fate === 'stranded' ? copies?.keptBy(copy.node) : copies?.droppedAt(copy.node, copy.atMs);
-  // A position does not show that a key was deleted or migrated.
+  // A replication position does not show that a key was deleted or migrated.
   const isInPlace = ({ chain }: LostWrite): boolean =>
     chain.every((step) => isPromotion(step) || fateOf(step) !== 'removed');
   return report.ledger.lostWrites.filter(
@@ -132,11 +132,11 @@ const countAt = ({ report, copies }: Course, copy: CauseStep): number => {
   ).length;
 };
 
-/** A large dataset is flushed long before the snapshot has been loaded. */
+/** Returns the time just before a node's last full sync began. A large dataset is flushed long before the load ends. */
 const beforeSync = (course: Course, node: string, atMs: number): number =>
   justBefore(course.all('syncBegan').findLast((began) => began.node === node && began.atMs <= atMs)?.atMs ?? atMs);
 
-/** The copy of the server that acknowledged the writes, if that has discarded the same ones a moment before another. */
+/** Returns the acknowledging server's copy, if that server discarded the same writes just before `last.node` did. */
 const discardedByAuthor = (course: Course, last: CauseStep, write: LostWrite, writes: number): CauseStep | undefined =>
   write.chain.find(
     (copy) =>
@@ -156,7 +156,7 @@ const loss = (course: Course, copy: CauseStep, write: LostWrite, writes: number,
   const restart = course
     .all('role')
     .find((role) => role.node === node && role.change === 'started' && role.atMs >= atMs);
-  // The ledger does not know which node had the writes that no primary executed.
+  // The count is only a minimum if no primary executed some writes, since the ledger does not know which node had them.
   const isMinimum = course.report.ledger.lostWrites.some((one) => one.position === null && one.acknowledgedMs < atMs);
   const facts: Readonly<Record<Fate, readonly StepFact[]>> = {
     discarded: [{ ...dropped, sinceMs: beforeSync(course, node, atMs), ...(isMinimum && { isMinimum }) }],
@@ -206,7 +206,7 @@ const behindLoss = (course: Course, write: LostWrite): readonly (Draft | undefin
   ];
 };
 
-/** The steps behind what happened to one copy. */
+/** Returns the steps that caused the loss of one copy of a write. */
 const behindCopy = (course: Course, write: LostWrite, step: CauseStep): readonly (Draft | undefined)[] => {
   const { node, atMs, fate, ruleId } = step;
   const { acknowledgedMs, chain } = write;
@@ -218,7 +218,7 @@ const behindCopy = (course: Course, write: LostWrite, step: CauseStep): readonly
     case 'promoted':
       return [roleOf(node, ['promoted']), roleOf(node, ['back'])];
     case 'died': {
-      // Its server had been replaced, so the write was lost however that ended.
+      // The server had already been replaced, so its exit did not cause the loss.
       if (node === write.node && chain.some((one) => isPromotion(one) && one.atMs < atMs)) return [];
       const { data } = course.report.outcome ?? {};
       const hasSnapshots = data?.measured === true && data.value.extent === 'snapshot';
@@ -242,7 +242,7 @@ const behindCopy = (course: Course, write: LostWrite, step: CauseStep): readonly
   }
 };
 
-/** Why the promoted replica had not received a write while the server that executed it could still send it. */
+/** Returns the steps that explain why the promoted replica had not received a write while its primary could send it. */
 const behindLag = (
   course: Course,
   { node, acknowledgedMs: atMs, chain }: LostWrite,
@@ -271,7 +271,7 @@ const behindLag = (
 /** Invariants whose violation the outcome reports as downtime, or that only sum up others. */
 const REPORTED_ELSEWHERE: readonly string[] = ['service-restored', 'stall-is-excusable'];
 
-/** The violations that calls of clients demonstrate. Those that name a harm come before those of an ordering. */
+/** Returns the violations that clients' calls demonstrate. Lock, queue and counter violations precede ordering ones. */
 export const anomaliesOf = (verdicts: readonly VerdictReport[]): readonly VerdictReport[] => {
   const rankOf = ({ name }: VerdictReport): number =>
     /^(?:lock|queue|counter)-/.test(name) ? 0 : name === 'linearizable' ? 2 : 1;
@@ -280,7 +280,7 @@ export const anomaliesOf = (verdicts: readonly VerdictReport[]): readonly Verdic
     .sort((left, right) => rankOf(left) - rankOf(right));
 };
 
-/** Returns the steps of anomalies. */
+/** Adds a step for each violated invariant. Returns the steps of the violations that clients' calls demonstrate. */
 export const addViolationSteps = (course: Course): readonly Draft[] => {
   const violated = course.report.verdicts.filter(
     ({ verdict, name }) => verdict === 'violated' && !REPORTED_ELSEWHERE.includes(name),

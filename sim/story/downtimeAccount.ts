@@ -1,4 +1,4 @@
-/** Accounts for the deployment's downtime: whatever blocked recovery, and where the time went. */
+/** Explains the deployment's downtime: what blocked recovery, and how the time divides into phases. */
 import { groupBy } from '../groupBy.ts';
 import { type ClientGroup, type Span, type Statement, statement } from '../outcome/outcome.ts';
 import { LATE_MS, covers, endOf, lengthWithin } from '../outcome/spans.ts';
@@ -22,31 +22,31 @@ export interface Blocker extends Statement {
 
 /** Why clients could not write. */
 export interface DowntimeAccount {
-  /** In whole sentences: what blocked recovery, or else where the time went. `null` if that was not determined. */
+  /** Sentences on what blocked recovery, or else on the phases of the downtime. `null` if that was not determined. */
   readonly cause: Statement | null;
-  /** They add up to the downtime. Empty if it never ended. */
+  /** The phases of the downtime, whose lengths add up to it. Empty if the downtime never ended. */
   readonly phases: readonly Phase[];
-  /** Those of the longest outage, the longest first. Absent in reports of earlier versions. */
+  /** The recovery blockers of the longest outage, the longest first. Absent in reports of earlier versions. */
   readonly blockers?: readonly Blocker[];
 }
 
 export interface Downtime {
   readonly account: DowntimeAccount;
-  /** What follows from the deployment and its clients, and no step tells. */
+  /** A cause that follows from the setup of the deployment or its clients, and that no step reports. */
   readonly circumstance: Phrase | null;
-  /** Where the time went. */
+  /** A sentence that breaks the downtime down into phases. */
   readonly time: Phrase | null;
 }
 
-/** Reports show tenths of seconds. */
+/** The precision of durations in reports: a tenth of a second. */
 const SHOWN_MS = 100;
-/** A blocker that covers less of an outage did not make it long. */
+/** The fraction of an outage that a blocker must cover to count as the cause of its length. */
 const LASTING = 1 / 3;
 const BLOCKERS_MAX = 2;
-/** A phase with this share is the cause. */
+/** A phase that exceeds this fraction of the downtime counts as its cause. */
 const MOSTLY = 3 / 4;
 
-/** `outage`: the longest of the group that the deployment's downtime is taken from. */
+/** Explains the downtime. `outage` is the longest outage of the group that determines the deployment's downtime. */
 export const downtimeOf = (course: Course, outage: Outage): Downtime => {
   const { group, span } = outage;
   const isEndless = group.outages.at(-1)?.toMs === null;
@@ -74,7 +74,7 @@ export const downtimeOf = (course: Course, outage: Outage): Downtime => {
   return { account: { cause: cause === null ? null : statement(cause), phases, blockers }, circumstance, time };
 };
 
-/** Repetitions are one blocker. The proof that recovery was impossible covers the whole outage. */
+/** Returns an outage's blockers, with repeats merged. A proof that recovery was impossible covers the whole outage. */
 const blockersOf = (course: Course, outage: Outage): readonly Blocker[] => {
   const { span, step: end } = outage;
   const isOwn = isAfterFault(course, outage);
@@ -93,7 +93,7 @@ const blockersOf = (course: Course, outage: Outage): readonly Blocker[] => {
   ].sort((left, right) => right.toMs - right.fromMs - (left.toMs - left.fromMs));
 };
 
-/** The events have the names of faults. */
+/** Describes the phases of the downtime. Faults are not named, since the list of events already names them. */
 const timePhrase = (phases: readonly Phase[]): Phrase => {
   const parts = phases.map(({ name, ms, detail }) => {
     const phase = phrase(`spent.${name}`, { time: duration(ms) });
@@ -112,15 +112,17 @@ const allDown = (course: Course, { fromMs }: Span): Phrase | null => {
   return dataNodes.length === 1 ? phrase('why.noReplica') : null;
 };
 
-/** Until they stopped, the clients got an OK from a node whose writes are lost. */
+/** Returns an explanation if the clients kept getting OK from a node whose writes were lost, until they stopped. */
 const strayWrites = ({ clientsEndMs, report }: Course, { discarded }: ClientGroup): Phrase | null => {
-  // The availability probes write on after the clients have stopped.
+  // The availability probes keep writing after the clients have stopped.
   const isLasting = discarded.some((span) => span.fromMs < clientsEndMs && endOf(span) >= clientsEndMs - LATE_MS);
   const hasLost = report.ledger.lost > 0 || (report.apps ?? []).some(({ writes }) => (writes?.lost ?? 0) > 0);
   return isLasting && hasLost ? phrase('why.strayWrites') : null;
 };
 
-/** All of the clients know only one node, which is down or a replica while another is the primary. */
+/**
+ * Returns an explanation if all clients connect to one fixed node, which is down or a replica while another is primary.
+ */
 const fixedAddress = (course: Course, { members }: ClientGroup): Phrase | null => {
   const { clients, probes } = course.scenario.workload;
   const hosts = [...clients, ...probes]
@@ -141,7 +143,7 @@ const rejections = (course: Course, { group, span }: Outage): Phrase | null => {
   return error === null ? null : phrase('why.rejected', { error });
 };
 
-/** The error reply behind most failed requests, if any. Each also costs a request while reconnecting. */
+/** Returns the error code behind most failures. A third suffices, as each also fails a request while reconnecting. */
 export const usualError = (clients: readonly Pick<ClientReport, 'errors'>[]): string | null => {
   const errors = clients.flatMap((client) => Object.entries(client.errors));
   const total = (some: Readonly<typeof errors>): number => some.reduce((sum, [, count]) => sum + count, 0);
@@ -150,7 +152,7 @@ export const usualError = (clients: readonly Pick<ClientReport, 'errors'>[]): st
   return usual?.[0][0].split(' ')[0] ?? null;
 };
 
-/** Why a primary that was unavailable was not replaced, if no node even suspected it. */
+/** Explains why an unavailable primary was not replaced, if no node even marked it SDOWN or PFAIL. */
 const withoutFailover = (course: Course, { group, span }: Outage, phases: readonly Phase[]): Phrase | null => {
   const { topology } = course.scenario;
   const lengthMs = endOf(span) - span.fromMs;
@@ -158,7 +160,7 @@ const withoutFailover = (course: Course, { group, span }: Outage, phases: readon
   const isNoticed =
     course.all('suspected').some(({ atMs }) => covers(span, atMs)) ||
     (course.report.failovers ?? []).some(({ atMs }) => atMs >= span.fromMs - LATE_MS && atMs < endOf(span));
-  // A failover is no remedy for a primary that is only cut off from a proxy or a client.
+  // A failover would not help if the primary is only partitioned from a proxy or a client.
   const hasData = (names: readonly string[]): boolean => names.some((node) => course.dataNodes.includes(node));
   const fault = holdsOf(course, group, span).find(
     ({ fault: { step, sides = [] } }) =>

@@ -48,7 +48,7 @@ const assertSums = ({ loss, downtime }: Accounts, { ledger, outcome }: RunReport
 };
 
 const addSteps = (course: Course): Results => {
-  // Each looks for its causes among the steps of those before it.
+  // The order matters: each function looks for causes among the steps that the earlier functions added.
   for (const add of [addPlanSteps, addPlatformSteps, addFailoverSteps, addRoleSteps, addObstacleSteps, addStallSteps])
     add(course);
   addSyncSteps(course);
