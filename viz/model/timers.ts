@@ -1,7 +1,6 @@
 /**
- * Times that must pass before somebody decides: down-after-milliseconds until SDOWN, the node timeout until PFAIL, and
- * the time that a failover may take. Each begins with the record that set it and ends with the decision, or with its
- * time.
+ * The timeouts that precede a decision: `down-after-milliseconds` until SDOWN, `cluster-node-timeout` until PFAIL, and
+ * `failover-timeout`. Each span starts at the record that set the timeout, and ends at the decision or at its expiry.
  */
 import type { Note } from '../../engine/core/notes.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
@@ -10,16 +9,16 @@ import type { Recording } from './recording.ts';
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 
 export interface TimerSpan {
-  /** Lane of whom it runs at. */
+  /** The node on which the timeout runs. */
   readonly node: string;
   readonly kind: 'down-after' | 'node-timeout' | 'failover-timeout';
-  /** Virtual microseconds; `to` is when it ran out, or would have. */
+  /** The start of the timeout, in virtual microseconds. `to` is when it expired, or would have. */
   readonly from: number;
   readonly to: number;
-  /** Row of the decision that it led to, or of its beginning. */
+  /** The trace row of the resulting decision, or of the event that started the timeout. */
   readonly row: number;
   readonly label: string;
-  /** Set if it waits for a replica or a sentinel, which starts no failover. */
+  /** Set if the timeout concerns a replica or a sentinel, so that it cannot start a failover. */
   readonly isMinor?: true;
 }
 
@@ -49,7 +48,7 @@ export const buildTimers = (recording: Recording, scenario: ExpandedScenario): r
   return timers;
 };
 
-/** When the last word came that the decision rests on: the earliest of its reasons. */
+/** Returns the time of the last contact with a suspected node, which is the earliest cause of the suspicion. */
 const heardAt = (recording: Recording, row: number, before: number): number | null => {
   const note = recording.detail(row)?.['note'] as Note;
   const times = ('because' in note ? note.because : [])

@@ -1,9 +1,9 @@
 /**
- * A trace that the command line wrote (`--trace FILE`): read line by line, held against a run of the same plan and
- * seed, or, where its scenario is not one of ours, shown from its records alone.
+ * Reads a trace written by `--trace FILE`, line by line. The trace is compared with a run of the same plan and seed or,
+ * if its scenario is not built in, shown from its records alone.
  *
- * Source: `sim/trace/traceWriter.ts`. A trace comes from strangers: every field that is used is checked, and its size
- * is bounded.
+ * Source: `sim/trace/traceWriter.ts`. A trace is untrusted, so every field that is used is validated, and its size is
+ * limited.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type Said, said } from '../../engine/core/said.ts';
@@ -21,20 +21,23 @@ export interface TraceFile {
   readonly name: string;
   readonly seed: number;
   readonly scenario: string;
-  /** As the header says it; not validated yet. */
+  /** The plan from the trace's header, not validated yet. */
   readonly plan: unknown;
   readonly timers?: unknown;
   readonly drawnByVersion?: unknown;
   readonly text: string;
-  /** Whether real servers ran, so that the page cannot repeat the run. */
+  /** Whether the run used real server binaries, in which case the web UI cannot repeat it. */
   readonly hasBinaries: boolean;
-  /** What `--html` and `view` add to the trace of a run that the page cannot repeat. */
+  /** The run data that `--html` and `view` add to the trace of a run that the web UI cannot repeat. */
   readonly run: Pick<Played, 'scenario' | 'report' | 'planted' | 'test'> | null;
 }
 
 const FIXED: readonly string[] = ['id', 'at', 'parent', 'kind', 'node', 'a', 'b'];
 
-/** Null: the text is no trace. Throws `ScenarioError` for one of another version. */
+/**
+ * Parses a trace's header. Returns null if the text is not a trace, and throws `ScenarioError` for an unsupported
+ * version.
+ */
 export const readTraceHeader = (text: string, name: string): TraceFile | null => {
   if (!text.startsWith('{"trace"')) return null;
   const header = parseLine(text.slice(0, endOfLine(text, 0)), name, 1);
@@ -60,7 +63,7 @@ export const readTraceHeader = (text: string, name: string): TraceFile | null =>
   };
 };
 
-/** The first record in which file and run differ, counted from 1; null: they are the same, record by record. */
+/** Returns the first record in which the trace file and the run differ, counted from 1, or null if all match. */
 export const differenceFromFile = (recording: Recording, file: TraceFile): number | null => {
   let row = 0;
   for (const record of recordsOf(file)) {
@@ -79,7 +82,9 @@ export const differenceFromFile = (recording: Recording, file: TraceFile): numbe
   return row === recording.count ? null : row + 1;
 };
 
-/** What can be shown without running anything: who did what when. Without a report, nothing is judged. */
+/**
+ * Builds a viewable run from a trace alone, without simulating. Unless the trace includes a report, it has no verdicts.
+ */
 export const playedFromTrace = (file: TraceFile): Played => {
   const recording = new Recording();
   for (const record of recordsOf(file)) recording.record(record);
@@ -123,7 +128,7 @@ const parseLine = (
     const value: unknown = JSON.parse(line);
     if (typeof value === 'object' && value !== null) return value as Readonly<Record<string, unknown>>;
   } catch {
-    // Said below.
+    // Invalid JSON is reported below.
   }
   throw new ScenarioError(
     isLast
@@ -151,7 +156,7 @@ const recordIn = (fields: Readonly<Record<string, unknown>>, where: Said): Trace
   return { id, at, parent, kind: kind as KindName, node, a: integer('a'), b: integer('b'), detail };
 };
 
-/** What the recording takes from details without asking. */
+/** Validates the detail fields that `Recording` uses without checking. */
 const checkDetail = (kind: KindName, detail: Readonly<Record<string, unknown>> | null, where: Said): void => {
   if (detail === null) return;
   const note = detail['note'] as { readonly kind?: unknown } | null | undefined;
@@ -167,7 +172,7 @@ const checkDetail = (kind: KindName, detail: Readonly<Record<string, unknown>> |
   }
 };
 
-/** Who sent or noted what tells what they are. Nobody says which machine and zone they were in. */
+/** Infers a scenario from a trace, classifying each node by its records. Machines and zones are unknown. */
 const scenarioOf = ({ scenario }: TraceFile, recording: Recording): ExpandedScenario => {
   const kinds = new Map<string, 'client' | 'redis' | 'sentinel'>();
   for (let row = 0; row < recording.count; row++) {
@@ -245,7 +250,7 @@ const reportOf = ({ scenario, seed, name }: TraceFile, recording: Recording): Ru
     fired: {},
     marks: {},
     replay: '',
-    // Nobody followed the writes: what became of them is not known.
+    // No write ledger is available, so the outcome of every acknowledged write is unknown.
     ledger: {
       acknowledged,
       survived: 0,
@@ -270,7 +275,7 @@ const reportOf = ({ scenario, seed, name }: TraceFile, recording: Recording): Ru
   };
 };
 
-/** What the plan did, by its place in the plan. */
+/** Reconstructs the executed plan steps from the trace, by their index in the plan. */
 const stepsOf = (recording: Recording): readonly StrikeReport[] => {
   const strikes: StrikeReport[] = [];
   for (const [row, detail] of recording.detailed()) {
@@ -299,5 +304,5 @@ const stepsOf = (recording: Recording): readonly StrikeReport[] => {
 };
 
 const FAULTS_MAX = 1000;
-/** An entry of the plan that the trace does not show. */
+/** A placeholder for a plan step that does not appear in the trace. */
 const MISSED: StrikeReport = { entry: { when: { atMs: 0 }, do: 'none' }, atMs: null, resolved: null, outcome: '' };

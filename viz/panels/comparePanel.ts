@@ -1,4 +1,7 @@
-/** Two runs side by side: their figures, the verdicts that differ, and the first record in which they part. */
+/**
+ * The panel that compares two runs: their metrics, the verdicts that differ, and the first record in which they
+ * diverge.
+ */
 import { element } from '../ui/dom.ts';
 import type { Difference } from '../model/difference.ts';
 import { type DowntimePair, type FigurePair, compareReports } from '../model/comparison.ts';
@@ -9,17 +12,17 @@ import { number, text, textOf } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 
 export interface Side {
-  /** Of the tree, and what was changed. */
+  /** The run's letter in the fork tree. `name` describes what the fork changed. */
   readonly letter: string;
   readonly name: string;
   readonly view: RunView;
-  /** Its record where the two part; null: it has ended by then. */
+  /** This run's record at the point of divergence, or null if the run has ended by then. */
   readonly record: RecordView | null;
-  /** Shows this run there. */
+  /** Shows this run at the point of divergence. */
   jump(): void;
 }
 
-/** `watch` plays both on two stages. */
+/** Renders the comparison of two runs. `watch` plays them side by side. */
 export const comparePanel = (
   left: Side,
   right: Side,
@@ -100,7 +103,7 @@ export const comparePanel = (
 const verdictClass = (verdict: string): Readonly<Record<string, string>> =>
   verdict === 'violated' ? { class: 'bad' } : {};
 
-/** A check that one of the two does not have is a dash. */
+/** Localises a verdict. The dash for an invariant that one run lacks is left unchanged. */
 const verdictText = (verdict: string): string => (/^[a-z ]+$/.test(verdict) ? textOf(`verdict.${verdict}`) : verdict);
 
 const pairRow = (name: string, left: string, right: string, better: FigurePair['better']): HTMLElement => {

@@ -1,7 +1,7 @@
 /**
- * The service that clients get, as rows of the timeline. Clients that fare alike share a row.
+ * Builds the timeline rows that show the service that clients receive. Clients with similar results share a row.
  *
- * Always holds: a group of clients in the run's outcome has one row, whose downtime is exactly that group's outages.
+ * Invariant: each client group in the run's outcome has one row, whose downtime is exactly that group's outages.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import { DOWNTIME_PARTS, partSpans } from '../../../sim/outcome/downtimeParts.ts';
@@ -12,30 +12,36 @@ import { FATES } from '../operations.ts';
 import { HEARD_MICROS, TOLD_COLUMNS, type Told } from './told.ts';
 
 export interface BandSpan {
-  /** A fate, `down` or `silent`. */
+  /** The kind of span: an operation outcome from `FATES`, `down` or `silent`. */
   readonly what: string;
   readonly from: number;
   readonly to: number;
-  /** Set for lost writes that are no downtime, such as the last before a crash. Their length is not a figure. */
+  /**
+   * Set for lost writes that do not count as downtime, such as the last writes before a crash. The span's length is not
+   * a metric.
+   */
   readonly isUntimed?: true;
 }
 
 export interface Band {
   readonly names: readonly string[];
   readonly spans: readonly BandSpan[];
-  /** Set if the row shows a zone that has only availability probes. */
+  /** The zone's name, if the row shows a zone that has only availability probes. */
   readonly zone?: string;
 }
 
-/** A run that has no outcome yet is drawn from the replies alone. */
+/** The input for the service rows. A run without an outcome yet is drawn from the replies alone. */
 export type BandsSource = BoardSource & { readonly report?: Pick<RunReport, 'outcome'> };
 
-/** Changes that lie nearer than this count as one. */
+/** The fraction of the run's length within which two span boundaries count as equal. */
 const SAME_SHARE = 1 / 60;
-/** Where clients are served by turns, a shorter span is not shown. */
+/** The minimum length of a span, as a fraction of the run. Shorter spans of intermittent service are not shown. */
 const SHORT_TOLD_SHARE = 1 / 90;
 
-/** `until`: nothing from this time on is known yet, so it must not separate clients that have fared alike so far. */
+/**
+ * Builds the service rows. Events from `until` onwards are hidden, so they do not split clients that were alike until
+ * then.
+ */
 export const buildBands = (source: BandsSource, until: number = Infinity): readonly Band[] => {
   const { board, endAt } = source;
   const groups = source.report?.outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
@@ -50,7 +56,10 @@ export const buildBands = (source: BandsSource, until: number = Infinity): reado
 const isClient = ({ lanes }: BoardSource, client: string): boolean =>
   lanes.some(({ name, kind }) => name === client && kind === 'client');
 
-/** Under a cover, groups that have fared alike so far share a row. */
+/**
+ * Returns a row for each client group. While the run is hidden after `until`, groups that were alike until then share a
+ * row.
+ */
 const groupBands = (source: BandsSource, groups: readonly ClientGroup[], until: number): readonly Band[] => {
   const bands = groups.map((group): Band => {
     const names = group.members.filter((member) => isClient(source, member));
@@ -64,7 +73,10 @@ const groupBands = (source: BandsSource, groups: readonly ClientGroup[], until: 
   return grouped(rows, source.endAt);
 };
 
-/** The outages and discarded writes of a group, and the writes that a crash destroyed, which are no downtime. */
+/**
+ * Returns a client group's spans: its outages, its discarded writes, and writes lost in a crash, which are not
+ * downtime.
+ */
 const serviceSpans = ({ board, endAt, report }: BandsSource, group: ClientGroup): readonly BandSpan[] => {
   const measuredTo = Math.min(endAt, (report?.outcome?.availability.endMs ?? Infinity) * MICROS_PER_MS);
   const inMicros =
@@ -80,7 +92,7 @@ const serviceSpans = ({ board, endAt, report }: BandsSource, group: ClientGroup)
     .flatMap((told) => toldSpans(told, endAt, 'silent').filter(({ what }) => what === 'lost'))
     .filter(({ from, to }) => !discards.some((span) => span.from <= to && from <= span.to));
   const parts = partSpans(group);
-  // Of spans that overlap, the first in this list is drawn.
+  // Where spans overlap, the first in this list is drawn.
   const layers: readonly BandSpan[] = [
     ...DOWNTIME_PARTS.flatMap((part) => parts[part].map(inMicros(part))),
     ...[...discards, ...lost].map((span): BandSpan => ({ ...span, isUntimed: true })),
@@ -95,7 +107,7 @@ const serviceSpans = ({ board, endAt, report }: BandsSource, group: ClientGroup)
   return merged(spans, endAt, 0);
 };
 
-/** The long times in which none of these clients had a request, so that nothing is known of their service. */
+/** Returns the long periods in which none of these clients sent a request, so that their service is unknown. */
 const idleSpans = (told: readonly Told[], endAt: number): readonly BandSpan[] => {
   const strip = new Uint8Array(TOLD_COLUMNS).map((_, column) => Number(told.some((one) => one.strip[column] !== 0)));
   return (told.length === 0 ? [] : toldSpans({ client: '', strip }, endAt, 'silent')).filter(
@@ -103,13 +115,15 @@ const idleSpans = (told: readonly Told[], endAt: number): readonly BandSpan[] =>
   );
 };
 
-/** Between two replies the last one holds, unless `between` is given. */
+/**
+ * Converts a client's outcomes into spans. A gap between replies continues the last outcome, unless `between` is given.
+ */
 const toldSpans = ({ strip }: Told, endAt: number, between?: string): readonly BandSpan[] => {
   const spans: BandSpan[] = [];
   const lastLost = Array.from(strip).findLastIndex((fate) => FATES[fate - 1] === 'lost');
   let before = 'silent';
   for (let column = 0; column < TOLD_COLUMNS; column++) {
-    // A client that sends nothing more loses nothing more.
+    // Do not extend a `lost` span beyond the client's last lost write.
     if (column > lastLost && before === 'lost') before = 'silent';
     const fate = FATES[(strip[column] as number) - 1];
     const what = fate === undefined ? (between ?? before) : fate === 'unknown' ? 'failed' : fate;
@@ -119,7 +133,7 @@ const toldSpans = ({ strip }: Told, endAt: number, between?: string): readonly B
   return merged(spans, endAt, between === undefined ? SHORT_TOLD_SHARE : 0);
 };
 
-/** An application whose tape has ended hears nothing any more. */
+/** Replaces an application's spans with `silent` from the time at which its recording ends. */
 const untilSilent = (
   { board, endAt }: BoardSource,
   client: string,
@@ -137,8 +151,7 @@ const untilSilent = (
 };
 
 /**
- * Neighbours that say the same are one span, and what is too short to be seen goes to the one before it; losses never
- * do.
+ * Joins adjacent equal spans, and merges a span that is too short to see into the previous one, unless it is a loss.
  */
 const merged = (spans: readonly BandSpan[], length: number, shortShare: number): readonly BandSpan[] => {
   const joined = (all: readonly BandSpan[]): BandSpan[] => {
@@ -160,7 +173,7 @@ const merged = (spans: readonly BandSpan[], length: number, shortShare: number):
   );
 };
 
-/** That a write is lost shows only later: nobody knows it yet. */
+/** Truncates spans at `until`. Lost writes appear as acknowledged, because their loss is revealed only later. */
 const knownSpans = (spans: readonly BandSpan[], until: number): readonly BandSpan[] => {
   const known: BandSpan[] = [];
   for (const { what: said, from, to } of spans) {

@@ -1,6 +1,6 @@
 /**
- * What the whiteboard and its story need of a run, made once: plain data, so that it can be recorded and played without
- * a worker.
+ * The data about a run that the whiteboard and its story need. It is plain data, computed once, so it can be recorded
+ * and played without a worker.
  */
 import { operationText } from '../../../sim/client/operationText.ts';
 import type { FollowedWrite } from '../mechanism/cards.ts';
@@ -22,7 +22,10 @@ import { downtimeMsOf } from '../../../sim/outcome/figures.ts';
 
 export interface BoardApp {
   readonly name: string;
-  /** It is played from a tape, and can react to nothing from here on, virtual microseconds; null: it is as it was. */
+  /**
+   * The time from which an application replayed from a recording can no longer react, in virtual microseconds, or null
+   * if it always can.
+   */
   readonly silentFrom: number | null;
 }
 
@@ -32,14 +35,14 @@ export interface BoardFacts {
   readonly flights: readonly Flight[];
   readonly contents: readonly NodeContents[];
   readonly locks: readonly LockHold[];
-  /** The lost writes. The first is followed until another is chosen. */
+  /** The lost writes. The whiteboard follows the first until the user selects another. */
   readonly lost: readonly FollowedWrite[];
   readonly writes: WriteTree;
   readonly suspicions: readonly Suspicions[];
   readonly conditions: readonly Conditions[];
-  /** Of a cluster; empty for all others. */
+  /** The slots that each cluster node claims. Empty for other deployments. */
   readonly slots: readonly OwnedSlots[];
-  /** Instances of applications that took part. */
+  /** The application instances that ran in the simulation. */
   readonly apps: readonly BoardApp[];
   readonly outageMs: number;
 }
@@ -62,7 +65,7 @@ export const buildBoard = (
 ): BoardFacts => {
   const told = buildTold(recording, columns);
   const apps = appsOf(source);
-  // The history knows of some what became of each command; of the others the wire does.
+  // For applications without operations in the history, derive the outcomes from their network messages.
   const further = apps
     .filter(({ name }) => told.every(({ client }) => client !== name))
     .map(({ name }) => toldApp(recording, name));

@@ -1,6 +1,6 @@
 /**
- * How things stand at one time, as people draw them on a whiteboard: who is what, who follows whom, whom the sentinels
- * look at, what clients were told last. A pure function of what the page was told of the run.
+ * Computes the whiteboard's state at a given time: each node's role and primary, each sentinel's view, and each
+ * client's last reply. It is a pure function of the run data that the web UI has.
  */
 import type { ClusterStatus, ReplicationStatus } from '../../../engine/server/observe/status.ts';
 import type { LessonDiagram } from '../../../scenarios/catalog/lessons/lesson.ts';
@@ -23,16 +23,16 @@ import { type OwnedRange, ownersAt, rangesText } from './ownedSlots.ts';
 import { type FileKind, replicationAt, seriesAt } from '../mechanism/statuses.ts';
 import { isSummarised } from '../mechanism/contents.ts';
 
-/** What a whiteboard is drawn from: of a run, or of one that was recorded. */
+/** The data from which a whiteboard is drawn, taken from a computed run or from a recording. */
 export type BoardSource = Pick<
   RunView,
   'lanes' | 'beliefs' | 'faults' | 'timers' | 'names' | 'nodes' | 'endAt' | 'board'
 > & {
-  /** The run is still going, so nothing is known of what follows. */
+  /** Set if the run is still in progress, so that later events are unknown. */
   readonly isLive?: true;
-  /** A partition is drawn as a cut link, since the client reaches both sides. */
+  /** Set to draw a partition as a cut link instead of separate sides, because the client reaches both sides. */
   readonly hasNoSides?: true;
-  /** Of a lesson that shows only some things. */
+  /** A lesson's choice of which details the diagram shows. */
   readonly diagram?: LessonDiagram;
 };
 
@@ -40,56 +40,56 @@ export interface BoardServer {
   readonly name: string;
   readonly kind: 'data' | 'sentinel' | 'proxy';
   readonly state: LaneState;
-  /** Whom it holds to be the primary; null: nobody, or it is dead. */
+  /** The node that this server sees as the primary, or null if it sees none or is dead. */
   readonly holds: string | null;
-  /** Of a proxy: the servers to which it sends new connections. */
+  /** For a proxy, the servers to which it routes new connections. */
   readonly routes?: readonly string[];
-  /** Of a cluster's node: the slots that it claims. Of a dead one: those that no other has taken over. */
+  /** The slots that a cluster node claims. For a dead node, its slots that no other node has taken over. */
   readonly slots: string;
-  /** Kinds of faults that stand on it. */
+  /** The kinds of the faults that currently affect this server. */
   readonly troubles: readonly string[];
-  /** A timeout that runs at it: how much of it is left, 1 to 0. */
+  /** The remaining fraction of a timeout that is running on this server, from 1 to 0, or null if there is none. */
   readonly timeLeft: number | null;
-  /** Of a data node: the writes that it has. */
+  /** For a data node, the writes that it has. */
   readonly holding?: Holding;
-  /** Of a data node whose data can be observed: its keys and values. */
+  /** For a data node whose data can be observed, its keys and values. */
   readonly card?: Card;
   readonly replication?: ReplicationStatus | undefined;
   readonly files?: Readonly<Record<FileKind, StoredFile | null>>;
-  /** With names in place of IDs. */
+  /** The node's view of its cluster, with node names instead of IDs. */
   readonly cluster?: ClusterStatus;
-  /** Of a running sentinel: the others that it knows. */
+  /** For a running sentinel, the other sentinels that it knows. */
   readonly peers?: readonly string[];
-  /** Of a running sentinel: its primary does not reply. */
+  /** For a running sentinel, whether its primary is not replying. */
   readonly isWaiting?: boolean;
-  /** Of a running sentinel, or a candidate in a cluster; its `suspect` is the name of a node. */
+  /** The failover state of a running sentinel or a cluster candidate. Here `suspect` is a node name. */
   readonly suspicion?: Suspicion;
   /** Why a running process does not reply. */
   readonly condition?: 'loading' | 'blocked';
   readonly pod?: PodState;
-  /** Its `replica-priority`, unless that is the default. */
+  /** The server's `replica-priority`, unless it is the default. */
   readonly priority?: number;
 }
 
 export interface BoardClient {
   readonly name: string;
-  /** Whom it talks to; null: it does not know. */
+  /** The server that the client uses, or null if that is unknown. */
   readonly server: string | null;
   readonly told: Fate | null;
-  /** The first word of its last reply, if that is an error, such as `MOVED`. */
+  /** The error code of the client's last reply, such as `MOVED`, if that reply is an error. */
   readonly error?: string;
-  /** The key of the lock that it believes it holds; empty if it holds none. Null: it asks for no locks. */
+  /** The key of the lock that the client believes it holds: empty if it holds none, null if it does not use locks. */
   readonly lock: string | null;
-  /** An instance of an application: its process may be dead, or played from a tape that has an end. */
+  /** The state of an application instance, or null for other clients. `silent` means that its recording has ended. */
   readonly app: 'lives' | 'dead' | 'silent' | null;
 }
 
 export interface BoardState {
   readonly servers: readonly BoardServer[];
   readonly clients: readonly BoardClient[];
-  /** Partitions that stand. */
+  /** The active partitions. */
   readonly cuts: readonly FaultSpan[];
-  /** Of a cluster. */
+  /** The owner of each slot range, if the deployment is a cluster. */
   readonly slots: readonly OwnedRange[];
 }
 
@@ -116,12 +116,12 @@ export class Board {
   private readonly names: ReadonlyMap<string, string>;
   private readonly beliefs: ReadonlyMap<string, Belief>;
   private readonly cards: ReadonlyMap<string, Cards>;
-  /** The server of each client that asks no other; null if it asks several. */
+  /** The only server that each client queries, or null if it queries several. */
   private readonly asked: Map<string, string | null> = new Map();
   /** The requests and replies of each client. */
   private readonly exchanges: Map<string, Flight[]> = new Map();
 
-  /** `followed`: the write to follow among many. */
+  /** `followed` is the lost write to highlight on the cards. */
   constructor(source: BoardSource, followed: FollowedWrite | null = null) {
     const { contents, locks, writes: tree } = source.board;
     const lockKeys = new Set(locks.map(({ key }) => key));
@@ -137,7 +137,10 @@ export class Board {
       (this.exchanges.get(flight.from) ?? this.exchanges.get(flight.to))?.push(flight);
   }
 
-  /** `isCovered`: what is lost only later is not told yet. */
+  /**
+   * Returns the board's state at a given time. If `isCovered` is true, writes that are lost later appear as
+   * acknowledged.
+   */
   stateAt(time: number, isCovered = false): BoardState {
     const { lanes, faults } = this.source;
     const standing = faults.filter(({ from, to, isAction }) => !isAction && from <= time && time < to);
@@ -256,7 +259,10 @@ export class Board {
     };
   }
 
-  /** A timeout begins with the last answer; as long as nothing has struck nobody waits for the next one. */
+  /**
+   * Returns when to start drawing a timeout. It runs from the last reply, but is shown only from the latest fault
+   * within it.
+   */
   private beginOf({ from, to }: TimerSpan): number {
     return this.source.faults.reduce(
       (begin, fault) => (!fault.isAction && fault.from > begin && fault.from < to ? fault.from : begin),

@@ -1,4 +1,4 @@
-/** The chain that answers "Why?" for a moment of the story, a record, or the run as a whole. */
+/** Finds the chain of causes that answers "Why?" for a story moment, a trace record, or the whole run. */
 import { lastCopyOf } from '../../../sim/story/dataSteps.ts';
 import type { ExplanationStep } from '../../../sim/story/step.ts';
 import { whyOf } from '../../../sim/story/why.ts';
@@ -7,7 +7,10 @@ import type { MomentKind } from '../moments.ts';
 import { momentOf } from './story.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';
 
-/** Several nodes make such a decision, and the explanation has a step for one of them. */
+/**
+ * The explanation step codes related to each kind of decision. Several nodes make these decisions, but only one gets a
+ * step.
+ */
 const RELATED: Partial<Record<MomentKind, RegExp>> = {
   odown: /^agreed/,
   fail: /^failed/,
@@ -25,7 +28,7 @@ const nearest = (source: StorySource, atMs: number, isMeant: (step: ExplanationS
   return meant.sort((left, right) => distanceOf(left) - distanceOf(right))[0] ?? null;
 };
 
-/** The step in which the last copy of a write was lost, or another copy if that has no step. */
+/** Returns the explanation step in which a write's last copy was lost, or else the nearest step that lost writes. */
 const stepOfLoss = (source: StorySource, write: LostWrite): number | null => {
   const copy = lastCopyOf(write);
   const isLoss = ({ values }: ExplanationStep): boolean => 'writes' in values;
@@ -52,7 +55,10 @@ export const stepOfRecord = (source: StorySource, row: number): number | null =>
     : nearest(source, atMs, (step) => related.test(step.code) && Math.abs(step.atMs - atMs) < RELATED_MS);
 };
 
-/** Without an index, the chain of the outcome. That of a doomed write leads to its loss. */
+/**
+ * Returns the chain of causes for a step, by default the run's outcome. For a doomed write, the chain leads to its
+ * loss.
+ */
 export const chainOf = (source: StorySource, index: number = stepsOf(source).length - 1): readonly StoryMoment[] => {
   if (index < 0) return [];
   const { code, row } = momentOf(source, index);

@@ -19,37 +19,37 @@ export interface EvidenceItem {
   readonly what: Wording;
   /** The message that the node was handling. */
   readonly arrow: Arrow | null;
-  /** Set if the item is on the lane of the test's steps. */
+  /** The test step, if the item belongs on the lane of the test's steps. */
   readonly step?: TestStep;
 }
 
 export interface Evidence {
   readonly kind: 'violation' | 'loss' | 'test' | 'saved';
-  /** Identifies it in an address: the name of the invariant, `test`, or `loss-` and the index of the write. */
+  /** The evidence's key in a URL: the invariant's name, `test`, or `loss-` followed by the write's index. */
   readonly key: string;
-  /** Whether it makes the run fail. */
+  /** Whether this finding makes the run fail. */
   readonly isFailure: boolean;
-  /** What the invariant promises, in English. */
+  /** The English description of what the invariant guarantees. */
   readonly rule?: string | undefined;
-  /** For a lost write: who got its OK. */
+  /** For a lost write, the description of the client receiving its acknowledgement. */
   readonly lead?: Wording | undefined;
   readonly finding: Wording;
-  /** Null if a custom invariant does not say when. */
+  /** The time of the finding, or null if it is unknown, as for some custom invariants. */
   readonly at: number | null;
   readonly nodes: readonly string[];
-  /** Sorted by time. */
+  /** The items of evidence, sorted by time. */
   readonly items: readonly EvidenceItem[];
 }
 
-/** Of a failed test, so many of the last steps, and of its last messages, are evidence. */
+/** The number of a failed test's last steps that are shown as evidence. The next constant limits its last messages. */
 const TEST_STEPS_MAX = 5;
 const TEST_MESSAGES_MAX = 2;
 
 const microsOf = (ms: number): number => Math.round(ms * MICROS_PER_MS);
 
 /**
- * The message that a node was handling at the time `at`. A process that was busy or paused reads all that has arrived on a
- * connection at once, and `row` is only the first of that. If it is several messages, none is singled out.
+ * Returns the message that a node was handling at time `at`. A busy or paused process reads all of a connection's
+ * pending messages together, and `row` is only the first. Returns null if there were several.
  */
 const handledMessage = (recording: Recording, row: number, node: string, at: number): Arrow | null => {
   if (arrowAt(recording, row)?.to !== node) return null;
@@ -71,7 +71,7 @@ const itemsOf = (recording: Recording, { events }: ViolationReport): readonly Ev
     return { at, node, what, arrow: handledMessage(recording, event - 1, node, at) };
   });
 
-/** A finding has addresses, and the first eight characters of IDs. */
+/** Replaces the addresses and eight-character ID prefixes in a finding with process names. */
 const withNames = ({ names }: Recording, finding: Wording): Wording => {
   const known = new Map([...names].map(([key, name]) => [key.includes(':') ? key : shortId(key), name]));
   return JSON.parse(JSON.stringify(finding), (_, value: string) => known.get(value) ?? value) as Wording;
@@ -86,7 +86,7 @@ const arrange = (
   return { at: items.at(-1)?.at ?? null, nodes: [...new Set([...nodes, ...others])], items };
 };
 
-/** A custom invariant may give no more than an event. */
+/** Returns the evidence for a violation that has only a trace event, as a custom invariant may report. */
 const bareItems = (recording: Recording, { event = 0, detail }: VerdictReport): readonly EvidenceItem[] => {
   const row = event - 1;
   if (row < 0 || row >= recording.count) return [];
@@ -114,7 +114,10 @@ const ofVerdict = (recording: Recording, verdict: VerdictReport, isFailure: bool
   };
 };
 
-/** The first message after the execution that brought the command to each copy. A copy by a snapshot has none. */
+/**
+ * Returns the first message that replicated a lost write to each node with a copy. A copy made by a snapshot has no
+ * such message.
+ */
 const copiesOf = (
   recording: Recording,
   { node, operation, execution }: LostWrite,
@@ -135,7 +138,7 @@ const copiesOf = (
   return items;
 };
 
-/** Null if the ledger has no lost write with this index. */
+/** Returns the evidence for a lost write, or null if the ledger has none with this index. */
 export const evidenceOfLoss = ({ recording, report }: Played, index: number): Evidence | null => {
   const write = report.ledger.lostWrites[index];
   if (write === undefined) return null;
@@ -164,7 +167,7 @@ const ofTest = ({ recording, scenario }: Played, { steps }: SavedTest, failure: 
     arrow: null,
     step,
   });
-  // Of a loop, only the last pass is listed.
+  // For steps in a loop, list only the last iteration.
   const distinct = [...new Map(steps.map((step) => [step.place ?? step.text, step])).values()];
   const last = distinct.sort((left, right) => left.from - right.from).slice(-TEST_STEPS_MAX);
   const items = [
@@ -183,10 +186,12 @@ export const recordedFailure = ({ test, own, failure, report }: Played): string 
   return `${failure.check}: ${failure.cause}`;
 };
 
-/** The failure that the run was saved for comes first, then its other failures, then the violations that were expected. */
+/**
+ * Returns a run's evidence: first the failure for which it was saved, then other failures, then expected violations.
+ */
 export const evidenceOfRun = (played: Played, isFork: boolean): readonly Evidence[] => {
   const { recording, report, test, failure } = played;
-  // What a scenario expects of its end does not apply to a fork.
+  // A scenario's expectations about the end of the run do not apply to a fork.
   const failed = failedVerdicts(report).filter(({ event }) => !isFork || event !== undefined);
   const verdicts = new Set([
     ...failed.filter(({ name }) => name === failure?.check),

@@ -1,8 +1,8 @@
 /**
- * The messages that the whiteboard draws: requests and replies, what a primary copies to its replicas, votes and orders.
- * Pings are left out. Of a busy connection only some are kept, at a distance, and no replies.
+ * Selects the messages that the whiteboard draws: requests, replies, replication, votes and reconfiguration commands.
+ * Pings are omitted. In a busy run, requests and replication are sampled at intervals, and replies are omitted.
  *
- * Always holds: flights are in the order of their arrival.
+ * Invariant: flights are in the order of their arrival.
  */
 import { SENTINEL_COMMAND } from '../../../engine/protocol/sentinelNames.ts';
 import { COMMAND_REPLICAOF, COMMAND_SLAVEOF } from '../../../engine/protocol/wireNames.ts';
@@ -11,31 +11,34 @@ import type { Recording } from '../recording.ts';
 import { electionText, isSnapshot, replyLine, requestText } from './messageText.ts';
 import { SNAPSHOT_TEXT } from '../../../sim/trace/messageDecoder.ts';
 
-/** `protocol`: a key that is migrated, or any other message that a lesson speaks of. */
+/** The kinds of drawn message. `protocol` is a key migration, or any other message that a lesson discusses. */
 export const FLIGHT_KINDS = ['ask', 'reply', 'copy', 'vote', 'order', 'protocol'] as const;
 export type FlightKind = (typeof FLIGHT_KINDS)[number];
 
 export interface Flight {
-  /** When it was sent, and when it arrived, in simulated microseconds. */
+  /** When the message was sent, in simulated microseconds. `at` is its arrival. */
   readonly sentAt: number;
   readonly at: number;
   readonly from: string;
   readonly to: string;
   readonly kind: FlightKind;
-  /** Its commands or its reply; only their name if its bytes were not kept. */
+  /** The message's commands or reply, or only their name if the payload was not kept. */
   readonly text: string;
   readonly isError?: true;
 }
 
-/** A message of the trace. `payload`: its first bytes, or empty. */
+/** A message from the trace. `payload` is its first bytes, or empty if they were not kept. */
 export interface Message extends Omit<Flight, 'kind' | 'text'> {
   readonly word: string;
   readonly payload: string;
 }
 
-/** A connection is busy if it has more messages of one kind. */
+/**
+ * The number of messages of one kind to which a link is sampled down. Sampling starts when a run has over twice as many
+ * in total.
+ */
 const ALIKE_MAX = 600;
-/** Between two that are kept of a busy connection. */
+/** The minimum interval between the sampled messages of a link. */
 const DISTANCE_MICROS = 250_000;
 
 const VOTE = `SENTINEL ${SENTINEL_COMMAND.isPrimaryDown}`;
@@ -47,14 +50,14 @@ const ORDERS: readonly string[] = [
   'cluster failover',
   'cluster replicate',
 ];
-/** Between data nodes: what keeps a connection alive, the handshake, and what is no command. */
+/** Matches messages between data nodes that are not replicated writes: keep-alives, the handshake and replies. */
 const NOT_COPIED =
   /^(?:|PING|[-+]\w+|REPLCONF.*|PUBLISH __sentinel__.*|PSYNC|AUTH|SELECT|:|bytes|MASTER|ROLE|integer|array|bulk|null)$/;
 
-/** What a proxy sends of its own. */
+/** The messages that a proxy sends on its own behalf, such as health checks. */
 const OF_CHECKS: readonly string[] = ['', 'bytes', 'PING'];
 
-/** Null: such a message is not drawn. */
+/** Classifies a message for the whiteboard, or returns null if it is not drawn. */
 export const flightKindOf = (word: string, payload: string, from: LaneKind, to: LaneKind): FlightKind | null => {
   if (word === VOTE) return 'vote';
   if (word === 'bus') return electionText(payload) === '' ? null : 'vote';
@@ -74,7 +77,10 @@ const textOf = (kind: FlightKind, { word, payload }: Message): string => {
   return kind === 'copy' && isSnapshot(payload) ? SNAPSHOT_TEXT : requestText(payload) || word;
 };
 
-/** `pending`: messages that have not arrived yet. `followed`: a word of the write whose messages are always kept. */
+/**
+ * Returns the messages to draw. `pending` are those still in transit. Messages that contain the argument `followed` are
+ * never sampled away.
+ */
 export const buildFlights = (
   recording: Recording,
   lanes: readonly Lane[],
@@ -100,7 +106,7 @@ export const buildFlights = (
   const flightOf = (kind: FlightKind, message: Message): Flight => {
     const { sentAt, at, from, to } = message;
     const text = textOf(kind, message);
-    // A key that moves between shards travels on no replication link, and its value is binary.
+    // A migrating key does not use a replication link. Its value is binary, so only the command and key are shown.
     const [moved] = /^RESTORE-ASKING \S+/.exec(text) ?? [];
     if (moved !== undefined) return { sentAt, at, from, to, kind: 'protocol', text: moved };
     return { sentAt, at, from, to, kind, text, ...(message.payload.startsWith('-') && { isError: true }) };

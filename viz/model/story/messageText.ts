@@ -6,7 +6,7 @@ import { FrameReader } from '../../../sim/trace/frameReader.ts';
 
 const OF_ELECTIONS: readonly string[] = Object.values(BUS_TEXTS);
 
-/** Empty for a message of the cluster bus that is no part of an election. */
+/** Returns the label of a cluster bus message, or an empty string if it is not part of an election. */
 export const electionText = (payload: string): string => {
   const type = busType(payload);
   return OF_ELECTIONS.includes(type) ? type : '';
@@ -14,10 +14,10 @@ export const electionText = (payload: string): string => {
 
 export const isSnapshot = (payload: string): boolean => /(?:^|\n)\$(?:EOF:|\d+\r\n(?:REDIS|VALKEY))/.test(payload);
 
-/** What surrounds the commands that matter. */
+/** Matches the housekeeping commands that surround the commands worth showing. */
 const FRAMING = /^(?:select|ping|multi|exec|replconf)$/i;
 
-/** The commands in it, without those that only frame them. Empty if there are no others. */
+/** Returns the commands in a payload, without housekeeping such as SELECT and MULTI. Empty if none remain. */
 export const requestText = (payload: string): string => {
   if (!payload.startsWith('*')) return '';
   const reader = new FrameReader();
@@ -29,7 +29,7 @@ export const requestText = (payload: string): string => {
   return text === '' || payload.endsWith('\r\n') ? text : `${text}…`;
 };
 
-/** The first reply in it; empty if that is an array or a map. */
+/** Returns the first reply in a payload, or an empty string if it is an array or a map. */
 export const replyLine = (payload: string): string => {
   const [first = '', second = ''] = payload.split('\r\n', 2);
   if (first === '$-1' || first === '*-1' || first === '_') return '(nil)';

@@ -26,7 +26,10 @@ export interface OwnedSlots {
 
 const RANGES_SHOWN = 2;
 
-/** `ownId`: the cluster's ID of each process. The nodes are in the order in which they first have slots. */
+/**
+ * Returns each node's slot claims, in the order in which nodes first had slots. `ownId` maps process names to cluster
+ * node IDs.
+ */
 export const buildOwnedSlots = (recording: Recording, ownId: ReadonlyMap<string, string>): readonly OwnedSlots[] => {
   if (ownId.size === 0) return [];
   const owned = new Map<string, { readonly has: Uint8Array; readonly changes: Change<Claim>[] }>();
@@ -55,14 +58,14 @@ const rangesOf = (has: Uint8Array): readonly SlotRange[] => {
   return ranges;
 };
 
-/** For example `0-5460, 7000`. */
+/** Formats slot ranges, for example `0-5460, 7000`. */
 export const rangesText = (ranges: readonly SlotRange[]): string =>
   ranges
     .slice(0, RANGES_SHOWN)
     .map(({ first, last }) => (first === last ? String(first) : `${first}-${last}`))
     .join(', ') + (ranges.length > RANGES_SHOWN ? ' …' : '');
 
-/** In ascending order. Of two claims, the one with the newer epoch prevails, as it will in the cluster. */
+/** Returns the owner of each slot range, in ascending order. As in the cluster, the claim with the newer epoch wins. */
 export const ownersAt = (slots: readonly OwnedSlots[], time: number): readonly OwnedRange[] => {
   const claims = slots
     .flatMap(({ node, changes }) => {

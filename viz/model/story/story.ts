@@ -1,7 +1,7 @@
 /**
  * The story of a run: its setup, the most important events of its account, and its outcome.
  *
- * Always holds: it also has every action of the user.
+ * Invariant: the story also includes every action of the user.
  */
 import { isOneOf } from '../../../sim/story/course.ts';
 import type { ExplanationStep } from '../../../sim/story/step.ts';
@@ -10,7 +10,7 @@ import { NONE } from '../recording.ts';
 import type { StoryMoment, StorySource } from './storyMoment.ts';
 
 export const MOMENTS_MAX = 10;
-/** Details are told only if the story would otherwise have fewer moments. */
+/** Minor events are added to the story only until it has this many moments. */
 const ENOUGH = 7;
 
 export const buildStory = (source: StorySource): readonly StoryMoment[] => {
@@ -18,7 +18,7 @@ export const buildStory = (source: StorySource): readonly StoryMoment[] => {
   const where = (isMeant: (step: ExplanationStep) => boolean): readonly number[] =>
     steps.flatMap((step, index) => (isMeant(step) ? [index] : []));
   const chosen = new Set(where((step) => isOneOf(step, ['begins', 'ends'])));
-  // The user's actions are told in addition, so that a fork does not lose the turns of its parent.
+  // The user's actions do not count towards the limit, so that a fork keeps its parent's key moments.
   const injected = where((step) => isInjected(source, step) || isPinned(source, step));
   for (const { step, rank } of (account?.events ?? []).toSorted((left, right) => right.rank - left.rank))
     if (!injected.includes(step) && chosen.size < (rank >= 0 ? MOMENTS_MAX : ENOUGH)) chosen.add(step);
@@ -30,11 +30,14 @@ export const buildStory = (source: StorySource): readonly StoryMoment[] => {
 const isInjected = ({ report: { plan }, injected }: StorySource, { planIndexes }: ExplanationStep): boolean =>
   planIndexes.some((index) => index >= plan.length - injected);
 
-/** The page gives the user's actions a time in microseconds, which still marks them once the run is saved as a file. */
+/**
+ * Returns whether a step is timed in microseconds, as the web UI times user actions. This still identifies them in a
+ * saved run.
+ */
 const isPinned = ({ report: { plan } }: StorySource, { planIndexes }: ExplanationStep): boolean =>
   planIndexes.some((index) => 'atMicros' in (plan[index]?.when ?? {}));
 
-/** Throws `RangeError` if the explanation has no such step. */
+/** Converts a step of the run's explanation into a story moment. Throws `RangeError` if there is no such step. */
 export const momentOf = (source: StorySource, index: number): StoryMoment => {
   const step = source.report.explanation?.steps[index];
   if (step === undefined) throw new RangeError(`the explanation has no step ${index}`);

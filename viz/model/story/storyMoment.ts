@@ -1,4 +1,4 @@
-/** What a story is made of: steps of the run's explanation (`sim/story`), placed on the page's timeline. */
+/** The types of a run's story: steps of its explanation (`sim/story`), positioned on the web UI's timeline. */
 import type { ExplanationStep } from '../../../sim/story/step.ts';
 import type { Phrase } from '../../../sim/text/phrase.ts';
 import type { RunReport } from '../../../sim/report.ts';
@@ -7,26 +7,26 @@ import type { Lane } from '../lanes.ts';
 import type { Moment } from '../moments.ts';
 import type { OperationsView } from '../operations.ts';
 
-/** What a caption tells. */
+/** The content of a caption above the diagram. */
 export interface Sentence extends Pick<ExplanationStep, 'code' | 'values' | 'tone'> {
   /** The simulated time, in microseconds. */
   readonly at: number;
 }
 
 export interface StoryMoment extends Sentence, Pick<ExplanationStep, 'facts' | 'about'> {
-  /** The last moment tells the outcome in the sentences of the account. */
+  /** The headline of the run's account, which describes the outcome. Only the last moment has it. */
   readonly headline?: readonly Phrase[];
-  /** Its record, or `NONE`. */
+  /** The moment's trace row, or `NONE`. */
   readonly row: number;
-  /** Its index among the steps of the explanation. */
+  /** The moment's index among the steps of the run's explanation. */
   readonly step: number;
-  /** Whether the user injected it. */
+  /** Whether the moment is an action that the user injected. */
   readonly isInjected: boolean;
-  /** Whether it has a chain of causes. */
+  /** Whether the moment has a chain of causes. */
   readonly hasWhy: boolean;
 }
 
-/** What a story is told from: all of it is in what the page is told of a run. */
+/** The input for building a story. All of it is part of the run data that the web UI receives. */
 export interface StorySource {
   readonly report: RunReport;
   readonly lanes: readonly Lane[];

@@ -1,6 +1,6 @@
 /**
- * What each client was told, over the whole run: the gravest answer in each of equal parts of it. The whiteboard writes
- * it below the client, and the timeline draws it.
+ * The outcomes of each client's requests over the run, as the worst outcome in each of a fixed number of equal
+ * intervals. The whiteboard shows them on the client's card, and the timeline draws them.
  */
 import { FATES, type Fate, type OperationColumns, gravestByColumn } from '../operations.ts';
 import type { Flight } from './flights.ts';
@@ -9,12 +9,12 @@ import { firstNot } from '../sorted.ts';
 
 export interface Told {
   readonly client: string;
-  /** One for each of `TOLD_COLUMNS` equal parts: a place in `FATES` and one more, 0 where it heard nothing. */
+  /** The worst outcome in each of `TOLD_COLUMNS` intervals: its index in `FATES` plus 1, or 0 if there was none. */
   readonly strip: ArrayLike<number>;
 }
 
 export const TOLD_COLUMNS = 1024;
-/** What a client heard within this counts as its last answer. */
+/** How long a reply continues to count as a client's latest reply. */
 export const HEARD_MICROS = 2_500_000;
 
 export const buildTold = (recording: Recording, columns: OperationColumns): readonly Told[] => {
@@ -27,7 +27,7 @@ export const buildTold = (recording: Recording, columns: OperationColumns): read
     gravestByColumn(columns, node, edges, (operation, column) => {
       strip[column] = (columns.fate[operation] as number) + 1;
     });
-    // A client is without a reply from its request on, not only once it has timed out.
+    // Show a slow request as unanswered from the time it was sent, not only once it has timed out.
     for (let operation = first; operation < end; operation++) {
       const at = columns.at[operation] as number;
       const sentAt = Number(recording.detail(columns.row[operation] as number)?.['invokedAt'] ?? at);
@@ -42,7 +42,10 @@ export const buildTold = (recording: Recording, columns: OperationColumns): read
 /** A request that takes this long is drawn as waiting. */
 const WAITING_MICROS = 400_000;
 
-/** Of an application only the wire tells: whether its commands had answers, and whether these were errors. */
+/**
+ * Derives an application's outcomes from its network messages: whether its commands got replies, and whether those were
+ * errors.
+ */
 export const toldApp = ({ nodes, endAt, rows, messages, messageCount, words }: Recording, client: string): Told => {
   const strip = new Uint8Array(TOLD_COLUMNS);
   const own = nodes.indexOf(client);
@@ -53,26 +56,32 @@ export const toldApp = ({ nodes, endAt, rows, messages, messageCount, words }: R
     if (word === '' || (!isAnswer && messages.from[message] !== own)) continue;
     const column = columnAt(rows.at[row] as number, endAt);
     const fate = !isAnswer ? UNANSWERED : word.startsWith('-') || word === 'error' ? FAILED : OK;
-    // An answer says more than that something was asked; an error more than that.
+    // Within a column, a reply overrides an unanswered request, and an error overrides both.
     if (strip[column] === 0 || strip[column] === UNANSWERED || fate === FAILED) strip[column] = fate;
   }
   return { client, strip };
 };
 
-/** Places in `FATES`, and one more. */
+/** The values stored in a strip: indexes in `FATES` plus 1. */
 const [OK, FAILED, UNANSWERED] = [1, 2, 3];
 
 export const columnAt = (at: number, endAt: number): number =>
   Math.min(TOLD_COLUMNS - 1, Math.max(0, Math.floor((at / (endAt + 1)) * TOLD_COLUMNS)));
 
-/** Place in `FATES` and one more of what it heard last, from one time to another, virtual microseconds; 0: nothing. */
+/**
+ * Returns a client's last outcome between two times in virtual microseconds, as its index in `FATES` plus 1, or 0 if
+ * none.
+ */
 const toldLast = ({ strip }: Told, endAt: number, from: number, to: number): number => {
   for (let place = columnAt(to, endAt); place >= columnAt(from, endAt); place--)
     if (strip[place] !== 0) return strip[place] as number;
   return 0;
 };
 
-/** How a client's last request has ended by `time`. `exchanges`: its requests and replies, if the run keeps them all. */
+/**
+ * Returns the outcome of a client's last request as of `time`. `exchanges` holds its requests and replies, if all were
+ * kept.
+ */
 export const toldAt = (
   told: Told | undefined,
   exchanges: readonly Flight[],
@@ -85,7 +94,7 @@ export const toldAt = (
   if (last?.isError === true && last.at > time - HEARD_MICROS)
     return { fate: 'failed', error: last.text.split(' ')[0] };
   if (told === undefined) return { fate: null };
-  // A column also holds replies that are still to come.
+  // The current column may include future replies, so use it only if a reply has already arrived in it.
   const isReplied = isLive === true || (last?.kind === 'reply' && columnAt(last.at, endAt) === columnAt(time, endAt));
   const until = isReplied ? time : time - (endAt + 1) / TOLD_COLUMNS;
   const fate = until < 0 ? null : (FATES[toldLast(told, endAt, time - HEARD_MICROS, until) - 1] ?? null);

@@ -1,10 +1,13 @@
-/** Explains a run of which only the trace is left. Its nodes' addresses are unknown, so it says less. */
+/**
+ * Explains a run for which only the trace is available. Node addresses are unknown, so the explanation is less
+ * detailed.
+ */
 import { withExplanation } from '../../../sim/story/explanation.ts';
 import { MilestoneLog } from '../../../sim/story/milestones.ts';
 import { domainEventsOf } from '../mechanism/domainEvents.ts';
 import type { Played } from '../play.ts';
 
-/** Of data nodes, only these need no other node's name. */
+/** The data node events that can be explained without knowing another node's name. */
 const SELF_CONTAINED: readonly string[] = ['role', 'synced', 'ended'];
 
 export const explainedTrace = (played: Played): Played => {

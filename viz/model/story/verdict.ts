@@ -1,4 +1,6 @@
-/** The outcome of a run in a few words. It computes nothing: each pill renders a value of the report. */
+/**
+ * Summarises a run's outcome as short badges (pills). Each renders a value from the report; nothing is measured here.
+ */
 import { anomaliesOf } from '../../../sim/story/dataSteps.ts';
 import { harmPhrases, harmsOf } from '../../../sim/outcome/appFigures.ts';
 import { CONSOLES } from '../sandbox/setup.ts';
@@ -12,10 +14,13 @@ import { duration } from '../../../sim/text/wording.ts';
 import { failedVerdicts } from '../../../sim/verify/evidence/failedVerdicts.ts';
 
 export interface Pill {
-  /** Red is for a failed run and lost or damaged data, amber for failed writes, lost redundancy and what was not measured. */
+  /**
+   * The badge's colour. `loss` (red) is for a failed run or lost or damaged data; `outage` (amber) for failed writes,
+   * lost redundancy or unmeasured values.
+   */
   readonly tone: 'good' | 'outage' | 'loss';
   readonly phrase: Phrase;
-  /** The whole failure, which is too long for a pill. */
+  /** The full text of the failure, which is too long for the badge. */
   readonly detail?: Wording;
 }
 
@@ -29,7 +34,7 @@ const pill = (tone: Pill['tone'], code: `verdict.${string}`, values: Phrase['val
   phrase: { code, values },
 });
 
-/** `isFork`: the expectations of its scenario do not apply to it. */
+/** Returns the badges for a run. If `isFork` is true, the scenario's expectations are not applied. */
 export const verdictOf = (report: Judged, isFork: boolean): readonly Pill[] => {
   const { ok, outcome } = report;
   const broken = ok || isFork ? [] : [failureOf(report)];
@@ -55,7 +60,9 @@ const failureOf = (report: Judged): Pill => {
   };
 };
 
-/** Without a primary, no replica can be in sync, which adds nothing. */
+/**
+ * Returns a badge for lost redundancy, unless service never recovered: without a primary, no replica can be in sync.
+ */
 const redundancyOf = ({ redundancy, availability: { downtime } }: RunOutcome): readonly Pill[] => {
   if (!redundancy.measured || redundancy.value.state !== 'degraded') return [];
   if (downtime.measured && downtime.value.recovery === 'never') return [];
@@ -65,19 +72,21 @@ const redundancyOf = ({ redundancy, availability: { downtime } }: RunOutcome): r
   ];
 };
 
-/** Where an invariant has found damage, it adds nothing that the ledger could not measure it. */
+/** Returns a badge for lost writes. An unmeasured loss is not mentioned if an invariant has already found damage. */
 const lossOf = ({ data }: RunOutcome, isDamaged: boolean): readonly Pill[] => {
   if (!data.measured) return isDamaged ? [] : [pill('outage', 'verdict.lossUnknown')];
   return data.value.writes === 0 ? [] : [pill('loss', 'verdict.lost', { count: data.value.writes })];
 };
 
-/** Harm that is no lost write: a lock with two holders, a lost job, an anomaly that clients saw. */
+/**
+ * Returns badges for damage other than lost writes: a lock with two holders, a lost job, or an anomaly that clients
+ * saw.
+ */
 const damageOf = ({ verdicts, apps = [] }: Judged): readonly Pill[] => {
   const lock = verdicts.find((verdict) => verdict.lock !== undefined)?.lock;
   if (lock !== undefined) return [pill('loss', 'verdict.lock', { time: duration(lock.forMs) })];
   const [anomaly] = anomaliesOf(verdicts);
-  // Failed calls are downtime, which has its own pill.
-  // What someone has typed into a list waits for no worker.
+  // Skip failed calls, since downtime has its own badge. List items typed at a console are not unprocessed jobs.
   const isTyped = apps.every(({ name }) => CONSOLES.some((console) => console === name));
   const harm = harmPhrases(harmsOf(apps)).find(
     ({ code }) => code !== 'harm.failed-calls' && !(isTyped && code === 'harm.unprocessed-jobs'),
@@ -88,7 +97,7 @@ const damageOf = ({ verdicts, apps = [] }: Judged): readonly Pill[] => {
   ];
 };
 
-/** The deployment's downtime, and then that of the most affected clients that a fault cut off. */
+/** Returns badges for the deployment's downtime, then for that of the most affected partitioned clients. */
 const downtimeOf = ({ availability: { downtime, endMs } }: RunOutcome, report: Judged): readonly Pill[] => {
   if (!downtime.measured) return [pill('outage', 'verdict.downtimeUnknown')];
   const cohorts = cohortsOf(report);
@@ -105,7 +114,7 @@ const downtimeOf = ({ availability: { downtime, endMs } }: RunOutcome, report: J
       return [pill('outage', isEveryone ? 'verdict.untilRepaired' : 'verdict.cutOffUntilRepaired', { clients })];
     if (recoveryOf(first) !== 'recovered') return [];
     const parts = downtimeParts(first, 0, endMs);
-    // The header has no room for a fraction of a second next to a longer part.
+    // Omit a sub-second part of the downtime next to a longer part, since the header has no space for it.
     const msMin = Math.min(LATE_MS, Math.max(1, parts.down, parts.lost));
     return DOWNTIME_PARTS.filter((part) => parts[part] >= msMin).map((part) => {
       const values = { part: { code: `bands.${part}`, values: {} }, time: duration(parts[part]) };

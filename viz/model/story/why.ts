@@ -1,6 +1,6 @@
 /**
- * Records of a trace in words, each with its direct cause, in the language of the given table. Records that are steps of
- * the run's explanation have a better answer to "Why?": see `chains.ts`.
+ * Describes trace records and their direct causes, in the language of a given phrase table. For records that are steps
+ * of the run's explanation, `chains.ts` gives a fuller answer to "Why?".
  */
 import type { Note } from '../../../engine/core/notes.ts';
 import { type CauseRecords, recordsOfTrace } from '../../../sim/verify/causes/causeRecord.ts';
@@ -14,13 +14,13 @@ import { SENTENCES, type SentenceKey } from '../../texts/sentences.ts';
 import { NONE, type Recording } from '../recording.ts';
 import { microsAsSeconds } from '../../../engine/core/units.ts';
 
-/** Exports, and whoever does not say otherwise. */
+/** The default phrase table, used by file exports and by callers that pass none. */
 const ENGLISH = SENTENCES.en;
 
 const sentence = (table: PhraseTable, key: SentenceKey, values: Phrase['values']): string =>
   inWords({ code: `record.${key}`, values }, table);
 
-/** The decisions of a recording, for `why`. */
+/** Collects the decision records of a recording, as input for `why`. */
 export const decisionsOf = (recording: Recording): CauseRecords => {
   const records: TraceRecord[] = [];
   for (const [row, detail] of recording.detailed()) {
@@ -39,7 +39,7 @@ export const decisionsOf = (recording: Recording): CauseRecords => {
   return recordsOfTrace(records);
 };
 
-/** The first line says what it is; each further one a link of the chain behind it. */
+/** Explains a trace record. The first line describes it, and each further line is a link in its chain of causes. */
 export const why = (
   recording: Recording,
   decisions: CauseRecords,
@@ -61,9 +61,9 @@ export const why = (
   ];
 };
 
-/** A value of `b` in the record of a plan entry: see `sim/fault/planRunner.ts`. */
+/** The value of `b` in the trace record of a plan step that has ended: see `sim/fault/planRunner.ts`. */
 const ENDED = 2;
-/** Kinds that say nothing but their node. */
+/** The record kinds whose description needs only the node's name. */
 const PLAIN: Readonly<Record<string, SentenceKey>> = {
   timer: 'timer',
   plan: 'plan',
@@ -73,7 +73,7 @@ const PLAIN: Readonly<Record<string, SentenceKey>> = {
   invoke: 'invoke',
 };
 
-/** A record in a few words: who, what. */
+/** Returns a short description of a trace record: which node did what. */
 export const describe = (recording: Recording, row: number, sentences: PhraseTable = ENGLISH): string => {
   const node = recording.nodeName(row);
   const kind = recording.kindName(row);
@@ -123,7 +123,7 @@ const describeInjection = (hasEnded: boolean, detail: TraceDetail | null, said: 
   return whom === undefined || whom === null ? said('struckNobody', { what }) : said('struck', { what, whom });
 };
 
-/** What the trace calls replies that have no name of their own. */
+/** The trace's generic names for replies, by RESP type. */
 const REPLIES: readonly string[] = ['integer', 'bulk', 'array', 'map', 'null'];
 
 const describeSegment = (recording: Recording, row: number, said: Say): string => {

@@ -1,23 +1,25 @@
 /**
- * The messages that a filter leaves, in the order of their arrival: made once for a filter,
- * so that a window of time is found in them and never searched for.
+ * An index of the messages that pass a filter, in order of arrival. It is built once per filter, so that a time range
+ * can be found by binary search.
  */
 import type { Recording } from '../recording.ts';
 
-/** Without a word for a node it talks. */
+/** The empty node filter, which shows the messages of all nodes. */
 const ALL: Uint8Array = new Uint8Array(0);
 
 export class MessageIndex {
-  /** Places in `Recording.messages`. */
+  /** The indexes in `Recording.messages` of the messages that pass the filter. */
   readonly shown: Int32Array;
-  /** Their arrivals, virtual microseconds. */
+  /** The arrival times of the indexed messages, in virtual microseconds. */
   readonly at: Float64Array;
   readonly count: number;
   private readonly words: Uint8Array;
   private readonly talkers: Uint8Array;
   private readonly laneOf: Int16Array;
 
-  /** `words`, `laneOf`, `talkers`: see `SliceRequest`. What has no lane at either end is not shown. */
+  /**
+   * See `SliceRequest` for `words`, `laneOf` and `talkers`. A message is shown only if both of its ends have a lane.
+   */
   constructor(
     { rows, messages, messageCount }: Recording,
     words: Uint8Array,
@@ -46,7 +48,7 @@ export class MessageIndex {
     this.at = Float64Array.from(this.shown, (message) => rows.at[messages.row[message] as number] as number);
   }
 
-  /** It was made for these. */
+  /** Returns whether this index was built for the given filter. */
   isFor(words: Uint8Array, laneOf: Int16Array, talkers: Uint8Array = ALL): boolean {
     return isSame(words, this.words) && isSame(talkers, this.talkers) && isSame(laneOf, this.laneOf);
   }

@@ -6,7 +6,9 @@ import { arrowAt } from './slice.ts';
 import { firstNot } from '../sorted.ts';
 
 export interface RangeRequest {
-  /** Simulated microseconds. If there are too many lines, those nearest to `around` are listed. */
+  /**
+   * The start of the range, in simulated microseconds. If it has too many lines, those nearest to `around` are listed.
+   */
   readonly from: number;
   readonly to: number;
   readonly around: number;
@@ -30,7 +32,10 @@ export type RangeView = Readonly<Record<'messages' | 'logs', RangeList>>;
 
 const LINES_MAX = 100;
 
-/** Leaves out segments without data, and the traffic of probes unless they are among the nodes. */
+/**
+ * Lists the messages and log lines in a range. Omits empty segments, and the traffic of probes that are not among
+ * `nodes`.
+ */
 export const readRange = ({ recording, scenario }: Played, { from, to, around, nodes }: RangeRequest): RangeView => {
   const { rows } = recording;
   const isShown = recording.nodes.map((name) => nodes.includes(name));

@@ -1,27 +1,30 @@
 /**
- * What is seen in a window of time: the messages, if they are few enough to be told apart, and the gravest operation of
- * each lane and column. The page never gets more than it can draw.
+ * Extracts the content of a visible time range: its messages, if they are few enough to tell apart, and the worst
+ * operation in each lane and column. The web UI never receives more than it can draw.
  */
 import type { MessageIndex } from './messageIndex.ts';
 import { type OperationColumns, gravestByColumn } from '../operations.ts';
 import { NONE, type Recording } from '../recording.ts';
 import { firstAtLeast } from '../sorted.ts';
 
-/** Above so many arrows in one window none is drawn. */
+/** The maximum number of message arrows in a time range. If there are more, none is drawn. */
 export const ARROWS_MAX = 400;
-/** Columns of one request: more than any screen and what lies beside it. */
+/** The maximum number of columns in a request, which exceeds any screen plus its margins. */
 export const COLUMNS_MAX = 32_768;
-/** Above so many operations in one window none comes with its text. */
+/** The maximum number of operations in a time range for which texts are included. */
 const TEXTS_MAX = 2000;
 
 export interface SliceRequest {
-  /** Times that bound the columns of the picture, virtual microseconds, rising; one more than there are columns. */
+  /** The ascending column boundaries, in virtual microseconds. There is one more boundary than there are columns. */
   readonly edges: Float64Array;
-  /** Which of the recording's words are shown: 1 or 0 by index of `Recording.words`. */
+  /** Which message types are shown: 1 or 0 for each entry of `Recording.words`. */
   readonly words: Uint8Array;
-  /** Whose messages are shown: 1 or 0 by index of `Recording.nodes`, for both ends; absent: everybody's. */
+  /**
+   * Which nodes' messages are shown: 1 or 0 for each entry of `Recording.nodes`. Both ends must be 1. Defaults to all
+   * nodes.
+   */
   readonly talkers?: Uint8Array;
-  /** Lane of each node, by index of `Recording.nodes`; `NONE` for what has no lane. */
+  /** The lane of each entry of `Recording.nodes`, or `NONE` for a node without a lane. */
   readonly laneOf: Int16Array;
   readonly lanes: number;
 }
@@ -33,13 +36,13 @@ export interface Arrow {
   readonly at: number;
   readonly from: string;
   readonly to: string;
-  /** Its name in the trace, and its decoded text. */
+  /** The message's name in the trace. `text` is its decoded content. */
   readonly word: string;
   readonly text: string;
   readonly isDropped: boolean;
 }
 
-/** Null if the record is no message. */
+/** Returns the arrow for a trace record, or null if the record is not a message. */
 export const arrowAt = (recording: Recording, row: number): Arrow | null => {
   const message = row < recording.count ? (recording.rows.message[row] ?? NONE) : NONE;
   if (message === NONE) return null;
@@ -48,36 +51,34 @@ export const arrowAt = (recording: Recording, row: number): Arrow | null => {
   return { row, sentAt, at, from, to, word, text, isDropped: recording.messages.isDropped[message] === 1 };
 };
 
-/** One operation for each lane and column that has any: the gravest. */
+/** The operation with the worst outcome in each lane and column that has any operations. */
 export interface OperationSlice {
-  /**
-   * Where the operations of a lane begin; one more than there are lanes. Within a lane they stand in the order of time.
-   */
+  /** The index of each lane's first operation, plus a final end index. Within a lane, operations are in time order. */
   readonly starts: Int32Array;
   readonly columns: number;
   readonly column: Uint16Array;
   /** The simulated time, in microseconds. */
   readonly at: Float64Array;
-  /** Place in `FATES`. */
+  /** The outcome of each operation, as an index into `FATES`. */
   readonly fate: Uint8Array;
   readonly row: Int32Array;
-  /** What each was; empty where there are too many. */
+  /** The text of each operation. Empty if there are too many operations. */
   readonly texts: readonly string[];
 }
 
 export interface Slice {
-  /** Null if there are too many. */
+  /** The messages in the range, or null if there are too many to draw. */
   readonly messages: readonly Arrow[] | null;
   readonly operations: OperationSlice;
 }
 
-/**
- * How far behind the window's end an arrival may lie whose departure is inside it: the longest that is still looked
- * for.
- */
+/** How far past the end of the range to search for messages that were sent inside it. */
 const LATENCY_LOOK_MICROS = 2_000_000;
 
-/** `index` must have been made for the request's words and lanes. */
+/**
+ * Returns the arrows in a time range, or null if there are too many. `index` must have been built for the request's
+ * filter.
+ */
 export const sliceMessages = (
   recording: Recording,
   index: MessageIndex,
@@ -88,7 +89,7 @@ export const sliceMessages = (
   const first = firstAtLeast(index.at, from, 0, index.count);
   const last = firstAtLeast(index.at, to, first, index.count);
   if (last - first > ARROWS_MAX) return null;
-  // What left inside the window may arrive behind it: those arrows are drawn up to its edge.
+  // A message sent inside the range may arrive after it. Its arrow is drawn up to the edge.
   const seen: number[] = [];
   for (let place = first; place < index.count; place++) {
     const message = index.shown[place] as number;
@@ -133,7 +134,7 @@ export const sliceOperations = (
   };
 };
 
-/** Memory that a slice may hand over instead of copying it. */
+/** Returns a slice's buffers, which the worker can transfer instead of copying. */
 export const buffersOf = ({ operations }: Slice): ArrayBuffer[] =>
   Object.values(operations).flatMap((value: unknown) =>
     ArrayBuffer.isView(value) && value.buffer instanceof ArrayBuffer ? [value.buffer] : [],
