@@ -19,18 +19,18 @@ import { Sentinel } from './notes/sentinel.ts';
 import type { Contents } from './notes/storage.ts';
 import { hidesWrites } from './notes/writes.ts';
 
-/** Valkey may load its own Lua engine as a module. */
+/** The modules that a server may always load. Valkey can load its Lua engine as a module. */
 export const OWN_MODULES: readonly string[] = ['libvalkeylua.so'];
 const VERSION_LINE = /^(Redis|Valkey) version=([\d.]+)/;
 const STARTUP_LINES_KEPT = 2;
 
-/** The release that a line of a server's log names; null for other lines. */
+/** Parses the product and version from a server's start-up log line. Returns null for other lines. */
 export const softwareIn = (message: string): Software | null => {
   const [, product, number] = VERSION_LINE.exec(message) ?? [];
   return number === undefined ? null : { product: product === 'Valkey' ? 'valkey' : 'redis', number };
 };
 
-/** What the simulation needs of every server, after its own configuration. */
+/** Returns the directives that the simulation requires, which are applied after the server's own configuration. */
 const overrides = (
   { spec }: ServerStart,
   setting: (name: string) => string | undefined,
@@ -40,7 +40,7 @@ const overrides = (
     'daemonize no',
     'supervised no',
     'logfile ""',
-    // Otherwise `ps` would show a server that seems to listen on a real port.
+    // With a process title, `ps` would show a server that seems to listen on a real port.
     'set-proc-title no',
     ...(['warning', 'nothing'].includes(setting('loglevel') ?? '') ? ['loglevel notice'] : []),
     ...['log-format', 'log-timestamp-format'].flatMap((name) => (setting(name) === undefined ? [] : `${name} legacy`)),
@@ -49,7 +49,7 @@ const overrides = (
     '',
   ].join('\n');
 
-/** What a server has printed since its start. */
+/** The last lines that a server has printed, and whether it has started a crash report. */
 interface Output {
   readonly last: string[];
   hasCrashReport: boolean;
@@ -96,7 +96,7 @@ class RealServers implements BinaryRun {
       start.directives.findLast((one) => one.name === name)?.values[0];
     const guest = new Guest(host, {
       channel,
-      // Old servers seed their random numbers with it, and all containers have the same.
+      // Use PID 1 in every container, as in production. This matters because old servers seed randomness with the PID.
       pid: process.isContainer ? 1 : host.pid,
       witness: this.witnessOf(start, output),
       isCrashing: () => output.hasCrashReport,
@@ -120,7 +120,7 @@ class RealServers implements BinaryRun {
         process.hungStart = process.starts;
       },
     });
-    // A real server's timer fires as soon as it has started.
+    // A real server's timer fires as soon as it starts, so delay the start until the intended first tick.
     if (start.firstTickMs !== undefined) host.block(ms(start.firstTickMs));
     host.onTurnEnd(() => guest.run());
     process.onTerminate(() => guest.terminate());
@@ -138,7 +138,7 @@ class RealServers implements BinaryRun {
     this.channels.clear();
   }
 
-  /** Undefined if the engine runs the process. */
+  /** Returns the path of the binary for a process, or undefined if the built-in engine runs it. */
   private pathFor({ spec: { name, version = VERSION_DEFAULT }, process }: ServerStart): string | undefined {
     const { servers } = this.binaries;
     const named = (key: string): string | undefined => servers.find((file) => file.name === key)?.path;

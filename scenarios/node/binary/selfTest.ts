@@ -1,4 +1,4 @@
-/** Before a binary is trusted with a run: it must run one seed twice in the same way, and its writes must be followed. */
+/** Tests a binary before use: two runs of one seed must be identical, and its writes must be trackable. */
 import { parseLogLine } from '../../../engine/core/logLine.ts';
 import { ConfigError, said, type VersionName } from '../../../engine/index.ts';
 import { runScenario } from '../../../sim/run/run.ts';
@@ -34,7 +34,7 @@ const SCENARIO: ResolvedScenario = {
   expects: { verdicts: { 'clients-served': 'holds', 'model-agrees': 'holds', convergence: 'holds' } },
 };
 
-/** The versions of the servers that have passed, by the hashes of their files and modules. */
+/** The versions of the binaries that passed the self-test, keyed by the hashes of the server and its modules. */
 const passed: Map<string, VersionName> = new Map();
 
 const test = (server: ServerFile, modules: Binaries['modules']): VersionName => {
@@ -53,7 +53,7 @@ const test = (server: ServerFile, modules: Binaries['modules']): VersionName => 
   return versionNameOf(software);
 };
 
-/** Reads and tests the files. Throws `ConfigError` with the reason if one cannot be used. */
+/** Reads the binaries and runs the self-test on each. Throws `ConfigError` with the reason if one cannot be used. */
 export const testedBinaries = (words: readonly string[], moduleWords: readonly string[]): Binaries => {
   const { servers, modules } = readBinaries(words, moduleWords);
   const tested = servers.map((server) => {

@@ -19,7 +19,7 @@ export interface Tools {
 
 const sourceDirectory = (): string => join(packageRoot(), 'scenarios', 'node', 'binary', 'shim');
 
-/** Compiles into `directory`. Throws `ConfigError` with the compiler's message. */
+/** Compiles the shim and the launcher into `directory`. Throws `ConfigError` with the compiler's message. */
 const compileTools = (directory: string): void => {
   const [compiler = '', ...options] = (process.env['CC']?.trim() || 'cc').split(/\s+/);
   const sources = readdirSync(sourceDirectory()).filter((name) => name.endsWith('.c') && name !== `${LAUNCHER}.c`);
@@ -42,20 +42,20 @@ const compileTools = (directory: string): void => {
 
 const cacheDirectory = (): string => {
   const cache = cacheFolder();
-  // LD_PRELOAD separates its paths with these characters.
+  // The path must not contain spaces or colons, which LD_PRELOAD treats as separators.
   if (claimFolder(cache) && !/[\s:]/.test(cache)) return cache;
   throw new ConfigError(
     said`--binary: cannot use ${cache}; set XDG_CACHE_HOME to a directory that only you can write to, without spaces or colons in its path`,
   );
 };
 
-/** Throws `ConfigError` where real servers cannot be run. */
+/** Throws `ConfigError` unless this is x86-64 Linux with glibc, which `--binary` requires. */
 export const checkPlatform = (): void => {
   if (process.platform !== 'linux' || process.arch !== 'x64' || !existsSync('/lib64/ld-linux-x86-64.so.2'))
     throw new ConfigError(said`--binary: works only on Linux with glibc on x86-64`);
 };
 
-/** Throws `ConfigError`. */
+/** Returns the paths of the shim and the launcher, compiling them if they are not cached. Throws `ConfigError`. */
 export const builtTools = (): Tools => {
   checkPlatform();
   const hash = createHash('sha256').update(FLAGS.join());
@@ -68,7 +68,7 @@ export const builtTools = (): Tools => {
       renameSync(unfinished, directory);
     } catch (error) {
       rmSync(unfinished, { recursive: true, force: true });
-      // Another process may have finished first.
+      // Ignore the error if another process has finished the same build first.
       if (!existsSync(directory)) throw error;
     }
   }

@@ -1,4 +1,7 @@
-/** What of a scenario real servers cannot run, or would run without the evidence that its report needs. */
+/**
+ * Detects scenario features that real server binaries cannot run, or for which they cannot provide the report's
+ * evidence.
+ */
 import { type MarkName, type Said, said } from '../../../engine/index.ts';
 import type { EventPattern, ExpandedScenario, PlanEntry } from '../../../sim/scenario.ts';
 import { directiveOf } from '../../../sim/topology/topology.ts';
@@ -29,7 +32,7 @@ const inStep = ({ when, mayMiss, with: options }: PlanEntry): Said | null => {
     : null;
 };
 
-/** Null if they can run all of it. */
+/** Describes the first feature of a scenario that `--binary` does not support, or returns null if there is none. */
 export const unsupportedIn = ({ topology, plan }: ExpandedScenario): Said | null => {
   if (topology.size !== undefined) return said`a declared size`;
   if (topology.managed !== undefined) return said`a managed service`;

@@ -1,19 +1,21 @@
-/** The account of a run as text, for the command, the matchers and the control API. */
+/** Formats a run's account (its headline, events and causes) as text, for the CLI, the matchers and the control API. */
 import stringWidth from 'string-width';
 import type { AccountEvent, RunAccount } from '../../../sim/story/account.ts';
 import { instant } from '../../../sim/text/wording.ts';
 import { say, worded } from './language.ts';
 import { type Style, styleFor, toned, wrap } from './tables.ts';
 
-/** However much else a report has to say. */
+/** The minimum number of events shown, even if the report then exceeds its line limit. */
 const EVENTS_MIN = 4;
-/** An account that is quoted in another message. */
+/** The line limit for a run's account when it is quoted in another message. */
 const QUOTED_LINES_MAX = 24;
 
 export interface AccountLayout {
-  /** Events of the lowest ranks are folded until the account fits. Without a limit, details are told too. */
+  /**
+   * The line limit. The least important events are hidden until the text fits. Without it, minor events are shown too.
+   */
   readonly linesMax?: number;
-  /** It goes below the events, if there is room for it and all of them. */
+  /** A timeline chart to show below the events, if it fits without hiding any of them. */
   readonly chart?: string;
 }
 
@@ -49,13 +51,13 @@ export const accountText = (
     ]);
   };
   if (lineCount(textOf(told.length, chart)) <= linesMax) return textOf(told.length, chart);
-  // Each event needs a line, unless it shares one. The line that counts the folded ones always has its room.
+  // Hide events until the text fits, always reserving one line for the count of hidden events.
   let count = Math.min(told.length, Math.max(EVENTS_MIN, 2 * linesMax));
   while (count > EVENTS_MIN && lineCount(textOf(count, '')) > linesMax - Number(count === told.length)) count--;
   return textOf(count, '');
 };
 
-/** Without colours, and short enough for a failed assertion. Empty for a report without an account. */
+/** Formats a run's account without colours, short enough for an assertion message. Returns '' if there is none. */
 export const quotedAccount = (account: RunAccount | undefined): string =>
   account === undefined ? '' : accountText(styleFor({}), account, { linesMax: QUOTED_LINES_MAX });
 

@@ -1,20 +1,20 @@
 /**
- * The wall time of a search. It decides when a search ends, never what it runs.
+ * The wall-time budget of a search. It decides when a search ends, never what it runs.
  *
  *     |---- search ----------------------------------|-- shrink --|
  *     0                                      SEARCH_SHARE       budget
  *
- * A search without failures has all of it. Once something has failed, the last part belongs to shrinking.
+ * A search without failures uses the whole budget. Once a run has failed, the last part is reserved for shrinking.
  */
 const SEARCH_SHARE = 0.7;
-/** Runs that are under way when the time is over may take so long to end; then they are given up. */
+/** How long active runs may continue after the budget ends, before they are abandoned. */
 const GRACE_MS = 1500;
 
 export class Budget {
   private readonly beganAt: number;
   private readonly endsAt: number | null;
 
-  /** `ms`: null: there is no limit. */
+  /** Starts a budget of `ms` milliseconds, or an unlimited one if `ms` is null. */
   constructor(ms: number | null, beganAt: number = performance.now()) {
     this.beganAt = beganAt;
     this.endsAt = ms === null ? null : beganAt + ms;
@@ -33,12 +33,12 @@ export class Budget {
     return this.endsAt !== null && performance.now() >= this.endsAt;
   }
 
-  /** By `performance.now()`: when everything is given up that still runs. */
+  /** The `performance.now()` time at which unfinished runs are abandoned, or null if there is no limit. */
   get givenUpAt(): number | null {
     return this.endsAt === null ? null : this.endsAt + GRACE_MS;
   }
 
-  /** The same end by the wall clock, for other threads, whose `performance.now()` begins elsewhere. */
+  /** The end of the budget as Unix time, for other threads, whose `performance.now()` has a different origin. */
   get endsAtWall(): number | null {
     return this.endsAt === null ? null : performance.timeOrigin + this.endsAt;
   }

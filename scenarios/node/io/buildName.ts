@@ -1,4 +1,6 @@
-/** The name of this build: machines that share a search must run the same programs, or the same seed is another run. */
+/**
+ * Identifies this build of Faultline. Machines that share a search need the same build, or a seed gives different runs.
+ */
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -6,7 +8,7 @@ import { builtProgram, packageRoot } from '../../../engine/node/packageRoot.ts';
 
 const DIGITS = 12;
 
-/** `0.1.0-5f2c11d09ab3`: the version, and a hash of all built programs. */
+/** Returns the package version with a hash of all built files, such as `0.1.0-5f2c11d09ab3`. */
 export const buildName = (): string => {
   const directory = dirname(builtProgram('seedWorker'));
   const hash = createHash('sha256');

@@ -11,7 +11,10 @@ const usualCache = (): string => {
   return join(homedir(), process.platform === 'darwin' ? 'Library/Caches' : '.cache');
 };
 
-/** A relative `XDG_CACHE_HOME` is ignored, as its specification requires. Throws if the user has no home folder. */
+/**
+ * Returns the path of Faultline's cache folder. A relative `XDG_CACHE_HOME` is ignored, as its specification requires.
+ * Throws if the user has no home folder.
+ */
 export const cacheFolder = (): string => {
   const given = process.env['XDG_CACHE_HOME'] ?? '';
   return join(isAbsolute(given) ? given : usualCache(), 'faultline');
@@ -22,14 +25,14 @@ export const claimFolder = (folder: string): boolean => {
   try {
     mkdirSync(folder, { recursive: true, mode: PRIVATE_FOLDER });
     const { uid, mode } = statSync(folder);
-    // Windows has no such modes. A folder inherits the permissions of the user's profile there.
+    // Windows has no POSIX modes. There, the folder inherits the permissions of the user's profile.
     return process.getuid === undefined || (uid === process.getuid() && (mode & OTHERS_WRITE) === 0);
   } catch {
     return false;
   }
 };
 
-/** A cache that cannot be used only costs time. */
+/** Runs a cache operation and returns `undefined` on any error, since an unusable cache only costs time. */
 export const attempt = <Result>(act: () => Result): Result | undefined => {
   try {
     return act();

@@ -1,9 +1,12 @@
 /** Keeps the user names and passwords of URLs out of error messages. */
 
-/** A password may contain any character, so the last `@` ends it. Some clients take it from the query. */
+/**
+ * Captures a URL's credentials up to the last `@`, since a password may contain one, and its query, which some clients
+ * also take a password from.
+ */
 const CREDENTIALS = /(?:^|:)\/\/(.+@)?[^?]*(?:\?(.+))?/s;
 
-/** `text` without the credentials and queries of `urls`. Strings that are not URLs are ignored. */
+/** Removes the credentials and queries of `urls` from `text`. Strings that are not URLs are ignored. */
 export const withoutCredentials = (text: string, urls: readonly string[] = [text]): string =>
   urls.reduce((rest, url) => {
     const [, user = '', query] = CREDENTIALS.exec(url) ?? [];

@@ -1,4 +1,4 @@
-/** The evidence of violations and of a lost write, in the same sentences as the web UI. */
+/** Formats the evidence for invariant violations and lost writes, with the same wording as the web UI. */
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import type { RunReport, ViolationReport } from '../../../sim/report.ts';
 import { phrase } from '../../../sim/text/phrase.ts';
@@ -20,7 +20,10 @@ const section = (style: Style, title: string, { events }: ViolationReport): stri
   return [style.colours.bold(title), ...lines].join('\n');
 };
 
-/** The first violation that fails the run. `verbose` adds those that have an event of their own, and the first lost write. */
+/**
+ * Formats the evidence for the first violation that fails the run. `verbose` adds the other violations that are tied to
+ * an event, and the first lost write.
+ */
 export const evidenceText = (style: Style, report: RunReport, verbose: boolean): string => {
   const further = verbose ? report.verdicts.filter(({ event }) => event !== undefined) : [];
   const [lost] = verbose && report.outcome !== undefined ? report.ledger.lostWrites : [];
@@ -32,5 +35,5 @@ export const evidenceText = (style: Style, report: RunReport, verbose: boolean):
   ]);
 };
 
-/** The same for the message of an error. */
+/** Formats the evidence for a run's first violation without colours, for use in an error message. */
 export const quotedEvidence = (report: RunReport): string => evidenceText(styleFor({}), report, false);

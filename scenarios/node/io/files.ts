@@ -1,4 +1,4 @@
-/** Reads what the user names, and what comes with the package. */
+/** Reads the user's files and the files bundled with the package. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { ScenarioError } from '../../../engine/core/errors.ts';
@@ -8,23 +8,26 @@ import { encodingOf } from '../../../sim/importers/textEncoding.ts';
 import { type ReadText, UnreadableFileError } from '../../../sim/topology/topology.ts';
 import { withoutCredentials } from './credentials.ts';
 
-/** Largest file that is read, where nobody says otherwise. */
+/** The default limit on the size of an input file. */
 export const FILE_BYTES_MAX: number = 64 * 1024 * 1024;
 
-/** Judged by its name. */
+/** Whether a path names a deployment file, judging by its extension. */
 export const isDeploymentFile = (path: string): boolean => /\.(?:ya?ml|conf)$/i.test(path);
 
-/** A path as somebody in this directory writes it, with slashes. */
+/** Formats a path for display: relative to the current directory, with forward slashes. */
 export const shownPath = (path: string): string => pathFrom('.', path);
 
-/** The same for somebody in `directory`. */
+/** Returns a path relative to `directory`, with forward slashes. */
 export const pathFrom = (directory: string, path: string): string => relative(directory, path).split(sep).join('/');
 
-/** UTF-8 or UTF-16. A byte-order mark stays: redis-server refuses such a file, and whoever reads it must know. */
+/**
+ * Decodes UTF-8 or UTF-16. Keeps a byte-order mark, because redis-server rejects such a file and callers must detect
+ * it.
+ */
 export const decodeText = (bytes: Uint8Array): string =>
   new TextDecoder(encodingOf(bytes), { ignoreBOM: true }).decode(bytes);
 
-/** A file's text. Throws `ScenarioError` with one line, an `UnreadableFileError` where there is such a file. */
+/** Reads a text file. Throws a one-line `ScenarioError`, which is an `UnreadableFileError` if the file exists. */
 export const readTextFile = (path: string, bytesMax: number = FILE_BYTES_MAX): string => {
   try {
     const stats = statSync(path);
@@ -40,7 +43,9 @@ export const readTextFile = (path: string, bytesMax: number = FILE_BYTES_MAX): s
   }
 };
 
-/** Reads a scenario's deployment files: from `directory` or below it, else by their bare names from those that come with us. */
+/**
+ * Returns a reader for a scenario's deployment files within `directory`. Bare names fall back to the bundled examples.
+ */
 export const readerIn =
   (directory: string | null): ReadText =>
   (file) => {
@@ -58,22 +63,24 @@ export const readerIn =
     return readTextFile(own !== null && existsSync(own) ? own : ours);
   };
 
-/** Largest file that a deployment file refers to (a mounted configuration, say). */
+/** The size limit for a file that a deployment file refers to, such as a mounted configuration. */
 const REFERRED_BYTES_MAX = 1024 * 1024;
 
-/** Reads what a user's deployment files refer to, by paths that begin in `directory`. */
+/** Returns a reader for the files that a deployment refers to, resolving paths relative to `directory`. */
 export const readerBeside =
   (directory: string): ReadText =>
   (file) =>
     readTextFile(resolve(directory, file), REFERRED_BYTES_MAX);
 
-/** Under Jest, Node's errors come from another realm and are no instances of `Error`. */
+/**
+ * Returns an error's `code`, or ''. Avoids `instanceof Error`, since under Jest Node's errors come from another realm.
+ */
 export const codeOf = (error: unknown): string =>
   typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
 
 const isMissing = (error: unknown): boolean => ['ENOENT', 'ENOTDIR'].includes(codeOf(error));
 
-/** Why a file operation failed, in words. */
+/** Returns a readable reason for a failed file operation. */
 export const reasonOf = (error: unknown): Sentence => {
   const code = codeOf(error);
   if (code === 'ENOENT') return said`no such file or directory`;

@@ -1,10 +1,10 @@
-/** Notices a full heap before V8 ends the process. */
+/** Detects a nearly full heap before V8 aborts the process. */
 import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
 import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
 
-/** Beyond this share of the heap, V8 may end the process at any time. */
+/** The fraction of the heap limit above which V8 may abort the process at any time. */
 const HEAP_SHARE_MAX = 0.9;
-/** The part of the limit that V8 keeps for new objects. */
+/** The part of the heap limit that V8 reserves for the young generation. */
 const YOUNG_BYTES = 48 * BYTES_PER_MIB;
 
 /** The heap limit in MB if it is nearly reached; otherwise null. */

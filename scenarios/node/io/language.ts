@@ -1,9 +1,9 @@
 /**
- * The language that the command speaks. Everything is written in English where it is said, and put into other words
- * where it is printed; JSON, files and commands to type are the same in every language.
+ * The CLI's output language. Messages are written in English in the source, and translated when printed. JSON, files
+ * and suggested commands are the same in every language.
  *
- * Always holds: the language is settled before the first word is printed, and stays. The locale does not decide: a
- * report is the same on every machine unless somebody asks for another language.
+ * Invariant: the language is set before any output and never changes. The system locale is ignored, so a report is the
+ * same on every machine unless the user selects another language.
  */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { type SaidValue, said } from '../../../engine/core/said.ts';
@@ -26,8 +26,8 @@ export const speak = async (language: Language): Promise<void> => {
 };
 
 /**
- * Speaks the language that the arguments or the environment ask for, and answers with the other arguments. What stands
- * behind `server` or `--` belongs to another program. Rejects with `ConfigError` for a language that is not spoken.
+ * Sets the language from `--lang` or FAULTLINE_LANG, and returns the remaining arguments. Arguments after `server` or
+ * `--` belong to another program. Rejects with `ConfigError` for an unsupported language.
  */
 export const settleLanguage = async (
   argv: readonly string[],
@@ -54,34 +54,35 @@ const parseLanguage = (text: string, place: string): Language => {
   return found;
 };
 
-/** Words that are made of English ones, as patterns are, say nothing in another language. */
+/** Whether the output language is English. Untranslatable text, such as failure patterns, is shown only then. */
 export const isEnglish = (): boolean => table === LABELS;
 
-/** say`${count} of ${total} failed`: the sentence in the language that is spoken. */
+/** A template tag that translates an inline English message into the output language. */
 export const say = (parts: TemplateStringsArray, ...values: readonly SaidValue[]): string =>
   inWords(said(parts, ...values), table);
 
-/** What a report has as a phrase. `english`: where it has none, or a word of a closed set, such as a state. */
+/**
+ * Renders a message in the output language. Without a `phrase`, translates the fixed text `english`, such as a state.
+ */
 export const worded = (phrase: Wording | undefined, english: string = ''): string =>
   shown(phrase === undefined ? (table[english] ?? english) : inWords(phrase, table));
 
-/** Control characters, and those that turn the direction of what follows. */
+/** Matches control characters and Unicode bidirectional formatting characters. */
 const OBEYED = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
 
 /**
- * Text of others as it is written: neither a terminal nor a CI system, which reads `::` at the start of a line, does
- * what it says.
+ * Escapes untrusted text, so that terminals ignore its control characters and CI systems its `::` or `##[` commands.
  */
 export const shown = (text: string): string =>
   text
     .replace(OBEYED, (character) => `\\u{${character.charCodeAt(0).toString(16)}}`)
     .replace(/^(\s*)(?:::|##(?=\[))/gm, (start) => `${start.slice(0, -1)} ${start.slice(-1)}`);
 
-/** A line whose phrase, if it has one, stands in a table of all such lines. */
+/** Translates an English line of a report, using its structured message in `phrases` if there is one. */
 export const inTheirWords = (line: string, phrases: Readonly<Record<string, Phrase>>): string =>
   worded(phrases[line], line);
 
-/** What an entry of a plan is aimed at, with its parameters. */
+/** Describes the target and parameters of a plan step. */
 export const targetText = (entry: PlanEntry): string =>
   describeTarget(
     entry,
@@ -90,9 +91,9 @@ export const targetText = (entry: PlanEntry): string =>
     (groups) => say`${groups} groups`,
   );
 
-/** In English the scenario says it itself. */
+/** Returns a scenario's `teaches` description in the output language. */
 export const teachesText = ({ name, teaches }: Pick<ResolvedScenario, 'name' | 'teaches'>): string =>
   table[`teaches.${name}`] ?? worded(undefined, teaches);
 
-/** A state that a search looks for. */
+/** Returns a coverage point's description in the output language. `means` is the English description. */
 export const markText = (name: string, means: string): string => table[`mark.${name}`] ?? means;

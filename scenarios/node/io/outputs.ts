@@ -1,9 +1,8 @@
 /**
- * Files that the command writes: where it is told to, whole or not at all.
+ * Writes the CLI's output files atomically.
  *
- * Always holds: nobody sees half of a file, and an interrupted command leaves nothing behind: until it is whole, a text
- * is in a file without a name. A link keeps its target, a file its permissions. Devices and pipes are written to as
- * they are.
+ * Invariant: no partial file is ever visible or left behind, because text goes to an unlinked temporary file until it
+ * is complete. Symbolic links and file permissions are preserved. Devices and pipes are written directly.
  */
 import {
   accessSync,
@@ -29,11 +28,11 @@ const LINKS_MAX = 40;
 const RETRY_MS = 5;
 
 interface Place {
-  /** Links are followed. */
+  /** The absolute path of the output, with symbolic links resolved. */
   readonly path: string;
-  /** Null: there is no file yet. */
+  /** The mode of the existing file, or null if there is none yet. */
   readonly mode: number | null;
-  /** A device or a pipe. What a shell has opened (`/dev/stdout`) is one too, whatever it leads to. */
+  /** Whether the output is a device or a pipe. Paths such as `/dev/stdout` always count, whatever they point to. */
   readonly isStream: boolean;
 }
 
@@ -51,7 +50,7 @@ const placeOf = (given: string): Place => {
   }
 };
 
-/** Where a link leads, also if there is nothing yet. */
+/** Follows symbolic links to the final path, even if no file exists there yet. */
 const linkEnd = (path: string, links: number = 0): string => {
   try {
     return links === LINKS_MAX ? path : linkEnd(resolve(dirname(path), readlinkSync(path)), links + 1);
@@ -60,10 +59,7 @@ const linkEnd = (path: string, links: number = 0): string => {
   }
 };
 
-/**
- * Asked before the work begins, so that nobody waits for a file that cannot be written. Throws `ConfigError` that names
- * the flag.
- */
+/** Checks that an output file is writable, before the work starts. Throws a `ConfigError` that names the flag. */
 export const checkOutput = (flag: string, path: string | null | undefined): void => {
   if (path === null || path === undefined) return;
   try {
@@ -77,7 +73,7 @@ export const checkOutput = (flag: string, path: string | null | undefined): void
   }
 };
 
-/** The same for a directory that is made if it is not there. */
+/** Checks that an output directory is writable or can be created. Throws a `ConfigError` that names the flag. */
 export const checkOutputDirectory = (flag: string, path: string): void => {
   let there = resolve(path);
   while (!isThere(there) && dirname(there) !== there) there = dirname(there);
@@ -100,17 +96,17 @@ const isThere = (path: string): boolean => {
   }
 };
 
-/** A text that grows. Exactly one of `commit` and `abandon` ends it. */
+/** Writes an output file line by line. Call exactly one of `commit` and `abandon` to finish. */
 export class FileWriter {
   private readonly given: string;
   private readonly place: Place;
   private readonly descriptor: number;
   private pending: string[] = [];
   private pendingLength = 0;
-  /** Why nothing more can be written; `commit` says it, so that the work goes on until then. */
+  /** The first write error, or null. It is thrown only by `check` or `commit`, so the command can finish its work. */
   private problem: unknown = null;
 
-  /** Throws `ScenarioError` if the input is invalid. */
+  /** Opens the output. Throws `ScenarioError` if it cannot be written. */
   constructor(path: string) {
     this.given = path;
     try {
@@ -128,13 +124,13 @@ export class FileWriter {
     if (this.pendingLength >= CHUNK) this.flush();
   }
 
-  /** Throws `ScenarioError` if something could not be written. */
+  /** Flushes the buffered lines. Throws `ScenarioError` if any write has failed. */
   check(): void {
     this.flush();
     if (this.problem !== null) throw this.errorOf(this.problem);
   }
 
-  /** Throws `ScenarioError` if the input is invalid. */
+  /** Completes the file and moves it into place. Throws `ScenarioError` if it could not be written. */
   commit(): void {
     try {
       this.check();
@@ -169,7 +165,7 @@ export class FileWriter {
     }
   }
 
-  /** Gives the whole text a name, in the place of the file that had it. */
+  /** Copies the complete text to a named temporary file, and renames that over the destination. */
   private name(): void {
     const { path, mode } = this.place;
     const named = openSync(this.temporary, 'wx', 0o666);
@@ -189,13 +185,13 @@ export class FileWriter {
   }
 }
 
-/** A pipe may be full for a while. */
+/** Writes all the bytes, retrying while a non-blocking pipe is full. */
 const writeAll = (descriptor: number, bytes: Uint8Array): void => {
   for (let written = 0; written < bytes.length;) {
     try {
       written += writeSync(descriptor, bytes, written);
     } catch (error) {
-      // Whoever read it has enough.
+      // The reader has closed the pipe, which is not an error.
       if (codeOf(error) === 'EPIPE') return;
       if (codeOf(error) !== 'EAGAIN') throw error;
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_MS);
@@ -206,7 +202,7 @@ const writeAll = (descriptor: number, bytes: Uint8Array): void => {
 /** Writes a whole file at once. Throws `ScenarioError`. */
 export const writeTextFile = (path: string, text: string): void => writeTextFiles([{ path, text }]);
 
-/** Writes all of them, or none if one cannot be written. Throws `ScenarioError`. */
+/** Writes all the files, or none if one cannot be written. Throws `ScenarioError`. */
 export const writeTextFiles = (files: readonly { readonly path: string; readonly text: string }[]): void => {
   const writers = files.map(({ path, text }) => {
     const writer = new FileWriter(path);
@@ -218,10 +214,11 @@ export const writeTextFiles = (files: readonly { readonly path: string; readonly
 };
 
 /**
- * Files that go with a report. The report comes out whether or not they can be written; then a line says what failed.
+ * Writes the files that accompany a report. Write errors are collected and printed at the end, so the report still
+ * appears.
  */
 export class Outputs {
-  /** Each once, by its English text. */
+  /** The write errors, deduplicated by their English text. */
   private readonly problems: Map<string, Sentence> = new Map();
 
   write(path: string, text: () => string): void {
@@ -237,7 +234,9 @@ export class Outputs {
     }
   }
 
-  /** Behind the report. Answers with the exit status. */
+  /**
+   * Prints any write errors; call it after the report. Returns exit status 2 if there were any, and otherwise `status`.
+   */
   finish(status: number): number {
     for (const problem of this.problems.values())
       process.stderr.write(`faultline: ${worded(said`could not write output: ${problem}`)}\n`);

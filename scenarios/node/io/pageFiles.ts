@@ -1,4 +1,4 @@
-/** The files of the built web UI (`dist/page`), for the servers that offer it. */
+/** The files of the built web UI (`dist/page`), for the HTTP servers that serve it. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { extname, join, relative, sep } from 'node:path';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -22,7 +22,7 @@ export interface Served {
   readonly body: () => Buffer | string;
 }
 
-/** By path. Throws `ConfigError` if the web UI is not built. */
+/** Returns the web UI's files by URL path. Throws `ConfigError` if the web UI is not built. */
 export const pageFiles = (): Map<string, Served> => {
   const root = join(packageRoot(), 'dist', 'page');
   if (!existsSync(join(root, 'index.html'))) throw new ConfigError(said`${root}: web UI not found; run npm run build`);

@@ -12,7 +12,7 @@ export const parseJson = (text: string, path: string): unknown => {
   }
 };
 
-/** Node.js 20 gives only the position of a syntax error; later versions add its line and column. */
+/** Adds the line and column to a JSON syntax error. Node.js 20 gives only the position; later versions add both. */
 const withLine = (message: string, text: string): string =>
   message.replaceAll('\n', ' ').replace(/at position (\d+)$/, (place, position: string) => {
     const lines = text.slice(0, Number(position)).split('\n');

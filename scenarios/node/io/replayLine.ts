@@ -1,13 +1,13 @@
-/** The one command that does a run again, as a shell takes it. */
+/** Builds the shell command that reproduces a run. */
 import { FAULTLINE, quoteArgument } from '../../../sim/text/command.ts';
 
-/** `value`: null for a secret, which the command then takes from the environment. */
+/** Formats an `--env` flag. Pass a null `value` for a secret, which the command then takes from the environment. */
 export const envFlag = (name: string, value: string | null): string =>
   `--env ${quoteArgument(value === null ? name : `${name}=${value}`)}`;
 
 export const replayLine = (argument: string, seed: number): string =>
   `${FAULTLINE} run ${quoteArgument(argument)} --seed ${seed}`;
 
-/** The command that makes a saved failure smaller, from the one that plays it, and the flags of applications. */
+/** Turns the `replay` command of a saved failure into its `shrink` command, with the application flags appended. */
 export const shrinkLine = (replay: string, apps: readonly string[] = []): string =>
   [replay.replace(`${FAULTLINE} replay `, `${FAULTLINE} shrink `), ...apps].join(' ');

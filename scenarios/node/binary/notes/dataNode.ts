@@ -1,4 +1,4 @@
-/** The instrumentation events of a real data node, from its log, its connections, its files and its position. */
+/** Derives a real data node's instrumentation events from its log, connections, files and replication position. */
 import { mark } from '../../../../engine/core/marks.ts';
 import {
   type Bytes,
@@ -37,7 +37,7 @@ export interface DataNodeStart {
   readonly directives: readonly Directive[];
 }
 
-/** Returns the last value of a directive, in lower case. */
+/** Returns a function that looks up the last value of a directive, in lower case. */
 export const settingIn =
   (directives: readonly Directive[]) =>
   (name: string): string | undefined =>
@@ -60,16 +60,16 @@ export class DataNode implements Witness {
   private readonly port: number;
   /** The hard and soft limit of a replica's output buffer. */
   private readonly bufferLimits: readonly string[];
-  /** As last reported, with the `host:port` of its primary. */
+  /** The node's last reported role, with the `host:port` of its primary. */
   private role: readonly [Role, string | null] | null = null;
   private link: SyncState = 'none';
   private lastMessage = '';
-  /** The requests for a sync that it has neither granted nor lost. */
+  /** The number of replicas' sync requests that this node has not yet granted or dropped. */
   private ungranted = 0;
   private isValkey = false;
-  /** Whether it has dropped its data for a snapshot, in this iteration of the event loop. */
+  /** Whether the node has flushed its data to load a snapshot, in this iteration of the event loop. */
   private isFlushed = false;
-  /** The lines that a dual-channel sync has yet to log. Their order differs between versions. */
+  /** The log lines still expected before a dual-channel sync is complete. Their order differs between versions. */
   private readonly awaited: Set<'loaded' | 'streamed'> = new Set();
   /** Replicas whose next PSYNC is a part of their dual-channel sync. */
   private readonly onChannel: Set<string> = new Set();
@@ -83,7 +83,7 @@ export class DataNode implements Witness {
         ({ name, values: [kind] }) => name === 'client-output-buffer-limit' && /^(?:replica|slave)$/i.test(kind ?? ''),
       )
       ?.values.slice(1) ?? ['256mb', '64mb'];
-    // A power loss can leave a rewritten file empty.
+    // `port` may be missing, because a power loss can leave a rewritten configuration file empty.
     this.port = Number(setting('port') ?? 6379);
     this.history = new History(host);
     this.writes = new Writes(host, this.history, keys);
@@ -105,7 +105,7 @@ export class DataNode implements Witness {
     if (role !== '') this.history.role = role === 'M' ? 'primary' : 'replica';
     applyRules(this.rules, message);
     this.cluster?.logged(message, this.history.place !== null);
-    // The line after it says only that loading failed.
+    // Keep the RDB format error as the last message, because the next line only reports that loading failed.
     if (!(this.lastMessage.startsWith(WRONG_FORMAT) && message.startsWith('Failed trying to load')))
       this.lastMessage = message;
   }
@@ -133,7 +133,7 @@ export class DataNode implements Witness {
   idle(): void {
     this.writes.idle();
     this.migrations.finished();
-    // Between its snapshot and its stream, a dual-channel sync has the new data but not yet the new ID.
+    // Skip this between the snapshot and the stream of a dual-channel sync: the node has new data but its old ID.
     if (this.awaited.size === 0 || this.awaited.has('loaded')) {
       if (this.isFlushed) this.history.changed('emptied');
       this.isFlushed = false;
@@ -201,13 +201,13 @@ export class DataNode implements Witness {
     this.cluster?.changed(to);
   }
 
-  /** What the server first writes tells what the connection is for. */
+  /** Observes an outgoing connection. The server's first write shows whether it is for MIGRATE or the cluster bus. */
   private outgoing(connection: Connection): ConnectionWitness {
     let witness: ConnectionWitness | null | undefined;
     let replies = '';
     return {
       read: (chunk) => {
-        // Redis 8 does not log this reply if it comes on the connection for the snapshot.
+        // Parse +FULLRESYNC from the wire, because Redis 8 does not log it when it arrives on the RDB channel.
         if (replies.length < HANDSHAKE_BYTES_MAX) {
           replies += chunk;
           const [, id, offset] = FULL_RESYNC.exec(replies) ?? [];
@@ -247,7 +247,7 @@ export class DataNode implements Witness {
       },
       flushing: () => (this.isFlushed = true),
       version: (product) => (this.isValkey = product === 'Valkey'),
-      // Redis logs the same for its own kind of channel, which ends like any full sync.
+      // Valkey only. Redis logs the same line for its RDB channel, but that sync ends like any full sync.
       channelSync: () => {
         if (!this.isValkey) return;
         this.awaited.add('loaded').add('streamed');
@@ -288,7 +288,7 @@ export class DataNode implements Witness {
       resumeRefused: (reason) => replica('partial-refused')('', reason),
       replicaOnline: replica('online'),
       replicaAsks: () => this.ungranted++,
-      // The line does not say which connection has ended, so it may be one that still waited for its sync.
+      // The log line does not identify the connection, so the lost replica may still have been waiting for its sync.
       replicaLost: (name) => replica('dropped')(name, this.ungranted > 0 ? 'possiblyWaiting' : ''),
       handedOver: () => mark(host, 'failoverHandedOver'),
       overflowed: (held) => this.overflowed(Number(held)),
@@ -302,7 +302,9 @@ export class DataNode implements Witness {
     };
   }
 
-  /** The log does not state the limit, so nothing is reported if the configuration does not explain the disconnection. */
+  /**
+   * Reports a replica output buffer overflow, if the configured limits explain it. The log does not state the limit.
+   */
   private overflowed(held: number): void {
     const [hard = 0, soft = 0] = this.bufferLimits.map((word) => parseMemory(bytes(word)) ?? 0);
     const limitBytes = hard > 0 && held >= hard ? hard : soft;
@@ -312,12 +314,15 @@ export class DataNode implements Witness {
   private ready(): void {
     if (this.history.place !== null) return;
     this.history.started(this.storage.loaded?.() ?? null);
-    // A replica names its primary when it first connects, a moment later.
+    // A replica's role is reported a moment later, when it connects and logs its primary's address.
     if (this.history.role === 'primary') this.noteRole('primary', null);
     this.cluster?.read();
   }
 
-  /** An attempt that follows another shows that the other has failed, for the reason logged last. */
+  /**
+   * Reports an attempt to connect to a primary. A repeat means that the previous attempt failed, for the last logged
+   * reason.
+   */
   private connecting(primary: string): void {
     const isSame = this.role?.[1] === primary;
     this.awaited.clear();

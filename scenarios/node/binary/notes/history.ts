@@ -1,9 +1,9 @@
 /**
- * Where a real server is in the tree of replication histories. Its memory gives the ID and the offset, and its log the
- * reason for each new ID.
+ * Tracks a real server's position in the tree of replication histories. The replication ID and offset are read from its
+ * memory, and the reason for each new ID from its log.
  *
- * Without a backlog, a server does not advance its offset. Each write then adds one, so that it has a position, as in
- * the engine's instrumentation events.
+ * A server without a backlog does not advance its offset. Each write then adds 1 to the reported offset, so that it has
+ * a distinct position, as with the built-in engine.
  */
 import { type Bytes, EMPTY, type HistoryReason, type Host, type Role, replOffset } from '../../../../engine/index.ts';
 import { NO_ID } from '../../../../engine/replication/history.ts';
@@ -14,7 +14,7 @@ export interface Place {
   readonly offset: number;
 }
 
-/** An advance of the stream to this place. */
+/** An advance of the replication stream by `bytes`, ending at this position. */
 interface Step extends Place {
   readonly bytes: number;
 }
@@ -23,20 +23,20 @@ const STEPS_KEPT = 4096;
 /** The length of `REPLCONF GETACK *`, which follows the writes in the stream if a client has sent WAIT. */
 const GETACK_BYTES = 37;
 
-/** Returns the lengths that the writes of a step can have in all. */
+/** Returns the possible total lengths of the writes in a stream advance: without and with a trailing GETACK. */
 export const writeBytesOf = ({ bytes }: Step): readonly number[] => [bytes, bytes - GETACK_BYTES];
 
-/** Returns the position after the first `bytes` of the `total` that a step has written. */
+/** Returns the replication position after the first `bytes` of the `total` bytes of writes in a stream advance. */
 export const placeWithin = (step: Step, bytes: number, total: number): Place => ({
   id: step.id,
   offset: bytes === total ? step.offset : step.offset - step.bytes + bytes,
 });
 
-/** The data of a real server has no digest. */
+/** A zero digest, because the data of a real server cannot be hashed. */
 const NO_DIGEST = { digestLo: 0, digestHi: 0 } as const;
 
 export class History {
-  /** As last reported; null until the server has loaded its data. */
+  /** The last reported replication position, or null until the server has loaded its data. */
   place: Place | null = null;
   role: Role = 'primary';
   private readonly host: Host;
@@ -54,14 +54,14 @@ export class History {
     if (position.id === this.place?.id) this.advance();
   }
 
-  /** The last steps since the previous call. */
+  /** Returns and clears the recent advances of the replication stream. */
   takeSteps(): Step[] {
     return this.steps.splice(0);
   }
 
   /**
-   * The server has executed these writes in one go. Returns their positions. Each has its own if the stream has grown
-   * by exactly their lengths, as it does when they are replicated unchanged; otherwise all have the last.
+   * Records a batch of executed writes and returns their positions. If the stream grew by exactly their lengths, as
+   * when they are replicated unchanged, each gets its own position. Otherwise all get the last.
    */
   wroteAll(lengths: readonly number[]): readonly (Place | null)[] {
     const places = lengths.map(() => this.wrote());
@@ -73,7 +73,7 @@ export class History {
     return lengths.map((length) => placeWithin(step, (bytes += length), total));
   }
 
-  /** The server has executed a write. Returns its position. */
+  /** Records that the server has executed a write, and returns the write's replication position. */
   wrote(): Place | null {
     if (this.hasBacklog || this.place?.id !== this.position?.id) return this.place;
     this.uncounted++;
@@ -81,7 +81,7 @@ export class History {
     return this.place;
   }
 
-  /** `loaded`: the position of the files that it has read, if it has read any. */
+  /** Starts the history at server start-up. `loaded` is the position of the data loaded from disk, if any. */
   started(loaded: Place | null): void {
     this.hasBacklog = this.position?.hasFormerId === true;
     this.begin(loaded === null ? 'start' : 'load', loaded);
@@ -93,7 +93,7 @@ export class History {
     this.begin(reason, reason === 'emptied' || reason === 'full-sync' ? null : this.place);
   }
 
-  /** An ID that no line has explained is a new name for the same data. */
+  /** If the replication ID changed without a log line, records the new ID as continuing the same data. */
   settle(): void {
     const { place, position } = this;
     if (place !== null && place.id !== NO_ID && place.id !== position?.id) this.begin('newBacklog', place);

@@ -1,4 +1,4 @@
-/** The keys that a real server moves with MIGRATE, from the RESTORE requests that it sends. */
+/** Tracks the keys that a real server moves with MIGRATE, by observing the RESTORE requests that it sends. */
 import {
   type Bytes,
   type Connection,
@@ -13,15 +13,15 @@ import type { History, Place } from './history.ts';
 import { Requests } from './requests.ts';
 
 const CHECKSUM_BYTES = 8;
-/** What MIGRATE begins a connection with. */
+/** Matches the first bytes that MIGRATE sends on a connection: SELECT or AUTH, then RESTORE. */
 const OPENING = /^\*\d\r\n\$\d\r\n(?:SELECT|AUTH)\r\n[^]*?\r\nRESTORE/;
 
 export class Migrations {
-  /** Whether the MIGRATE in progress leaves the keys here. */
+  /** Whether the MIGRATE in progress has the COPY option, and so keeps the keys on this server. */
   isCopying = false;
   private readonly host: Host;
   private readonly history: History;
-  /** Restored by the target, and not yet deleted here. */
+  /** The keys that the target has restored, but that this server has not yet deleted. */
   private accepted: { readonly key: Bytes; readonly target: Bytes }[] = [];
 
   constructor(host: Host, history: History) {
@@ -29,7 +29,7 @@ export class Migrations {
     this.history = history;
   }
 
-  /** For a connection that the server has opened. Returns null if `first`, its first write, is not from MIGRATE. */
+  /** Returns an observer for an outgoing connection, or null if its `first` write does not come from MIGRATE. */
   witnessOf({ remoteAddress, remotePort }: Connection, first: Bytes): ConnectionWitness | null {
     if (!OPENING.test(first)) return null;
     const target = bytes(`${remoteAddress}:${remotePort}`);
@@ -45,7 +45,10 @@ export class Migrations {
     });
   }
 
-  /** The server has finished its command: it has moved on in its stream, or is idle. */
+  /**
+   * Reports the migrated keys as deleted. Called once MIGRATE has replied, the offset has advanced, or the server is
+   * idle.
+   */
   finished(): void {
     const { accepted } = this;
     if (accepted[0] === undefined) return;
@@ -59,7 +62,7 @@ export class Migrations {
     );
   }
 
-  /** The server deletes the keys of slots that another node has claimed. */
+  /** Reports keys that the server deletes because another node has claimed their slots. */
   dropped(keys: readonly Bytes[]): void {
     if (keys.length > 0) this.note('dropped', this.history.place, keys, [], null);
   }

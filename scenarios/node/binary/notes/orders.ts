@@ -1,4 +1,4 @@
-/** What data nodes reply to a real sentinel, which it does not log. */
+/** Observes the replies that data nodes give to a real sentinel's commands, which the sentinel does not log. */
 import { COMMAND_SLAVEOF, type Connection, ErrorReply, type Host, bytes } from '../../../../engine/index.ts';
 import { errorKind } from '../../../../engine/core/obstacles.ts';
 import type { ConnectionWitness } from '../kernel/witness.ts';
@@ -6,7 +6,7 @@ import { type Request, Requests } from './requests.ts';
 
 const SIGNS_OF_LIFE = /^(?:LOADING|MASTERDOWN)/;
 
-/** The standard name of a command of the transaction that changes a role. The sentinel may call it by another. */
+/** Infers the standard name of a command in a sentinel's reconfiguration MULTI. The command may have been renamed. */
 const commandOf = ({ argv }: Request): string => {
   const second = argv[1]?.toLowerCase();
   if (second === 'rewrite') return 'CONFIG';
@@ -14,7 +14,7 @@ const commandOf = ({ argv }: Request): string => {
   return argv.length === 3 ? COMMAND_SLAVEOF.toUpperCase() : 'FAILOVER';
 };
 
-/** For a connection that a sentinel has opened. `alive` is called with its address at each valid reply to a PING. */
+/** Observes a connection that a sentinel has opened. Calls `alive` with the peer's address on each valid PING reply. */
 export const ordersWitness = (
   host: Host,
   { remoteAddress, remotePort }: Connection,

@@ -10,16 +10,18 @@ import {
 import type { ConnectionWitness } from '../kernel/witness.ts';
 import type { Place } from './history.ts';
 
-/** After the first reply to one of these, the connection carries something other than replies. */
+/**
+ * Commands after whose first reply a connection streams other data, so requests and replies can no longer be paired.
+ */
 const LAST_PAIRED = /^(?:[ps]?subscribe|p?sync|monitor)$/;
 
 export interface Request {
-  /** In lower case. */
+  /** The command name in lower case. */
   readonly name: string;
   readonly argv: readonly Bytes[];
-  /** On its connection, from 1. */
+  /** The request's sequence number on its connection, starting at 1. */
   readonly number: number;
-  /** Of a write: where the server was just after it had read it. Null once it has had to wait. */
+  /** For a write, the server's replication position just after reading it. Reset to null if the request had to wait. */
   place: Place | null;
 }
 
@@ -39,7 +41,7 @@ export class Requests implements ConnectionWitness {
     this.listener = listener;
   }
 
-  /** For a connection on which the server is the client. */
+  /** Creates an observer for a connection on which the real server sends the requests. */
   static sent(listener: RequestListener): ConnectionWitness {
     const requests = new Requests(listener);
     return { read: (chunk) => requests.wrote(chunk), wrote: (chunk) => requests.read(chunk) };

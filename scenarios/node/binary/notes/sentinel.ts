@@ -1,4 +1,4 @@
-/** The instrumentation events of a real sentinel, from its log and from the configuration file that it rewrites. */
+/** Derives a real sentinel's instrumentation events from its log and from the configuration file that it rewrites. */
 import {
   type Bytes,
   type Connection,
@@ -16,22 +16,22 @@ import type { ConnectionWitness, Witness } from '../kernel/witness.ts';
 import type { LogLine } from '../../../../engine/core/logLine.ts';
 import { type Rules, applyRules } from '../../../../sim/events/logMessages.ts';
 
-/** A sentinel leaves this value out of its file. */
+/** The default `down-after-milliseconds`, which a sentinel omits when it rewrites its configuration. */
 const DOWN_AFTER_MS_DEFAULT = 30_000;
 
-/** What the sentinel knows of one monitored name. */
+/** The sentinel's state for one monitored primary name. */
 interface Watch {
   readonly name: Bytes;
   primary: string;
   quorum: number;
   downAfterMs: number;
-  /** Other sentinels. */
+  /** The number of other known sentinels. */
   others: number;
   epochs: string;
   leaderEpoch: number;
-  /** The epoch of its own last attempt. */
+  /** The epoch of this sentinel's last failover attempt. */
   attempt: number;
-  /** Whether a command has started that attempt. It is forced unless it is coordinated, which needs votes. */
+  /** Whether SENTINEL FAILOVER started the attempt. It is then forced, unless it is COORDINATED, which needs votes. */
   isRequested: boolean;
 }
 
@@ -42,14 +42,14 @@ export class Sentinel implements Witness {
   private readonly watches: Map<string, Watch> = new Map();
   /** The last vote of each sentinel, as `candidate epoch`. */
   private readonly votes: Map<string, string> = new Map();
-  /** By address: when an instance last gave a valid reply to a PING. */
+  /** The time of each instance's last valid PING reply, by address. */
   private readonly aliveMs: Map<string, number> = new Map();
   private readonly rules: Rules;
   private id: Bytes = EMPTY;
   private epoch = 0;
-  /** Of the last SENTINEL FAILOVER that it has read. */
+  /** Whether the last SENTINEL FAILOVER that the sentinel received had the COORDINATED option. */
   private isCoordinated = false;
-  /** The name for which the file last recorded a vote. The log does not say. */
+  /** The primary name for which the configuration file last recorded a vote. The log line of a vote omits the name. */
   private votedOn: Bytes = EMPTY;
 
   constructor(host: Host, directory: DataDirectory, path: Bytes) {
@@ -131,7 +131,10 @@ export class Sentinel implements Witness {
     watch.primary = primary;
   }
 
-  /** Most events name an instance: `kind name address port`, and `@ name address port` unless it is the primary. */
+  /**
+   * Handles a logged Sentinel event. Most name an instance as `kind name address port`, followed by `@ name address
+   * port` unless it is the primary.
+   */
   private announced(event: string, detail: string): void {
     const words = detail.split(' ');
     const isOfInstance = Object.values<string>(INSTANCE_WORD).includes(words[0] ?? '') && words.length >= 4;
@@ -164,7 +167,10 @@ export class Sentinel implements Witness {
     return [...this.votes.values()].filter((vote) => vote === `${this.id} ${attempt}`).length;
   }
 
-  /** The log does not say why a primary is down; its replies do. */
+  /**
+   * Returns the quorum and vote counts for an event. The log omits the reason for SDOWN, so PING replies are used for
+   * that.
+   */
   private tallyOf(event: string, watch: Watch, [kind]: readonly string[]): { readonly tally?: SentinelTally } {
     const counted: readonly string[] = [SENTINEL_EVENT.sdown, SENTINEL_EVENT.noSdown, SENTINEL_EVENT.abortNotElected];
     const isSilent = this.host.wallMs() - (this.aliveMs.get(watch.primary) ?? -Infinity) >= watch.downAfterMs;
@@ -205,7 +211,7 @@ export class Sentinel implements Witness {
         because: [],
       });
     } else if (event === SENTINEL_EVENT.selectedReplica) {
-      // The sentinel logs none of what it ranked the replica by.
+      // Use placeholders, because the sentinel does not log the values by which it ranked the replica.
       const unseen = { priority: -1, replOffset: -1, runId: EMPTY };
       host.note({ kind: 'selected', name, replica: bytes(`${words[2]}:${words[3]}`), ...unseen, because: [] });
     } else if (event === SENTINEL_EVENT.switchPrimary) this.believe(watch, `${words[3]}:${words[4]}`);

@@ -1,4 +1,6 @@
-/** Which positions a real server's snapshots and AOFs contain, from where it was when it wrote them. */
+/**
+ * Tracks which replication positions a real server's snapshots and AOFs contain, from its position when it wrote them.
+ */
 import { mark } from '../../../../engine/core/marks.ts';
 import { type Bytes, type Host, type LoggedNote, replOffset } from '../../../../engine/index.ts';
 import type { DataDirectory } from '../../../../sim/disk/dataDirectory.ts';
@@ -6,13 +8,13 @@ import type { Inode } from '../../../../sim/disk/inode.ts';
 import type { Task } from '../kernel/task.ts';
 import { type History, type Place, placeWithin, writeBytesOf } from './history.ts';
 
-/** The position that the first `size` bytes of a file contain. */
+/** The replication position that the first `size` bytes of a file reach. */
 export interface Extent {
   readonly size: number;
   readonly place: Place;
 }
 
-/** For each data file of a run: its size after each write, and the position that it then contained. */
+/** For each data file of a run, its size and replication position after each write. */
 export type Contents = WeakMap<Inode, Extent[]>;
 
 const COMMAND_END = /\r\n(?=\*\d+\r\n\$)/g;
@@ -20,24 +22,24 @@ const SNAPSHOT = /^temp-[\d.]+\.rdb$/;
 const RECEIVED_SNAPSHOT = /^temp-\d+\.\d+\.rdb$/;
 const REWRITTEN_AOF = /^temp-rewriteaof-bg-\d+\.aof$/;
 const AOF_BASE = /\.base\.(?:rdb|aof)$/;
-/** The name under which a server creates a file with data. */
+/** Matches the names under which a server creates RDB and AOF files. */
 const DATA_FILE = /^temp-.*\.rdb$|\.aof(?:\.incr)?$/;
 
 export class Storage {
   policy: LoggedNote['policy'];
   isAofOn = false;
-  /** Whether the AOF is not synced while a child runs. */
+  /** Whether `no-appendfsync-on-rewrite` is set, which suspends AOF fsyncs while a child process runs. */
   suspends = false;
-  /** The position of the last data file that was read. */
+  /** Returns the replication position of the last data file that the server opened for loading. */
   loaded: (() => Place | null) | null = null;
-  /** The position of the snapshot that a primary has announced. */
+  /** The replication position of the snapshot that the primary has announced for a full sync. */
   announced: Place | null = null;
   private readonly host: Host;
   private readonly history: History;
   private readonly directory: DataDirectory;
   private readonly contents: Contents;
   private readonly forkedAt: WeakMap<Task, Place | null> = new WeakMap();
-  /** The end of what the server itself has appended to its AOF. */
+  /** The replication position up to which the server's main process has written its AOF. */
   private written: Place | null = null;
   private hasSyncFailed = false;
   child: Task | null = null;
@@ -61,14 +63,17 @@ export class Storage {
     this.forkedAt.set(child, this.history.place);
   }
 
-  /** The server may yet truncate an AOF with an incomplete end, so the position is looked up when it has loaded. */
+  /**
+   * Records a data file opened for loading. Its position is looked up later, as the server may truncate an incomplete
+   * AOF.
+   */
   opened(path: Bytes): void {
     const inode = this.directory.find(path);
     const earlier = this.loaded;
     if (inode !== null && this.contents.has(inode)) this.loaded = () => this.placeOf(inode) ?? earlier?.() ?? null;
   }
 
-  /** Each command that is read from an AOF takes the time that it takes in the engine. */
+  /** Charges simulated time for each command read from an AOF, at the same cost as in the built-in engine. */
   readFrom(path: Bytes, chunk: Bytes): void {
     if (!path.endsWith('.aof')) return;
     const commands = chunk.match(COMMAND_END)?.length ?? 0;
@@ -77,8 +82,8 @@ export class Storage {
   }
 
   /**
-   * `requests`: the extents of the chunk that clients' requests show. Returns those that the replication stream shows,
-   * or null if the chunk was not written to the server's own AOF.
+   * Records the replication positions that a write to a data file reaches. They come from the replication stream, or
+   * else from the clients' `requests`. Returns those from the stream, or null unless the server appended to its AOF.
    */
   appended(
     path: Bytes,
@@ -100,7 +105,7 @@ export class Storage {
     const streamed = isLog ? this.placesWithin(chunk, sizes.at(-1)?.place ?? null) : [];
     for (const one of isLog && streamed.length === 0 ? requests() : streamed)
       sizes.push({ place: one.place, size: inode.size - chunk.length + one.size });
-    // A replica cuts the end mark off a streamed snapshot, so its last size is less than any that was written.
+    // Record size 0 for a received snapshot, which later shrinks when the replica truncates its EOF marker.
     sizes.push({ size: RECEIVED_SNAPSHOT.test(path) ? 0 : inode.size, place });
     this.contents.set(inode, sizes);
     return isLog ? streamed : null;
@@ -117,7 +122,7 @@ export class Storage {
     };
   }
 
-  /** A command has switched the AOF off. */
+  /** Called when CONFIG SET turns the AOF off. */
   stopped(): void {
     this.isAofOn = false;
     this.noteLogged('stopped', this.written);
@@ -132,7 +137,10 @@ export class Storage {
       this.host.note({ kind: 'saved', id: place.id, offset: replOffset(place.offset) });
   }
 
-  /** Before Redis 7, a rewritten AOF also contains all writes since the fork, even those that the old file lacks. */
+  /**
+   * Records a finished AOF rewrite before Redis 7. The new file has all writes since the fork, even any the old one
+   * lacked.
+   */
   private replacedAof(inode: Inode): void {
     const { place } = this.history;
     if (place === null) return;
@@ -142,13 +150,13 @@ export class Storage {
   }
 
   /**
-   * A power loss may keep only some commands of one write. Each has its position if the stream has grown by as many
-   * bytes in one step, since the server then wrote the same bytes to both.
+   * Finds the replication position of each command in an AOF write, since a power loss may keep only some of them.
+   * Commands are matched to stream advances of the same length, where the server wrote the same bytes to both.
    */
   private placesWithin(chunk: Bytes, before: Place | null): readonly Extent[] {
     const found: Extent[] = [];
     const steps = this.history.takeSteps().filter(({ id, offset }) => id !== before?.id || offset > before.offset);
-    // The usual write, of one command.
+    // Fast path for the usual case: a write of a single command.
     if (steps.length === 1 && steps[0]?.bytes === chunk.length && !chunk.includes('\r\n*'))
       return [{ size: chunk.length, place: { id: steps[0].id, offset: steps[0].offset } }];
     const ends = [...chunk.matchAll(COMMAND_END)].map(({ index }) => index + 2);

@@ -1,6 +1,6 @@
 /**
- * The writes that a real server executes. A request is one if it is a write command and gets a reply that is neither an
- * error nor nil, or if it appears in the AOF first.
+ * Detects the writes that a real server executes. A write command counts as executed when it gets a reply other than an
+ * error or nil, or when it appears in the AOF before that.
  */
 import { mark } from '../../../../engine/core/marks.ts';
 import { dataCommands } from '../../../../engine/server/dataCommands.ts';
@@ -25,7 +25,7 @@ const WRITES: ReadonlySet<string> = new Set([
   'flushdb',
 ]);
 
-/** The commands whose writes are seen, or that make none. */
+/** The commands that either do not write, or whose writes can be observed from their requests. */
 const TRANSPARENT: ReadonlySet<string> = new Set([
   ...WRITES,
   ...dataCommands.flat().map(({ name }) => name),
@@ -36,7 +36,7 @@ const TRANSPARENT: ReadonlySet<string> = new Set([
   ),
 ]);
 
-/** Whether a command may write unseen, as a script or the command of a module does. */
+/** Whether a command may write without that being observable, as scripts and module commands can. */
 export const hidesWrites = (name: string): boolean => !TRANSPARENT.has(name);
 
 export const REFUSALS: Readonly<Record<string, MarkName>> = {
@@ -48,23 +48,23 @@ export const REFUSALS: Readonly<Record<string, MarkName>> = {
   READONLY: 'readOnlyRefused',
 };
 
-/** Without an AOF, no write is ever logged. */
+/** Bounds the list of writes that await the AOF, which would grow forever if the AOF is off. */
 const POSTPONED_KEPT = 1024;
 
 export class Writes {
   private readonly host: Host;
   private readonly history: History;
   private readonly keys: Set<Bytes>;
-  /** Read since the server's last call, and so executed by its next one, unless they have to wait. */
+  /** The writes read since the server's last system call. Unless blocked, they have run by its next system call. */
   private fresh: Request[] = [];
   private isFull = false;
-  /** What reports each write that has neither a reply nor other evidence yet. */
+  /** The writes not yet confirmed by a reply or by the AOF, each with the function that reports it. */
   private readonly unproven: Map<Request, () => void> = new Map();
-  /** Answered before they were written to the AOF, as happens while a sync is in progress. */
+  /** The writes that were acknowledged before they reached the AOF, as happens during an fsync. */
   private postponed: Pick<Request, 'argv' | 'place'>[] = [];
   private readonly proven: WeakSet<Request> = new WeakSet();
 
-  /** `keys` gets the key of each write. */
+  /** The key of each observed write is added to `keys`. */
   constructor(host: Host, history: History, keys: Set<Bytes>) {
     this.keys = keys;
     this.host = host;
@@ -78,18 +78,23 @@ export class Writes {
     this.fresh = [];
   }
 
-  /** A request that is still unanswered may be waiting, behind a blocking command or a pause, and has no position yet. */
+  /**
+   * Clears the positions of unanswered requests when the server goes idle: a blocking command or a pause may delay
+   * them.
+   */
   idle(): void {
     for (const request of this.unproven.keys()) request.place = null;
   }
 
-  /** The server writes this to a file. The requests in it that had to wait have just been executed. */
+  /** Called on an AOF write. Assigns positions to the delayed requests in `chunk`, which have just been executed. */
   appending(chunk: Bytes): void {
     for (const request of this.unproven.keys())
       if (request.place === null && chunk.includes(encodeCommand(request.argv))) request.place = this.history.wrote();
   }
 
-  /** Where the requests since the last write end in a write to the AOF, and their positions. */
+  /**
+   * Finds the pending requests in a chunk written to the AOF. Returns each one's end offset and replication position.
+   */
   endsIn(chunk: Bytes): readonly Extent[] {
     let size = 0;
     return [...this.postponed, ...this.unproven.keys()].flatMap(({ argv, place }) => {
@@ -99,7 +104,10 @@ export class Writes {
     });
   }
 
-  /** Requests that were executed in one go, as after a pause, get their own positions from where they end in the chunk. */
+  /**
+   * Reports the unconfirmed writes found in an AOF chunk. Writes executed in one batch, as after a pause, get
+   * individual positions from their offsets in the chunk.
+   */
   logged(chunk: Bytes, streamed: readonly Extent[]): void {
     for (const [request, report] of this.unproven) {
       const command = encodeCommand(request.argv);
