@@ -1,7 +1,7 @@
 /**
- * How a failover came about (timeout, quorum, votes), and what kept one from happening.
+ * Builds the explanation steps for how a failover came about (timeout, quorum, votes), and for what blocked a failover.
  *
- * A step that says that something did not happen is made only from milestones that are complete.
+ * A step that claims that something did not happen is built only for periods whose events were all recorded.
  */
 import { TILT_MS } from '../fault/effects.ts';
 import { LATE_MS } from '../outcome/spans.ts';
@@ -25,7 +25,7 @@ const WEIGHT = {
   suspected: 40,
   repeated: 22,
 } as const;
-/** A failover that takes no longer than this for its next stage is not blocked. */
+/** A failover counts as blocked only if it takes longer than this to reach its next stage. */
 const STAGE_MS = 3000;
 
 type Suspicion = EventOf<'suspected'>;
@@ -37,7 +37,7 @@ export const addFailoverSteps = (course: Course): void => {
     const { node, other, votes, known } = lost;
     const tally = { votes, known, needed: neededOf(lost) };
     const facts: readonly StepFact[] = [gaveUp(lost), { is: 'notElected', node, ...tally }];
-    // An attempt that another sentinel's failover has overtaken blocked nothing.
+    // A lost election blocked nothing if another sentinel's failover overtook it.
     const isOvertaken = votes >= tally.needed || course.all('elected').some((won) => isDuring(course, won, lost));
     if (!isOvertaken)
       block(
@@ -85,7 +85,7 @@ export const addFailoverSteps = (course: Course): void => {
   }
 };
 
-/** Needs the steps of promotions. */
+/** Adds the explanation steps for failovers that stalled. The promotion steps must have been added first. */
 export const addStallSteps = (course: Course): void => {
   for (const candidate of course.all('candidate')) addDenied(course, candidate);
   for (const episode of episodesOf(course)) addStall(course, episode);
@@ -121,17 +121,17 @@ export const addStallSteps = (course: Course): void => {
   }
 };
 
-/** A sentinel notices a clock that goes back by more than one of its ticks. */
+/** A sentinel's timer interval. A sentinel notices a clock that goes back by more than this. */
 const TICK_MS = 100;
 
-/** What kept the other sentinels, or the other primaries of a cluster, from answering a node. */
+/** Returns the fault steps that kept the other sentinels, or a cluster's other primaries, from replying to a node. */
 const behindVoters = (course: Course, { node, atMs }: Pick<DomainEvent, 'node' | 'atMs'>): readonly Draft[] => {
   const primaries = course.dataNodes.filter((name) => course.lastRoleAt(name, atMs)?.isPrimary === true);
   const nodes = course.isCluster ? primaries : course.sentinels;
   return stepsBehind(course, { is: 'silent', nodes, peers: [node], atMs, sinceMs: atMs - LATE_MS });
 };
 
-/** What kept a primary from answering a node at a time. */
+/** Returns the fault steps that kept the primary `other` from replying to `node` at `atMs`. */
 const behindSilence = (
   course: Course,
   { node, other }: Record<'node' | 'other', string>,
@@ -147,7 +147,7 @@ const gaveUp = ({ node, other }: { readonly node: string; readonly other: string
   other,
 });
 
-/** Whether an election was won since the loser found the primary to be down. */
+/** Returns whether an election was won between the losing sentinel's ODOWN and the end of its own attempt. */
 const isDuring = (course: Course, won: DomainEvent, lost: EventOf<'notElected'>): boolean => {
   const since = course.all('agreed').findLast(({ node, atMs }) => node === lost.node && atMs <= lost.atMs)?.atMs ?? 0;
   return won.atMs >= Math.max(since, lost.atMs - ELECTION_MS) - STAGE_MS && won.atMs <= lost.atMs;
@@ -165,7 +165,7 @@ const block = (
   ...causes: readonly (Draft | undefined)[]
 ): Draft => {
   const other = values['other'];
-  // It is no harm that a healthy primary is not replaced.
+  // A missing quorum is less important if the primary is healthy, since no failover is needed.
   const weight = code === 'noQuorum' && !isGone(course, String(other), when.atMs) ? WEIGHT.stopped : WEIGHT.blocked;
   const isRepeated =
     course.last([code], when.atMs, (step) => step.values['other'] === other || when.atMs - step.atMs < ELECTION_MS) !==
@@ -187,7 +187,7 @@ const block = (
   return blocker;
 };
 
-/** The step of a milestone is made when it is first needed. */
+/** Returns the explanation step for an event, and creates it on first use. */
 const once = (course: Course, { event }: DomainEvent, code: StepCode, make: () => Draft): Draft =>
   course.steps.find((step) => step.event === event && isOneOf(step, [code])) ?? course.add(make());
 
@@ -197,7 +197,7 @@ const suspected = (course: Course, suspicion: Suspicion): Draft =>
     const code = course.isCluster ? 'suspected.pfail' : timeoutMs === undefined ? 'suspected.unfit' : 'suspected';
     const timeout = timeoutMs === undefined ? {} : { timeoutMs };
     const waitedMs = timeoutMs ?? nodeTimeouts(course.scenario.topology).get(node) ?? 0;
-    // The silence began within one ping of the start of the timeout.
+    // The primary stopped replying within one ping interval of the start of the timeout.
     const began = { sinceMs: atMs - waitedMs - TICK_MS, atMs: Math.min(atMs, atMs - waitedMs + LATE_MS + TICK_MS) };
     const causes =
       code === 'suspected.unfit'
@@ -235,7 +235,7 @@ const confirmed = (course: Course, verdict: Verdict): Draft =>
     const isUncounted = kind === 'failed' && of === 1 && atMs - (start?.atMs ?? 0) < STAGE_MS;
     const counts = agreeing === undefined || of === undefined || isUncounted ? null : { agreeing, of };
     const isReplaced = verdict.kind === 'failed' && verdict.isReplaced === true;
-    // A real server logs its verdict without the numbers.
+    // A real server logs its FAIL verdict without the number of agreeing nodes.
     const uncounted = isUncounted ? 'failed.restarted' : isReplaced ? 'failed.replaced' : 'failed.quorum';
     const code = counts === null ? uncounted : kind === 'agreed' && agreeing === 1 ? 'agreed.alone' : kind;
     const isRepeated = course.last([kind], atMs, (step) => step.about[1] === other && atMs - step.atMs < STAGE_MS);
@@ -247,7 +247,7 @@ const confirmed = (course: Course, verdict: Verdict): Draft =>
     });
   });
 
-/** A sentinel acts on its own verdict. In a cluster, the first verdict is passed on to all nodes. */
+/** Returns the ODOWN or FAIL step that a node acted on: a sentinel's own ODOWN, or a cluster's first FAIL. */
 const verdictBefore = (
   course: Course,
   { other, atMs }: { readonly other: string; readonly atMs: number },
@@ -280,7 +280,7 @@ const elected = (course: Course, election: EventOf<'elected'>): Draft => {
   });
 };
 
-/** A time in which at least one node suspected a primary. */
+/** A period in which at least one node had a primary marked SDOWN or PFAIL. */
 interface Episode {
   readonly other: string;
   readonly suspicions: Suspicion[];
@@ -330,7 +330,7 @@ const addStall = (course: Course, { other, suspicions, toMs: lastMs }: Episode):
     (one) => one.other === other && isWithin(one),
   );
   if (verdict === undefined || verdict.atMs > toMs) return addUnconfirmed(course, first, toMs);
-  // A cluster's suspicions spread by gossip, which can take most of a node timeout although nothing is in the way.
+  // PFAIL reports spread by gossip, which can take most of `cluster-node-timeout` even if nothing blocks them.
   const usualMs = Math.max(STAGE_MS, nodeTimeouts(course.scenario.topology).get(verdict.node) ?? 0);
   const waiting = suspicions.find(({ atMs }) => atMs + usualMs < verdict.atMs && isGone(course, other, atMs));
   if (waiting !== undefined) addUnconfirmed(course, waiting, verdict.atMs);
@@ -339,7 +339,7 @@ const addStall = (course: Course, { other, suspicions, toMs: lastMs }: Episode):
   else if (promotion === undefined) confirmed(course, verdict);
 };
 
-/** The sentinels agree, and nothing else explains why they do not act. */
+/** Adds a step for a sentinel's failover delay after ODOWN, if nothing else explains why no failover starts. */
 const addDelayed = (course: Course, verdict: Verdict, toMs: number): void => {
   const { other, atMs } = verdict;
   const cause = confirmed(course, verdict);
@@ -364,7 +364,7 @@ const addUnconfirmed = (course: Course, first: Suspicion, toMs: number): void =>
   const isOver = [...course.all('cleared').filter((one) => one.other === other), ...course.all('ended')].some(
     (one) => one.node === node && one.atMs >= first.atMs && one.atMs <= atMs,
   );
-  // The minority of a cluster suspects healthy primaries. That blocks no failover that is needed.
+  // A cluster's minority marks healthy primaries PFAIL. That blocks no failover that is needed.
   const isNeeded = !course.isCluster || isGone(course, other, atMs);
   if (toMs <= atMs || isOver || !isNeeded) return void suspected(course, first);
   const needs = quorum === undefined ? {} : { quorum };
@@ -383,7 +383,7 @@ const addUnconfirmed = (course: Course, first: Suspicion, toMs: number): void =>
   course.untilMs.set(step, toMs);
 };
 
-/** A cluster's replica that was denied a vote, and had to wait for its next attempt. */
+/** Adds a step if a cluster replica was denied a vote, and had to wait for its next election. */
 const addDenied = (course: Course, candidate: EventOf<'candidate'>): void => {
   const { node, other, atMs } = candidate;
   const denial = course.all('voteDenied').find((one) => one.other === node && one.atMs >= atMs);
@@ -403,7 +403,7 @@ const addDenied = (course: Course, candidate: EventOf<'candidate'>): void => {
   course.untilMs.set(step, next.atMs);
 };
 
-/** A cluster has marked a primary as failed, and no replica takes over. */
+/** Adds the steps that explain why no replica took over from a cluster primary that was marked FAIL. */
 const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => {
   const { other, atMs } = verdict;
   const cause = confirmed(course, verdict);
@@ -455,7 +455,7 @@ const addUnreplaced = (course: Course, verdict: Verdict, toMs: number): void => 
   for (const step of steps) course.untilMs.set(step, toMs);
 };
 
-/** A primary with replicas stays down, and there is nothing that could replace it. */
+/** Adds a step if a primary with replicas stays down, and no sentinel or operator is running to replace it. */
 const addUnwatched = (course: Course, { node, atMs }: EventOf<'ended'>): void => {
   if (course.isCluster || (course.report.operator ?? course.report.managed) !== undefined) return;
   const wasPrimary = course.roleAt(node, justBefore(atMs))?.isPrimary === true;

@@ -1,4 +1,4 @@
-/** The harms of a run, and the faults that each goes back to. */
+/** Collects a run's harms (data loss, downtime, violations, lost redundancy), and the faults that caused each. */
 import { worstGroup } from '../outcome/availability.ts';
 import { ownViolations } from '../outcome/violations.ts';
 import type { VerdictReport } from '../report.ts';
@@ -16,7 +16,7 @@ export type HarmName = 'loss' | 'downtime' | 'violation' | 'redundancy';
 
 export interface Harms extends Results {
   readonly faults: Readonly<Record<HarmName, readonly Fault[]>>;
-  /** The steps that tell a harm, and all that led to them. */
+  /** The explanation steps that report a harm, and all steps that led to them. */
   readonly steps: ReadonlySet<Draft>;
   readonly downtime: Downtime | undefined;
   /** Why a running replica is not in sync at the end; null if that was not determined. */
@@ -33,7 +33,7 @@ export const harmsOf = (course: Course, results: Results): Harms => {
   const down = course.missing.flatMap((node) =>
     course.isUp(node, course.endMs) ? [] : behindEnd(course, node, course.endMs),
   );
-  // Clients that were cut off may be the only ones with an outage. One that never ends is told alone.
+  // Isolated clients may be the only clients with an outage. An endless outage is reported without the others.
   const ends = (own[0]?.span.toMs === null ? own.slice(0, 1) : own.length > 0 ? own : outages)
     .filter((outage) => isAfterFault(course, outage))
     .map(({ step }) => step);
@@ -53,7 +53,7 @@ export const harmsOf = (course: Course, results: Results): Harms => {
   };
 };
 
-/** Undefined: all missing replicas are down. */
+/** Returns why a running replica is out of sync: null if unknown, and undefined if all missing replicas are down. */
 const unsyncedCause = (course: Course, step: Draft | undefined): Phrase | null | undefined => {
   const excuse = course.report.verdicts.find(
     ({ name, excusePhrase }) =>
@@ -62,7 +62,7 @@ const unsyncedCause = (course: Course, step: Draft | undefined): Phrase | null |
   const overflows = step?.causes.filter(({ code }) => code === 'overflowed') ?? [];
   if (step !== undefined && (step.code !== 'unsynced' || excuse === undefined || overflows.length > 0))
     return sentences([...overflows, step].map(sentenceOf)) as Phrase;
-  // A node that has left a cluster is a primary.
+  // Ignore nodes that have left a cluster, which appear as primaries.
   const isMeant = (node: string): boolean =>
     course.isUp(node, course.endMs) && !(course.isCluster && course.roleAt(node, course.endMs)?.isPrimary === true);
   if (!course.missing.some(isMeant)) return undefined;

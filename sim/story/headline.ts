@@ -1,4 +1,4 @@
-/** The outcome of a run in whole sentences, the gravest harm first, each with the faults that explain it. */
+/** Builds a run's headline: its outcome in sentences, the most severe first, each with the faults that explain it. */
 import { probesLostMs } from '../outcome/availability.ts';
 import { CHECKS } from '../verify/checkRows.ts';
 import { leadingViolation } from '../verify/evidence/failedVerdicts.ts';
@@ -16,14 +16,14 @@ import { namesPhrase, stepPhrases } from './stepWords.ts';
 
 export type HeadLine = SummaryLine<HarmName>;
 
-/** A sentence without its full stop. `isHarm`: it gets a cause. */
+/** A headline sentence without its full stop. If `isHarm` is set, the faults that caused it are appended. */
 interface Claim extends Pick<HeadLine, 'topic' | 'tone'> {
   readonly claim: Phrase;
   readonly isHarm?: true;
   readonly isKnown?: false;
 }
 
-/** More faults are counted. The events mark them. */
+/** The maximum number of faults named in a sentence. With more, it names the first and counts the rest. */
 const NAMED_MAX = 3;
 const CLAIMED_ELSEWHERE: readonly string[] = [ASSERTIONS_CHECK, APPS_CHECK, 'clients-served', 'service-restored'];
 
@@ -62,7 +62,7 @@ export const headlineOf = (course: Course, outcome: RunOutcome, harms: Harms): r
     });
 };
 
-/** A fault that is repeated is named once. */
+/** Returns a key that is equal for repeats of the same fault, so that the fault is named once. */
 const keyOf = ({ code, about, values }: Draft): string => JSON.stringify([code, about, values['command']]);
 
 const faultsPhrase = (clauses: readonly Phrase[]): Phrase => {
@@ -115,7 +115,7 @@ const serviceClaims = (
     (one) => !one.measured,
   );
   const main = downtime === undefined ? undefined : outages[0];
-  // Other clients are told of if they were worse off.
+  // Mention another client group only if it was worse off.
   const other = outages.find(
     (one) =>
       one.group !== main?.group &&
@@ -162,7 +162,7 @@ const outageClaim = (course: Course, { group, span, step }: Outage): Claim => {
   return { topic: 'downtime', tone: 'warning', claim };
 };
 
-/** What a built-in invariant has found, if that fails the run. Missing service and what clients saw have their own claims. */
+/** Returns the sentence for a built-in invariant that fails the run. Downtime and client anomalies have their own. */
 const failureClaims = ({ report }: Course): readonly Claim[] => {
   const { name, phrase: found, evidence = [] } = leadingViolation(report) ?? {};
   const isBuiltIn = CHECKS.some((row) => row.name === name);
@@ -181,7 +181,9 @@ const violationClaims = ({ violated, anomalies }: Harms): readonly Claim[] => {
   return [{ topic: 'violation', tone: 'bad', claim, ...(anomalies.length > 0 && { isHarm: true }) }];
 };
 
-/** Without a primary, no replica can be in sync, which adds nothing. */
+/**
+ * Returns the sentence on missing replicas. It is omitted after an endless outage: no replica syncs without a primary.
+ */
 const redundancyClaims = (course: Course, { outages }: Harms): readonly Claim[] => {
   const { missing, endMs } = course;
   if (missing.length === 0 || outages[0]?.span.toMs === null) return [];

@@ -1,4 +1,4 @@
-/** Accounts for every lost write, by the classes and rules of the ledger. */
+/** Attributes every lost write to a cause, using the write ledger's loss classes and rules. */
 import { groupBy } from '../groupBy.ts';
 import { type Statement, statement } from '../outcome/outcome.ts';
 import { worstOf } from '../outcome/severity.ts';
@@ -15,7 +15,7 @@ export interface LossAccount {
   readonly shares: readonly { readonly writes: number; readonly cause: Statement }[];
 }
 
-/** Why the disk of the server that acknowledged a write did not keep it. */
+/** For each loss rule, the reason why the acknowledging server's disk did not keep the write. */
 const ON_DISK: Readonly<Partial<Record<LossRule, Phrase>>> = {
   'rule.containerReplaced': phrase('because.noVolume'),
   'rule.removedByScript': phrase('because.script'),
@@ -23,7 +23,7 @@ const ON_DISK: Readonly<Partial<Record<LossRule, Phrase>>> = {
   'rule.everysecPower': phrase('because.everysec'),
   'rule.noSync': phrase('because.noSync'),
 };
-/** Another node took the place of the write's server. These have one remedy, and so are one share. */
+/** The loss rules for writes whose server was replaced by another node. They share a remedy, so they are grouped. */
 const OF_REPLACEMENT: readonly (LossRule | undefined)[] = [
   'rule.asynchronous',
   'rule.notTold',
@@ -48,8 +48,8 @@ export const lossAccountOf = (report: RunReport): LossAccount | undefined => {
 };
 
 /**
- * The step without which a write would have survived: the promoted replica never had it, or lost it, or else the
- * server that executed it did.
+ * Returns the step without which a write would have survived: the promoted replica never had the write or lost it, or
+ * else the server that executed the write lost it.
  */
 const decisiveStep = ({ node, chain }: LostWrite): CauseStep | undefined => {
   const promotion = chain.find(isPromotion);
@@ -63,7 +63,7 @@ const decisiveStep = ({ node, chain }: LostWrite): CauseStep | undefined => {
   return emptied ?? removed ?? (ofSuccessor === undefined ? promotion : undefined) ?? own ?? copies[0];
 };
 
-/** A sentence for each of the largest shares of the loss. */
+/** Returns a sentence for each of the most frequent causes of lost writes. */
 export const lossReasonsOf = ({ ledger: { lostWrites } }: RunReport): readonly Phrase[] => {
   const ruleOf = (write: LostWrite): Phrase | undefined =>
     write.permitted ? decisiveStep(write)?.rulePhrase : undefined;

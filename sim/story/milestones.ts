@@ -1,11 +1,11 @@
-/** The few domain events of a run that explanations are made of, in their order. */
+/** Records, in order, the few domain events of a run from which its explanation is built. */
 import { type DomainEvent, REFUSALS } from '../events/domainEvent.ts';
 
 const MILESTONES_MAX = 20_000;
 
 export class MilestoneLog {
   readonly milestones: DomainEvent[] = [];
-  /** When the log became full. Nothing is known of later times. */
+  /** When the log became full, or Infinity if it has not. Later events are not recorded. */
   fullAtMs: number = Infinity;
   private readonly retries: Map<string, Record<'count' | 'seenMs' | 'keptMs', number>> = new Map();
 
@@ -16,10 +16,10 @@ export class MilestoneLog {
     else this.fullAtMs = Math.min(this.fullAtMs, event.atMs);
   }
 
-  /** Of attempts that fail in the same way again and again, the first few are kept, and then one now and then. */
+  /** Returns whether to drop a repeated failure. The first few are kept, and then one per `RETRY_GAP_MS`. */
   private isRepeated({ kind, node, atMs, text = '', ...rest }: DomainEvent): boolean {
     if (!RETRIED.has(kind)) return false;
-    // The text of a sync is its position.
+    // Ignore the text of a sync event: it is a replication position, which differs between attempts.
     const key = `${node} ${kind} ${kind === 'syncBegan' ? '' : text} ${'other' in rest ? rest.other : ''}`;
     const last = this.retries.get(key);
     const count = last === undefined || atMs - last.seenMs > RETRY_GAP_MS ? 1 : last.count + 1;
@@ -66,12 +66,12 @@ const milestoneOf = (event: DomainEvent): DomainEvent | null => {
     case 'failed':
       return event.isPrimary ? event : null;
     case 'cleared':
-      // A cluster's node may have become a replica since it was suspected.
+      // A cluster node may have become a replica since it was marked PFAIL.
       return event.isPrimary || event.monitored === undefined ? event : null;
     case 'candidate':
       return event.monitored === undefined && !event.isManual ? event : null;
     case 'announced': {
-      // A sentinel stops suspecting a primary that it has replaced.
+      // A sentinel's switch to a new primary ends its SDOWN of the former primary.
       const { former } = event;
       return former === null || former.other === event.other
         ? null

@@ -1,4 +1,4 @@
-/** What nodes did: they exited and restarted, took a new role, synced, and redirected clients. */
+/** Builds the explanation steps for nodes that exited, restarted, changed role, synced or redirected clients. */
 import { phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 import { type Course, isOneOf } from './course.ts';
@@ -20,21 +20,21 @@ const WEIGHT = {
   partialSync: 24,
   repeated: 20,
 } as const;
-/** An order takes effect within this time. */
+/** A command that changes a node's role takes effect within this time. */
 const ORDER_MS = 1000;
 /** A server exits within this time of a write that its disk has refused. */
 const CRASH_MS = 5000;
-/** A leader promotes its replica within this time. */
+/** An elected sentinel promotes its chosen replica within this time. */
 const FAILOVER_MS = 60_000;
 
 type Role = EventOf<'role'>;
 
-/** Processes that exited or that the platform ended, and what a Kubernetes operator or a managed service did. */
+/** Adds the steps for process exits and platform kills, and for the actions of an operator or a managed service. */
 export const addPlatformSteps = (course: Course): void => {
   for (const { atMs, kind, pod, phrase: action } of course.report.operator?.actions ?? []) {
     if (pod === null || (kind !== 'promote' && kind !== 'delete' && kind !== 'reset')) continue;
     const isRepeated = course.last(['operated'], atMs, ({ values }) => values['kind'] === kind) !== undefined;
-    // The operator records a promotion when it has the reply, just after the server has obeyed.
+    // The operator records a promotion when it gets the reply, just after the server has changed its role.
     const obeyed = course
       .all('role')
       .findLast(
@@ -102,13 +102,13 @@ const addEndpointSteps = (course: Course): void => {
   }
 };
 
-/** Needs the steps of failovers. */
+/** Adds the steps for restarts, promotions and demotions. The failover steps must have been added first. */
 export const addRoleSteps = (course: Course): void => {
   const sinceMs = disturbedMs(course);
   for (const role of course.all('role')) {
     const { node, atMs, isPrimary } = role;
     const before = course.stateAt(node, justBefore(atMs));
-    // Of several changes at one instant, only the last is seen from outside.
+    // If a node changes state several times in one instant, only the last state is visible to others.
     if (before === undefined || course.stateAt(node, atMs) !== role) continue;
     if (before.kind === 'ended') course.add(restarted(course, role, before.atMs));
     else if (before.kind !== 'role' || before.isPrimary === isPrimary) continue;
@@ -118,7 +118,7 @@ export const addRoleSteps = (course: Course): void => {
   for (const selection of course.all('selected')) addStaleChoice(course, selection);
 };
 
-/** Sentinels may choose a node that has restarted as a primary, so that no role changes. */
+/** Adds a promotion step if the sentinels chose a node that had restarted as a primary, so that no role changed. */
 const addStaleChoice = (course: Course, { node: leader, other: node, atMs: selectedMs }: EventOf<'selected'>): void => {
   const election = course.last(['elected', 'forced'], selectedMs, ({ about }) => about[0] === leader);
   const end = [...course.all('switched'), ...course.all('timedOut')]
@@ -226,7 +226,10 @@ const hasLeftShard = (course: Course, { node, atMs, primary, change }: Role): bo
   return !isOfShard(former) && !course.dataNodes.some((other) => hasFollowed(node, other) && isOfShard(other));
 };
 
-/** The old primary may be down, paused, or unaware. One that steps down immediately is no rival. */
+/**
+ * Classifies a promotion by the old primary's state: down, paused, or still a primary. An old primary that steps down
+ * immediately does not count as a second primary.
+ */
 const succession = (
   course: Course,
   { node, atMs }: Role,
@@ -234,7 +237,7 @@ const succession = (
 ): { readonly code: StepCode; readonly facts: readonly StepFact[] } => {
   const isPrimaryAt = (ms: number): boolean => course.roleAt(old, ms)?.isPrimary === true;
   if (!isPrimaryAt(atMs) || !isPrimaryAt(atMs + ORDER_MS)) return { code: 'promoted', facts: [] };
-  // With a new ID, it is no longer the node that had the slots.
+  // A node that restarted with a new cluster ID no longer owns the slots.
   const endedMs = course.all('ended').findLast((one) => one.node === old && one.atMs <= atMs)?.atMs ?? Infinity;
   if (course.all('newId').some((one) => one.node === old && one.atMs >= endedMs && one.atMs <= atMs))
     return { code: 'promoted', facts: [] };
@@ -274,7 +277,7 @@ const demoted = (course: Course, role: Role): Draft => {
   });
 };
 
-/** Why a replica had to sync at a time: it or its primary has a new role, or something came between them. */
+/** Returns the steps that made a replica sync: a role change of it or its primary, or else a fault between the two. */
 export const behindSync = (course: Course, node: string, atMs: number): readonly Draft[] => {
   const sinceMs = course.all('synced').findLast((one) => one.node === node && one.atMs < atMs)?.atMs ?? 0;
   const primary = course.lastRoleAt(node, atMs)?.primary ?? node;
@@ -288,13 +291,13 @@ export const behindSync = (course: Course, node: string, atMs: number): readonly
     : [change];
 };
 
-/** Syncs other than those of the start. */
+/** Adds a step for each full sync and partial resync, except the initial syncs. */
 export const addSyncSteps = (course: Course): void => {
   for (const milestone of course.all('synced')) {
     const { node, atMs, isFull } = milestone;
     const causes = behindSync(course, node, atMs);
     const code = isFull ? 'fullSync' : 'partialSync';
-    // The first sync needs no fault.
+    // A replica's first sync happens anyway, so it is not attributed to a plan step.
     const isFirst = course.all('synced').find((one) => one.node === node) === milestone;
     if (causes.every(({ planIndexes }) => isFirst && planIndexes.length > 0)) continue;
     const isRepeated = course.last([code], atMs, ({ about }) => about.includes(node)) !== undefined;
@@ -309,7 +312,7 @@ export const addSyncSteps = (course: Course): void => {
   }
 };
 
-/** The first slot and the first redirections of each slot migration. */
+/** Adds the steps for the first migrating slot and the first ASK and MOVED replies of each slot migration. */
 export const addMigrationSteps = (course: Course): void => {
   for (const milestone of course.all('migrating')) {
     const { node, slot, atMs } = milestone;

@@ -1,4 +1,7 @@
-/** Who refused what: servers that reject sentinels, lost identities, replicas that cannot sync, and proxies. */
+/**
+ * Builds the explanation steps for obstacles to recovery: servers that reject sentinels' commands, lost node IDs,
+ * replicas that cannot sync, and proxy routing.
+ */
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 import type { EventOf } from '../events/domainEvent.ts';
 import { groupBy } from '../groupBy.ts';
@@ -12,9 +15,9 @@ import { behindSync } from './nodeSteps.ts';
 import { type Draft, type StepFact, draft, justBefore } from './step.ts';
 import { behindEnd, stepsBehind } from './symptoms.ts';
 
-/** Above the blockers of a failover, which are often their effects. */
+/** The steps' weights. Root causes rank above the blockers of a failover, which are often their effects. */
 const WEIGHT = { root: 93, loop: 92, several: 85, overflowed: 76, flushed: 75, syncBegan: 61, routed: 34 } as const;
-/** A replica that has failed this often in a row is not just unlucky. */
+/** The number of consecutive sync failures after which a replica is reported as unable to sync. */
 const FAILURES_MIN = 3;
 
 const blocker = (course: Course, step: Draft, untilMs: number): Draft => {
@@ -23,7 +26,7 @@ const blocker = (course: Course, step: Draft, untilMs: number): Draft => {
   return added;
 };
 
-/** Needs the steps of roles. */
+/** Adds the steps for obstacles to recovery. The role change steps must have been added first. */
 export const addObstacleSteps = (course: Course): void => {
   addSentinelRefusals(course);
   addIdentitySteps(course);
@@ -64,13 +67,13 @@ const addSentinelRefusals = (course: Course): void => {
   }
 };
 
-/** A primary that had been marked down by this time, and was replaced for that. */
+/** Returns whether a primary had already been marked down by `atMs`, and was then replaced. */
 const isReplacedAnyway = (course: Course, primary: string, atMs: number): boolean => {
   const suspicion = course.all('suspected').findLast((one) => one.other === primary && one.atMs < atMs);
   return course.first(['promoted'], suspicion?.atMs ?? Infinity, ({ about }) => about[1] === primary) !== undefined;
 };
 
-/** What gave a node its role at a time: an order, or its configuration at a restart. */
+/** Returns the steps that gave a node its role at `atMs`: a command, or its configuration at a restart. */
 const behindRole = (course: Course, node: string, atMs: number): readonly (Draft | undefined)[] => [
   course.last(['back', 'demoted'], atMs, ({ about }) => about[0] === node),
   ...stepsBehind(course, { is: 'ordered', nodes: [node], atMs }),
@@ -100,14 +103,14 @@ const addIdentitySteps = (course: Course): void => {
       causes: behindEnd(course, node, endedMs),
     });
     const promotion = course.first(['promoted'], endedMs, ({ about }) => about[1] === node);
-    // A replica that is forgotten, or a primary that has been replaced, keeps nobody from writing.
+    // A new node ID blocks no writes if the node was a replica, or a primary that has already been replaced.
     if (primaries.includes(node) && (promotion?.atMs ?? Infinity) > atMs)
       blocker(course, step, promotion?.atMs ?? course.endMs);
     else course.add(step);
   }
 };
 
-/** Two nodes that stay replicas of each other. A planned failover does that only for a moment. */
+/** Adds a step if two nodes stay replicas of each other. In a planned failover, that lasts only for a moment. */
 const addLoop = (course: Course, { node, primary: other, atMs }: EventOf<'role'>): void => {
   if (course.isCluster || other === null || other === node || course.roleAt(other, atMs)?.primary !== node) return;
   const untilMs = Math.min(
@@ -155,7 +158,7 @@ const addRoute = (course: Course, route: EventOf<'routed'>, untilMs: number): vo
   const { node, servers, atMs } = route;
   const cause = course.last(['promoted', 'back'], atMs, ({ about }) => servers.includes(about[0] ?? ''));
   const common = { about: [node, ...servers], facts: [{ is: 'routes', node, servers }] as readonly StepFact[] };
-  // All servers count as up until their first check.
+  // Skip the initial routes, since a proxy treats all servers as up until their first health check.
   if (untilMs - atMs < LATE_MS || (servers.length > 0 && cause === undefined && untilMs < course.endMs)) return;
   if (servers.length === 0) {
     if (untilMs >= course.endMs && course.primariesAt(untilMs).length > 0)
@@ -177,7 +180,7 @@ const addRoute = (course: Course, route: EventOf<'routed'>, untilMs: number): vo
   course.untilMs.set(course.add(step), untilMs);
 };
 
-/** Replicas that are running at the end, and still not in sync. Needs the steps of roles. */
+/** Adds the steps for running replicas that are still out of sync at the end. The role steps must exist already. */
 export const addUnsyncedSteps = (course: Course): void => {
   const { size } = course.report.outcome ?? {};
   for (const loop of size?.loops ?? []) {
@@ -201,7 +204,9 @@ export const addUnsyncedSteps = (course: Course): void => {
     if (course.knownMs >= course.endMs) addUnsynced(course, node, course.endMs);
 };
 
-/** An estimate from the assumed speeds, since no sync was completed. Null if a fault may have changed those speeds. */
+/**
+ * Estimates the output buffer that a full sync needs, from the assumed speeds. Null if a fault may have changed them.
+ */
 const bufferNeeded = (course: Course): Draft['values'] | null => {
   const model = sizeModelIn(course.scenario.topology);
   if (
@@ -213,7 +218,9 @@ const bufferNeeded = (course: Course): Draft['values'] | null => {
   return { time: duration(syncMs), amount: amountText((model.writeBytesPerSecond * syncMs) / MS_PER_SECOND) };
 };
 
-/** The first full sync of a replica from this time on that ended in an overflow, or with its data flushed. */
+/**
+ * Adds the steps for a replica's first full sync from `fromMs` on that overflowed the buffer or left its data flushed.
+ */
 const failedSync = (course: Course, node: string, fromMs: number): readonly Draft[] | undefined => {
   const overflow = course.all('overflowed').find(({ other, atMs }) => other === node && atMs >= fromMs);
   const flush = course.all('discarded').find((one) => one.node === node && one.isEarly && one.atMs >= fromMs);
@@ -246,7 +253,7 @@ const failedSync = (course: Course, node: string, fromMs: number): readonly Draf
   });
 };
 
-/** A replica whose syncs have kept failing up to a time, although its primary was running. */
+/** Adds a step if a replica's syncs kept failing until `endMs`, although its primary was running. */
 export const addUnsynced = (course: Course, node: string, endMs: number): Draft | undefined => {
   const role = course.roleAt(node, endMs);
   const [other, sinceMs] = role === null ? [null, 0] : [course.primaryOf(role, endMs), role.atMs];
@@ -269,6 +276,6 @@ export const addUnsynced = (course: Course, node: string, endMs: number): Draft 
     ],
     causes: failedSync(course, node, fromMs) ?? behindSync(course, node, last.atMs),
   });
-  // It blocks only redundancy, so it is no cause of a downtime.
+  // A failing sync affects only redundancy, so the step is not marked as a cause of downtime.
   return course.add({ ...step, tone: 'outage' });
 };

@@ -1,4 +1,4 @@
-/** The outages of each group of clients, with the faults, the blockers and the repairs that belong to each. */
+/** Builds the explanation steps for each client group's outages, with their faults, blockers and repairs. */
 import { worstGroup } from '../outcome/availability.ts';
 import { type DowntimePart, downtimeParts } from '../outcome/downtimeParts.ts';
 import type { ClientGroup, Span } from '../outcome/outcome.ts';
@@ -13,21 +13,21 @@ import { areNumbered, namesPhrase } from './stepWords.ts';
 import { type Fault, endsOf, faultsBehind, faultsOf, isFailing } from './symptoms.ts';
 
 const WEIGHT = { stuck: 95, served: 78, further: 48, begun: 28 } as const;
-/** Only the longest outages of a group become steps. */
+/** The maximum number of a group's outages that become explanation steps. The longest are chosen. */
 const OUTAGES_MAX = 6;
 /** Clients find a repaired deployment within this time. */
 export const RECOVERY_MS = 15_000;
-/** They say only that there was no reply. */
+/** The client errors that mean only that there was no reply. */
 const SILENCES: readonly string[] = ['timeout', 'disconnected'];
 
 export interface Outage {
   readonly group: ClientGroup;
   readonly span: Span;
-  /** It tells the end of the outage, or that there is none. */
+  /** The explanation step that reports the end of the outage, or that it never ended. */
   readonly step: Draft;
 }
 
-/** A time in which a fault kept a group's writes from their primary. */
+/** A period in which a fault kept a client group's writes from reaching their primary. */
 export interface Hold {
   readonly fault: Fault;
   readonly fromMs: number;
@@ -38,11 +38,11 @@ const isLike = (one: Span, other: Span): boolean =>
   Math.abs(one.fromMs - other.fromMs) < LATE_MS &&
   (one.toMs === other.toMs || Math.abs(endOf(one) - endOf(other)) < LATE_MS);
 
-/** Nothing is said of the outages of an application whose downtime is not known. */
+/** Returns the group's outage that roughly equals `span`. An application with unmeasured downtime has none. */
 const likeIn = ({ kind, downtime, outages }: ClientGroup, span: Span): Span | undefined =>
   kind === 'application' && !downtime.measured ? undefined : outages.find((other) => isLike(span, other));
 
-/** The first is the longest of the group that the deployment's downtime is taken from. */
+/** Adds the steps for all outages, and returns them. The first is the longest outage of the most affected group. */
 export const addOutageSteps = (course: Course, losses: readonly Draft[]): readonly Outage[] => {
   const groups = course.report.outcome?.availability.groups.filter(({ downtime }) => downtime.measured) ?? [];
   const worst = worstGroup(groups);
@@ -62,11 +62,11 @@ export const addOutageSteps = (course: Course, losses: readonly Draft[]): readon
   return told;
 };
 
-/** What happened on the connection with which an outage of an application began. */
+/** Returns the server, command and error with which an application's outage began. */
 export const sourceOf = ({ report }: Course, { name }: ClientGroup, span: Span): OutageSource | undefined =>
   report.apps?.find((app) => app.name === name)?.outageSources?.find(({ fromMs }) => fromMs === span.fromMs);
 
-/** The declared work of an application that fared worst; undefined for any other group. */
+/** Returns an application's declared work with the worst downtime, or undefined for any other client group. */
 export const workOf = ({ report }: Course, { name }: ClientGroup): Record<'work' | 'app', string> | undefined => {
   const { progress = [] } = report.apps?.find((app) => app.name === name) ?? {};
   const worst = worstOf(progress, ({ downtime }) => downtimeSeverity(downtime));
@@ -80,7 +80,10 @@ export const isPartlyStuck = ({ report }: Course, group: ClientGroup): boolean =
   return group.kind === 'application' && isEndless(group) && group.discarded.length === 0 && !builtIn.some(isEndless);
 };
 
-/** The servers that a group's writes go to, whether or not they are up. An application's outage begins on one connection. */
+/**
+ * Returns the servers that a group writes to, up or not. At the start of an application's outage, only the server of
+ * the failing connection counts.
+ */
 const serversOf = (course: Course, group: ClientGroup, span: Span, atMs: number): readonly string[] => {
   const { clients, probes } = course.scenario.workload;
   const source = sourceOf(course, group, span);
@@ -97,7 +100,9 @@ const serversOf = (course: Course, group: ClientGroup, span: Span, atMs: number)
   ];
 };
 
-/** The faults with which an outage began, and those that took over when these ended or their primary was replaced. */
+/**
+ * Returns the faults that began an outage, and the faults that prolonged it after those ended or a failover happened.
+ */
 export const holdsOf = (course: Course, group: ClientGroup, span: Span): readonly Hold[] => {
   const holds: Hold[] = [];
   for (
@@ -123,7 +128,7 @@ export const holdsOf = (course: Course, group: ClientGroup, span: Span): readonl
     }));
     holds.push(...found);
     const nextMs = Math.max(fromMs, ...found.map(({ toMs }) => toMs));
-    // A fault that only degrades hides no later one that fails.
+    // A fault that only degrades service must not hide a later fault that stops it.
     const later = faults.some(isFailing)
       ? []
       : course.faults.filter((one) => isFailing(one) && one.step.atMs > fromMs + LATE_MS);
@@ -132,7 +137,7 @@ export const holdsOf = (course: Course, group: ClientGroup, span: Span): readonl
   return holds;
 };
 
-/** The clients of a group that were running in an outage. In a cluster, one may use only shards that stay available. */
+/** Returns the group's clients that were active in an outage, except cluster clients whose shards stayed available. */
 const clientsOf = (course: Course, { kind, members }: ClientGroup, { fromMs, toMs }: Span): readonly string[] => {
   const { clients = [], ledger } = course.report;
   const isActive = (name: string): boolean => {
@@ -149,20 +154,20 @@ const clientsOf = (course: Course, { kind, members }: ClientGroup, { fromMs, toM
   );
 };
 
-/** What happened during an outage does not explain why it began. */
+/** Returns whether an outage began after one of its faults. A fault during the outage does not explain its start. */
 export const isAfterFault = (course: Course, { span, step }: Outage): boolean =>
   faultsOf(course, [step]).some((fault) => fault.step.atMs <= span.fromMs + LATE_MS);
 
-/** The time in which a group's writes failed or waited, without that in which they were acknowledged and lost. */
+/** Returns how long a group's writes failed or waited, excluding the time in which they were acknowledged and lost. */
 export const failedMs = ({ endMs }: Course, group: ClientGroup): number => downtimeParts(group, 0, endMs).down;
 
-/** The two parts of a group's downtime between two times, as the values of a phrase. */
+/** Returns a group's time with failed writes and its time with discarded writes, formatted for a message. */
 export const partValues = (group: ClientGroup, fromMs: number, toMs: number): Record<DowntimePart, Phrase> => {
   const { down, lost } = downtimeParts(group, fromMs, toMs);
   return { down: duration(down), lost: duration(lost) };
 };
 
-/** Whether an outage affects all clients. Those that the ledger does not track are in no group. */
+/** Returns whether an outage affects all clients. Clients that the ledger does not track are in no group. */
 export const isEveryone = (course: Course, group: ClientGroup, span: Span): boolean => {
   const { groups = [] } = course.report.outcome?.availability ?? {};
   const clientsIn = ({ members }: ClientGroup): number =>
@@ -174,10 +179,10 @@ export const isEveryone = (course: Course, group: ClientGroup, span: Span): bool
   });
 };
 
-/** `the clients`, `the other 2 clients`, or the names that the user gave them. */
+/** Describes the clients that an outage affects: `the clients`, `the other 2 clients`, or their user-given names. */
 const sufferersOf = (course: Course, group: ClientGroup, span: Span): Phrase => {
   const { groups = [] } = course.report.outcome?.availability ?? {};
-  // Other groups with the same outage have no step of their own.
+  // Include other groups with the same outage, since they get no step of their own.
   const clients = groups.flatMap((one) => {
     const like = likeIn(one, span);
     return like === undefined ? [] : clientsOf(course, one, like);
@@ -203,7 +208,7 @@ const causesOf = (course: Course, group: ClientGroup, span: Span): Record<'first
     if (step.part !== 'blocker' || step.atMs > atMs) return false;
     const error = rejectionOf(step);
     if (error === undefined) return step.code === 'expired' ? toMs === null : untilMs >= fromMs;
-    // A server that these clients do not use, or cannot reach, rejects others.
+    // Ignore rejections by a server that these clients do not use or cannot reach.
     const nodes = step.about;
     const isAsked =
       error === 'READONLY' ||
@@ -219,7 +224,7 @@ const causesOf = (course: Course, group: ClientGroup, span: Span): Record<'first
   const isUsed = group.kind !== 'application' || all.some(({ about }) => about.some((node) => used.includes(node)));
   const promotions = isUsed ? all : [];
   const demotion = course.last(['demoted'], fromMs + LATE_MS / 10, (step) => within.includes(step));
-  // A primary that nobody replaces must be able to start again.
+  // Without a failover, recovery depends on the primary's restart, so a failed start is a cause.
   const awaited = promotions.length === 0 ? serversOf(course, group, span, justBefore(fromMs)) : [];
   const failedStart = within.find(
     (step) =>
@@ -228,7 +233,7 @@ const causesOf = (course: Course, group: ClientGroup, span: Span): Record<'first
   );
   const recorded = [...blockers, ...promotions, ...[demotion, failedStart].filter((step) => step !== undefined)];
   const known = faultsOf(course, recorded);
-  // A fault that only degrades counts only if no recorded event explains how the outage began.
+  // A fault that only degrades service counts only if no recorded event explains how the outage began.
   const holds = holdsOf(course, group, span).filter(
     ({ fault }) => isFailing(fault) || known.includes(fault) || known.every(({ step }) => step.atMs > fromMs + LATE_MS),
   );
@@ -250,7 +255,7 @@ const causesOf = (course: Course, group: ClientGroup, span: Span): Record<'first
   };
 };
 
-/** `losing`: the faults that explain the loss, and so the time in which writes were acknowledged in vain. */
+/** Adds the steps for one outage. `losing` lists the faults that caused data loss, and so explain discarded writes. */
 const addOutage = (
   course: Course,
   group: ClientGroup,
@@ -318,7 +323,7 @@ const addOutage = (
   );
 };
 
-/** The error that the built-in ones of these clients got most often, unless that is the lack of a reply. */
+/** Returns the most frequent error of the named built-in clients, or null if that is a timeout or a disconnect. */
 const frequentError = ({ clients = [] }: RunReport, names: readonly string[]): string | null => {
   const counts = new Map<string, number>();
   for (const { name, errors } of clients)
