@@ -3,7 +3,7 @@
  * placement, and the same relations to other such components.
  *
  * The method is colour refinement. Each process starts with a colour for its definition and for the faults that hit it.
- * Then it takes on the colours of the processes that it is related to, until no more are told apart.
+ * Colours are then refined by those of related processes, until no more processes can be distinguished.
  */
 import { keptSlots } from '../../sim/client/work/keys.ts';
 import { partsOf } from '../../sim/topology/clusterSetup.ts';
@@ -13,14 +13,14 @@ import type { FaultCase } from './failures.ts';
 import { replicationsOf } from './replications.ts';
 import { allProcesses } from '../../sim/topology/proxies.ts';
 
-/** A fault whose runs stand for another. */
+/** A fault whose runs are reused for another, interchangeable fault. */
 export interface Twin {
   readonly cell: FaultCase;
-  /** For each process of that fault, its counterpart in the other. */
+  /** Maps each process in the fault that was run to its counterpart in the interchangeable fault. */
   readonly names: ReadonlyMap<string, string>;
 }
 
-/** For each fault that is interchangeable with an earlier one, the first of those. */
+/** Maps each fault that is interchangeable with an earlier fault to the first fault of its group. */
 export const twinsOf = (topology: Topology, faultCases: readonly FaultCase[]): ReadonlyMap<FaultCase, Twin> => {
   const colouring = new Colouring(topology);
   const firsts = new Map<string, { readonly cell: FaultCase; readonly order: readonly string[] }>();
@@ -78,7 +78,7 @@ class Colouring {
     }));
   }
 
-  /** The processes in the order of their colours. */
+  /** Colours the processes for a fault case, and returns them sorted by colour. */
   of({ failures }: FaultCase): readonly { readonly name: string; readonly colour: number }[] {
     const marks = ({ name, machine }: ProcessSpec): readonly string[] =>
       failures
@@ -88,7 +88,7 @@ class Colouring {
           return isHit ? [kindOf(failure)] : [];
         })
         .sort();
-    // A cut link relates its ends: two cuts between four machines can be made in different ways.
+    // A cut link adds an edge between its ends, since two cuts among four machines can pair them in different ways.
     const cuts = failures.map(({ component }) => component).filter(({ kind }) => kind === 'links');
     const isCut = (one: string, other: string): boolean =>
       cuts.some(({ machines, others }) => machines.includes(one) && others.includes(other));
@@ -119,7 +119,7 @@ class Colouring {
   }
 }
 
-/** A primary to which no client writes can lose nothing, so it stands for no other. */
+/** Returns each cluster node's role. A primary that receives no writes cannot lose any, so it has a distinct role. */
 const clusterRoles = (topology: Topology): ReadonlyMap<string, string> => {
   const slots = keptSlots(wholeScenario(topology).workload.clients);
   return new Map(
@@ -132,7 +132,7 @@ const clusterRoles = (topology: Topology): ReadonlyMap<string, string> => {
   );
 };
 
-/** The names and addresses that lead to exactly one machine, with that machine. */
+/** Maps each name or address that identifies exactly one machine to that machine. */
 const ownersOfNames = (topology: Topology): ReadonlyMap<string, string> => {
   const [machines, processes] = [topology.machines, allProcesses(topology)];
   const pairs = [
@@ -148,8 +148,8 @@ const WORD = /[\w.-]+/g;
 const RUN_ID = /^[0-9a-f]{40}$/;
 
 /**
- * The definition of a process and its machine without their identity, and by machine the places in it that name that
- * machine. The zone stays: clients are not spread evenly.
+ * Serialises a process and its machine without names or IDs, and lists where the definition refers to each machine. The
+ * zone is kept, because clients are not spread evenly.
  */
 const definitionOf = (
   { machines, processes, unplaced = [] }: Topology,
@@ -171,7 +171,7 @@ const definitionOf = (
       if (owner !== undefined) named.push(owner);
       return owner !== undefined ? 'NAME' : RUN_ID.test(word) ? 'ID' : word;
     });
-    // A start script may do something else with each name in it.
+    // A start script may treat each name differently, so the order of the names matters.
     const isOrdered = place === 'entrypoint' && process.entrypoint?.script !== undefined;
     for (const [at, owner] of named.entries())
       references.set(owner, [...(references.get(owner) ?? []), `${owner === own} ${place}${isOrdered ? at : ''}`]);
@@ -186,7 +186,10 @@ const definitionOf = (
   return { text: JSON.stringify([lines, fields, machine, unplaced.includes(own)]), references };
 };
 
-/** A proxy treats its servers alike if their options are equal. Of backup servers, only the first is used. */
+/**
+ * Labels the context in which a directive names a machine. Proxy servers with equal options get the same label, except
+ * backup servers, of which only the first is used.
+ */
 const placeIn = (directive: string, values: readonly string[]): string => {
   if (directive === 'server') return `server ${values.slice(values.includes('backup') ? 0 : 2).join(' ')}`;
   return directive === 'sentinel' ? `sentinel ${values[0]}` : directive;

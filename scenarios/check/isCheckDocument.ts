@@ -1,3 +1,3 @@
-/** Recognises the document of a check by its first characters, without loading what reads it. */
+/** Recognises a `check` report document by its first characters, without importing the parser. */
 
 export const isCheckDocument = (text: string): boolean => text.startsWith('{"faultlineCheck":');

@@ -1,21 +1,25 @@
-/** What a check adjusts for a cluster of many nodes, so that a fault shows there what it shows in a small one. */
+/** Adjusts the setup and workload of a large cluster, so that `check` sees the same effects as in a small cluster. */
 import { keptSlots } from '../../sim/client/work/keys.ts';
 import type { ClientSpec, WorkloadSpec } from '../../sim/scenario.ts';
 import { partsOf } from '../../sim/topology/clusterSetup.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
 
-/** The usual clients and the usual creation suit a cluster of this size. */
+/** The largest cluster for which the default clients and the default creation procedure are sufficient. */
 const SMALL = { nodes: 6, shards: 3 } as const;
-/** Limits the search where a shard has very few slots. */
+/** The most keys per shard to try when spreading a client's writes, in case a shard has very few slots. */
 const KEYS_PER_SHARD_MAX = 16;
 
-/** Gossip alone would introduce the nodes so late that the replicas were not in sync when the fault is injected. */
+/**
+ * Makes all nodes of a large cluster meet directly. With gossip alone, replicas would not be in sync before the fault.
+ */
 export const formedInTime = (topology: Topology): Topology =>
   topology.cluster === undefined || topology.cluster.create.length <= SMALL.nodes
     ? topology
     : { ...topology, cluster: { ...topology.cluster, meetsAll: true } };
 
-/** A shard without writes could lose none. Each client writes to every shard, as often as in a small cluster. */
+/**
+ * Makes each client write to every shard as often as in a small cluster, since a shard without writes shows no loss.
+ */
 export const onEveryShard = (topology: Topology, workload: WorkloadSpec): WorkloadSpec => {
   const shards = partsOf(topology).flatMap((part) =>
     part.kind === 'primary' && part.slots.length > 0 ? [part.slots] : [],

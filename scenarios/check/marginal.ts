@@ -1,4 +1,4 @@
-/** Whether a result at a declared size depends on the assumed speeds. */
+/** Determines whether a result at a declared dataset size depends on the assumed machine speeds. */
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { atSpeed } from '../../sim/topology/size.ts';
 import { sizeProblem } from '../../sim/topology/sizeProblem.ts';
@@ -9,7 +9,9 @@ import type { Runs } from './runs.ts';
 export const SLOWER = 0.5;
 export const FASTER = 2;
 
-/** The topology on machines that are `factor` times as fast; null if it has no size, or cannot sustain it then. */
+/**
+ * Returns the topology with its speeds multiplied by `factor`, or null if it has no size or can no longer sustain it.
+ */
 export const topologyAtSpeed = (topology: Topology, factor: number): Topology | null => {
   const changed = topology.size && { ...topology, size: atSpeed(topology.size, factor) };
   return changed === undefined || sizeProblem(changed) !== null ? null : changed;
@@ -25,7 +27,7 @@ const dependsOnSpeeds = ({ processes }: Topology, { outcome: { size } }: CaseOut
     size.longestLoadMs !== null ||
     processes.some(({ memoryBytesMax }) => memoryBytesMax !== undefined));
 
-/** The scenarios whose verdict differs at half or twice the speeds. `first`: the outcome of the first seed. */
+/** Returns the scenarios whose verdict at half or twice the speeds differs from `first`, the first seed's outcome. */
 export const findMarginal = async <One extends { readonly scenario: ResolvedScenario; readonly first: CaseOutcome }>(
   all: readonly One[],
   runs: Runs,

@@ -1,7 +1,4 @@
-/**
- * Gives a report of an earlier version, which has no outcomes, those that follow from its rows. What it did not record
- * is not measured.
- */
+/** Adds outcomes to a report from an earlier version, derived from its rows. Values that it lacks become unmeasured. */
 import { type DataLoss, type Downtime, type Measurement, measured, notMeasured } from '../../sim/outcome/outcome.ts';
 import { phrase } from '../../sim/text/phrase.ts';
 import type { Topology } from '../../sim/topology/topology.ts';
@@ -28,7 +25,7 @@ export const withOutcomes = (report: CheckReport, topology: Topology, findings: 
     outcome: checkOutcomeOf({
       topology,
       rows: faults,
-      // These describe the fixed deployment, not the one that was checked.
+      // Findings with `afterMends` describe the fixed deployment, not the one that was checked.
       findings: findings.filter(({ afterMends }) => afterMends !== true),
       coverage,
       withinMs: report.withinMs,

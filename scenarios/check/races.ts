@@ -1,20 +1,20 @@
 /**
- * Looks for races on purpose. If a run came close to losing a dataset, a few seeds prove nothing: the scenario gets many
- * more, and is then repeated in its variants. If a new pod only came before its failover, it is repeated in the variant
- * in which the others notice it sooner.
+ * Searches for the bad outcomes of races. If a run came close to losing a dataset, a few seeds prove nothing, so the
+ * scenario gets many more, and is then repeated with other start times. If a new pod merely returned before its
+ * failover, the run is repeated only in the variant in which other nodes notice the old pod's loss sooner.
  *
- * Always holds: runs at other start times count only for data loss. Downtime is that of the assumed start time.
+ * Invariant: runs with other server start times count only for data loss. Downtime uses the default start time.
  */
 import { type Severity, compareSeverity, downtimeSeverity, lossSeverity, worstOf } from '../../sim/outcome/severity.ts';
 import type { CaseOutcome } from './caseRun.ts';
 import { type CheckPhase, type Runs, type Sample, type Wanted, isComplete } from './runs.ts';
 import { type Variant, varied, variantsOf } from './variants.ts';
 
-/** The seeds of a race, and how many are run before their outcomes are looked at. */
+/** The maximum number of seeds for a race. They are run in batches of `BATCH_SEEDS`. */
 const RACE_SEEDS = 30;
 const BATCH_SEEDS = 6;
 const SEEDS_PER_VARIANT = 2;
-/** Times that differ by less are alike. */
+/** The margin by which a variant's downtime must exceed that of every seed to count as worse. */
 const ALIKE_MS = 2000;
 
 export interface VariedOutcome extends CaseOutcome {
@@ -22,20 +22,20 @@ export interface VariedOutcome extends CaseOutcome {
 }
 
 export interface RaceSample extends Sample {
-  /** Present if a run had a race that its seeds did not decide. */
+  /** The results of the variants. Present if a run had a race that the seeds did not settle. */
   readonly race?:
     | undefined
     | {
         /** The number of runs in variants. */
         readonly runs: number;
-        /** Of these, the one with the worst loss and the one with the worst downtime, if worse than every seed. */
+        /** The variant runs with the worst loss and the worst downtime, if they are worse than every seed. */
         readonly worse: readonly VariedOutcome[];
       };
 }
 
 type Outcomes = Omit<RaceSample, 'planned'>;
 
-/** The runs that count for data loss. */
+/** Returns the runs that count for data loss: all seeds, and any variant runs that were worse. */
 export const lossRunsOf = ({ outcomes, race }: Outcomes): readonly VariedOutcome[] => [
   ...outcomes,
   ...(race?.worse ?? []),
@@ -48,9 +48,9 @@ export const isEmptying = ({ outcome: { data } }: Pick<CaseOutcome, 'outcome'>):
   data.measured && ['shard', 'dataset'].includes(data.value.extent);
 
 export interface RaceWanted extends Wanted {
-  /** Whether a race adds no seeds, because their number was given. */
+  /** Whether the user specified the number of seeds, so that a race adds none. */
   readonly isExact?: boolean;
-  /** Whether these outcomes already answer the question, so that no race matters. */
+  /** Whether these outcomes are already conclusive, so that races need no further runs. */
   readonly isDecided?: (outcomes: readonly CaseOutcome[]) => boolean;
 }
 

@@ -8,7 +8,7 @@ export interface Replication {
   readonly replica: ProcessSpec;
 }
 
-/** Replicas of replicas are left out. */
+/** Returns the initial primary and replica pairs. Chained replicas are omitted. */
 export const replicationsOf = (topology: Topology): readonly Replication[] => {
   const { cluster, processes } = topology;
   if (cluster !== undefined) {

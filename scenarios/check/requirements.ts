@@ -1,11 +1,11 @@
 /**
- * What a deployment must meet, in one line for continuous integration: `survives=1machine,rpo<=1s,rto<=15s`.
+ * Parses and evaluates a deployment's requirements, written in one line for CI: `survives=1machine,rpo<=1s,rto<=15s`.
  *
  * `survives=1machine`: after any one fault of a machine, writes continue or recover while the fault lasts;
  * `survives=2machine`: also after any two. `rpo`, `lost` and `rto` (or `outage`) bound the worst run of these faults;
  * without `survives`, of all selected faults.
  *
- * Always holds: a requirement is met only by evidence. What was not measured, not run or not modelled does not meet it.
+ * Invariant: a requirement is met only by evidence. What was not measured, not run or not modelled does not meet it.
  */
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -30,11 +30,11 @@ import { HARM_NAMES, type HarmName, type Harms } from '../../sim/outcome/appFigu
 export interface Requirements {
   readonly text: string;
   readonly survives: { readonly count: 1 | 2; readonly kind: ComponentKind | 'failure' } | null;
-  /** Share of the acknowledged writes, 0 to 1. */
+  /** The largest fraction of acknowledged writes that may be lost, from 0 to 1. */
   readonly lostMax: number | null;
   readonly rpoMsMax: number | null;
   readonly outageMsMax: number | null;
-  /** Limits on what goes wrong for applications. */
+  /** The limits on application problems, such as lost jobs, by name. */
   readonly harmsMax: Readonly<Partial<Record<HarmName, number>>>;
 }
 
@@ -44,7 +44,7 @@ export interface Judgement {
   /** A one-line summary that starts with `met:` or `not met:`. */
   readonly line: string;
   readonly phrase: Phrase;
-  /** The number of runs that the result rests on. */
+  /** The number of runs on which the result is based. */
   readonly runs: number;
   /** Names of the faults under which the requirements are not met. */
   readonly broken: readonly string[];
@@ -54,7 +54,7 @@ export interface Judgement {
 
 const MS_PER: Readonly<Record<string, number>> = { ms: 1, s: MS_PER_SECOND, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-/** Throws `ConfigError` that names the part. */
+/** Parses the value of `--require`. Throws a `ConfigError` that names any invalid part. */
 export const parseRequirements = (text: string): Requirements => {
   let survives: Requirements['survives'] = null;
   let lostMax: number | null = null;
@@ -84,14 +84,14 @@ export const parseRequirements = (text: string): Requirements => {
   return { text, survives, lostMax, rpoMsMax, outageMsMax, harmsMax };
 };
 
-/** Whether pairs of failures have to be run for it. */
+/** Whether the requirements need pairs of faults to be run. */
 export const needsPairs = ({ survives }: Requirements): boolean => survives?.count === 2;
 
 type Fault = Pick<CheckRow, 'kinds' | 'isSharedHost'>;
 
 /**
- * The shared Docker host counts for `survives` and for loss. A bare bound on downtime is about the faults that a
- * failover can answer.
+ * Whether the requirements apply to a fault. Losing the shared Docker host counts for `survives` and data loss, but not
+ * for a downtime limit alone, since no failover could help.
  */
 const isInScope = ({ survives, lostMax, rpoMsMax }: Requirements, { kinds, isSharedHost }: Fault): boolean =>
   survives === null
@@ -107,7 +107,10 @@ const faultOf = ({ failures }: FaultCase): Fault => ({
 export const appliesTo = (requirements: Requirements, faultCase: FaultCase): boolean =>
   isInScope(requirements, faultOf(faultCase));
 
-/** `selected`: the faults that were to be run. `accepted`: omissions that the user accepts. */
+/**
+ * Evaluates the requirements on a report. `selected` lists the faults that were to be run, and `accepted` the
+ * unmodelled parts that the user accepts.
+ */
 export const judgeRequirements = (
   requirements: Requirements,
   { faults, outcome, unserved }: CheckReport,
@@ -144,7 +147,7 @@ export const judgeRequirements = (
   });
   const evidence = ok
     ? phrase(omitted.length === 0 ? 'require.inAll' : 'require.inAllAccepting', {
-        // Programs read `count` and `only` at this place of the JSON.
+        // `count` and `only` are repeated here because programs read them at this position in the JSON.
         faults: phrase('require.runs', { ...counted.values, faults: counted, runs: runsIn(rows) }),
         names: omitted.join(', '),
       })
@@ -180,7 +183,9 @@ export const breachesOf = (requirements: Requirements, row: CheckRow): readonly 
   ];
 };
 
-/** Why the count of this harm breaks the requirements; null if it does not. */
+/**
+ * Returns why the count of an application problem, such as lost jobs, breaks the requirements, or null if it does not.
+ */
 export const harmBreach = ({ harmsMax }: Requirements, name: HarmName, harms: Harms = {}): Phrase | null => {
   const [limit, count = null] = [harmsMax[name], harms[name]];
   if (limit === undefined || (count !== null && count <= limit)) return null;
@@ -194,7 +199,9 @@ const harmBreaches = (requirements: Requirements, { cell, app }: CheckRow): read
     return reason === null ? [] : [{ cell, about: 'other', reason, severity: [0, app?.harms?.[name] ?? 0] }];
   });
 
-/** The kinds of omissions that keep the requirements from being met. Storage matters only for loss. */
+/**
+ * Returns the unmodelled parts that prevent a pass because they were not accepted. Storage matters only for data loss.
+ */
 export const unaccepted = (
   { lostMax, rpoMsMax }: Requirements,
   omissions: readonly Omission[],
@@ -204,7 +211,7 @@ export const unaccepted = (
     (name) => !accepted.includes(name) && (name !== 'storage' || lostMax !== null || rpoMsMax !== null),
   );
 
-/** Why this loss, with this share of the writes, breaks the requirements; null if it does not. */
+/** Returns why a data loss breaks the requirements, or null if it does not. `share` is the fraction of writes lost. */
 export const lossBreach = (
   { lostMax, rpoMsMax }: Requirements,
   data: Measurement<DataLoss>,
@@ -224,7 +231,10 @@ export const lossBreach = (
     : null;
 };
 
-/** Why a downtime breaks this bound; null if it does not. Every command, matcher and plugin judges a downtime here. */
+/**
+ * Returns why a downtime breaks the limit, or null if it does not. All commands, matchers and plugins use this
+ * function.
+ */
 export const rtoBreach = (msMax: number, downtime: Measurement<Downtime>): Phrase | null => {
   if (!downtime.measured) return phrase('require.downtimeUnknown', { why: downtime.reason.phrase });
   const { value } = downtime;

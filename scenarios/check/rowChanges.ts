@@ -2,7 +2,7 @@
  * How the result of one fault differs from an earlier one. Data loss and downtime are compared separately, so that a
  * gain in one does not hide a loss in the other.
  *
- * Always holds: an unknown quantity is never read as zero, and becoming unknown is never an improvement.
+ * Invariant: an unknown quantity is never read as zero, and becoming unknown is never an improvement.
  */
 import { type Said, said } from '../../engine/core/said.ts';
 import { type Severity, downtimeSeverity, lossSeverity, worstOf } from '../../sim/outcome/severity.ts';
@@ -17,23 +17,30 @@ import { type CheckRow, lostOf } from './table.ts';
  */
 export const TOLERANCE = { downtimeMs: 2000, verdictMs: 500, lossMs: 1000, share: 0.1 } as const;
 
-/** The lost fraction of an older report depends on the timing of its runs: it must double, and gain a percentage point. */
+/**
+ * The threshold for a worse loss against an older report, whose lost fraction depends on timing: double, plus one
+ * point.
+ */
 const OLDER_LOSS = { factor: 2, more: 0.01 } as const;
 
-/** `unknown`: the earlier result lacks the quantity, so the present harm may or may not be new. */
+/**
+ * A change in one quantity. It is `unknown` if the earlier result lacks the quantity, so the problem may not be new.
+ */
 type Change = { readonly direction: 'worse' | 'better'; readonly says: Said } | { readonly direction: 'unknown' };
 
-/** A difference in one quantity. */
+/** A difference between two results of a fault, in data loss, downtime or invariant violations. */
 export type RowChange = Change & { readonly kind: 'loss' | 'downtime' | 'invariant' };
 
-/** The first of `downtimeSeverity` for a downtime that outlasts the fault. */
+/** The first element of `downtimeSeverity` for a downtime that lasts as long as the fault. */
 const OUTLASTS = 2;
 
 /** Like `downtimeSeverity`. Older reports record that a downtime outlasted the fault, though not its length. */
 const downtimeRank = ({ outcome: { downtime }, availability }: CheckRow): Severity =>
   !downtime.measured && availability === 'when repaired' ? [OUTLASTS, 0] : downtimeSeverity(downtime);
 
-/** 1 if `now` is clearly worse, -1 if it is clearly better. Only bounded harm, of kind 0, has a comparable amount. */
+/**
+ * Returns 1 if `now` is clearly worse, -1 if clearly better, or else 0. Amounts are compared only if bounded (kind 0).
+ */
 const signOf = ([kindThen, then]: Severity, [kindNow, now]: Severity, toleranceMs: number): number => {
   if (kindThen !== 0 || kindNow !== 0) return Math.sign(kindNow - kindThen);
   return Math.abs(now - then) > toleranceMs + TOLERANCE.share * Math.min(then, now) ? Math.sign(now - then) : 0;
@@ -109,7 +116,9 @@ const invariantChange = (
 /** The earlier rows that each quantity is compared with. */
 export type EarlierRows = Readonly<Record<RowChange['kind'], CheckRow>>;
 
-/** Faults of one kind differ only in the names of their components. The order within a pair follows from the names. */
+/**
+ * Returns a key shared by faults that differ only in component names. A pair is sorted, as its order depends on names.
+ */
 export const faultKindOf = ({ kinds, fault }: CheckRow): string =>
   fault
     .split(' + ')
@@ -117,7 +126,7 @@ export const faultKindOf = ({ kinds, fault }: CheckRow): string =>
     .sort()
     .join();
 
-/** The worst of these rows in each quantity; null if there is none. */
+/** Returns the worst row for each quantity, or null if there are no rows. */
 export const worstRows = (rows: readonly CheckRow[]): EarlierRows | null => {
   const loss = worstOf(rows, ({ outcome, verdict }) => {
     const [kind, amount] = lossSeverity(outcome.data);
@@ -128,7 +137,7 @@ export const worstRows = (rows: readonly CheckRow[]): EarlierRows | null => {
   return loss === undefined || downtime === undefined || invariant === undefined ? null : { loss, downtime, invariant };
 };
 
-/** The differences of `now`, which messages call `name`. */
+/** Returns how the row `now` differs from earlier results. Messages refer to its fault as `name`. */
 export const rowChanges = (then: EarlierRows | CheckRow, now: CheckRow, name: Wording): readonly RowChange[] =>
   (
     [

@@ -1,15 +1,15 @@
-/** The quantities of a row in a few words, for the tables of the terminal and the web UI. */
+/** Short labels for a row's verdict, data loss, downtime and redundancy, for tables in the terminal and the web UI. */
 import type { DataLoss, Downtime, Measurement, Redundancy } from '../../sim/outcome/outcome.ts';
 import { duration } from '../../sim/text/wording.ts';
 import { type Phrase, type Wording, phrase } from '../../sim/text/phrase.ts';
 import type { CheckRow, CheckVerdict } from './table.ts';
 
-/** What a table shows for zero. */
+/** The label that a table shows for zero. */
 export const NOTHING = '-';
 
 /**
- * A verdict as it is shown. A row with an unknown quantity is neither available nor recovered, and one that recovers
- * when its fault ends needs nobody.
+ * A verdict as displayed. `not measured` replaces a good verdict if a quantity is unknown, and `down meanwhile` is an
+ * outage that ends with its fault, without manual recovery.
  */
 export type ShownVerdict = CheckVerdict | 'not measured' | 'down meanwhile';
 

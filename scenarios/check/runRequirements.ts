@@ -1,7 +1,7 @@
 /**
- * Requirements for single runs, as those of `run` and `up`, where the user chooses the faults.
+ * Evaluates requirements on individual runs, as in `run` and `up`, where the user chooses the faults.
  *
- * Always holds: a requirement is met only by evidence. What was not measured, not run or not modelled does not meet it.
+ * Invariant: a requirement is met only by evidence. What was not measured, not run or not modelled does not meet it.
  */
 import { ConfigError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -22,9 +22,9 @@ import {
 } from './requirements.ts';
 import { LATE_MS } from '../../sim/outcome/spans.ts';
 
-/** What is kept of a run to judge it. */
+/** The results of a run that are needed to evaluate requirements. */
 export interface RunEvidence {
-  /** From 1, among the runs that had a client. */
+  /** The run's position among the runs that had a client, starting at 1. */
   readonly number: number;
   readonly outcome: RunOutcome;
   readonly downtime: Measurement<Downtime>;
@@ -33,11 +33,11 @@ export interface RunEvidence {
   readonly acknowledged: number;
   readonly lost: number;
   readonly steps: number;
-  /** Steps of the scenario's plan that were not taken. */
+  /** The number of steps in the scenario's plan that were not executed. */
   readonly stepsLeft: number;
 }
 
-/** Throws `ConfigError` that names the part. */
+/** Parses `--require` for individual runs. Throws a `ConfigError` that names any invalid part. */
 export const parseRunRequirements = (text: string): Requirements => {
   const requirements = parseRequirements(text);
   if ((requirements.outageMsMax ?? LATE_MS) < LATE_MS)
@@ -51,8 +51,8 @@ export const parseRunRequirements = (text: string): Requirements => {
 };
 
 /**
- * The downtime that a bound applies to. An outside client counts even if a partition has cut it off, because it is what
- * the user tests, and without one the deployment's own outages say nothing about it.
+ * Returns the downtime that a limit applies to. An external client counts even while partitioned, because it is what
+ * the user is testing. If none has connected, the deployment's own outages leave the downtime unmeasured.
  */
 export const testedDowntime = (
   { availability, scope }: RunOutcome,
@@ -77,7 +77,7 @@ export const evidenceOf = (number: number, { outcome, apps = [], ledger, strikes
   stepsLeft: strikes.filter(({ entry, atMs }) => atMs === null && entry.mayMiss !== true).length,
 });
 
-/** `mayReadOnly`: other runs may have the writes. */
+/** Returns the ways in which a run breaks the requirements. `mayReadOnly` accepts a run without writes. */
 const breachesOf = (
   requirements: Requirements,
   { outcome, downtime, acknowledged, lost, stepsLeft }: RunEvidence,
@@ -136,7 +136,7 @@ export interface RunGate {
   readonly accepted: readonly OmissionName[];
 }
 
-/** The report with the verdict on its requirements. Each reason why they are not met is a failure of the run. */
+/** Adds the verdict on the requirements to a report. Each reason why they are not met becomes a failure of the run. */
 export const gated = (report: RunReport, gate: RunGate | null): RunReport => {
   if (gate === null) return report;
   const { requirements, accepted } = gate;

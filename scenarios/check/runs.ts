@@ -1,8 +1,8 @@
 /**
- * Makes the runs of a check in rounds, and remembers them so that none is made twice. A run also stands for that of a
- * deployment which differs only in settings that it did not use.
+ * Executes the runs of a check in rounds, and caches them so that none is repeated. A result is also reused for a
+ * deployment that differs only in settings that the run did not use.
  *
- * Always holds: how many seeds a scenario gets depends only on the outcomes of its earlier seeds, never on the order in
+ * Invariant: how many seeds a scenario gets depends only on the outcomes of its earlier seeds, never on the order in
  * which runs finish.
  */
 import type { ResolvedScenario } from '../../sim/scenario.ts';
@@ -16,9 +16,11 @@ export interface CheckJob {
   readonly seed: number;
   /** Whether the applications are included in this run. */
   readonly hasApps: boolean;
-  /** Whether the run may leave out what cannot change its outcome: its end, and requests while nothing happens. */
+  /**
+   * Whether the run may skip work that cannot change its outcome: its final part, and requests during quiet periods.
+   */
   readonly endsEarly?: boolean;
-  /** With `endsEarly`: the clients still send all requests, so that the times are exactly those of the full run. */
+  /** Whether clients still send all requests despite `endsEarly`, so that times match the full run exactly. */
   readonly sendsAll?: boolean;
 }
 
@@ -44,7 +46,7 @@ export interface Wanted {
 /** The runs of one scenario, in the order of their seeds. */
 export interface Sample {
   readonly outcomes: readonly CaseOutcome[];
-  /** The number of seeds that it is known to need. It has fewer outcomes while it runs, or if time ran out. */
+  /** The number of seeds known to be needed. There are fewer outcomes while runs are pending, or if time ran out. */
   readonly planned: number;
 }
 
@@ -53,7 +55,7 @@ export const isComplete = ({ outcomes, planned }: Sample): boolean => outcomes.l
 export interface RunsOptions {
   readonly runner: CheckRunner;
   readonly firstSeed: number;
-  /** Whether applications take part in the baseline and the faults. They never do in findings. */
+  /** Whether applications run in the baseline and fault phases. They never run in the findings phase. */
   readonly hasApps?: boolean;
   readonly endsEarly?: boolean;
   readonly sendsAll?: boolean;
@@ -108,7 +110,7 @@ export class Runs {
       if (jobs.length === 0) break;
       const record = ({ runs, scenario }: (typeof jobs)[number], outcome: CaseOutcome): void => {
         runs.set(outcome.seed, outcome);
-        // These may name a line of the files.
+        // Do not share outcomes with `omissions` or `problems`, which may cite a line of this deployment's files.
         if (outcome.unused !== undefined && outcome.omissions === undefined && outcome.problems.length === 0)
           this.runsOf(scenario, hasApps, outcome.unused).set(outcome.seed, outcome);
         for (const [owner, entry] of entries.entries()) if (entry.runs === runs) changed?.(owner, sampleOf(entry));

@@ -1,6 +1,6 @@
 /**
- * How many seeds a fault needs: one if it disturbed nothing, a few if their outcomes agree, and all if they differ,
- * lie near a limit, or must certify a race.
+ * Decides how many seeds a fault needs: one if it had no effect, a few if their outcomes agree, and the maximum if they
+ * differ, are near a limit, or must show that a race is safe.
  */
 import { LATE_MS } from '../../sim/outcome/spans.ts';
 import type { CaseOutcome } from './caseRun.ts';
@@ -10,26 +10,26 @@ import { isEmptying } from './races.ts';
 import { HARM_STEPS_MS } from './summary/harms.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
 
-/** Seeds that must agree. */
+/** The number of seeds that suffices if their outcomes agree. */
 const SEEDS_FEW = 3;
-/** Times that differ by less are alike: clients retry once a second. */
+/** The largest difference between times that still counts as agreement, since clients retry once a second. */
 const SPREAD_MS_MAX = 1500;
-/** A value is near a limit from this fraction of it. */
+/** The fraction of a limit from which a value counts as near that limit. */
 const NEAR = 0.7;
 
 export interface SeedLimits {
   readonly max: number;
   /** Whether the fault is known to disturb the deployment, as that of a primary does. */
   readonly disturbs?: boolean;
-  /** By how much times are known to vary without any race. Default: 0. */
+  /** The amount by which times are known to vary without any race. Default: 0. */
   readonly phaseMs?: number;
   /** The requirements that apply to the fault. */
   readonly requirements?: Requirements | null;
-  /** Whether a pass will rest on these runs. Default: if there are requirements. */
+  /** Whether these runs will be the evidence for a pass. Default: true if there are requirements. */
   readonly certifies?: boolean;
 }
 
-/** `outcomes`: those of the first seeds. */
+/** Returns the total number of seeds that a fault needs, given the outcomes of the seeds run so far. */
 export const seedsNeeded = (
   outcomes: readonly CaseOutcome[],
   { max, disturbs = false, phaseMs = 0, requirements = null, certifies = requirements !== null }: SeedLimits,
@@ -38,7 +38,7 @@ export const seedsNeeded = (
   if (outcomes.length < SEEDS_FEW) return Math.min(max, SEEDS_FEW);
   if (new Set(outcomes.map(kindOf)).size > 1 || isNearLimit(outcomes, requirements)) return max;
   if (certifies && outcomes.some(({ race }) => race !== undefined)) return max;
-  // Times that vary reveal a race, which may now and then end in a worse verdict. None is worse than a loss.
+  // Varying times reveal a race that may sometimes end worse. If data is already lost, the verdict cannot get worse.
   const varies = isSpread(outcomes, certifies ? 0 : phaseMs);
   return Math.min(max, !varies ? SEEDS_FEW : outcomes.some(({ lost }) => lost > 0) ? 2 * SEEDS_FEW : max);
 };
@@ -58,7 +58,9 @@ const rpoMsOf = ({ outcome: { data } }: CaseOutcome): number => (data.measured ?
 
 const lostShareOf = ({ acknowledged, lost }: CaseOutcome): number => (acknowledged === 0 ? 0 : lost / acknowledged);
 
-/** What a run showed, without its amounts. Beside the loss of a dataset, a brief downtime is only an amount. */
+/**
+ * Returns a key for a run's qualitative result, ignoring amounts. If a dataset is lost, brief downtime is ignored too.
+ */
 const kindOf = ({ availability, switches, problems, apps = [], harms = {}, outcome }: CaseOutcome): string =>
   JSON.stringify([
     availability === 'serves on' && isEmptying({ outcome }) ? 'recovers' : availability,
@@ -71,7 +73,9 @@ const kindOf = ({ availability, switches, problems, apps = [], harms = {}, outco
     harmPhrases(harms).map(({ code }) => code),
   ]);
 
-/** A difference that `phaseMs` explains counts only if another phase could raise the level of the harm. */
+/**
+ * Whether times vary widely between seeds. Variation within `phaseMs` counts only if it could raise the `HARM` level.
+ */
 const isSpread = (outcomes: readonly CaseOutcome[], phaseMs: number): boolean =>
   [downtimeMsOf, rpoMsOf].some((of) => {
     const [least, most] = [Math.min(...outcomes.map(of)), Math.max(...outcomes.map(of))];
@@ -79,7 +83,7 @@ const isSpread = (outcomes: readonly CaseOutcome[], phaseMs: number): boolean =>
     return most - least > SPREAD_MS_MAX && !isExplained;
   });
 
-/** A limit that is exceeded already needs no more seeds. `LATE_MS` separates "available" from "recovers". */
+/** Whether the worst value is just within a limit, including `LATE_MS`, which separates "available" from "recovers". */
 const isNearLimit = (outcomes: readonly CaseOutcome[], requirements: Requirements | null): boolean =>
   (
     [

@@ -13,23 +13,23 @@ import { replicationsOf } from './replications.ts';
 import { clusterPrimariesOf, primaryOf } from '../../sim/importers/roles.ts';
 
 const BACKLOG_BYTES_DEFAULT = 1_048_576;
-/** A disconnection is long enough to outrun the backlog, and never longer than this. */
+/** The longest disconnection that is simulated to make a replica fall out of the backlog. */
 const DISCONNECTED_MS_MAX = 60 * MS_PER_MINUTE;
 const DISCONNECTED_MS_MIN = 5000;
-/** For the reconnection, the delay before a diskless sync, and a failover. */
+/** The time simulated after the fault, to cover the reconnection, the diskless sync delay and a failover. */
 const AFTERWARDS_MS = 45_000;
 
-/** A deployment with a declared size, seen from its first primary. */
+/** The size model and time estimates of a deployment with a declared size, based on its first primary. */
 export interface Sized {
   readonly model: SizeModel;
   readonly primary: ProcessSpec;
-  /** For one replica that syncs, and for all of them at the same time. */
+  /** The estimated times when one replica syncs. `timesOfAll` is for all replicas syncing simultaneously. */
   readonly times: SizeTimes;
   readonly timesOfAll: SizeTimes;
   readonly backlogBytes: number;
 }
 
-/** Null if no size is declared, or if it is unclear which server is the primary. */
+/** Returns a deployment's size estimates, or null if no size is declared or the primary is unclear. */
 export const sizedOf = (topology: Topology): Sized | null => {
   const model = sizeModelIn(topology);
   const primary = primaryOf(topology) ?? clusterPrimariesOf(topology)[0];
@@ -48,7 +48,10 @@ export const sizedOf = (topology: Topology): Sized | null => {
 const lasting = (proof: Proof | null, forMs: number): Proof | null =>
   proof && { ...proof, scenario: { ...proof.scenario, durationMs: FAULT_MS + Math.ceil(forMs) + AFTERWARDS_MS } };
 
-/** A replica loses the connection to its primary for so long. Null if there is no replica on another machine. */
+/**
+ * Builds a run that disconnects a replica from its primary for `forMs`. Yields null if no replica is on another
+ * machine.
+ */
 export const disconnected =
   (forMs: number) =>
   (topology: Topology): Proof | null => {
@@ -62,7 +65,9 @@ export const disconnected =
     return lasting(proof(topology), forMs);
   };
 
-/** A replica falls behind the backlog, and needs a full sync. Null if that would take too long. */
+/**
+ * Builds a run in which a replica falls out of the backlog and needs a full sync, or null if that would take too long.
+ */
 export const fullSync = (topology: Topology): Proof | null => {
   const sized = sizedOf(topology);
   if (sized === null) return null;
@@ -71,7 +76,7 @@ export const fullSync = (topology: Topology): Proof | null => {
   return forMs > DISCONNECTED_MS_MAX ? null : disconnected(forMs)(topology);
 };
 
-/** The primary writes a snapshot in the background, as it does for save points, AOF rewrites and replicas. */
+/** Builds a run in which the primary runs BGSAVE, forking as it does for save points, AOF rewrites and full syncs. */
 export const backgroundSave = (topology: Topology): Proof | null => {
   const sized = sizedOf(topology);
   if (sized === null) return null;

@@ -1,4 +1,4 @@
-/** Warnings of a check for files that were not read, and for what plain configuration files cannot say. */
+/** The warnings of `check` about files that were not read, and about what plain configuration files cannot specify. */
 import { type Sentence, said } from '../../engine/core/said.ts';
 import { type DeploymentFile, deploymentKind } from '../../sim/importers/deployment/deploymentFile.ts';
 import { isManifest } from '../../sim/importers/kubernetes/manifests.ts';
@@ -15,8 +15,8 @@ const named = (paths: readonly string[]): Sentence =>
     : said`${paths.slice(0, NAMED_MAX).join(', ')} and ${paths.length - NAMED_MAX} more`;
 
 /**
- * `below`: files in subfolders that mention Redis. Configuration files and manifests may be further servers of the same
- * deployment. Compose files and values describe one of their own.
+ * Returns warnings about unread files. `below` lists files in subfolders that mention Redis. Configuration files and
+ * manifests may belong to this deployment, whereas Compose files and Helm values describe separate ones.
  */
 export const skippedFileWarnings = (
   files: readonly DeploymentFile[],
@@ -43,7 +43,7 @@ export const skippedFileWarnings = (
   ];
 };
 
-/** `isSupervised`: the user has said that something restarts the servers of configuration files. */
+/** Makes servers from configuration files restart automatically if `isSupervised`, or else warns that they do not. */
 export const withSupervisor = (topology: Topology, isSupervised: boolean): Topology => {
   const { processes, proxies } = topology;
   if (!processes.some(isAssumedUnsupervised)) return topology;

@@ -1,9 +1,9 @@
 /**
- * What a check adds up to: the worst data loss, downtime and redundancy of its rows, what it covered and assumed, and
- * its summary.
+ * Aggregates the results of a check: the worst data loss, downtime and redundancy of its rows, its coverage and
+ * assumptions, and its summary.
  *
- * Always holds: the summary claims nothing about faults that were not run, and names every finding that shows worse
- * than the rows.
+ * Invariant: the summary claims nothing about faults that were not run, and names every finding whose result is worse
+ * than the table's.
  */
 import { groupBy } from '../../../sim/groupBy.ts';
 import {
@@ -60,7 +60,7 @@ export interface FaultCoverage {
   readonly partlyRun: readonly string[];
   /** Suspected problems whose runs did not all complete. */
   readonly unfinishedFindings: readonly string[];
-  /** Findings that could not show, because another problem does the same harm, or because of `only`. */
+  /** Findings that could not be tested, because another problem masks them or because of `only`. */
   readonly untestedFindings?: readonly string[];
 }
 
@@ -93,13 +93,13 @@ export interface CheckFacts {
   readonly coverage: FaultCoverage;
   readonly withinMs: number;
   readonly headroom?: Measurement<Headroom> | undefined;
-  /** Why no client is served even without a fault; null if they are. */
+  /** Why no client is served even without a fault, or null if clients are served. */
   readonly unserved: Wording | null;
 }
 
 type Line = SummaryLine<CheckTopic>;
 
-/** Kinds of loss that the summary describes. */
+/** The maximum number of kinds of data loss that the summary describes. */
 const EXTENTS_MAX = 3;
 
 const line = (topic: CheckTopic, tone: Line['tone'], message: Phrase): Line => ({ topic, tone, ...statement(message) });
@@ -153,7 +153,7 @@ export const checkOutcomeOf = (facts: CheckFacts): CheckOutcome => {
   };
 };
 
-/** The summary as two texts: about availability, with what qualifies it, and about data. */
+/** Returns the summary as up to two paragraphs: one on availability and its caveats, and one on data. */
 export const summaryTexts = ({ summary }: CheckOutcome): readonly string[] =>
   [
     ['coverage', 'omissions', 'availability', 'host'],
@@ -269,7 +269,7 @@ const hostLines = ({ rows, topology }: CheckFacts): readonly Line[] => {
     .map(({ name, processes }) => line('host', 'bad', phrase('gate.host', { count: processes.length, host: name })));
 };
 
-/** Whether the proxy sends writes to replicas, and whether a fault of its own stops all writes. */
+/** Returns summary lines if the proxy sends writes to replicas, or if a fault of the proxy stops all writes. */
 const proxyLines = ({ rows, topology: { proxies = [], omissions = [] } }: CheckFacts): readonly Line[] =>
   proxies.slice(0, 1).flatMap(({ name }) => {
     const fatal = rows.filter((row) => row.component === name && !isSurvived(row));
@@ -342,7 +342,7 @@ const appLines = ({ rows }: CheckFacts): readonly Line[] => {
   return [line('applications', parts.length === 0 ? 'good' : 'warning', phrase('gate.apps', { harms }))];
 };
 
-/** Findings have runs of their own, which can show more than the selected faults do. */
+/** Returns summary lines for findings whose own runs show a loss or outage that the selected faults do not. */
 const findingLines = ({ rows, findings }: CheckFacts): readonly Line[] => {
   const isShown = (row: CheckRow, harm: 'losesData' | 'staysDown'): boolean =>
     harm === 'losesData' ? row.verdict === 'loses data' : !isSurvived(row);

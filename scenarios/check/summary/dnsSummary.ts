@@ -1,4 +1,4 @@
-/** What the summary of a check says about DNS, which no deployment file describes. */
+/** The lines of a check's summary about DNS behaviour, which no deployment file describes. */
 import { type Phrase, phrase } from '../../../sim/text/phrase.ts';
 import { duration } from '../../../sim/text/wording.ts';
 import { ownNamesOf } from '../../../sim/topology/dns.ts';
@@ -8,13 +8,13 @@ import type { Finding } from '../findings/finding.ts';
 import { SLOW_DNS_MS, hostsOf, slowDns } from '../findings/slowDns.ts';
 import { isPod } from '../../../sim/importers/roles.ts';
 
-/** The finding that the table does not show, because its runs assume fast DNS. */
+/** Returns a line for the advisory slow DNS finding, which the table misses because its runs assume fast DNS. */
 export const slowDnsPhrases = (findings: readonly Finding[]): readonly Phrase[] =>
   findings
     .filter(({ id, isAdvisory }) => id === slowDns.id && isAdvisory === true)
     .map(({ id }) => phrase('gate.slowDns', { id, seconds: SLOW_DNS_MS / MS_PER_SECOND }));
 
-/** The settings that the runs had, and the assumption about caches if servers know each other by pod names. */
+/** Describes the DNS settings of the runs, and the assumption of no caching if servers use pod names. */
 export const dnsScopePhrases = (topology: Topology): readonly Phrase[] => {
   const { ttlMs, unknownNameMs } = topology.dns ?? {};
   const hosts = hostsOf(topology);

@@ -1,6 +1,6 @@
 /**
- * The faults of a check in an operator's words, the worst first: what fails, what is lost, and for how long writes fail.
- * The terminal and the web UI both show these lines.
+ * Describes the faults of a check for an operator, the worst first: what fails, what is lost, and for how long writes
+ * fail. The terminal and the web UI both show these lines.
  */
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { groupBy } from '../../../sim/groupBy.ts';
@@ -16,11 +16,11 @@ export interface HarmWords {
   readonly tone: 'neutral' | 'warning' | 'bad';
 }
 
-/** Faults of one component that do the same harm. */
+/** A report line for the faults of one component that cause the same loss and downtime. */
 export interface FaultLine {
-  /** `If redis-main...` */
+  /** The start of the line, such as `If redis-main...`. */
   readonly subject: Sentence;
-  /** `crashes or hangs`, and the conditions under which that does this harm. */
+  /** The faults, such as `crashes or hangs`. `marks` lists any conditions under which the result occurs. */
   readonly events: Wording;
   readonly marks: readonly Sentence[];
   readonly rows: readonly [CheckRow, ...CheckRow[]];
@@ -28,7 +28,7 @@ export interface FaultLine {
   readonly fail: HarmWords;
 }
 
-/** Faults that cost no writes have no line. */
+/** Returns the report lines of a check's faults. Faults without data loss or downtime get no line. */
 export const faultLines = (report: CheckReport, topology: Topology): readonly FaultLine[] => {
   const { faults } = report;
   const ranked = rankedRows(report);
@@ -55,15 +55,17 @@ export const faultLines = (report: CheckReport, topology: Topology): readonly Fa
   });
 };
 
-/** The lines of each subject together, in the order of their worst. */
+/** Groups lines by subject, ordered by each subject's worst line. */
 export const bySubject = (lines: readonly FaultLine[]): readonly (readonly [FaultLine, ...FaultLine[]])[] =>
   groupBy(lines, ({ subject }) => JSON.stringify(subject));
 
-/** The faults that have none of these lines. */
+/** Returns the faults that none of `lines` covers. */
 export const withoutLine = (faults: readonly CheckRow[], lines: readonly FaultLine[]): readonly CheckRow[] =>
   faults.filter(({ cell, sameAs = cell }) => !lines.some(({ rows }) => rows.some((row) => row.cell === sameAs)));
 
-/** What became of the faults that cost no writes, and which harms need no finding. */
+/**
+ * Returns the closing sentences, about faults that writes survive and about loss or downtime inherent in the design.
+ */
 export const closingWords = (quiet: readonly CheckRow[], report: CheckReport, topology: Topology): readonly Said[] => {
   const missing = quiet.flatMap(({ fault, outcome: { redundancy } }) =>
     redundancy.measured && redundancy.value.state === 'degraded' ? [{ fault, names: redundancy.value.missing }] : [],
@@ -99,7 +101,7 @@ const marksOf = ({ race, isMarginal }: CheckRow): readonly Sentence[] => [
   ...(isMarginal === true ? [said`depends on the assumed speeds`] : []),
 ];
 
-/** A variant of a fault is not named if it does the same harm. */
+/** Maps a fault to its basic form. If both have the same result, only the basic form is named. */
 const VARIANT_OF: Readonly<Record<string, string>> = {
   'partition with clients': 'partition',
   'lag then crash': 'power',

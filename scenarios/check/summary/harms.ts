@@ -1,20 +1,29 @@
-/** The one ranking of harm. It orders the rows of a check, chooses its first sentence, and gives findings their severity. */
+/**
+ * The single ranking of data loss and downtime (harm). It orders the rows of a check, chooses its first sentence, and
+ * gives findings their severity.
+ */
 import type { CheckReport, CheckRow } from '../table.ts';
 import { compareSeverity, downtimeSeverity, lossSeverity, redundancySeverity } from '../../../sim/outcome/severity.ts';
 
-/** A crash, a restart, an update and a reboot, the most frequent first. */
+/** The faults that are common in production, the most frequent first. */
 const LIKELY: readonly string[] = ['kill', 'restart', 'replace', 'rolling update', 'drain', 'power'];
 
-/** A loss of more than the last few seconds is serious, and so is a longer outage than a usual failover. */
+/**
+ * The thresholds of `HARM` levels. Losing more than a few seconds is serious, as is an outage longer than a usual
+ * failover.
+ */
 const LOSS_MS_SMALL = 5000;
 const DOWNTIME_MS_SMALL = 15_000;
 const LOSS_MS_WIDE = 60_000;
 const DOWNTIME_MS_LONG = 30_000;
 
-/** The times beyond which a harm has a higher level. */
+/** The durations at which a loss or downtime moves to a higher `HARM` level. */
 export const HARM_STEPS_MS: readonly number[] = [LOSS_MS_SMALL, DOWNTIME_MS_SMALL, DOWNTIME_MS_LONG, LOSS_MS_WIDE];
 
-/** `slow` and `long` are downtimes that end while the fault lasts, and an `outage` ends with it. `wide` is a loss. */
+/**
+ * The levels of data loss and downtime. `slow` and `long` downtimes end during the fault, an `outage` ends with it, and
+ * `endless` never does. `loss` exceeds 5 s, `wide` is a minute or more, and `emptied` is a whole shard or dataset.
+ */
 export const HARM = {
   none: 0,
   small: 1,
@@ -27,7 +36,7 @@ export const HARM = {
   emptied: 8,
 } as const;
 
-/** A row, or one of its runs. */
+/** The result of a table row, or of one of its runs. */
 type Result = Pick<CheckRow, 'outcome' | 'availability'> & Partial<Pick<CheckRow, 'verdict'>>;
 
 export const lossHarm = ({ outcome: { data }, verdict }: Result): number => {
@@ -37,7 +46,7 @@ export const lossHarm = ({ outcome: { data }, verdict }: Result): number => {
   return rpoMs === null || rpoMs >= LOSS_MS_WIDE ? HARM.wide : rpoMs > LOSS_MS_SMALL ? HARM.loss : HARM.small;
 };
 
-/** The time in which writes got OK and were lost counts as loss. */
+/** Returns the `HARM` level of a downtime. Time in which writes were acknowledged but lost counts as loss instead. */
 export const downtimeHarm = ({ outcome: { downtime, discardedMs = 0 }, availability }: Result): number => {
   if (!downtime.measured) return availability === 'when repaired' ? HARM.outage : HARM.none;
   const { value } = downtime;
@@ -46,7 +55,7 @@ export const downtimeHarm = ({ outcome: { downtime, discardedMs = 0 }, availabil
   return ms > DOWNTIME_MS_LONG ? HARM.long : ms > DOWNTIME_MS_SMALL ? HARM.slow : ms > 0 ? HARM.small : HARM.none;
 };
 
-/** A cache can be rebuilt, so only its downtime counts. */
+/** Returns the `HARM` level of a row. A cache can be rebuilt, so only its downtime counts. */
 export const harmOf = (row: CheckRow, { isCache }: Pick<CheckReport, 'isCache'>): number =>
   Math.max(isCache === true ? HARM.none : lossHarm(row), downtimeHarm(row));
 
@@ -55,14 +64,14 @@ export const isLikely = ({ fault, kinds: [kind] }: CheckRow): boolean => LIKELY.
 export const isUnmeasured = ({ outcome: { data, downtime } }: CheckRow): boolean =>
   !data.measured || !downtime.measured;
 
-/** The worse row first. */
+/** A comparator that sorts the row with the worse loss or downtime first. */
 export const byHarm = (left: CheckRow, right: CheckRow, report: Pick<CheckReport, 'isCache'> = {}): number =>
   Math.max(HARM.small, harmOf(right, report)) - Math.max(HARM.small, harmOf(left, report)) ||
   (report.isCache === true ? 0 : compareSeverity(lossSeverity(right.outcome.data), lossSeverity(left.outcome.data))) ||
   compareSeverity(downtimeSeverity(right.outcome.downtime), downtimeSeverity(left.outcome.downtime)) ||
   compareSeverity(redundancySeverity(right.outcome.redundancy), redundancySeverity(left.outcome.redundancy));
 
-/** The rows with any harm, without those of twins. */
+/** Returns the rows with any loss or downtime, the most important first. Rows copied from another fault are omitted. */
 export const rankedRows = (report: Pick<CheckReport, 'faults' | 'isCache'>): readonly CheckRow[] => {
   const harm = (row: CheckRow): number => harmOf(row, report);
   const group = (row: CheckRow): number => (harm(row) > HARM.small ? 0 : 2) + (isLikely(row) ? 0 : 1);

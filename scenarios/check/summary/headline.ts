@@ -1,7 +1,7 @@
 /**
- * The first sentence of a check's report: the worst harm of a likely fault, or else of any.
+ * The first sentence of a check's report: the worst loss or downtime of a likely fault, or else of any fault.
  *
- * Always holds: it says that no data is lost only if every selected fault was run and measured.
+ * Invariant: the headline claims that no data is lost only if every selected fault was run and measured.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { downtimeSeverity, lossSeverity, worstOf } from '../../../sim/outcome/severity.ts';
@@ -51,7 +51,7 @@ const unknownOf = ({ cell, outcome }: CheckRow): Said =>
     ? said`The downtime of ${cell} could not be measured.`
     : said`Whether ${cell} loses data could not be measured.`;
 
-/** A finding has runs of its own, with faults that the table may lack. `hasOutages`: not only the loss of a dataset. */
+/** Names a finding whose own run loses a dataset or, with `hasOutages`, stays down. The table may lack that fault. */
 const beyondTable = (findings: readonly Finding[], hasOutages: boolean): readonly Said[] => {
   const certain = findings.filter(({ isAdvisory }) => isAdvisory !== true);
   const losing = certain.find(({ harm }) => harm?.losesAll === true);
@@ -63,7 +63,7 @@ const beyondTable = (findings: readonly Finding[], hasOutages: boolean): readonl
 const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology): Said => {
   const { data, downtime, lossCause, downtimeCause } = row.outcome;
   const loss = isCache !== true && data.measured && data.value.extent !== 'none' ? lossClause(data.value) : null;
-  // The downtime of a loss includes the writes that were lost.
+  // A serious loss is reported without its downtime, which includes the period of the lost writes.
   const isBrief = downtimeHarm(row) < HARM.endless && lossHarm(row) > HARM.small && loss !== null;
   const during = isBrief ? null : failingWords(row, topology);
   const fails =
@@ -81,12 +81,12 @@ const sentenceOf = (row: CheckRow, { isCache }: CheckReport, topology: Topology)
     downtimeCause !== undefined
   )
     return said`${told}. ${downtimeCause.phrase}`;
-  // A lost dataset and a missing AOF have findings of their own.
+  // Omit the cause for a lost dataset or a missing AOF, since their findings explain it.
   const isTold = lossHarm(row) === HARM.emptied || (data.measured && data.value.extent === 'snapshot');
   return isBrief && !isTold && lossCause !== undefined ? said`${told}: ${lossCause.phrase}.` : said`${told}.`;
 };
 
-/** For rows that are all measured, and do no serious harm. */
+/** States the upper bounds of loss and downtime, for a report whose rows are all measured and none is serious. */
 const boundsOf = ({ faults, isCache, outcome: { coverage } }: CheckReport): Said => {
   const [, lossMs] = worstOf(
     faults.map(({ outcome }) => lossSeverity(outcome.data)),
