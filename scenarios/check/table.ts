@@ -1,7 +1,7 @@
 /**
- * The table of what a deployment survives: a row for each fault case, from its runs over seeds.
+ * The results table of `check`: one row for each fault case, aggregated over its seeds.
  *
- * Always holds: a row is as bad as its worst run, and names the seed that shows it.
+ * Invariant: a row is as bad as its worst run, and names the seed that shows it.
  */
 import {
   type Downtime,
@@ -76,8 +76,8 @@ export interface CheckRow {
   /** The seed of the worst run. */
   readonly seed: number;
   /**
-   * Set if the fault was also run under other assumptions, because of a race. `runs` counts those of these runs that the
-   * row's own `runs` does not. `variant` is that of the worst run, and `downtimeVariant` that of the worst downtime.
+   * Set if a race caused the fault to be rerun under other assumptions (variants). `runs` counts the variant runs not
+   * included in the row's `runs`. `variant` and `downtimeVariant` identify the worst run and the worst downtime.
    */
   readonly race?: { readonly runs: number; readonly variant?: Variant; readonly downtimeVariant?: Variant };
   /** Set if a run violated the simulator's own invariants. That run contributes to no verdict. */
@@ -93,9 +93,9 @@ export interface CheckRow {
   readonly isMarginal?: true;
   /** Unmodelled server behaviour that the runs depend on; see `Scope`. Absent if there is none. */
   readonly unmodelled?: readonly string[];
-  /** The versions that ran, if real binaries did. */
+  /** The server versions, if real binaries ran. */
   readonly realVersions?: readonly string[];
-  /** What start scripts did in the runs that is not modelled. Absent if there is nothing. */
+  /** The unmodelled actions of start scripts during the runs. Absent if there were none. */
   readonly omissions?: readonly RunOmission[];
   /** Problems with the check itself. */
   readonly problems: readonly string[];
@@ -104,13 +104,13 @@ export interface CheckRow {
 }
 
 /**
- * The worst share of clients and applications. The whole dataset counts as all, however much was written after it was
- * lost.
+ * Returns the largest fraction of writes that clients or applications lost. A lost dataset counts as 1, despite later
+ * writes.
  */
 export const lostOf = ({ lostShare, app, outcome: { data } }: CheckRow): number =>
   data.measured && data.value.extent === 'dataset' ? 1 : Math.max(lostShare.max, app?.lostShare.max ?? 0);
 
-/** Writes continued, or recovered while the fault lasted, in every run. */
+/** Whether, in every run, writes continued or recovered while the fault lasted. */
 export const isSurvived = ({ recovered, runs }: CheckRow): boolean => recovered === runs;
 
 export interface AppSpread {
@@ -122,20 +122,23 @@ export interface AppSpread {
   readonly lostShare: Spread;
   /** Number of commands executed twice because the client library retried them, as far as it is known: see `harms`. */
   readonly executedTwice: Spread;
-  /** The worst count of each harm across all runs. Absent in reports from earlier versions. */
+  /**
+   * The worst count of each application problem, such as lost jobs, in any run. Absent in reports from earlier
+   * versions.
+   */
   readonly harms?: Harms;
 }
 
 const AVAILABILITIES: readonly Availability[] = ['serves on', 'recovers', 'when repaired', 'not even repaired'];
 
-/** All runs that a row rests on. Those of a twin are not its own. */
+/** Counts the runs behind the rows. Runs shared by interchangeable faults count once. */
 export const runsIn = (rows: readonly CheckRow[]): number =>
   [...new Map(rows.map((row) => [row.sameAs ?? row.cell, row.runs + (row.race?.runs ?? 0)])).values()].reduce(
     (sum, runs) => sum + runs,
     0,
   );
 
-/** The name with which `--show` makes the worst run of a row. */
+/** Returns the name to pass to `--show` to repeat the worst run of a row. */
 export const shownNameOf = ({ cell, sameAs = cell, race }: CheckRow): string => variedName(sameAs, race?.variant);
 
 export const rowOf = (
@@ -199,10 +202,10 @@ const raceOf = (
   };
 };
 
-/** The row of a fault for which the runs of its twin stand. */
+/** Builds the row of a fault from the runs of an interchangeable fault, with the node names mapped. */
 export const twinRow = (faultCase: FaultCase, twin: Twin, { outcomes, race }: RaceSample): CheckRow => {
   const row = rowOf(faultCase, outcomes, race);
-  // Causes may name the nodes of the fault that was run.
+  // Drop the causes, since they may name the nodes of the other fault.
   const { lossCause: _loss, downtimeCause: _downtime, ...outcome } = row.outcome;
   const { data, redundancy, restarted, size } = outcome;
   const renamed = (name: string): string => twin.names.get(name) ?? name;
@@ -232,7 +235,9 @@ export const twinRow = (faultCase: FaultCase, twin: Twin, { outcomes, race }: Ra
   };
 };
 
-/** `shown`: the run with the worst loss, which may have another start time. Of equals, it counts. */
+/**
+ * Combines the worst value of each quantity. `shown` is the run with the worst loss, possibly a variant, and wins ties.
+ */
 const worstOutcome = (runs: readonly CaseOutcome[], shown: CaseOutcome): RowOutcome => {
   const outcomes = [...runs.filter((run) => run === shown), ...runs].map(({ outcome }) => outcome);
   const worst = (severityOf: (outcome: RowOutcome) => Severity): RowOutcome =>
@@ -291,7 +296,7 @@ const isRecovered = ({ outcome: { downtime } }: CaseOutcome): boolean =>
 const lostShareOf = ({ acknowledged, lost }: Pick<CaseOutcome, 'acknowledged' | 'lost'>): number =>
   acknowledged === 0 ? 0 : lost / acknowledged;
 
-/** What was lost counts most, then how long nothing could be written; of equals the first seed. */
+/** A comparator that sorts runs by worst data loss, then by worst downtime, then by seed. */
 const byHarm = (left: CaseOutcome, right: CaseOutcome): number =>
   compareSeverity(lossSeverity(right.outcome.data), lossSeverity(left.outcome.data)) ||
   compareSeverity(downtimeSeverity(right.outcome.downtime), downtimeSeverity(left.outcome.downtime)) ||
@@ -299,7 +304,7 @@ const byHarm = (left: CaseOutcome, right: CaseOutcome): number =>
 
 const appOutageOf = ({ apps = [] }: CaseOutcome): number => Math.max(0, ...apps.map(({ outageMs }) => outageMs));
 
-/** Nearest rank. */
+/** Returns the median, 99th percentile and maximum, using the nearest-rank method. */
 const spreadOf = (values: readonly number[]): Spread => {
   const sorted = [...values].sort((left, right) => left - right);
   const at = (percent: number): number => sorted[Math.max(0, Math.ceil((sorted.length * percent) / PER_CENT) - 1)] ?? 0;
@@ -321,7 +326,10 @@ export interface CheckReport {
   /** Seeds per fault. With `asNeeded` these are upper limits, and `runs` has the number for each row. */
   readonly seeds: { readonly singles: number; readonly pairs: number; readonly asNeeded?: true };
   readonly faults: readonly CheckRow[];
-  /** Harms that every deployment of this kind has, with their faults. Findings cover all others. Absent without a search. */
+  /**
+   * The losses and downtimes that every deployment of this kind has, with their faults. Findings cover all others.
+   * Absent if the check did not search for findings.
+   */
   readonly inherent?: readonly (Statement & { readonly faults: readonly string[] })[];
   /** The number of files that were passed, if there are several. `topology` names only one. */
   readonly files?: number;
@@ -333,7 +341,7 @@ export interface CheckReport {
    * Why the deployment does not form, or serves no clients, even without faults. If set, no faults were injected and there are no rows.
    */
   readonly unserved?: string;
-  /** Set, with `unserved`, if a server, an image or a start script would exit. */
+  /** Set, along with `unserved`, if a server, an image or a start script would exit at start-up. */
   readonly cannotStart?: CannotStart;
   /** The sizes and write rates that the deployment can sustain. Present only if it was asked for. */
   readonly headroom?: Measurement<Headroom>;

@@ -1,7 +1,6 @@
 /**
- * The way of a deployment to another version, and what becomes of a failure at each step of it. People take the
- * replicas first, then hand the role over, the old primary last; a platform that replaces pods goes from the last to
- * the first, whoever is the primary.
+ * Simulates an upgrade to another version, with a primary failure after each step. A manual upgrade does the replicas
+ * first, then a failover, and the old primary last. Kubernetes replaces pods from last to first, regardless of role.
  */
 import { type Said, type Sentence, said } from '../../engine/core/said.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
@@ -15,14 +14,14 @@ import { type CheckRow, rowOf } from './table.ts';
 
 export type VersionName = NonNullable<ProcessSpec['version']>;
 
-/** Until a replaced node has its data again, and the next one is taken. */
+/** The interval between upgrade steps, in which a replaced node recovers its data. */
 const STEP_MS = 20_000;
-/** Longer than repl-timeout. */
+/** The length of the recovery phase, which exceeds `repl-timeout`. */
 const SETTLING_MS = 70_000;
 
-/** One course of the upgrade. */
+/** One upgrade scenario: without faults, with a primary failure after one step, or with a rollback. */
 export interface UpgradeCourse {
-  /** `then/redis-replica-1`: the primary fails when that one has been upgraded. */
+  /** The case's name. In `then/redis-replica-1`, the primary fails after that replica has been upgraded. */
   readonly name: string;
   readonly says: Said;
   readonly scenario: ResolvedScenario;
@@ -39,7 +38,7 @@ export interface UpgradeRow extends Pick<
   readonly leftBehind: readonly string[];
 }
 
-/** `primaries`: who takes writes before anything is done. */
+/** Builds the scenarios for an upgrade to version `to`. `primaries` names the primaries before the upgrade. */
 export const upgradeCourses = (
   topology: Topology,
   to: VersionName,
@@ -106,7 +105,7 @@ export const upgradeCourses = (
   ];
 };
 
-/** Names of nodes that are upgraded, and what is done between them. */
+/** Returns the upgrade sequence: the names of the nodes to upgrade, with any failover steps between them. */
 const stepsOf = (topology: Topology, primaries: readonly string[]): readonly (string | Omit<PlanEntry, 'when'>)[] => {
   const { machines, processes, cluster } = topology;
   const nodes = processes.filter(({ kind }) => kind === 'redis').map(({ name }) => name);
@@ -116,8 +115,8 @@ const stepsOf = (topology: Topology, primaries: readonly string[]): readonly (st
 };
 
 /**
- * The role goes to a replica. Without sentinels nobody would lead clients there, so the primary is replaced where it
- * is.
+ * Returns the steps that fail over to replicas. Without sentinels or a cluster, clients could not follow, so there are
+ * none.
  */
 const handOver = (topology: Topology, create: readonly string[]): readonly Omit<PlanEntry, 'when'>[] => {
   const when = at(0);
@@ -163,7 +162,7 @@ export const upgradeRow = ({ name, says }: UpgradeCourse, outcomes: readonly Cas
 };
 
 /**
- * What the rows come to: whether the others can still follow a node that was upgraded, and whether there is a way back.
+ * Summarises the results: whether old nodes can replicate from an upgraded node, and whether a rollback is possible.
  */
 export const upgradeGist = (rows: readonly UpgradeRow[], to: VersionName, topology?: Topology): readonly Sentence[] => {
   if (topology?.processes.every(({ version = VERSION_DEFAULT }) => version === to) === true)

@@ -1,6 +1,6 @@
 /**
- * What deployment files do not specify, and a race may depend on: how long a server takes to start, and what happens to
- * connections to the address of a deleted pod. A variant is one other assumption.
+ * A variant reruns a fault under a different assumption about something that deployment files do not specify but a race
+ * may depend on: how long a server takes to start, or how a deleted pod's address treats connections.
  */
 import { type Said, type SaidValue, said } from '../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../engine/core/units.ts';
@@ -10,9 +10,9 @@ import { duration } from '../../sim/text/wording.ts';
 /** A start time such as `1.5s`, or `refused`: the address of a deleted pod refuses connections instead of dropping them. */
 export type Variant = `${number}s` | 'refused';
 
-/** From a restart policy's first delay to a container that waits for its network and volumes. */
+/** The container start times to try, from a restart policy's first delay to a wait for network and volumes. */
 const CONTAINER_STARTS: readonly Variant[] = ['0.1s', '1s', '2s', '3s'];
-/** From a pod on a node that has its image to one whose volumes must be attached. */
+/** The pod start times to try, from a node that already has the image to a pod whose volumes must be attached. */
 const POD_STARTS: readonly Variant[] = ['1s', '1.5s', '3s', '4s', '6s', '10s'];
 
 const startsPod = (entry: PlanEntry): boolean => ['deletePod', 'rollingUpdate', 'drain'].includes(entry.do);
@@ -21,7 +21,9 @@ const startsContainer = (entry: PlanEntry): boolean =>
 
 const startMsOf = (variant: Variant): number => Number(variant.slice(0, -1)) * MS_PER_SECOND;
 
-/** None if the plan starts nothing, or sets the time itself. */
+/**
+ * Returns the variants that apply to a scenario. There are none if its plan restarts nothing or sets `startMs` itself.
+ */
 export const variantsOf = ({ plan }: ResolvedScenario): readonly Variant[] => {
   const entries: readonly PlanEntry[] = Array.isArray(plan) ? plan : [];
   if (entries.some((entry) => entry.with?.['startMs'] !== undefined)) return [];
@@ -41,7 +43,7 @@ export const varied = (scenario: ResolvedScenario, variant: Variant | undefined)
   };
 };
 
-/** A statement about a run, with the assumption of its variant. */
+/** Appends a variant's assumption to a statement about its run. */
 export const assuming = <Statement extends SaidValue>(
   statement: Statement,
   variant: Variant | undefined,
@@ -56,7 +58,7 @@ export const assuming = <Statement extends SaidValue>(
 export const variedName = (name: string, variant: Variant | undefined): string =>
   variant === undefined ? name : `${name}@${variant}`;
 
-/** The parts of such a name. */
+/** Splits a name such as `store-0/replace@1.5s` into the fault and the variant. */
 export const parseVariedName = (text: string): { readonly name: string; readonly variant: Variant | undefined } => {
   const [, name = text, variant] = /^(.*)@(refused|\d{1,3}(?:\.\d{1,3})?s)$/.exec(text) ?? [];
   return { name, variant: variant as Variant | undefined };

@@ -2,7 +2,7 @@
  * The first lines of every report of a check: the outcome, what was read, the worst loss, the worst downtime, the first
  * thing to change, and what limits the result.
  *
- * Always holds: there are at most six, and each restates a row, a finding or the scope.
+ * Invariant: there are at most six opening lines, and each restates a row, a finding or the scope.
  */
 import { type Said, said } from '../../../engine/core/said.ts';
 import { type DataLoss, type Statement, type SummaryLine, statement } from '../../../sim/outcome/outcome.ts';
@@ -25,11 +25,14 @@ export interface OpeningFacts {
   readonly topology: Topology;
   readonly report: CheckReport;
   readonly findings: readonly Finding[];
-  /** What decides the exit status. Absent if nothing was asked that could fail, and nothing failed. */
+  /**
+   * Whether the check passes, and why, which decides the exit status. Absent if no gate was requested and nothing
+   * failed.
+   */
   readonly decision?: { readonly ok: boolean; readonly why: Wording } | undefined;
-  /** Whether findings were looked for. Default: if there are any. */
+  /** Whether the check searched for findings. Default: true if there are any. */
   readonly wasSearched?: boolean;
-  /** What to say if no finding proposes a change. */
+  /** The advice to show if no finding proposes a change. */
   readonly otherwise?: Said | undefined;
 }
 
@@ -106,7 +109,7 @@ const readLine = ({ topology, report }: OpeningFacts): OpeningLine => {
 const because = (harm: Said, cause: Statement | undefined): Said =>
   cause === undefined ? said`${harm} (cause not determined)` : said`${harm}: ${cause.phrase}`;
 
-/** A fault that was run has the causes of its twins. */
+/** Returns the rows of the faults that were actually run. Rows copied from an interchangeable fault have no causes. */
 const ownRows = ({ faults }: CheckReport): readonly CheckRow[] => faults.filter(({ sameAs }) => sameAs === undefined);
 
 const withUnknown = (
@@ -138,7 +141,7 @@ const lossLine = ({ report, findings }: OpeningFacts): OpeningLine => {
   );
   const worst = worstOf(losses, ({ row }) => lossSeverity(row.outcome.data));
   const told = worst && because(lossAfter(worst.row, briefExtent(worst.loss)), worst.row.outcome.lossCause);
-  // A finding has runs of its own, with faults that the table may lack.
+  // A finding's own run may show a loss from a fault that the table lacks.
   const beyond = findings.find(
     ({ harm, isAdvisory }) =>
       isAdvisory !== true &&
@@ -162,7 +165,7 @@ const lossLine = ({ report, findings }: OpeningFacts): OpeningLine => {
   );
 };
 
-/** The name of the fault already tells the node and the clients. */
+/** Describes a loss without naming the node or clients, which the fault's name already identifies. */
 const briefExtent = (loss: DataLoss): Phrase => {
   const { extent, rpoMs, atSize } = loss;
   if (atSize !== undefined) return extentPhrase(loss);

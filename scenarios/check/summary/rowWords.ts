@@ -1,4 +1,4 @@
-/** The fault and the harm of a row in an operator's words, for sentences and for the short table. */
+/** Describes a row's fault, data loss and downtime for an operator, in sentences and in the short table. */
 import { type Said, type Sentence, said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import type { DataLoss } from '../../../sim/outcome/outcome.ts';
@@ -13,7 +13,7 @@ import { dataNodesOf, sentinelsOf, isAssumedUnsupervised } from '../../../sim/im
 const WHOLE_SECONDS_FROM = 10;
 const MINUTES_FROM_SECONDS = 180;
 
-/** `0.6 s`, `24 s`, `5 minutes`. */
+/** Formats a rounded duration, such as `0.6 s`, `24 s` or `5 minutes`. */
 export const roughly = (ms: number): Wording => {
   const seconds = ms / MS_PER_SECOND;
   if (seconds < WHOLE_SECONDS_FROM) return duration(ms);
@@ -35,7 +35,7 @@ const EVENTS: Readonly<Record<FailureFault, Said>> = {
   'partition with clients': said`is cut off with some clients`,
 };
 
-/** What fails, and what happens to it: `redis-main` and `crashes`. A pair of faults has two. */
+/** Returns the subject and event of each fault in a row, such as `redis-main` and `crashes`. */
 export const eventsOf = ({
   component,
   fault,
@@ -56,13 +56,13 @@ export const eventsOf = ({
     ];
   });
 
-/** `redis-main crashes`. */
+/** Describes a row's fault as a clause, such as `redis-main crashes`. */
 export const faultClause = (row: CheckRow): Phrase =>
   eventsOf(row)
     .map(([subject, event]) => phrase('gate.fault', { subject, event }))
     .reduce((first, second) => said`${first} while ${second}`);
 
-/** Whether nothing can start a server or promote another: the fault has ended the only primary, or all servers. */
+/** Whether recovery needs an operator: the fault stopped the only primary or all servers, and nothing restarts them. */
 export const needsOperator = ({ fault, isSharedHost }: CheckRow, topology: Topology): boolean =>
   ['kill', 'power', 'lag then crash'].includes(fault) &&
   (isSharedHost === true
@@ -72,11 +72,13 @@ export const needsOperator = ({ fault, isSharedHost }: CheckRow, topology: Topol
 const staysDown = (processes: Topology['processes']): boolean =>
   processes.length > 0 && processes.every(({ restart }) => restart === 'no');
 
-/** Whether that rests on an assumption: configuration files cannot say what restarts a server. */
+/**
+ * Whether a permanent outage relies on the assumption that no supervisor restarts the servers of configuration files.
+ */
 export const mayBeSupervised = (row: CheckRow, topology: Topology): boolean =>
   downtimeHarm(row) === HARM.endless && dataNodesOf(topology).some(isAssumedUnsupervised);
 
-/** It continues "writes fail". Null if they do not, or if that is not known. */
+/** Returns the duration that completes "writes fail …", or null if writes do not fail or that is unknown. */
 export const outageWords = (row: CheckRow, topology: Topology): Said | null => {
   const { downtime, discardedMs = 0 } = row.outcome;
   if (!downtime.measured) return row.availability === 'when repaired' ? said`while that lasts` : null;
@@ -87,13 +89,13 @@ export const outageWords = (row: CheckRow, topology: Topology): Said | null => {
   return needsOperator(row, topology) ? said`until someone steps in` : said`to the end of the run`;
 };
 
-/** `writes fail for 24 s`. */
+/** Describes a row's downtime as a clause, such as `writes fail for 24 s`, or returns null. */
 export const failingWords = (row: CheckRow, topology: Topology): Said | null => {
   const [outage, app] = [outageWords(row, topology), row.outcome.application];
   return outage && (app === null ? said`writes fail ${outage}` : said`the writes of ${app} fail ${outage}`);
 };
 
-/** For the column "data lost". */
+/** Returns the short description of a loss for the "data lost" column. */
 export const lostWords = ({ extent, rpoMs, spanMs }: DataLoss): Said => {
   const time = roughly(rpoMs ?? spanMs);
   return {
@@ -108,7 +110,7 @@ export const lostWords = ({ extent, rpoMs, spanMs }: DataLoss): Said => {
   }[extent];
 };
 
-/** `all data is lost`. */
+/** Describes a loss as a clause, such as `all data is lost`. */
 export const lossClause = (loss: DataLoss): Said => {
   const { extent, rpoMs, atSize } = loss;
   if (atSize === undefined && extent === 'dataset') return said`all data is lost`;

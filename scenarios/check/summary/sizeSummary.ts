@@ -1,4 +1,4 @@
-/** What the summary of a check says about the declared size. */
+/** The lines of a check's summary about the declared dataset size. */
 import { groupBy } from '../../../sim/groupBy.ts';
 import type { Measurement, SizeCause, SizeOutcome } from '../../../sim/outcome/outcome.ts';
 import { type Phrase, type Wording, phrase } from '../../../sim/text/phrase.ts';
@@ -10,7 +10,7 @@ type Message = readonly [tone: 'neutral' | 'warning' | 'bad', Phrase];
 
 const namesOf = (rows: readonly CheckRow[]): Wording => listed(rows.map(({ cell }) => cell));
 
-/** Empty if there is nothing to say, as without a size. */
+/** Returns summary messages about sync loops, killed servers, marginal results and headroom, if there are any. */
 export const sizeMessages = (rows: readonly CheckRow[], headroom?: Measurement<Headroom>): readonly Message[] => {
   const byCause = (
     code: 'gate.loops' | 'gate.killed',

@@ -1,8 +1,8 @@
 /**
- * `faultline claims`: runs what the operator's notes say, and prints for each statement whether it holds, with the
- * figures that say so and the command that shows it again. Writes the page of docs, and holds a page against a new run.
+ * `faultline claims`: tests each claim from the operator's notes, and prints its verdict, the evidence and the command
+ * that reproduces it. It can also write the documentation page, or compare that page with a new run.
  *
- * Exit status 1 where a verdict is another than the record expects, or where the page says something else than the run.
+ * The exit status is 1 if a verdict differs from the expected verdict, or if the page differs from the run.
  */
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -78,7 +78,7 @@ export const claimsCommand = async (flags: ClaimsFlags): Promise<number> => {
   return outputs.finish(asExpected && differs === null ? 0 : 1);
 };
 
-/** `3,11`: each the number of a claim. */
+/** Parses a comma-separated list of claim numbers, such as `3,11`. */
 const parseNumbers = (text: string): readonly number[] => {
   const numbers = text.split(',').map((word) => (/^\d{1,3}$/.test(word.trim()) ? Number(word) : 0));
   const unknown = numbers.findIndex((number) => !claims.some(({ n }) => n === number));

@@ -1,7 +1,7 @@
 /**
- * The page of the claims: what `docs/reference/claims.md` holds.
+ * Generates `docs/reference/claims.md` from the results of the claims.
  *
- * Always holds: the same runs give the same bytes. Nothing stands in it that varies from machine to machine.
+ * Invariant: the same runs give the same bytes. The page contains nothing that varies between machines.
  */
 import { CLAIM_GROUPS, type ClaimGroup, type ClaimResult, type ClaimVerdict } from '../../catalog/claims/claim.ts';
 
@@ -40,13 +40,13 @@ const section = (result: ClaimResult): string =>
   ].join('\n\n');
 
 export interface PageDifference {
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
   readonly page: string;
   readonly run: string;
 }
 
-/** The first line in which the page and what was run just now differ; null: they are the same. */
+/** Returns the first line in which the stored page differs from the newly generated page, or null if they are equal. */
 export const firstDifference = (page: string, run: string): PageDifference | null => {
   const [left, right] = [page, run].map((text) => text.trimEnd().split('\n'));
   const lines = Math.max(left?.length ?? 0, right?.length ?? 0);

@@ -1,10 +1,10 @@
-/** The claims as a terminal shows them: verdict and statement, the evidence, and the command that shows it again. */
+/** Formats claim results for a terminal: the statement, verdict, evidence and the command that reproduces it. */
 import stringWidth from 'string-width';
 import type { ClaimResult, ClaimVerdict } from '../../catalog/claims/claim.ts';
 import { inTheirWords, say, worded } from '../../node/io/language.ts';
 import { type Style, indent, plural, wrap } from '../../node/io/tables.ts';
 
-/** Of the second and further lines of what is wrapped. */
+/** The hanging indent of wrapped text. */
 const HANGING = 2;
 
 export const claimsText = (style: Style, results: readonly ClaimResult[], isQuiet: boolean): string =>

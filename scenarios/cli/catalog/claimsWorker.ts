@@ -1,4 +1,4 @@
-/** A worker thread of the claims: gets the number of one at a time, answers with what its runs showed. */
+/** The worker thread of `faultline claims`: receives a claim's number, runs the claim and replies with the result. */
 import { parentPort } from 'node:worker_threads';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';

@@ -1,6 +1,4 @@
-/**
- * `faultline list --faults`: every fault and action that a plan can name, with its parameters. The reference of plans.
- */
+/** `faultline list --faults`: lists every fault and action that a plan can use, with its parameters. */
 import { KINDS, type KindRow } from '../../../sim/fault/kinds.ts';
 import { type Parameter, describeParameter } from '../../../sim/schema/parameters.ts';
 import { say, worded } from '../../node/io/language.ts';

@@ -1,4 +1,4 @@
-/** `faultline list`: what there is to run, and what each teaches. */
+/** `faultline list`: lists the built-in scenarios and what each demonstrates. */
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { incidents, scenarios } from '../../index.ts';
@@ -8,7 +8,7 @@ import { checkList, targetList } from './languageLists.ts';
 import { styleFor, table } from '../../node/io/tables.ts';
 import type { JsonDocuments } from '../output/jsonDocuments.ts';
 
-/** Of an incident: where it was reported. */
+/** Returns the URLs of the public reports, if the scenario reproduces an incident. */
 const reportsOf = (name: string): { readonly reports?: readonly string[] } => {
   const incident = incidents.find(({ scenario }) => scenario.name === name);
   return incident === undefined ? {} : { reports: incident.reports };
@@ -21,10 +21,10 @@ export interface ListFlags {
   readonly checks?: boolean;
 }
 
-/** Of what a scenario can name, by the flag that asks for it. */
+/** The lists other than that of scenarios, keyed by the flag that selects each. */
 const PARTS = { faults: faultList, targets: targetList, checks: checkList } as const;
 
-/** Throws `ConfigError` where several are asked for. */
+/** Prints the selected list. Throws `ConfigError` if several lists are requested. */
 export const listCommand = ({ json = false, ...flags }: ListFlags): number => {
   const [part, second] = (Object.keys(PARTS) as readonly (keyof typeof PARTS)[]).filter((one) => flags[one] === true);
   if (second !== undefined) throw new ConfigError(said`--${second}: only one list can be shown at a time`);

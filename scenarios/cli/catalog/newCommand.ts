@@ -1,6 +1,6 @@
 /**
- * `faultline new`: writes a scenario or a test that runs at once, for somebody to change. JSON has no comments: editors explain
- * each field by the schema that the file names.
+ * `faultline new`: writes a working scenario or test for the user to edit. JSON has no comments, so the file refers to
+ * the schema, from which editors describe each field.
  */
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -18,7 +18,9 @@ import { shapeTopology } from '../../authoring/shapes.ts';
 import { largestService } from '../../check/importedScenario.ts';
 import { isTestFile, starterTest } from './starterTest.ts';
 
-/** Throws `ConfigError` or `ScenarioError`; then there is no file, or the one that was there. */
+/**
+ * Creates the scenario or test file. Throws `ConfigError` or `ScenarioError` without creating or overwriting a file.
+ */
 export const newCommand = (name: string, deployment?: string): number => {
   if (isTestFile(name)) return newTest(name, deployment);
   const path = pathOf(name, deployment);
@@ -66,7 +68,7 @@ const create = (path: string, text: string): void => {
   }
 };
 
-/** Where the scenario's directory finds the schema. Editors take only what begins with a dot for a path. */
+/** Returns the schema's path relative to `directory`. It starts with a dot, or editors would not treat it as a path. */
 const schemaFrom = (directory: string): string => {
   const installed = './node_modules/faultline/scenario.schema.json';
   if (existsSync(join(directory, installed))) return installed;
@@ -74,7 +76,7 @@ const schemaFrom = (directory: string): string => {
   return path.startsWith('.') ? path : `./${path}`;
 };
 
-/** A scenario names files that lie beside it. */
+/** Returns the new scenario's path, which must be in the same directory as its deployment file. */
 const pathOf = (name: string, deployment: string | undefined): string => {
   const file = /\.json$/i.test(name) ? name : `${name}.json`;
   if (deployment === undefined) return file;
@@ -102,7 +104,7 @@ const withoutDeployment = (): object => {
   };
 };
 
-/** The main job for that deployment, with the way of its clients left to it. */
+/** Returns the default scenario for a deployment file, leaving the clients' connection settings to be inferred. */
 const onDeployment = (path: string): object => {
   const { teaches, workload, plan, durationMs, settlingMs, expects } = scenarioFor(topologyIn(path));
   const clients = workload.clients.map(({ name, kind, keys, zone }) => ({

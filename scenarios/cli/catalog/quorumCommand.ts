@@ -1,6 +1,6 @@
 /**
- * `faultline quorum`: runs every cell of the availability tables and prints them. Exit status 1 where a run differs
- * from counting.
+ * `faultline quorum`: runs every cell of the availability tables and prints them. The exit status is 1 if a run
+ * contradicts the result that the voting rules predict.
  */
 import { availableParallelism } from 'node:os';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -40,7 +40,7 @@ export interface QuorumFlags {
 /** Without `--seeds`, a case has one seed, or this many if one failure more or less changes its result. */
 const BORDER_SEEDS = { sentinel: 3, cluster: 2 } as const;
 const SEEDS_MAX = 100_000;
-/** Of the seeds for a sentinel's cell, one in so many is run for a cluster's. */
+/** The divisor of `--seeds` for Cluster cells, which get fewer seeds than Sentinel cells. */
 const CLUSTER_SEEDS_SHARE = 5;
 const TABLES = ['sentinel', 'cluster'] as const;
 

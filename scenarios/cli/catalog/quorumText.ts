@@ -8,7 +8,7 @@ import { type Style, indent, plural, table, wrap } from '../../node/io/tables.ts
 import { msAsSeconds } from '../../../engine/core/units.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 
-/** `counts`: the number of seeds of each case. */
+/** Describes how many seeds were run, given the number for each case. */
 export const seedsText = (counts: readonly number[]): string => {
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   return least === most

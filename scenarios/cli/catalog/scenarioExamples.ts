@@ -1,4 +1,4 @@
-/** The scenarios that the reference begins with. */
+/** The example scenarios at the start of the scenario reference. */
 import type { ScenarioFile } from '../../../sim/validate/scenarioFile.ts';
 
 const SCHEMA = './node_modules/faultline/scenario.schema.json';

@@ -1,4 +1,4 @@
-/** A scenario as JSON that people read and change: what fits on a line stands on one. */
+/** Formats a scenario as readable JSON, keeping each value on one line if it fits. */
 
 const LINE_MAX = 120;
 const INDENT = 2;
@@ -12,7 +12,7 @@ const flat = (value: unknown): string => {
     : `{ ${fields.map(([name, one]) => `${JSON.stringify(name)}: ${flat(one)}`).join(', ')} }`;
 };
 
-/** `taken`: what stands before it on its line. */
+/** Formats a value, on several lines if necessary. `taken` is the number of columns before it on its line. */
 const lines = (value: unknown, depth: number, taken: number): string => {
   const line = flat(value);
   if (typeof value !== 'object' || value === null || (depth > 0 && taken + line.length < LINE_MAX)) return line;
@@ -31,5 +31,5 @@ const lines = (value: unknown, depth: number, taken: number): string => {
 
 export const scenarioText = (scenario: object): string => lines(scenario, 0, 0);
 
-/** JSON on one line, with the spaces that people write. */
+/** Formats a value as single-line JSON, with spaces after commas and colons. */
 export const entryText: (entry: object) => string = flat;

@@ -1,4 +1,6 @@
-/** `faultline schema`: prints `scenario.schema.json` or `faultline.schema.json`, as the package has them for editors. */
+/**
+ * `faultline schema`: prints `scenario.schema.json` or `faultline.schema.json`, which the package ships for editors.
+ */
 import { schemaOf } from '../../../sim/validate/jsonSchema.ts';
 import { SCENARIO } from '../../../sim/validate/scenarioFields.ts';
 import { configSchemaText } from '../ci/configFields.ts';

@@ -1,4 +1,4 @@
-/** The test that `faultline new NAME.test.ts` writes: one that passes, for the project's test runner. */
+/** Generates the passing starter test that `faultline new NAME.test.ts` writes, for the project's test runner. */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { quoteArgument } from '../../../sim/text/command.ts';
@@ -7,7 +7,7 @@ import { serviceEnv } from '../../node/app/serviceEnv.ts';
 
 export interface Starter {
   readonly text: string;
-  /** The commands that install what is missing, and run it. */
+  /** The commands that install any missing packages and run the test. */
   readonly commands: readonly string[];
 }
 
@@ -17,7 +17,7 @@ const isInstalled = (name: string, directory: string): boolean =>
   existsSync(join(directory, 'node_modules', name)) ||
   (dirname(directory) !== directory && isInstalled(name, dirname(directory)));
 
-/** A Sentinel deployment or a cluster fails over. Any other has to get by with the same primary. */
+/** Returns the test's body. It waits for a failover if the deployment supports one, and otherwise for a fixed time. */
 const bodyFor = (topology: Topology): readonly string[] => {
   const env = serviceEnv(topology);
   const isCluster = 'REDIS_NODES' in env;
@@ -39,7 +39,7 @@ const bodyFor = (topology: Topology): readonly string[] => {
   ];
 };
 
-/** `deployment` is the value of that option, and `topology` what it means. */
+/** Builds the starter test. `deployment` is the value of its `deployment` option, which resolves to `topology`. */
 export const starterTest = (path: string, deployment: string, topology: Topology): Starter => {
   const has = (name: string): boolean => isInstalled(name, resolve(dirname(path)));
   const isJest = has('jest') && !has('vitest');

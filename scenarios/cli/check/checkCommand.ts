@@ -68,7 +68,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   const files = await readDeployment(settings.paths);
   const place = readPlacement(settings);
   const deployment: Deployment = { files, place: place?.text ?? null };
-  // Files go by the paths that were typed, and so does what they refer to.
+  // Files, and the files that they refer to, are identified by the paths that the user typed.
   const { read, found } = remembering(readerBeside('.'));
   const choice = choiceOf(flags);
   const programs = await appsOf(flags, () => ({ files, read, choice }), true);
@@ -94,7 +94,7 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   }
   if (options.asked.require !== undefined && options.asked.accept?.includes('service') !== true)
     refuseUnknown(topology);
-  // Before the runs, so that nobody waits for files that cannot be written.
+  // Check the output paths before the runs, so that the user does not wait only to find that they are unwritable.
   const targets = flags.fix === true ? fixTargets(paths, options.place) : null;
   checkReportPaths(options, [
     ...paths,
@@ -145,7 +145,10 @@ export const checkCommand = async (named: readonly string[], given: CheckFlags):
   return outputs.finish(gate.ok ? 0 : 1);
 };
 
-/** A deployment that cannot start is a result of the table, and an error for the flags that ask for other runs. */
+/**
+ * Loads the deployment. If it cannot start, that is reported as a result, except that `--show` and `--upgrade-to`
+ * throw.
+ */
 const load = (
   deployment: Deployment,
   loading: LoadOptions,
@@ -169,7 +172,9 @@ const unstartedCheck = ({ topology, report }: Unstarted, require: string | undef
   fixed: null,
 });
 
-/** What the files cannot say about the place where they run, and what is beside them. */
+/**
+ * Returns the load options that the files cannot specify: hosts, supervision, DNS, and nearby files that were not read.
+ */
 const environmentOf = ({ flags, paths }: CheckSettings): LoadOptions => ({
   spread: flags.spread === true,
   supervised: flags.supervised === true,
@@ -194,7 +199,10 @@ const print = (printed: Printed, gate: Gate, options: CheckOptions, annotations:
   for (const line of annotations) (json ? process.stderr : process.stdout).write(`${line}\n`);
 };
 
-/** The files and the typed flags that decide what one run is. The configuration file supplies the rest again. */
+/**
+ * Rebuilds the command line with the files and typed flags that determine a run. The configuration file supplies the
+ * rest.
+ */
 const commandLine = (settings: CheckSettings, given: CheckFlags, own: OwnModules, topology: Topology): string =>
   [
     `${FAULTLINE} check`,
@@ -225,7 +233,9 @@ const refusePage = ({ apps = [], binaries }: OwnModules): void => {
     );
 };
 
-/** Without a sentinel that the deployment may have, the runs would say nothing about its failovers. */
+/**
+ * Rejects `--require` if an ignored service may be a sentinel, since the runs would then show nothing about failovers.
+ */
 const refuseUnknown = ({ name, leftOut = [] }: Topology): void => {
   const sentinel = leftOut.find(({ kind }) => kind === 'sentinel');
   if (sentinel === undefined) return;

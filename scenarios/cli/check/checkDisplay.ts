@@ -1,6 +1,6 @@
 /**
- * What a check shows on standard error while it runs. A terminal gets the report's table of the faults measured so far,
- * above one progress bar; both are erased before the report. A log gets a line for each completed fault.
+ * The progress display of `check` on standard error. A terminal shows the faults measured so far above a progress bar;
+ * both are erased before the report. A log gets a line for each completed fault.
  */
 import type { Topology } from '../../../sim/topology/topology.ts';
 import type { CheckProgress } from '../../check/faultTable.ts';
@@ -14,13 +14,15 @@ import { rowLine } from './faultsText.ts';
 import { harmTable } from './shortTable.ts';
 
 const BAR_WIDTH = 30;
-/** Stored results arrive much faster than anyone can read. */
+/** The minimum interval between redraws, since cached results arrive faster than anyone can read. */
 const REDRAW_MS_MIN = 100;
-/** The table of thousands of pairs takes long to make, so it is redrawn less often. */
+/**
+ * The largest fraction of time spent on drawing. A table of thousands of pairs is slow, so it is redrawn less often.
+ */
 const DRAWING_SHARE_MAX = 0.03;
-/** Results decide how many runs follow. The bar leaves room for this many beyond those that are planned. */
+/** The number of extra runs that the progress bar allows for, since results can add runs to those planned. */
 const RUNS_UNPLANNED = 20;
-/** The first runs are always shown, so that the first rows are not kept waiting. */
+/** The number of initial runs that always trigger a redraw, so that the first rows appear promptly. */
 const FIRST_RUNS = 5;
 
 export class CheckDisplay implements RunsProgress {
@@ -50,7 +52,7 @@ export class CheckDisplay implements RunsProgress {
 
   readonly onProgress = (progress: CheckProgress): void => {
     const { row, phase, topology } = progress;
-    // `--fix` also measures the table of the fixed files.
+    // Ignore the progress of other topologies: `--fix` also runs the table of the fixed files.
     if (topology === this.topology) this.latest = progress;
     this.isOnFindings ||= phase === 'findings';
     if (this.logsRows && row !== undefined)
@@ -61,7 +63,8 @@ export class CheckDisplay implements RunsProgress {
     const { live, latest, stream } = this;
     const startedAt = performance.now();
     this.log.update(done);
-    // Each run closes a part of the gap, so the bar never goes back. The first run has no fault, and plans all others.
+    // Each run fills part of the remainder, so the bar never shrinks. Skip the baseline run, before which nothing is
+    // planned.
     if (done > 1) this.share += (1 - this.share) / (planned - done + RUNS_UNPLANNED);
     if (live === null || (done > FIRST_RUNS && startedAt < this.drawsAt)) return;
     if (latest !== null) this.table = harmTable(styleFor(stream), latest.report(), this.topology);

@@ -6,7 +6,7 @@ import { parseRunFlags } from '../options/options.ts';
 import type { OwnModules } from '../../node/runner/ownModules.ts';
 import { runInputs } from '../run/runCommand.ts';
 
-/** `again`: the command without `--show`. */
+/** Runs and reports one scenario for `check --show`. `again` is the command line without `--show`. */
 export const showRun = (
   scenario: ResolvedScenario,
   name: string,
