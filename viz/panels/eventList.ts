@@ -1,6 +1,6 @@
 /**
- * The events of a run as a list of texts: what the picture shows, for those who do not see it, and for everybody who
- * wants words. The list is as long as the run; only the rows in sight exist.
+ * A text list of a run's events, as an accessible alternative to the timeline. The list is virtualised: it covers the
+ * whole run, but only the visible rows are in the DOM.
  *
  * Keys in the list: up, down, page up, page down, Home, End move; Enter opens the event.
  */
@@ -17,7 +17,7 @@ export interface EventListEvents {
 
 const ROW_HEIGHT = 24;
 const ROWS_SEEN = 14;
-/** Browsers give no element more height than about twice that: longer lists scroll in larger steps. */
+/** The maximum height of the list in pixels, about half of what browsers allow. Longer lists scroll in larger steps. */
 const HEIGHT_MAX = 8_000_000;
 const SETTLE_MS = 120;
 
@@ -39,13 +39,13 @@ export class EventListView {
   private total = 0;
   private from = 0;
   private rows: readonly EventRow[] = [];
-  /** Place in the list of the row that is chosen; `NONE`: none is in sight. */
+  /** The list index of the highlighted row, or `NONE` if no visible row is highlighted. */
   private chosen = NONE;
   private selected: number | null = null;
   private now = 0;
   private asked = 0;
   private settle = 0;
-  /** The last move, which may still be loading its rows. */
+  /** The latest keyboard move, which may still be loading its rows. */
   private moving: Promise<void> = Promise.resolve();
 
   constructor(events: EventListEvents) {
@@ -70,7 +70,7 @@ export class EventListView {
     this.root = element('div', {}, form, this.count, this.box);
   }
 
-  /** Another run. */
+  /** Resets the list for another run. */
   load(nodes: readonly string[], kinds: readonly string[]): void {
     const options = (names: readonly string[]): readonly HTMLOptionElement[] => [
       new Option(text('events.all'), ''),
@@ -80,7 +80,7 @@ export class EventListView {
     this.kind.replaceChildren(...options(kinds));
     this.selected = null;
     this.now = 0;
-    // Of the run before nothing may be left; what is not seen is asked for when it is.
+    // Discard the previous run's rows and pending requests. A hidden list loads its rows when it becomes visible.
     this.asked++;
     this.rows = [];
     this.draw();
@@ -96,7 +96,7 @@ export class EventListView {
     void this.show(null);
   }
 
-  /** The time that is shown has changed; while it runs, the list follows when it rests. */
+  /** Called when the playback time changes. The list scrolls to it once the time stops changing. */
   seek(at: number, selected: number | null): void {
     this.now = at;
     this.selected = selected;
@@ -106,7 +106,7 @@ export class EventListView {
     }, SETTLE_MS);
   }
 
-  /** `from`: place of the first row in sight; null: around now. */
+  /** Loads and shows the rows from index `from`, or around the playback time if `from` is null. */
   private async show(from: number | null): Promise<void> {
     const asked = ++this.asked;
     const window = await this.events.ask({
@@ -198,7 +198,7 @@ export class EventListView {
   }
 
   private async move(place: number): Promise<void> {
-    // A pending request to follow the time would move the choice back.
+    // Cancel any pending scroll to the playback time, which would move the highlight back.
     clearTimeout(this.settle);
     this.asked++;
     this.chosen = place;

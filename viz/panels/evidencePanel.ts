@@ -1,4 +1,6 @@
-/** Evidence in sentences, numbered like its badges on the timeline, and links to the run's other findings. */
+/**
+ * The panel that describes evidence, numbered like its badges on the timeline, with links to the run's other findings.
+ */
 import type { Evidence, EvidenceItem } from '../model/story/evidence.ts';
 import type { RunView } from '../model/runStore.ts';
 import { evidenceTitle, secondsText } from '../texts/evidenceWords.ts';
@@ -61,7 +63,7 @@ const itemText = ({ at, what, arrow, step }: EvidenceItem, hasMessage: boolean):
   return made;
 };
 
-/** `open` gets the key of the evidence that was chosen. */
+/** Renders links to the run's other findings. `open` receives the key of the evidence that was clicked. */
 export const findingLinks = (
   { evidence, report }: RunView,
   shown: Evidence | null,

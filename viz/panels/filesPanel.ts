@@ -1,4 +1,4 @@
-/** The link of what is seen, files to open, and files to save. */
+/** The files panel: copy a link to the current view, open a file, or export the run. */
 import { isOneFile } from '../ui/pages.ts';
 import { button, element } from '../ui/dom.ts';
 import { SOURCE_LENGTH_MAX } from '../model/source.ts';
@@ -9,7 +9,7 @@ export type SaveFormat = 'film' | 'svg' | 'png' | 'report' | 'run' | 'perfetto' 
 const FORMATS: readonly SaveFormat[] = ['film', 'svg', 'png', 'report', 'run', 'perfetto', 'shiviz'];
 
 export interface FilesEvents {
-  /** The address that opens what is seen; null: none does. */
+  /** Returns the URL of the current view, or null if no link can encode it. */
   link(): Promise<string | null>;
   open(name: string, content: string): void;
   save(format: SaveFormat): void;
@@ -62,7 +62,7 @@ const openFile = async (file: File, { open, say }: Pick<FilesEvents, 'open' | 's
   else open(file.name, await file.text());
 };
 
-/** Files and folders may be dropped anywhere on the page. */
+/** Accepts files and folders dropped anywhere on the page. */
 export const acceptDrops = (dropped: (transfer: DataTransfer) => void, say: (message: string) => void): void => {
   const hasFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
   document.addEventListener('dragover', (event) => {
@@ -71,7 +71,7 @@ export const acceptDrops = (dropped: (transfer: DataTransfer) => void, say: (mes
     say(text('files.drop'));
   });
   document.addEventListener('dragleave', (event) => {
-    // Nothing is entered in its place: the file has left the page.
+    // No other element is being entered, so the dragged file has left the page.
     if (event.relatedTarget === null) say('');
   });
   document.addEventListener('drop', (event) => {
@@ -83,11 +83,11 @@ export const acceptDrops = (dropped: (transfer: DataTransfer) => void, say: (mes
   });
 };
 
-/** Hands the browser a file to keep. */
+/** Makes the browser download a file. */
 export const saveFile = (name: string, content: Blob): void => {
   const address = URL.createObjectURL(content);
   const link = element('a', { href: address, download: name });
   link.click();
-  // The browser has begun to read it by the next turn of the event loop.
+  // Revoke the URL in the next turn of the event loop, by which time the download has started.
   setTimeout(() => URL.revokeObjectURL(address));
 };

@@ -1,4 +1,6 @@
-/** Which messages are drawn: by who talks to whom, by their words, and by whose they are. */
+/**
+ * The filter for the timeline's messages: by family (which kinds of node communicate), by message type, and by node.
+ */
 import { button, element } from '../ui/dom.ts';
 import type { WordCount } from '../model/events.ts';
 import { number, text } from '../texts/text.ts';
@@ -7,13 +9,13 @@ import { MESSAGE_FAMILIES, type MessageFamily } from '../ui/palette.ts';
 export interface Filter {
   readonly hiddenFamilies: ReadonlySet<MessageFamily>;
   readonly hiddenWords: ReadonlySet<string>;
-  /** A message of one of these is not drawn, whichever end it is. */
+  /** The nodes whose messages are hidden, whether they are sender or receiver. */
   readonly hiddenNodes: ReadonlySet<string>;
 }
 
 export const NO_FILTER: Filter = { hiddenFamilies: new Set(), hiddenWords: new Set(), hiddenNodes: new Set() };
 
-/** `changed` hears of the whole filter after each change. */
+/** Renders the filter panel. `changed` receives the whole filter after each change. */
 export const filterPanel = (
   words: readonly WordCount[],
   names: readonly string[],
@@ -35,7 +37,7 @@ export const filterPanel = (
     });
     return element('label', { class: 'check' }, input, shown);
   };
-  /** A group of boxes with the two buttons that set them all. */
+  /** Renders a group of checkboxes with buttons to select all or none. */
   const group = <Name extends string>(
     title: string,
     set: Set<Name>,

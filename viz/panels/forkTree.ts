@@ -1,5 +1,6 @@
 /**
- * The runs of the page as a tree: what changed, when, and what came of it; a click shows one; any two can be compared.
+ * Renders the open runs as a tree of forks, each with its change, time and outcome. Clicking a run shows it, and any
+ * two can be compared.
  */
 import type { PlanEntry } from '../../sim/scenario.ts';
 import { element } from '../ui/dom.ts';
@@ -16,7 +17,7 @@ export interface ForkTreeEvents {
   compare(left: Branch, right: Branch): void;
 }
 
-/** `comparison`: what was found last, below the tree. */
+/** Renders the fork tree. `comparison` holds the latest comparison, shown below the tree. */
 export const forkTree = (
   branches: readonly Branch[],
   current: Branch | null,
@@ -44,7 +45,7 @@ export const forkTree = (
   ];
 };
 
-/** A letter for the tree and the tables: A is the root. */
+/** Returns the letter that labels a run in the fork tree and in tables. A is the root. */
 export const letterOf = (place: number): string =>
   place < LETTERS ? String.fromCharCode(FIRST_LETTER + place) : `#${place + 1}`;
 

@@ -1,4 +1,7 @@
-/** What was clicked: a record with its causes and effects, or a node as its own commands show it at that time. */
+/**
+ * Renders the selected item: a trace record with its causes and effects, or a node's replies to status commands at that
+ * time.
+ */
 import { SENTINEL_COMMAND } from '../../engine/protocol/sentinelNames.ts';
 import type { EventRow } from '../model/events.ts';
 import type { LaneKind } from '../model/lanes.ts';
@@ -8,7 +11,7 @@ import { text } from '../texts/text.ts';
 import { microsAsSeconds } from '../../engine/core/units.ts';
 import { secondsText } from '../texts/evidenceWords.ts';
 
-/** What is asked of a node when it is looked at. */
+/** The status commands sent to each kind of node when it is inspected. */
 const COMMANDS: Readonly<Record<'data' | 'cluster' | 'sentinel', readonly (readonly string[])[]>> = {
   data: [['ROLE'], ['INFO', 'replication'], ['INFO', 'persistence'], ['DBSIZE'], ['SCAN', '0', 'COUNT', '100']],
   cluster: [['ROLE'], ['CLUSTER', 'INFO'], ['CLUSTER', 'NODES'], ['INFO', 'replication'], ['DBSIZE']],
@@ -21,7 +24,7 @@ const COMMANDS: Readonly<Record<'data' | 'cluster' | 'sentinel', readonly (reado
 export const commandsFor = (kind: LaneKind, isCluster: boolean): readonly (readonly string[])[] =>
   kind === 'sentinel' ? COMMANDS.sentinel : kind === 'data' ? (isCluster ? COMMANDS.cluster : COMMANDS.data) : [];
 
-/** `sign`: what its mark is called; null: it has none. */
+/** Renders a trace record. `sign` is the name of its timeline marker, or null if it has none. */
 export const recordPanel = (
   record: RecordView,
   sign: string | null,

@@ -1,22 +1,22 @@
-/** What the keys do, as one table: the page listens by it, and the sheet (`?`) shows it. */
+/** Keyboard shortcuts. One table drives both the key listener and the help dialog (`?`). */
 import { element } from '../ui/dom.ts';
 import { type TextKey, text } from '../texts/text.ts';
 
 export interface KeyRow {
   /** Values of `KeyboardEvent.key`. */
   readonly keys: readonly string[];
-  /** As the sheet shows them. */
+  /** The keys as displayed in the help dialog. */
   readonly shown: string;
   readonly says: TextKey;
-  /** It also works on a page that is laid over the run. */
+  /** Set if the shortcut also works while a dialog covers the run. */
   readonly isEverywhere?: true;
-  /** Which of `keys` it was. */
+  /** Handles the shortcut. `key` is the entry of `keys` that was pressed. */
   press(key: string): void;
 }
 
-/** Where keys belong to what is typed or chosen, and to nobody else. */
+/** Selects the elements that handle keys themselves, in which shortcuts are disabled. */
 const OWN_KEYS = 'input, select, textarea, [role=listbox], [role=menu], [contenteditable]';
-/** A button takes these itself. */
+/** The keys that a focused button handles itself. */
 const BUTTON_KEYS: readonly string[] = [' ', 'Enter'];
 
 export const listenForKeys = (rows: readonly KeyRow[]): void => {
@@ -38,7 +38,7 @@ export const listenForKeys = (rows: readonly KeyRow[]): void => {
   });
 };
 
-/** The sheet that lists them. The browser's own dialog keeps the focus inside and closes by Escape. */
+/** Creates the dialog that lists the shortcuts. A native `dialog` traps the focus and closes on Escape. */
 export const keySheet = (rows: readonly KeyRow[]): HTMLDialogElement => {
   const made = element('dialog', { class: 'keys', 'aria-label': text('key.title') });
   const close = element('button', { type: 'button' }, text('tool.close'));

@@ -1,6 +1,6 @@
 /**
- * The write ledger: the sums, and the lost writes by their causes, each with the moments at which it was doomed and
- * lost.
+ * Renders the write ledger: the totals, and the lost writes by cause, each with the times at which its loss became
+ * inevitable and occurred.
  */
 import { operationText } from '../../sim/client/operationText.ts';
 import type { Loss } from '../model/operations.ts';
@@ -10,7 +10,7 @@ import { element, linkButton } from '../ui/dom.ts';
 import { type TextKey, number, phrased, text } from '../texts/text.ts';
 import { msAsSeconds } from '../../engine/core/units.ts';
 
-/** Of one cause. */
+/** The maximum number of lost writes listed for one cause. */
 const SHOWN_MAX = 100;
 
 const lossTable = (found: readonly Loss[], go: (loss: Loss) => void): HTMLElement => {
@@ -18,7 +18,7 @@ const lossTable = (found: readonly Loss[], go: (loss: Loss) => void): HTMLElemen
     ms === undefined ? '–' : text('report.seconds', { seconds: msAsSeconds(ms, 3) });
   const rows = found.slice(0, SHOWN_MAX).map((loss) => {
     const { acknowledgedMs, client, operation, chain } = loss.write;
-    // A write to a primary that has been replaced is doomed from the start.
+    // Clamp times to the acknowledgement: a write to an already replaced primary is bound to be lost from the start.
     const times = chain.map(({ atMs }) => Math.max(atMs, acknowledgedMs)).sort((left, right) => left - right);
     const cells = [
       linkButton(timeOf(acknowledgedMs), () => go(loss)),
@@ -50,7 +50,7 @@ export const ledgerPanel = (
   { report: { ledger, outcome }, operations: { losses } }: RunView,
   go: (loss: Loss) => void,
 ): readonly HTMLElement[] => {
-  // Zeros would read as a result.
+  // Nothing was measured, so omit the totals: zeros would look like a result.
   if (outcome?.data.measured === false && ledger.acknowledged === 0)
     return [
       element('h2', {}, text('ledger.title')),

@@ -1,6 +1,6 @@
 /**
- * What signs mean, group by group: first those of the whiteboard, as they are drawn there; those of the lanes are
- * folded away.
+ * The legend of symbols, by group. The whiteboard's symbols come first, drawn as they appear there; the timeline's are
+ * collapsed.
  */
 import type { BoardServer } from '../model/story/boardState.ts';
 import { element } from '../ui/dom.ts';
@@ -35,7 +35,7 @@ export const legend = (): readonly HTMLElement[] => [
   ),
 ];
 
-/** What is never drawn needs no explanation. */
+/** Renders one group of the legend, omitting symbols that are never drawn. */
 const group = (name: SignGroup, title: TextKey): HTMLElement =>
   element(
     'div',
@@ -91,7 +91,7 @@ const SUSPICION = {
   voters: [],
 } as const;
 
-/** A server that shows the sign, for signs that are not named after a state. */
+/** Sample server states that display each symbol, for symbols that are not named after a state. */
 const SAMPLES: Readonly<Record<string, Partial<BoardServer>>> = {
   timer: { state: 'replica', timeLeft: 0.6 },
   loading: { state: 'starting', condition: 'loading' },
@@ -106,7 +106,7 @@ const SAMPLES: Readonly<Record<string, Partial<BoardServer>>> = {
   notReady: { state: 'replica', pod: 'notReady' },
 };
 
-/** Drawn by what draws the whiteboard itself. */
+/** Renders a legend icon with the whiteboard's own drawing code. */
 const boardIcon = ({ group: place, name, drawn }: Sign): SVGSVGElement => {
   const icon = svg('svg', { class: 'board icon', width: SIDE, height: SIDE, 'aria-hidden': 'true' });
   if (place === 'dots')
@@ -125,7 +125,7 @@ const boardIcon = ({ group: place, name, drawn }: Sign): SVGSVGElement => {
   return icon;
 };
 
-/** A small card without its words, or a strip alone. */
+/** Renders a sample for the legend: a small card without text, or only a write strip. */
 const sampleOf = (name: string, drawn: string): SVGElement => {
   const state = name as BoardServer['state'];
   const bare = { name: '', kind: 'data', state, holds: null, slots: '', troubles: [], timeLeft: null } as const;

@@ -1,11 +1,11 @@
-/** Where somebody writes a lesson of their own: moments of the run that is shown, each with words, and a question. */
+/** The editor for custom lessons: annotated moments of the displayed run, and a question. */
 import { isOneFile } from '../ui/pages.ts';
 import { button, element } from '../ui/dom.ts';
 import { OPTIONS_MAX, type OwnLesson, type OwnStep, STEPS_MAX, TEXT_MAX } from '../model/ownLesson.ts';
 import { number, text } from '../texts/text.ts';
 
 export interface EditorEvents {
-  /** The time that is shown, and what the story says of it. */
+  /** Returns a lesson step for the current playback time, with the story's text for that moment. */
   here(): OwnStep;
   seek(at: number): void;
   take(lesson: OwnLesson): void;
@@ -65,7 +65,7 @@ export class LessonEditor {
     this.draw();
   }
 
-  /** Goes on with one that is there. */
+  /** Loads an existing lesson for further editing. */
   load({ title, steps, question }: OwnLesson): void {
     this.title.value = title;
     this.steps = steps;
@@ -134,7 +134,7 @@ export class LessonEditor {
     );
   }
 
-  /** Null: something is missing, and is said. */
+  /** Reads the lesson from the form. If it is incomplete, shows the problem and returns null. */
   private read(): OwnLesson | null {
     const { answers, steps } = this;
     const asked = this.question.value.trim();

@@ -1,6 +1,6 @@
 /**
- * The menu of what can happen at a place and a time: up to four immediate actions, and the others behind More. A choice
- * that needs values asks for them in a small form. The result is plan entries, for a fork or for the sandbox.
+ * The menu of actions for a target and time: up to four quick actions, and the rest under More. An action that needs
+ * values opens a small form. The result is a list of plan steps, for a fork or for the sandbox.
  *
  * Keys: up, down, Home, End move; Enter chooses; Escape goes back to where the focus was.
  */
@@ -24,19 +24,19 @@ import { microsAsSeconds } from '../../engine/core/units.ts';
 
 export interface MenuEvents {
   chosen(entries: readonly PlanEntry[]): void;
-  /** The record that lies there; null: none. */
+  /** Returns a function that opens the trace record at the menu's position, or null if there is no record. */
   record(): (() => void) | null;
-  /** Opens the console of a server; null: there is none. */
+  /** Opens a server's console, or null if the view has no console. */
   readonly inspect: ((node: string, at: number) => void) | null;
   /** Names of all lanes, for forms that ask for another node. */
   nodes(): readonly string[];
-  /** Choices take effect now, and do not fork a run. */
+  /** Whether actions take effect immediately instead of forking the run. */
   readonly isLive?: boolean;
 }
 
 const EDGE = 8;
 
-/** Where the menu of a node or client on the whiteboard opens, in the window. */
+/** Returns the window coordinates at which to open the menu of a node or client on the whiteboard. */
 export const besideNode = (name: string): readonly [x: number, y: number] => {
   const box = document.querySelector(`#whiteboard [data-name="${CSS.escape(name)}"]`)?.getBoundingClientRect();
   return [box?.right ?? 0, box?.top ?? 0];
@@ -62,7 +62,7 @@ export class Menu {
     return !this.box.hidden;
   }
 
-  /** `x` and `y`: in the window. With `name`, it opens the form of that action. */
+  /** Opens the menu at the window coordinates `x` and `y`. If `name` is given, opens that action's form instead. */
   open(place: Place, x: number, y: number, name?: string): void {
     if (this.box.hidden) this.back = document.activeElement;
     this.at = { x, y };
@@ -77,7 +77,7 @@ export class Menu {
     if (this.back instanceof HTMLElement || this.back instanceof SVGElement) this.back.focus({ preventScroll: true });
   }
 
-  /** Keeps the box inside the window. */
+  /** Shows content in the menu, keeping the menu inside the window. */
   private show(...content: readonly HTMLElement[]): void {
     const { box, at } = this;
     box.replaceChildren(...content);
@@ -180,7 +180,7 @@ export class Menu {
     form.querySelector<HTMLElement>('input, select')?.focus();
   }
 
-  /** Returns what is wrong with what was filled in. */
+  /** Applies the chosen action. Returns an error message if the values are invalid, otherwise an empty string. */
   private async choose(place: Place, name: string, values: ActionValues): Promise<string> {
     let entries: readonly PlanEntry[];
     try {
@@ -212,7 +212,7 @@ export class Menu {
       End: () => this.focus(-1),
       Tab: () => this.close(),
     };
-    // In a form the arrows and the tabulator belong to its fields.
+    // In a form, leave the arrow keys and Tab to its fields.
     if (at < 0 && event.key !== 'Escape') {
       event.stopPropagation();
       return;

@@ -1,12 +1,12 @@
-/** What is rarely used, behind one button: a list of choices that closes when one was made. */
+/** The "More" menu of rarely used commands. It closes when an item is chosen. */
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
 
 export interface Choice {
   readonly name: string;
-  /** As people read it. */
+  /** The menu item's label. */
   readonly said: string;
-  /** It is offered only while a run is shown. */
+  /** Whether the item is offered only while a run is shown. */
   readonly isOfRun?: boolean;
   chosen(): void;
 }

@@ -29,11 +29,11 @@ export class Prompt {
   private readonly problem = element('p', { class: 'bad', role: 'alert' });
   private words: typeof commandWords | null = null;
   private history: readonly string[] = [];
-  /** How many lines back the history is shown; 0: the line that is being typed. */
+  /** How many lines back in the history the input is. 0 is the line being typed. */
   private back = 0;
   private draft = '';
 
-  /** `send` gets the words of a line, as bytes. */
+  /** `send` receives the arguments of each submitted line, as bytes. */
   constructor(send: (argv: readonly string[]) => void) {
     const { input } = this;
     this.root = element(

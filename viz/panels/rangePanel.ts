@@ -1,11 +1,14 @@
-/** Below the timeline: the decoded messages of the nodes and the time in view, and their log lines beside them. */
+/**
+ * The panel below the timeline, which lists the decoded messages and the log lines for the visible nodes and time
+ * range.
+ */
 import type { RangeList, RangeRequest, RangeView } from '../model/window/range.ts';
 import { secondsText } from '../texts/evidenceWords.ts';
 import { text } from '../texts/text.ts';
 import { element } from '../ui/dom.ts';
 
 export interface RangeEvents {
-  /** What is in view now, and the records that it marks. Null if nothing is to be listed. */
+  /** Returns the visible range and the records to highlight, or null if nothing should be listed. */
   wanted(): (RangeRequest & { readonly marked: readonly number[] }) | null;
   read(request: RangeRequest): Promise<RangeView>;
   go(row: number): void;
@@ -26,7 +29,7 @@ export class RangePanel {
     root.append(this.title, this.lists);
   }
 
-  /** The lists follow once the view rests. */
+  /** Called when the view changes. Refreshes the lists once the changes stop. */
   moved(): void {
     clearTimeout(this.rest);
     this.rest = window.setTimeout(

@@ -1,4 +1,7 @@
-/** Below the story: a setting that was run and helped, with its cost; and where an incident was reported. */
+/**
+ * The box below the story. It shows a setting that helped in trial runs, with its cost, and links to an incident's
+ * public reports.
+ */
 import { incidents } from '../../scenarios/catalog/incidents/index.ts';
 import type { Advice, Candidate, Remedy } from '../model/remedy.ts';
 import { downtimeChange } from '../texts/downtimeWords.ts';
@@ -9,14 +12,14 @@ export interface RemedyEvents {
   compare(remedy: Remedy): void;
   /** Opens the menu of faults. */
   inject(): void;
-  /** Starts a search that did not start by itself. */
+  /** Starts the search for a remedy, if it did not start automatically. */
   search(): void;
 }
 
-/** `onRequest`: the run is so long that candidates are run only if the user asks. */
+/** The state of the search for a remedy. `onRequest` means that the run is too long to search automatically. */
 export type AdviceState = Advice | 'searching' | 'onRequest';
 
-/** Smaller differences are not worth naming. */
+/** The smallest change in downtime that is worth reporting. */
 const CHANGE_MS_MIN = 500;
 const COST_SHARE_MIN = 0.02;
 

@@ -1,4 +1,4 @@
-/** Search: a query, the matches as a list, and the way from one to the next. */
+/** The search panel: a query field, the list of matches, and buttons for the previous and next match. */
 import { button, element } from '../ui/dom.ts';
 import type { SearchView } from '../model/runStore.ts';
 import { number, text } from '../texts/text.ts';
@@ -52,7 +52,7 @@ export class SearchPanel {
     this.field.select();
   }
 
-  /** Another run: its rows are others. */
+  /** Clears the search results, for example when another run is shown. */
   forget(): void {
     this.found = null;
     this.place = -1;

@@ -1,10 +1,16 @@
-/** One changed setting with the same seed: presets for the common ones, any other directive by name. */
+/**
+ * The form that reruns the same seed with one setting changed. Common settings have presets; any other directive can be
+ * typed.
+ */
 import { element } from '../ui/dom.ts';
 import type { Preset } from '../model/settings.ts';
 import type { ForkChange } from '../model/runStore.ts';
 import { text } from '../texts/text.ts';
 
-/** `servers`: names of single processes. `run` gets the change; what it rejects with is said in the form. */
+/**
+ * Renders the form. `servers` are the process names to offer. `run` receives the change, and its error is shown in the
+ * form.
+ */
 export const settingForm = (
   presets: readonly Preset[],
   servers: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * In a cluster it is asked of one slot whom each node holds to be its owner: this field says of which. Elsewhere it is
- * not there.
+ * The input that selects the cluster slot whose owner is shown, as each node sees it. It is hidden for other
+ * deployments.
  */
 import { element } from '../ui/dom.ts';
 import { text } from '../texts/text.ts';
@@ -18,7 +18,7 @@ export class SlotField {
     id: 'slot',
   });
 
-  /** `changed` hears of another slot. */
+  /** `changed` is called when the user selects another slot. */
   constructor(changed: () => void) {
     this.root = element('label', { class: 'slot', hidden: '' }, text('control.slot'), this.input);
     this.input.addEventListener('change', () => {

@@ -1,6 +1,6 @@
 /**
- * The story as a list: a click goes to a moment; below it what would have helped. Where there is no room for every
- * reason, only the moment that is shown keeps its own, so that the whole story stays in sight.
+ * Shows the story as a list of clickable moments, with the suggested remedy below. If space is short, only the current
+ * moment shows its reason, so that the whole story stays visible.
  */
 import { element } from '../ui/dom.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
@@ -9,7 +9,7 @@ import { number, text } from '../texts/text.ts';
 
 export interface StoryEvents {
   go(moment: StoryMoment): void;
-  /** Shows the chain that led to it. */
+  /** Shows the chain of causes that led to a moment. */
   explain(moment: StoryMoment): void;
 }
 
@@ -17,7 +17,7 @@ export class StoryPanel {
   private readonly root: HTMLElement;
   private readonly events: StoryEvents;
   private readonly list = element('ol', { class: 'story' });
-  /** What comes below the story. */
+  /** The container for content below the story, such as the remedy. */
   private readonly below: HTMLElement = element('div', { class: 'below' });
   private items: readonly HTMLElement[] = [];
   private place = -2;
@@ -53,7 +53,7 @@ export class StoryPanel {
     }
   }
 
-  /** The moment that the picture is at. */
+  /** Highlights the story moment with this index, which is the current playback position. */
   seek(place: number): void {
     if (place === this.place) return;
     this.place = place;
@@ -82,7 +82,7 @@ export class StoryPanel {
   }
 }
 
-/** A moment as an item of a list. `isSameTime`: the item before it shows the same time. */
+/** Renders a story moment as a list item. `isSameTime` means that the previous item shows the same time. */
 export const momentItem = (moment: StoryMoment, isSameTime: boolean, pressed: () => void): HTMLElement => {
   const { title, why } = storyWords(moment);
   const mark = moment.isInjected ? [element('span', { class: 'injected' }, text('story.injected')), ' '] : [];

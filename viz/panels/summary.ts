@@ -1,4 +1,4 @@
-/** The summary of a run or a check, as the terminal has it. */
+/** Renders the summary of a run or a check, with the same text as on the terminal. */
 import type { SummaryLine } from '../../sim/outcome/outcome.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
 import { element } from '../ui/dom.ts';
@@ -11,7 +11,7 @@ const CLASS: Readonly<Record<SummaryLine<string>['tone'], string>> = {
   bad: 'bad',
 };
 
-/** `speak` renders the messages. */
+/** Renders summary lines. `speak` localises their messages. */
 export const summaryView = (
   lines: readonly SummaryLine<string>[],
   speak: (message: Phrase) => string = phrased,

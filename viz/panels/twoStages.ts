@@ -1,11 +1,11 @@
-/** Two runs side by side, each on its own stage, played by one clock. */
+/** A dialog that plays two runs side by side, each on its own whiteboard, with a shared clock. */
 import { OneStage, type Staged } from '../board/oneStage.ts';
 import { number, text } from '../texts/text.ts';
 import { paceOf } from '../timeline/pace.ts';
 import { Player } from '../timeline/player.ts';
 import { element } from '../ui/dom.ts';
 
-/** Positions of the slider in one second of playing. */
+/** The number of slider positions per second of playback. */
 const SLIDER_STEPS = 10;
 
 export class TwoStages {
@@ -16,7 +16,7 @@ export class TwoStages {
   private readonly slider = element('input', { type: 'range', min: '0', 'aria-label': text('stages.time') });
   private readonly dialog = element('dialog', { id: 'stages', class: 'sheet', 'aria-label': text('stages.title') });
   private pace = paceOf([], 1);
-  /** The moments of both stories. */
+  /** The times of the story moments of both runs. */
   private times: readonly number[] = [];
 
   constructor(parent: HTMLElement) {
@@ -48,7 +48,7 @@ export class TwoStages {
       player.seek(this.pace.at(Number(slider.value) / SLIDER_STEPS));
     });
     dialog.addEventListener('close', () => player.pause());
-    // A presentation remote sends these.
+    // Presentation remotes send PageDown and PageUp.
     dialog.addEventListener('keydown', (event) => {
       if (event.key !== 'PageDown' && event.key !== 'PageUp') return;
       event.preventDefault();

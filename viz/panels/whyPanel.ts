@@ -1,6 +1,6 @@
 /**
- * Why something happened: at most seven steps from the trigger on, each a button that goes to its time. The record that
- * was chosen stays available below them.
+ * The "Why" panel: a chain of at most seven steps from the trigger, each a button that seeks to its time. The selected
+ * trace record is available below the chain.
  */
 import { chainOf, stepOfRecord } from '../model/story/chains.ts';
 import type { StoryMoment, StorySource } from '../model/story/storyMoment.ts';
@@ -18,14 +18,14 @@ export class WhyPanel {
   private chosen: number | null | undefined;
   private coveredFrom: number | null = null;
 
-  /** `inspector` shows records. */
+  /** `inspector` is the element that displays the selected trace record. */
   constructor(inspector: HTMLElement, seek: (at: number) => void) {
     this.seek = seek;
     this.record = element('details', { class: 'record' }, element('summary', {}, text('why.record')), inspector);
     this.root.append(element('div', { 'aria-live': 'polite' }, this.title, this.list), this.record);
   }
 
-  /** Begins with the chain of the run's outcome. */
+  /** Loads a run and shows the chain of causes of its outcome. */
   show(source: StorySource): void {
     this.source = source;
     this.explain(undefined);
@@ -35,13 +35,16 @@ export class WhyPanel {
     this.explain(this.source === null ? null : stepOfRecord(this.source, row));
   }
 
-  /** A lesson hides what follows its question. */
+  /** Hides chains that reach the time `from`, while a lesson's question is unanswered. */
   cover(from: number | null): void {
     this.coveredFrom = from;
     this.explain(this.chosen);
   }
 
-  /** `step`: an index in the explanation; undefined for the outcome, null for nothing. */
+  /**
+   * Shows the chain for the explanation step with this index. Undefined selects the run's outcome, and null shows no
+   * chain.
+   */
   explain(step: number | null | undefined): void {
     const { source, coveredFrom } = this;
     this.chosen = step;

@@ -1,6 +1,6 @@
 /**
- * The quorum availability table as a grid. Each cell first shows what counting predicts, and then what its simulation
- * shows; the cells are run in the background. A cell opens as a run.
+ * The quorum availability table as a grid. Each cell first shows the result predicted by counting votes, then the
+ * result of its simulation, which runs in the background. Clicking a cell opens its run.
  */
 import { SENTINELS_MAX, majorityOf, survivableFailures } from '../../scenarios/catalog/quorum/cells.ts';
 import { PRIMARIES_MAX } from '../../scenarios/catalog/quorum/clusterCells.ts';
@@ -9,7 +9,7 @@ import { element } from '../ui/dom.ts';
 import { RunStoreClient } from '../worker/runStoreClient.ts';
 import { type GridCell, type GridResult, arithmeticOf, countedResult } from '../worker/gridCell.ts';
 
-/** The sign and the colour of each result. */
+/** The symbol and the CSS class of each result. */
 const LOOKS: Readonly<Record<GridResult, readonly [string, string]>> = {
   failover: ['●', 'serves'],
   noLeader: ['▲', 'hand'],
@@ -19,7 +19,7 @@ const LOOKS: Readonly<Record<GridResult, readonly [string, string]>> = {
   nothing: ['■', 'stuck'],
 };
 
-/** On a phone, a table with more columns has only the signs. */
+/** The maximum number of columns with text on a phone. A wider table shows only the symbols. */
 const COLUMNS_NARROW_MAX = 4;
 
 interface Row {
@@ -61,7 +61,7 @@ export class QuorumGrid {
   /** The cells that are shown, those of the chosen row first. */
   private shown: readonly { readonly cell: GridCell; readonly made: HTMLElement; readonly where: string }[] = [];
   private client: RunStoreClient | null = null;
-  /** Hears the names and values of the choices that apply. */
+  /** Called with the names and values of the form controls that currently apply. */
   onChosen: (choices: readonly (readonly [string, string])[]) => void = () => undefined;
 
   constructor(sheet: HTMLDialogElement, open: (cell: GridCell) => void) {
@@ -85,7 +85,7 @@ export class QuorumGrid {
     sheet.append(form, this.body, this.status);
   }
 
-  /** Takes the choices of an address, as far as they are valid. */
+  /** Sets the form controls from a URL's query, ignoring invalid values. */
   choose(query: URLSearchParams): void {
     for (const control of this.controls) {
       const value = query.get(control.name);
@@ -225,7 +225,7 @@ const clusterRows = (primaries: number, fullCoverage: boolean): readonly Row[] =
   CLUSTER_ROWS.map(([replicas, order, title]) => ({
     title: text(title),
     isChosen: false,
-    // One failure is the same in either order.
+    // With a single failure the order is irrelevant, so both rows share one cell.
     cells: range(1, primaries).map((failed) => ({
       primaries,
       replicas,

@@ -1,6 +1,6 @@
 /**
- * The page of the quorum grid, which is loaded on demand, and the way back from one of its runs. While it is open, the
- * address names it and its choices: `?page=quorum&mode=sentinel&sentinels=5&quorum=3`.
+ * The page of the quorum grid, which is loaded on demand, and the button that returns to it from a run. While it is
+ * open, the URL records its settings: `?page=quorum&mode=sentinel&sentinels=5&quorum=3`.
  */
 import { text } from '../texts/text.ts';
 import { showAlert } from '../ui/alert.ts';
@@ -12,7 +12,7 @@ import { GRID_SEED, type GridCell } from '../worker/gridCell.ts';
 import type { QuorumGrid } from './quorumGrid.ts';
 
 export class QuorumSheet {
-  /** Shown once a cell has been opened. */
+  /** The button that returns to the grid. It appears once a cell's run has been opened. */
   readonly back: HTMLButtonElement = element(
     'button',
     { type: 'button', class: 'back', hidden: '' },

@@ -1,5 +1,5 @@
 /**
- * A sandbox session as a link. All of it is in the fragment, which no server sees:
+ * Encodes a sandbox session as a link. All data is in the URL fragment, which is never sent to a server:
  *
  *     sandbox.html#play=PACKED_SCRIPT&hash=TRACE_HASH&challenge=NAME
  */
@@ -9,14 +9,14 @@ import { pack, unpack } from '../app/link.ts';
 import { CHALLENGES, type Challenge } from '../model/sandbox/challenges.ts';
 
 export interface SandboxLink {
-  /** Not validated yet; null if the link has none. */
+  /** The session's script, not validated yet, or null if the link has none. */
   readonly script: unknown;
-  /** Of the run at the script's time. */
+  /** The trace hash of the run at the script's current time. */
   readonly traceHash: string | null;
   readonly challenge: Challenge | null;
 }
 
-/** Rejects with `ScenarioError` if it is too long for a link. */
+/** Returns the URL of a sandbox session. Rejects with `ScenarioError` if the session is too large for a link. */
 export const sandboxAddress = async ({ script, traceHash, challenge }: SandboxLink, base: string): Promise<string> => {
   const address = new URL(base);
   address.hash = new URLSearchParams({
@@ -27,7 +27,7 @@ export const sandboxAddress = async ({ script, traceHash, challenge }: SandboxLi
   return address.href;
 };
 
-/** Rejects with `ScenarioError`. */
+/** Parses a sandbox URL. Rejects with `ScenarioError` if it is invalid. */
 export const sandboxLinkIn = async (href: string): Promise<SandboxLink> => {
   const fragment = new URLSearchParams(new URL(href).hash.slice(1));
   const [packed, traceHash] = [fragment.get('play'), fragment.get('hash')];

@@ -1,12 +1,14 @@
-/** Builds the deployment: its nodes in a bar above the stage, and its settings in a panel. */
+/**
+ * The controls for building the sandbox's deployment: node counts in a bar above the diagram, and settings in a panel.
+ */
 import { type Count, PERSISTENCES, STARTS, type Setup, type Start, boundsOf, startOf } from '../model/sandbox/setup.ts';
 import { button, element } from '../ui/dom.ts';
 import { words } from './words.ts';
 
 export interface BuilderEvents {
-  /** Another kind of deployment, with a new session. */
+  /** Starts a new session with another kind of deployment. */
   start(setup: Setup): void;
-  /** The same session on a changed deployment. */
+  /** Replays the current session on a changed deployment. */
   change(setup: Setup): void;
 }
 
@@ -59,7 +61,7 @@ export class Builder {
   }
 
   private change(changed: Partial<Setup>): void {
-    // The next change may come before the worker has answered.
+    // Update the local setup first, since the next change may come before the worker has replied.
     this.show({ ...this.setup, ...changed }, false);
     this.events.change(this.setup);
   }
@@ -91,14 +93,14 @@ export class Builder {
     });
     let shown: number | null = null;
     this.showers.push((setup) => {
-      // What is being typed stays.
+      // Do not overwrite a value that the user is typing.
       if (setup[name] !== shown || input !== document.activeElement) input.valueAsNumber = setup[name];
       shown = setup[name];
     });
     return this.field(name, input, directiveOf);
   }
 
-  /** `directiveOf`: its name in Redis, or null if it does not apply. */
+  /** Renders a setting's field. `directiveOf` returns the setting's name in Redis, or null if it does not apply. */
   private field(
     name: Exclude<keyof Setup, 'isCluster' | 'primaries' | 'replicas' | 'sentinels'>,
     input: HTMLElement,

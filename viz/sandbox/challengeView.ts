@@ -6,10 +6,10 @@ import { element } from '../ui/dom.ts';
 import { action, words } from './words.ts';
 
 export interface ChallengeEvents {
-  /** Null: leave the present one. */
+  /** Starts a challenge, or leaves the current challenge if given null. */
   choose(challenge: Challenge | null): void;
   check(challenge: Challenge): void;
-  /** Plays a trial of the grader. */
+  /** Plays a session that the grader used to test the deployment. */
   watch(trial: Script): void;
 }
 
@@ -60,7 +60,7 @@ export class ChallengeView {
     );
   }
 
-  /** A further move has made the grade out of date. */
+  /** Clears the grade when a new move has made it out of date. */
   forgetGrade(): void {
     this.result.replaceChildren();
   }
@@ -89,7 +89,7 @@ export class ChallengeView {
     try {
       localStorage.setItem(REMEMBERED, [...this.solved].join(' '));
     } catch {
-      // It lasts as long as the page.
+      // Without local storage, solved challenges are remembered until the page is closed.
     }
   }
 
