@@ -1,6 +1,5 @@
 /**
- * Text as a terminal shows it: colours where there is a terminal that wants them, tables that fit its width, numbers
- * and times the way people read them.
+ * Terminal formatting: colours where supported, tables that fit the terminal's width, and readable numbers and times.
  */
 import Table from 'cli-table3';
 import pico from 'picocolors';
@@ -14,7 +13,7 @@ export type Colours = ReturnType<typeof pico.createColors>;
 
 export interface Style {
   readonly colours: Colours;
-  /** Columns of the terminal. */
+  /** The output width, in columns. */
   readonly width: number;
   /** Set if the text goes to a file or a pipe, which has no width of its own. */
   readonly isUnbounded?: true;
@@ -25,7 +24,7 @@ const WIDTH_MIN = 60;
 const WIDTH_MAX = 140;
 const INDENT = 2;
 const GAP = 2;
-/** Of the last column; and of a word in it that is not broken. */
+/** The minimum width of a table's last column. It widens to fit its longest word, up to `LAST_WORD_MAX`. */
 const LAST_WIDTH_MIN = 16;
 const LAST_WORD_MAX = 40;
 
@@ -40,7 +39,10 @@ export const styleFor = (stream: { readonly isTTY?: boolean; readonly columns?: 
   };
 };
 
-/** A table without lines, indented, whose last column takes the room that is left and wraps. `head` is in English. The first column wraps at `firstMax`. */
+/**
+ * Formats an indented, borderless table. The last column takes the remaining width and wraps; the first wraps at
+ * `firstMax`. The titles in `head` are English, and are translated here.
+ */
 export const table = (
   style: Style,
   head: readonly string[],
@@ -87,7 +89,7 @@ const columnWidths = (
   const natural = head.map((title, column) =>
     Math.max(stringWidth(title), ...rows.map((row) => stringWidth(row[column] ?? '')), 1),
   );
-  // A word that does not fit would be cut off.
+  // A column must fit its longest word, or the table library would truncate that word.
   const longestIn = (column: number): number =>
     Math.max(...rows.flatMap((row) => (row[column] ?? '').split(' ').map((word) => stringWidth(word))));
   natural[0] = Math.min(natural[0] ?? 1, Math.max(firstMax, longestIn(0)));
@@ -110,7 +112,7 @@ export const indent = (text: string): string =>
     .join('\n');
 
 const SPACE_BEFORE_UNIT = / (?=(?:m?s|%)(?![\w'-]))/g;
-/** A private-use character, one column wide, that replaces such a space while the text is wrapped. */
+/** A one-column private-use character that replaces the space before a unit, so that wrapping cannot break there. */
 const GLUE = '\ue000';
 
 /**
@@ -124,16 +126,16 @@ export const wrap = (style: Style, text: string, hanging: number = 0): string =>
     .replaceAll('\n', `\n${' '.repeat(hanging)}`);
 };
 
-/** One statement: wrapped in a terminal, and otherwise on one line. */
+/** Wraps text for a terminal, but keeps it on one line for a file or pipe. */
 export const fitted = (style: Style, text: string, hanging: number): string =>
   style.isUnbounded === true ? text : wrap(style, text, hanging);
 
-/** 1234567 as 1,234,567, the same in every locale. */
+/** Formats 1234567 as 1,234,567, regardless of the locale. */
 export const grouped = (value: number): string => String(value).replace(/\B(?=(\d{3})+$)/g, ',');
 
-/** Virtual milliseconds as seconds: `20.000 s`. */
+/** Formats milliseconds as seconds: `20.000 s`. */
 export const seconds = (ms: number): string => say`${msAsSeconds(ms, 3)} s`;
 
-/** `3 writes`. */
+/** Formats a count with its singular or plural noun in the output language, as in `3 writes`. */
 export const plural = (count: number, noun: string, nouns: string = `${noun}s`): string =>
   worded({ code: `{0,} {0|${noun}|${nouns}}`, values: { 0: count } });

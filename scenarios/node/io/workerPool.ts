@@ -1,46 +1,45 @@
 /**
- * Worker threads that stay, and jobs for them, one at a time each.
+ * A pool of persistent worker threads, each of which runs one job at a time.
  *
- * Always holds: results stand in the order of their jobs, whatever the number of workers and whoever finished first.
- * Workers start with the first jobs and are used again by later ones: what a worker has loaded and compiled is not
- * thrown away between rounds.
+ * Invariant: results are in job order, regardless of the number of workers and of which finishes first. Workers start
+ * on demand and are reused, so their loaded and compiled code survives between rounds.
  */
 import { Worker } from 'node:worker_threads';
 import { revivedError } from '../../../sim/app/applicationError.ts';
 
-/** Most of what a run allocates dies at once: a wider nursery collects it a tenth faster (measured). */
+/** The size of each worker's young generation. Most objects die young, so a larger one is a tenth faster (measured). */
 const YOUNG_GENERATION_MB = 64;
-/** By default V8 reserves 512 MB of addresses for each worker's machine code, and aborts if `ulimit -v` refuses them. */
+/** Limits each worker's address space for machine code. V8's default of 512 MB aborts if `ulimit -v` refuses it. */
 const CODE_RANGE_MB = 64;
 
 export interface PoolOptions {
-  /** The worker's program: it answers each message, a job, with one message, its result. */
+  /** The worker's script. It receives each job as a message, and replies with one message that holds the result. */
   readonly program: string | URL;
-  /** What every worker is started with. */
+  /** The `workerData` that every worker receives at start. */
   readonly setup: unknown;
   readonly workers: number;
 }
 
-/** When a pool stops before all jobs are done. Times are those of `performance.now()`. */
+/** The conditions under which a pool stops before all jobs are done. Times are on the `performance.now()` clock. */
 export interface Stop<Result> {
-  /** Hears each result at once, with its job's place. */
+  /** Called with each result as it arrives, and the index of its job. */
   readonly onResult?: (result: Result, place: number) => void;
-  /** Asked before each job: true: no further one begins, those under way are waited for. */
+  /** Checked before each job. Once it returns true, no more jobs start, but running jobs are awaited. */
   readonly isOver?: () => boolean;
-  /** Jobs that still run then are given up; null: never. */
+  /** The deadline at which running jobs are abandoned, or null for none. */
   readonly endsAt?: number | null;
-  /** The first result is waited for, however long it takes. */
+  /** Whether to wait for at least one result, even past the deadline. */
   readonly needsOne?: boolean;
 }
 
-/** Whatever runs jobs: threads here, or machines elsewhere. */
+/** A pool that runs jobs, on local threads or on remote machines. */
 export interface JobPool<Job, Result> {
-  /** Results in the order of the jobs; what was not done has none. Not twice at the same time. */
+  /** Returns the results in job order, with `undefined` for jobs that did not finish. Calls must not overlap. */
   runSome(jobs: readonly Job[], stop: Stop<Result>): Promise<readonly (Result | undefined)[]>;
   close(): Promise<void>;
 }
 
-/** Runs every job on any pool. */
+/** Runs all the jobs on a pool, and returns their results in order. */
 export const runAll = async <Job, Result>(
   pool: JobPool<Job, Result>,
   jobs: readonly Job[],
@@ -58,19 +57,17 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
     this.options = options;
   }
 
-  /**
-   * Runs every job. Rejects only when a worker throws or breaks down, or is ended by `close`. Not twice at the same time.
-   */
+  /** Runs every job. Rejects only if a worker throws, crashes or is terminated by `close`. Calls must not overlap. */
   run(jobs: readonly Job[], onProgress?: (done: number) => void): Promise<readonly Result[]> {
     return runAll(this, jobs, onProgress);
   }
 
-  /** Runs every job, then ends the workers. */
+  /** Runs every job, then terminates the workers. */
   runAndClose(jobs: readonly Job[], onProgress?: (done: number) => void): Promise<readonly Result[]> {
     return this.run(jobs, onProgress).finally(() => this.close());
   }
 
-  /** Like `run`, but it may stop early: what was not done has no result. */
+  /** Like `run`, but may stop early. Jobs that did not finish have an `undefined` result. */
   async runSome(
     jobs: readonly Job[],
     { onResult, isOver = () => false, endsAt = null, needsOne = false }: Stop<Result>,
@@ -121,7 +118,7 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
     return results;
   }
 
-  /** Ends the workers that still have a job; others take their places when there is more to do. */
+  /** Terminates the workers that are still busy. New workers are started when more jobs arrive. */
   private giveUp(busy: ReadonlyMap<Worker, () => void>): void {
     for (const [worker, leave] of busy) {
       leave();
@@ -130,7 +127,7 @@ export class WorkerPool<Job, Result> implements JobPool<Job, Result> {
     }
   }
 
-  /** Ends the workers, in the middle of a job if need be. */
+  /** Terminates all workers, even in the middle of a job. */
   async close(): Promise<void> {
     const { workers } = this;
     this.workers = [];

@@ -1,12 +1,12 @@
 /**
- * Replaces the simulated addresses in replies that announce servers with the ports of 127.0.0.1 that lead to them. The
- * deployment itself keeps its addresses and names, so it behaves as it would in production.
+ * Rewrites the simulated server addresses in replies to the matching real ports on 127.0.0.1. The deployment itself
+ * keeps its addresses and names, so it behaves as it would in production.
  */
 import { INSTANCE_WORD } from '../../../engine/index.ts';
 import type { Frame } from './frames.ts';
 import { LOOPBACK } from './realPort.ts';
 
-/** The real port for a simulated address. An empty host is that of the server that replies. */
+/** Returns the real port for a simulated address. An empty host means the server that sent the reply. */
 export type PortOf = (host: string, port: number) => number;
 
 const { primary: PRIMARY, replica: REPLICA } = INSTANCE_WORD;
@@ -16,16 +16,16 @@ const NODE_LINE = new RegExp(String.raw`^((?:txt:)?[0-9a-f]{40} )(${HOST}):([1-9
 const INFO_REPLICA = new RegExp(String.raw`^(${REPLICA}\d+:ip=)(${HOST})(,port=)(\d+)`, 'gm');
 const INFO_PRIMARY = new RegExp(String.raw`^(${PRIMARY}_host:)(${HOST})(\r\n${PRIMARY}_port:)(\d+)`, 'gm');
 const INFO_WATCHED = new RegExp(String.raw`^(${PRIMARY}\d+:.*?,address=)(${HOST})(:)(\d+)`, 'gm');
-/** The addresses in a sentinel's event follow a name, and the second of `+switch-master` follows the first. */
+/** Matches `host port` in a Sentinel event. It always follows a name or, in `+switch-master`, the previous address. */
 const EVENT_PLACE = /(?<=\S )([^\s@]+) (\d+)(?= |$)/g;
 
 const isPort = (frame: Frame | undefined): frame is Frame => /^[1-9]\d*$/.test(frame?.text ?? '');
 
-/** Changes a host and a port that are separate elements. */
+/** Translates, in place, a host and a port that are separate elements of a reply. */
 const translatePair = (host: Frame | undefined, port: Frame | undefined, portOf: PortOf): void => {
   if (host === undefined || host.items !== undefined || !isPort(port)) return;
   port.text = String(portOf(host.text, Number(port.text)));
-  // A null means "the host that you are talking to".
+  // Leave a null host unchanged: it means the host that the client is already connected to.
   if (host.type === '$') host.text = LOOPBACK;
 };
 
@@ -44,7 +44,7 @@ const translateInfo = (frame: Frame, portOf: PortOf): void => {
     .replace(/^(tcp_port:)([1-9]\d*)/m, (_, before: string, port: string) => `${before}${portOf('', Number(port))}`);
 };
 
-/** Announced host names are dropped, because libraries would prefer them. */
+/** Translates CLUSTER NODES lines. Drops announced host names, which client libraries would prefer to the address. */
 const translateNodes = (frame: Frame, portOf: PortOf): void => {
   for (const item of frame.items ?? []) translateNodes(item, portOf);
   frame.text = frame.text.replace(
@@ -81,7 +81,7 @@ const translateSlots = ({ items: ranges = [] }: Frame, portOf: PortOf): void => 
   }
 };
 
-/** Descriptions of servers at any depth: those of CLUSTER SHARDS, and of SENTINEL for its instances. */
+/** Translates the server descriptions, at any depth, in replies to CLUSTER SHARDS and SENTINEL commands. */
 const translateDescriptions = (frame: Frame, portOf: PortOf): void => {
   for (const item of frame.items ?? []) if (item.items !== undefined) translateDescriptions(item, portOf);
   const fields = fieldsOf(frame);
@@ -96,7 +96,7 @@ const translateDescriptions = (frame: Frame, portOf: PortOf): void => {
   translatePair(fields.get(`${PRIMARY}-host`), fields.get(`${PRIMARY}-port`), portOf);
 };
 
-/** The payload of an event that a sentinel publishes. */
+/** Translates the addresses in a Pub/Sub event from a sentinel. */
 export const translateEvent = ({ items = [] }: Frame, portOf: PortOf): void => {
   const [payload, channel] = [items.at(-1), items.at(-2)];
   if (payload === undefined || /^[+-](?:vote-for-leader|new-epoch|set|tilt|script)/.test(channel?.text ?? '')) return;
@@ -120,7 +120,7 @@ const OF_CLUSTER: ReadonlyMap<string, Translation> = new Map([
   ['shards', translateDescriptions],
 ]);
 
-/** How to translate the reply to this command, given in lower case; null if it announces nothing. */
+/** Returns the translation for a command's reply, or null if the reply has no addresses. `name` must be lower case. */
 export const translationOf = (name: string, subcommand: string): Translation | null => {
   if (name === 'info') return translateInfo;
   if (name === 'role') return translateRole;

@@ -1,8 +1,8 @@
 /**
  * The HTTP API of a live deployment.
  *
- * Always holds: a request needs the token, which is the first segment of its path. One with a foreign `Host` or `Origin`
- * is refused, because a web page can make a browser send requests to 127.0.0.1.
+ * Invariant: every request must have the token as its first path segment. Requests with a foreign `Host` or `Origin`
+ * are refused, because any web page can make a browser send requests to 127.0.0.1.
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { type IncomingMessage, type Server, type ServerResponse, createServer } from 'node:http';
@@ -66,7 +66,7 @@ export class ControlServer {
   private readonly token: string = randomBytes(TOKEN_BYTES).toString('hex');
   private readonly server: Server = createServer((request, response) => void this.serve(request, response));
   private port = 0;
-  /** Empty until the web UI is asked for. */
+  /** The web UI's files by path. Empty until `view` is called. */
   private files: ReadonlyMap<string, Served> = new Map();
 
   constructor(live: LiveDeployment) {
@@ -90,7 +90,7 @@ export class ControlServer {
   close(): Promise<void> {
     return new Promise((resolve) => {
       this.server.close(() => resolve());
-      // Waits that were just cancelled get their replies first.
+      // Defer this, so that `/wait` requests that were just cancelled get their replies first.
       setImmediate(() => this.server.closeAllConnections());
     });
   }
@@ -113,7 +113,7 @@ export class ControlServer {
         request.method === 'GET' && path.startsWith(VIEW) ? this.files.get(path.slice(VIEW.length)) : undefined;
       if (file === undefined) return reply(200, await this.answer(request, path, query));
       const body = file.body();
-      // The address has the token.
+      // Disable the Referer header, because the URL contains the token.
       response.writeHead(200, { ...PAGE_HEADERS, 'content-type': file.type, 'referrer-policy': 'no-referrer' });
       response.end(body);
     } catch (error) {
@@ -122,7 +122,7 @@ export class ControlServer {
     }
   }
 
-  /** Returns what follows the token. */
+  /** Checks a request's Host, Origin and token. Returns the path and query after the token. */
   private admit(request: IncomingMessage): { readonly path: string; readonly query: string } {
     const { host = '', origin } = request.headers;
     const hosts = [LOOPBACK, 'localhost'].map((name) => `${name}:${this.port}`);

@@ -1,4 +1,4 @@
-/** What outside clients can connect to in a deployment, and which endpoint an announced address means. */
+/** Lists the endpoints that outside clients can connect to, and maps announced addresses to them. */
 import { type Bytes, ScenarioError, bytes } from '../../../engine/index.ts';
 import { parseServerName } from '../../../sim/client/redisClient.ts';
 import type { World } from '../../../sim/run/world.ts';
@@ -9,8 +9,8 @@ import { type ProcessSpec, type Topology, directiveOf } from '../../../sim/topol
 
 export interface Endpoint {
   /**
-   * `server`: a port of one process, wherever it runs. `name`: a DNS name or Service that clients are configured with.
-   * `nowhere`: all addresses at which there is no server, such as that of a deleted pod.
+   * The kind of endpoint. `server` is a port of one process, wherever it runs. `name` is a DNS name or Service that
+   * clients are configured with. `nowhere` represents every address without a server, such as that of a deleted pod.
    */
   readonly kind: 'server' | 'name' | 'nowhere';
   readonly name: string;
@@ -19,12 +19,14 @@ export interface Endpoint {
   readonly isSentinel: boolean;
 }
 
-/** Reserved for documentation (RFC 5737), so no machine has it. */
+/**
+ * The endpoint for addresses without a server. Its IP is reserved for documentation (RFC 5737), so no machine has it.
+ */
 const NOWHERE: Endpoint = { kind: 'nowhere', name: '192.0.2.1', port: 1, isTls: false, isSentinel: false };
 
 const speaksTls = (spec: ProcessSpec, port: number): boolean => directiveOf(spec, 'tls-port')?.[0] === String(port);
 
-/** Servers first, in the order of the topology. */
+/** Returns all endpoints of a deployment, starting with the servers in topology order. */
 export const endpointsOf = (topology: Topology): readonly Endpoint[] => {
   const servers = allProcesses(topology).flatMap((spec) =>
     [...new Set([spec.port, ...(spec.kind === 'proxy' ? portsOf(spec) : [])])].map((port): Endpoint => ({
@@ -43,15 +45,15 @@ export const endpointsOf = (topology: Topology): readonly Endpoint[] => {
   return [...servers, { kind: 'name', name: host, port, isTls, isSentinel: false }, NOWHERE];
 };
 
-/** Where a connection to the endpoint goes now. */
+/** Returns the simulated host and port that an endpoint currently leads to. */
 export const placeOf = (world: World, { kind, name, port }: Endpoint): { host: string; port: number } => ({
   host: kind === 'server' ? (world.process(name)?.machine.address ?? name) : name,
   port,
 });
 
 /**
- * The endpoint for an address that `speaker` has announced. A loopback address means the speaker's machine, or else a
- * published port. It never stays as it is, because a real server may listen there.
+ * Returns the endpoint for an address that the server `speaker` has announced. A loopback address means that server's
+ * machine, or else a published port. It is always translated, because a real Redis may listen there.
  */
 export const endpointAt = (
   world: World,

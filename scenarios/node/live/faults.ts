@@ -7,10 +7,10 @@ import { mapTargets } from '../../../sim/live/steps.ts';
 import type { Strike, Target } from '../../../sim/validate/planInput.ts';
 import { isObject } from '../../authoring/checkOptions.ts';
 
-/** The name of a server or machine, or a role. `primary` is the current one, unless a server has that name. */
+/** The name of a server or machine, or a role. `primary` means the current primary, unless a server has that name. */
 export type FaultTarget = 'primary' | 'replica' | 'sentinel' | Target;
 
-/** A step whose name is checked by the compiler, if it is a literal. */
+/** A plan step whose `do` is checked by the compiler if it is a string literal. */
 export type NamedStep<Name extends string> = Step & {
   readonly do: string extends Name ? Name : Name extends KindName ? Name : KindName;
 };
@@ -29,12 +29,12 @@ export type Fault<Name extends KindName> = (
   ...options: OptionalIfEmpty<FaultOptions<Name>>
 ) => Promise<StrikeReport>;
 
-/** Injects a fault of DNS, which has no target. */
+/** Injects a DNS fault, which takes no target. */
 export type DnsFault<Name extends KindName> = (
   ...options: OptionalIfEmpty<FaultOptions<Name>>
 ) => Promise<StrikeReport>;
 
-/** Returns the step with `primary` spelled out as the current one. */
+/** Returns the step with the target `primary` mapped to the current primary, unless a server has that name. */
 export const withCurrentPrimary = ({ world }: InteractiveRun, step: Step): Step =>
   isObject(step) && world.process('primary') === undefined
     ? mapTargets(step, (target) => (target === 'primary' ? CURRENT_PRIMARY : target))
@@ -105,7 +105,7 @@ export class Faults {
   /** Corrupts a `file`. */
   readonly bitRot: Fault<'bitRot'> = this.fault('bitRot');
 
-  /** Cuts one or several machines off from all others, or only from those of `from`. */
+  /** Partitions one or more machines from all others, or only from the machines in `from`. */
   readonly partition = async (
     side: FaultTarget | readonly FaultTarget[],
     options: FaultOptions<'partition'> & { readonly from?: FaultTarget | readonly FaultTarget[] } = {},
@@ -119,8 +119,8 @@ export class Faults {
   };
 
   /**
-   * Ends all faults and starts the servers that are down. With a target, only those of its processes and machines. This
-   * is the step `repair`; the step `heal` ends only faults of the network.
+   * Ends all faults and starts the servers that are down. With a target, it affects only that target's processes and
+   * machines. This is the plan step `repair`; the plan step `heal` ends only network faults.
    */
   readonly heal = (target?: FaultTarget): Promise<StrikeReport> => this.injectStep(stepOf('repair', target));
 

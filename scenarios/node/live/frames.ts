@@ -1,4 +1,4 @@
-/** RESP replies as they are on the wire, so that parts can be changed and the rest stays byte for byte. */
+/** Parses RESP replies losslessly, so that parts can be changed while the rest stays byte-identical. */
 
 /** A reply or an element of one. Aggregates have `items`; the keys and values of a map alternate. */
 export interface Frame {
@@ -13,7 +13,7 @@ const LISTS = '*~>';
 const MAPS = '%|';
 const ATTRIBUTE = '|';
 
-/** The number of elements that follow this header. An attribute is followed by the value that it describes. */
+/** Returns the number of elements after a RESP header. For an attribute, this includes the value that it describes. */
 const countOf = (type: string, line: string): number => {
   if (LISTS.includes(type)) return Math.max(0, Number(line));
   return MAPS.includes(type) ? 2 * Number(line) + Number(type === ATTRIBUTE) : 0;
@@ -21,7 +21,7 @@ const countOf = (type: string, line: string): number => {
 
 /** Finds where replies end, without keeping their contents. */
 export class FrameScanner {
-  /** Elements that the current reply still lacks; 0 between replies. */
+  /** The number of elements still needed to complete the current reply; 0 between replies. */
   private missing = 0;
   private bulkBytes = 0;
   private line = '';
@@ -61,7 +61,7 @@ export class FrameScanner {
   }
 }
 
-/** `text` must be one complete reply. A null of RESP2 has its whole header as its type. */
+/** Parses one complete RESP reply. A RESP2 null gets its whole header, such as `$-1`, as its type. */
 export const parseFrame = (text: string): Frame => {
   let at = 0;
   const next = (): Frame => {

@@ -1,6 +1,6 @@
 /**
- * The real ports of a deployment. Each outside client has one for each endpoint, so the port says who is connecting, and
- * a partition can cut one client off and not another. The ports outlive a reset of the run.
+ * The real ports of a live deployment. Each outside client has its own port for each endpoint, so the port identifies
+ * the client, and a partition can affect one client alone. The ports stay the same after a reset.
  */
 import type { Socket } from 'node:net';
 import { bytes } from '../../../engine/index.ts';
@@ -13,7 +13,7 @@ import type { ServerTls } from './serverTls.ts';
 import { Silence } from './silence.ts';
 import { Translator } from './translator.ts';
 
-/** What the gateway needs of its deployment. */
+/** The part of a live deployment that the gateway uses. */
 export interface GatewayHost {
   readonly run: InteractiveRun;
   act(change: () => void): void;
@@ -34,7 +34,7 @@ export class Gateway {
   private readonly relays: Set<Relay> = new Set();
   private isOpen = false;
 
-  /** `tls` is needed if an endpoint speaks it. */
+  /** Creates a port for each client and endpoint. `tls` is required if any endpoint uses TLS. */
   constructor(host: GatewayHost, clients: readonly string[], endpoints: readonly Endpoint[], tls: ServerTls | null) {
     this.host = host;
     this.endpoints = endpoints;
@@ -48,13 +48,16 @@ export class Gateway {
     );
   }
 
-  /** `firstPort`: consecutive ports from this one; 0: any free ones. Rejects with `ConfigError`. */
+  /** Opens consecutive ports from `firstPort`, or any free ports if it is 0. Rejects with `ConfigError`. */
   async open(firstPort: number): Promise<void> {
     for (const [index, { port }] of this.gates.entries()) await port.open(firstPort === 0 ? 0 : firstPort + index);
     this.isOpen = true;
   }
 
-  /** Makes each port behave as its server does now. Rejects with `ConfigError` if one cannot listen again. */
+  /**
+   * Makes each port accept, refuse or ignore connections, to match its simulated server. Rejects with `ConfigError` if
+   * a port cannot listen again.
+   */
   async follow(): Promise<void> {
     if (!this.isOpen) return;
     const { run } = this.host;
@@ -65,14 +68,14 @@ export class Gateway {
     );
   }
 
-  /** The real `host:port` for one that clients of the deployment are configured with. */
+  /** Maps a simulated `host:port` from the clients' configuration to the real address for `client`. */
   addressOf(client: string, place: string): string {
     const wanted = parseServerName(bytes(place));
     const named = this.endpoints.find(({ kind, name }) => kind === 'name' && name === wanted.host);
     return `${LOOPBACK}:${this.portOf(client, named ?? endpointAt(this.host.run.world, this.endpoints, null, wanted))}`;
   }
 
-  /** Closes the connections of all clients, without telling the run. */
+  /** Closes the real connections of all clients, without notifying the simulation. */
   disconnect(): void {
     for (const relay of this.relays) relay.destroy();
     this.relays.clear();

@@ -1,4 +1,4 @@
-/** Keeps what is needed to judge the latest reports of the control API, while the deployment goes on. */
+/** Keeps the results of the control API's latest reports, so that requirements can be checked against them later. */
 import { said } from '../../../engine/core/said.ts';
 import type { Downtime, Measurement, OmissionName, RunReport } from '../../../sim/index.ts';
 import type { Judgement } from '../../check/requirements.ts';
@@ -15,14 +15,19 @@ export class Judgements {
     this.accepted = accepted;
   }
 
-  /** Returns the number by which `judge` knows the report, and the downtime that a bound applies to. */
+  /**
+   * Stores a report's results. Returns its number for `judge`, and the downtime that requirements are checked against.
+   */
   add(report: RunReport): { readonly number: number; readonly downtime: Measurement<Downtime> } {
     const evidence = evidenceOf((this.kept.at(-1)?.number ?? 0) + 1, report);
     if (this.kept.push(evidence) > KEPT_MAX) this.kept.shift();
     return { number: evidence.number, downtime: evidence.downtime };
   }
 
-  /** Throws `ConfigError` for invalid requirements, and `LiveError` if the report is not kept. */
+  /**
+   * Checks requirements against a stored report. Throws `ConfigError` if they are invalid, or `LiveError` if it is
+   * gone.
+   */
   judge(require: string, number: number): Judgement {
     const evidence = this.kept.find((one) => one.number === number);
     if (evidence === undefined) throw new LiveError(said`report ${number} is not among the latest ${KEPT_MAX}`);

@@ -1,8 +1,8 @@
 /**
  * A simulated deployment on real ports, at the pace of the real clock: what `faultline up` and `up()` run.
  *
- * Always holds: it listens only on 127.0.0.1, and nothing that a client sends reaches the real network or disk. After
- * `stop` or `close`, no port, thread or timer is left.
+ * Invariant: a live deployment listens only on 127.0.0.1, and nothing that a client sends reaches the real network or
+ * disk. After `stop` or `close`, no port, thread or timer is left.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -55,30 +55,30 @@ export interface DeploymentState extends LiveState {
   readonly lastEvent: number;
 }
 
-/** Between two looks at the ports and waits, in simulated time. */
+/** The minimum simulated time between two updates of the real ports and pending waits. */
 const LOOK_MICROS = 1000;
 const HEAP_MICROS = 200_000;
-/** An operator's command has its reply by then, unless its server is stuck. */
+/** The simulated time that passes after an injected step: enough for a command's reply, unless its server is stuck. */
 const REPLY_MICROS = 5000;
 
-/** One run and what belongs to it. */
+/** The current run, with its pacer and pending waits. */
 interface Current {
   readonly run: InteractiveRun;
   readonly pacer: Pacer;
   readonly waits: Waits;
   lookedAt: number;
   heapCheckedAt: number;
-  /** The plan waits for the first client. */
+  /** Whether the scenario's plan is on hold until the first client connects. */
   isHeld: boolean;
 }
 
 /** A running deployment, as `up` returns it. It also has the methods of `Faults`. */
 export class LiveDeployment extends Faults {
-  /** Called for each event. It must not call the deployment. */
+  /** Called for each event. The callback must not call the deployment's methods. */
   onEvent: ((event: LiveEvent) => void) | null = null;
   /** Resolves when the deployment no longer serves: to null after `stop` or `close`, or else to the error that ended it. */
   readonly ended: Promise<Error | null>;
-  /** For the control API: judges the reports that it has given out. */
+  /** Checks requirements against the reports that the control API has returned. */
   readonly judgements: Judgements;
   private readonly scenario: ResolvedScenario;
   private readonly options: UpOptions;
@@ -93,7 +93,7 @@ export class LiveDeployment extends Faults {
   private resets = 0;
 
   private constructor(scenario: ResolvedScenario, options: UpOptions) {
-    // `heal` was released with the targets of `inject`.
+    // For backward compatibility, `heal` passes its target to `inject` unchanged.
     super((step) => this.inject(step.do === 'repair' ? step : withCurrentPrimary(this.run, step)));
     this.options = options;
     this.scenario = openScenario(scenario, { ...options, progress: [options.progress ?? []].flat() });
@@ -113,7 +113,7 @@ export class LiveDeployment extends Faults {
     this.gateway = new Gateway(this, clients, endpointsOf(expanded.topology), tls);
   }
 
-  /** Rejects with `ScenarioError` or `ConfigError`, and then leaves nothing open. */
+  /** Starts a deployment. On failure it rejects with `ScenarioError` or `ConfigError`, and leaves nothing open. */
   static async start(scenario: ResolvedScenario, options: UpOptions): Promise<LiveDeployment> {
     const live = new LiveDeployment(scenario, options);
     try {
@@ -127,7 +127,7 @@ export class LiveDeployment extends Faults {
     return live;
   }
 
-  /** The present run, for tools. A reset replaces it. */
+  /** The current interactive run, for tools. A reset replaces it. */
   get run(): InteractiveRun {
     return this.current.run;
   }
@@ -147,7 +147,9 @@ export class LiveDeployment extends Faults {
     return this.gateway.gates.some(({ endpoint }) => endpoint.isTls);
   }
 
-  /** Each outside client has its own ports. They stay the same after a reset. */
+  /**
+   * The addresses and variables of each outside client. Each client has its own ports, which a reset does not change.
+   */
   get clients(): readonly ClientAccess[] {
     const { gateway, isTls } = this;
     const { scenario, applications } = this.run.world;
@@ -161,7 +163,7 @@ export class LiveDeployment extends Faults {
         gateway.gates
           .filter(({ client, endpoint }) => client === name && endpoint.kind === 'server')
           .map(({ endpoint, port }) => [endpoint.name, `${LOOPBACK}:${port.number}`] as const)
-          // The first port of a proxy is the one for writes.
+          // Keep only the first port of a proxy, which is its port for writes.
           .filter(([server], index, all) => all.findIndex(([other]) => other === server) === index),
       ),
     }));
@@ -178,8 +180,8 @@ export class LiveDeployment extends Faults {
   }
 
   /**
-   * Injects a fault or an action now, and resolves when the ports show it. Rejects with `ScenarioError` if the step is
-   * invalid or its target matches nothing.
+   * Injects a fault or an action now, and resolves once the real ports reflect it. Rejects with `ScenarioError` if the
+   * step is invalid or its target matches nothing.
    */
   async inject<Name extends string>(step: NamedStep<Name>): Promise<StrikeReport> {
     const { run, waits } = this.serving();
@@ -193,7 +195,9 @@ export class LiveDeployment extends Faults {
     return run.world.plan.reports()[index] as StrikeReport;
   }
 
-  /** Resolves to the event, or to null for `healthy`. Rejects with `ScenarioError` after the timeout. */
+  /**
+   * Waits for an event and resolves to it, or to null for `healthy`. Rejects with `ScenarioError` after the timeout.
+   */
   async wait(event: WaitedFor, options: WaitOptions = {}): Promise<LiveEvent | null> {
     checkOptions('wait', options, WAIT_OPTIONS);
     const { waits } = this.serving();
@@ -221,8 +225,8 @@ export class LiveDeployment extends Faults {
   }
 
   /**
-   * Reports that an attempt at a piece of work has just ended, or with `finished` that there will be no further one. Such
-   * work decides the downtime of its client, by default the first. Throws `ScenarioError` if an argument is invalid.
+   * Reports the result of an attempt at a piece of work, or `finished` if no more attempts will follow. These results
+   * determine the downtime of `client` (default: the first). Throws `ScenarioError` if an argument is invalid.
    */
   progress(work: string, result: WorkResult[2], client?: string): void {
     checkOptions('progress', { work, result }, PROGRESS_FIELDS);
@@ -248,7 +252,7 @@ export class LiveDeployment extends Faults {
     return completed(runInSteps(this.recorded(), this.run.world.kernel.seed));
   }
 
-  /** The run so far, as `faultline replay` reads it. Rejects like `report`. */
+  /** Returns the run so far as a saved run for `faultline replay`. Rejects like `report`. */
   async saved(): Promise<SavedRun> {
     const recording = this.recorded();
     const { seed, traceHash } = await completed(runInSteps(recording, this.run.world.kernel.seed));
@@ -260,7 +264,10 @@ export class LiveDeployment extends Faults {
     return this.control.view();
   }
 
-  /** What has entered the run numbered `known` after this simulated time; of any other run, its beginning. */
+  /**
+   * Returns the input recorded after `afterMicros` if `known` is the current run's number. Otherwise returns the
+   * current run from its start.
+   */
   recordingAfter(known: number | undefined, afterMicros: number = 0): RecordingPart {
     const { run } = this.serving();
     const { scenario, kernel } = run.world;
@@ -289,7 +296,7 @@ export class LiveDeployment extends Faults {
     return this.closing;
   }
 
-  /** For tools: changes `run` at the present time. */
+  /** Applies a change to `run` at the current time. Intended for tools. */
   act(change: () => void): void {
     const { current } = this;
     if (this.closing !== null) return;
@@ -313,7 +320,8 @@ export class LiveDeployment extends Faults {
     const { seed = 1, holdsPlan = false } = this.options;
     const { run, atMicros } = warmRun(this.scenario, seed, this.options);
     const pacer = new Pacer(run, { advanced: () => this.look(current), failed: (error) => this.fail(error) });
-    // While servers start or a cluster is created, no connection could release the plan.
+    // Hold the plan only once writes succeed. During start-up or cluster creation, no client could connect to release
+    // it.
     const isHeld = holdsPlan && run.world.plan.length > 0 && run.world.probes.some(({ write }) => write.successes > 0);
     const current: Current = { run, pacer, waits: new Waits(run), lookedAt: 0, heapCheckedAt: 0, isHeld };
     run.events.onEvent = (event) => this.onEvent?.(event);

@@ -20,11 +20,11 @@ export interface LiveResult {
   readonly usedRuns: number;
   /** The number of the run that is reported, from 1: the first that fails the requirement, or else the last. */
   readonly reportedRun: number;
-  /** The report of that run, or of the last run if no client connected. */
+  /** The report of the reported run, or of the last run if no client connected. */
   readonly report: RunReport;
-  /** The scenario of that run. */
+  /** The scenario of the reported run. */
   readonly scenario: ExpandedScenario;
-  /** That run as `faultline replay` reads it. Null if its recording had reached the limit. */
+  /** The reported run as a saved run for `faultline replay`. Null if its recording had reached the limit. */
   readonly saved: SavedRun | null;
   /** The verdict on `require` over all runs; null if there is none. */
   readonly requirement: Judgement | null;
@@ -32,7 +32,7 @@ export interface LiveResult {
   readonly unmatched?: readonly string[];
 }
 
-/** Completes a run in steps, between which connections are served. */
+/** Drives a stepwise run to its end, yielding to the event loop between steps so that connections are still served. */
 export const completed = async (steps: Generator<number, RunReport>): Promise<RunReport> => {
   let step = steps.next();
   for (; step.done !== true; step = steps.next()) await nextTurn();
@@ -50,20 +50,20 @@ export class LiveResults {
   private readonly evidence: RunEvidence[] = [];
   private readonly unmatched: Set<string>;
   private usedRuns = 0;
-  /** The latest run that had a client. It is kept unfinished, because the report may be about it. */
+  /** The latest run that had a client. It is finished later, because it may become the reported run. */
   private latest: InteractiveRun | null = null;
   private failed: Reported | null = null;
-  /** At most one earlier run is being finished. */
+  /** The background task that finishes and evaluates earlier runs, one at a time. */
   private finishing: Promise<void> = Promise.resolve();
 
-  /** Throws `ConfigError` for an invalid requirement. */
+  /** Parses the requirements. Throws `ConfigError` if one is invalid. */
   constructor({ require, accept }: UpOptions, progress: readonly string[]) {
     this.unmatched = new Set(progress);
     this.requirements = require === undefined ? null : parseRunRequirements(require);
     this.accepted = accept;
   }
 
-  /** Takes a run that has ended. Resolves when there is room for another. */
+  /** Adds a run that has ended. Resolves once earlier background evaluation is done, so that runs do not pile up. */
   async add(run: InteractiveRun): Promise<void> {
     if (!isUsed(run)) return;
     for (const { title, isMatched } of run.world.applications.apps.flatMap(({ declared }) => declared))
@@ -76,7 +76,7 @@ export class LiveResults {
       await nextTurn();
       await this.judge(latest, number);
     });
-    // `finish` reports its error.
+    // Avoid an unhandled rejection; `finish` reports the error later.
     this.finishing.catch(() => undefined);
     await finishing;
   }
@@ -92,7 +92,7 @@ export class LiveResults {
     return { ok, usedRuns, ...(this.failed ?? latest), requirement, ...(unmatched.length > 0 && { unmatched }) };
   }
 
-  /** Finishes a run, and keeps it if it is the first to fail. */
+  /** Finishes and evaluates a run, and keeps it if it is the first to fail the requirements. */
   private async judge(run: InteractiveRun, reportedRun: number): Promise<Reported> {
     const recording = run.recording();
     const report = await completed(run.finishInSteps());

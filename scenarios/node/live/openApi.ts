@@ -14,7 +14,7 @@ const texts = (description: string): Schema => ({
   additionalProperties: { type: 'string' },
   description,
 });
-/** Later versions may add fields. */
+/** Builds an object schema with these required properties. It allows others, since later versions may add fields. */
 const having = (properties: Readonly<Record<string, Schema>>): Schema => ({
   type: 'object',
   required: Object.keys(properties),
@@ -99,7 +99,9 @@ const REPLIES: Readonly<Record<Route['returns'] | 'Event' | 'Server' | 'Error', 
 
 const { when: _when, mayMiss: _mayMiss, ...STEP_FIELDS } = ENTRY.fields;
 
-/** A schema with its definitions in place, since references would be relative to the whole document. */
+/**
+ * Returns a field's JSON Schema with its `$defs` inlined, since references would resolve against the OpenAPI document.
+ */
 const inlined = (field: ObjectField): Schema => {
   const { $schema: _dialect, title: _title, $defs, ...root } = schemaOf(field);
   const resolve = (_: string, value: unknown): unknown => {

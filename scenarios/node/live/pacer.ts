@@ -1,18 +1,18 @@
 /**
  * Advances an interactive run at the pace of the real clock.
  *
- * Always holds: simulated time is at most `AHEAD_MICROS` ahead of real time. If it falls behind, it catches up in steps
+ * Invariant: simulated time is at most `AHEAD_MICROS` ahead of real time. If it falls behind, it catches up in steps
  * between which other work is done, so a stalled machine delays all servers alike and causes no failover.
  */
 import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 import type { InteractiveRun } from '../../../sim/index.ts';
 
-/** Enough for a simple request and its reply, which then need no timer. */
+/** How far simulated time may run ahead of real time: enough to answer a simple request without a timer. */
 const AHEAD_MICROS = 100;
 const STEP_MICROS_MAX = 250_000;
-/** Timers have whole milliseconds, so shorter waits after a request are spent polling. */
+/** Waits up to this long after a request are polled, because timers have only millisecond resolution. */
 const POLLED_MICROS = 200;
-/** This long after the last request, events are fired in batches to save wakeups. */
+/** The idle time after which events are fired in batches, to save wake-ups. */
 const IDLE_AFTER_MICROS = 50_000;
 const IDLE_TICK_MS = 20;
 
@@ -42,7 +42,7 @@ export class Pacer {
     return this.offsetMicros !== null;
   }
 
-  /** From now on, `atMicros` of the simulation corresponds to this instant. */
+  /** Starts pacing, with the simulated time `atMicros` corresponding to the current real time. */
   start(atMicros: number = this.run.nowMicros): void {
     this.offsetMicros = atMicros - performance.now() * MICROS_PER_MS;
     this.arm();
@@ -55,7 +55,10 @@ export class Pacer {
     [this.timer, this.timerAt, this.immediate] = [null, Infinity, null];
   }
 
-  /** Does something to the run at the present time, and fires its immediate effects. Not for callbacks of the run. */
+  /**
+   * Applies a change to the run at the current time, and fires its immediate effects. Do not call it from run
+   * callbacks.
+   */
   act(change: () => void): void {
     this.advance(0);
     change();
@@ -74,7 +77,7 @@ export class Pacer {
     this.arm();
   }
 
-  /** Time beyond the real one is used only as far as there are events in it. */
+  /** Advances the run towards real time, then fires any events that are due within the next `aheadMicros`. */
   private advance(aheadMicros: number): void {
     if (!this.isRunning) return;
     const { run, realMicros } = this;

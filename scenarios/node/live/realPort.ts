@@ -1,8 +1,8 @@
 /**
  * A port of 127.0.0.1 that accepts, refuses or ignores connections, as the simulated server behind it would.
  *
- * Always holds: one connection of its own stays open on it, so that the system does not give the port to another
- * program while nothing listens.
+ * Invariant: the port keeps one connection to itself open, so that the OS does not assign it to another program while
+ * nothing listens.
  */
 import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, connect, createServer } from 'node:net';
@@ -13,7 +13,7 @@ import type { Silence } from './silence.ts';
 
 export const LOOPBACK = '127.0.0.1';
 
-/** `port` 0: any free one. Returns the port. Rejects with `ConfigError`. */
+/** Listens on a loopback port, or any free one for 0, and returns the port. Rejects with `ConfigError`. */
 export const listenOn = async (server: Server, port: number): Promise<number> => {
   try {
     await once(server.listen({ host: LOOPBACK, port, exclusive: true }), 'listening');
@@ -35,13 +35,13 @@ export class RealPort {
   private wanted: Reach = 'open';
   private changing: Promise<void> = Promise.resolve();
 
-  /** `accept` gets each connection, paused. */
+  /** `accept` is called with the paused socket of each new connection. */
   constructor(silence: Silence, accept: (socket: Socket) => void) {
     this.silence = silence;
     this.accept = accept;
   }
 
-  /** Starts to accept connections. `port` 0: any free one. Rejects with `ConfigError`. */
+  /** Starts to accept connections on `port`, or on any free port for 0. Rejects with `ConfigError`. */
   async open(port: number): Promise<void> {
     const server = createServer({ noDelay: true, pauseOnConnect: true });
     this.server = server;
@@ -51,7 +51,7 @@ export class RealPort {
     await new Promise<void>((resolve, reject) => {
       anchor.once('error', reject);
       server.on('connection', (socket) => {
-        // A client of an earlier deployment may be retrying already.
+        // Drop other connections for now: a client of an earlier deployment may still be retrying this port.
         if (socket.remotePort !== anchor.localPort) return void socket.destroy();
         this.anchors.push(socket.on('error', () => undefined));
         server.removeAllListeners('connection').on('connection', this.accept);
@@ -61,7 +61,9 @@ export class RealPort {
     server.on('error', () => undefined);
   }
 
-  /** Resolves when the port behaves so. Rejects with `ConfigError` if it cannot listen again. */
+  /**
+   * Switches the port to accept, refuse or ignore connections. Rejects with `ConfigError` if it cannot listen again.
+   */
   become(reach: Reach): Promise<void> {
     if (reach !== this.wanted) this.changing = this.changing.then(() => this.change(reach));
     this.wanted = reach;
@@ -80,7 +82,7 @@ export class RealPort {
     await silence.end(number);
     if (reach === 'refused' || isSilenced) this.stopListening();
     if (reach === 'refused' || (isSilenced && (await silence.begin(number))) || this.server !== null) return;
-    // Where a port cannot be silent, it accepts, and the simulated connection gets no reply.
+    // Listen again. A port that cannot be made silent accepts too, and its simulated connection gets no reply.
     this.server = createServer({ noDelay: true, pauseOnConnect: true }, this.accept);
     await listenOn(this.server, number);
     this.server.on('error', () => undefined);

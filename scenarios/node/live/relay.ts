@@ -1,7 +1,7 @@
 /**
- * Carries one real connection into the simulation and back.
+ * Relays data in both directions between one real connection and its simulated counterpart.
  *
- * Always holds: the real socket is not read while the simulated connection is full, or while the client is far behind
+ * Invariant: the real socket is not read while the simulated connection is full, or while the client is far behind
  * with reading its replies.
  */
 import type { Socket } from 'node:net';
@@ -10,8 +10,8 @@ import { BYTES_PER_MIB } from '../../../engine/core/units.ts';
 import type { Translator } from './translator.ts';
 
 /**
- * Unread replies of all connections beyond which those with more than `OWN_BYTES` wait. Libraries write a whole
- * pipeline before they read, so a small limit would deadlock them.
+ * The limit on unread replies across all connections. Above it, connections with more than `OWN_BYTES` unread are
+ * paused. Libraries write a whole pipeline before they read, so a small limit would deadlock them.
  */
 const UNREAD_BYTES_MAX = 64 * BYTES_PER_MIB;
 const OWN_BYTES = 64 * 1024;
@@ -19,10 +19,10 @@ const OWN_BYTES = 64 * 1024;
 export interface RelayHost {
   /** All open relays. */
   readonly relays: Set<Relay>;
-  /** Changes the run now. Must not be called from its callbacks. */
+  /** Applies a change to the run at the current time. Must not be called from the run's callbacks. */
   act(change: () => void): void;
   connect(handlers: ConnectionHandlers, opened: (connection: Connection) => void): { cancel(): void };
-  /** Calls `ready` with the stream that carries plain RESP. */
+  /** Performs the TLS handshake if one is needed, then calls `ready` with the stream that carries plain RESP. */
   secure(socket: Socket, ready: (stream: Socket) => void): void;
 }
 
@@ -36,7 +36,7 @@ export class Relay {
   private isServerFull = false;
   private isClientFull = false;
 
-  /** `socket` must be paused. */
+  /** Opens the simulated connection for a real `socket`, which must be paused. */
   constructor(host: RelayHost, socket: Socket, translator: Translator) {
     this.host = host;
     this.socket = socket;
@@ -55,7 +55,7 @@ export class Relay {
     });
   }
 
-  /** Closes the real connection, after the replies so far unless there is a problem. The run is not told. */
+  /** Closes the real connection: gracefully, or with a reset if `problem` is set. Does not notify the simulation. */
   end(problem: NetError | null): void {
     const { socket, stream } = this;
     [this.attempt, this.connection] = [null, null];
@@ -84,7 +84,7 @@ export class Relay {
 
   private received(chunk: Buffer): void {
     if (this.connection === null) return;
-    // One string, which every decoder on the way shares. Each would make its own copy of a request in parts.
+    // Join the chunks, so that all decoders downstream share one string instead of each copying a split request.
     const requests = bytes(this.translator.request(bytes(chunk.toString('latin1'))).join(''));
     this.host.act(() => {
       if (requests !== '' && this.connection?.write(requests) === false) this.isServerFull = true;
@@ -117,7 +117,10 @@ export class Relay {
     else this.stream?.resume();
   }
 
-  /** A client that has closed its side reads nothing more, so later replies must not count as acknowledged. */
+  /**
+   * Closes the simulated connection when the client closes its side, so that later replies do not count as
+   * acknowledged.
+   */
   private left(isAbrupt: boolean): void {
     const { attempt, connection } = this;
     [this.attempt, this.connection] = [null, null];

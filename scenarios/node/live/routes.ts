@@ -12,7 +12,7 @@ export interface Route {
   readonly method: 'GET' | 'POST';
   readonly path: string;
   readonly summary: string;
-  /** The fields of a POST's JSON body or of a GET's query. `step`: a step, which the run validates. */
+  /** The fields of a POST's JSON body or a GET's query, or `'step'` for a plan step, which the run validates. */
   readonly takes: Fields | 'step';
   /** The name of the reply's schema. */
   readonly returns:
@@ -25,7 +25,7 @@ export interface Route {
     | 'Recording'
     | 'Judgement'
     | 'Nothing';
-  /** `given` fits `takes`. */
+  /** Handles the request. `given` holds its parameters, as described by `takes`. */
   handle(live: LiveDeployment, given: never): unknown;
 }
 

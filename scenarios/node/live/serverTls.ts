@@ -1,4 +1,4 @@
-/** Real TLS for the ports on which the deployment speaks it. */
+/** Terminates real TLS on the ports of a live deployment that are configured for TLS. */
 import type { Socket } from 'node:net';
 import { type Server, createServer } from 'node:tls';
 import { ConfigError } from '../../../engine/core/errors.ts';
@@ -10,7 +10,7 @@ export interface TlsFiles {
   /** The servers' certificate. Clients connect to 127.0.0.1, so it should name that address. */
   readonly cert: string;
   readonly key: string;
-  /** If given, clients need a certificate from this authority. Otherwise they are not asked for one. */
+  /** The CA certificate. If given, clients need a certificate from this authority; otherwise none is requested. */
   readonly ca?: string;
 }
 
@@ -20,7 +20,7 @@ export class ServerTls {
   private readonly server: Server;
   private readonly waiting: Map<string, (stream: Socket) => void> = new Map();
 
-  /** Throws `ConfigError` or `ScenarioError` if the files are unusable. */
+  /** Loads the certificate and key. Throws `ConfigError` or `ScenarioError` if the files are unusable. */
   constructor({ cert, key, ca }: TlsFiles) {
     const clients = ca === undefined ? {} : { ca: readTextFile(ca), requestCert: true };
     const options = { cert: readTextFile(cert), key: readTextFile(key), ...clients };

@@ -8,13 +8,16 @@ import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { builtProgram } from '../../../engine/node/packageRoot.ts';
 import type { SilenceData, SilenceOrder } from './silenceWorker.ts';
 
-/** Linux queues one more connection than the backlog. */
+/** The number of connections that fill the accept queue. Linux queues one more than the backlog of 1. */
 const QUEUE_LENGTH = 2;
-/** If a client has taken a place in the queue, one of ours never connects. */
+/** How long to wait for the filler connections. One never connects if a client has taken its slot in the queue. */
 const FILL_MS_MAX = 100;
 
 export class Silence {
-  /** Elsewhere, a full queue refuses connections or is not reliable. */
+  /**
+   * Whether ports can be silenced. On systems other than Linux, a full accept queue refuses connections or is
+   * unreliable.
+   */
   static readonly isSupported: boolean = process.platform === 'linux';
   private readonly orders: Int32Array = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   private readonly fillers: Map<number, readonly Socket[]> = new Map();
@@ -44,7 +47,7 @@ export class Silence {
     return this.thread.started;
   }
 
-  /** Nothing may listen on the port, and `prepare` must have succeeded. Resolves to whether the port is silent. */
+  /** Silences a port that has no listener, and resolves to whether that worked. `prepare` must have succeeded. */
   async begin(port: number): Promise<boolean> {
     if (!(await this.order({ port, listens: true }))) return false;
     const fillers = Array.from({ length: QUEUE_LENGTH }, () => connect(port, '127.0.0.1').on('error', () => undefined));

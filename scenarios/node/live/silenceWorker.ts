@@ -1,6 +1,6 @@
 /**
- * A thread that listens on ports and never accepts a connection. Node.js accepts in its event loop, so this thread never
- * returns to it: it waits for orders with `Atomics.wait`, and listening and closing need only microtasks.
+ * A thread that listens on ports but never accepts a connection. Node.js accepts in its event loop, so this thread
+ * never returns to it: it waits for requests with `Atomics.wait`, and listening and closing need only microtasks.
  */
 import { once } from 'node:events';
 import { type Server, createServer } from 'node:net';
@@ -12,9 +12,11 @@ export interface SilenceOrder {
 }
 
 export interface SilenceData {
-  /** Carries orders in, and for each whether it succeeded out. The first message out says that the thread runs. */
+  /**
+   * The port that delivers requests to the thread and returns whether each succeeded. Its first reply signals start-up.
+   */
   readonly channel: MessagePort;
-  /** Incremented with each order. */
+  /** A shared counter that is incremented with each request, to wake the thread. */
   readonly orders: Int32Array;
 }
 

@@ -2,7 +2,7 @@
  * Address translation for one connection. It pairs replies with their requests, and changes only redirections, a
  * sentinel's events, and the replies of commands that announce servers.
  *
- * Always holds: keys, values and messages of data nodes pass unchanged, whatever they contain.
+ * Invariant: keys, values and messages of data nodes pass unchanged, whatever they contain.
  */
 import { type Bytes, INSTANCE_WORD, bytes } from '../../../engine/index.ts';
 import { requestRewriter } from '../../../sim/app/requestRewriter.ts';
@@ -16,12 +16,12 @@ export interface Addresses {
   placeAt(port: number): { readonly host: string; readonly port: number } | null;
 }
 
-/** What the reply to a request needs: nothing, a translation, or, as the name of a Pub/Sub command, its confirmation. */
+/** How to handle a pending reply: translate it, expect the named Pub/Sub confirmation, or pass it through (null). */
 type Expected = Translation | string | null;
 
 const SUBSCRIPTION = /^[ps]?(?:un)?subscribe$/;
 const MESSAGE = /^[ps]?message$/;
-/** After these, the server sends a stream that belongs to no request. */
+/** The commands after which the server streams data that belongs to no request. */
 const STREAMING: readonly string[] = ['monitor', 'sync', 'psync'];
 /** The index of the host in commands that name a server. The port follows it. */
 const HOST_AT: ReadonlyMap<string, number> = new Map([
@@ -46,9 +46,9 @@ export class Translator {
   private replies: 'on' | 'off' | 'skip' = 'on';
   private isStreaming = false;
   private hasPushes = false;
-  /** Channels and patterns, and shard channels, which the server counts apart. */
+  /** The subscription counts: channels plus patterns, and shard channels, which the server counts separately. */
   private readonly subscriptions: [number, number] = [0, 0];
-  /** The start of a reply that must be looked at as a whole; null while one is passed through. */
+  /** The buffered start of a reply that must be parsed whole, or null while a reply is passed through. */
   private held: string | null = null;
 
   constructor(addresses: Addresses, isSentinel: boolean) {
@@ -129,7 +129,7 @@ export class Translator {
     const { next, addresses } = this;
     const { type, items = [] } = frame;
     const word = items[0]?.text ?? '';
-    // A connection that has had a push speaks RESP3, where an array is always a reply.
+    // A push shows that the connection uses RESP3, where an array is always a reply and never a Pub/Sub message.
     this.hasPushes ||= type === '>';
     const isPubSub = type === '>' || (!this.hasPushes && (this.isSubscribed || typeof next === 'string'));
     if (isPubSub && SUBSCRIPTION.test(word)) {
@@ -147,7 +147,7 @@ export class Translator {
   }
 }
 
-/** For the reply to EXEC. */
+/** Combines the translations of a transaction's commands into one for the reply to EXEC. */
 const each =
   (translations: readonly (Translation | null)[]): Translation =>
   ({ items = [] }, portOf) => {

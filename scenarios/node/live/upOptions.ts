@@ -11,9 +11,9 @@ export interface UpOptions {
    * Default: one, named `outside`.
    */
   readonly clients?: readonly string[];
-  /** Use consecutive ports from this one. Default: free ports. */
+  /** The first of the consecutive ports to use. Default: any free ports. */
   readonly port?: number;
-  /** Required if the deployment uses TLS. */
+  /** The TLS certificate and key. Required if the deployment uses TLS. */
   readonly tls?: TlsFiles;
   /**
    * The work whose successes decide the clients' downtime: a command and a key pattern, such as `SET order:*`, or a list
@@ -24,8 +24,11 @@ export interface UpOptions {
   readonly require?: string;
   /** Unmodelled parts of the deployment to accept, so that they do not cause `require` to fail. */
   readonly accept?: readonly OmissionName[];
-  /** The memory for the recording and the write ledger. Beyond it, clients are served without them. Default: 256 MiB. */
+  /**
+   * The memory limit for the recording and the write ledger. Once it is reached, both stop, but clients are still
+   * served. Default: 256 MiB.
+   */
   readonly recordingBytesMax?: number;
-  /** Start a scenario's plan with the first connection or control request, instead of immediately. */
+  /** Whether to start a scenario's plan with the first connection or control request, instead of immediately. */
   readonly holdsPlan?: boolean;
 }
