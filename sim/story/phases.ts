@@ -1,7 +1,7 @@
 /**
- * Splits a downtime into phases, by the steps that fall into its outages.
+ * Splits a downtime into phases, using the explanation steps that fall within its outages.
  *
- * Always holds: the phases add up to the downtime. Time that no step accounts for is `undetermined`.
+ * Invariant: the phases add up to the downtime. Time that no step accounts for is `undetermined`.
  */
 import type { DomainEvent } from '../events/domainEvent.ts';
 import { groupBy } from '../groupBy.ts';
@@ -15,7 +15,7 @@ import { holdsOf } from './outageSteps.ts';
 import { type Draft, justBefore, rejectionOf } from './step.ts';
 import { HOLDING, behindEnd } from './symptoms.ts';
 
-/** Where several apply, the first of them counts. */
+/** The phases of downtime, in order of precedence. If several apply at the same time, the first wins. */
 const PHASE_NAMES = [
   'discarded',
   'endpoint',
@@ -40,7 +40,7 @@ export type PhaseName = (typeof PHASE_NAMES)[number];
 export interface Phase {
   readonly name: PhaseName;
   readonly ms: number;
-  /** The setting that accounts for it, or the error that servers replied with. */
+  /** The setting that determines the phase's length, or the error that servers replied with. */
   readonly detail?: string;
 }
 
@@ -49,18 +49,20 @@ interface Period {
   readonly fromMs: number;
   readonly toMs: number;
   readonly detail?: string;
-  /** The detail does not account for a phase that is shorter, because others have taken most of its time. */
+  /**
+   * The minimum phase length for which `detail` is shown. If the phase is shorter, other phases took most of its time.
+   */
   readonly detailMsMin?: number;
 }
 
 /** Clients find a repaired deployment within this time, unless something else is wrong. */
 const CLIENT_MS_MAX = 5000;
-/** A cluster's replica schedules its election at least this far ahead. */
+/** The minimum delay before a cluster replica starts its election. */
 const ELECTION_DELAY_MS = 500;
 /** A write that was sent this long before a fault may be the first to fail. */
 const GAP_MS_MAX = 250;
 
-/** In the order in which they first occur. The group's downtime must have ended. */
+/** Returns the phases of a client group's downtime, in order of first occurrence. The downtime must have ended. */
 export const phasesOf = (course: Course, group: ClientGroup): readonly Phase[] => {
   const known = [...endpointPeriods(course), ...failoverPeriods(course), ...serverPeriods(course)];
   const discarded = group.discarded.map(({ fromMs, toMs }): Period => ({
@@ -73,7 +75,7 @@ export const phasesOf = (course: Course, group: ClientGroup): readonly Phase[] =
       ({ name, fromMs, toMs }) =>
         fromMs < endOf(span) &&
         toMs > span.fromMs - LATE_MS &&
-        // An outage that ended before the operator acted did not wait for that.
+        // An outage that ended before the operator acted was not waiting for the operator.
         (name !== 'operator' || toMs <= endOf(span) + GAP_MS_MAX),
     );
     return split(span, [...periods, ...clientPeriods(course, group, span, periods)]);
@@ -88,13 +90,13 @@ export const phasesOf = (course: Course, group: ClientGroup): readonly Phase[] =
 const lengthOf = (periods: readonly Period[]): number =>
   periods.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
 
-/** The details of the pieces of one phase, if they account for most of it. */
+/** Joins the details of a phase's periods, if they cover at least two thirds of the phase. Returns '' otherwise. */
 const detailOf = (pieces: readonly Period[]): string => {
   const known = pieces.filter(({ detail, detailMsMin = 0 }) => detail !== undefined && lengthOf(pieces) >= detailMsMin);
   return 3 * lengthOf(known) < 2 * lengthOf(pieces) ? '' : [...new Set(known.map(({ detail }) => detail))].join(', ');
 };
 
-/** Rounds to multiples of `unitMs` so that they still add up to `totalMs`, and drops those that become zero. */
+/** Rounds phases to multiples of `unitMs` so that they still add up to `totalMs`, and drops phases that become zero. */
 export const rounded = (phases: readonly Phase[], unitMs: number, totalMs: number): readonly Phase[] => {
   let [sumMs, givenMs] = [0, 0];
   return phases.flatMap((phase, index) => {
@@ -120,7 +122,9 @@ const split = (span: Span, periods: readonly Period[]): readonly Period[] => {
   });
 };
 
-/** The waits of a managed service. One that its primary ended by returning in time is that primary's phase. */
+/**
+ * Returns the periods spent in a managed service's failover delay, except where the primary returned before its end.
+ */
 const endpointPeriods = ({ report: { managed } }: Course): readonly Period[] =>
   (managed?.interruptions ?? []).flatMap(({ fromMs, toMs }): readonly Period[] => {
     const dueMs = fromMs + (managed?.delayMs ?? 0);
@@ -128,7 +132,7 @@ const endpointPeriods = ({ report: { managed } }: Course): readonly Period[] =>
     return lateMs < 0 ? [] : [{ name: 'endpoint', fromMs, toMs: dueMs + (lateMs < GAP_MS_MAX ? lateMs : 0) }];
   });
 
-/** Follows each promotion back through its election to the fault. */
+/** Returns the periods of each failover, by tracing its promotion back through the election to the fault. */
 const failoverPeriods = (course: Course): readonly Period[] =>
   course.steps
     .filter((step) => isOneOf(step, ['promoted']))
@@ -162,7 +166,7 @@ const failoverPeriods = (course: Course): readonly Period[] =>
       return [promoting, ...detectionPeriods(course, old, node, cause.atMs), ...after];
     });
 
-/** When a primary went down, if it has not been a primary since. */
+/** Returns when a primary went down, provided that it has not been a primary again since. */
 const lostAt = (course: Course, node: string, atMs: number): number | undefined => {
   const role = course.all('role').findLast((one) => one.node === node && one.isPrimary && one.atMs < atMs);
   return course
@@ -170,14 +174,16 @@ const lostAt = (course: Course, node: string, atMs: number): number | undefined 
     .find((one) => one.node === node && one.atMs >= (role?.atMs ?? Infinity) && one.atMs <= atMs)?.atMs;
 };
 
-/** From the fault to the first verdict that was not withdrawn before the election, and from there to the election. */
+/**
+ * Returns a failover's detection period, from the fault to the first lasting ODOWN or FAIL, and its election period.
+ */
 const detectionPeriods = (course: Course, old: string, successor: string, electedMs: number): readonly Period[] => {
   const isOfOld = ({ other, atMs }: { readonly other: string; readonly atMs: number }): boolean =>
     other === old && atMs <= electedMs;
   const verdicts = [...course.all('agreed'), ...course.all('failed')]
     .filter(isOfOld)
     .sort((left, right) => left.atMs - right.atMs);
-  // In a cluster only the candidate's view counts, and an election that it has scheduled outlasts a withdrawal.
+  // In a cluster only the candidate's view counts, and a scheduled election proceeds even if FAIL is cleared.
   const withdrawals = course
     .all('cleared')
     .filter(({ node, atMs }) => !course.isCluster || (node === successor && atMs < electedMs - ELECTION_DELAY_MS));
@@ -219,7 +225,7 @@ const detectionPeriods = (course: Course, old: string, successor: string, electe
   ];
 };
 
-/** Clients that use a Service reach a restarted primary only once its probe has succeeded. */
+/** Returns the period in which clients of a Service wait for a restarted primary's readiness probe to succeed. */
 const readinessPeriods = (course: Course, node: string, fromMs: number): readonly Period[] => {
   const { topology, workload } = course.scenario;
   const { services = [] } = topology.processes.find(({ name }) => name === node) ?? {};
@@ -230,7 +236,7 @@ const readinessPeriods = (course: Course, node: string, fromMs: number): readonl
   return isUsed && toMs !== undefined ? [{ name: 'readiness', fromMs, toMs }] : [];
 };
 
-/** Primaries that were down, loading or rejecting writes. */
+/** Returns the periods in which primaries were down, loading or rejecting writes. */
 const serverPeriods = (course: Course): readonly Period[] => {
   const replacedAt = (node: string, fromMs: number): number =>
     course.steps.find(
@@ -270,7 +276,7 @@ const serverPeriods = (course: Course): readonly Period[] => {
         ? step.atMs
         : course.all('role').find((one) => one.node === node && one.isPrimary && one.atMs > step.atMs)?.atMs;
     const endedMs = course.all('ended').find((one) => one.node === node && one.atMs >= lastMs)?.atMs ?? Infinity;
-    // Refusals are reported once a second.
+    // Rejections are recorded only once a second, so the period may last that much beyond `lastMs`.
     if (fromMs === undefined || fromMs > lastMs) return [];
     const away = course
       .all('ended')
@@ -291,7 +297,7 @@ const serverPeriods = (course: Course): readonly Period[] => {
       detail: error,
     }));
   });
-  // These can be too short for a step of their own.
+  // Periods of NOREPLICAS errors can be too short to have their own explanation step.
   const unreplicated = course
     .all('NOREPLICAS')
     .flatMap(({ node, atMs }): readonly Period[] =>
@@ -302,7 +308,9 @@ const serverPeriods = (course: Course): readonly Period[] => {
   return [...downs, ...refusals, ...unreplicated, ...memoryPeriods(course)].filter(({ fromMs, toMs }) => fromMs < toMs);
 };
 
-/** When a restarted primary accepted writes again, and so did all other primaries that had found the cluster down. */
+/**
+ * Returns when a restarted primary, and every other primary that had marked the cluster down, accepted writes again.
+ */
 const clusterUpMs = (course: Course, restarted: string, backMs: number): number => {
   const lastMs = (kind: 'clusterDown' | 'clusterUp', node: string): number =>
     course.all(kind).findLast((one) => one.node === node && one.atMs < backMs)?.atMs ?? 0;
@@ -314,7 +322,7 @@ const clusterUpMs = (course: Course, restarted: string, backMs: number): number 
   );
 };
 
-/** Primaries whose memory was full, until they had room again, ended or changed their role. */
+/** Returns the periods in which a primary was at `maxmemory`, until it freed memory, exited or changed its role. */
 const memoryPeriods = (course: Course): readonly Period[] => {
   const events = (['memoryFreed', 'ended', 'role', 'memoryFull'] as const)
     .flatMap((kind): readonly DomainEvent[] => course.all(kind))
@@ -328,7 +336,10 @@ const memoryPeriods = (course: Course): readonly Period[] => {
   );
 };
 
-/** Faults that held up the writes of a group, or stopped a proxy. A data node that is down has phases of its own. */
+/**
+ * Returns the periods in which a fault delayed a group's writes or stopped a proxy. Downed data nodes have other
+ * phases.
+ */
 const faultPeriods = (course: Course, group: ClientGroup, span: Span): readonly Period[] =>
   holdsOf(course, group, span).flatMap(({ fault: { does, step, nodes }, fromMs, toMs }): readonly Period[] => {
     const isHeld = HOLDING.includes(does) || (does === 'stops' && nodes.some((node) => course.proxies.includes(node)));
@@ -339,7 +350,7 @@ const faultPeriods = (course: Course, group: ClientGroup, span: Span): readonly 
     return isHeld ? [{ name: 'fault', fromMs: Math.max(step.atMs, fromMs), toMs, detail }] : [];
   });
 
-/** The short time after the last repair, and the time in which other clients were served. */
+/** Returns the downtime attributed to the client: just after the last repair, and while other clients were served. */
 const clientPeriods = (
   course: Course,
   group: ClientGroup,

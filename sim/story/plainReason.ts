@@ -1,6 +1,6 @@
 /**
- * The detail of a step as a plain sentence, where its values are a terse message or names from a built-in workload.
- * The step itself keeps the exact values, for programs and for the evidence.
+ * Rewrites an explanation step's detail as a plain sentence, if its values are a terse message or names from a built-in
+ * workload. The step keeps the exact values, for programs and as evidence.
  */
 import { ENGLISH, type Phrase, type PhraseTable, phrase } from '../text/phrase.ts';
 import { duration } from '../text/wording.ts';
@@ -8,12 +8,12 @@ import { duration } from '../text/wording.ts';
 type Value = Phrase['values'][string] | undefined;
 
 const TEMPLATES: PhraseTable = ENGLISH;
-/** The outcome of these steps is a server's reply, unless it is a message. */
+/** The plan steps whose outcome, if it is a plain string, is a server's reply. */
 const COMMANDS: readonly string[] = ['command', 'promote', 'follow'];
-/** The keys of `sim/client/work/keys.ts` and of availability probes. Those of an application are worth naming. */
+/** Matches the keys of built-in clients (`sim/client/work/keys.ts`) and probes. Only other keys are worth naming. */
 const BUILT_IN_KEY = /^(?:set|register|shared|queue|counter|lock|multi):(?:\{.*\})?(?:[A-Z]\d*)?[\d:]*$|^probe:/;
 
-/** Undefined: the step's own detail is used. */
+/** Returns a plain sentence for a step's detail, or undefined if the step's normal detail should be used. */
 export const plainReason = (code: string, values: Phrase['values']): Phrase | undefined => {
   const { outcome, nodes = 1, client = '', command, detail, began } = values;
   if (code === 'violated') return findingOf(detail);
@@ -35,7 +35,7 @@ const outcomeOf = (code: string, outcome: Value, nodes: NonNullable<Value>): Phr
       ? phrase('plain.accepted', { nodes })
       : phrase('plain.reply', { reply: outcome.replace(/\.$/, '') });
   if (typeof outcome !== 'object') return undefined;
-  // Targets that fared differently are joined by `both`, which has no sentence: it does not say which is which.
+  // Differing outcomes of several targets use the code `both`, which has no plain sentence: it does not name them.
   return ifKnown(`plain.${outcome.code}`, { ...outcome.values, nodes });
 };
 

@@ -1,4 +1,4 @@
-/** What disturbed the deployment: the steps of the plan and their ends, and certificates that expired. */
+/** Builds the explanation steps for disturbances: the start and end of each plan step, and expired certificates. */
 import { type Does, type Effect, effectOf } from '../fault/effects.ts';
 import { findKind } from '../fault/kinds.ts';
 import { groupBy } from '../groupBy.ts';
@@ -18,13 +18,13 @@ interface Injected extends StrikeReport, Effect {
 }
 
 const WEIGHT = { fault: 66, command: 64, action: 42, healed: 84, over: 44, implied: 10 } as const;
-/** What an operator does this early is part of the setup. */
+/** An operator's action before this time counts as part of the deployment's setup. */
 const SETUP_MS = 3000;
-/** An order has its effect within this time after its reply. */
+/** An operator's command takes effect within this time after its reply. */
 const ORDER_MS = 1000;
-/** What a fault has delayed arrives this long after its end at the latest. */
+/** The longest time after a fault's end at which the messages that it delayed may still arrive. */
 const LINGERS_MS_MAX = 5000;
-/** A longer command or reply is cut. */
+/** The maximum length of a quoted command or reply. Longer text is truncated. */
 const QUOTE_MAX = 80;
 
 export const addPlanSteps = (course: Course): void => {
@@ -32,7 +32,7 @@ export const addPlanSteps = (course: Course): void => {
   course.report.strikes.forEach((step, planIndex) => {
     const { atMs, targets, entry } = step;
     if (atMs === null) return;
-    // A command that got an error reply did nothing. One without a reply may have run.
+    // A command that got an error reply did nothing. A command without a reply may have run.
     const effect: Effect = step.refused === true && step.phrase === undefined ? { does: 'nothing' } : effectOf(entry);
     if (targets !== undefined) injected.push({ ...step, ...effect, planIndex, atMs, targets });
     else
@@ -66,7 +66,9 @@ const quoted = (text: string): string => {
   return line.length > QUOTE_MAX ? `${line.slice(0, QUOTE_MAX)}…` : line;
 };
 
-/** Readers do not know the availability probes, which are hit together with the clients. */
+/**
+ * Removes the availability probes from a list of targets, unless nothing else is left. They mean nothing to readers.
+ */
 const withoutProbes = ({ scenario }: Course, nodes: readonly string[]): readonly string[] => {
   const others = nodes.filter((node) => scenario.workload.probes.every(({ name }) => name !== node));
   return others.length === 0 ? nodes : others;
@@ -111,7 +113,7 @@ const addInjection = (course: Course, same: readonly [Injected, ...Injected[]]):
   return step;
 };
 
-/** The processes that a step on DNS affects: those with its name, or all. */
+/** Returns the processes that a DNS step affects: the processes with the step's name, or all if it has no name. */
 const namedBy = ({ scenario: { topology } }: Course, { entry }: Injected): readonly string[] => {
   const wanted = String(entry.with?.['name'] ?? topology.managed?.endpoint).split('.')[0];
   const isAny = entry.with?.['name'] === undefined || entry.with['name'] === topology.managed?.endpoint;
@@ -126,7 +128,7 @@ const untilMsOf = (course: Course, one: Injected, about: readonly string[]): num
   const { entry, does, atMs, lastsMs, endedMs, delayMs = 0 } = one;
   if (lastsMs !== undefined) return atMs + lastsMs;
   if (does === 'stops') {
-    // An action that has ended stopped only those that were down by then.
+    // An action that has finished stopped only the processes that were down by then.
     const lastMs = isFault(one) || entry.do === 'command' ? Infinity : (endedMs ?? Infinity);
     return Math.max(endedMs ?? atMs, ...about.map((node) => course.backMs(node, atMs, lastMs)));
   }
@@ -137,7 +139,7 @@ const untilMsOf = (course: Course, one: Injected, about: readonly string[]): num
 
 type Sentence = { readonly code: StepCode } & Partial<Pick<Draft, 'values' | 'facts'>>;
 
-/** A side is named by its data nodes, if it has any. */
+/** Returns the names for each side of a partition: its data nodes if it has any, or else its machines. */
 const sidesOf = (course: Course, { sides = [] }: Injected): Record<'left' | 'right', readonly string[]> => {
   const [left = [], ...others] = sides.map((machines) => {
     const servers = course.withProcesses(machines).filter((name) => course.dataNodes.includes(name));
@@ -146,7 +148,7 @@ const sidesOf = (course: Course, { sides = [] }: Injected): Record<'left' | 'rig
   return { left, right: others.flat() };
 };
 
-/** `n1 and 2 clients`, or `n1 and n2 (with 1 sentinel and 2 clients)`. */
+/** Describes one side of a partition, as in `n1 and 2 clients` or `n1 and n2 (with 1 sentinel and 2 clients)`. */
 const membersOf = (course: Course, machines: readonly string[]): Phrase => {
   const names = course.withProcesses(machines);
   const among = (some: readonly string[]): readonly string[] => some.filter((name) => names.includes(name));
@@ -201,7 +203,7 @@ const sentence = (
     const isResumed = (node: string): boolean =>
       strikes.some((other) => other.entry.do === 'pause' && other.endedMs === atMs && other.targets?.includes(node));
     if (kind === 'pause' && alive.every(isResumed)) return { code: 'idle.resumed' };
-    // Another step at the same instant may have undone it.
+    // Another plan step at the same instant may have undone the kill or pause.
     const undoes = strikes.some(
       (other) => other.atMs === atMs && other.entry.do !== kind && other.entry.do !== 'partition',
     );
@@ -224,7 +226,7 @@ const NOUNS: Readonly<Partial<Record<Does, `story.fault.${'link' | 'cut' | 'name
   damages: 'story.fault.disk',
 };
 
-/** The restart of a data node is a step of its own. */
+/** Adds the explanation step for a fault's end, unless that is a data node's restart, which has its own step. */
 const addEnd = (course: Course, one: Injected, began: Draft, injected: readonly Injected[]): void => {
   const { entry, does, planIndex, atMs: sinceMs, endedMs: atMs = Infinity } = one;
   if (!isFault(one) || atMs <= sinceMs || atMs >= course.endMs) return;

@@ -1,4 +1,6 @@
-/** How the deployment began, which servers rejected requests, and how the run ended. */
+/**
+ * Builds the explanation steps for the deployment's initial state, for rejected requests, and for the end of the run.
+ */
 import { groupBy } from '../groupBy.ts';
 import { LATE_MS, lengthWithin } from '../outcome/spans.ts';
 import { ownViolations } from '../outcome/violations.ts';
@@ -16,12 +18,12 @@ import { behindEnd, faultsOf, stepsBehind } from './symptoms.ts';
 import { failedVerdicts } from '../verify/evidence/failedVerdicts.ts';
 
 const WEIGHT = { always: 100, unnoticed: 93, rejects: 59 } as const;
-/** The story begins this long before its first step. */
+/** The explanation begins this long before the first fault. */
 const LEAD_MS = 2000;
-/** Servers without data have started by then. */
+/** The time by which servers without data have started. */
 const STARTED_MS = 100;
 const MINOR = 20;
-/** The chain of the outcome has room for this many losses. */
+/** The maximum number of losses in the causal chain of the run's outcome. */
 const LOSSES_MAX = 2;
 
 export const beginning = (course: Course): Draft => {
@@ -68,7 +70,7 @@ const behindRefusal = (
   }
 };
 
-/** Servers that kept rejecting requests, except while they started up. */
+/** Adds a step for each period in which a server kept rejecting requests, except during the initial startup. */
 export const addRefusalSteps = (course: Course): void => {
   const outages = course.report.outcome?.availability.groups.flatMap((group) => group.outages) ?? [];
   for (const error of REFUSALS)
@@ -98,7 +100,7 @@ export const addRefusalSteps = (course: Course): void => {
     }
 };
 
-/** A primary loads for a while after a restart, and its sentinels never suspect it. */
+/** Adds a step if a restarted primary loads for longer than down-after-milliseconds, yet is never marked SDOWN. */
 const addUnnoticed = (course: Course, loading: Draft, { node: other, atMs }: DomainEvent): void => {
   const node = course.sentinels.find((name) => course.isUp(name, atMs) && !course.isPaused(name, atMs));
   const endedMs = course.stateAt(other, atMs)?.atMs ?? 0;
@@ -121,21 +123,23 @@ const addUnnoticed = (course: Course, loading: Draft, { node: other, atMs }: Dom
   );
 };
 
-/** The results of a run, each list with the most important first. */
+/** The explanation steps for a run's losses, anomalies and outages. Each list has the most important first. */
 export interface Results {
   readonly losses: readonly Draft[];
   readonly anomalies: readonly Draft[];
   readonly outages: readonly Outage[];
 }
 
-/** Why a replica that is running is not in sync at the end. */
+/** Returns the step that explains why a running replica is not in sync at the end. */
 export const unsyncedStep = (
   course: Course,
   codes: Parameters<Course['last']>[0] = ['loop', 'unsynced'],
 ): Draft | undefined =>
   course.last(codes, course.endMs, (step) => isOneOf(step, ['loop']) || course.missing.includes(step.about[0] ?? ''));
 
-/** That of the gravest harm. It is good only if everything was measured, and no harm was found. */
+/**
+ * Returns the final step's tone, based on the worst problem. It is `good` only if all was measured and nothing failed.
+ */
 const endingTone = (course: Course, { anomalies, outages }: Results): Draft['tone'] => {
   const { report, missing } = course;
   if (report.ledger.lost > 0 || anomalies.length > 0 || failedVerdicts(report)[0] !== undefined) return 'loss';
@@ -171,7 +175,7 @@ export const ending = (course: Course, results: Results): Draft => {
   const code = codes.find(([applies]) => applies)?.[1] ?? 'ends';
   const check = anomaliesOf(course.report.verdicts)[0]?.name ?? '';
   const harm = losses[0] ?? anomaly;
-  // Of an outage that the faults of a loss caused too, only what prolonged it adds to the chain.
+  // If the same faults caused the loss and the outage, only the outage's blockers are added to the causal chain.
   const isRelated = faultsOf(course, [outage]).some((fault) => faultsOf(course, [harm]).includes(fault));
   const blockers = (isRelated ? (outage?.causes ?? []) : []).filter(({ part }) => part === 'blocker');
   const service = harm === undefined || isDown ? [outage] : blockers;
@@ -179,7 +183,7 @@ export const ending = (course: Course, results: Results): Draft => {
     course.last(['promoted'], course.endMs) ??
     course.latest(course.endMs, ({ part }) => part === 'blocker') ??
     course.last(['ask', 'moved', 'migrating'], course.endMs);
-  // Writes that went down with a server are lost only once another one has taken its place without them.
+  // Writes that went down with a server are finally lost only when another server replaces it without them.
   const sealed = harm?.causes.filter(({ atMs, code }) => atMs > harm.atMs && code !== 'back.rival') ?? [];
   return draft({ atMs: course.endMs }, code, WEIGHT.always, {
     tone: endingTone(course, results),

@@ -1,7 +1,7 @@
 /**
  * The explanation of a run: its steps, each a sentence about one instant, and what led to each.
  *
- * Always holds: steps are sorted by time, a step's causes come before it, and every name and number in a sentence is
+ * Invariant: steps are sorted by time, a step's causes come before it, and every name and number in a sentence is
  * part of one of its facts. `test/support/stepFacts.ts` checks the facts against the nodes.
  */
 import type { RunAccount } from './account.ts';
@@ -9,7 +9,7 @@ import type { Accounts } from './accounts.ts';
 import type { Phrase } from '../text/phrase.ts';
 import type { StepCode } from '../text/stepPhrases.ts';
 
-/** `loss` marks lost or damaged data, and `outage` lost service. */
+/** The tone of an explanation step. `loss` marks lost or damaged data, and `outage` marks lost service. */
 export type StepTone = 'plain' | 'outage' | 'loss' | 'good';
 
 /** A value in a sentence. A number whose name ends in `Ms` is a time, and a list holds names. */
@@ -114,41 +114,43 @@ export type StepFact = { readonly atMs?: number } & (
 export interface ExplanationStep {
   /** The simulated time that the sentence is about. */
   readonly atMs: number;
-  /** The ID of its trace event, or 0 if it has none. */
+  /** The ID of the step's trace event, or 0 if it has none. */
   readonly event: number;
-  /** The kind of sentence. `values` fills it in. */
+  /** The code of the sentence's template, which is filled in with `values`. */
   readonly code: string;
   readonly values: Readonly<Record<string, StepValue>>;
   /** The sentence and its reason, in English. */
   readonly text: string;
   /** What the sentence asserts. */
   readonly facts: readonly StepFact[];
-  /** A `trigger` disturbed the deployment, and a `blocker` kept it from recovering. */
+  /** The step's role: a `trigger` disturbed the deployment, and a `blocker` kept it from recovering. */
   readonly part: 'trigger' | 'blocker' | 'event';
   readonly tone: StepTone;
-  /** Its importance, from 0 to 100. A summary keeps the steps with the highest. */
+  /** The step's importance, from 0 to 100. A summary keeps the steps with the highest weights. */
   readonly weight: number;
-  /** The nodes and clients that it is about. */
+  /** The nodes and clients that the step is about. */
   readonly about: readonly string[];
-  /** The steps of the plan that it reports, as indexes. */
+  /** The indexes of the plan steps that this step reports. */
   readonly planIndexes: readonly number[];
-  /** The steps that led to it, as indexes. */
+  /** The indexes of the explanation steps that led to this step. */
   readonly causes: readonly number[];
 }
 
 /** What happened in a run, and why. */
 export interface RunExplanation {
-  /** Sorted by time. The last one states the outcome. */
+  /** The explanation's steps, sorted by time. The last step states the outcome. */
   readonly steps: readonly ExplanationStep[];
   /** The chain of at most seven steps that led to the outcome, as indexes. */
   readonly why: readonly number[];
-  /** The cause of each harm. Absent in reports of earlier versions, and if only a trace is left. */
+  /**
+   * The causes of data loss, downtime and lost redundancy. Absent in older reports, and if only a trace is available.
+   */
   readonly accounts?: Accounts;
-  /** The run as reports tell it. Absent in reports of earlier versions. */
+  /** The narrative of the run that reports show. Absent in reports of earlier versions. */
   readonly account?: RunAccount;
 }
 
-/** A step before it has its place among the others. */
+/** An explanation step before the steps are sorted. Its causes are references instead of indexes. */
 export interface Draft extends Omit<ExplanationStep, 'code' | 'text' | 'causes'> {
   readonly code: StepCode;
   readonly causes: readonly Draft[];

@@ -1,4 +1,7 @@
-/** A step as messages: what happened, a detail or reason, and for a fault, the clause that names it as a cause. */
+/**
+ * Renders an explanation step as messages: a title, a detail or reason, and for a fault, a clause that names it as a
+ * cause.
+ */
 import { type Phrase, type Wording, allOf, phrase } from '../text/phrase.ts';
 import { duration } from '../text/wording.ts';
 import { plainReason } from './plainReason.ts';
@@ -10,7 +13,7 @@ export interface StepPhrases {
   readonly clause: Phrase;
 }
 
-/** Of more names, only the first `NAMES_SHOWN` are listed. */
+/** The most names that are listed in full. A longer list shows only the first `NAMES_SHOWN`. */
 const NAMES_MAX = 5;
 const NAMES_SHOWN = 3;
 
@@ -35,7 +38,7 @@ const wordsOf = (name: string, value: StepValue): string | number | Phrase => {
 
 const isNames = (value: StepValue): value is readonly string[] => Array.isArray(value);
 
-/** `a, b and c`. */
+/** Formats a list of names, as in `a, b and c`. */
 export const namesPhrase = (names: readonly Wording[], max: number = NAMES_MAX): Phrase => {
   const last = names.at(-1) ?? '';
   const listed =
@@ -45,7 +48,7 @@ export const namesPhrase = (names: readonly Wording[], max: number = NAMES_MAX):
   return { code: '{names}', values: { names: names.length < 2 ? last : listed, count: names.length } };
 };
 
-/** Clients that have only a number, as the built-in ones do, are counted instead of named. */
+/** Returns whether all clients have default names such as `C1`. Such clients are counted instead of named. */
 export const areNumbered = (names: readonly string[]): boolean => names.every((name) => /^C\d+$/.test(name));
 
 export const clientsPhrase = (names: readonly string[]): Phrase =>

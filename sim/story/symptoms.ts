@@ -1,7 +1,7 @@
 /**
- * Which faults explain a symptom. No other code links a step to a fault.
+ * Decides which faults explain a symptom. No other code links an explanation step to a fault.
  *
- * Always holds: a fault is returned only if it was in effect, hit that node or link, has an effect that produces the
+ * Invariant: a fault is returned only if it was in effect, hit that node or link, has an effect that produces the
  * symptom, and was large enough for it. `test/gate/story` checks that harmless steps change no cause.
  */
 import type { Does, Effect } from '../fault/effects.ts';
@@ -9,15 +9,15 @@ import { LATE_MS } from '../outcome/spans.ts';
 import type { Course } from './course.ts';
 import { type Draft, justBefore } from './step.ts';
 
-/** A step of the plan, or the end of a process, with what it did to whom. */
+/** A plan step or a process exit, with its effect and the nodes that it affected. */
 export interface Fault extends Effect {
   readonly step: Draft;
   readonly untilMs: number;
-  /** It is an injected fault or stops a process, and is no other action of an operator. */
+  /** Whether this is an injected fault or stops a process, as opposed to any other action of an operator. */
   readonly isFault?: boolean;
-  /** Processes and machines. */
+  /** The names of the affected processes and machines. */
   readonly nodes: readonly string[];
-  /** If it affects only the links between these groups. */
+  /** The groups of nodes between which links are affected. Absent unless the fault affects only those links. */
   readonly sides?: readonly (readonly string[])[] | undefined;
 }
 
@@ -40,7 +40,9 @@ type SymptomName =
       | 'failedOver'
     );
 
-/** The effects that produce each symptom. Those of a later list count only if no earlier one does. */
+/**
+ * The effects that can produce each symptom, in tiers. A later tier counts only if no fault matches an earlier tier.
+ */
 const CAUSES: Readonly<Record<SymptomName, readonly (readonly Does[])[]>> = {
   down: [['stops']],
   crashed: [['stops', 'failsDisk']],
@@ -72,17 +74,17 @@ const CAUSES: Readonly<Record<SymptomName, readonly (readonly Does[])[]>> = {
 
 export interface Symptom {
   readonly is: SymptomName;
-  /** The nodes that show it, and those that they needed to reach. */
+  /** The nodes that show the symptom. `peers` lists the nodes that they needed to reach. */
   readonly nodes: readonly string[];
   readonly peers?: readonly string[];
-  /** A cause was in effect at some time from `sinceMs` to `atMs`. */
+  /** The end of the period, beginning at `sinceMs`, during some part of which a cause must have been in effect. */
   readonly atMs: number;
   readonly sinceMs?: number;
-  /** A stall or a delay that is shorter does not explain it. */
+  /** The minimum length of a stall or delay that can explain the symptom. */
   readonly needsMs?: number;
 }
 
-/** Effects that do harm by how long they hold things up. */
+/** The fault effects whose impact depends on how long they delay things. */
 export const HOLDING: readonly Does[] = ['stalls', 'cuts', 'delays', 'slows', 'failsNames', 'movesClock'];
 
 const hits = ({ nodes: own, sides }: Fault, { nodes, peers = [] }: Symptom): boolean => {
@@ -113,7 +115,7 @@ export const behindEnd = (course: Course, node: string, atMs: number): readonly 
 
 export const isFailing = ({ does }: Fault): boolean => FAILING.includes(does);
 
-/** When the first fault began that could disturb anything; Infinity if none did. Before it, servers only start up. */
+/** Returns when the first fault began that could disturb any server, or Infinity if there was none. */
 export const disturbedMs = (course: Course): number => {
   const all = [...course.dataNodes, ...course.sentinels];
   const symptom = { nodes: all, peers: all, sinceMs: 0, atMs: Infinity };
@@ -123,7 +125,7 @@ export const disturbedMs = (course: Course): number => {
   return Math.min(...faults.map(({ step }) => step.atMs));
 };
 
-/** These steps and all that led to them. */
+/** Returns the given steps together with all their direct and indirect causes. */
 export const withCauses = (steps: readonly (Draft | undefined)[]): ReadonlySet<Draft> => {
   const found = new Set(steps.filter((step) => step !== undefined));
   for (const step of found) for (const cause of step.causes) found.add(cause);
@@ -131,8 +133,8 @@ export const withCauses = (steps: readonly (Draft | undefined)[]): ReadonlySet<D
 };
 
 /**
- * The faults to which these steps go back, in the order of time. The end of a process that a step of the plan caused
- * is no fault of its own, and neither is an operator's reaction to a failure.
+ * Returns the faults at the root of these steps, sorted by time. A process exit that a plan step caused is not a
+ * separate fault, and neither is an operator's reaction to a failure.
  */
 export const faultsOf = (
   course: Course,
@@ -151,7 +153,7 @@ export const faultsOf = (
   return own.filter((fault) => !isReaction(fault)).sort((left, right) => left.step.atMs - right.step.atMs);
 };
 
-/** The steps up to a time that tell the end of these faults. */
+/** Returns the steps at or before `atMs` that report the end of these faults. */
 export const endsOf = (course: Course, faults: readonly Fault[], atMs: number): readonly Draft[] =>
   course.steps.filter(
     (end) =>

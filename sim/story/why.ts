@@ -1,17 +1,17 @@
-/** Why a step happened: a short chain from the trigger to that step. The terminal and the web UI both show it. */
+/** Builds the short causal chain from a trigger to an explanation step. The terminal and the web UI both show it. */
 import { groupBy } from '../groupBy.ts';
 import type { ExplanationStep } from './step.ts';
 
 export const CHAIN_MAX = 7;
 
-/** The indexes of all steps that led to one, in the order of time. */
+/** Returns the indexes of all steps that led to the step at `index`, sorted by time. */
 const ancestorsOf = (steps: readonly ExplanationStep[], index: number): readonly number[] => {
   const found = new Set(steps[index]?.causes);
   for (const cause of found) for (const earlier of steps[cause]?.causes ?? []) found.add(earlier);
   return [...found].sort((left, right) => left - right);
 };
 
-/** Only the first of several steps that say the same, such as one failed election after another. */
+/** Keeps only the first of several equivalent steps, such as repeated failed elections. */
 const withoutRepeats = (steps: readonly ExplanationStep[], indexes: readonly number[]): readonly number[] => {
   const keyOf = (index: number): string => {
     const { code, values, about, planIndexes, part } = steps[index] as ExplanationStep;
@@ -22,14 +22,15 @@ const withoutRepeats = (steps: readonly ExplanationStep[], indexes: readonly num
   return groupBy(indexes, keyOf).map(([first]) => first);
 };
 
-/** Triggers rank above all events, until a chain has this many. */
+/** The number of triggers in a causal chain that rank above all other events. */
 const TRIGGERS_MAX = 2;
-/** A lighter blocker only prolongs downtime, so it does not displace the steps that lead to a loss. */
+/** A blocker of at most this weight only prolongs downtime, so it does not displace the steps that lead to a loss. */
 const MAJOR = 60;
 
 /**
- * The chain that ends with a step, as indexes. If there are too many causes, it keeps the first triggers, the blockers,
- * and then the most important events. The last step of a run only sums up, so it is not part of its own chain.
+ * Returns the indexes of the causal chain that ends with a step. If there are too many causes, it keeps the first
+ * triggers, the blockers, and then the most important events. A run's last step is a summary, so it is not part of its
+ * own chain.
  */
 export const whyOf = (steps: readonly ExplanationStep[], index: number): readonly number[] => {
   const own = index === steps.length - 1 ? [] : [index];

@@ -1,7 +1,7 @@
 /**
- * The sentences for decisions and their causes, in English; each other language has a table of its own.
+ * The English messages for servers' decisions and their causes. Each other language has its own table.
  *
- * Always holds: each table has the same keys, with the same places for values.
+ * Invariant: every language's table has the same keys, with the same placeholders.
  */
 import { type Phrase, prefixed } from '../../engine/core/message.ts';
 
@@ -29,7 +29,7 @@ export const CAUSE_WORDS = {
   silence: '{sentence}, last message received: #{last}',
   because: 'because {sentence}',
 
-  // What notes say beside their names, as the engine says it: see `noteDetails.ts`.
+  // The details of instrumentation events, in the engine's exact wording. See `noteDetails.ts`.
   'detail.share': '{part} of {all}',
   'detail.reachable': '{part} of {all} primaries reachable',
   'detail.rank': 'rank {rank}',
@@ -48,8 +48,8 @@ export type CauseWords = Readonly<Record<CauseWord, string>>;
 
 const codeOf = (word: string): string => `why.${word}`;
 
-/** The sentence as a phrase. */
+/** Returns the localisable message for a key of `CAUSE_WORDS`. */
 export const causePhrase = (word: CauseWord, values: Phrase['values']): Phrase => ({ code: codeOf(word), values });
 
-/** The table by the codes of these phrases. */
+/** Converts a language's cause messages to a table keyed by their full message codes. */
 export const causeTable = (words: CauseWords): Readonly<Record<string, string>> => prefixed('why', words);

@@ -1,6 +1,6 @@
 /**
- * What checks say of a run, in English. `compared.` names what a check looked at, and stands behind its number, or
- * behind 'no' where there was nothing; all others are findings, by what they are about.
+ * The English messages of invariants. A `compared.` message names what an invariant examined, and follows a count, or
+ * 'no' if there was nothing. All other messages are findings, grouped by subject.
  */
 
 const THINGS = {
@@ -41,7 +41,7 @@ const THINGS = {
   'compared.increments': '{count|increment|increments} accounted for',
 } as const;
 
-/** Callers pass no `count` for these: `comparedAll` adds it. */
+/** The messages that name what an invariant examined. Callers pass no `count`, since `comparedAll` adds it. */
 export const COMPARED: Readonly<Record<keyof typeof THINGS, string>> = THINGS;
 
 export const FINDINGS = {

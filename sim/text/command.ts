@@ -1,23 +1,23 @@
-/** The commands that Faultline prints or writes for someone to run. */
+/** Builds the command lines that Faultline prints or writes for the user to run. */
 
 /**
- * The package is a project's own, and not on the npm registry. Where it is not installed, plain `npx` would fetch and
- * run whatever has that name there, without asking if there is no terminal.
+ * The command that runs Faultline. The package is installed locally, and is not on the npm registry. If it is missing,
+ * `npx` without `--no` would fetch and run any package of that name, without a prompt if there is no terminal.
  */
 export const FAULTLINE: string = 'npx --no -- faultline';
 
 const UNGUARDED = 'npx faultline';
 
-/** A command as the library's results have always had it, for a project in which the package is installed. */
+/** Converts a command to the plain `npx faultline` form, which the library's results keep for compatibility. */
 export const unguarded = (command: string): string => command.replace(FAULTLINE, UNGUARDED);
 
-/** Such a command, to be printed. */
+/** Converts a plain `npx faultline` command to the safe `npx --no` form, for printing. */
 export const guarded = (command: string): string => command.replace(UNGUARDED, FAULTLINE);
 
-/** A path of Windows. Within double quotes, it means the same to cmd.exe, PowerShell and sh. */
+/** Matches a Windows path. Within double quotes, it means the same to cmd.exe, PowerShell and sh. */
 const WINDOWS_PATH = /^[\w .:-]*(?:\\[\w .-]+)+$/;
 
-/** A word of a command, as a shell takes it. */
+/** Quotes a command-line argument for a shell, if necessary. */
 export const quoteArgument = (argument: string): string => {
   if (/^[\w./:-]+$/.test(argument)) return argument;
   return WINDOWS_PATH.test(argument) ? `"${argument}"` : `'${argument.replaceAll("'", "'\\''")}'`;

@@ -1,4 +1,4 @@
-/** The events and values that show a violation or a lost write. They state what was seen, never a cause. */
+/** The English messages for the evidence of a violation or a lost write. They state observations, never causes. */
 export const EVIDENCE = {
   'seen.votes': '{node} votes for {candidate} in epoch {epoch}.',
   'seen.counts': '{node} counts a vote of {voter}, sent in epoch {epoch}.',

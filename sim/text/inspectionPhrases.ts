@@ -1,6 +1,6 @@
 /**
- * What the inspection of the servers finds at the end of a run. A finding identifies a kind of failure, so its key or
- * client is named in a second statement.
+ * The English messages for the findings of the servers' inspection at the end of a run. A finding's text identifies a
+ * kind of failure, so the affected key or client is named in a separate message.
  */
 export const INSPECTION = {
   'dataset.ofReplica': '{node} differs from its primary {primary}: {difference}',

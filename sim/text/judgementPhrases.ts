@@ -1,4 +1,6 @@
-/** Why a stall had to be so, and why a run is not as its scenario expects, in English. */
+/**
+ * The English messages that explain why unavailability was unavoidable, and why a run did not meet its expectations.
+ */
 
 export const EXCUSES = {
   'stall.none': 'no unavailability at the end',
@@ -98,7 +100,7 @@ export const EXCUSES = {
   'stall.forgotten': '{sentinel} has not heard of {node} since SENTINEL RESET',
   'dead.byHand': '{node} was stopped manually and never restarted',
   'dead.noRestart': "{node} is down, and its restart policy is 'no'",
-  // Only in reports from earlier versions.
+  // This message appears only in reports from earlier versions.
   'dead.withMachine': "{node} went down with its machine, and its restart policy is 'on-failure'",
   'dead.endedWell': "{node} exited with status 0, and its restart policy is 'on-failure'",
   'dead.stranded': '{node} is down, but its container keeps running, so its restart policy does not act',

@@ -1,4 +1,4 @@
-/** Why writes were lost, in English: the class of a loss, what became of each copy, and the rule that permits it. */
+/** The English messages for lost writes: the class of a loss, what happened to each copy, and why that is expected. */
 
 export const LOSS_CAUSES = {
   'cause.died': 'not yet replicated when its primary went down',
@@ -120,5 +120,5 @@ export const LOSS_RULES = {
   'rule.replacedWhileDown': 'a primary that is down can be replaced by a replica that lacks its last writes',
 } as const;
 
-/** A rule that permits a copy to disappear. */
+/** The code of a rule under which losing a copy of a write is expected. */
 export type LossRule = keyof typeof LOSS_RULES;

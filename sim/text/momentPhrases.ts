@@ -1,4 +1,4 @@
-/** Marks on the lanes of the page, in English. */
+/** The English labels of the event markers on the web UI's timeline. */
 export const MOMENTS = {
   'moment.vote': 'vote for {candidate} in epoch {epoch}',
   'moment.leader': 'leader of epoch {epoch}: {votes} of {known} {known|vote|votes}',

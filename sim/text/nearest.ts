@@ -1,14 +1,14 @@
 /**
- * Messages for unknown names: they suggest similar names, by edit distance or since one contains the other, and list
- * what there is.
+ * Builds error messages for unknown names. They suggest similar names, by edit distance or substring, and list the
+ * choices.
  */
 import { type Said, type Sentence, oneOf, said } from '../../engine/core/said.ts';
 
 const SUGGESTIONS_MAX = 3;
-/** Choices to list; further ones are only counted, since a deployment may have hundreds of nodes. */
+/** The maximum number of choices to list. The rest are only counted, since a deployment may have hundreds of nodes. */
 const CHOICES_MAX = 40;
 
-/** `no fault is called 'powr'; did you mean power? There are boot, clog, power` */
+/** Returns a message such as `no fault named 'powr'; did you mean power? Available: boot, clog, power`. */
 export const unknownName = (what: Sentence, name: string, choices: readonly string[]): Said => {
   const near = nearest(name, choices);
   const more = choices.length - CHOICES_MAX;
@@ -20,7 +20,7 @@ export const unknownName = (what: Sentence, name: string, choices: readonly stri
     : said`no ${what} named '${name}'; did you mean ${oneOf(near)}? Available: ${all}`;
 };
 
-/** The most similar names first; equally similar ones in their given order. Empty if there is none. */
+/** Returns up to three candidates that resemble `name`, the most similar first. Ties keep their given order. */
 export const nearest = (name: string, candidates: readonly string[]): readonly string[] =>
   candidates
     .map((candidate) => ({ candidate, distance: distanceTo(name, candidate) }))
@@ -29,14 +29,14 @@ export const nearest = (name: string, candidates: readonly string[]): readonly s
     .slice(0, SUGGESTIONS_MAX)
     .map(({ candidate }) => candidate);
 
-/** Also compares with the last part of a path, and accepts the beginning of a name. Infinity: it is not similar. */
+/** Returns the edit distance to a candidate or its last path segment: 0 for a substring, and Infinity if dissimilar. */
 const distanceTo = (name: string, candidate: string): number => {
   if (name !== '' && candidate.includes(name)) return 0;
   const parts = [candidate, candidate.slice(candidate.lastIndexOf('/') + 1)];
   return Math.min(
     ...parts.map((part) => {
       const most = Math.max(1, Math.floor(part.length / 2));
-      // Each character too many is a change.
+      // The difference in length is a lower bound on the edit distance.
       if (Math.abs(name.length - part.length) > most) return Infinity;
       const distance = editDistance(name, part);
       return distance <= most ? distance : Infinity;
