@@ -2,7 +2,7 @@
  * The Kubernetes control plane's view of the nodes. It relies on heartbeats, so it cannot distinguish a power loss from
  * a partition.
  *
- *     heard --power loss, partition--> silent --50 s--> lost --toleration, 300 s--> evicted
+ *     alive --power loss, partition--> silent --50 s--> lost --toleration, 300 s--> evicted
  *       '----------------------- the next heartbeat ------------------------------------'
  *
  * The control plane shares the network position of the `operator` machine, which runs the plan's commands. A node is
