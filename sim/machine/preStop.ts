@@ -1,8 +1,8 @@
 /**
  * Models a container's preStop hook, which runs before SIGTERM. It sleeps, or fails over to another server.
  *
- *     is it the primary, and does the sentinel beside it say so? --no--> done
- *         '--yes--> pause writes --> order the failover --> wait until the sentinel names another one --> done
+ *     is this server the primary, and does its local sentinel agree? --no--> done
+ *         '--yes--> pause writes --> request a failover --> wait until the sentinel reports a new primary --> done
  *
  * The hook of redis-ha queries only its own server, and so waits until the sentinels have demoted that server.
  *
