@@ -1,4 +1,4 @@
-/** What the sandbox and the live view share around the stage: the title, the status line, errors and the More menu. */
+/** The page frame shared by the sandbox and the live view: the title, the status line, errors and the More menu. */
 import { toggleTheme } from '../app/theme.ts';
 import { type Choice, moreMenu } from '../panels/more.ts';
 import { errorText, speaker } from '../texts/spoken.ts';
@@ -14,7 +14,7 @@ export const say = (message: string): void => {
 
 export const showError = async (error: unknown): Promise<void> => showAlert(errorText(error, await speaker(language)));
 
-/** Shows what goes wrong in it. */
+/** Lets `work` continue in the background, and shows an alert if it fails. */
 export const attempt = (work: Promise<unknown>): void => void work.catch(showError);
 
 export const fillTop = (title: string, choices: readonly Choice[]): void => {

@@ -1,4 +1,4 @@
-/** The page's hold on the sandbox worker: one question, one promise. */
+/** The web UI's client for the sandbox worker. Each request returns a promise. */
 import type { Speak } from '../texts/spoken.ts';
 import type { SandboxAnswer, SandboxQuestion, SandboxQuestions } from '../worker/sandboxMessages.ts';
 import { startWorker } from '../worker/startWorker.ts';
@@ -23,7 +23,7 @@ export class SandboxClient {
     return this.waiting.size > 0;
   }
 
-  /** Rejects with one line in the language of the page. */
+  /** Sends a request to the worker. Rejects with a one-line error in the language of the web UI. */
   async ask<Name extends keyof SandboxQuestions>(
     name: Name,
     ask: Parameters<SandboxQuestions[Name]>[0],

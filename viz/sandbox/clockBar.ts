@@ -4,11 +4,11 @@ import { button, element, find } from '../ui/dom.ts';
 import { clockText, words } from './words.ts';
 
 export interface ClockEvents {
-  /** The slider is being moved. Times are simulated microseconds. */
+  /** Called while the user drags the slider. All times here are in simulated microseconds. */
   preview(at: number): void;
   goTo(at: number): void;
   pass(micros: number): void;
-  /** It was started or paused. */
+  /** Called when playback is started or paused. */
   toggled(): void;
 }
 

@@ -1,4 +1,7 @@
-/** The console of the sandbox: who talks to whom, the commands with their replies, and where each write is now. */
+/**
+ * The sandbox's console: the choice of client and node, the commands with their replies, and which nodes have each
+ * write.
+ */
 import { isLost } from '../model/sandbox/copies.ts';
 import type { Scene, Shown } from '../model/sandbox/frame.ts';
 import type { Typed } from '../model/sandbox/script.ts';
@@ -9,7 +12,7 @@ import { text } from '../texts/text.ts';
 import { button, element } from '../ui/dom.ts';
 import { action, words } from './words.ts';
 
-/** Within this distance from its end, the transcript follows new lines. In pixels. */
+/** The transcript scrolls automatically while it is within this many pixels of its end. */
 const FOLLOW_MARGIN = 40;
 const STARTERS: readonly string[] = ['SET x 5', 'GET x', 'INCR n', 'KEYS *', 'ROLE'];
 
@@ -58,12 +61,12 @@ export class ConsoleView {
   private readonly hangUp: HTMLButtonElement;
   private readonly prompt: Prompt;
   private scene: Scene | null = null;
-  /** Each exchange as it is displayed. */
+  /** The JSON of each displayed command and reply, used to detect changes. */
   private shown: readonly string[] = [];
   private reach = '';
-  /** A command has been typed, and is not shown yet. */
+  /** Whether a command has been typed that is not displayed yet. */
   private hasTyped = false;
-  /** The place of the typed command whose redirection the console will follow. */
+  /** The index of the pending command. If it is redirected, the console switches to the new node. */
   private awaited: number | null = null;
 
   constructor(send: (typed: Typed) => void) {
@@ -98,7 +101,7 @@ export class ConsoleView {
     this.root = element('div', { id: 'console' }, this.help, this.log, this.warning, ends, this.prompt.root);
   }
 
-  /** The commands of a session that was opened from a link. */
+  /** Adds the commands of a session opened from a link to the prompt's history. */
   remember(commands: readonly (readonly string[])[]): void {
     this.prompt.remember(commands.filter(({ length }) => length > 0).map((argv) => commandText(argv)));
   }
@@ -132,7 +135,7 @@ export class ConsoleView {
       (log.children[index] ?? log.appendChild(element('div'))).replaceChildren(...linesOf(exchange));
     }
     if (isFollowing && shown.join() !== this.shown.join()) log.scrollTo(0, log.scrollHeight);
-    // On a phone, the transcript is below the fold.
+    // Scroll the transcript into view, since on a phone it is below the fold.
     if (this.hasTyped && shown.length !== this.shown.length) {
       log.scrollIntoView({ block: 'nearest' });
       this.hasTyped = false;
@@ -146,7 +149,7 @@ export class ConsoleView {
     return this.scene?.exchanges.find(({ state }) => state === 'waiting');
   }
 
-  /** When the node or its side changes, a console that can reach it is chosen. */
+  /** Updates the controls. When the selected node or its reachability changes, selects a console that can reach it. */
   private update(): void {
     const { client, node } = this;
     const { kind, reachedBy = [] } = this.scene?.servers.find(({ name }) => name === node.value) ?? {};

@@ -1,11 +1,11 @@
-/** Dragging a line across the whiteboard, with a mouse or a finger, to divide what stands on it into two sides. */
+/** Lets the user drag a line across the whiteboard, by mouse or touch, to partition its nodes into two sides. */
 import type { Place } from '../board/boardLayout.ts';
 import { set, svg } from '../ui/svg.ts';
 
-/** A shorter drag is a click. In pixels. */
+/** The minimum length of a drag, in pixels. Anything shorter is a click. */
 const LENGTH_MIN = 30;
 
-/** The names on each side of the infinite line through two points. */
+/** Returns the node names on each side of the infinite line through two points. */
 const sidesOf = (room: HTMLElement, from: Place, to: Place): readonly (readonly string[])[] => {
   const sides: [string[], string[]] = [[], []];
   for (const item of room.querySelectorAll<SVGGraphicsElement>('[data-name]')) {
@@ -16,7 +16,7 @@ const sidesOf = (room: HTMLElement, from: Place, to: Place): readonly (readonly 
   return sides;
 };
 
-/** `cut` gets the smaller side, which may be empty. */
+/** Listens for partition drags. `cut` receives the names on the smaller side, which may be empty. */
 export const listenForCuts = (room: HTMLElement, cut: (side: readonly string[]) => void): void => {
   const line = svg('line');
   const overlay = svg('svg', { class: 'cutting', 'aria-hidden': 'true' }, line);
@@ -47,7 +47,7 @@ export const listenForCuts = (room: HTMLElement, cut: (side: readonly string[]) 
     const [smaller] = sides.toSorted((one, other) => one.length - other.length);
     if (smaller !== undefined) cut(smaller);
   });
-  // A fast swipe would become a fling, and the next tap would only stop that.
+  // Prevent scrolling: a fast swipe would start a fling, and the next tap would only stop it.
   room.addEventListener('touchmove', (event) => void (overlay.isConnected && event.preventDefault()), {
     passive: false,
   });

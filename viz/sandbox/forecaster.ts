@@ -1,4 +1,7 @@
-/** Keeps the forecast of a session current, on a worker of its own. The stage waits for it only after a fault. */
+/**
+ * Keeps a sandbox session's forecast up to date, on a dedicated worker. Playback waits for the forecast only after a
+ * fault.
+ */
 import type { Forecast } from '../model/sandbox/forecast.ts';
 import { END_MICROS, type Script } from '../model/sandbox/script.ts';
 import type { Speak } from '../texts/spoken.ts';
@@ -18,9 +21,9 @@ export class Forecaster {
   /** The session's deployment and its moves, as JSON. */
   private parts: readonly string[] = [];
   private until = 0;
-  /** From when the session differs from the one whose forecast was last asked for. */
+  /** The time from which the session differs from the version whose forecast was last requested. */
   private changedAt = Infinity;
-  /** The consequences of a fault are not known yet, so the captions could not keep up with the clock. */
+  /** Whether a fault's consequences are still being computed. Playback waits meanwhile, or the captions would lag. */
   isBehind = false;
 
   constructor(speak: Promise<Speak>, narrator: Narrator) {
@@ -28,7 +31,7 @@ export class Forecaster {
     this.narrator = narrator;
   }
 
-  /** The session has another deployment or other moves. */
+  /** Called when the session's deployment or moves change. */
   change(script: Script): void {
     const parts = [script.setup, ...script.moves].map((part) => JSON.stringify(part));
     const first = [...parts, ''].findIndex((part, index) => part !== this.parts[index]);
@@ -44,13 +47,13 @@ export class Forecaster {
     this.follow(script);
   }
 
-  /** Its time has changed. */
+  /** Called when the session's time changes. Requests a new forecast if the current one is about to run out. */
   follow(script: Script): void {
     this.script = script;
     if (this.until >= Math.min(END_MICROS, script.now + RENEW_MICROS) || this.client?.isBusy === true) return;
     const { parts } = this;
     this.client ??= new SandboxClient(this.speak);
-    // After a failure, only the next move tries again.
+    // If the request fails, it is not retried until the user's next move.
     this.until = END_MICROS;
     this.changedAt = Infinity;
     const coming = this.client.ask('forecast', script);
@@ -64,7 +67,7 @@ export class Forecaster {
       this.isBehind = false;
       this.narrator.tell(steps);
     } else if (this.script?.moves.length !== 0) {
-      // Somebody who keeps acting would otherwise never be told anything.
+      // Show the still-valid part of an outdated forecast, or a user who keeps acting would never get captions.
       this.narrator.tell(
         steps.filter(({ at }) => at < this.changedAt),
         false,

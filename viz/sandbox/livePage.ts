@@ -16,10 +16,10 @@ import { Tabs } from './tabs.ts';
 import { clockText, words } from './words.ts';
 
 const POLL_MS = 40;
-/** A deployment whose recording has ended may be reset. */
+/** The polling interval after the recording has ended. Polling continues because the deployment may be reset. */
 const STOPPED_POLL_MS = 1000;
 
-/** The page is served from the folder `view`, below the address of the control API. */
+/** The base URL of the control API, which serves this page under `view/`. */
 const API = new URL('..', location.href).href;
 
 const inject = async (step: Step, speak: Speak): Promise<void> => {
@@ -29,7 +29,7 @@ const inject = async (step: Step, speak: Speak): Promise<void> => {
   showAlert(speak(phrase ?? error));
 };
 
-/** Its clients are real, so its future is unknown, and it has only the events that `up` prints. */
+/** Converts an event that `up` prints into a caption. A live deployment has real clients, so it has no forecast. */
 const toldOf = ({ atMs, phrase, type }: LiveEvent, speak: Speak): Told => ({
   at: Math.floor(atMs * MICROS_PER_MS),
   code: 'live',
@@ -44,7 +44,7 @@ export const showLive = async (speak: Promise<Speak>): Promise<void> => {
   let now = 0;
   let injected: Promise<unknown> = Promise.resolve();
   const scene = new SceneView({
-    // In order: a new partition follows the healing of the last.
+    // Send the steps in order, since a new partition must follow the healing of the previous partition.
     inject: (step) => attempt((injected = injected.catch(() => null).then(async () => inject(step, await speak)))),
     talk: null,
     // A live deployment cannot be paused.

@@ -1,4 +1,7 @@
-/** What an interactive run tells: the caption of what has just happened, what is pending, and the list of all steps. */
+/**
+ * Narrates an interactive run: a caption for what has just happened, the next expected event, and the list of all
+ * steps.
+ */
 import { Caption } from '../board/caption.ts';
 import { type Told, latestOf, pendingOf } from '../model/sandbox/forecast.ts';
 import { storyWords } from '../texts/storyWords.ts';
@@ -14,7 +17,7 @@ export class Narrator {
   readonly log: HTMLElement = element('ol', { tabindex: '0', 'aria-label': words('events') });
   private steps: readonly Told[] = [];
   private isComplete = true;
-  /** What the user has just done, while its consequences are not known. */
+  /** The caption for the user's latest action, shown while its consequences are being computed. */
   private deed: string | null = null;
   private now = 0;
   private listed: number | null = null;
@@ -23,7 +26,7 @@ export class Narrator {
     this.caption.show(undefined, words('loading'));
   }
 
-  /** `steps` may reach into the future. */
+  /** Sets the steps to narrate, which may include future steps. */
   tell(steps: readonly Told[], isComplete: boolean = true): void {
     this.steps = steps;
     this.isComplete = isComplete;
@@ -32,7 +35,10 @@ export class Narrator {
     this.seek(this.now);
   }
 
-  /** A move has changed what follows this time. `deed`: its caption until then, if it is a fault. */
+  /**
+   * Discards the steps from time `at`, which a move has invalidated. `deed` is the interim caption if the move is a
+   * fault.
+   */
   forgetFrom(at: number, deed: string | null): void {
     this.deed = deed;
     this.tell(

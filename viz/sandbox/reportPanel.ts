@@ -1,4 +1,7 @@
-/** The report that an interactive run would have if it ended now, and the ways to take the run elsewhere. */
+/**
+ * Shows the report that an interactive run would have if it ended now, and lets the user save the run or open it as a
+ * story.
+ */
 import type { RunTopic, SummaryLine } from '../../sim/outcome/outcome.ts';
 import type { RunReport } from '../../sim/report.ts';
 import type { Phrase } from '../../sim/text/phrase.ts';
@@ -14,7 +17,7 @@ import { action, words } from './words.ts';
 const LOST_SHOWN_MAX = 20;
 const TONES = { good: 'good', neutral: '', warning: 'warn', bad: 'bad' } as const;
 
-/** The sandbox has no zones, and shows no availability probes. */
+/** Replaces references to zones in a phrase, since the sandbox shows neither zones nor availability probes. */
 const withoutZones = ({ code, values }: Phrase): Phrase =>
   code === 'group.zone'
     ? { code: 'group.others', values: {} }
@@ -28,7 +31,7 @@ const withoutZones = ({ code, values }: Phrase): Phrase =>
         ),
       };
 
-/** The stage shows the faults and the deployment. */
+/** Returns whether to show a summary line. The diagram already shows the faults and the deployment. */
 const isShown = ({ topic }: SummaryLine<RunTopic>): boolean => topic !== 'faults' && topic !== 'scope';
 
 const linesOf = ({ outcome, ledger, traceHash }: RunReport, about: string, speak: Speak): readonly HTMLElement[] => {
@@ -43,7 +46,7 @@ const linesOf = ({ outcome, ledger, traceHash }: RunReport, about: string, speak
       }),
     );
   const more = ledger.lost > lost.length ? [words('reportMore', { count: number(ledger.lost - lost.length) })] : [];
-  // The list of lost writes is the answer, and has their extent and their cause.
+  // The list of lost writes replaces the summary's lines about the extent and cause of the loss.
   const isListed = ({ topic }: SummaryLine<RunTopic>): boolean =>
     lost.length > 0 && (topic === 'data' || topic === 'cause');
   return [
@@ -63,9 +66,9 @@ export interface ReportParts {
   readonly speak: Promise<Speak>;
   /** The simulated time that is shown. */
   now(): number;
-  /** Whether the hidden client has a fixed address. */
+  /** Returns whether the hidden client that measures availability connects to a fixed address. */
   isFixed?(): boolean;
-  /** Shows what goes wrong in it. */
+  /** Lets `work` continue in the background, and shows an alert if it fails. */
   attempt(work: Promise<unknown>): void;
 }
 
@@ -91,7 +94,7 @@ export class ReportPanel {
     attempt(report.then(async (made) => this.lines.replaceChildren(...linesOf(made, about(), await speak))));
   }
 
-  /** It describes another session. */
+  /** Clears the report when the session that it describes is replaced. */
   clear(): void {
     this.lines.replaceChildren();
   }

@@ -1,4 +1,4 @@
-/** The sandbox: a session in the worker, its views, and the address that names it. */
+/** The sandbox page: connects a session in the worker to its views and to the URL. */
 import type { Challenge } from '../model/sandbox/challenges.ts';
 import { type Deed, END_MICROS, START_MICROS, type Script, newScript, onSetup } from '../model/sandbox/script.ts';
 import { STARTS } from '../model/sandbox/setup.ts';
@@ -23,7 +23,7 @@ import { SceneView } from './sceneView.ts';
 import { Tabs } from './tabs.ts';
 import { words } from './words.ts';
 
-/** Real time between two frames. If the simulation cannot keep up, it runs slower. */
+/** The minimum and maximum real time that one frame covers. If the simulation cannot keep up, playback slows down. */
 const FRAME_MS_MIN = 30;
 const FRAME_MS_MAX = 200;
 const ADDRESS_MS = 500;
@@ -67,12 +67,12 @@ export class SandboxPage {
   private script: Script = newScript(STARTS.sentinel);
   private traceHash: string | null = null;
   private challenge: Challenge | null = null;
-  /** The latest time that these moves have been run to, for the slider. */
+  /** The furthest time to which the current moves have been run, with its board, for the slider. */
   private furthest: { readonly at: number; readonly board: BoardSource } | null = null;
   private frameAt = 0;
-  /** Counts the sessions that were asked for; only the answer to the last one is shown. */
+  /** The number of requests to open a session. Only the response to the latest is shown. */
   private opened = 0;
-  /** The time that is being gone to. */
+  /** The target time of the seek in progress, or null. */
   private wanted: number | null = null;
   private isAddressStale = false;
 
@@ -120,7 +120,7 @@ export class SandboxPage {
     this.tick();
   }
 
-  /** Opens what the address names, paused; or else a new session. */
+  /** Opens the session in the URL, paused, or else starts a new session. */
   private async follow(): Promise<void> {
     this.isAddressStale = false;
     this.clock.play(false);
@@ -139,7 +139,7 @@ export class SandboxPage {
     }
   }
 
-  /** `script` may come from a link: the worker validates it. */
+  /** Opens a session. `script` may come from an untrusted link, so the worker validates it. */
   private async open(script: unknown, isPlaying: boolean): Promise<void> {
     const ordinal = ++this.opened;
     say(words('loading'));
@@ -184,7 +184,7 @@ export class SandboxPage {
     );
   }
 
-  /** Going back takes a new run, so jumps that are asked for meanwhile are merged into one. */
+  /** Seeks to a time. Going back needs a new run, so seeks requested in the meantime are merged into one. */
   private goTo(at: number): void {
     const isWaiting = this.wanted !== null;
     this.wanted = at;
@@ -242,7 +242,7 @@ export class SandboxPage {
     verdict.replaceChildren(...(count === 0 ? [] : [element('span', { class: 'pill loss' }, said)]));
   }
 
-  /** Null: the session is too long for a link. */
+  /** Writes the session to the address bar and returns the URL, or null if the session is too large for a link. */
   private async writeAddress(): Promise<string | null> {
     const { script, traceHash, challenge } = this;
     this.isAddressStale = false;

@@ -1,4 +1,4 @@
-/** The stage of an interactive run: the whiteboard, the ways to inject faults on it, and its narrator. */
+/** The main view of an interactive run: the whiteboard, the controls that inject faults, and the narrator. */
 import { THE_OTHERS } from '../../sim/fault/linkKinds.ts';
 import type { Step } from '../../sim/live/steps.ts';
 import { type BoardEvents, BoardView } from '../board/board.ts';
@@ -13,7 +13,7 @@ import { action, words } from './words.ts';
 
 export interface SceneEvents extends Pick<BoardEvents, 'pause' | 'actions'> {
   inject(step: Step): void;
-  /** Opens a console on this server; null: there are no consoles. */
+  /** Opens a console on a server, or null if the view has no consoles. */
   readonly talk: ((node: string) => void) | null;
   say(message: string): void;
 }
@@ -60,7 +60,7 @@ export class SceneView {
     });
   }
 
-  /** `speed`: simulated seconds per real second. */
+  /** Shows a frame of the run. `speed` is in simulated seconds per real second. */
   show({ now, scene }: Frame, speed: number): void {
     this.now = now;
     if (scene !== null) {
@@ -84,7 +84,7 @@ export class SceneView {
     return this.scene?.board.lanes.filter(({ kind }) => kind !== 'probe').map(({ name }) => name) ?? [];
   }
 
-  /** The whiteboard shows one partition, so a new one replaces the last. */
+  /** Injects a step. The whiteboard can show only one partition, so a new partition first heals the previous one. */
   private inject(step: Step): void {
     const isCut = this.scene?.strikes.some(({ entry, isActive }) => isActive && entry.do === 'partition') === true;
     if (step.do === 'partition' && isCut) this.events.inject({ do: 'heal' });

@@ -1,4 +1,4 @@
-/** The panels beside the stage, one at a time. */
+/** The tabbed panels next to the sandbox's diagram. */
 import { element, find } from '../ui/dom.ts';
 import { words } from './words.ts';
 
@@ -8,7 +8,7 @@ export class Tabs {
   private readonly parts: readonly { readonly name: TabName; readonly tab: HTMLElement; readonly panel: HTMLElement }[];
   private readonly opened: (name: TabName) => void;
 
-  /** The first one is shown. `opened` is called when the user chooses one. */
+  /** Creates the tabs and shows the first. `opened` is called when the user selects a tab. */
   constructor(contents: readonly (readonly [TabName, ...HTMLElement[]])[], opened: (name: TabName) => void) {
     this.opened = opened;
     this.parts = contents.map(([name, ...content], index) => {

@@ -10,10 +10,10 @@ type WordsKey = keyof typeof english;
 export const words = (code: WordsKey, values: Phrase['values'] = {}): string =>
   inWords({ code, values }, language === 'ko' ? korean : english);
 
-/** A simulated time. */
+/** Formats a simulated time in seconds. */
 export const clockText = (micros: number): string => text('report.seconds', { seconds: number(micros / 1e6, 1) });
 
-/** A button whose name is its text. */
+/** Creates a button labelled with the sandbox text `code`. */
 export const action = (code: WordsKey, pressed: () => void): HTMLButtonElement => {
   const made = element('button', { type: 'button', 'data-action': code }, words(code));
   made.addEventListener('click', pressed);

@@ -1,6 +1,6 @@
 /**
- * What can be done to a run, as the menu calls it. English comes from the table of kinds; here is its Korean. What has
- * none yet is shown in English: a new kind of fault can be chosen before somebody has translated it.
+ * The labels of the action menu. English labels come from the table of fault kinds, and this file has the Korean. A
+ * label without a translation falls back to English, so a new fault kind is usable immediately.
  */
 import { describeTarget } from '../../scenarios/authoring/describeEntry.ts';
 import { targetsKorean } from '../../scenarios/locale/ko/targets.ts';
@@ -52,14 +52,14 @@ const KOREAN_FIELDS: Readonly<Record<string, string>> = {
   bytesPerSecond: '초당 바이트',
 };
 
-/** With an ellipsis where it asks for more. */
+/** Returns an action's menu label, with an ellipsis if it opens a form. */
 export const actionText = ({ name, label, fields }: Action): string =>
   `${language === 'ko' ? (KOREAN_ACTIONS[name] ?? label) : label}${fields.length === 0 ? '' : '…'}`;
 
 export const fieldText = ({ name, label }: ActionField): string =>
   language === 'ko' ? (KOREAN_FIELDS[name] ?? label) : label;
 
-/** What an entry of a plan is aimed at, with its parameters. */
+/** Describes a plan step's target and parameters. */
 export const targetText = (entry: PlanEntry): string =>
   describeTarget(
     entry,

@@ -1,4 +1,4 @@
-/** What whiteboard, story, dock and transport say, in English. */
+/** The English texts of the whiteboard, story, dock and playback bar. */
 export const boardEnglish = {
   'board.label': 'Machines at the selected time',
   'board.sentinels': '{count} of {all} sentinels',

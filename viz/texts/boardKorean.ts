@@ -1,4 +1,4 @@
-/** What whiteboard, story, dock and transport say, in Korean. */
+/** The Korean texts of the whiteboard, story, dock and playback bar. */
 import type { boardEnglish } from './boardEnglish.ts';
 
 export const boardKorean: Readonly<Record<keyof typeof boardEnglish, string>> = {

@@ -1,4 +1,4 @@
-/** What the lessons on Redis Cluster say, in English. */
+/** The English narration of the Redis Cluster lessons. */
 export const clusterLessonsEnglish = {
   'lesson.slots.intro':
     "A cluster spreads its keys over several primaries. A hash of each key's name, CRC16 modulo 16,384, gives a number, which is called its slot. The bar shows all slots, in the colour of the primary that owns them.",

@@ -1,4 +1,4 @@
-/** What the lessons on Redis Cluster say, in Korean. */
+/** The Korean narration of the Redis Cluster lessons. */
 import type { clusterLessonsEnglish } from './clusterLessonsEnglish.ts';
 
 export const clusterLessonsKorean: Readonly<Record<keyof typeof clusterLessonsEnglish, string>> = {

@@ -1,4 +1,4 @@
-/** A comparison of downtime in words, for tables and for advice. */
+/** Formats a comparison of downtime as text, for tables and for remedies. */
 import { duration } from '../../sim/text/wording.ts';
 import type { DowntimePair, PartFigure } from '../model/comparison.ts';
 import { phrased, text } from './text.ts';

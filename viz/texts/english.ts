@@ -1,4 +1,4 @@
-/** The page's texts in English. The keys of this table are the keys of all; see `text.ts`. */
+/** The web UI's general texts in English. Every translation has the same keys; see `text.ts`. */
 export const english = {
   'page.title': 'Faultline',
   'page.subtitle': 'Deterministic fault injection for Redis high availability. Everything runs in your browser.',

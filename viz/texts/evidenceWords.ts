@@ -1,4 +1,4 @@
-/** Words that the timeline and its panels share. */
+/** Text formatters shared by the timeline and its panels. */
 import { microsAsSeconds } from '../../engine/core/units.ts';
 import type { Evidence } from '../model/story/evidence.ts';
 import { text } from './text.ts';

@@ -1,6 +1,6 @@
 /**
- * Figures of runs as the page calls them. English comes from their table; here is its Korean. What has none yet is
- * shown in English.
+ * The labels of run metrics in the web UI. English labels come from the table of metrics, and this file has the Korean.
+ * A label without a translation falls back to English.
  */
 import { language } from './text.ts';
 

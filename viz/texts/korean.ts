@@ -1,4 +1,4 @@
-/** The page's texts in Korean, for operators: Redis's own terms stay as they are spoken (프라이머리, 복제본, 센티널, 쿼럼). */
+/** The web UI's general texts in Korean. Redis terms use the forms that Korean operators use (프라이머리, 복제본, 센티널, 쿼럼). */
 import type { english } from './english.ts';
 
 export const korean: Readonly<Record<keyof typeof english, string>> = {

@@ -1,2 +1,2 @@
-/** The languages that the page speaks. */
+/** The languages that the web UI supports. */
 export type Language = 'en' | 'ko';

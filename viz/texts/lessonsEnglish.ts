@@ -1,7 +1,7 @@
 /**
- * What the lessons of `scenarios/catalog/lessons` say, in English: `lesson.NAME.` and then `intro`,
- * `step.KEY`, `question`, `option.KEY`, `reveal`, `change`, `conclusion` and `task`. Each statement is true of the lesson's own
- * run; see `lesson.ts` there.
+ * The English narration of the lessons in `scenarios/catalog/lessons`. Keys are `lesson.NAME.` followed by `intro`,
+ * `step.KEY`, `question`, `option.KEY`, `reveal`, `change`, `conclusion` or `task`. Each statement is true of the
+ * lesson's own run; see `lesson.ts` in that folder.
  */
 import { clusterLessonsEnglish } from './clusterLessonsEnglish.ts';
 

@@ -1,4 +1,4 @@
-/** What the lessons say, in Korean. Redis's own words (SDOWN, WAIT, names of settings and events) stay as they are. */
+/** The Korean narration of the lessons. Redis terms (SDOWN, WAIT, names of settings and events) are not translated. */
 import type { lessonsEnglish } from './lessonsEnglish.ts';
 import { clusterLessonsKorean } from './clusterLessonsKorean.ts';
 

@@ -157,7 +157,7 @@ const TITLES: Readonly<Record<string, Pair>> = {
   'cluster/chaos': ['Random faults: Cluster', '무작위 장애: 클러스터'],
 };
 
-/** The parts of `cluster/resharding-crash-WHO-WHEN`. */
+/** The title fragments for the scenarios named `cluster/resharding-crash-WHO-WHEN`. */
 const WHO: Readonly<Record<string, Pair>> = {
   source: ['the source', '소스'],
   target: ['the target', '타깃'],
@@ -172,7 +172,7 @@ const WHEN: Readonly<Record<string, Pair>> = {
   source: ['after SETSLOT on the source', '소스의 SETSLOT 직후'],
 };
 
-/** Null: it has none. */
+/** Returns a scenario's title in each language, or null if it has none. */
 export const titlesOf = (name: string): Readonly<Record<Language, string>> | null => {
   const lesson = `lesson.${name.replace(/^lessons\//, '')}.title`;
   if (Object.hasOwn(TABLES.en, lesson)) return { en: TABLES.en[lesson as TextKey], ko: TABLES.ko[lesson as TextKey] };

@@ -11,7 +11,10 @@ import { eventsKorean, sentencesKorean } from './sentencesKorean.ts';
 
 export type SentenceKey = keyof typeof sentencesEnglish;
 
-/** `event.NAME` follows the name of an event, for readers who search in their language. */
+/**
+ * The record descriptions for each language. An `event.NAME` entry is appended to that event's name, so that users can
+ * search in their language.
+ */
 export const SENTENCES: Readonly<Record<Language, PhraseTable>> = {
   en: prefixed('record', sentencesEnglish),
   ko: { ...prefixed('record', sentencesKorean), ...prefixed('event', eventsKorean), ...causeTable(causesKorean) },

@@ -1,4 +1,4 @@
-/** What the model says of records, in English: what each is in a few words, and why it came. See `sentences.ts`. */
+/** The English templates that describe trace records and their causes. See `sentences.ts`. */
 export const sentencesEnglish = {
   because: '{what}, because {cause} at {seconds} s',
   first: '{what}; this is an initial event with no cause',

@@ -1,4 +1,4 @@
-/** What the model says of records, in Korean. See `sentences.ts`. */
+/** The Korean templates that describe trace records and their causes. See `sentences.ts`. */
 import { SENTINEL_EVENT } from '../../engine/protocol/sentinelNames.ts';
 import type { sentencesEnglish } from './sentencesEnglish.ts';
 
@@ -40,7 +40,7 @@ export const sentencesKorean: Readonly<Record<keyof typeof sentencesEnglish, str
   mark: '{node:이} {name} 상태에 도달',
 };
 
-/** Behind the names that Redis gives to events. */
+/** The Korean glosses that are appended to Redis's event names. */
 export const eventsKorean: Readonly<Record<string, string>> = {
   [SENTINEL_EVENT.sdown]: '(주관적 다운)',
   [SENTINEL_EVENT.noSdown]: '(주관적 다운 해제)',

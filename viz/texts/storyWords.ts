@@ -1,4 +1,4 @@
-/** A moment of a story in words: its sentence, and its reason. */
+/** Renders a story moment as text: its title and its reason. */
 import { stepPhrases } from '../../sim/story/stepWords.ts';
 import { instant } from '../../sim/text/wording.ts';
 import type { StoryMoment } from '../model/story/storyMoment.ts';
@@ -17,8 +17,8 @@ export const storyWords = (moment: Pick<StoryMoment, 'code' | 'values' | 'headli
 };
 
 /**
- * What a fork is called, since its scenario's description may no longer be true: by the user's last action, or by
- * `changes` if the user only changed settings.
+ * Returns a fork's title, since the scenario's description may no longer apply. It names the user's last action, or
+ * `changes` if only settings were changed.
  */
 export const forkTitle = (story: readonly StoryMoment[], changes: string): string => {
   const last = story.findLast(({ isInjected }) => isInjected);

@@ -1,9 +1,9 @@
 /**
- * What people read on the page, in their language: `text('key', values)`. One table a language, all with the same keys;
- * what Redis itself says (event names, commands, replies) is in no table and stays as it is.
+ * Localises the web UI: `text('key', values)`. There is one table per language, all with the same keys. Redis's own
+ * event names, commands and replies are not translated.
  *
- * Always holds: the language is settled before the first text is asked for and stays for the life of the page; another
- * one is a new load of the same address.
+ * Invariant: the language is chosen before the first text is requested and never changes. Switching language reloads
+ * the page.
  */
 import { causesKorean } from '../../scenarios/locale/ko/causes.ts';
 import { phrasesKorean } from '../../scenarios/locale/ko/phrases.ts';
@@ -32,7 +32,7 @@ export type TextKey =
   | keyof typeof storyEnglish
   | keyof typeof boardEnglish;
 
-/** Each in its own language, for the switch. */
+/** The supported languages with their native names, for the language selector. */
 export const LANGUAGES: readonly (readonly [Language, string])[] = [
   ['en', 'English'],
   ['ko', '한국어'],
@@ -47,7 +47,7 @@ const REMEMBERED = 'faultline.language';
 
 const isLanguage = (value: string | null): value is Language => LANGUAGES.some(([language]) => language === value);
 
-/** The browser may keep nothing from one page to the next, or forbid to ask. */
+/** Returns the language saved in local storage, or null if there is none or storage is blocked. */
 const remembered = (): string | null => {
   try {
     return localStorage.getItem(REMEMBERED);
@@ -56,7 +56,7 @@ const remembered = (): string | null => {
   }
 };
 
-/** The link decides, then what was chosen last, then the browser. */
+/** Returns the language from the URL, else the user's last choice, else the browser's language. */
 const chosenLanguage = (): Language => {
   if (typeof location === 'undefined') return 'en';
   const asked = new URLSearchParams(location.search).get('lang');
@@ -72,27 +72,30 @@ export const language: Language = chosenLanguage();
 const TABLE: PhraseTable =
   language === 'ko' ? { ...phrasesKorean, ...causeTable(causesKorean), ...TABLES.ko } : TABLES.en;
 
-/** A message in the chosen language; `english` if there is none, as in a report of an earlier build. */
+/**
+ * Renders a message in the chosen language. Falls back to `english` if the message is missing, as in reports from
+ * earlier builds.
+ */
 export const phrased = (message: Wording | undefined, english: string = ''): string =>
   inWords(message ?? english, TABLE);
 
 export const text = (code: TextKey, values: Phrase['values'] = {}): string => phrased({ code, values });
 
-/** For keys that are put together from data: lessons, names of states. Throws when no table has it. */
+/** Like `text`, for keys built from data, such as lesson or state names. Throws if the key is unknown. */
 export const textOf = (key: string, values: Phrase['values'] = {}): string => {
   if (!Object.hasOwn(TABLES.en, key)) throw new Error(`unknown text key: ${key}`);
   return text(key as TextKey, values);
 };
 
-/** What a scenario teaches; `said` in its own words. */
+/** Returns a scenario's localised description, falling back to the given English text. */
 export const teachesOf = (name: string, said: string): string =>
   language === 'ko' ? (teachesKorean[name] ?? said) : said;
 
-/** A whole number with separators, or one with so many digits behind the point. */
+/** Formats a number with thousands separators and `digits` decimal places. */
 export const number = (value: number, digits: number = 0): string =>
   new Intl.NumberFormat(language, { minimumFractionDigits: digits, maximumFractionDigits: digits }).format(value);
 
-/** Puts the texts into what the page's HTML marks by `data-text` and `data-label`. */
+/** Fills in the texts of the HTML elements marked with `data-text` or `data-label`. */
 export const translatePage = (): void => {
   document.documentElement.lang = language;
   for (const element of document.querySelectorAll<HTMLElement>('[data-text]'))
@@ -102,19 +105,19 @@ export const translatePage = (): void => {
   }
 };
 
-/** Loads the same address anew in another language, and remembers it. */
+/** Saves the chosen language and reloads the page in it. */
 export const speak = (chosen: string): void => {
   try {
     localStorage.setItem(REMEMBERED, chosen);
   } catch {
-    // The link says it too.
+    // Storage is optional, since the URL also carries the language.
   }
   const address = new URL(location.href);
   address.searchParams.set('lang', chosen);
   location.assign(address);
 };
 
-/** A select of the languages. */
+/** Creates the language selector. */
 export const languageSwitch = (): HTMLSelectElement => {
   const made = document.createElement('select');
   made.setAttribute('aria-label', text('page.language'));

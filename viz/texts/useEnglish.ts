@@ -1,7 +1,4 @@
-/**
- * What the tools of the page say, in English: menu, forks, comparison, search, list of events, filters, links and
- * files.
- */
+/** The English texts of the web UI's tools: menu, forks, comparison, search, event list, filters, links and files. */
 export const useEnglish = {
   'tool.forks': 'Forks',
   'tool.setting': 'Change a setting',

@@ -1,4 +1,4 @@
-/** What the tools of the page say, in Korean. */
+/** The Korean texts of the web UI's tools. */
 import type { useEnglish } from './useEnglish.ts';
 
 export const useKorean: Readonly<Record<keyof typeof useEnglish, string>> = {

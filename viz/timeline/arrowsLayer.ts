@@ -6,10 +6,10 @@ import { middleOf } from './layout.ts';
 import { type Scene, detailOf, isKnown, xOf } from './scene.ts';
 
 const HEAD = 7;
-/** With more arrows in view, nobody could tell which of them a label belongs to. */
+/** The maximum number of visible arrows that get labels. With more, it is unclear which arrow a label belongs to. */
 const LABELLED_MAX = 50;
 const LABEL_LENGTHS = [46, 24, 10];
-/** Where a label may stand, from the sender on. */
+/** The candidate positions of a label, as fractions of the arrow's length from the sender. */
 const SHARES = [0.35, 0.65, 0.5, 0.2, 0.8, 0.27, 0.42, 0.58, 0.73];
 const BAR_REACH = 21;
 
@@ -36,7 +36,7 @@ export const drawArrow = (
   const [sender, receiver] = [scene.layout.nodeRows.get(from), scene.layout.nodeRows.get(to)];
   if (sender === undefined || receiver === undefined || !isKnown(scene, at)) return;
   const [x, y] = [xOf(scene, arrow.sentAt), middleOf(sender)];
-  // The head stops at the edge of the bar, where it can be seen.
+  // The arrowhead stops at the edge of the receiver's bar, so that it stays visible.
   const [width, height] = [xOf(scene, at) - x, middleOf(receiver) - y - 9 * Math.sign(receiver.top - sender.top)];
   const end = isDropped ? 'm-4 -4l8 8m0 -8l-8 8' : weight === 'faint' ? '' : headOf(width, height);
   drawing.shapes.push({

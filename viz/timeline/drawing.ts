@@ -1,6 +1,6 @@
 /**
- * A picture as plain data: shapes, labels that never overlap, and the places that react to the pointer. The page and the
- * exports render the same drawing.
+ * The timeline's picture as plain data: shapes, labels that never overlap, and pointer targets. The web UI and the
+ * image exports render the same drawing.
  */
 import type { Pattern } from '../ui/palette.ts';
 import type { Hit } from './hit.ts';
@@ -27,7 +27,7 @@ export interface Stroke {
   readonly opacity?: number;
 }
 
-/** One character, centred on its place. */
+/** A single character, centred on its position. */
 export interface Glyph {
   readonly glyph: string;
   readonly colour: string;
@@ -40,7 +40,7 @@ export type Shape = Bar | Stroke | Glyph;
 export interface LabelLook {
   readonly colour: string;
   readonly ground?: string;
-  /** Its class on the page. */
+  /** The label's CSS class. */
   readonly kind?: 'message' | 'badge' | 'violation';
 }
 
@@ -48,10 +48,10 @@ export interface Label extends Box, LabelLook {
   readonly text: string;
 }
 
-/** A box, or with `isLine` its diagonal, whose height may be negative. */
+/** An area that reacts to the pointer: a box, or with `isLine` the box's diagonal, whose height may be negative. */
 export interface Target extends Box {
   readonly isLine?: true;
-  /** `at`: the time under the pointer. */
+  /** Describes what was hit. `at` is the time under the pointer. */
   readonly hit: (at: number) => Partial<Hit>;
 }
 
@@ -85,11 +85,14 @@ const overlaps = (one: Box, other: Box): boolean =>
 export class Drawing {
   readonly shapes: Shape[] = [];
   readonly targets: Target[] = [];
-  /** Places that only a badge may cover. */
+  /** Areas that no label may cover, except badges. */
   readonly reserved: Box[] = [];
   private readonly wishes: Wish[] = [];
 
-  /** Asks for a label. It gets the first wording for which a spot is free. Like shapes, later labels prevail. */
+  /**
+   * Requests a label, which gets the first text that fits a free position. As with shapes, later labels take
+   * precedence.
+   */
   label(wordings: Wish['wordings'], look: LabelLook, spots: Wish['spots']): void {
     this.wishes.push({ wordings, look, spots });
   }
@@ -120,7 +123,7 @@ export class Drawing {
 
 const SPOTS_ALONG_MAX = 12;
 
-/** Spots inside a bar, from its left end on. */
+/** Returns candidate label positions inside a bar, from left to right. */
 export const along =
   ({ x, y, width: room, height }: Box): Wish['spots'] =>
   (width) => {

@@ -31,7 +31,7 @@ export const drawEvidence = (drawing: Drawing, scene: Scene): void => {
     if (row === undefined || x < 0 || x > scene.width) return;
     const y = middleOf(row);
     drawing.targets.push({ x: x - 9, y: y - 9, width: 18, height: 18, hit: () => ({ at, text: phrased(what) }) });
-    // Items of one instant are lined up before the last of them.
+    // Badges for the same instant are lined up to the left of the last of them.
     drawing.label([String(index + 1)], { ...look, kind: 'badge' }, (width) =>
       [-1, 1].flatMap((side) => Array.from({ length: 24 }, (_, shift): Spot => [x - width / 2 + side * shift * 10, y])),
     );

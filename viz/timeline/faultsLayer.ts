@@ -1,4 +1,4 @@
-/** Faults and actions: a flag where each takes effect, a line for as long as it lasts, and frames around what a partition cuts off. */
+/** Draws faults and actions: a flag at the start, a line for the duration, and frames around partitioned nodes. */
 import type { FaultSpan } from '../model/faults.ts';
 import { type Box, type Drawing, LABEL_HEIGHT } from './drawing.ts';
 import { type Row, barOf, middleOf } from './layout.ts';
@@ -7,7 +7,7 @@ import { mapCommand } from '../../sim/secrets/passwordPlaces.ts';
 
 const LINE = 3;
 
-/** `names` are processes or machines. The rows are in the order of the layout. */
+/** Returns the rows of the named processes or machines, from top to bottom. */
 const rowsNamed = ({ run, layout }: Scene, names: readonly string[]): readonly Row[] => {
   const lanes = run.lanes.filter(({ name, machine }) => names.includes(name) || names.includes(machine));
   return [...new Set(lanes.flatMap(({ name }) => layout.nodeRows.get(name) ?? []))].sort(
@@ -35,7 +35,7 @@ export const drawFaults = (drawing: Drawing, scene: Scene): void => {
       drawing.targets.push({ x: extent.x - LINE, y, width: 2 * LINE, height, hit: () => hit });
     }
     const { y } = barOf(first);
-    // Above a low row, the name would seem to belong to the row before it.
+    // Above a short row, the fault's label would seem to belong to the previous row.
     const hasRoom =
       y - first.top > LABEL_HEIGHT || scene.layout.rows[scene.layout.rows.indexOf(first) - 1]?.kind === 'heading';
     const middle = hasRoom ? y - Math.min(15, y - first.top + 10) : middleOf(first);
@@ -56,7 +56,7 @@ const commandOf = ({ run }: Scene, { ordinal }: FaultSpan): string | null => {
     : null;
 };
 
-/** Frames the rows of each side but the largest. Neighbouring rows share a frame. */
+/** Frames the rows of each side of a partition, except the largest side. Adjacent rows share a frame. */
 const drawSides = (
   drawing: Drawing,
   scene: Scene,

@@ -1,7 +1,10 @@
-/** Turns the wheel, drags and pinches into zooming and panning. Horizontal places are shares of the element's width. */
+/**
+ * Turns the wheel, drags and pinches into zooming and panning. Horizontal positions are fractions of the element's
+ * width.
+ */
 
 export interface GestureListener {
-  /** A factor below 1 zooms in. */
+  /** Zooms around a horizontal position. A factor below 1 zooms in. */
   zoom(factor: number, around: number): void;
   pan(by: number, downPixels: number): void;
   click(event: MouseEvent): void;
@@ -9,7 +12,7 @@ export interface GestureListener {
   menu(event: MouseEvent): void;
 }
 
-/** For one notch of a mouse wheel. A touchpad sends smaller steps. */
+/** The zoom factor for one notch of a mouse wheel. A touchpad sends smaller steps. */
 const ZOOM_STEP = 1.25;
 const NOTCH_PIXELS = 40;
 const DRAG_PIXELS_MIN = 4;

@@ -1,23 +1,23 @@
-/** What lies under the pointer. */
+/** Hit testing: finds the timeline item under the pointer. */
 import type { Arrow } from '../model/window/slice.ts';
 import type { Target } from './drawing.ts';
 import { type Scene, timeAt } from './scene.ts';
 
 export interface Hit {
-  /** Row of the record; null: only a lane and a time. */
+  /** The trace row under the pointer, or null if only a lane and a time were hit. */
   readonly row: number | null;
   readonly lane: string | null;
   /** The simulated time, in microseconds. */
   readonly at: number;
-  /** What a hint says. */
+  /** The tooltip text. */
   readonly text: string;
-  /** Set for a message. */
+  /** The message's arrow, if a message was hit. */
   readonly arrow?: Arrow | null;
 }
 
 const LINE_REACH = 4;
 
-/** Of several targets, the one that is drawn last wins. */
+/** Returns the item at a point of the timeline. If targets overlap, the last one drawn wins. */
 export const hitAt = (scene: Scene, targets: readonly Target[], x: number, y: number): Hit => {
   const at = Math.min(timeAt(scene, x), (scene.coveredFrom ?? Infinity) - 1);
   const row = scene.layout.rows.find(({ top, height }) => y >= top && y < top + height);

@@ -1,4 +1,7 @@
-/** The texts of the sandbox. They are apart from the others, so that the first screen does not load them. */
+/**
+ * The English texts of the sandbox. They are separate from the other texts, so that the start screen does not load
+ * them.
+ */
 export const english = {
   title: 'Sandbox',
   titleLive: 'Live deployment',
