@@ -1,7 +1,7 @@
 /**
- * What a primary knows of a replica that has just got its snapshot: until the first ACK nothing, whatever the snapshot
- * held. WAIT, INFO and ROLE of both kinds of server say the same before it, after it, and after one that goes back or
- * beyond the stream.
+ * Tests the offset that a primary records for a replica that has just received its snapshot. It is 0 until the first
+ * ACK, whatever the snapshot held. Redis and the engine must agree on WAIT, INFO and ROLE before that ACK, after it,
+ * and after ACKs with a lower offset or one beyond the end of the stream.
  */
 import { expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -22,8 +22,8 @@ const DIRECTIVES: readonly string[] = ['--repl-diskless-sync', 'no', '--repl-pin
 type Said = Readonly<Record<string, string>>;
 
 /**
- * What the server says of its replica; WAIT, to the client that wrote last. Seconds since the last ACK are the test's
- * pace.
+ * Returns what WAIT, INFO and ROLE report about the replica. WAIT is sent by the client that wrote last. The `lag`
+ * field is removed because it depends on the speed of the test.
  */
 const said = async (server: ServerProcess, writer: RawClient, waitMs: number): Promise<Said> => {
   const wait = String(await writer.run('WAIT', '1', String(waitMs)));
@@ -63,10 +63,10 @@ const observe = async (server: ServerProcess): Promise<readonly Said[]> => {
     await writer.run('SET', 'after', 'y');
     await look();
     await acknowledged(1);
-    // Each WAIT asks for an ACK, through the stream.
+    // Each WAIT adds a request for an ACK to the replication stream, which advances the offset.
     const end = Number((await look())['offset']);
     await acknowledged(end);
-    // An offset that goes back is not believed, and one beyond the stream is.
+    // The primary ignores an offset below the previous ACK, but accepts an offset beyond the end of the stream.
     tap.acknowledge(end - 1);
     await look();
     await acknowledged(end + 1000);
@@ -78,14 +78,14 @@ const observe = async (server: ServerProcess): Promise<readonly Said[]> => {
 };
 
 requireRedis(() => {
-  simulatedTest('is the same from both kinds of server', async () => {
+  simulatedTest('Redis and the engine report the same acknowledged offset in WAIT, INFO and ROLE', async () => {
     const kinds: readonly ServerKind[] = ['redis', 'faultline'];
     await withServers(
       kinds.map((kind) => startServerProcess(kind, DIRECTIVES)),
       async (...servers) => {
         const [real, ours] = await Promise.all(servers.map(observe));
         expect(ours).toEqual(real);
-        // What was written before there was a stream ends at offset 0, and that is acknowledged by saying nothing.
+        // A write made before the replication stream existed has offset 0, so WAIT counts it without any ACK.
         expect(real?.map(({ wait }) => wait)).toEqual(['1', '0', '0', '0', '1', '1', '1']);
         expect(real?.[1]?.['slave0']).toContain('state=online,offset=0');
       },

@@ -1,4 +1,4 @@
-/** `explore --against`, on releases whose bugs are known, and on two builds of `programs/buggy.c`. */
+/** Tests `explore --against` on releases with known bugs, and on two builds of `programs/buggy.c`. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -48,7 +48,7 @@ const step = (atMs: number, command: string, target = 'n1') => ({
   mayMiss: true,
 });
 
-/** One server that gets these commands, and has time to restart after each. */
+/** Writes a scenario that sends the commands to one server, with time to restart after each. Returns its path. */
 const sending = (commands: readonly string[], directives: string[][] = [], clients: object[] = []): string =>
   written({
     name: 'buggy',
@@ -70,7 +70,7 @@ const releases = (): void => {
     });
   });
 
-  test('a resumed search keeps what it has reached', async () => {
+  test('a resumed search keeps its list of the commands that it has reached', async () => {
     const flags = ['persistence/random', '--binary', OLD, '--resume', join(directory, 'reach.json')];
     const first = await search(...flags, '--seeds', '1');
     expect(first.commands?.reached.length).toBeGreaterThan(0);
@@ -87,10 +87,10 @@ const releases = (): void => {
     ['valkey#782', 'votes-reused', 2, serverOf('redis-7.2'), serverOf('valkey-9'), 'elected-by-majority'],
   ] as const;
 
-  describe.each(fewerInCi(bugs, 2))('%s', (_, name, seed, affected, fixed, check) => {
+  describe.each(fewerInCi(bugs, 2))('the upstream bug %s', (_, name, seed, affected, fixed, check) => {
     const flags = [...ONE, '--seed', String(seed), '--no-excuses', '--binary', affected];
 
-    test('is new against the fixed release, and known against its own', async () => {
+    test('the failure is new against the fixed release, and known against the affected release', async () => {
       const target = written(caseOf(name));
       expect(await search(target, ...flags, '--against', fixed)).toMatchObject({
         failed: [{ check, comparison: { result: 'new' } }],
@@ -99,7 +99,7 @@ const releases = (): void => {
       expect([same.ok, same.alreadyInBase?.[0]?.check]).toEqual([true, check]);
     });
 
-    test('is new after a known crash in the same run', async () => {
+    test('the failure is reported as new even after a known crash in the same run', async () => {
       const scenario = caseOf(name);
       scenario.topology.processes[0].restart = 'always';
       scenario.plan.push(step(1500, 'BUG.OLD', scenario.topology.processes[0].name));
@@ -110,7 +110,7 @@ const releases = (): void => {
     });
   });
 
-  test('a generated run is repeated with its own deployment and commands', async () => {
+  test('a generated run is repeated on the base binary with the same deployment and commands', async () => {
     const target = written({
       name: 'generated',
       topology: { processes: [{ name: 'n1' }] },
@@ -143,7 +143,7 @@ const results = (): void => {
     expect(status).toBe(0);
   });
 
-  test('a new failure stops the search, and its group begins with what happened', async () => {
+  test('a new failure stops the search, and is reported with its cause first', async () => {
     const junit = join(directory, 'new.xml');
     const flags = ['--stop-at-first', '--no-shrink', '--junit', junit];
     const { status, out } = await explore(sending(['BUG.NEW']), ...BOTH, ...flags);
@@ -157,14 +157,14 @@ const results = (): void => {
     ['BUG.NEW', [/'new' is not true/]],
     ['BUG.CHANGED', [/'new' is not true/]],
     ['BUG.ABORT', [/crashed at 3/]],
-  ])('the crash of %s is compared, although a known crash comes first', async (command, details) => {
+  ])('the crash of %s is compared with the base binary even if a known crash comes first', async (command, details) => {
     expect(await search(sending(['BUG.OLD', command]), ...ONE, ...BOTH)).toMatchObject({
       failed: details.map((detail) => ({ detail: expect.stringMatching(detail), comparison: { result: 'new' } })),
       alreadyInBase: [{ detail: expect.stringContaining("'old' is not true") }],
     });
   });
 
-  test('a generated plan is compared even if its run cannot end early', async () => {
+  test('a generated plan is compared with the base binary even if its run cannot end early', async () => {
     const crasher = { name: 'C2', kind: 'commands', server: 'n1:6379', commands: ['BUG.OLD'], fromMs: 14_000 };
     const target = written({
       ...JSON.parse(readFileSync(sending([], [], [crasher]), 'utf8')),
@@ -185,7 +185,7 @@ const results = (): void => {
     expect(JSON.parse(replay.out).replayed).toEqual({ hashAsSaved: true, failsAsSaved: true });
   });
 
-  test('a race that the base shows only with another seed is known', async () => {
+  test('a race counts as known if the base binary shows it with another seed', async () => {
     const scenario = JSON.parse(readFileSync(sending(['BUG.OLD']), 'utf8'));
     const client = { name: 'C2', kind: 'commands', server: 'n1:6379', commands: ['BUG.GUARD', 'PING'] };
     scenario.workload.clients.push({ ...client, operationsPerSecond: 1 });
@@ -219,12 +219,12 @@ const nothingHidden = (): void => {
     expect((await search(target, ...ONE, ...BOTH)).failed).toMatchObject(failing('not compared', /neither binary/));
   });
 
-  test('a second crash of a run is listed without a base too', async () => {
+  test('a second crash in a run is listed even without --against', async () => {
     const { out } = await explore(sending(['BUG.OLD', 'BUG.NEW']), ...ONE, ...BUILD);
     expect(out).toMatch(/'old' is not true[^]*Later in the same runs.*\n.*'new' is not true/);
   });
 
-  test('the crash of a child is told apart from a later one of its server', async () => {
+  test('the crash of a child process is reported separately from a later crash of its server', async () => {
     expect(await search(sending(['BUG.CHILD', 'BGSAVE', 'BUG.ABORT']), ...ONE, ...BUILD)).toMatchObject({
       failed: [{ detail: expect.stringMatching(/^a child process of n1 crashed at 3/) }],
       laterFailures: [{ detail: expect.stringMatching(/^n1 crashed at 5/) }],
@@ -240,27 +240,30 @@ const nothingHidden = (): void => {
 };
 
 const otherFlags = (): void => {
-  test.each(['BUG.OLD', 'BUG.NEW'])('shards and a resumed search of %s equal one search', async (command) => {
-    const target = sending([command]);
-    const flags = [target, '--no-shrink', '--no-mutate', ...BOTH];
-    const whole = await search(...flags, '--seeds', '2');
-    const shard = async (part: string) => written(await search(...flags, '--seeds', '2', '--shard', part));
-    const merge = ['merge', await shard('1/2'), await shard('2/2'), ...HERE, '--json'];
-    expect(JSON.parse((await faultline(...merge, ...BOTH)).out)).toEqual(whole);
-    expect((await faultline(...merge, ...BUILD)).errors).toMatch(/created with .*--against .*but this command has/);
-    const resume = ['--resume', join(directory, `${command}.state`)];
-    await search(...flags, ...resume, '--seeds', command === 'BUG.OLD' ? '1' : '2', '--stop-at-first');
-    expect({ ...(await search(...flags, ...resume, '--seeds', '2')), rounds: 1 }).toEqual(whole);
-    expect((await explore(target, '--no-mutate', ...BUILD, ...resume)).errors).toMatch(/different search.*--against/);
-  });
+  test.each(['BUG.OLD', 'BUG.NEW'])(
+    'sharded and resumed searches of %s give the same report as a single search',
+    async (command) => {
+      const target = sending([command]);
+      const flags = [target, '--no-shrink', '--no-mutate', ...BOTH];
+      const whole = await search(...flags, '--seeds', '2');
+      const shard = async (part: string) => written(await search(...flags, '--seeds', '2', '--shard', part));
+      const merge = ['merge', await shard('1/2'), await shard('2/2'), ...HERE, '--json'];
+      expect(JSON.parse((await faultline(...merge, ...BOTH)).out)).toEqual(whole);
+      expect((await faultline(...merge, ...BUILD)).errors).toMatch(/created with .*--against .*but this command has/);
+      const resume = ['--resume', join(directory, `${command}.state`)];
+      await search(...flags, ...resume, '--seeds', command === 'BUG.OLD' ? '1' : '2', '--stop-at-first');
+      expect({ ...(await search(...flags, ...resume, '--seeds', '2')), rounds: 1 }).toEqual(whole);
+      expect((await explore(target, '--no-mutate', ...BUILD, ...resume)).errors).toMatch(/different search.*--against/);
+    },
+  );
 
-  test('a comparison is finished after the end of the budget', async () => {
+  test('a comparison with the base binary is completed even after the time budget has run out', async () => {
     expect((await search(sending(['BUG.NEW']), ...BOTH, '--budget', '500ms')).failed).toMatchObject(
       failing('new', /6 seeds/),
     );
   });
 
-  test('binaries and bases are paired by version', async () => {
+  test('the binaries of --binary and --against are paired by version', async () => {
     const flags = BOTH.map((word) => (word === SERVER ? `redis-7.0=${word}` : word));
     expect((await search(sending(['BUG.OLD']), ...ONE, ...flags)).alreadyInBase).toHaveLength(1);
   });
@@ -273,7 +276,7 @@ const otherFlags = (): void => {
     [['--binary', SERVER, '--against', SERVER, '--against-module', 'a.so'], '--against-module: a.so: file not found'],
     [['--binary', `redis-7.0=${SERVER}`, '--against', SERVER], 'specify --against redis-7.0=PATH'],
     [['--binary', SERVER, '--against', SERVER, '--queue', 'no address'], '--against: cannot be used with --queue'],
-  ])('%j is refused', async (flags, error) => {
+  ])('explore rejects the flags %j', async (flags, error) => {
     expect(await faultline('explore', 'replication/random', ...flags)).toMatchObject({
       status: 2,
       errors: expect.stringContaining(error),
@@ -295,9 +298,9 @@ requireTool('gcc', () =>
           'test/binary/programs/buggy.c',
         ]);
     });
-    describe('releases', releases);
-    describe('results', results);
+    describe('explore --against on releases with known bugs', releases);
+    describe('new, known and uncompared failures', results);
     describe('failures that could be hidden', nothingHidden);
-    describe('other flags', otherFlags);
+    describe('--against combined with other flags', otherFlags);
   }),
 );

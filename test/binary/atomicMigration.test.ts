@@ -1,4 +1,4 @@
-/** Atomic slot migration: the same operator's session on a cluster of real Valkey 9 nodes and on one of ours. */
+/** Tests atomic slot migration by sending the same commands to a real Valkey 9 cluster and an engine cluster. */
 import { expect } from 'vitest';
 import { type ClusterProcess, follow, lineOf, makeCluster, untilServing, withNodes } from '../support/clusterNodes.ts';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -32,7 +32,7 @@ class Session {
     );
   }
 
-  /** Waits for the state of the node's newest job, and records its list. */
+  /** Waits until the node's newest migration job has the state, then records CLUSTER GETSLOTMIGRATIONS. */
   async until(node: ClusterProcess, state: string): Promise<void> {
     await eventually(
       () => /\nstate\n(.*)/.exec(node.cli('CLUSTER', 'GETSLOTMIGRATIONS'))?.[1],
@@ -48,7 +48,7 @@ class Session {
     );
   }
 
-  /** Starts a migration, which stops before its pause. */
+  /** Starts a migration and waits until it is held just before the source pauses writes. */
   async begin(to = this.target, tracking = this.replica): Promise<void> {
     this.ask(this.source, `CLUSTER MIGRATESLOTS SLOTSRANGE ${SLOT} ${SLOT} 10 20 NODE ${to.name}`);
     await this.until(this.source, 'waiting-to-pause');
@@ -134,7 +134,7 @@ const interrupted = async (session: Session): Promise<void> => {
   );
 };
 
-/** By now the target and its replica have swapped roles. */
+/** Runs a migration to completion. By now the target and its replica have swapped roles. */
 const completed = async (session: Session): Promise<void> => {
   const { source, target, replica } = session;
   await session.begin(replica, target);
@@ -171,7 +171,7 @@ const transcript = async (kind: VersionedKind): Promise<readonly string[]> => {
 };
 
 requireVersions(() =>
-  simulatedTest('replies, states and messages are those of Valkey 9', async () => {
+  simulatedTest('atomic slot migration gives the same replies, states and messages as Valkey 9', async () => {
     const [real, ours] = await Promise.all([transcript('real valkey-9'), transcript('our valkey-9')]);
     expect(ours).toEqual(real);
     expect(ours).toContain('replica LRANGE {b}list 0 -1 -> a b c d');

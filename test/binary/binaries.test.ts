@@ -1,4 +1,7 @@
-/** Real servers in the simulation: what is derived from them is compared with what they say themselves, and with the engine. */
+/**
+ * Runs real servers in the simulation. What Faultline derives about them is compared with their own output and with the
+ * engine.
+ */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -58,7 +61,7 @@ const pair = (plan: readonly PlanEntry[], directives: readonly string[][] = []):
 const verdictOf = ({ verdicts }: RunReport, name: string) => verdicts.find((one) => one.name === name)?.verdict;
 const causesOf = ({ ledger }: RunReport) => [...new Set(ledger.lostWrites.map(({ cause }) => cause))];
 
-/** The processes whose environment names this directory. */
+/** Returns the PIDs of the processes whose environment or command line names the shim in this cache directory. */
 const processesOf = (cache: string): readonly string[] =>
   readdirSync('/proc').filter((pid) => {
     try {
@@ -76,7 +79,7 @@ const processesOf = (cache: string): readonly string[] =>
 const reports = (): void => {
   test.each(
     fewerInCi(['redis-7.0', 'valkey-9', 'redis-6.2', 'redis-8.8', 'redis-7.2', 'redis-7.4', 'valkey-8'] as const, 4),
-  )('%s repeats a seed, and its position is the one that it states itself', (version) => {
+  )('%s is deterministic, and the report has the replication position that the server itself gives', (version) => {
     const lines: string[] = [];
     const scenario = pair([command(at(7000), 'n1', 'ROLE')]);
     const options = { binary: serverOf(version) };
@@ -116,7 +119,7 @@ const reports = (): void => {
       ],
       { every: 2 },
     ),
-  )('%s loses what the engine loses, for the same causes', (name) => {
+  )('%s loses about as many writes on a real binary as on the engine, for the same cause', (name) => {
     const [real, engine] = [runScenario(name, 1, { binary }), runScenario(name, 1)];
     expect(real.failures).toEqual([]);
     expect(real.ledger.lost / engine.ledger.lost).toBeCloseTo(1, 0);
@@ -125,13 +128,13 @@ const reports = (): void => {
     expect(verdictOf(real, 'history-prefix')).toBe('not observable');
   });
 
-  test('a full disk makes it refuse writes, as on the engine', () => {
+  test('both a real binary and the engine refuse writes with MISCONF on a full disk', () => {
     const scenario = pair([fullDisk(at(2000), 'n1', 2000)], [['appendonly', 'yes']]);
     for (const options of [{ binary }, {}])
       expect(Object.keys(runScenario(scenario, 1, options).clients?.[0]?.errors ?? {})).toContain('MISCONF');
   });
 
-  test('a promoted replica that restarts has what its full sync brought', () => {
+  test('a promoted replica still has the data of its full sync after a restart', () => {
     const processes = [{ name: 'a' }, { name: 'b', follows: 'a', configFile: 'kept' }, { name: 's', kind: 'sentinel' }];
     const plan = [
       { when: { atMs: 12_000 }, do: 'stop', target: 'a' },
@@ -160,7 +163,7 @@ const reports = (): void => {
   });
 
   test.each([1, 2])(
-    'a power loss may keep a part of one write to the AOF, and the final read agrees: %i nodes',
+    'the final read matches the model when a power loss may cut an AOF write short (%i nodes)',
     (nodes) => {
       // After a pause, the server writes the commands of all waiting clients at once.
       const pauses = Array.from({ length: 8 }, (_, index) => pause(at(2000 + 200 * index), 'n1', 190));
@@ -180,7 +183,7 @@ const reports = (): void => {
     },
   );
 
-  test('keys that it evicts are lost, and their cause is not guessed', () => {
+  test('keys that a real binary evicts are reported as lost, with a cause that cannot be observed', () => {
     const evict = command(at(3000), 'n1', 'CONFIG', 'SET', 'maxmemory', '1');
     const report = runScenario(
       pair([evict, command(at(3500), 'n1', 'CONFIG', 'SET', 'maxmemory', '0')], [['maxmemory-policy', 'allkeys-lru']]),
@@ -195,7 +198,7 @@ const reports = (): void => {
     ]);
   });
 
-  test('binaries are chosen by name and by version, and the engine runs the others', () => {
+  test('binaries are selected by server name or version, and the other servers run on the engine', () => {
     const scenario = pair([upgrade(at(2000), 'n2', 'valkey-9'), kill(at(3000), 'n1'), start(at(3100), 'n1')]);
     const versionsWith = (...words: string[]) => runScenario(scenario, 1, { binary: words }).outcome?.scope.versions;
     expect(versionsWith(`n1=${binary}`)).toEqual(['Redis 7.0.15', 'redis-7.0', 'valkey-9']);
@@ -220,7 +223,7 @@ const safety = (): void => {
     }
   });
 
-  test('CONFIG SET leads no file out of the simulation', () => {
+  test('CONFIG SET cannot make a server write a file outside the simulation', () => {
     const steps = [['CONFIG', 'SET', 'dir', directory], ['CONFIG', 'SET', 'dbfilename', 'escaped.rdb'], ['SAVE']];
     const plan = steps.map((words, index) => command(at(1000 + index * 100), 'n1', ...words));
     const { strikes } = runScenario(pair(plan, [['enable-protected-configs', 'yes']]), 1, { binary });
@@ -228,7 +231,7 @@ const safety = (): void => {
     expect([directory, '/', '/data', '.'].filter((one) => existsSync(join(one, 'escaped.rdb')))).toEqual([]);
   });
 
-  test('only an option loads a module', () => {
+  test('a module can be loaded with binaryModules, but not with MODULE LOAD or loadmodule', () => {
     const module = compiled('module', '-shared', '-fPIC');
     const ask = command(at(1000), 'n1', 'ANSWER');
     expect(runScenario(pair([ask]), 1, { binary, binaryModules: [module] }).strikes[0]?.outcome).toContain('42');
@@ -239,7 +242,7 @@ const safety = (): void => {
     expect(lines.join('\n')).toContain("Can't load module");
   });
 
-  test('a server that spins is ended, and fails the run', { tags: 'nightly' }, () => {
+  test('a server in a busy loop is terminated and fails the run', { tags: 'nightly' }, () => {
     const spin = command(at(1000), 'n1', 'EVAL', "return string.find(string.rep('a', 300), 'a*a*a*a*a*a*a*b')", '0');
     expect(runScenario(pair([spin]), 1, { binary }).failures).toContainEqual(
       expect.stringMatching(/^no-crash: .*n1 hung at 1\.\d+ s/),
@@ -247,7 +250,7 @@ const safety = (): void => {
     expect(() => runScenario(pair([spin], [['io-threads', '2']]), 1, { binary })).toThrow(/set io-threads 1/);
   });
 
-  test('nothing is left behind when the command is killed', async () => {
+  test('no process or temporary file is left when faultline is killed', async () => {
     const [cache, temporary] = [mkdtempSync(file('cache-')), mkdtempSync(file('tmp-'))];
     const env = { ...process.env, XDG_CACHE_HOME: cache, TMPDIR: temporary };
     const words = ['run', 'sentinel/minority-primary', '--binary', binary, '--seeds', '50', '--workers', '1'];
@@ -272,7 +275,7 @@ const safety = (): void => {
 const commands = (): void => {
   const name = 'replication/primary-isolated';
 
-  test('a saved run records the binary, never starts it, and says when another replays it', async () => {
+  test('replaying a run of a real binary requires --binary, and warns if the binary differs', async () => {
     const saved = file('saved.json');
     writeFileSync(file('pair.json'), JSON.stringify(pair([pause(at(2000), 'n1', 500)])));
     const { out } = await faultline('run', file('pair.json'), '--binary', binary, '--save', saved, '--verify');
@@ -290,13 +293,13 @@ const commands = (): void => {
     expect((await faultline('view', saved)).errors).toContain('add --binary PATH');
   });
 
-  test('--why runs its experiments on it', { tags: 'nightly' }, async () => {
+  test('--why runs its experiments on the real binary', { tags: 'nightly' }, async () => {
     const why = (await faultline('run', name, '--binary', binary, '--why', '--verbose')).out;
     expect(why).toMatch(/as it ran +180 .*\n +min-replicas-to-write 1 +102 /);
     expect(why).toMatch(/--binary \S+redis-server --change/);
   });
 
-  test('check runs its faults on it', async () => {
+  test('check runs its fault cases on the real binary', async () => {
     const check = ['check', 'scenarios/seeds/sentinel.compose.yaml', '--only', 'redis-main/kill', '--no-findings'];
     const real = await faultlineJson(...check, '--binary', binary, '--json');
     const engine = await faultlineJson(...check, '--json');
@@ -305,7 +308,7 @@ const commands = (): void => {
       expect(report['faults']).toMatchObject([{ cell: 'redis-main/kill', verdict: 'recovers', problems: [] }]);
   });
 
-  test('a FAIL verdict, which a server logs without numbers, gets no invented reason', async () => {
+  test('a FAIL state that a real server logs without vote counts is explained only in general terms', async () => {
     const out = (await faultline('run', 'cluster/primary-killed', '--binary', binary, '--verbose')).out.replaceAll(
       /\s+/g,
       ' ',
@@ -313,20 +316,24 @@ const commands = (): void => {
     expect(out).toContain('A node does that once enough primaries have reported');
   });
 
-  test('explore finds a failure on it, and shrinks it to a file that replays', { tags: 'nightly' }, async () => {
-    writeFileSync(file('noLoss.mjs'), 'export const property = ({ ledger }) => ledger.lost === 0;');
-    const flags = ['--binary', binary, '--property', file('noLoss.mjs')];
-    const { out, status } = await faultline('explore', name, '--seeds', '2', '--out', file('found'), ...flags);
-    expect(status).toBe(1);
-    expect(out).toMatch(/replay \S+ --property \S+ --binary \S+redis-server/);
-    expect(out).toMatch(/longest downtime, [a-z, ]*reproduce: .* --binary/);
-    expect(out).not.toMatch(/coverage points that/);
-    const [found = ''] = readdirSync(file('found')).filter((one) => one.endsWith('property.json'));
-    expect((await faultlineJson('replay', join(file('found'), found), '--json', ...flags))['replayed']).toEqual({
-      hashAsSaved: true,
-      failsAsSaved: true,
-    });
-  });
+  test(
+    'explore finds a failure on a real binary and shrinks it to a file that can be replayed',
+    { tags: 'nightly' },
+    async () => {
+      writeFileSync(file('noLoss.mjs'), 'export const property = ({ ledger }) => ledger.lost === 0;');
+      const flags = ['--binary', binary, '--property', file('noLoss.mjs')];
+      const { out, status } = await faultline('explore', name, '--seeds', '2', '--out', file('found'), ...flags);
+      expect(status).toBe(1);
+      expect(out).toMatch(/replay \S+ --property \S+ --binary \S+redis-server/);
+      expect(out).toMatch(/longest downtime, [a-z, ]*reproduce: .* --binary/);
+      expect(out).not.toMatch(/coverage points that/);
+      const [found = ''] = readdirSync(file('found')).filter((one) => one.endsWith('property.json'));
+      expect((await faultlineJson('replay', join(file('found'), found), '--json', ...flags))['replayed']).toEqual({
+        hashAsSaved: true,
+        failsAsSaved: true,
+      });
+    },
+  );
 
   test.each([
     [['run', name, '--binary', binary, '--data', '1gb'], 'does not support a declared size'],
@@ -334,13 +341,13 @@ const commands = (): void => {
     [['run', name, '--binary', 'package.json'], 'not a Linux binary'],
     [['run', name, '--binary', 'true'], 'does not start as a server'],
     [['run', name, '--binary', ''], 'the path is empty'],
-  ])('%j is refused', async (words, message) => {
+  ])('the command line %j is rejected', async (words, message) => {
     const { status, errors } = await faultline(...words);
     expect(errors).toMatch(message);
     expect(status).toBe(2);
   });
 
-  test('without a compiler it says what to install', () => {
+  test('--binary asks the user to install gcc if there is no compiler', () => {
     const env = { ...process.env, XDG_CACHE_HOME: mkdtempSync(file('cache-')), CC: file('missing') };
     const { stderr } = spawnSync(process.execPath, [COMMAND, 'run', name, '--binary', binary], {
       env,
@@ -349,17 +356,20 @@ const commands = (): void => {
     expect(stderr).toContain('install gcc');
   });
 
-  test.each([[[]], [['--binary', binary]]])('with %j, each server has a log, and SDOWN a reason', async (flags) => {
-    const logs = mkdtempSync(file('logs-'));
-    const { out } = await faultline('run', 'sentinel/primary-killed', '--server-logs', logs, '--verbose', ...flags);
-    expect(out.replaceAll(/\s+/g, ' ')).toMatch(/\(SDOWN\)\. It has had no valid reply/);
-    // The data of a binary cannot be compared.
-    if (flags.length > 0) expect(out).not.toMatch(/same dataset/);
-    expect(readdirSync(logs)).toHaveLength(6);
-    expect(readFileSync(join(logs, 'redis-sentinel-1.log'), 'utf8')).toMatch(
-      /^\d+:X 14 Nov 2023 22:1\d:\d\d\.\d{3} # \+switch-master /m,
-    );
-  });
+  test.each([[[]], [['--binary', binary]]])(
+    'with the flags %j, --server-logs writes a log per server and the report explains SDOWN',
+    async (flags) => {
+      const logs = mkdtempSync(file('logs-'));
+      const { out } = await faultline('run', 'sentinel/primary-killed', '--server-logs', logs, '--verbose', ...flags);
+      expect(out.replaceAll(/\s+/g, ' ')).toMatch(/\(SDOWN\)\. It has had no valid reply/);
+      // The datasets of real servers cannot be compared, so the report must not call them equal.
+      if (flags.length > 0) expect(out).not.toMatch(/same dataset/);
+      expect(readdirSync(logs)).toHaveLength(6);
+      expect(readFileSync(join(logs, 'redis-sentinel-1.log'), 'utf8')).toMatch(
+        /^\d+:X 14 Nov 2023 22:1\d:\d\d\.\d{3} # \+switch-master /m,
+      );
+    },
+  );
 };
 
 requireTool('gcc', () =>

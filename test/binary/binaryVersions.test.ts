@@ -1,4 +1,4 @@
-/** Differences between versions that lose data or end a server: each is run on the engine and on the real binaries. */
+/** Tests differences between versions that lose data or stop a server, on both the engine and real binaries. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { VersionName } from '../../engine/index.ts';
@@ -33,7 +33,7 @@ import { fewerInCi } from '../support/tiers.ts';
 
 const PROMPT = ['repl-diskless-sync-delay', '0'];
 
-/** What `read` finds on the engine, and on the binaries. */
+/** Runs the plan on the engine, then on the real binaries, and returns the result of `read` for each. */
 const onBoth = <Found>(
   topology: Topology,
   versions: readonly [VersionName, ...VersionName[]],
@@ -90,7 +90,7 @@ const differences = (): void => {
       ] as const,
       2,
     ),
-  )('%s cannot sync a received snapshot, and has %s bytes left', (version, length) => {
+  )('when %s cannot fsync a received snapshot, its old key has length %s', (version, length) => {
     const failing = { when: at(1500), do: 'ioError', target: 'n2', with: { on: 'sync', times: 1000 } };
     expect(onBoth(apart(), [version], resync(failing), lastReply)).toEqual(twice(length));
   });
@@ -106,7 +106,7 @@ const differences = (): void => {
       ] as const,
       2,
     ),
-  )('%s with repl-diskless-load %s cannot read a snapshot, and has %s bytes left', (version, load, length) => {
+  )('when %s with repl-diskless-load %s cannot read a snapshot, its old key has length %s', (version, load, length) => {
     const topology = apart([['repl-diskless-load', load]]);
     expect(onBoth(topology, ['redis-8.8', version], resync(), lastReply)).toEqual(twice(length));
   });
@@ -131,7 +131,7 @@ const differences = (): void => {
     ['redis-6.2', ['2 1'], '0'],
     ['redis-6.2', ['2', '1', '300', '10'], '0'],
     ['redis-7.0', ['2', '1', '300', '10'], '4'],
-  ] as const)('%s with save %j has %s bytes after a crash', (version, points, length) => {
+  ] as const)('after %s with save %j crashes, a key written earlier has length %s', (version, points, length) => {
     const topology = topologyOf('one', [{ name: 'n1', directives: [['save', ...points]] }]);
     const plan = [
       command(at(1000), 'n1', 'SET', 'old', 'data'),
@@ -142,19 +142,22 @@ const differences = (): void => {
     expect(onBoth(topology, [version], plan, lastReply)).toEqual(twice(length));
   });
 
-  test.each(['redis-7.0', 'valkey-9'] as const)('%s syncs again at once after a write that blocked', (version) => {
-    const topology = topologyOf('one', [{ name: 'n1', directives: [['appendonly', 'yes']] }]);
-    const blocked = (_: RunReport, log: string) => log.match(/fsync is taking too long/g)?.length;
-    const more = { workload: threeClients('n1:6379'), durationMs: 30_000 };
-    expect(onBoth(topology, [version], [slowDisk(at(2000), 'n1', 4000, 24_000)], blocked, more)).toEqual([6, 6]);
-  });
+  test.each(['redis-7.0', 'valkey-9'] as const)(
+    '%s starts the next AOF fsync immediately after a write that blocked',
+    (version) => {
+      const topology = topologyOf('one', [{ name: 'n1', directives: [['appendonly', 'yes']] }]);
+      const blocked = (_: RunReport, log: string) => log.match(/fsync is taking too long/g)?.length;
+      const more = { workload: threeClients('n1:6379'), durationMs: 30_000 };
+      expect(onBoth(topology, [version], [slowDisk(at(2000), 'n1', 4000, 24_000)], blocked, more)).toEqual([6, 6]);
+    },
+  );
 
   const undone = (target: string) => ({ when: at(100), do: 'undoneRename', target });
 
   test.each([
     ['redis-6.2', '0'],
     ['redis-7.0', '4'],
-  ] as const)('%s has %s bytes after a save or a full sync, and a power loss', (version, length) => {
+  ] as const)('on %s, a key has length %s after a save or full sync followed by a power loss', (version, length) => {
     const topology = topologyOf('two', [{ name: 'n1', directives: [PROMPT] }, { name: 'n2' }]);
     const lose = (node: string, ...argv: string[]) => [
       undone(node),
@@ -168,7 +171,7 @@ const differences = (): void => {
       expect(onBoth(topology, [version], plan, lastReply)).toEqual(twice(length));
   });
 
-  test('the writes of a save that a power loss undoes are explained', () => {
+  test('the report explains writes that are lost because a power loss restores the older snapshot', () => {
     const plan = [undone('n1'), command(at(2000), 'n1', 'SAVE'), power(at(3000), 'n1', 500), start(at(4000), 'n1')];
     const causes = (report: RunReport) => JSON.stringify(report).includes('brought back the older file');
     const more = { workload: threeClients('n1:6379'), durationMs: 6000 };
@@ -179,7 +182,7 @@ const differences = (): void => {
     ['valkey-8', '0'],
     ['valkey-9', '4'],
   ] as const)(
-    'a replica of %s that is killed before a rewrite could end has %s bytes in its AOF',
+    'a %s replica killed before an AOF rewrite could finish restarts with a key of length %s',
     (version, length) => {
       const topology = apart([
         ['appendonly', 'yes'],
@@ -204,7 +207,7 @@ const differences = (): void => {
     expect(onBoth(threeAndThree(), [version], [terminate(at(8000), 'n4')], saved)).toEqual([saves, saves]);
   });
 
-  /** Moves the slot of the key `b` from n1 to n2 and tells nobody else. */
+  /** Moves the slot of the key `b` from n1 to n2 by sending CLUSTER SETSLOT to n2 only. */
   const handOver = (atMs: number) => [
     command(at(atMs), 'n2', 'CLUSTER', 'SETSLOT', '3300', 'IMPORTING', { idOf: 'n1' }),
     command(at(atMs + 100), 'n2', 'CLUSTER', 'SETSLOT', '3300', 'NODE', { idOf: 'n2' }),
@@ -213,23 +216,26 @@ const differences = (): void => {
   test.each([
     ['redis-6.2', '0'],
     ['redis-7.0', '1'],
-  ] as const)('%s has %s keys in a moved slot after a node hears of it from its old owner first', (version, keys) => {
-    const plan = [
-      partition(at(8000), [['n2'], ['n3']], 3000),
-      ...handOver(8100),
-      command(at(8300), 'n2', 'SET', 'b', 'data'),
-      partition(at(9000), [['n2'], ['n1', 'n4']], 4500),
-      command(at(9100), 'n1', 'CLUSTER', 'BUMPEPOCH'),
-      command(at(19_000), 'n2', 'CLUSTER', 'COUNTKEYSINSLOT', '3300'),
-    ];
-    expect(onBoth(threeAndThree(), [version], plan, lastReply)).toEqual(twice(keys));
-  });
+  ] as const)(
+    '%s keeps %s keys in a moved slot when a node learns of the move from the old owner first',
+    (version, keys) => {
+      const plan = [
+        partition(at(8000), [['n2'], ['n3']], 3000),
+        ...handOver(8100),
+        command(at(8300), 'n2', 'SET', 'b', 'data'),
+        partition(at(9000), [['n2'], ['n1', 'n4']], 4500),
+        command(at(9100), 'n1', 'CLUSTER', 'BUMPEPOCH'),
+        command(at(19_000), 'n2', 'CLUSTER', 'COUNTKEYSINSLOT', '3300'),
+      ];
+      expect(onBoth(threeAndThree(), [version], plan, lastReply)).toEqual(twice(keys));
+    },
+  );
 
   test.each([
     ['redis-7.0', '0'],
     ['valkey-8', '1'],
     ['valkey-9', '0'],
-  ] as const)('a primary of %s whose last slot is taken has %s keys', (version, keys) => {
+  ] as const)('a %s primary keeps %s keys after it loses its last slot', (version, keys) => {
     const topology = threeAndThree({ directives: [['cluster-allow-replica-migration', 'no']] });
     const plan = [
       command(at(7000), 'n1', 'SET', 'b', 'data'),
@@ -244,27 +250,31 @@ const differences = (): void => {
 
   const writeMegabytes = (atMs: number) =>
     command(at(atMs), 'n1', 'EVAL', "for i = 1, 40 do redis.call('SET', i, string.rep('x', 1e6)) end", '0');
-  /** Replies with a field of INFO, rounded to a multiple of 40 MB. */
+  /** Returns a plan step that reads an INFO field of n1, rounded to units of 40 MB. */
   const copiesIn = (atMs: number, field: string) =>
     command(at(atMs), 'n1', 'EVAL', `return math.floor(redis.call('INFO'):match('${field}:(%d+)') / 4e7 + 0.5)`, '0');
 
   test.each([
     ['redis-6.2', '2'],
     ['redis-7.0', '1'],
-  ] as const)('%s holds the stream for two stalled replicas %s times', { tags: 'nightly' }, (version, copies) => {
-    const topology = topologyOf('three', [
-      { name: 'n1', directives: [PROMPT] },
-      ...['n2', 'n3'].map((name) => ({ name, directives: [['replicaof', 'n1', '6379']] })),
-    ]);
-    const stalls = [pause(at(3000), 'n2', 5000), pause(at(3000), 'n3', 5000)];
-    const plan = [...stalls, writeMegabytes(3500), copiesIn(6000, 'mem_clients_slaves')];
-    expect(onBoth(topology, [version], plan, lastReply, { durationMs: 7000 })).toEqual(twice(copies));
-  });
+  ] as const)(
+    '%s keeps %s copies of the replication stream for two stalled replicas',
+    { tags: 'nightly' },
+    (version, copies) => {
+      const topology = topologyOf('three', [
+        { name: 'n1', directives: [PROMPT] },
+        ...['n2', 'n3'].map((name) => ({ name, directives: [['replicaof', 'n1', '6379']] })),
+      ]);
+      const stalls = [pause(at(3000), 'n2', 5000), pause(at(3000), 'n3', 5000)];
+      const plan = [...stalls, writeMegabytes(3500), copiesIn(6000, 'mem_clients_slaves')];
+      expect(onBoth(topology, [version], plan, lastReply, { durationMs: 7000 })).toEqual(twice(copies));
+    },
+  );
 
   test.each([
     ['redis-6.2', '1'],
     ['redis-7.0', '0'],
-  ] as const)('%s holds the writes during an AOF rewrite in memory %s times', (version, copies) => {
+  ] as const)('%s keeps %s copies of new writes in its AOF buffers during a rewrite', (version, copies) => {
     const directives = [
       ['appendonly', 'yes'],
       ['rdb-key-save-delay', '900000'],
@@ -281,7 +291,7 @@ const differences = (): void => {
     expect(found).toEqual(twice(copies));
   });
 
-  test('the writes of a server that has lost its configuration file are seen', () => {
+  test('the ledger still tracks the writes of a server that has lost its configuration file', () => {
     const scenario = loaded({
       name: 'no-configuration',
       topology: { processes: [{ name: 'n1', configFile: 'kept', directives: [['appendonly', 'yes']] }] },
@@ -326,7 +336,7 @@ const differences = (): void => {
     ['redis-8.8', true, true],
     ['valkey-9', true, true],
   ] as const)(
-    '%s after a partial write, with a rewrite before it: %s, refuses its AOF: %s',
+    '%s restarts after a partial AOF write (earlier rewrite: %s, AOF rejected: %s)',
     (version, rewrites, refuses) => {
       const topology = topologyOf('one', [{ name: 'n1', directives: [['appendonly', 'yes']] }]);
       const plan = [
@@ -399,18 +409,21 @@ const differences = (): void => {
     expect(Math.min(...found)).toBeGreaterThan(130);
   });
 
-  test.each(['valkey-8', 'valkey-9', 'redis-8.8'] as const)('a dual-channel sync of %s is a full sync', (version) => {
-    const plan = [
-      command(at(8000), 'n2', 'REPLICAOF', 'NO', 'ONE'),
-      command(at(12_000), 'n1', 'REPLICAOF', 'n2', '6379'),
-    ];
-    const topology = version === 'redis-8.8' ? pair() : pair(['dual-channel-replication-enabled', 'yes']);
-    const read = ({ ledger, syncs }: RunReport) => [ledger.bugs, syncs.full, syncs.partialOk];
-    expect(onBoth(topology, [version], plan, read, written())).toEqual([
-      [0, 2, 0],
-      [0, 2, 0],
-    ]);
-  });
+  test.each(['valkey-8', 'valkey-9', 'redis-8.8'] as const)(
+    'a dual-channel sync on %s is counted as a full sync',
+    (version) => {
+      const plan = [
+        command(at(8000), 'n2', 'REPLICAOF', 'NO', 'ONE'),
+        command(at(12_000), 'n1', 'REPLICAOF', 'n2', '6379'),
+      ];
+      const topology = version === 'redis-8.8' ? pair() : pair(['dual-channel-replication-enabled', 'yes']);
+      const read = ({ ledger, syncs }: RunReport) => [ledger.bugs, syncs.full, syncs.partialOk];
+      expect(onBoth(topology, [version], plan, read, written())).toEqual([
+        [0, 2, 0],
+        [0, 2, 0],
+      ]);
+    },
+  );
 
   test.each([1, 2, 3])('Valkey 8 may load its snapshot before its stream begins (seed %i)', (seed) => {
     const directives = [['dual-channel-replication-enabled', 'yes']];
@@ -431,7 +444,7 @@ const differences = (): void => {
     expect(JSON.stringify(explanation)).not.toContain('does not arrive');
   });
 
-  test('no-appendfsync-on-rewrite permits a longer loss', () => {
+  test('the ledger allows more lost writes with no-appendfsync-on-rewrite', () => {
     const directives = [
       ['appendonly', 'yes'],
       ['no-appendfsync-on-rewrite', 'yes'],
@@ -446,7 +459,7 @@ const differences = (): void => {
     ]);
   });
 
-  test('a server that is configured for another log format is followed', () => {
+  test('writes and syncs are still tracked on a server that is configured with another log format', () => {
     const topology = pair(['log-format', 'logfmt'], ['log-timestamp-format', 'iso8601']);
     const read = ({ ledger, syncs }: RunReport) => [ledger.lost, syncs.full];
     expect(onBoth(topology, ['valkey-9'], [], read, { ...written(), durationMs: 3000 })).toEqual([
@@ -461,21 +474,21 @@ const differences = (): void => {
     expect(onBoth(topology, ['redis-6.2'], plan, lastReply, { durationMs: 2000 })).toEqual(twice('OK'));
   });
 
-  test('a step that would hide the log is refused', () => {
+  test('a plan step that lowers the loglevel of a real binary is rejected', () => {
     const plan = [command(at(1000), 'n2', 'CONFIG', 'SET', 'loglevel', 'warning')];
     expect(() => onBoth(pair(), ['redis-7.4'], plan, lastReply)).toThrow(
       /does not support a step that lowers loglevel/,
     );
   });
 
-  test("a replica of Valkey may hear of a slot's new owner before its new epoch", () => {
+  test("a Valkey replica may learn a slot's new owner before its new epoch without a violation", () => {
     const plan = [{ when: at(13_000), do: 'moveSlots', target: 'n3', with: { to: 'n1', slots: 1 } }];
     const read = ({ verdicts }: RunReport) =>
       verdicts.find(({ name }) => name === 'slot-epochs-never-go-back')?.verdict;
     expect(onBoth(threeAndThree(), ['valkey-9'], plan, read, { durationMs: 15_000 })).toEqual(['holds', 'holds']);
   });
 
-  test('the account names the replica that cannot load the snapshots of its primary', () => {
+  test('the explanation names the replica that cannot load the snapshots of its primary', () => {
     const read = ({ explanation }: RunReport) => explanation?.account?.events.map(({ text }) => text).join(' ');
     const workload = threeClients('n1:6379');
     expect(
@@ -510,7 +523,7 @@ const differences = (): void => {
     expect(found).toEqual([loses, loses]);
   });
 
-  test('the failover of a shard without slots counts as one', () => {
+  test('the failover of a shard without slots is reported as a failover', () => {
     const topology = threeAndThree();
     const plan = [command(at(8000), 'n1', 'CLUSTER', 'DELSLOTSRANGE', '0', '5460'), kill(at(9000), 'n1')];
     const everywhere = ['n2', 'n3', 'n4', 'n5', 'n6'].map((node) =>
@@ -522,4 +535,6 @@ const differences = (): void => {
   });
 };
 
-requireTool('gcc', () => requireVersions(() => describe('the engine and the binaries', differences)));
+requireTool('gcc', () =>
+  requireVersions(() => describe('version differences on the engine and on real binaries', differences)),
+);

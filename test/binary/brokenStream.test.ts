@@ -1,7 +1,4 @@
-/**
- * A replica whose primary's stream makes no sense: where that left it is not to be trusted, so it asks for everything
- * anew.
- */
+/** After a protocol error in the replication stream, a replica cannot trust its offset and requests a full sync. */
 import { describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { type ServerProcess, startServerProcess, withServers } from '../support/redisServer.ts';
@@ -14,41 +11,43 @@ const DIRECTIVES: readonly string[] = ['--repl-diskless-sync-delay', '0', '--ena
 
 describe('a protocol error in the stream from the primary', () =>
   requireRedis(() => {
-    simulatedTest.each(['redis', 'faultline'] as const)('makes %s ask for a full synchronisation', (kind) =>
-      withServers([startServerProcess('redis', DIRECTIVES)], async (primary) => {
-        if (primary === undefined) return;
-        const link = await TcpProxy.open(primary.port);
-        try {
-          await withServers(
-            [startServerProcess(kind, [...DIRECTIVES, '--replicaof', '127.0.0.1', String(link.port)])],
-            async (replica) => {
-              if (replica === undefined) return;
-              await untilLinked(replica);
-              primary.cli('SET', 'before', '1');
-              await untilInStep(primary, [replica]);
-              link.say('*1\r\n!nothing\r\n');
-              // The rest of the stream is ignored until the next acknowledgement is due.
-              primary.cli('SET', 'after', '1');
-              await until(
-                () => count(primary, 'sync_full'),
-                (full) => full === 2,
-              );
-              await untilInStep(primary, [replica]);
-              expect(await digest(replica)).toBe(await digest(primary));
-              expect([await count(primary, 'sync_full'), await count(primary, 'sync_partial_ok')]).toEqual([2, 0]);
-            },
-          );
-        } finally {
-          link.close();
-        }
-      }),
+    simulatedTest.each(['redis', 'faultline'] as const)(
+      'a %s replica requests a full sync after a protocol error in the replication stream',
+      (kind) =>
+        withServers([startServerProcess('redis', DIRECTIVES)], async (primary) => {
+          if (primary === undefined) return;
+          const link = await TcpProxy.open(primary.port);
+          try {
+            await withServers(
+              [startServerProcess(kind, [...DIRECTIVES, '--replicaof', '127.0.0.1', String(link.port)])],
+              async (replica) => {
+                if (replica === undefined) return;
+                await untilLinked(replica);
+                primary.cli('SET', 'before', '1');
+                await untilInStep(primary, [replica]);
+                link.say('*1\r\n!nothing\r\n');
+                // The rest of the stream is ignored until the next acknowledgement is due.
+                primary.cli('SET', 'after', '1');
+                await until(
+                  () => count(primary, 'sync_full'),
+                  (full) => full === 2,
+                );
+                await untilInStep(primary, [replica]);
+                expect(await digest(replica)).toBe(await digest(primary));
+                expect([await count(primary, 'sync_full'), await count(primary, 'sync_partial_ok')]).toEqual([2, 0]);
+              },
+            );
+          } finally {
+            link.close();
+          }
+        }),
     );
   }));
 
 requireVersions(() =>
-  describe('a protocol error in the stream to a Valkey', () => {
+  describe('a protocol error in the stream to a Valkey replica', () => {
     simulatedTest.each(['real valkey-8', 'our valkey-8'] as const)(
-      '%s stands still until its primary drops it',
+      'after a protocol error, a replica (%s) stalls until its primary disconnects it',
       (kind) => {
         const directives = [...DIRECTIVES, '--repl-timeout', '4', '--repl-ping-replica-period', '1'];
         return withServers([startServerProcess('redis', directives)], async (...primaries) => {

@@ -1,7 +1,7 @@
 /**
- * A chain of four, real and ours in turn, under random writes: every link is cut, by CLIENT KILL and by a reset on the
- * wire, and is fixed by a partial resynchronisation; at the end all four hold the same data. Then the second is
- * promoted, and the subtree below it goes on without a snapshot.
+ * Tests a replication chain of four servers, alternately Redis and the engine, under random writes. Every link is cut
+ * by CLIENT KILL and by a TCP reset, and must recover with a partial resync, leaving all four with the same data. Then
+ * the second server is promoted, and its replicas must continue without a full sync.
  */
 import { describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -14,10 +14,10 @@ import { count, digest, field, until, untilInStep, untilLinked } from '../suppor
 import { TcpProxy } from '../support/tcpProxy.ts';
 
 const ROUNDS = runsOf(6);
-/** Between the batches of each writer. */
+/** The pause between the batches of each writer. */
 const PAUSE_MS = 5;
 const KINDS: readonly ServerKind[] = ['redis', 'faultline', 'redis', 'faultline'];
-/** The backlog holds what passes while a link is down for a second or two. */
+/** Server options. The backlog is large enough for the writes made while a link is down for a second or two. */
 const DIRECTIVES: readonly string[] = [
   '--repl-diskless-sync-delay',
   '0',
@@ -31,11 +31,11 @@ const DIRECTIVES: readonly string[] = [
 
 interface Chain {
   readonly nodes: readonly ServerProcess[];
-  /** The link above the node of the same place but one: `links[0]` joins nodes 0 and 1. */
+  /** The proxies between neighbouring nodes: `links[0]` joins nodes 0 and 1. */
   readonly links: readonly TcpProxy[];
 }
 
-/** Starts the chain from the top, node after node, and takes it down however `use` ends. */
+/** Starts the nodes in order from the primary, calls `use`, and stops them even if `use` throws. */
 const withChain = async (kinds: readonly ServerKind[], use: (chain: Chain) => Promise<void>): Promise<void> => {
   const nodes: ServerProcess[] = [];
   const links: TcpProxy[] = [];
@@ -73,7 +73,7 @@ const expectEqual = async (nodes: readonly ServerProcess[]): Promise<void> => {
 const fullSyncs = (nodes: readonly ServerProcess[]): Promise<readonly number[]> =>
   Promise.all(nodes.map((node) => count(node, 'sync_full')));
 
-/** Cuts the link above node `place` in that way, and waits until the node above has resumed it. */
+/** Cuts the link from the node at index `place` to its primary, and waits for the partial resync. */
 const cutAndRepair = async ({ nodes, links }: Chain, place: number, way: 'wire' | 'kill'): Promise<void> => {
   const above = nodes[place - 1] as ServerProcess;
   const node = nodes[place] as ServerProcess;
@@ -87,10 +87,10 @@ const cutAndRepair = async ({ nodes, links }: Chain, place: number, way: 'wire' 
   await untilLinked(node);
 };
 
-describe('a chain of real servers and ours', () =>
+describe('a replication chain of Redis and engine servers', () =>
   requireRedis(() => {
     for (const kinds of [KINDS, KINDS.map((_, place) => KINDS[place + 1] ?? 'redis')]) {
-      simulatedTest(`keeps its data through cuts of every link: ${kinds.join(' -> ')}`, async () => {
+      simulatedTest(`the chain ${kinds.join(' -> ')} keeps its data when each link is cut`, async () => {
         await withChain(kinds, async (chain) => {
           const { nodes } = chain;
           const [top, second] = nodes as readonly [ServerProcess, ServerProcess];
@@ -105,7 +105,7 @@ describe('a chain of real servers and ours', () =>
             expect(load.answered, `seed ${SEED}`).toBeGreaterThan(1000);
             await expectEqual(nodes);
             expect(await fullSyncs(nodes), 'full syncs').toEqual(full);
-            // The second leaves in the middle of what the first goes on writing.
+            // Promote the second node while the first is still receiving writes.
             const before = new Load(top.port, SEED + CONNECTIONS, PAUSE_MS);
             await until(
               async () => before.answered,

@@ -1,7 +1,7 @@
 /**
- * Two nodes that change their addresses while neither hears of the other find each other again: each tells the third
- * node, whose gossip corrects the address of whoever is held to be failing. With nobody in between they never do. The
- * same with nodes of both kinds.
+ * Tests two cluster nodes that change their addresses while disconnected from each other. Each contacts a third node,
+ * whose gossip corrects the address of a node that is flagged as failing. Without a third node they never reconnect.
+ * Redis and the engine behave alike.
  */
 import { describe, expect } from 'vitest';
 import { type ClusterProcess, startNode, untilServing } from '../support/clusterNodes.ts';
@@ -13,7 +13,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 const NODE_TIMEOUT_MS = 1500;
 const DIRECTIVES: readonly string[] = ['--cluster-node-timeout', String(NODE_TIMEOUT_MS)];
 
-/** Name, port and link of every node that this one knows, by name. */
+/** Returns the name, port, flags and link state of every node in CLUSTER NODES, sorted by name. */
 const known = (node: ClusterProcess): readonly string[] =>
   node
     .cli('CLUSTER', 'NODES')
@@ -65,12 +65,12 @@ const withCluster = async (
 };
 
 requireRedis(() =>
-  describe('two nodes change their addresses while they are apart', () => {
+  describe('cluster nodes that change their addresses', () => {
     simulatedTest.each([
       [['faultline', 'faultline', 'redis']],
       [['redis', 'redis', 'faultline']],
     ] as readonly (readonly [readonly ServerKind[]])[])(
-      '%j: the third brings the first two together',
+      "in the cluster %j, the third node's gossip reconnects two nodes that changed ports",
       async (kinds) => {
         await withCluster(kinds, async (nodes, directories) => {
           await restartElsewhere(nodes, directories, [0, 1]);
@@ -89,7 +89,7 @@ requireRedis(() =>
     );
 
     simulatedTest(
-      'an announced address is in force at once; without one the node learns again how others call it',
+      'cluster-announce-ip applies immediately, and a node relearns its address once it is cleared',
       async () => {
         await withCluster(['redis', 'faultline'], async (nodes) => {
           for (const node of nodes) {
@@ -103,20 +103,23 @@ requireRedis(() =>
       },
     );
 
-    simulatedTest.each([['redis', 'faultline']] as const)('%s and %s alone stay apart', async (...kinds) => {
-      await withCluster(kinds, async (nodes, directories) => {
-        await restartElsewhere(nodes, directories, [0, 1]);
-        // Each holds the other to be failing at its old address, and nobody else could know better.
-        for (const [index, node] of nodes.entries()) {
-          const other = nodes[1 - index] as ClusterProcess;
-          await eventually(
-            () => known(node),
-            (seen) => seen.some((line) => line.startsWith(other.name) && line.endsWith('disconnected')),
-          );
-          const line = known(node).find((one) => one.startsWith(other.name)) ?? '';
-          expect(line).not.toContain(` ${other.port} `);
-        }
-      });
-    });
+    simulatedTest.each([['redis', 'faultline']] as const)(
+      '%s and %s nodes that both change ports cannot reconnect without a third node',
+      async (...kinds) => {
+        await withCluster(kinds, async (nodes, directories) => {
+          await restartElsewhere(nodes, directories, [0, 1]);
+          // Each node keeps trying the other's old address, and there is no third node to correct it.
+          for (const [index, node] of nodes.entries()) {
+            const other = nodes[1 - index] as ClusterProcess;
+            await eventually(
+              () => known(node),
+              (seen) => seen.some((line) => line.startsWith(other.name) && line.endsWith('disconnected')),
+            );
+            const line = known(node).find((one) => one.startsWith(other.name)) ?? '';
+            expect(line).not.toContain(` ${other.port} `);
+          }
+        });
+      },
+    );
   }),
 );

@@ -1,7 +1,7 @@
 /**
- * The bus between real nodes and ours. What is no message, or comes from nobody that is known, changes nothing and
- * stops nothing; what is published on one node reaches those who listen on the others, once; what a node announces of
- * itself is shown by all alike.
+ * Tests the cluster bus between Redis and engine nodes. Malformed packets and packets from unknown nodes have no
+ * effect. A published message reaches subscribers on other nodes exactly once. All nodes show a node's announced
+ * address in the same way.
  */
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
@@ -30,7 +30,7 @@ const SEED = 5;
 const PACKETS = 250;
 const BUS_OFFSET = 10_000;
 const HALF = 8192;
-/** Nodes owe each other a pong within half of this. */
+/** Options for a long node timeout. Nodes expect a PONG from each other within half of it. */
 const PATIENT: readonly string[] = ['--cluster-node-timeout', '10000'];
 
 const halve = (left: ClusterProcess, right: ClusterProcess): void => {
@@ -40,7 +40,7 @@ const halve = (left: ClusterProcess, right: ClusterProcess): void => {
   }
 };
 
-/** Sends bytes to a bus and waits until the node has read them all, and closed. */
+/** Sends bytes to a cluster bus port, and waits until the node has read them and closed the connection. */
 const sendTo = (busPort: number, text: string): Promise<void> =>
   new Promise((resolve) => {
     const socket = machine().connect(busPort).end(text, 'latin1');
@@ -63,8 +63,8 @@ const u16 = (value: number): string => String.fromCharCode((value >>> 8) & 0xff,
 const u32 = (value: number): string => u16(value >>> 16) + u16(value & 0xffff);
 
 /**
- * Packets that no node may be moved by. `peer` is known to `target`, and owns the lower half of the slots with a
- * smaller epoch.
+ * Generates packets that must not change a node's view of the cluster. `peer` is known to `target`, and owns the lower
+ * half of the slots with a smaller epoch.
  */
 const garbage = (peer: ClusterProcess, target: ClusterProcess): fc.Arbitrary<string> => {
   const entry = (name: Bytes, flags: number): GossipEntry => ({
@@ -131,9 +131,9 @@ const garbage = (peer: ClusterProcess, target: ClusterProcess): fc.Arbitrary<str
         .map(u16),
     ),
     spoilt(40, someBytes(40)),
-    // Slots that another one owns with a greater epoch, or the same.
+    // A claim to slots that another node owns with an equal or greater epoch.
     spoilt(80, someBytes(HALF / 4)),
-    // Its gossip names what cannot be a node, or cannot be kept in a file.
+    // Gossip with an invalid node name, or with an address that cannot be stored in nodes.conf.
     spoilt(2256, someBytes(40)),
     spoilt(
       2256 + 48,
@@ -141,7 +141,7 @@ const garbage = (peer: ClusterProcess, target: ClusterProcess): fc.Arbitrary<str
     ),
     fc.nat(good.length - 1).map((length) => good.slice(0, length)),
     someBytes(12).map((text) => encodeMessage(header, gossip([], `\n${text}` as Bytes))),
-    // Strangers, who know better.
+    // Messages from unknown nodes that claim a much greater epoch.
     hexName.chain((sender) =>
       fc.constantFrom(
         encodeMessage(
@@ -162,7 +162,7 @@ const garbage = (peer: ClusterProcess, target: ClusterProcess): fc.Arbitrary<str
         encodeMessage({ ...header, ...far, sender, type: 'mfstart' }, { kind: 'none' }),
       ),
     ),
-    // Somebody else has the node's own name.
+    // Messages whose sender has the receiver's own name.
     fc
       .constantFrom<Partial<Header>>(
         far,
@@ -175,7 +175,7 @@ const garbage = (peer: ClusterProcess, target: ClusterProcess): fc.Arbitrary<str
           gossip(),
         ),
       ),
-    // Of the peer, but old news or none of its business.
+    // Messages from the known peer that are outdated or do not apply.
     fc.constantFrom(
       encodeMessage(
         { ...header, type: 'update' },
@@ -189,7 +189,7 @@ const garbage = (peer: ClusterProcess, target: ClusterProcess): fc.Arbitrary<str
   );
 };
 
-/** All but times and links, which are of the moment. */
+/** Returns the node's view of the cluster, without times and link states, which keep changing. */
 const viewOf = (node: ClusterProcess): string =>
   node.cli('CLUSTER', 'NODES').replace(/ [0-9]+ [0-9]+ ([0-9]+) (?:dis)?connected/g, ' T T $1') +
   /cluster_state:\w+/.exec(node.cli('CLUSTER', 'INFO'))?.[0] +
@@ -212,8 +212,8 @@ const withHalves = (
   );
 
 requireRedis(() => {
-  describe('garbage on the bus', () => {
-    simulatedTest('neither stops our node nor changes its view, and good packets count afterwards', () =>
+  describe('invalid packets on the cluster bus', () => {
+    simulatedTest('an engine node ignores invalid bus packets and still processes valid packets afterwards', () =>
       withHalves(['redis', 'faultline'], async (real, ours) => {
         await eventually(
           () => viewOf(ours),
@@ -241,8 +241,8 @@ requireRedis(() => {
     );
   });
 
-  describe('what is published', () => {
-    simulatedTest('on one node reaches those who listen on every other, of either kind, once', () =>
+  describe('Pub/Sub across the cluster bus', () => {
+    simulatedTest('a published message reaches subscribers on every Redis and engine node exactly once', () =>
       withNodes(
         ['redis', 'faultline', 'faultline', 'redis'],
         async (nodes) => {
@@ -280,7 +280,7 @@ requireRedis(() => {
               (text) => !text.includes('disconnected'),
             );
           const clients = await Promise.all(nodes.map(({ port }) => openWire(port)));
-          // {b} is in slot 3300, of the left half; {a} in 15495.
+          // {b} is in slot 3300, which `left` owns. {a} is in slot 15495, which `right` owns.
           const shards = ['{b}news', '{a}news', '{b}news', '{a}news'];
           const heard: string[][] = nodes.map(() => []);
           try {
@@ -300,7 +300,7 @@ requireRedis(() => {
             for (const [index, node] of nodes.entries()) {
               const shard = shards[index] as string;
               for (const round of ['first', 'second']) {
-                // Only those of its own node are counted.
+                // The reply counts only the subscribers on the publishing node.
                 expect(node.cli('PUBLISH', 'news', `${index} ${round}`)).toBe('1');
                 expect(node.cli('SPUBLISH', shard, `${index} ${round}`)).toBe('1');
                 everywhere.push(`news ${index} ${round}`);
@@ -320,7 +320,7 @@ requireRedis(() => {
               );
               expect([...lines].sort()).toEqual(expected);
             }
-            // What came twice would have come before this.
+            // Publish an end marker. Any duplicate message would arrive before it.
             const counts = heard.map((lines) => lines.length);
             for (const node of nodes) node.cli('PUBLISH', 'news', 'end');
             for (const [index, lines] of heard.entries()) {
@@ -339,8 +339,8 @@ requireRedis(() => {
     );
   });
 
-  describe('what a node announces of itself', () => {
-    simulatedTest('is shown alike in clusters of real nodes, of ours, and of both', async () => {
+  describe('the announced address of a cluster node', () => {
+    simulatedTest('announced addresses are shown identically in Redis, engine and mixed clusters', async () => {
       const real = await announced('redis', 'redis');
       expect(real.filter((line) => line.includes('b.example')).length).toBeGreaterThan(5);
       for (const [watcher, announcer] of [
@@ -352,7 +352,7 @@ requireRedis(() => {
       }
     });
 
-    simulatedTest('a hostname is taken or refused alike', () =>
+    simulatedTest('Redis and the engine accept and reject the same values of cluster-announce-hostname', () =>
       withNodes(['redis', 'faultline'], async (nodes) => {
         for (const hostname of ['a_b', 'a'.repeat(256), 'a'.repeat(255), 'x y', '', '-.Z9']) {
           const [theirs, ours] = nodes.map((node) => node.cli('CONFIG', 'SET', 'cluster-announce-hostname', hostname));
@@ -364,8 +364,8 @@ requireRedis(() => {
 });
 
 /**
- * What two nodes answer about each other, one of which announces another port, bus port and hostname than it has, then
- * another address.
+ * Returns the replies of two nodes about each other. The announcer first announces a port, bus port and hostname that
+ * differ from its real ones, and then another address.
  */
 const announced = async (watcherKind: ServerKind, announcerKind: ServerKind): Promise<readonly string[]> => {
   const busPort = await freePort();
@@ -412,7 +412,7 @@ const announced = async (watcherKind: ServerKind, announcerKind: ServerKind): Pr
     const askBoth = async (...words: readonly string[]): Promise<void> => {
       for (const client of clients) {
         const reply = await client.run(...words);
-        // Nodes and shards come in the order of a hash table.
+        // Nodes and shards are listed in hash table order, so sort them.
         if (words[1] === 'SHARDS')
           answers.push(...(reply as readonly Reply[]).map((shard) => plain(encodeReply(shard, 2))).sort());
         else {
@@ -434,7 +434,7 @@ const announced = async (watcherKind: ServerKind, announcerKind: ServerKind): Pr
       await askBoth('CLUSTER', 'SHARDS');
       for (const type of ['hostname', 'unknown-endpoint', 'ip']) {
         await askBoth('CONFIG', 'SET', 'cluster-preferred-endpoint-type', type);
-        // {a} is in slot 15495, of the announcer; {b} in 3300.
+        // {a} is in slot 15495, which the announcer owns. {b} is in slot 3300.
         for (const words of [
           ['GET', '{a}'],
           ['GET', '{b}'],

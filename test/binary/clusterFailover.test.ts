@@ -1,6 +1,6 @@
 /**
- * Failover in clusters of real nodes and ours together: our replica for a real primary and the reverse, with votes of
- * both kinds, and a handover.
+ * Tests automatic and manual failover in mixed clusters. An engine replica replaces a Redis primary and vice versa,
+ * with votes from both kinds of node.
  */
 import { describe, expect } from 'vitest';
 import { type ClusterProcess, untilServing, withNodes, follow, lineOf, makeCluster } from '../support/clusterNodes.ts';
@@ -11,7 +11,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 const TIMEOUT: readonly string[] = ['--cluster-node-timeout', '2000'];
 const OTHER: Readonly<Record<ServerKind, ServerKind>> = { redis: 'faultline', faultline: 'redis' };
 
-/** Three primaries in the order of the nodes, then a replica of each; every replica has its data. */
+/** Creates a cluster with the first three nodes as primaries and the rest as their replicas, and waits for sync. */
 const create = async (nodes: readonly ClusterProcess[]): Promise<void> => {
   await makeCluster(nodes.slice(0, 3));
   for (const [index, replica] of nodes.slice(3).entries()) await follow(replica, nodes[index] as ClusterProcess);
@@ -24,7 +24,7 @@ requireRedis(() =>
   describe('failover in mixed clusters', () => {
     for (const kind of ['redis', 'faultline'] as const) {
       simulatedTest(
-        `a ${OTHER[kind]} replica takes over from a ${kind} primary, with votes of both kinds`,
+        `a ${OTHER[kind]} replica replaces a ${kind} primary with votes from Redis and the engine`,
         async () => {
           const kinds: readonly ServerKind[] = [kind, 'redis', 'faultline', OTHER[kind], 'redis', 'faultline'];
           await withNodes(
@@ -51,7 +51,7 @@ requireRedis(() =>
                 );
               }
               expect(lineOf(second, old)).toMatch(/ master,fail /);
-              // A majority of three is two: both of the others, one of each kind, have voted.
+              // A majority of three primaries is two, so both the Redis node and the engine node must have voted.
               const granted = [second, third].map((voter) => /Failover auth granted to /.test(voter.log()));
               expect(granted).toEqual([true, true]);
             },

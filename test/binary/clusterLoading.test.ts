@@ -1,6 +1,6 @@
 /**
- * What a node of a cluster does while it loads its data: nothing on the bus. A primary that loads for longer than the
- * node timeout is replaced, although its clients are answered.
+ * A cluster node does not use the bus while it loads its data. A primary that loads for longer than the node timeout is
+ * therefore replaced, although it still replies to clients.
  */
 import { describe, expect } from 'vitest';
 import { ErrorReply } from '../../engine/protocol/reply.ts';
@@ -19,7 +19,7 @@ import { RawClient } from '../support/rawClient.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 
 const QUICK: readonly string[] = ['--cluster-node-timeout', '2000'];
-/** So many take eight seconds; clients are answered in between. */
+/** The number of keys that take eight seconds to load with `SLOW_LOAD`. Clients get replies during the load. */
 const KEYS = 400;
 const SLOW_LOAD: readonly string[] = ['--key-load-delay', '20000', '--loading-process-events-interval-bytes', '1024'];
 const VALUE = 'x'.repeat(1000);
@@ -38,7 +38,7 @@ requireRedis(() => {
   describe.each<ServerKind>(['redis', 'faultline'])(
     'a %s primary that loads for longer than the node timeout',
     (kind) => {
-      simulatedTest('is replaced meanwhile, and follows its replacement', () =>
+      simulatedTest('a primary that loads too slowly is failed over and becomes a replica of its replacement', () =>
         withDirectory(async (directory) => {
           const nodes: ClusterProcess[] = [];
           try {
@@ -87,7 +87,7 @@ requireRedis(() => {
   );
 
   simulatedTest.each<ServerKind>(['redis', 'faultline'])(
-    'a %s replica that needs all data anew is loading to others, and clients are not sent to it',
+    'a %s replica in a full sync is shown as loading, and clients are not directed to it',
     async (kind) => {
       const nodes: ClusterProcess[] = [];
       try {
@@ -129,7 +129,7 @@ requireRedis(() => {
   );
 
   simulatedTest.each<ServerKind>(['redis', 'faultline'])(
-    'a %s replica that restarts keeps what has expired, and goes on where it was',
+    'a restarted %s replica keeps its expired keys and resumes with a partial resync',
     (kind) =>
       withDirectory(async (directory) => {
         const nodes: ClusterProcess[] = [];
