@@ -1,4 +1,4 @@
-/** Waiting for the events of a live run. */
+/** Implements waiting for an event, or for a healthy deployment, in a live run. */
 import { ScenarioError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
@@ -32,7 +32,7 @@ const TIMEOUT_MS = 60_000;
 const TOLD_EVENTS = 3;
 
 interface Waiter {
-  /** Ends the wait if its event has happened. */
+  /** Resolves this wait if its event has happened. */
   look(): void;
   fail(error: Error): void;
 }
@@ -43,18 +43,18 @@ export class Waits {
   private readonly returned: Map<string, number> = new Map();
   private since: { readonly id: number; readonly atMicros: number };
 
-  /** Earlier events do not count by default. */
+  /** By default, waits ignore the events that happened before this object was created. */
   constructor(run: InteractiveRun) {
     this.run = run;
     this.since = { id: run.events.lastId, atMicros: -Infinity };
   }
 
-  /** Call it just before a step is injected. */
+  /** Makes later waits ignore the events so far. Call it just before a step is injected. */
   mark(): void {
     this.since = { id: this.run.events.lastId, atMicros: this.run.nowMicros };
   }
 
-  /** Resolves to the event, or to null for `healthy`. Rejects with `LiveError` after the timeout. */
+  /** Waits for an event and resolves to it, or to null for `healthy`. Rejects with `LiveError` after the timeout. */
   wait(event: WaitedFor, { node, after, timeoutMs = TIMEOUT_MS }: WaitOptions): Promise<LiveEvent | null> {
     const { run, returned } = this;
     const servers = run.world.servers.map(({ name }) => name);
@@ -92,7 +92,7 @@ export class Waits {
     });
   }
 
-  /** Call it when the run has advanced. */
+  /** Resolves the pending waits whose events have happened. Call it whenever the run has advanced. */
   look(): void {
     for (const waiter of this.waiters) waiter.look();
   }

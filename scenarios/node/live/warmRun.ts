@@ -3,7 +3,7 @@ import { MICROS_PER_MS, MICROS_PER_SECOND, MS_PER_SECOND } from '../../../engine
 import { type InteractiveOptions, InteractiveRun, type ResolvedScenario, expandScenario } from '../../../sim/index.ts';
 import { WARM_UP_MS } from '../../../sim/live/interactiveRun.ts';
 
-/** Clients get this long before the first step of a scenario's plan. */
+/** The time that clients get to connect before the first step of a scenario's plan. */
 const LEAD_MS = 5000;
 
 /** When the warm-up must end so that clients see all of the scenario's plan. Infinite if no step has a fixed time. */
@@ -17,18 +17,18 @@ export const warmUpLimitMs = (scenario: ResolvedScenario, seed: number): number 
 
 export interface Warm {
   readonly run: InteractiveRun;
-  /** The simulated time at which the servers' clocks show the real time of now. */
+  /** The simulated time at which the servers' wall clocks equal the current real time. */
   readonly atMicros: number;
 }
 
 /**
- * Runs the deployment's first seconds at full speed, with clocks that reach the real time when it is ready. Throws
- * `ScenarioError` if it cannot be set up.
+ * Runs the deployment's start-up at full speed, with clocks set back so that they show the real time once it is ready.
+ * Throws `ScenarioError` if it cannot be set up.
  */
 export const warmRun = (scenario: ResolvedScenario, seed: number, options: InteractiveOptions): Warm => {
   const limitMs = warmUpLimitMs(scenario, seed);
   const attempt = (readyMs: number): Warm => {
-    // The simulation adds a random part of a second.
+    // Subtract one more second, because the simulation adds a random fraction of a second to the start time.
     const startUnixSeconds = Math.floor((Date.now() - readyMs) / MS_PER_SECOND) - 1;
     const run = new InteractiveRun({ ...scenario, startUnixSeconds }, seed, options);
     run.warmUp(limitMs);

@@ -1,6 +1,6 @@
 /**
- * Takes away what a real run leaves: its processes, namespaces, mounts and files. Works from names alone, so it serves
- * a run that ended well, one whose process was killed, and leftovers that are found days later.
+ * Cleans up a real run's processes, namespaces, mounts and files. It needs only their names, so it works after a normal
+ * run, after a killed one, and for leftovers found days later.
  */
 import { existsSync, readFileSync, readdirSync, readlinkSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { isOf, ownerOf } from './names.ts';
 import { run } from './shell.ts';
 
-/** Where `ip netns` keeps its names. */
+/** The directory in which `ip netns` keeps named network namespaces. */
 const NAMESPACES = '/run/netns';
-/** Files that `ip netns exec` puts in the place of those of /etc. */
+/** The directory of per-namespace files that `ip netns exec` mounts over those in /etc. */
 export const NAMESPACE_FILES = '/etc/netns';
 const ROUNDS_MAX = 5;
 const KILL_ROUNDS_MAX = 20;
@@ -18,15 +18,15 @@ const KILL_PAUSE_MS = 25;
 
 const entries = (directory: string): readonly string[] => (existsSync(directory) ? readdirSync(directory) : []);
 
-/** Ends all of the run `id`. Never rejects: what cannot be taken away is told by the answer, a line each. */
+/** Removes all resources of the run `id`. Never rejects; returns a message for each thing that it could not remove. */
 export const clearAway = async (id: string): Promise<readonly string[]> => {
   const complaints: string[] = [];
   const attempt = async (work: () => Promise<unknown>): Promise<void> => {
     await work().catch((error: unknown) => complaints.push(error instanceof Error ? error.message : String(error)));
   };
-  // A tool that was at work when its run was ended may still have made one more.
+  // Repeat, because a command that was still running when the run was stopped may have created another namespace.
   for (let round = 0; round < ROUNDS_MAX; round++) {
-    // First the world's, with the process that starts the others; the names sort it to the end.
+    // Reverse order puts the `-w` namespace first, which holds the process that starts all the others.
     const namespaces = entries(NAMESPACES)
       .filter((name) => isOf(id, name))
       .sort()
@@ -48,7 +48,7 @@ export const clearAway = async (id: string): Promise<readonly string[]> => {
   return complaints;
 };
 
-/** Kills everything that works in the directory or below it, as all processes of a run do; ourselves excepted. */
+/** Kills every other process whose working directory is in `directory`, as is the case for all processes of a run. */
 const endProcessesBelow = async (directory: string): Promise<void> => {
   for (let round = 0; round < KILL_ROUNDS_MAX; round++) {
     const pids = entries('/proc')
@@ -67,12 +67,12 @@ const worksIn = (pid: number, directory: string): boolean => {
     const place = readlinkSync(`/proc/${pid}/cwd`).replace(/ \(deleted\)$/, '');
     return place === directory || place.startsWith(`${directory}/`);
   } catch {
-    // It ended meanwhile, or is another user's.
+    // The process has exited, or belongs to another user.
     return false;
   }
 };
 
-/** Ends what earlier runs left whose process is gone. */
+/** Cleans up after earlier runs whose Faultline process no longer exists. */
 export const clearLeftovers = async (): Promise<void> => {
   const names = [...entries(NAMESPACES), ...entries(NAMESPACE_FILES), ...entries(tmpdir())];
   const ids = new Set<string>();
@@ -83,7 +83,7 @@ export const clearLeftovers = async (): Promise<void> => {
   for (const id of ids) await clearAway(id);
 };
 
-/** Kills everything in a namespace, ourselves excepted, until nothing is left. */
+/** Kills all processes in a network namespace except this one, repeating until none is left. */
 export const endProcesses = async (namespace: string): Promise<void> => {
   for (let round = 0; round < KILL_ROUNDS_MAX; round++) {
     const output = await run('ip', ['netns', 'pids', namespace]);
@@ -103,7 +103,7 @@ const killQuietly = (pid: number): void => {
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
-    // It ended by itself.
+    // The process has already exited.
   }
 };
 

@@ -1,12 +1,12 @@
 /**
- * Who owns which slot in a real run, from each node's own line of CLUSTER NODES. Of several nodes that claim a slot,
- * the one with the greatest config epoch owns it, dead or alive.
+ * Determines slot ownership in a real run from each node's `myself` line of CLUSTER NODES. If several nodes claim a
+ * slot, the one with the greatest config epoch owns it, even if it is down.
  *
  * Source: the format of CLUSTER NODES, Redis documentation.
  */
 import type { SlotOwners } from '../../../sim/fault/roles.ts';
 
-/** What a node said that it owns. */
+/** The slots that a node reports as its own, with its config epoch. */
 export interface SlotClaim {
   readonly epoch: number;
   /** First and last slot of each range. */
@@ -17,7 +17,7 @@ const RANGE = /^([0-9]+)(?:-([0-9]+))?$/;
 const EPOCH_PLACE = 6;
 const SLOTS_FROM = 8;
 
-/** The words of the node's own line. */
+/** Returns the fields of the `myself` line of a CLUSTER NODES reply. */
 const ownWords = (clusterNodes: string): readonly string[] =>
   clusterNodes
     .split('\n')
@@ -25,10 +25,10 @@ const ownWords = (clusterNodes: string): readonly string[] =>
     ?.trim()
     .split(' ') ?? [];
 
-/** Its node ID; null: the answer has no line of the node's own. */
+/** Returns the node's own ID from its CLUSTER NODES reply, or null if there is no `myself` line. */
 export const nodeIdOf = (clusterNodes: string): string | null => ownWords(clusterNodes)[0] ?? null;
 
-/** Null: the answer has no line of the node's own, or it owns nothing. */
+/** Returns the slots that a node claims in CLUSTER NODES, or null if it has none or there is no `myself` line. */
 export const claimOf = (clusterNodes: string): SlotClaim | null => {
   const words = ownWords(clusterNodes);
   const ranges = words.slice(SLOTS_FROM).flatMap((word): (readonly [number, number])[] => {
@@ -38,7 +38,7 @@ export const claimOf = (clusterNodes: string): SlotClaim | null => {
   return ranges.length === 0 ? null : { epoch: Number(words[EPOCH_PLACE]), ranges };
 };
 
-/** `claims`: by the name of the node. Null while no node has claimed a slot. */
+/** Resolves the nodes' claims, keyed by node name, to slot owners. Returns null if no node has claimed a slot. */
 export const slotOwners = (claims: ReadonlyMap<string, SlotClaim>): SlotOwners | null => {
   const byName = [...claims].sort(([left], [right]) => (left < right ? -1 : 1));
   const byEpoch = byName.toSorted(([, left], [, right]) => right.epoch - left.epoch);

@@ -1,26 +1,27 @@
 /**
- * What servers log, as events that two worlds can be compared by: Sentinel's by their own names, those of Cluster and
- * replication by the sentence that announces them. The engine logs in Redis's words, so one reader serves both worlds.
+ * Turns server log lines into events, for comparing simulated and real runs. Sentinel events keep their own names;
+ * Cluster and replication events are recognised by their messages. The engine logs the same text as Redis, so one
+ * parser serves both.
  *
  * Source: the log calls of sentinel.c, cluster.c and replication.c of Redis 7.0.
  */
 
-/** A line of some process's log. */
+/** A log line of a server, with its node and time. */
 export interface LoggedLine {
   readonly node: string;
   readonly atMs: number;
   readonly message: string;
 }
 
-/** `4711:X 23 Nov 2026 04:06:11.123 # +sdown …`: pid and role, date, time, level. */
+/** Matches a Redis log line, such as `4711:X 23 Nov 2026 04:06:11.123 # +sdown …`, and captures the message. */
 const LINE = /^[0-9]+:[A-Z] [0-9]{2} [A-Z][a-z]{2} [0-9]{4} [0-9:.]+ [.*#-] (.*)$/;
 
-/** The message of a line; null: it is none of the log's, such as the banner. */
+/** Returns the message of a log line, or null for other output, such as the start-up banner. */
 export const messageOf = (line: string): string | null => LINE.exec(line)?.[1] ?? null;
 
 const SENTINEL_EVENT = /^([+-][a-z][a-z-]+)(?: |$)/;
 
-/** Sentences of a log and the names that their events get here. */
+/** Patterns of Cluster and replication log messages, each with the name of its event. */
 const SENTENCES: readonly (readonly [RegExp, string])[] = [
   [/^Marking node .* as failing \(quorum reached\)/, 'node-failed'],
   [/^FAIL message received from /, 'fail-heard'],
@@ -35,7 +36,7 @@ const SENTENCES: readonly (readonly [RegExp, string])[] = [
   [/^Configuration change detected/, 'follows-another'],
   [/^Migrating to orphaned /, 'replica-migrates'],
   [/^Full resync from /, 'full-sync'],
-  // Redis 8, which takes the snapshot on a connection of its own.
+  // Redis 8 logs this for a full sync whose snapshot uses a separate connection.
   [/^PSYNC is not possible, initialize RDB channel/, 'full-sync'],
   [/^Successful partial resynchronization with /, 'partial-sync'],
   [/^Partial resynchronization not accepted|^Unable to partial resync with replica /, 'partial-refused'],
@@ -43,14 +44,14 @@ const SENTENCES: readonly (readonly [RegExp, string])[] = [
   [/ MODE enabled\b/, 'promoted'],
 ];
 
-/** The name of the event that a message announces; null: none that is compared. */
+/** Returns the event name for a log message, or null if the message is not one that is compared. */
 export const eventOf = (message: string): string | null => {
   const sentinel = SENTINEL_EVENT.exec(message);
   if (sentinel !== null) return sentinel[1] ?? null;
   return SENTENCES.find(([sentence]) => sentence.test(message))?.[1] ?? null;
 };
 
-/** Names of the events of each node, in the order of their first time. */
+/** Returns each node's event names, in order of first occurrence. */
 export const ordersOf = (lines: readonly LoggedLine[]): ReadonlyMap<string, readonly string[]> => {
   const orders = new Map<string, string[]>();
   for (const { node, message } of lines) {
@@ -63,5 +64,5 @@ export const ordersOf = (lines: readonly LoggedLine[]): ReadonlyMap<string, read
   return orders;
 };
 
-/** The words behind an event's name. */
+/** Returns the space-separated arguments that follow the event name in a log message. */
 export const wordsBehind = (message: string): readonly string[] => message.split(' ').slice(1);

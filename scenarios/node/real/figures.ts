@@ -1,4 +1,4 @@
-/** What two worlds are compared by: figures of one run that both can be asked for, taken in the same way. */
+/** The metrics by which simulated and real runs are compared. Both environments measure them in the same way. */
 import { SENTINEL_EVENT } from '../../../engine/index.ts';
 import type { LedgerReport, StrikeReport } from '../../../sim/report.ts';
 import { type DowntimeLengths, downtimeLengths } from '../../../sim/outcome/availability.ts';
@@ -20,7 +20,7 @@ export interface Figures extends Partial<DowntimeLengths> {
   readonly orders: Readonly<Record<string, readonly string[]>>;
 }
 
-/** Who logs one of these serves, or speaks for one who does, in another's place. */
+/** The log events that announce a new primary, for Sentinel and for Cluster. */
 const CHANGEOVERS: readonly string[] = [SENTINEL_EVENT.switchPrimary, 'election-won'];
 
 export const figuresOf = (run: {

@@ -1,10 +1,10 @@
 /**
- * One process of a real run, a server or an application: its starts and ends, its restart policy, and what it prints.
+ * Supervises one server or application process of a real run: its starts and exits, its restart policy, and its output.
  *
- *     dead --start--> starting (it is made ready) --> running --pause--> paused --resume--> running
+ *     dead --start--> starting (being prepared) --> running --pause--> paused --resume--> running
  *     starting, running, paused --kill, power, exit--> dead
  *
- * Always holds: a start that was overtaken (by a kill, by the machine's power) never brings a process about.
+ * Invariant: a start that is interrupted by a kill or a power loss never spawns a process.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -18,11 +18,11 @@ import { MICROS_PER_MS } from '../../../engine/core/units.ts';
 
 export type ProcessState = 'running' | 'paused' | 'dead';
 
-/** Where it lives. */
+/** The machine and network that a process runs on. */
 export interface ProcessPlace {
   readonly machine: RealMachine;
   readonly network: WorldNetwork;
-  /** The machine has power. */
+  /** Whether the machine has power. */
   isUp(): boolean;
 }
 
@@ -31,25 +31,25 @@ export interface Life {
   readonly restart: RestartPolicy;
   readonly restartsMax?: number;
   readonly restartDelays?: RestartDelays;
-  /** Its children end with it. */
+  /** Whether the process runs in a container, so that its children are killed with it. */
   readonly isContainer: boolean;
-  /** What it leaves outlives its container. */
+  /** Whether the process's data survives when its container is replaced. */
   readonly keepsData: boolean;
   readonly graceMs?: number;
   readonly wrapper?: Wrapper;
 }
 
-/** A start that is being made ready. */
+/** A process start that is still being prepared. */
 export interface Start {
   isCurrent(): boolean;
-  /** It ends before there is a process. */
+  /** Reports that the start failed before a process was spawned. */
   failed(): void;
 }
 
 export interface Command {
   readonly words: readonly string[];
   readonly directory: string;
-  /** Ours when absent. */
+  /** The command's environment. Default: that of the Faultline process. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
@@ -63,7 +63,7 @@ export abstract class LivingProcess {
   /** Whether the last start was that of a new pod or a rebooted machine, rather than only a container restart. */
   protected isNewPod = true;
   private isReplaced = true;
-  /** Somebody stopped it, or asked it to end: only a hand starts it again. */
+  /** Whether the process was stopped manually, in which case its restart policy does not apply. */
   isStoppedByHand = false;
   protected readonly place: ProcessPlace;
   protected startedAt = 0;
@@ -72,7 +72,7 @@ export abstract class LivingProcess {
   private child: ChildProcess | null = null;
   private isPaused = false;
   private hasEndedWell = false;
-  /** Counts starts and ends: what was begun before is out of date. */
+  /** A counter that increases with each start and exit, to detect stale start attempts. */
   private generation = 0;
   private isStarting = false;
   private timer: NodeJS.Timeout | null = null;
@@ -121,14 +121,15 @@ export abstract class LivingProcess {
     this.restartLater(true);
   }
 
-  /** As `docker kill` does: it stays dead until somebody starts it. */
+  /** Kills the process like `docker kill`: it stays down until it is started manually. */
   stop(): void {
     this.isStoppedByHand = true;
     this.end();
   }
 
   /**
-   * As `docker stop` does. `ended` hears of the end; the answer starts it again, at once or when the old one has ended.
+   * Stops the process like `docker stop`, and reports the outcome to `ended`. Returns a function that restarts it as
+   * soon as the old process has exited.
    */
   terminate(graceMs: number, ended: (outcome: string) => void): () => void {
     this.isStoppedByHand = true;
@@ -157,7 +158,9 @@ export abstract class LivingProcess {
     };
   }
 
-  /** Ends its container; the next one has the data only where these are on a volume. The answer starts it. */
+  /**
+   * Removes the container, and its data unless that is on a volume. Returns a function that starts the new container.
+   */
   recreate(): () => void {
     this.stop();
     this.isReplaced = true;
@@ -165,13 +168,13 @@ export abstract class LivingProcess {
     return () => this.start();
   }
 
-  /** Ends it with its machine: nothing follows before the machine's boot. */
+  /** Kills the process when its machine loses power. It is not restarted until the machine boots. */
   losePower(): void {
     this.isReplaced = true;
     this.end();
   }
 
-  /** The machine came up by itself: what its policy starts, starts. */
+  /** Called when the machine has rebooted automatically. Starts the process if its restart policy requires that. */
   booted(): void {
     const delayMs = this.isStoppedByHand ? null : this.restarts.atBoot(!this.hasEndedWell);
     if (delayMs !== null) this.startAfter(delayMs);
@@ -189,14 +192,14 @@ export abstract class LivingProcess {
     this.isPaused = false;
   }
 
-  /** Does what comes before the process, and then calls `launch`, unless the start is no longer current. */
+  /** Prepares the start and then calls `launch`, unless the start is no longer current. */
   protected abstract makeReady(start: Start): void;
-  /** Removes the files that a new container does not have. */
+  /** Deletes the files that would not survive the replacement of the container. */
   protected abstract loseData(): void;
   protected abstract printed(line: string): void;
-  /** As which process it runs now; null: it has ended. */
+  /** Called with the PID when the process starts, and with null when it ends. */
   protected abstract runsAs(pid: number | null): void;
-  /** It ended, and was not killed. */
+  /** Called when the process exits, unless this class has already killed it. */
   protected abstract endedByItself(status: number | null, signal: string | null): void;
 
   protected launch({ words, directory, env }: Command): void {
@@ -216,7 +219,7 @@ export abstract class LivingProcess {
     child.on('exit', (status, signal) => this.exited(child, status, signal));
   }
 
-  /** What ends with its container or its machine ends with all children. */
+  /** Kills the process and cancels any pending start. Children are killed too by default, as when a container stops. */
   private end(withChildren: boolean = true): void {
     this.generation++;
     this.isStarting = false;
@@ -229,7 +232,7 @@ export abstract class LivingProcess {
     this.gone();
   }
 
-  /** Nobody listens any more. */
+  /** Clears the state of a process that has ended. */
   private gone(): void {
     this.child = null;
     this.isPaused = false;
@@ -277,6 +280,6 @@ const killNow = (pid: number): void => {
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
-    // It has ended meanwhile.
+    // The process has already exited.
   }
 };

@@ -1,16 +1,16 @@
 /**
- * What the things of one real run are called, so that whoever comes later can tell whose they are, and clear them away.
+ * Names the namespaces and directory of a real run, so that a later process can identify their owner and clean them up.
  */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** Namespaces of one run: `fl-PID-ORDINAL-…`, with the process that started it. */
+/** The names of one run's resources: `fl-PID-ORDINAL-…`, where PID is the process that started the run. */
 export interface RunNames {
-  /** `fl-PID-ORDINAL`: begins every name, and is that of the directory. */
+  /** The run's ID, `fl-PID-ORDINAL`. It prefixes every namespace name, and is the name of the run's directory. */
   readonly id: string;
-  /** Holds the kernel's ends of all VXLAN devices. */
+  /** The network namespace that holds the kernel's end of all VXLAN devices. */
   readonly tunnel: string;
-  /** Holds the switch and the clients. */
+  /** The network namespace that holds the switch and the clients. */
   readonly world: string;
   readonly directory: string;
 }
@@ -24,11 +24,11 @@ export const runNames = (pid: number, ordinal: number): RunNames => {
 
 export const machineNamespace = ({ id }: Pick<RunNames, 'id'>, index: number): string => `${id}-m${index}`;
 
-/** The process that started the run which a namespace or a directory belongs to; null: it is none of ours. */
+/** Returns the owner's PID from the name of a run's namespace or directory, or null if the name is not Faultline's. */
 export const ownerOf = (name: string): number | null => {
   const match = RUN_ID.exec(name);
   return match === null ? null : Number(match[1]);
 };
 
-/** Whether a name is of this run. */
+/** Whether a namespace or directory name belongs to the run `id`. */
 export const isOf = (id: string, name: string): boolean => name === id || name.startsWith(`${id}-`);

@@ -1,6 +1,6 @@
 /**
- * Looks on: asks nodes and sentinels what they are, from an address that no partition cuts off. What a node answers is
- * all that a real run knows of it, besides its log.
+ * Queries the state of nodes and sentinels, from an address that partitions do not affect. These replies and the logs
+ * are all that a real run knows about its servers.
  */
 import {
   type Bytes,
@@ -17,13 +17,13 @@ import { authGreetings } from '../../../sim/client/greetings.ts';
 import { RedisClient } from '../../../sim/client/redisClient.ts';
 import { type SlotClaim, claimOf, nodeIdOf } from './clusterRoles.ts';
 
-/** A node that does not answer within this is taken for what it last said. */
+/** The timeout of a query. A node that does not reply in time is assumed to be in its last reported state. */
 const ANSWER_MS_MAX = 250;
 
-/** What a data node says of itself. */
+/** The replication state that a data node reports. */
 export interface NodeAnswer {
   readonly role: Role;
-  /** `host:port` of whom it follows; null for a primary. */
+  /** The `host:port` of the node's primary, or null if it is a primary itself. */
   readonly primary: string | null;
   readonly isConnected: boolean;
   readonly offset: number;
@@ -43,7 +43,9 @@ export class Observer {
     this.host = host;
   }
 
-  /** Every answer in order; null: it did not answer in time. */
+  /**
+   * Sends the requests on a new connection. Returns their replies in order, or null on a timeout or lost connection.
+   */
   ask({ address, port, password }: Place, requests: readonly (readonly string[])[]): Promise<readonly Reply[] | null> {
     return new Promise((resolve) => {
       const replies: Reply[] = [];
@@ -85,20 +87,20 @@ export class Observer {
     return replies === null ? null : readNode(replies[0] as Reply, replies[1] as Reply);
   }
 
-  /** `address:port` of the primary of that name as the sentinel has it. */
+  /** Returns the `address:port` that a sentinel reports for the primary `name`, or null. */
   async belief(place: Place, name: string): Promise<string | null> {
     const replies = await this.ask(place, [['SENTINEL', SENTINEL_COMMAND.primaryAddress, name]]);
     const reply = replies?.[0];
     return Array.isArray(reply) && reply.length === 2 ? `${String(reply[0])}:${String(reply[1])}` : null;
   }
 
-  /** The node ID of a cluster's node, and what it says that it owns, if anything; null: it does not answer. */
+  /** Returns a cluster node's ID and the slots that it claims, or null if it does not reply. */
   async member(place: Place): Promise<{ readonly id: string | null; readonly claim: SlotClaim | null } | null> {
     const reply = (await this.ask(place, [['CLUSTER', 'NODES']]))?.[0];
     return typeof reply === 'string' ? { id: nodeIdOf(reply), claim: claimOf(reply) } : null;
   }
 
-  /** The owner of each range of slots as the node has it: `first-last owner`, in order. */
+  /** Returns the node's view of slot ownership, as sorted `first-last owner` strings. */
   async slotMap(place: Place): Promise<readonly string[] | null> {
     const reply = (await this.ask(place, [['CLUSTER', 'SLOTS']]))?.[0];
     if (!Array.isArray(reply)) return null;
@@ -111,12 +113,15 @@ export class Observer {
   }
 }
 
-/** ROLE: of a primary its offset and replicas; of a replica host, port, state of the link and offset. */
+/**
+ * Parses the replies to ROLE and INFO replication. ROLE gives a primary's offset and replicas, or a replica's primary
+ * host and port, link state and offset.
+ */
 const readNode = (role: Reply, info: Reply): NodeAnswer | null => {
   if (!Array.isArray(role) || info instanceof ErrorReply || typeof info !== 'string') return null;
   const words = role as readonly Reply[];
   const kind = roleOfWord(String(words[0]));
-  // The first of two lines that end so: the second is the one before the last promotion.
+  // Matches the current replication ID, not `replid2`, which is the ID from before the last promotion.
   const replicationId = /_replid:([0-9a-f]{40})/.exec(info as Bytes)?.[1] ?? null;
   if (kind === 'primary')
     return { role: kind, primary: null, isConnected: true, offset: Number(words[1]), replicationId };

@@ -1,25 +1,27 @@
-/** Which programs a real run starts: Debian's redis-server, another one, or our own server. */
+/**
+ * Selects the programs that a real run starts: the installed redis-server, another binary, or Faultline's own server.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { ConfigError } from '../../../engine/core/errors.ts';
 import { said } from '../../../engine/core/said.ts';
 
 export interface Programs {
-  /** A program and its first arguments; what follows is a configuration file, or directives. */
+  /** The server's executable and leading arguments. A configuration file or directives are appended. */
   readonly server: readonly string[];
   readonly sentinel: readonly string[];
-  /** Whether the sentinel's program is told what it is by `--sentinel`. */
+  /** Whether the sentinel's program needs the `--sentinel` flag. */
   readonly sentinelFlag: boolean;
   readonly versions: { readonly server: string; readonly sentinel: string };
 }
 
 const SERVER_DEFAULT = 'redis-server';
 
-/** The path of a program, which may contain spaces, or a command line without quotes. */
+/** Splits a command line at whitespace, without quoting. The path of an existing file is kept whole. */
 const wordsOf = (text: string): readonly string[] =>
   existsSync(text) ? [text] : text.split(/\s+/).filter((word) => word !== '');
 
-/** Throws `ConfigError` when a program is not there or does not say its version. */
+/** Finds the server and sentinel programs. Throws `ConfigError` if one is missing or fails on `--version`. */
 export const findPrograms = (server: string | null, sentinel: string | null): Programs => {
   const serverWords = wordsOf(server ?? SERVER_DEFAULT);
   const sentinelWords = sentinel === null ? serverWords : wordsOf(sentinel);

@@ -1,6 +1,6 @@
 /**
- * One instance of an application as an ordinary process, with a machine of its own: what runs is the text that the
- * virtual world runs too, by Node itself.
+ * Runs one instance of an application as an ordinary Node.js process on its own machine, with the same code that the
+ * simulation runs.
  */
 import { mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -25,10 +25,10 @@ export interface RealAppReport {
 }
 
 export interface RealAppParts extends ProcessPlace {
-  /** Of the run, where it works: what it writes there is gone with the run. */
+  /** The run's directory, under which the application works. Files written there are deleted with the run. */
   readonly directory: string;
   readonly env: Readonly<Record<string, string>>;
-  /** Milliseconds of the run so far. */
+  /** Returns the milliseconds since the run started. */
   nowMs(): number;
 }
 
@@ -36,7 +36,7 @@ const NETWORK = '10.2.';
 const PER_NETWORK = 250;
 const NETWORKS = 250;
 
-/** The scenario with a machine for each instance. Throws `ScenarioError` where a name is taken. */
+/** Returns the scenario with a machine for each application instance. Throws `ScenarioError` if a name is taken. */
 export const withAppMachines = (scenario: ExpandedScenario, apps: readonly AppSpec[]): ExpandedScenario => {
   const { topology } = scenario;
   const taken = new Set(
@@ -57,7 +57,7 @@ export const withAppMachines = (scenario: ExpandedScenario, apps: readonly AppSp
     : { ...scenario, topology: { ...topology, machines: [...topology.machines, ...machines] } };
 };
 
-/** The deployment may use addresses of that network already. */
+/** Yields addresses for application machines, skipping those that the deployment already uses. */
 function* addressesBeside(taken: readonly string[]): Generator<string> {
   for (let place = 0; place < NETWORKS * PER_NETWORK; place++) {
     const address = `${NETWORK}${Math.floor(place / PER_NETWORK)}.${(place % PER_NETWORK) + 1}`;
@@ -65,7 +65,7 @@ function* addressesBeside(taken: readonly string[]): Generator<string> {
   }
 }
 
-/** As in the virtual world: a service has what its file says, any other is told where Redis is. */
+/** Returns an application's environment. As in the simulation, `REDIS_*` variables are added unless it is a service. */
 export const envOf = ({ service, env }: AppSpec, { topology }: ExpandedScenario): Readonly<Record<string, string>> => ({
   NODE_ENV: 'production',
   ...(service === undefined ? serviceEnv(topology) : {}),
@@ -135,7 +135,10 @@ export class RealApp extends LivingProcess {
     this.printed(`[ended ${signal === null ? `with status ${status ?? 'none'}` : `by ${signal}`}]`);
   }
 
-  /** What was translated first lies in the run's directory, and finds its packages from where it came from. */
+  /**
+   * Returns the file for Node to run. A bundle is written to `directory`, but resolves packages from its original
+   * location.
+   */
   private fileIn(directory: string): string {
     const { file, bundle, isEsBundle = false } = this.spec;
     if (bundle === null) return file;

@@ -1,8 +1,8 @@
 /**
- * One frame of the real world's network as the switch sees it: a VXLAN datagram around an Ethernet frame around IPv4.
+ * Parses and rewrites the frames that pass the switch of a real run: IPv4 in Ethernet in a VXLAN datagram.
  *
- * Always holds: what leaves `readdress` has a right TCP or UDP checksum. A sender's kernel leaves that to a network
- * card that is not there, and the receiver's kernel drops what is wrong.
+ * Invariant: `readdress` leaves a correct TCP or UDP checksum. The sender's kernel offloads the checksum to a network
+ * card that does not exist here, and the receiver's kernel drops packets with a wrong one.
  * Source: RFC 7348 (VXLAN), RFC 791 (IPv4), RFC 9293 (TCP), RFC 768 (UDP).
  */
 
@@ -20,25 +20,25 @@ const UDP = 17;
 /** A VXLAN network identifier has 24 bits. */
 export const VNI_MAX = 0xffffff;
 
-/** Whence and whither, as numbers. */
+/** The source and destination IPv4 addresses of a frame, as 32-bit numbers. */
 export interface FrameEnds {
   readonly from: number;
   readonly to: number;
 }
 
-/** `10.0.0.1` as 32 bits. */
+/** Converts an IPv4 address such as `10.0.0.1` to a 32-bit number. */
 export const addressNumber = (address: string): number =>
   address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 
-/** Null: not IPv4 (neighbour discovery and the like, which nobody needs here), or cut off. */
+/** Returns a frame's source and destination, or null if it is truncated or not IPv4 (such as neighbour discovery). */
 export const frameEnds = (datagram: Buffer): FrameEnds | null => {
   if (datagram.length < IP_AT + IPV4_BYTES_MIN || datagram.readUInt16BE(ETHERTYPE_AT) !== IPV4) return null;
   return { from: datagram.readUInt32BE(IP_AT + 12), to: datagram.readUInt32BE(IP_AT + 16) };
 };
 
 /**
- * Makes the datagram one for the machine with this network identifier, in place. All machines have the same hardware
- * address, so that nobody need ask for one; the sender's must differ, since a VXLAN device takes its own for an echo.
+ * Rewrites a datagram in place for the machine with the VXLAN identifier `vni`. All machines share one MAC address to
+ * avoid ARP, so the source MAC is changed: a VXLAN device drops frames from its own address as echoes.
  */
 export const readdress = (datagram: Buffer, vni: number): void => {
   datagram.writeUIntBE(vni, VNI_AT, 3);
@@ -65,15 +65,15 @@ const RST = 0x04;
 const ACK = 0x10;
 const TCP_BYTES = 20;
 
-/** What the switch wants to know of a TCP segment. */
+/** The details of a TCP segment that the switch needs. */
 export interface SegmentHead {
-  /** Both ends with their ports, the same in both directions. */
+  /** A key for the connection, made of both addresses and ports. It is the same in both directions. */
   readonly connection: string;
-  /** It opens a connection, or answers one that does. */
+  /** Whether the segment is a SYN or SYN-ACK. */
   readonly opens: boolean;
 }
 
-/** Null: no whole TCP segment. */
+/** Parses a frame's TCP header. Returns null if the frame is not TCP or is truncated. */
 export const segmentOf = (datagram: Buffer): SegmentHead | null => {
   const start = tcpStart(datagram);
   if (start === null) return null;
@@ -90,8 +90,8 @@ const tcpStart = (datagram: Buffer): number | null => {
 };
 
 /**
- * The two RST segments that end the connection of this segment: one in its place to the receiver, one back to its
- * sender, with the numbers that each expects next. A segment that is a RST itself is answered by none.
+ * Builds the two RST segments that reset a segment's connection, one for its receiver and one for its sender, each with
+ * the sequence number that side expects. Returns none if the segment is itself a RST.
  */
 export const resetsFor = (datagram: Buffer): readonly { readonly frame: Buffer; readonly isBack: boolean }[] => {
   const start = tcpStart(datagram);
@@ -133,7 +133,7 @@ const resetFrame = (
   return frame;
 };
 
-/** Of IPv4: over the header alone. */
+/** Computes and writes the IPv4 header checksum. */
 const writeHeaderChecksum = (frame: Buffer, end: number): void => {
   frame.writeUInt16BE(0, IP_AT + 10);
   let sum = 0;

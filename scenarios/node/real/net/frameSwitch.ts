@@ -1,40 +1,39 @@
 /**
- * The switch that joins the machines of a real run: a socket that gets every frame, and passes it on, late, or not at
- * all.
+ * The switch that connects the machines of a real run: a UDP socket that forwards, delays or drops every frame.
  *
- * A machine is a network namespace whose only device is a VXLAN one, and every VXLAN device sends to this socket. So
- * delay, loss and one-way cuts need nothing of the kernel but VXLAN, and a dropped frame is dropped in silence: no
- * reset, no ICMP.
+ * A machine is a network namespace with a single VXLAN device, which sends to the switch's socket. Latency, loss and
+ * one-way partitions therefore need no kernel support beyond VXLAN, and frames are dropped silently, with no RST or
+ * ICMP.
  *
- * A narrow link passes one frame after the other. Connections that are to be reset are so by their next segment: both
- * its ends get a RST with the numbers that they expect, and the segment is gone.
+ * A bandwidth-limited link sends frames one after another. A connection is reset when its next segment arrives: the
+ * segment is dropped, and both ends get a RST with the sequence numbers that they expect.
  *
- * Always holds: frames of one direction leave in the order in which they came.
+ * Invariant: the switch never reorders the frames of one direction.
  */
 import { type Socket, createSocket } from 'node:dgram';
 import { frameEnds, readdress, resetsFor, segmentOf } from './frame.ts';
 import type { LinkRules, LinkState } from './linkRules.ts';
 import { MS_PER_SECOND, PER_CENT } from '../../../../engine/core/units.ts';
 
-/** Where the socket is, and where the kernel's end of all VXLAN devices is: seen from nowhere else. */
+/** The link-local address of the switch's socket. `TUNNEL_ADDRESS` is the kernel's end of all VXLAN devices. */
 export const SWITCH_ADDRESS = '169.254.254.2';
 export const TUNNEL_ADDRESS = '169.254.254.1';
 export const VXLAN_PORT = 4789;
 const RECEIVE_BUFFER_BYTES: number = 4 * 1024 * 1024;
 
-/** Who has an address. */
+/** The machine or client that owns an address on the switch. */
 export interface Station {
-  /** Name of the machine, or of the client: what faults are about. */
+  /** The name of the machine or client, by which faults refer to it. */
   readonly machine: string;
-  /** Network identifier of the device that has the address. */
+  /** The VXLAN network identifier of the device that has the address. */
   readonly vni: number;
-  /** Whose frames no partition holds up: it looks on. */
+  /** Whether this is an observer, whose frames bypass partitions and link faults. */
   readonly isObserver?: boolean;
 }
 
-/** Frames of one direction that wait for their time. */
+/** The delayed frames of one direction of a link. */
 interface Queue {
-  /** When the last of them has left. */
+  /** The time at which the last queued frame will be sent. */
   until: number;
   readonly frames: { readonly due: number; readonly datagram: Buffer }[];
   timer: NodeJS.Timeout | null;
@@ -44,7 +43,7 @@ export class FrameSwitch {
   private readonly rules: LinkRules;
   private readonly stations: Map<number, Station> = new Map();
   private readonly queues: Map<string, Queue> = new Map();
-  /** Links whose connections are to be reset, each with those that were opened since. */
+  /** The links whose connections must be reset, each with the connections opened since the fault, which are exempt. */
   private readonly doomed: Map<string, Set<string>> = new Map();
   private readonly socket: Socket = createSocket('udp4');
   passed = 0;
@@ -55,13 +54,13 @@ export class FrameSwitch {
     this.socket.on('message', (datagram) => this.received(datagram));
   }
 
-  /** Rejects when the socket cannot be had. */
+  /** Binds the switch's UDP socket. Rejects if that fails. */
   open(): Promise<void> {
     return new Promise((resolve, reject) => {
       this.socket.once('error', reject);
       this.socket.bind(VXLAN_PORT, SWITCH_ADDRESS, () => {
         this.socket.off('error', reject);
-        // A frame that could not be sent is a frame lost, as on any network.
+        // Ignore send errors: a frame that cannot be sent is simply lost, as on any network.
         this.socket.on('error', () => undefined);
         this.socket.setRecvBufferSize(RECEIVE_BUFFER_BYTES);
         resolve();
@@ -77,7 +76,7 @@ export class FrameSwitch {
     this.stations.delete(address);
   }
 
-  /** Connections that exist between one of `from` and one of `to`. */
+  /** Marks the existing connections between the machines in `from` and `to`, to be reset on their next segment. */
   reset(from: readonly string[], to: readonly string[]): void {
     for (const left of from)
       for (const right of to) if (left !== right) this.doomed.set(pairOf(left, right), new Set());
@@ -107,7 +106,7 @@ export class FrameSwitch {
     else this.later(key, queue ?? { frames: [], timer: null, until: 0 }, datagram, link);
   }
 
-  /** Whether the frame is of a connection that is to be reset; then it is. */
+  /** Resets the frame's connection if it is marked for a reset, and returns whether it was. */
   private isReset(datagram: Buffer, from: Station, to: Station): boolean {
     const since = this.doomed.get(pairOf(from.machine, to.machine));
     const segment = since === undefined ? null : segmentOf(datagram);
@@ -154,7 +153,7 @@ export class FrameSwitch {
   }
 }
 
-/** The same for both directions. */
+/** Returns a key for a pair of machines that is the same in both directions. */
 const pairOf = (left: string, right: string): string =>
   left < right ? `${left}\u0000${right}` : `${right}\u0000${left}`;
 

@@ -1,44 +1,43 @@
 /**
- * One direction of a proxied connection: what one end sends reaches the other late, later, or not before the link is
- * whole again.
+ * One direction of a proxied connection. Delays data according to the link's faults, and holds it during a partition.
  *
- * What a link loses or cuts off is sent again as TCP does it: after 200 ms, then after twice as long each time (the
- * opening of a connection after 1 s, 3 s, 7 s). So after a partition the bytes come when the next of these attempts is
- * due; what was lost holds up what was sent after it, but each piece is lost, and sent again, by itself.
+ * Data that a link drops is retransmitted as in TCP: after 200 ms, then with a doubling timeout (a connection attempt
+ * after 1 s, 3 s, 7 s). After a partition, data therefore arrives with the next retransmission. Each chunk is lost and
+ * retransmitted independently, but holds up the chunks after it.
  *
- * Always holds: what is delivered is what was sent, in that order; a sender that gets too far ahead is not read from.
+ * Invariant: data is delivered unchanged and in order. A sender that gets too far ahead is paused.
  */
 import type { LinkState } from './linkRules.ts';
 import { MS_PER_SECOND, PER_CENT } from '../../../../engine/core/units.ts';
 
 export type Piece =
-  /** The connection is opened; only as the first, and only in the caller's direction. */
+  /** Opens the connection. Sent only as the first item, and only from the connecting side. */
   | { readonly kind: 'open' }
   | { readonly kind: 'data'; readonly chunk: Buffer }
   | { readonly kind: 'end' }
   | { readonly kind: 'reset' };
 
 export interface LinkPipeParts {
-  /** What stands on the link now; null: a machine at either end has no power. */
+  /** Returns the link's current faults, or null if the machine at either end has no power. */
   link(piece: Piece): LinkState | null;
   deliver(piece: Piece): void;
-  /** Whether the sender may be read from. */
+  /** Pauses or resumes reading from the sender. */
   flow(mayRead: boolean): void;
-  /** A number from 0 to 1. */
+  /** Returns a random number from 0 to 1. */
   draw(): number;
 }
 
 const OPEN_AGAIN_MS = 1000;
 const AGAIN_MS = 200;
 const AGAIN_MS_MAX = 120_000;
-/** What a sender's kernel holds before it stops the sender. */
+/** The number of undelivered bytes at which the sender is paused, like a full kernel send buffer. */
 export const HELD_BYTES_MAX: number = 256 * 1024;
 
 export class LinkPipe {
   private readonly parts: LinkPipeParts;
-  /** Sent while the link was cut, or behind what was. */
+  /** The chunks awaiting retransmission: those sent during a partition, and those queued behind them. */
   private waiting: Piece[] = [];
-  /** On the way, with the time at which it arrives. */
+  /** The chunks in flight, each with its arrival time. */
   private underWay: { readonly due: number; readonly piece: Piece }[] = [];
   private heldBytes = 0;
   private isFull = false;
@@ -61,13 +60,13 @@ export class LinkPipe {
     this.flow();
   }
 
-  /** Whether the receiver takes more: as long as it does not, the sender is stopped. */
+  /** Sets whether the receiver's buffer is full. The sender is paused while it is. */
   full(isFull: boolean): void {
     this.isFull = isFull;
     this.flow();
   }
 
-  /** Forgets all that has not arrived. */
+  /** Discards all undelivered data and cancels the timers. */
   clear(): void {
     if (this.again !== null) clearTimeout(this.again);
     if (this.arrival !== null) clearTimeout(this.arrival);
@@ -92,7 +91,7 @@ export class LinkPipe {
     }, this.againMs);
   }
 
-  /** Whether the link took it. */
+  /** Tries to send a chunk over the link. Returns false if the link is partitioned or a machine has no power. */
   private pass(piece: Piece): boolean {
     const link = this.parts.link(piece);
     if (link === null || link.isCut) return false;
@@ -109,7 +108,7 @@ export class LinkPipe {
     return true;
   }
 
-  /** How much later the piece gets through for being lost, perhaps several times. */
+  /** Returns the random extra delay that packet loss and retransmissions add to a chunk. */
   private lostMs(piece: Piece, lossPercent: number): number {
     if (lossPercent === 0) return 0;
     let againMs = piece.kind === 'open' ? OPEN_AGAIN_MS : AGAIN_MS;

@@ -1,11 +1,11 @@
 /**
- * What the switch does with frames from one machine to another: nothing, or what the faults that stand now make of it.
+ * Tracks the active faults on each direction of each link between the machines of a real run.
  *
- * Faults overlap as in the virtual world: every partition that cuts a direction counts once, delays and losses add up,
- * and of several bandwidths the narrowest counts.
+ * Overlapping faults combine as in the simulation: a direction stays cut until all its partitions end, delays and loss
+ * rates add up, and the lowest bandwidth limit applies.
  */
 
-/** What a fault does to one direction. */
+/** The effect of one fault on one direction of a link. */
 export interface LinkEffect {
   readonly isCut?: boolean;
   readonly delayMs?: number;
@@ -13,12 +13,12 @@ export interface LinkEffect {
   readonly bytesPerSecond?: number;
 }
 
-/** What stands on one direction now. */
+/** The combined effect of all active faults on one direction of a link. */
 export interface LinkState {
   readonly isCut: boolean;
   readonly delayMs: number;
   readonly lossPercent: number;
-  /** Null: as wide as the machine makes it. */
+  /** The bandwidth limit, or null if there is none. */
   readonly bytesPerSecond: number | null;
 }
 
@@ -31,7 +31,9 @@ export class LinkRules {
   /** Machines without power. */
   private readonly silent: Set<string> = new Set();
 
-  /** Puts an effect on every direction from one of `from` to one of `to`; the answer takes it back, once. */
+  /**
+   * Applies an effect to every direction from a machine in `from` to one in `to`. Returns a function that removes it.
+   */
   add(from: readonly string[], to: readonly string[], effect: LinkEffect): () => void {
     const keys = from.flatMap((left) => to.filter((right) => right !== left).map((right) => keyOf(left, right)));
     for (const key of keys) this.set(key, [...(this.effects.get(key) ?? []), effect]);
@@ -43,7 +45,7 @@ export class LinkRules {
     };
   }
 
-  /** Nothing leaves or reaches the machine until `speak`. */
+  /** Drops all traffic to and from a machine until `speak` is called. */
   silence(machine: string): void {
     this.silent.add(machine);
   }
@@ -56,7 +58,7 @@ export class LinkRules {
     return this.silent.has(machine);
   }
 
-  /** Null: a machine at either end has no power. */
+  /** Returns the state of the link from one machine to another, or null if either has no power. */
   between(from: string, to: string): LinkState | null {
     if (this.silent.has(from) || this.silent.has(to)) return null;
     return this.states.get(keyOf(from, to)) ?? CLEAR;
@@ -90,7 +92,7 @@ const narrowest = (effects: readonly LinkEffect[]): number | null => {
 
 const keyOf = (from: string, to: string): string => `${from}\u0000${to}`;
 
-/** The list without the first such effect: two equal faults are two. */
+/** Removes only the first occurrence of an effect, since two identical faults count separately. */
 const without = (effects: readonly LinkEffect[], effect: LinkEffect): LinkEffect[] => {
   const place = effects.indexOf(effect);
   return effects.filter((_, index) => index !== place);

@@ -1,12 +1,13 @@
 /**
- * The addresses of a run on the loopback. Of 127.0.0.0/8 a run takes one block of 65,536; in it each machine has an
- * address of its own, where its servers listen and from where they call, and a face, which is what everybody knows of
- * it and where the proxies are.
+ * Assigns loopback addresses for a run with proxies. Each run takes one /16 block of 127.0.0.0/8. Each machine gets a
+ * private address, which its servers listen on and connect from, and a public address, where its proxies listen.
  *
- *     127.B.N.1    what machine N's servers are bound to        127.B.200.K   a client, or what runs on a machine before its server
- *     127.B.N.2    its face; 3 and up: its face elsewhere       127.B.255.254 held as long as the run has the block
+ *     127.B.N.1        the private address of machine N
+ *     127.B.N.2        its public address (.3 and up: new addresses that the plan assigns)
+ *     127.B.200.K      a client, or a machine's entrypoint before its server starts
+ *     127.B.255.254    a lock, held while the run owns the block
  *
- * Always holds: a scenario's own addresses do not occur in what servers and clients are given: each stands for a face.
+ * Invariant: servers and clients never see a scenario's own addresses. Each is replaced by a public loopback address.
  */
 import { ConfigError, ScenarioError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
@@ -18,7 +19,7 @@ const CLIENTS_PER_NETWORK = 250;
 const CLIENTS_MAX: number = (255 - CLIENTS_FROM) * CLIENTS_PER_NETWORK;
 const FACES_MAX = 250;
 
-/** The first block that a run may have, and how many there are. */
+/** The second octet of the first loopback block that a run may take. `BLOCKS` is the number of blocks. */
 export const BLOCK_FIRST = 64;
 export const BLOCKS = 128;
 
@@ -32,7 +33,7 @@ export const clientAddress = (block: number, ordinal: number): string => {
 
 const ADDRESS = /(?<![0-9.])[0-9]{1,3}(?:\.[0-9]{1,3}){3}(?![0-9.])/g;
 
-/** The face that stands for each address of the scenario: of its machines, and those at which one comes back. */
+/** Maps each machine address in the scenario, including those of `newAddress` steps, to a public loopback address. */
 export const facesOf = ({ topology, plan }: ExpandedScenario, block: number): ReadonlyMap<string, string> => {
   if (topology.machines.length > MACHINES_MAX)
     throw new ScenarioError(
@@ -52,8 +53,8 @@ export const facesOf = ({ topology, plan }: ExpandedScenario, block: number): Re
 };
 
 /**
- * The same with every address of `others` replaced by what stands for it, wherever it stands: for scenarios, and back
- * for reports.
+ * Returns a deep copy of `data` with IP addresses replaced according to `others`. Used on scenarios, and in reverse on
+ * reports.
  */
 export const withAddresses = <Data extends object>(data: Data, others: ReadonlyMap<string, string>): Data => {
   const replaced = (value: unknown): unknown => {

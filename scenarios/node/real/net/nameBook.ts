@@ -1,9 +1,9 @@
 /**
- * The names of a real run: what each means now, and what the faults that stand make of it. Clients ask here; processes
- * have a hosts file that is written from it.
+ * The DNS records of a real run, with active DNS faults applied. Clients query them directly; processes read a hosts
+ * file that is generated from them.
  */
 
-/** What a resolver waits for a name server that does not answer. */
+/** How long a resolver waits for a DNS server that does not reply. */
 export const SILENCE_MS = 5000;
 
 export interface LookedUp {
@@ -12,7 +12,7 @@ export interface LookedUp {
 }
 
 export class NameBook {
-  /** Called when names, or whether anybody answers, may have changed. */
+  /** Called when the records, or the availability of DNS, may have changed. */
   changed: () => void = () => undefined;
   private readonly records: Map<string, readonly string[]> = new Map();
   private lies: { readonly name: string; readonly addresses: readonly string[] }[] = [];
@@ -22,7 +22,7 @@ export class NameBook {
     return this.silences > 0;
   }
 
-  /** Adds an address to what a name means. */
+  /** Adds an address to a name's record. */
   add(name: string, address: string): void {
     this.set(name, [...(this.records.get(name) ?? []), address]);
   }
@@ -32,7 +32,7 @@ export class NameBook {
     this.changed();
   }
 
-  /** A machine is elsewhere: every name of it follows. */
+  /** Updates all records when a machine moves to a new address. */
   move(from: string, to: string): void {
     for (const [name, addresses] of this.records)
       this.records.set(
@@ -42,7 +42,7 @@ export class NameBook {
     this.changed();
   }
 
-  /** Until the answer is called the name means these addresses, none: nobody has it. */
+  /** Makes a name resolve to `addresses`, or fail if there are none. Returns a function that undoes this. */
   lie(name: string, addresses: readonly string[]): () => void {
     const lie = { name, addresses };
     this.lies.push(lie);
@@ -53,7 +53,7 @@ export class NameBook {
     };
   }
 
-  /** Until the answer is called nobody says what a name means. */
+  /** Makes DNS stop replying. Returns a function that undoes this. */
   silence(): () => void {
     this.silences++;
     this.changed();
@@ -67,12 +67,12 @@ export class NameBook {
     return this.lies.findLast((lie) => lie.name === name)?.addresses ?? this.records.get(name) ?? [];
   }
 
-  /** What a client is told, and how long it waits for it. */
+  /** Resolves a name for a client. Returns the addresses, and how long the lookup takes. */
   lookUp(name: string): LookedUp {
     return this.isSilent ? { addresses: [], delayMs: SILENCE_MS } : { addresses: this.addressesOf(name), delayMs: 0 };
   }
 
-  /** Every name and address, as a hosts file has them. */
+  /** Formats all records as a hosts file. */
   hostsText(): string {
     const lines = [...this.records.keys()].flatMap((name) =>
       this.addressesOf(name).map((address) => `${address} ${name}\n`),

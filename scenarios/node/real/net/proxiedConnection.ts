@@ -1,11 +1,11 @@
 /**
- * A connection between two machines of the loopback: the caller's socket, the socket to the one who is called, and a
- * pipe for each direction between them.
+ * A proxied connection between two machines on the loopback: the client's socket, a socket to the server, and a
+ * `LinkPipe` for each direction.
  *
- *     opening --link is whole--> calling --connected--> open --both ended, or a reset--> over
- *     opening, calling, open --an end's machine loses power--> orphaned: what the other end sends is answered with a RST
+ *     opening --link is up--> connecting --connected--> open --both ends closed, or a reset--> closed
+ *     opening, connecting, open --one machine loses power--> orphaned: data from the other end gets a RST
  *
- * Always holds: an end that closes, or resets, is heard of by the other only where and when the link lets it pass.
+ * Invariant: like data, a close or reset reaches the other end only if and when the link lets it through.
  */
 import { type Socket, createConnection } from 'node:net';
 import { LinkPipe, type Piece } from './linkPipe.ts';
@@ -14,7 +14,7 @@ import type { LinkRules, LinkState } from './linkRules.ts';
 /** An end of a link: a machine or a client. */
 export interface LinkEnd {
   readonly machine: string;
-  /** No fault holds up what it sends and hears. */
+  /** Whether this end is an observer, whose traffic bypasses all faults. */
   readonly isObserver: boolean;
 }
 
@@ -23,7 +23,7 @@ export interface ConnectionParts {
   readonly from: LinkEnd;
   readonly to: LinkEnd;
   readonly caller: Socket;
-  /** Where the one who is called really listens, and where the call is to come from. */
+  /** The address on which the server really listens, and the source address to connect from. */
   readonly target: { readonly host: string; readonly port: number; readonly localAddress: string };
   over(): void;
 }
@@ -61,7 +61,7 @@ export class ProxiedConnection {
     this.join(caller, this.forth, this.back);
   }
 
-  /** Both ends hear of it at once. */
+  /** Resets both ends immediately, regardless of link faults. */
   reset(): void {
     this.forth.clear();
     this.back.clear();
@@ -70,7 +70,7 @@ export class ProxiedConnection {
     this.closed();
   }
 
-  /** If that machine is at one end or at both, it forgets this connection; the other end is not told. */
+  /** Drops any end of the connection that is on `machine`, which has lost power. The other end is not notified. */
   lose(machine: string): void {
     if (this.from.machine !== machine && this.to.machine !== machine) return;
     this.forth.clear();
@@ -86,7 +86,7 @@ export class ProxiedConnection {
     this.closed();
   }
 
-  /** The run is over. */
+  /** Destroys both sockets at the end of the run. */
   drop(): void {
     this.forth.clear();
     this.back.clear();
@@ -99,7 +99,7 @@ export class ProxiedConnection {
     const { rules } = this.parts;
     const link = rules.between(from.machine, to.machine);
     if (piece.kind !== 'open' || link === null) return link;
-    // A connection is made by what goes there and what comes back.
+    // The TCP handshake needs a round trip, so combine the faults of both directions.
     const answer = rules.between(to.machine, from.machine);
     return answer === null
       ? null
@@ -129,7 +129,7 @@ export class ProxiedConnection {
     else give(caller, piece, this.back);
   }
 
-  /** What the socket says goes into `out`; that it takes more is told to `into`. */
+  /** Forwards a socket's data and closure to the pipe `out`, and its `drain` events to the pipe `into`. */
   private join(socket: Socket, out: LinkPipe, into: LinkPipe): void {
     socket.on('data', (chunk: Buffer) => out.send({ kind: 'data', chunk }));
     socket.on('end', () => out.send({ kind: 'end' }));

@@ -1,9 +1,9 @@
 /**
- * The machines of a real run as addresses of the loopback, for those who are not root. Whoever calls a machine calls
- * its face, and a proxy there (one for each connection, a pipe for each direction) passes on what the link between the
- * two lets pass. By the caller's address it knows which link that is.
+ * The network of a real run without root, in which machines are loopback addresses. Connections go to a proxy on the
+ * machine's public address. The proxy identifies the link by the source address, and applies that link's faults in each
+ * direction.
  *
- * Always holds: a server listens where nobody but the proxies calls it, and what it announces is its machine's face.
+ * Invariant: a server listens on a private address that only the proxies connect to, and announces its public address.
  */
 import { type Server, type Socket, createConnection, createServer } from 'node:net';
 import { ConfigError } from '../../../../engine/core/errors.ts';
@@ -27,7 +27,7 @@ const LIMITS: readonly string[] = [
   'packet loss drops whole application writes rather than TCP segments; acknowledgements are never lost',
 ];
 
-/** Directives that name a host, and where. */
+/** The directives that contain a host name, each with the index of that argument. */
 const HOST_PLACES: readonly { readonly words: readonly string[]; readonly place: number }[] = [
   { words: ['replicaof'], place: 1 },
   { words: ['replica-announce-ip'], place: 1 },
@@ -36,7 +36,7 @@ const HOST_PLACES: readonly { readonly words: readonly string[]; readonly place:
   { words: ['sentinel', 'announce-ip'], place: 2 },
 ];
 
-/** A block of the loopback that is this run's, until the answer's `close`. */
+/** Reserves a free block of loopback addresses for this run, until the returned `close` is called. */
 export const takeBlock = async (first: number): Promise<{ readonly block: number; close(): void }> => {
   for (let tried = 0; tried < BLOCKS; tried++) {
     const block = BLOCK_FIRST + ((first + tried) % BLOCKS);
@@ -46,7 +46,7 @@ export const takeBlock = async (first: number): Promise<{ readonly block: number
   throw new ConfigError(said`--network proxies: port ${LOCK_PORT} is in use on all loopback addresses`);
 };
 
-/** Null, or the code of the system's error. */
+/** Starts listening. Resolves to null on success, or else to the error code. */
 const listening = (server: Server, port: number, host: string): Promise<string | null> =>
   new Promise((resolve) => {
     server.once('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));
@@ -55,19 +55,19 @@ const listening = (server: Server, port: number, host: string): Promise<string |
 
 const BEFORE_PORT = /[A-Za-z0-9][A-Za-z0-9._-]*(?=:[0-9])/g;
 
-/** A port of a machine's that others call. */
+/** A proxied port on a machine's public address. */
 interface Door {
   readonly machine: RealMachine;
   readonly port: number;
-  /** Listens at the face; null: the machine's kernel refuses. */
+  /** The proxy's listener, or null while connections are refused. */
   server: Server | null;
 }
 
 export interface ProxyOptions {
-  /** Of the loopback, and how it is given back. */
+  /** The run's block of loopback addresses. `release` frees it. */
   readonly block: number;
   release(): void;
-  /** The run cannot go on. */
+  /** Called with an error that prevents the run from continuing. */
   failed(error: unknown): void;
 }
 
@@ -86,8 +86,8 @@ export class ProxyNetwork implements WorldNetwork {
   private readonly doors: Map<string, Door[]> = new Map();
   private readonly connections: Set<ProxiedConnection> = new Set();
   /**
-   * Processes that call others from wherever the kernel likes, by the name of the server, or of the application's
-   * machine.
+   * The running processes by server or application machine name, to identify connections with an unbound source
+   * address.
    */
   private readonly servers: Map<string, { readonly pid: number; readonly machine: RealMachine }> = new Map();
   private clients = 0;
@@ -102,7 +102,7 @@ export class ProxyNetwork implements WorldNetwork {
   }
 
   async open(): Promise<void> {
-    // Every address of the loopback is there already.
+    // Nothing to set up: all loopback addresses already exist.
   }
 
   async addMachines(specs: readonly MachineOfRun[]): Promise<readonly RealMachine[]> {
@@ -120,10 +120,10 @@ export class ProxyNetwork implements WorldNetwork {
   }
 
   async bootMachine(): Promise<void> {
-    // It is there as soon as it may speak.
+    // Nothing to do: the machine is reachable as soon as `LinkRules` stops dropping its traffic.
   }
 
-  /** Silent: whoever calls is let in, and hears nothing. */
+  /** Powers a machine off: drops its connections, and makes its ports accept new ones without ever replying. */
   async removeMachine(machine: RealMachine): Promise<void> {
     for (const connection of [...this.connections]) connection.lose(machine.name);
     for (const door of this.doorsOf(machine)) this.openDoor(door);
@@ -154,7 +154,7 @@ export class ProxyNetwork implements WorldNetwork {
     return [['bind', own], ['bind-source-addr', own], ...announced.filter((words) => !has(words)), ...kept];
   }
 
-  /** As for directives: a name is the address that it means now, alone or before a port. */
+  /** Replaces host names in environment values, alone or before a port, with their current addresses. */
   environmentOn(given: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
     const addressOf = (name: string): string => this.names.addressesOf(name)[0] ?? name;
     return Object.fromEntries(
@@ -197,7 +197,7 @@ export class ProxyNetwork implements WorldNetwork {
   }
 
   /**
-   * A program of this user's has no hosts file of its own: a name that it is to call is the address that it means now.
+   * Replaces the host name in a directive with its current address. Without root, processes have no private hosts file.
    */
   private withAddress(words: readonly string[]): readonly string[] {
     const place = HOST_PLACES.find((known) => known.words.every((word, index) => words[index] === word))?.place ?? -1;
@@ -214,7 +214,7 @@ export class ProxyNetwork implements WorldNetwork {
     return door;
   }
 
-  /** The door opens when the server listens behind it, as the port of a machine does. */
+  /** Opens a proxy port once the server behind it accepts connections, so that they are refused until then. */
   private openWhenAnswered(door: Door, hasEnded: () => boolean): void {
     const isOver = (): boolean => this.isClosed || hasEnded() || this.rules.isSilent(door.machine.name);
     if (isOver()) return;
@@ -266,7 +266,10 @@ export class ProxyNetwork implements WorldNetwork {
     this.connections.add(connection);
   }
 
-  /** Who calls, and the address that a server is to see: of a machine its face. Null: nobody of this run. */
+  /**
+   * Identifies the source of a connection, and the address that the server should see: for a machine, its public one.
+   * Returns null if the source is not part of this run.
+   */
   private callerOf(caller: Socket): { readonly from: LinkEnd; readonly localAddress: string } | null {
     const { remoteAddress = '', remotePort = 0, localAddress = '', localPort = 0 } = caller;
     const client = this.clientEnds.get(remoteAddress);

@@ -1,11 +1,12 @@
 /**
- * The machines of a real run as network namespaces, joined by the switch; and the names that they know each other by.
+ * The network of a real run as root: a network namespace for each machine, connected by the switch, plus name
+ * resolution.
  *
  *     tunnel namespace:  the kernel's end of every VXLAN device        --veth-->  world namespace: switch and clients
  *     machine namespace: one VXLAN device with the machine's address, and its own hosts file
  *
- * Always holds: a machine's namespace is made anew at each boot, so nothing of its old connections is left: a peer's
- * next segment is reset.
+ * Invariant: a machine's namespace is recreated at each boot, so its old connections are gone and a peer's next segment
+ * gets a RST.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,20 +21,25 @@ import { type NameBook, SILENCE_MS } from './nameBook.ts';
 import { ip, run } from '../shell.ts';
 import type { Directives, MachineOfRun, RealMachine, WorldNetwork } from './worldNetwork.ts';
 
-/** Room for a whole frame of 1500 bytes and what VXLAN puts around it. */
+/** The tunnel's MTU, large enough for a full 1500-byte frame plus the VXLAN headers. */
 const TUNNEL_MTU = 9000;
 const MTU = 1500;
-/** All devices have this one; see `readdress`. */
+/** The MAC address that all devices share; see `readdress`. */
 const HARDWARE_ADDRESS = '02:00:00:00:00:01';
-/** The identifier of the clients' device. */
+/** The VXLAN network identifier of the device that all clients use. */
 const CLIENTS_VNI: number = VNI_MAX;
-/** Further addresses of the world's namespace, one for each client and each machine's entrypoint. */
+/** The prefix of the extra addresses in the clients' namespace: one for each client and each machine's entrypoint. */
 const CLIENT_NETWORK = '10.1.';
 const CLIENTS_PER_NETWORK = 250;
-/** A frame at a time: the switch sees what a network card would send. */
+/**
+ * The `ip link` options of each device. `gso_max_segs 1` makes the switch see single frames, as on a physical network.
+ */
 const DEVICE: string = `address ${HARDWARE_ADDRESS} arp off mtu ${MTU} gso_max_segs 1`;
 
-/** Makes the two namespaces that every run has. Called by the process that starts the run. */
+/**
+ * Creates the two namespaces that every run has, for the tunnel and the switch. Called by the process that starts the
+ * run.
+ */
 export const makeGround = async ({ tunnel, world }: RunNames): Promise<void> => {
   await ip(null, [`netns add ${tunnel}`, `netns add ${world}`]).catch((error: unknown) => {
     throw error instanceof ConfigError
@@ -49,7 +55,7 @@ export const makeGround = async ({ tunnel, world }: RunNames): Promise<void> => 
   await ip(world, ['link set lo up', `addr add ${SWITCH_ADDRESS}/30 dev hub`, 'link set hub up']);
 };
 
-/** Nobody has this address: what is sent there gets lost. */
+/** An unassigned address, used as a DNS server that never replies. */
 const SILENT_NAME_SERVER = '10.255.255.254';
 const SILENCE_SECONDS: number = SILENCE_MS / 1000;
 
@@ -61,7 +67,7 @@ export class RealNetwork implements WorldNetwork {
   private readonly run: RunNames;
   private readonly frames: FrameSwitch;
   private readonly machines: RealMachine[] = [];
-  /** Namespaces that exist: those of machines that have power, or are ready for it. */
+  /** The machine namespaces that currently exist: those of machines that have power or are ready to be powered on. */
   private readonly booted: Set<string> = new Set();
   private clients = 0;
 
@@ -74,7 +80,7 @@ export class RealNetwork implements WorldNetwork {
     };
   }
 
-  /** The switch, and the device of the clients, in our own namespace. */
+  /** Starts the switch, and creates the clients' VXLAN device in this process's namespace. */
   async open(): Promise<void> {
     const { tunnel, world } = this.run;
     await this.frames.open();
@@ -89,7 +95,7 @@ export class RealNetwork implements WorldNetwork {
     return this.machines;
   }
 
-  /** An address of our own that stands for a client, or for what runs on a machine before its process does. */
+  /** Adds a local address for a client, or for a machine's entrypoint that runs before its server. */
   async addClient(machine: string, isObserver: boolean = false): Promise<string> {
     const place = this.clients++;
     const address = `${CLIENT_NETWORK}${Math.floor(place / CLIENTS_PER_NETWORK)}.${(place % CLIENTS_PER_NETWORK) + 1}`;
@@ -116,20 +122,20 @@ export class RealNetwork implements WorldNetwork {
     this.writeNames(namespace);
   }
 
-  /** Takes the namespace away, with every connection and whoever still runs in it. */
+  /** Deletes a machine's namespace, with all its connections and remaining processes. */
   async removeMachine(machine: RealMachine): Promise<void> {
     const namespace = this.namespaceOf(machine);
     this.booted.delete(namespace);
     await endProcesses(namespace);
     this.frames.disconnect(addressNumber(machine.address));
-    // The device first: a namespace is taken down later, and its identifier would still be in use.
+    // Delete the device first: the kernel removes a namespace lazily, and its VXLAN identifier would still be in use.
     await ip(namespace, ['link del eth0']);
     await run('ip', ['netns', 'del', namespace]);
     rmSync(join(NAMESPACE_FILES, namespace), { recursive: true, force: true });
   }
 
   poweredOn(): void {
-    // Its kernel answers already; the switch lets it.
+    // Nothing to do: the namespace is already up, and the switch now forwards its frames.
   }
 
   commandOn(machine: RealMachine, words: readonly string[]): readonly string[] {
@@ -145,11 +151,11 @@ export class RealNetwork implements WorldNetwork {
   }
 
   callerIs(): void {
-    // Its calls come from the machine's address.
+    // Nothing to track: with namespaces, a process's connections always come from its machine's address.
   }
 
   serverIs(): void {
-    // The machine's own kernel knows who listens.
+    // Nothing to track: the kernel knows which ports are listening in the machine's namespace.
   }
 
   reset(from: readonly string[], to: readonly string[]): string {
@@ -166,8 +172,8 @@ export class RealNetwork implements WorldNetwork {
   }
 
   /**
-   * In place, since processes have the files themselves. Without the name server nobody is asked but one who never
-   * answers.
+   * Rewrites a namespace's resolver files in place, since running processes have them mounted. During a DNS outage,
+   * lookups skip the hosts file and go to a server that never replies.
    */
   private writeNames(namespace: string): void {
     const write = (file: string, text: string): void => writeFileSync(join(NAMESPACE_FILES, namespace, file), text);

@@ -1,16 +1,12 @@
 /**
- * Whose a connection on the loopback is that does not come from an address of anybody's: a server opens some of its
- * connections (those of MIGRATE, say) from wherever the kernel likes. The kernel tells which process has the socket;
- * for processes of one's own no root is needed.
+ * Finds the process that owns a loopback connection whose source address identifies no machine. Servers leave the
+ * source of some connections, such as those of MIGRATE, to the kernel. For the user's own processes this needs no root.
  *
  * Source: proc(5), /proc/net/tcp and /proc/PID/fd.
  */
 import { readFileSync, readdirSync, readlinkSync } from 'node:fs';
 
-/**
- * An address and port as /proc/net/tcp has them: bytes of the address in the order of the machine, which is
- * little-endian.
- */
+/** Formats an address and port as in /proc/net/tcp: in hexadecimal, with the address bytes in little-endian order. */
 export const procPlace = (address: string, port: number): string => {
   const hex = (value: number, digits: number): string => value.toString(16).toUpperCase().padStart(digits, '0');
   return `${address
@@ -20,7 +16,7 @@ export const procPlace = (address: string, port: number): string => {
     .join('')}:${hex(port, 4)}`;
 };
 
-/** The inode of the socket with these ends, as its own side has it. */
+/** Finds the inode of the socket with these local and remote endpoints in the text of /proc/net/tcp. */
 export const inodeOf = (table: string, local: string, remote: string): string | null => {
   for (const line of table.split('\n')) {
     const columns = line.trim().split(/\s+/);
@@ -29,7 +25,7 @@ export const inodeOf = (table: string, local: string, remote: string): string | 
   return null;
 };
 
-/** Which of the processes has the socket; null: none of them. */
+/** Returns the PID among `pids` that owns the socket, or null if none does. */
 export const ownerOfSocket = (
   local: { readonly address: string; readonly port: number },
   remote: { readonly address: string; readonly port: number },
@@ -49,7 +45,7 @@ const descriptorsOf = (pid: number): readonly string[] => {
   return orElse([], () => readdirSync(directory).map((name) => orElse('', () => readlinkSync(`${directory}/${name}`))));
 };
 
-/** A process may end, or close a descriptor, while it is looked at. */
+/** Returns `otherwise` if reading /proc fails, since a process may exit or close a descriptor at any time. */
 const orElse = <Value>(otherwise: Value, look: () => Value): Value => {
   try {
     return look();

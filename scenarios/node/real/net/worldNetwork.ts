@@ -1,9 +1,9 @@
 /**
- * What a real run asks of its network, whichever it is: machines with addresses, clients with addresses of their own,
- * names, power, and faults of links by way of `LinkRules`.
+ * The interface that both networks of real runs implement: addresses for machines and clients, DNS, power, and link
+ * faults through `LinkRules`.
  *
- *     namespaces  a network namespace for each machine, joined by a switch of frames: `realNetwork.ts`, as root
- *     proxies     addresses of the loopback, and a proxy for each connection between two of them: `proxyNetwork.ts`, as anybody
+ *     namespaces  a network namespace for each machine, joined by a frame switch (`realNetwork.ts`); needs root
+ *     proxies     loopback addresses, with a proxy for each connection (`proxyNetwork.ts`); works for any user
  */
 import { ConfigError } from '../../../../engine/core/errors.ts';
 import { said } from '../../../../engine/core/said.ts';
@@ -22,9 +22,9 @@ export interface MachineOfRun {
 export interface RealMachine {
   readonly name: string;
   readonly zone: string;
-  /** Among the machines of the run, from 1. */
+  /** The machine's number within the run, starting at 1. */
   readonly index: number;
-  /** Where others reach it: another one when it came back elsewhere. */
+  /** The machine's current address. It changes if the machine reboots with a new one. */
   address: string;
 }
 
@@ -33,42 +33,41 @@ export type Directives = ProcessSpec['directives'];
 export interface WorldNetwork {
   readonly kind: NetworkKind;
   readonly names: NameBook;
-  /** In what it is no network of machines, a sentence each, for the report. */
+  /** The ways in which this network differs from a physical one, as sentences for the report. */
   readonly limits: readonly string[];
   /** Whether a machine's disk can be a file system of its own. */
   readonly hasOwnDisks: boolean;
   open(): Promise<void>;
-  /** Names of the machines must be known before. */
+  /** Creates the machines. Their DNS names must already be registered. */
   addMachines(specs: readonly MachineOfRun[]): Promise<readonly RealMachine[]>;
-  /**
-   * A further address: of a client, or of what runs on a machine before its process does. What an observer sends no
-   * fault holds up.
-   */
+  /** Allocates an address for a client, or for a machine's entrypoint. An observer's traffic bypasses faults. */
   addClient(machine: string, isObserver?: boolean): Promise<string>;
-  /** Makes the machine ready at its address; until it may speak nobody sees of it. */
+  /**
+   * Prepares a machine's networking at its address. It stays unreachable until `LinkRules` lets its traffic through.
+   */
   bootMachine(machine: RealMachine): Promise<void>;
-  /** Takes all of its connections away, without a word to those at their other ends. It is silent already. */
+  /** Drops all of a machine's connections without notifying the peers. Its traffic must already be blocked. */
   removeMachine(machine: RealMachine): Promise<void>;
-  /** It may speak again. */
+  /** Called when a machine has power again and its traffic is no longer blocked. */
   poweredOn(machine: RealMachine): void;
-  /** The words that start a program on the machine. */
+  /** Returns the command line that runs a program on the machine. */
   commandOn(machine: RealMachine, words: readonly string[]): readonly string[];
-  /** The directives of a process as this network needs them. */
+  /** Adapts a server's configuration directives to this network. */
   directivesOn(machine: RealMachine, spec: ProcessSpec, given: Directives): Directives;
-  /** The environment of a program on a machine as this network needs it. */
+  /** Adapts a program's environment variables to this network. */
   environmentOn(given: Readonly<Record<string, string>>): Readonly<Record<string, string>>;
-  /** As which process a program that only calls others runs on the machine; null: it ended. */
+  /** Registers the PID of the application process on a machine, or null when it has exited. */
   callerIs(machine: RealMachine, pid: number | null): void;
-  /** Whether a server's process runs now, and as which: null when it ended. */
+  /** Registers the PID of a server process, or null when it has exited. */
   serverIs(machine: RealMachine, spec: ProcessSpec, pid: number | null): void;
   /**
-   * Ends the connections between one of `from` and one of `to` with a RST to both ends; the answer says what was done.
+   * Resets the connections between the machines in `from` and `to` at both ends. Returns a description for the report.
    */
   reset(from: readonly string[], to: readonly string[]): string;
   close(): void;
 }
 
-/** What `--network` means; without it what this user can have. Throws `ConfigError`. */
+/** Parses `--network`. The default is `namespaces` for root and `proxies` for other users. Throws `ConfigError`. */
 export const networkKindOf = (flag: string | undefined): NetworkKind => {
   if (flag === undefined) return process.getuid?.() === 0 ? 'namespaces' : 'proxies';
   if (flag === 'namespaces' || flag === 'proxies') return flag;
