@@ -1,4 +1,6 @@
-/** The bars of each row: the states of a server, the service that clients get, opinions, and the steps of a test. */
+/**
+ * Draws the bars of each timeline row: server states, client service, each node's view of the primary, and test steps.
+ */
 import { MICROS_PER_MS } from '../../engine/core/units.ts';
 import type { TestStep } from '../../scenarios/authoring/savedRun.ts';
 import { duration } from '../../sim/text/wording.ts';
@@ -13,12 +15,12 @@ import { type Box, type Drawing, along } from './drawing.ts';
 import { type Row, barOf, middleOf } from './layout.ts';
 import { type Scene, detailOf, extentOf, isKnown, timeAt } from './scene.ts';
 
-/** A single lost write takes a millisecond, and must still be seen. */
+/** The minimum width of a loss or outage bar, so that a single lost write of a millisecond stays visible. */
 const HARM_WIDTH_MIN = 3;
-/** A shorter outage whose bar has no room for its length tells it only under the pointer. */
+/** The minimum outage that gets a label next to its bar when none fits inside. Shorter outages have only a tooltip. */
 const CALLED_OUT_MICROS_MIN = 1_000_000;
 const LABELLED_WIDTH_MIN = 24;
-/** These are drawn even where they take less than a pixel. */
+/** The states that are drawn even when they span less than a pixel. */
 const GRAVE: ReadonlySet<LaneState> = new Set<LaneState>(['dead', 'paused', 'tilt']);
 
 export const drawLanes = (drawing: Drawing, scene: Scene): void => {
@@ -35,7 +37,7 @@ export const drawLanes = (drawing: Drawing, scene: Scene): void => {
     for (const span of service) drawService(drawing, scene, row, span);
     for (const step of row.steps ?? []) drawStep(drawing, scene, row, step);
   }
-  // Arrows can be read only on pale bars.
+  // Fade the bars, so that message arrows are legible on top of them.
   if (detailOf(scene) === 'messages')
     drawing.shapes.push({ x: 0, y: 0, width, height: scene.height, colour: palette.ground, opacity: 0.65 });
 };
@@ -121,7 +123,7 @@ const drawService = (drawing: Drawing, scene: Scene, row: Row, span: BandSpan): 
   };
   const [fill, colour] = looks[what] ?? [fates.failed, onWarning];
   const name = textOf(`bands.${what === 'failed' ? 'unserved' : what}`);
-  // The end of a span under a cover is not known.
+  // Show no duration for a span whose end a lesson is hiding.
   const isTimed = harmOf(span) > 0 && isUntimed !== true && isKnown(scene, to);
   const length = isTimed ? phrased(duration((to - from) / MICROS_PER_MS)) : '';
   const said = isTimed ? `${name}, ${length}` : name;

@@ -1,4 +1,7 @@
-/** The rows of the timeline: servers by shard, a test's steps, clients, sentinels and proxies, and opinions that change. */
+/**
+ * Lays out the timeline's rows: servers by shard, clients, test steps, proxies, sentinels, and changing views of the
+ * primary.
+ */
 import type { TestStep } from '../../scenarios/authoring/savedRun.ts';
 import type { BeliefSpan } from '../model/beliefs.ts';
 import { type Lane, type LaneSpan, byText, isDeployed } from '../model/lanes.ts';
@@ -10,17 +13,17 @@ import { shardsOf } from '../model/mechanism/shards.ts';
 export interface RowContent {
   readonly kind: 'heading' | 'server' | 'clients' | 'belief' | 'steps';
   readonly name: string;
-  /** The nodes whose messages and marks are drawn on it. */
+  /** The nodes whose messages and markers are drawn on this row. */
   readonly nodes: readonly string[];
   readonly states?: readonly LaneSpan[];
   readonly service?: readonly BandSpan[];
-  /** Whom it takes for the primary, by name. */
+  /** The name of the node that this row's node sees as the primary, over time. */
   readonly beliefs?: readonly BeliefSpan[];
   readonly steps?: readonly TestStep[];
 }
 
 export interface Row extends RowContent {
-  /** Pixels from the top of the picture. */
+  /** The row's distance from the top of the timeline, in pixels. */
   readonly top: number;
   readonly height: number;
 }
@@ -36,7 +39,10 @@ const ROW_HEIGHT = { min: 20, natural: 25, max: 120 } as const;
 const NAMES_LENGTH_MAX = 11;
 const BAR_HEIGHT_MAX = 22;
 
-/** `only`: the nodes to show, each on a row of its own; null for all. Nothing from `until` on decides what is shown. */
+/**
+ * Returns the timeline's rows. `only` lists the nodes to show, one per row, or is null for all. Events from `until`
+ * onwards are ignored.
+ */
 export const rowsOf = (run: RunView, only: readonly string[] | null, until: number): readonly RowContent[] => {
   const beliefs = changingBeliefs(run, until);
   const servers = (lanes: readonly Lane[]): readonly RowContent[] =>
@@ -72,7 +78,10 @@ export const rowsOf = (run: RunView, only: readonly string[] | null, until: numb
 const listed = (names: readonly string[]): string =>
   names.length === 1 || names.join().length <= NAMES_LENGTH_MAX ? names.join(', ') : `${names[0]} +${names.length - 1}`;
 
-/** A zone with only probes has a row if it has downtime, since the header then counts it. */
+/**
+ * Returns the client rows. A zone with only probes gets a row if it has downtime, since the header reports that
+ * downtime.
+ */
 const clientRows = (run: RunView, until: number): readonly RowContent[] => {
   const bands = buildBands(run, until).filter(
     ({ zone, spans }) => zone === undefined || spans.some(({ what }) => what === 'down' || what === 'lost'),
@@ -83,7 +92,7 @@ const clientRows = (run: RunView, until: number): readonly RowContent[] => {
     nodes: zone === undefined ? names : [],
     service: spans,
   }));
-  // Clients whose service is not measured still have messages.
+  // Clients whose service is not measured still need a row for their messages.
   const others = run.lanes
     .filter(({ kind, name }) => kind === 'client' && !rows.some(({ nodes }) => nodes.includes(name)))
     .map(({ name }) => name);
@@ -114,7 +123,10 @@ const changingBeliefs = ({ beliefs, names }: RunView, until: number): ReadonlyMa
   return new Map(named.filter(([, spans]) => spans.some(({ primary }) => primary !== spans[0]?.primary)));
 };
 
-/** Sentinels and proxies show theirs on their own rows. Without them, those of a cluster about a slot count, or those of clients. */
+/**
+ * Returns rows for the cluster nodes' views of a slot's owner, or else for the clients' views of the primary. There are
+ * none if sentinels or proxies exist, since their own rows show their views.
+ */
 const beliefRows = (run: RunView, beliefs: ReadonlyMap<string, readonly BeliefSpan[]>): readonly RowContent[] => {
   if (run.lanes.some(({ kind }) => kind === 'sentinel' || kind === 'proxy')) return [];
   const ofSlot = run.beliefs.map(({ believer }) => believer).filter((name) => name.includes(' (slot '));
@@ -125,7 +137,10 @@ const beliefRows = (run: RunView, beliefs: ReadonlyMap<string, readonly BeliefSp
     .map((name) => ({ kind: 'belief', name, nodes: [], beliefs: beliefs.get(name) ?? [] }));
 };
 
-/** The rows share `room` pixels, as far as their limits allow. Without it, they have their natural height. */
+/**
+ * Positions the rows to share `room` pixels, within their height limits. Without `room`, rows have their natural
+ * height.
+ */
 export const layOut = (contents: readonly RowContent[], room?: number): Layout => {
   const headings = contents.filter(({ kind }) => kind === 'heading').length;
   const share =
@@ -143,7 +158,7 @@ export const layOut = (contents: readonly RowContent[], room?: number): Layout =
 
 export const middleOf = ({ top, height }: Row): number => top + Math.round(height / 2);
 
-/** The vertical place of a row's bars. */
+/** Returns the vertical position and height of a row's bars. */
 export const barOf = (row: Row): { readonly y: number; readonly height: number } => {
   const half = Math.min(BAR_HEIGHT_MAX / 2, Math.floor(row.height / 2) - 1);
   return { y: middleOf(row) - half, height: 2 * half };

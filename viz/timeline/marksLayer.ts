@@ -1,4 +1,4 @@
-/** What happens at an instant: the decisions of servers, the timeouts that lead to them, and the replies that clients get. */
+/** Draws the timeline's markers: servers' decisions, the timeouts that lead to them, and replies to clients. */
 import { operationText } from '../../sim/client/operationText.ts';
 import type { Moment, MomentKind } from '../model/moments.ts';
 import { FATES, type Fate } from '../model/operations.ts';
@@ -11,7 +11,7 @@ import { type Scene, detailOf, extentOf, isKnown, timeAt, xOf } from './scene.ts
 
 const MARK_SIDE = 14;
 const REPLY_HEIGHT = 5;
-/** The marks that are drawn at every zoom. */
+/** The markers that are drawn at every zoom level. */
 const OF_ROLES: readonly MomentKind[] = ['promotion', 'exit', 'violation'];
 
 const CAPTIONS: Partial<Record<MomentKind, TextKey>> = {
@@ -37,7 +37,7 @@ export const drawMarks = (drawing: Drawing, scene: Scene): void => {
     for (const moment of seenMoments(scene).toReversed()) drawMark(drawing, scene, moment, isDetailed);
 };
 
-/** The most important first. A mark gives way to a more important one that it would cover. */
+/** Returns the visible moments, most important first. A marker is dropped if it would cover a more important marker. */
 const seenMoments = (scene: Scene): readonly Moment[] => {
   const { moments, endAt } = scene.run;
   const [from, to] = [timeAt(scene, 0), Math.min(endAt, timeAt(scene, scene.width))];
@@ -93,7 +93,7 @@ const drawReplies = (drawing: Drawing, scene: Scene): void => {
       if (x < 0 || x > scene.width || x - lastX < REPLY_HEIGHT || !isKnown(scene, at)) continue;
       lastX = x;
       const known = FATES[fates[place] as number] as Fate;
-      // Under a lesson's cover, nobody knows yet that a write is lost.
+      // While a lesson hides the future, show a lost write as acknowledged.
       const fate = coveredFrom !== null && known === 'lost' ? 'acknowledged' : known;
       const y = bar.y + bar.height - REPLY_HEIGHT;
       const said = (): string => `${lane} ${operationText(texts[place] ?? '')}: ${text(`fate.${fate}`)}`;

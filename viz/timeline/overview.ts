@@ -1,6 +1,6 @@
 /**
- * The whole run in a strip: faults, losses, failed operations, violations, and the window that is seen, which can be
- * dragged.
+ * An overview strip of the whole run: faults, losses, failed operations, violations, and a draggable frame for the
+ * visible range.
  */
 import { FATES, STRIP_COLUMNS } from '../model/operations.ts';
 import type { RunView } from '../model/runStore.ts';
@@ -17,11 +17,11 @@ export class Overview {
   private readonly frame: HTMLElement;
   private readonly root: HTMLElement;
   private run: RunView | null = null;
-  /** As it was measured last: asking while a picture is panned makes the page lay itself out. */
+  /** The last measured width. Reading it from the DOM while panning would force a layout. */
   private width = 1;
   private map: TimeMap = realTime(1);
 
-  /** `looked` hears of the time that was asked for, virtual microseconds. */
+  /** `looked` receives the time that the user clicks or drags to, in virtual microseconds. */
   constructor(root: HTMLElement, looked: (at: number) => void) {
     this.root = root;
     this.canvas = document.createElement('canvas');
@@ -43,9 +43,9 @@ export class Overview {
     this.draw();
   }
 
-  /** Virtual microseconds at the edges of what the picture shows. */
+  /** Moves the frame to the timeline's visible range, given in virtual microseconds. */
   frameAt(from: number, to: number): void {
-    // In shares: it may not be in sight yet, or get another width.
+    // Use percentages, since the strip may still be hidden or may be resized.
     const left = Math.max(0, this.map.place(from)) * 100;
     const right = Math.min(1, this.map.place(to)) * 100;
     this.frame.style.left = `${left}%`;

@@ -1,24 +1,24 @@
 /**
- * How a story is played: moments get time to be read, what lies between is played in a few seconds, however long it
- * took.
+ * The pace of story playback: each moment gets time to be read, and the gaps play in a few seconds however long they
+ * are.
  */
 import type { StoryMoment } from '../model/story/storyMoment.ts';
 import { piecewise } from './timeMap.ts';
 
 export interface Pace {
-  /** All of it, seconds of the viewer's time. */
+  /** The total playback length, in real seconds. */
   readonly length: number;
-  /** Virtual microseconds after so many seconds. */
+  /** Converts seconds of playback to virtual microseconds. */
   at(seconds: number): number;
   seconds(at: number): number;
 }
 
 const READ_SECONDS = 3.4;
-/** Before the first moment nodes only find their places. */
+/** The playback time for the start-up before the first story moment, in which nodes only take their initial roles. */
 const LEAD_SECONDS = 0.05;
 const TRAVEL_MIN = 0.7;
 const TRAVEL_MAX = 2.6;
-/** While somebody reads, so much passes on the stage, at most. */
+/** The maximum simulated time that passes while the user reads a caption. */
 const READ_MICROS = 700_000;
 const READ_SHARE = 0.6;
 
@@ -46,7 +46,7 @@ export const paceOf = (story: readonly Pick<StoryMoment, 'at'>[], endAt: number)
   };
 };
 
-/** Real time, from `from` on. */
+/** Returns a pace that plays at real-time speed, starting at `from`. */
 export const evenPace = (from: number, endAt: number): Pace => ({
   length: (endAt - from) / 1e6,
   at: (seconds) => Math.min(endAt, from + seconds * 1e6),

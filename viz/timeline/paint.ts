@@ -3,7 +3,7 @@ import { type Palette, patternFill } from '../ui/palette.ts';
 import type { Glyph, Shape } from './drawing.ts';
 import type { Scene } from './scene.ts';
 
-/** Room for a glyph with its outline, in CSS pixels. */
+/** The side of the square that holds a glyph and its outline, in CSS pixels. */
 const STAMP_SIDE = 24;
 
 export const paint = (canvas: HTMLCanvasElement, { width, height, palette }: Scene, shapes: readonly Shape[]): void => {
@@ -35,7 +35,10 @@ export const paint = (canvas: HTMLCanvasElement, { width, height, palette }: Sce
   }
 };
 
-/** The outline of a letter costs more than all else of a mark, so each glyph is drawn once and copied from then on. */
+/**
+ * Returns a cached image of a glyph. Outlining text is the most expensive part of a marker, so each glyph is drawn only
+ * once.
+ */
 const stampOf = ({ stamps, ground }: Palette, { glyph, colour }: Glyph): OffscreenCanvas => {
   const ratio = devicePixelRatio;
   const key = `${glyph} ${colour} ${ratio}`;

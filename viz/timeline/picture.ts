@@ -1,4 +1,4 @@
-/** Turns a scene into shapes and labels, layer by layer. Nothing that a lesson covers is in them. */
+/** Turns a scene into shapes and labels, layer by layer. Events that a lesson hides are not included. */
 import { drawMessages } from './arrowsLayer.ts';
 import { Drawing, type Label, type Shape, type Target } from './drawing.ts';
 import { drawEvidence } from './evidenceLayer.ts';

@@ -1,14 +1,11 @@
-/**
- * Plays a run: moves the moment that counts as now along the virtual clock, at a speed or at the pace of the story,
- * until the end.
- */
+/** Plays a run by advancing the playback time along the virtual clock, at a fixed speed or at the story's pace. */
 import type { Pace } from './pace.ts';
 
 export const SPEEDS: readonly number[] = [0.01, 0.1, 0.5, 1, 2, 5, 10, 30];
 
-/** The dots of the whiteboard need one even while it stands. */
+/** The playback rate reported while paused, since the whiteboard's message dots always need a rate. */
 const RATE_STILL = 0.3;
-/** Over so many seconds the pace is measured. */
+/** The interval, in real seconds, over which the current playback rate is measured. */
 const RATE_STEP = 0.1;
 
 export class Player {
@@ -18,16 +15,16 @@ export class Player {
   private before: number | null = null;
   private until: { readonly at: number; readonly speed: number; readonly arrived: () => void } | null = null;
   private pace: Pace | null = null;
-  /** Virtual seconds in one of the viewer's; null: at the pace of the story. */
+  /** The playback speed in simulated seconds per real second, or null to follow the story's pace. */
   speed: number | null = null;
-  /** Nobody gets behind this time, virtual microseconds. */
+  /** The time beyond which playback and seeking cannot go, in virtual microseconds. */
   limit: number = Infinity;
-  /** Begins again at the end. */
+  /** Whether playback restarts when it reaches the end. */
   isEndless = false;
-  /** Hears when it begins to play, and when it stops. */
+  /** Called when playback starts or stops. */
   onPlaying: (isPlaying: boolean) => void = () => undefined;
 
-  /** `moved` hears of each new now, virtual microseconds. */
+  /** `moved` receives each new playback time, in virtual microseconds. */
   constructor(moved: (at: number) => void) {
     this.moved = moved;
   }
@@ -40,12 +37,12 @@ export class Player {
     return this.at;
   }
 
-  /** The time that `playTo` is on its way to, or null. */
+  /** The target time of the `playTo` in progress, or null. */
   get goal(): number | null {
     return this.until?.at ?? null;
   }
 
-  /** How fast it goes where it is: virtual seconds in one of the viewer's. */
+  /** The current playback rate, in simulated seconds per real second. */
   get rate(): number {
     if (this.until !== null) return this.until.speed;
     if (this.speed !== null) return this.speed;
@@ -63,7 +60,7 @@ export class Player {
     this.at = at;
   }
 
-  /** From the end it begins again. */
+  /** Starts playback. At the end of the run, it restarts from the beginning. */
   play(): void {
     if (this.isPlaying) return;
     if (this.at >= this.endAt) this.at = 0;
@@ -72,7 +69,7 @@ export class Player {
     requestAnimationFrame((time) => this.frame(time));
   }
 
-  /** Plays up to `at` in `seconds` of the viewer's time, stops there and says so; a pause in between ends it. */
+  /** Plays up to `at` in `seconds` of real time, then stops and calls `arrived`. Pausing cancels the move. */
   playTo(at: number, seconds: number, arrived: () => void): void {
     this.pause();
     if (at <= this.at || seconds <= 0) {

@@ -1,6 +1,6 @@
 /**
- * What the picture is drawn from: the run, the layout, the window of time, and what is chosen. Plain data; layers read
- * it.
+ * The input for drawing the timeline: the run, the layout, the visible time range and the selection. It is plain data
+ * that the layers read.
  */
 import type { Slice } from '../model/window/slice.ts';
 import type { RecordView, RunView } from '../model/runStore.ts';
@@ -10,7 +10,7 @@ import type { Layout } from './layout.ts';
 import type { MessageFamily, Palette } from '../ui/palette.ts';
 import type { TimeMap } from './timeMap.ts';
 
-/** Part of the run that is seen: places of the time map. */
+/** The visible part of the run, as positions on the time map. */
 export interface Window {
   readonly from: number;
   readonly to: number;
@@ -22,30 +22,35 @@ export interface Scene extends Paper {
   readonly map: TimeMap;
   readonly window: Window;
   readonly palette: Palette;
-  /** The newest slice that came; it may be of an earlier window. Its lanes are those of `layout.nodeRows`. */
+  /**
+   * The latest slice from the worker, which may be for an earlier time range. Its lanes are those of `layout.nodeRows`.
+   */
   readonly slice: Slice | null;
   readonly hiddenFamilies: ReadonlySet<MessageFamily>;
-  /** The nodes that a lesson or a selection speaks of. */
+  /** The nodes that are highlighted by a lesson or by the selection. */
   readonly about: ReadonlySet<string>;
-  /** What lies behind this time is not shown at all; null: nothing is covered. */
+  /** The time from which everything is hidden, or null if nothing is hidden. */
   readonly coveredFrom: number | null;
   readonly selected: Pick<RecordView, 'row' | 'arrow'> | null;
-  /** While this is set, only its lanes and messages are drawn. */
+  /** The selected evidence. While it is set, only its lanes and messages are drawn. */
   readonly evidence: Evidence | null;
 }
 
-/** Pixels from the left edge for a time. */
+/** Converts a time to pixels from the timeline's left edge. */
 export const xOf = ({ map, window, width }: Pick<Scene, 'map' | 'window' | 'width'>, at: number): number =>
   ((map.place(at) - window.from) / (window.to - window.from)) * width;
 
-/** The time at a pixel. */
+/** Converts pixels from the timeline's left edge to a time. */
 export const timeAt = ({ map, window, width }: Pick<Scene, 'map' | 'window' | 'width'>, x: number): number =>
   map.at(window.from + (x / width) * (window.to - window.from));
 
-/** `roles` and outages are always drawn, `decisions` adds elections, syncs and single replies, and `messages` arrows. */
+/**
+ * The timeline's level of detail. `roles` shows roles and outages, `decisions` adds elections, syncs and replies, and
+ * `messages` adds arrows.
+ */
 export type Detail = 'roles' | 'decisions' | 'messages';
 
-/** The longest time in view for each level of detail. */
+/** The longest visible time range at which each level of detail is used. */
 export const DECISIONS_MICROS = 15_000_000;
 const MESSAGES_MICROS = 2_000_000;
 
@@ -57,7 +62,7 @@ export const detailOf = (scene: Pick<Scene, 'map' | 'window' | 'evidence'>): Det
 
 export const isKnown = ({ coveredFrom }: Scene, at: number): boolean => coveredFrom === null || at < coveredFrom;
 
-/** The width of what has only just begun where a cover begins. */
+/** The extra width drawn past the start of the hidden range, so that a state that has just begun is visible. */
 export const PRESENT_WIDTH = 26;
 
 /** The visible part of a span of time, in whole pixels; null if there is none. */

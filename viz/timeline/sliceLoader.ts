@@ -1,4 +1,4 @@
-/** Asks the worker for the messages and replies in view and beside it, one question at a time. */
+/** Fetches the messages and replies in and around the visible range from the worker, one request at a time. */
 import { NONE } from '../model/recording.ts';
 import { COLUMNS_MAX, type Slice, type SliceRequest } from '../model/window/slice.ts';
 import type { RunStoreClient } from '../worker/runStoreClient.ts';
@@ -9,9 +9,9 @@ export interface HiddenMessages {
   readonly hiddenNodes: ReadonlySet<string>;
 }
 
-/** What is asked for beyond either edge, as a share of the window, so that panning shows it at once. */
+/** The margin prefetched on each side, as a fraction of the visible range, so that panning needs no wait. */
 const BESIDE = 0.5;
-/** A slice serves until an edge of the window has moved by this share of its width. */
+/** A slice is reused until an edge of the visible range has moved by this fraction of its width. */
 const DRIFT_MAX = 0.1;
 const COLUMN_PIXELS = 4;
 
@@ -19,7 +19,7 @@ export class SliceLoader {
   slice: Slice | null = null;
   private readonly client: RunStoreClient;
   private readonly loaded: () => void;
-  /** The window of the last question; null if its answer is no longer wanted. */
+  /** The time range of the last request, or null if its response is no longer wanted. */
   private asked: Window | null = null;
   private isAsking = false;
 
@@ -28,7 +28,7 @@ export class SliceLoader {
     this.loaded = loaded;
   }
 
-  /** The run, its rows, the scale or the filter has changed. */
+  /** Discards the loaded slice after the run, its rows, the time scale or the filter has changed. */
   forget(): void {
     this.slice = null;
     this.asked = null;

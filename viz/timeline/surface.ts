@@ -1,4 +1,7 @@
-/** The elements of the timeline. Shapes are on a canvas, and all words are text, so that they can be found and read aloud. */
+/**
+ * The DOM elements of the timeline. Shapes are drawn on a canvas, but labels are real text, so that search and screen
+ * readers can find them.
+ */
 import { element } from '../ui/dom.ts';
 import { LABEL_FONT } from './drawing.ts';
 import type { Layout } from './layout.ts';
@@ -40,7 +43,7 @@ export class Surface {
     return width;
   };
 
-  /** The name of a node is a button, whose title is that node. */
+  /** Renders the row labels. A node's label is a button whose `title` is the node's name. */
   showRows({ rows, height: total }: Layout): void {
     this.stage.style.height = `${total}px`;
     const names = rows.map(({ kind, name, nodes: [node], height }, index) => {
@@ -51,7 +54,7 @@ export class Surface {
       made.style.height = made.style.lineHeight = `${height}px`;
       return made;
     });
-    // Replacing a button would take the focus from it.
+    // Replace the elements only if needed, since a replaced button loses focus.
     if (names.length !== this.names.children.length || names.some((made) => !made.isConnected))
       this.names.replaceChildren(...names);
   }
@@ -89,7 +92,7 @@ export class Surface {
   }
 }
 
-/** Uses the elements again, since most labels only move from one frame to the next. */
+/** Renders labels into `parent`, reusing its elements, since most labels only move between frames. */
 const fill = (parent: HTMLElement, notes: readonly Note[]): void => {
   while (parent.children.length > notes.length) parent.lastElementChild?.remove();
   notes.forEach(({ text, kind, style }, index) => {

@@ -1,4 +1,4 @@
-/** The labelled times of the axis: round ones, or those of the evidence while the scale is fitted to it. */
+/** The ticks of the time axis: round times, or the times of the evidence while the scale is fitted to it. */
 import { ticks } from 'd3';
 import { secondsText } from '../texts/evidenceWords.ts';
 import { type Scene, timeAt, xOf } from './scene.ts';
@@ -6,7 +6,7 @@ import { type Scene, timeAt, xOf } from './scene.ts';
 export interface Tick {
   readonly x: number;
   readonly text: string;
-  /** The place of its text, which stays inside the picture. */
+  /** The left edge of the tick's label, clamped to stay inside the timeline. */
   readonly left: number;
   readonly width: number;
 }
@@ -14,7 +14,7 @@ export interface Tick {
 const TICK_DISTANCE = 120;
 const TEXT_GAP = 6;
 
-/** The fewest decimals of a second that tell these rising times apart. */
+/** Returns the fewest decimal places of a second that distinguish these ascending times. */
 const digitsFor = (times: readonly number[]): number => {
   const gap = Math.min(...times.slice(1).map((at, index) => at - (times[index] as number)));
   return Math.min(6, Math.max(0, 6 - Math.floor(Math.log10(gap) + 1e-6)));
@@ -34,7 +34,7 @@ export const ticksOf = (scene: Scene): readonly Tick[] => {
       ? Math.min(4, Math.max(3, digitsFor(times)))
       : digitsFor(times.length > 1 ? times : [0, (to - from) / 10]);
   const found: Tick[] = [];
-  // From the right, since the last time of evidence is that of the failure.
+  // Place the ticks from right to left, so that the failure, which is the last item of evidence, keeps its label.
   for (const at of times.toReversed()) {
     const [x, text] = [Math.round(xOf(scene, at)), secondsText(at, digits)];
     const width = Math.ceil(scene.measure(text));

@@ -1,6 +1,6 @@
 /**
- * How virtual time lies on the picture: as it is, with idle gaps shrunk, or so that every record takes the same room.
- * Each is a monotone map from virtual microseconds to a place between 0 and 1, piecewise linear, and back.
+ * The timeline's time scales: linear, with idle gaps compressed, or with equal space for every record. Each is an
+ * invertible, piecewise linear map from virtual microseconds to a position between 0 and 1.
  */
 import type { Evidence } from '../model/story/evidence.ts';
 import type { Moment } from '../model/moments.ts';
@@ -9,18 +9,20 @@ export type TimeMode = 'real' | 'warped' | 'steps';
 
 export interface TimeMap {
   readonly mode: TimeMode | 'evidence';
-  /** 0 at the beginning, 1 at the end; outside of these beyond them. */
+  /**
+   * Returns the position of a time: 0 at the start of the run and 1 at the end. Times outside the run are extrapolated.
+   */
   place(at: number): number;
-  /** The inverse of `place`. */
+  /** Returns the time at a position. It is the inverse of `place`. */
   at(place: number): number;
 }
 
-/** A gap without a moment counts as so many microseconds, however long it is. */
+/** The longest that a gap between moments appears on the compressed time scale. */
 const GAP_SHOWN_MICROS = 1_500_000;
 
 export const realTime = (endAt: number): TimeMap => piecewise('real', [0, Math.max(1, endAt)], [0, 1]);
 
-/** Time between neighbouring moments counts up to `GAP_SHOWN_MICROS`. */
+/** Returns a time scale on which each gap between moments is shortened to at most `GAP_SHOWN_MICROS`. */
 export const warpedTime = (endAt: number, moments: readonly Pick<Moment, 'at'>[]): TimeMap => {
   const ats = [0, ...moments.map(({ at }) => at), endAt].sort((left, right) => left - right);
   const breaks: number[] = [];
@@ -40,13 +42,16 @@ export const warpedTime = (endAt: number, moments: readonly Pick<Moment, 'at'>[]
   );
 };
 
-/** `samples`: times of records at equal distances, first and last included. */
+/**
+ * Returns a time scale with equal space for every record. `samples` are the times of evenly spaced records, including
+ * the first and last.
+ */
 export const stepOrder = (samples: Float64Array): TimeMap => {
   const breaks: number[] = [];
   const places: number[] = [];
   samples.forEach((at, index) => {
     const place = index / Math.max(1, samples.length - 1);
-    // Many records of one instant: it stands where its last one does.
+    // If many records share an instant, the instant takes the position of the last.
     if (breaks.at(-1) === at) places[places.length - 1] = place;
     else {
       breaks.push(at);
@@ -56,19 +61,19 @@ export const stepOrder = (samples: Float64Array): TimeMap => {
   return piecewise('steps', breaks, places);
 };
 
-/** The distinct times of its items and of their messages, rising. */
+/** Returns the distinct times of the evidence's items and their messages, in ascending order. */
 export const timesOf = ({ items }: Evidence): readonly number[] =>
   [...new Set(items.flatMap(({ at, arrow }) => (arrow === null ? [at] : [arrow.sentAt, arrow.at, at])))].sort(
     (left, right) => left - right,
   );
 
-/** The places of `evidenceTime` that show the evidence, with a little time before and after it. */
+/** The range of positions in which `evidenceTime` puts the evidence, with a small margin on each side. */
 export const EVIDENCE_WINDOW = { from: 0.25, to: 0.75 } as const;
 const EVIDENCE_MARGIN = { micros: 500_000, place: 0.045 } as const;
 
 /**
- * Gives each gap between two or more `times` room that grows only with its logarithm. A message of a millisecond can then
- * be read beside a vote of ten seconds before.
+ * Returns a time scale on which each gap between `times` (at least two) grows only logarithmically. A millisecond-long
+ * message is then legible next to a vote ten seconds earlier.
  */
 export const evidenceTime = (endAt: number, times: readonly number[]): TimeMap => {
   let sum = 0;
@@ -83,14 +88,17 @@ export const evidenceTime = (endAt: number, times: readonly number[]): TimeMap =
   );
 };
 
-/** Linear from break to break. */
+/** Returns a time map that is linear between consecutive breakpoints. */
 export const piecewise = (mode: TimeMap['mode'], breaks: readonly number[], places: readonly number[]): TimeMap => ({
   mode,
   place: (at) => interpolate(breaks, places, at),
   at: (place) => interpolate(places, breaks, place),
 });
 
-/** Linear between `from[i]` and `from[i + 1]`; beyond the ends it goes on as in the outermost piece. */
+/**
+ * Interpolates linearly between `from[i]` and `from[i + 1]`. Values beyond the ends are extrapolated from the outermost
+ * segment.
+ */
 const interpolate = (from: readonly number[], to: readonly number[], value: number): number => {
   if (from.length < 2) return to[0] ?? 0;
   let low = 0;

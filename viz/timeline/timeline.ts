@@ -25,14 +25,14 @@ import {
 import { PLACES, WHOLE, panned, revealing, zoomed } from './viewport.ts';
 
 export interface TimelineEvents {
-  /** Something in the picture was clicked. */
+  /** Called when the user clicks the timeline. */
   chosen(hit: Hit): void;
-  /** The name of a node was clicked. */
+  /** Called when the user clicks a node's name. */
   named(node: string): void;
   scrubbed(at: number): void;
-  /** A menu is asked for at this place of the page. */
+  /** Called when the user requests the context menu at these window coordinates. */
   menu(hit: Hit, x: number, y: number): void;
-  /** The time or the rows in view have changed. */
+  /** Called when the visible time range or rows change. */
   moved(): void;
 }
 
@@ -68,7 +68,7 @@ export class Timeline {
     this.surface = new Surface(root);
     this.slices = new SliceLoader(client, () => this.draw());
     this.palette = readPalette(root);
-    // The labels must not stay at their old places for a frame.
+    // Render synchronously on resize, so that the labels do not lag by a frame.
     new ResizeObserver(() => {
       this.arrange();
       this.render();
@@ -77,7 +77,7 @@ export class Timeline {
     this.listen();
   }
 
-  /** Shows the whole of another run. */
+  /** Shows another run, fully zoomed out. */
   show(run: RunView): void {
     this.selected = null;
     this.evidence = null;
@@ -89,7 +89,7 @@ export class Timeline {
     this.root.scrollTop = 0;
   }
 
-  /** The same run has other beliefs. */
+  /** Refreshes the current run after its data has changed, such as the slot whose owners are shown. */
   update(run: RunView): void {
     this.run = run;
     this.showRows(this.only);
@@ -115,7 +115,9 @@ export class Timeline {
     this.showRows(this.only);
   }
 
-  /** Shows just the lanes and the messages of `evidence`. One that has a single time is shown with all that came before. */
+  /**
+   * Shows only the lanes and messages of `evidence`. Evidence with a single time is shown with everything before it.
+   */
   focus(evidence: Evidence): void {
     const { run } = this;
     const times = timesOf(evidence);
@@ -130,7 +132,7 @@ export class Timeline {
     this.showRows(evidence.nodes);
   }
 
-  /** Shows all lanes and messages again, for the same time. */
+  /** Shows all lanes and messages again, keeping the time range. */
   showAll(): void {
     if (this.only === null) return;
     this.evidence = null;
@@ -138,7 +140,9 @@ export class Timeline {
     this.setMode(this.mode);
   }
 
-  /** Highlights these nodes and brings them into view. The other rows give way only if that takes it. */
+  /**
+   * Highlights these nodes and scrolls them into view. Other rows are hidden only if the nodes would not fit otherwise.
+   */
   fitNodes(nodes: readonly string[]): void {
     this.showAll();
     this.highlight(nodes);
@@ -161,7 +165,7 @@ export class Timeline {
     this.draw();
   }
 
-  /** The times at the edges, in simulated microseconds. */
+  /** The visible time range, in simulated microseconds. */
   get range(): Window {
     return { from: this.map.at(this.window.from), to: this.map.at(this.window.to) };
   }
@@ -180,7 +184,7 @@ export class Timeline {
     this.look(WHOLE);
   }
 
-  /** Moves the playhead, and the window only as far as it must to show it. */
+  /** Moves the playhead, and pans the view if the playhead would be outside it. */
   seek(at: number): void {
     this.now = at;
     const window = revealing(this.window, this.map.place(at));
@@ -188,7 +192,7 @@ export class Timeline {
     this.showPlayhead();
   }
 
-  /** A factor below 1 zooms in. The playhead stays in place if it is in view. */
+  /** Zooms around the playhead if it is visible, or else around the centre. A factor below 1 zooms in. */
   zoom(factor: number): void {
     const place = this.map.place(this.now);
     const isInView = place >= this.window.from && place <= this.window.to;
@@ -199,7 +203,7 @@ export class Timeline {
     this.look(panned(this.window, by));
   }
 
-  /** What the picture is drawn from now; null before the first run. */
+  /** Returns the current input for drawing the timeline, or null before the first run. */
   scene(): Scene | null {
     const { run, layout, map, window, width, palette, about, coveredFrom, selected, evidence } = this;
     const paper = { width, height: layout.height, measure: this.surface.measure };
@@ -207,7 +211,7 @@ export class Timeline {
     return run && { ...paper, ...messages, run, layout, map, window, palette, about, coveredFrom, selected, evidence };
   }
 
-  /** Colours may have changed. */
+  /** Rereads the colours and redraws, for example after a theme change. */
   repaint(): void {
     this.palette = readPalette(this.root);
     this.draw();
@@ -219,7 +223,7 @@ export class Timeline {
     this.events.moved();
   }
 
-  /** Shows the rows of these nodes, or with null of all. */
+  /** Shows only the rows of these nodes, or all rows if `only` is null. */
   showRows(only: readonly string[] | null): void {
     if (this.run === null) return;
     this.only = only;
@@ -256,7 +260,7 @@ export class Timeline {
     this.slices.update(scene, this.filter);
   }
 
-  /** It does not hide the red line of a failure. */
+  /** Positions the playhead. It is hidden where it would cover the red line of a failure. */
   private showPlayhead(): void {
     const { map, window, width, now } = this;
     this.surface.showPlayhead(now === this.evidence?.at ? -width : xOf({ map, window, width }, now));
@@ -270,7 +274,7 @@ export class Timeline {
     const scene = this.scene();
     if (scene === null) return { row: null, lane: null, at: 0, text: '' };
     const box = this.surface.stage.getBoundingClientRect();
-    // Projector mode enlarges the page.
+    // Correct for the scale, since projector mode enlarges the page.
     const scale = this.width / box.width;
     return hitAt(scene, this.targets, (clientX - box.left) * scale, (clientY - box.top) * scale);
   }

@@ -1,29 +1,29 @@
 /**
- * The window of time that is seen, in places of the time map: zoom around a place, pan, keep inside. Pure; the page
- * decides what wheel, finger and key mean.
+ * Pure functions that zoom, pan and clamp the visible range, in positions of the time map. The caller maps wheel, touch
+ * and keyboard input to them.
  */
 import type { Window } from './scene.ts';
 
 export const WHOLE: Window = { from: 0, to: 1 };
-/** How much of the run is left around its ends. */
+/** The margin allowed beyond each end of the run, as a fraction of its length. */
 const MARGIN = 0.02;
-/** All that a window can show. */
+/** The full range of positions that can be shown: the run plus its margins. */
 export const PLACES: Window = { from: -MARGIN, to: 1 + MARGIN };
-/** The narrowest window, as a share of the run. */
+/** The narrowest visible range, as a fraction of the run. */
 const SPAN_MIN = 1e-8;
 
-/** `factor` below 1 zooms in; `around` stays where it is. */
+/** Returns the range zoomed around the fixed position `around`. A `factor` below 1 zooms in. */
 export const zoomed = ({ from, to }: Window, factor: number, around: number): Window => {
   const span = Math.min(1 + 2 * MARGIN, Math.max(SPAN_MIN, (to - from) * factor));
   const share = (around - from) / (to - from);
   return kept({ from: around - share * span, to: around + (1 - share) * span });
 };
 
-/** `by`: share of the window's width; positive goes on in time. */
+/** Returns the range panned by the fraction `by` of its width. Positive values move forward in time. */
 export const panned = ({ from, to }: Window, by: number): Window =>
   kept({ from: from + by * (to - from), to: to + by * (to - from) });
 
-/** Moves a window that does not show `place` until it does, with room behind it. */
+/** Returns a range that includes `place`. If the range must move, two thirds of it lie after that position. */
 export const revealing = (window: Window, place: number): Window => {
   const { from, to } = window;
   if (place >= from && place <= to) return window;

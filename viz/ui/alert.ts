@@ -1,4 +1,4 @@
-/** An error that must not be overlooked: a banner over the page, until it is dismissed or a run is shown. */
+/** A banner for important errors. It stays until it is dismissed or a run is shown. */
 import { text } from '../texts/text.ts';
 import { button, element } from './dom.ts';
 
@@ -6,7 +6,7 @@ export const clearAlert = (): void => document.getElementById('alert')?.remove()
 
 export const showAlert = (message: string): void => {
   clearAlert();
-  // Behind a modal sheet, it could not be read or closed.
+  // Put the banner inside an open modal dialog, since behind the dialog it could not be read or closed.
   (document.querySelector('dialog.sheet[open]') ?? document.body).append(
     element(
       'div',

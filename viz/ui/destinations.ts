@@ -6,7 +6,9 @@ import type { SheetName } from './sheet.ts';
 
 const NAMES = ['lessons', 'explore', 'sandbox', 'test', 'logs', 'quorum', 'claims'] as const;
 
-/** `open` shows a page without loading it; without it, the links lead to the main document. */
+/**
+ * Renders the navigation links. `open` shows a page without a reload; if it is absent, the links lead to `index.html`.
+ */
 export const destinations = (open?: (name: SheetName) => void): HTMLElement => {
   const links = NAMES.filter((name) => name !== 'sandbox' || !isOneFile()).map((name) => {
     const href = pageAddress(

@@ -1,4 +1,4 @@
-/** Small helpers for the page. Text is always set as text, never as HTML. */
+/** DOM helpers for the web UI. Text is always inserted as text, never as HTML. */
 
 export type Child = string | Node;
 
@@ -26,7 +26,7 @@ export const linkButton = (text: string, pressed: () => void): HTMLButtonElement
   return made;
 };
 
-/** Throws when the page has no such element. */
+/** Returns the element with this ID. Throws if it is missing or has another type. */
 export const find = <Kind extends HTMLElement>(id: string, kind: new () => Kind): Kind => {
   const found = document.getElementById(id);
   if (!(found instanceof kind)) throw new Error(`element not found: ${id}`);

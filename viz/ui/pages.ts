@@ -1,9 +1,12 @@
-/** The pages of the web UI. The sandbox is one of its own, so that the first screen loads none of it. */
+/**
+ * Navigation between the pages of the web UI. The sandbox is a separate document, so that the start screen loads none
+ * of its code.
+ */
 
-/** An HTML report is one file: it has no sandbox beside it, and its address is of no use to others. */
+/** Returns whether this is a single-file HTML report, which has no sandbox and no shareable URL. */
 export const isOneFile = (): boolean => import.meta.env.IS_ONE_FILE === true;
 
-/** The address of another page of the web UI, in the language that this address asks for. */
+/** Returns the URL of another page of the web UI, keeping the current URL's language. */
 export const pageAddress = (file: string): string => {
   const address = new URL(file, location.href);
   const language = new URLSearchParams(location.search).get('lang');
@@ -13,13 +16,13 @@ export const pageAddress = (file: string): string => {
 
 export const openSandbox = (): void => location.assign(pageAddress('./sandbox.html'));
 
-/** The page that lies over the run or the first screen, such as `?page=quorum`. */
+/** Returns the overlay page that is open above the run or the start screen, as in `?page=quorum`. */
 export const currentPage = (): string | null => new URLSearchParams(location.search).get('page');
 
-/** These pages have parameters of their own, so their address names no run. */
+/** Returns whether a page has its own URL parameters, so that its URL names no run. */
 export const ownsAddress = (page: string | null): boolean => page === 'quorum' || page === 'claims';
 
-/** This address with another page over it, or with none. */
+/** Returns the current URL with another overlay page, or with none if `page` is null. */
 export const withPage = (page: string | null): string => {
   const address = new URL(
     ownsAddress(page) || ownsAddress(currentPage()) ? pageAddress(location.pathname) : location.href,
@@ -31,7 +34,7 @@ export const withPage = (page: string | null): string => {
 
 const VISITED = 'faultline-visited';
 
-/** Goes to another address of this document. */
+/** Navigates to another URL of this document without reloading. */
 export const visit = (href: string, entry: 'push' | 'replace' = 'push'): void => {
   history[`${entry}State`](null, '', href);
   dispatchEvent(new Event(VISITED));
@@ -41,7 +44,7 @@ export const openPage = (page: string | null): void => {
   if (currentPage() !== page) visit(withPage(page));
 };
 
-/** Tells `listener` whether the address names this page: now, and after each `visit`, Back and Forward. */
+/** Calls `listener` with whether the URL names this page: immediately, and after each `visit`, Back and Forward. */
 export const watchPage = (page: string, listener: (isOpen: boolean) => void): void => {
   const tell = (): void => listener(currentPage() === page);
   for (const name of [VISITED, 'popstate']) addEventListener(name, tell);

@@ -1,6 +1,6 @@
 /**
- * Colours and patterns: each state has both, so that nobody needs to tell colours apart. Colours stand in the style
- * sheet, once for light and once for dark; a canvas reads them here.
+ * The timeline's colours and patterns. Each state has both, so that colour alone is never needed. The style sheet
+ * defines light and dark colours, and this module reads them for the canvas.
  */
 import type { LaneState } from '../model/lanes.ts';
 import { FATES, type Fate } from '../model/operations.ts';
@@ -18,7 +18,7 @@ export const MESSAGE_FAMILIES: readonly MessageFamily[] = [
   'connection',
 ];
 
-/** Family of a message by its word and by who stands at its ends. */
+/** Returns a message's family, from its name and the kinds of its sender and receiver. */
 export const familyOf = (word: string, fromKind: string, toKind: string): MessageFamily => {
   if (word === '') return 'connection';
   if (word === 'bus') return 'bus';
@@ -30,7 +30,7 @@ export const familyOf = (word: string, fromKind: string, toKind: string): Messag
 export interface Palette {
   readonly ground: string;
   readonly raised: string;
-  /** For text on a blue, green or red bar, and on an amber one. */
+  /** The text colour on a blue, green or red bar. `onWarning` is the text colour on an amber bar. */
   readonly onStrong: string;
   readonly onWarning: string;
   readonly text: string;
@@ -42,11 +42,11 @@ export interface Palette {
   readonly states: Readonly<Record<LaneState, string>>;
   readonly families: Readonly<Record<MessageFamily, string>>;
   readonly fates: Readonly<Record<Fate, string>>;
-  /** For primaries in beliefs. */
+  /** The colours that identify each primary in the rows that show which primary a node sees. */
   readonly owners: readonly string[];
-  /** Patterns that were made of these colours: see `patternFill`. */
+  /** The cache of canvas patterns made from these colours: see `patternFill`. */
   readonly fills: Map<string, string | CanvasPattern>;
-  /** Signs as they were drawn with these colours: see `paint.ts`. */
+  /** The cache of glyphs drawn in these colours: see `paint.ts`. */
   readonly stamps: Map<string, OffscreenCanvas>;
 }
 
@@ -67,11 +67,11 @@ const STATES: readonly LaneState[] = [
   'served',
   'outage',
 ];
-/** Red and amber have a meaning of their own. */
+/** The numbers of the `--owner-N` colours used for primaries. Red and amber are skipped, since they signal problems. */
 const OWNERS = [1, 3, 4, 8, 6] as const;
 
 export const readPalette = (element: Element): Palette => {
-  // A property's own text may be light-dark(…), which a canvas does not take: what it comes to as a colour, it does.
+  // A CSS variable may hold `light-dark(…)`, which a canvas rejects, so resolve each colour through an element.
   const probe = element.appendChild(document.createElement('span'));
   const colour = (name: string): string => {
     probe.style.color = `var(--${name})`;
@@ -113,7 +113,7 @@ const PATTERN_PATHS: Partial<Record<Pattern, string>> = {
 /** The lines of one tile, as SVG path data; null for a plain fill. */
 export const patternPath = (pattern: Pattern = 'solid'): string | null => PATTERN_PATHS[pattern] ?? null;
 
-/** A pattern as a fill: colour on the ground. Made once for each pair and kept with the palette. */
+/** Returns the canvas fill for a pattern and colour. Each pair is created once and cached in the palette. */
 export const patternFill = (
   context: CanvasRenderingContext2D,
   { fills }: Pick<Palette, 'fills'>,

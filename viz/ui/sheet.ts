@@ -1,6 +1,6 @@
 /**
- * Large panels above the page: the browser's own dialogs keep the focus inside and close by Escape; a click beside one
- * closes it too.
+ * Sheets are large modal panels. They are native dialogs, which trap the focus and close on Escape; a click outside
+ * also closes them.
  */
 import { element, find } from './dom.ts';
 import { text } from '../texts/text.ts';
@@ -10,7 +10,7 @@ export type SheetName = 'explore' | 'lessons' | 'test' | 'logs' | 'reports' | 'q
 
 export const sheet = (name: SheetName): HTMLDialogElement => find(name, HTMLDialogElement);
 
-/** Gives each its title and its way out. */
+/** Adds a title and a close button to each sheet, and keeps the sheets in sync with the URL. */
 export const prepareSheets = (): void => {
   addEventListener('popstate', () => (beneath = null));
   for (const [name, title] of [
@@ -39,10 +39,10 @@ export const prepareSheets = (): void => {
   }
 };
 
-/** The address that the last sheet was opened from. */
+/** The URL from which the last sheet was opened, restored when it closes. */
 let beneath: string | null = null;
 
-/** A sheet is open for as long as the address names it. */
+/** Opens a sheet by adding it to the URL. It stays open while the URL names it. */
 export const openSheet = (name: SheetName): void => {
   if (currentPage() === name) return;
   beneath = location.href;

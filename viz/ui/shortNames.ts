@@ -1,6 +1,6 @@
 /**
- * Names without what all of them begin or end with: `redis-main` and `redis-replica-1` are `main` and `replica-1` where
- * room is scarce, `n1-sentinel` and `n2-sentinel` are `n1` and `n2`.
+ * Shortens names for tight spaces by removing their common prefix and suffix: `redis-main` and `redis-replica-1` become
+ * `main` and `replica-1`, and `n1-sentinel` and `n2-sentinel` become `n1` and `n2`.
  */
 
 const LENGTH_MAX = 6;
@@ -11,7 +11,9 @@ export const shortNames = (names: readonly string[]): ReadonlyMap<string, string
   if (plain.length < 2 || plain.every(({ length }) => length <= LENGTH_MAX))
     return new Map(names.map((name, place) => [name, plain[place] as string]));
   const [first = ''] = plain;
-  /** From a hyphen to a hyphen; what is left must still begin with a letter. */
+  /**
+   * Returns whether all names share a prefix and suffix of these lengths, and the rest of each starts with a letter.
+   */
   const isShared = (from: number, to: number): boolean =>
     plain.every((name) => {
       const rest = name.slice(from, name.length - to);

@@ -1,6 +1,6 @@
 /**
- * Every sign of the page, one row each: how it is drawn and what it is called. Legend, hints, panels and what is read
- * aloud all take the name from here, and what has no row is neither drawn nor found under the pointer.
+ * The table of all symbols in the web UI: how each is drawn and what it is called. The legend, tooltips, panels and
+ * screen reader labels take their names from here. A symbol without a row is neither drawn nor clickable.
  */
 import type { FlightKind } from '../model/story/flights.ts';
 import type { LaneState } from '../model/lanes.ts';
@@ -14,14 +14,14 @@ export type SignGroup = 'stage' | 'dots' | 'lanes' | 'writes' | 'messages' | 'ma
 export interface Sign {
   readonly group: SignGroup;
   readonly name: string;
-  /** A letter, a pattern, or the class that gives a part of the whiteboard its look. */
+  /** How the symbol is drawn: a character, a fill pattern, or the CSS class of a whiteboard element. */
   readonly drawn: string;
   readonly says: TextKey;
 }
 
 type Table<Name extends string, Drawn extends string = string> = Readonly<Record<Name, readonly [Drawn, TextKey]>>;
 
-/** On the whiteboard: how nodes and sentinels look. */
+/** The whiteboard's symbols for data nodes, sentinels and links. */
 const STAGE: Table<string> = {
   primary: ['server primary', 'state.primary'],
   replica: ['server replica', 'state.replica'],
@@ -89,7 +89,10 @@ const MESSAGES: Table<MessageFamily> = {
   connection: ['line', 'family.connection'],
 };
 
-/** Opposites have signs of their own. What a test has named (`mark`) is in the list of events alone. */
+/**
+ * The timeline's markers. An event and its reversal have different glyphs. Coverage points (`mark`) appear only in the
+ * event list.
+ */
 const MARKS: Table<Exclude<MomentKind, 'mark'>> = {
   sdown: ['▽', 'sign.sdown'],
   answers: ['○', 'sign.answers'],
@@ -112,7 +115,7 @@ const MARKS: Table<Exclude<MomentKind, 'mark'>> = {
   violation: ['!', 'sign.violation'],
 };
 
-/** What stands over several lanes. */
+/** The symbols for faults, partitions, timeouts and the playhead, which are drawn over the lanes. */
 const SPANS: Table<'fault' | 'cut' | 'timer' | 'now'> = {
   fault: ['line', 'span.fault'],
   cut: ['cut', 'span.cut'],
@@ -135,7 +138,7 @@ export const SIGNS: readonly Sign[] = [
 
 export const patternOf = (state: LaneState): Pattern => LANES[state][0];
 
-/** Null: it is not drawn. */
+/** Returns the marker for a kind of moment, or null if it is not drawn. */
 export const markOf = (kind: MomentKind): Sign | null => {
   if (kind === 'mark') return null;
   const [drawn, says] = MARKS[kind];
@@ -144,7 +147,7 @@ export const markOf = (kind: MomentKind): Sign | null => {
 
 export const flightText = (kind: FlightKind): TextKey => DOTS[kind][1];
 
-/** Marks that are drawn large, and never give way. */
+/** The important markers, which take priority where markers overlap. */
 export const LOUD_MARKS: ReadonlySet<MomentKind> = new Set<MomentKind>([
   'odown',
   'fail',

@@ -1,4 +1,4 @@
-/** Elements of SVG that stay while what they show changes: a click begins and ends on the same one. */
+/** SVG helpers that update elements in place, so that a click starts and ends on the same element during playback. */
 
 const SPACE = 'http://www.w3.org/2000/svg';
 
@@ -15,7 +15,7 @@ export const svg = <Name extends keyof SVGElementTagNameMap>(
   return made;
 };
 
-/** Only what is another than before: the browser lays out what is touched. */
+/** Sets only the attributes that have changed, since the browser lays out every element that is modified. */
 export const set = (element: Element, attributes: Attributes): void => {
   for (const [name, value] of Object.entries(attributes)) {
     const said = typeof value === 'number' ? String(Math.round(value * 10) / 10) : value;
@@ -27,7 +27,7 @@ export const say = (element: Element, text: string): void => {
   if (element.textContent !== text) element.textContent = text;
 };
 
-/** One element for each key: made when the key is first seen, taken away when it is not any more. */
+/** Keeps one SVG element per key. An element is created when its key appears, and removed when the key disappears. */
 export class Keyed<Made extends SVGElement> {
   private readonly parent: SVGElement;
   private readonly make: (key: string) => Made;

@@ -1,8 +1,9 @@
 /**
- * The entry of both workers of the hosted page, so that the build has one simulator for them. The worker's name selects
- * its module.
+ * The shared entry point of the hosted web UI's two workers, so that the build contains the simulator only once. The
+ * worker's name selects its module.
  *
- * Always holds: that module gets every message once, in order, even one that arrived while it was loading.
+ * Invariant: the selected module receives every message once and in order, including messages that arrive while it
+ * loads.
  */
 import type { WorkerName } from './startWorker.ts';
 

@@ -1,6 +1,6 @@
 /**
- * What the worker needs of files: the deployments that come with the page, their importers, saved runs and traces.
- * Loaded when the first is opened: a lesson, or a scenario whose topology is built, needs none of it.
+ * The worker's file support: the bundled deployments, the importers, saved runs and traces. It is loaded on first use,
+ * since lessons and scenarios with a topology built in code do not need it.
  */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
@@ -28,9 +28,12 @@ export const readSeedFile = (file: string): string => {
   return text;
 };
 
-/** Throws `ScenarioError` if the input is invalid. */
+/**
+ * Returns a built-in scenario with its bundled deployment file imported. Throws `ScenarioError` if the input is
+ * invalid.
+ */
 export const scenarioWithFile = (name: string): ResolvedScenario => namedScenario(name, readSeedFile);
 
-/** What a person opens; `seed` for what names none. Throws `ScenarioError`. */
+/** Parses a file that the user opened. `seed` applies if the file has none. Throws `ScenarioError` if it is invalid. */
 export const openedSource = (text: string, name: string, seed: number): Source =>
   readSource(text, name, seed, readSeedFile);

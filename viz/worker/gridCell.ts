@@ -1,23 +1,28 @@
-/** The cells of the quorum grid: those of `faultline quorum`, with one vocabulary for Sentinel and Cluster. */
+/**
+ * The cells of the quorum grid. They are the cells of `faultline quorum`, with common types for Sentinel and Cluster.
+ */
 import { type QuorumCell, canDetect, canFailOver, majorityOf } from '../../scenarios/catalog/quorum/cells.ts';
 import { type ClusterCell, expectedService } from '../../scenarios/catalog/quorum/clusterCells.ts';
 
 export type GridCell = QuorumCell | ClusterCell;
 
-/** Of Sentinel: how far the failover gets. Of Cluster: which slots are served in the end. */
+/** The result of a cell: how far the failover gets for Sentinel, or which slots are served at the end for Cluster. */
 export type GridResult = 'failover' | 'noLeader' | 'noQuorum' | 'all' | 'part' | 'nothing';
 
 export const GRID_SEED = 1;
 
 export const isOfSentinel = (cell: GridCell): cell is QuorumCell => 'sentinels' in cell;
 
-/** What follows from counting alone. */
+/** Predicts a cell's result by counting votes, without simulating. */
 export const countedResult = (cell: GridCell): GridResult => {
   if (!isOfSentinel(cell)) return expectedService(cell);
   return canFailOver(cell) ? 'failover' : canDetect(cell) ? 'noLeader' : 'noQuorum';
 };
 
-/** The count that decides a cell: who is left, against who must agree or vote. `unowned`: primaries that nobody replaces. */
+/**
+ * The count that decides a cell: the surviving nodes against the number that must agree or vote. `unowned` counts
+ * failed primaries without a replacement.
+ */
 export type Arithmetic =
   | { readonly kind: 'agree' | 'votes'; readonly left: number; readonly needed: number }
   | { readonly kind: 'unowned'; readonly count: number };
@@ -30,7 +35,7 @@ export const arithmeticOf = (cell: GridCell): Arithmetic => {
     return { kind: 'votes', left, needed: Math.max(quorum, majorityOf(sentinels)) };
   }
   const { primaries, replicas, failed, order } = cell;
-  // A replica that was promoted in between votes in the next election.
+  // When primaries fail one by one, each promoted replica votes in the next election.
   const [left, needed] = [primaries - (order === 'at once' || replicas === 0 ? failed : 1), majorityOf(primaries)];
   return replicas === 0 && left >= needed ? { kind: 'unowned', count: failed } : { kind: 'votes', left, needed };
 };

@@ -1,7 +1,7 @@
 /**
- * Lua in the page: loaded when the first script of a run asks for it. The builds put this in the place of the engine's
- * own (`luaBuild.ts`). Whoever runs something hears of `LuaNotLoaded`, loads it, and begins again: a run is the same
- * the second time.
+ * Loads Lua on demand in the web UI, when a run first executes a script. The build substitutes this module for the
+ * engine's (`luaBuild.ts`). Callers catch `LuaNotLoaded`, load Lua and restart, which is safe because runs are
+ * deterministic.
  */
 import type { CreateScriptEngine } from '../../engine/index.ts';
 
@@ -24,7 +24,7 @@ export const loadLua = async (): Promise<void> => {
   loaded = (await import('../../engine/scripting/luaEngine.ts')).createLuaEngine;
 };
 
-/** Does `work`, and where that wants Lua, does it again when Lua is there. */
+/** Calls `work`. If it needs Lua, loads Lua and calls it again. */
 export const withLua = <Made>(work: () => Maybe<Made>): Maybe<Made> => {
   const again = (error: unknown): Promise<Made> => {
     if (!(error instanceof LuaNotLoaded)) throw error;
@@ -38,6 +38,6 @@ export const withLua = <Made>(work: () => Maybe<Made>): Maybe<Made> => {
   }
 };
 
-/** `again` begins anew what `error` stopped; null: it was stopped by something else. */
+/** If `error` is `LuaNotLoaded`, loads Lua and calls `again`. Returns null for any other error. */
 export const afterLua = <Made>(error: unknown, again: () => Maybe<Made>): Promise<Made> | null =>
   error instanceof LuaNotLoaded ? loadLua().then(again) : null;

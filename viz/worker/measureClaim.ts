@@ -1,4 +1,4 @@
-/** Runs a claim as `faultline claims` does. Loaded when the first one is asked for. */
+/** Runs a claim as `faultline claims` does. The module is loaded on first use. */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { ClaimResult } from '../../scenarios/catalog/claims/claim.ts';

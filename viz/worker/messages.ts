@@ -1,4 +1,4 @@
-/** What page and worker say to each other: plain data, copied or handed over on the way. */
+/** The messages between the web UI and its worker. They are plain data, which is copied or transferred. */
 import type { ClaimResult } from '../../scenarios/catalog/claims/claim.ts';
 import type { LessonAnchor } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
@@ -18,14 +18,14 @@ import type { GridCell, GridResult } from './gridCell.ts';
 import type { Language } from '../texts/language.ts';
 import type { ExportFormat, ForkChange, RecordView, RunOutline, RunView, SearchView } from '../model/runStore.ts';
 
-/** What can be asked, by name: what goes in, what comes out. */
+/** The requests that the worker handles, by name, with their arguments and results. */
 export interface Questions {
-  /** Where in a run the steps of a lesson are. */
+  /** Finds the positions of a lesson's steps in a run. */
   readonly anchors: {
     readonly ask: { readonly run: number; readonly anchors: readonly LessonAnchor[] };
     readonly answer: readonly (FoundAnchor | null)[];
   };
-  /** Runs a scenario of ours without keeping anything but the report. */
+  /** Runs a built-in scenario and returns only its report. */
   readonly report: { readonly ask: { readonly scenario: string; readonly seed: number }; readonly answer: RunReport };
   readonly open: {
     readonly ask: {
@@ -36,7 +36,7 @@ export interface Questions {
     };
     readonly answer: RunView;
   };
-  /** What `source.ts` reads, as text; `seed` for what names none. */
+  /** Opens a file's text, in any format that `source.ts` reads. `seed` applies if the file has none. */
   readonly openText: {
     readonly ask: { readonly text: string; readonly name: string; readonly seed: number };
     readonly answer: RunView;
@@ -73,22 +73,24 @@ export interface Questions {
   readonly search: { readonly ask: { readonly run: number; readonly text: string }; readonly answer: SearchView };
   readonly messageWords: { readonly ask: { readonly run: number }; readonly answer: readonly WordCount[] };
   readonly presets: { readonly ask: { readonly run: number }; readonly answer: readonly Preset[] };
-  /** One step of the search for a remedy; null until it is over. */
+  /** Does one step of the search for a remedy. The result is null until the search ends. */
   readonly advice: { readonly ask: { readonly run: number }; readonly answer: Advice | null };
-  /** Text of a file; `from` and `to` are the window that is seen, virtual microseconds. */
+  /** Exports a run as the text of a file. `from` and `to` are the visible range, in virtual microseconds. */
   readonly export: {
     readonly ask: { readonly run: number; readonly format: ExportFormat; readonly from: number; readonly to: number };
     readonly answer: string;
   };
-  /** In which language the worker speaks of records. */
+  /** Sets the language in which the worker describes trace records. */
   readonly speak: { readonly ask: { readonly language: Language }; readonly answer: null };
-  /** One run of a check, and what of it its table needs. */
+  /** Executes one run of a check, and returns the outcome that the result table needs. */
   readonly outcome: {
     readonly ask: { readonly scenario: ResolvedScenario; readonly seed: number; readonly endsEarly?: boolean };
     readonly answer: CaseOutcome;
   };
   readonly topology: { readonly ask: { readonly scenario: string }; readonly answer: ResolvedScenario['topology'] };
-  /** A cell of the quorum grid: what its run shows, and a scenario in which to watch it. */
+  /**
+   * Simulates a cell of the quorum grid and returns its result. `quorumScenario` returns a scenario for watching it.
+   */
   readonly quorumResult: { readonly ask: GridCell; readonly answer: GridResult };
   readonly quorumScenario: { readonly ask: GridCell; readonly answer: ResolvedScenario };
   /** Measures a claim. The worker does nothing else meanwhile. */
@@ -103,21 +105,21 @@ export interface Questions {
 
 export type QuestionName = keyof Questions;
 
-/** Those whose answer is a run: they take long, one at a time, while the others go on being answered. */
+/** The slow requests that compute a run. They run one at a time, while other requests are still served. */
 export type LongName = 'open' | 'openText' | 'fork';
 
 export type Request = {
   readonly [Name in QuestionName]: { readonly id: number; readonly name: Name; readonly ask: Questions[Name]['ask'] };
 }[QuestionName];
 
-/** What the page says: a question, or that no run that is still being made is wanted any more. */
+/** A message to the worker: a request, or `stop` to cancel all runs that are being computed. */
 export type Said = Request | { readonly name: 'stop' };
 
 export type Answer =
   | { readonly id: number; readonly kind: 'answer'; readonly answer: Questions[QuestionName]['answer'] }
   | { readonly id: number; readonly kind: 'failure'; readonly message: string }
-  /** The run was not made to its end, because the page said so. */
+  /** The run was cancelled by a `stop` message. */
   | { readonly id: number; readonly kind: 'stopped' }
   | { readonly id: number; readonly kind: 'outline'; readonly outline: RunOutline }
-  /** `done`: the virtual ms of a run, or the fraction of a claim. */
+  /** A progress update. `done` is the elapsed virtual ms of a run, or the completed fraction of a claim. */
   | { readonly id: number; readonly kind: 'progress'; readonly done: number };

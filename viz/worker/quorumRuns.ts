@@ -8,7 +8,7 @@ import { GRID_SEED, type GridCell, type GridResult, isOfSentinel } from './gridC
 
 const SETTLING_MS = 30_000;
 
-/** The same run as `faultline quorum` makes of this cell and seed. */
+/** Simulates a cell with the same run that `faultline quorum` uses for this cell and seed. */
 export const simulatedResult = (cell: GridCell): GridResult => {
   if (!isOfSentinel(cell)) return runClusterCell(cell, GRID_SEED).served;
   const { failoverMs, odown } = runCell(cell, GRID_SEED);
@@ -16,8 +16,8 @@ export const simulatedResult = (cell: GridCell): GridResult => {
 };
 
 /**
- * The cell as a run to watch: the same deployment and faults, with clients. The nodes have an AOF, so that restarting
- * the dead ones at the end loses no data.
+ * Returns a scenario for watching a cell: the same deployment and faults, plus clients. The nodes use an AOF, so that
+ * restarting dead nodes at the end loses no data.
  */
 export const watchedScenario = (cell: GridCell): ResolvedScenario => {
   const scenario = isOfSentinel(cell) ? scenarioOfCell(cell, GRID_SEED) : scenarioOfClusterCell(cell, GRID_SEED);

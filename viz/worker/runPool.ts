@@ -1,4 +1,4 @@
-/** Runs of a check on workers of the page: as many at once as the machine has cores to spare. */
+/** Executes the runs of a check on web workers, one per spare CPU core. */
 import type { CaseOutcome } from '../../scenarios/check/caseRun.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { RunStoreClient } from './runStoreClient.ts';
@@ -20,7 +20,8 @@ export class RunPool {
   }
 
   /**
-   * `done` hears of each outcome as it comes. Stops early when the pool is closed. Rejects with what a run failed of.
+   * Runs the jobs and calls `done` with each outcome. Starts no more jobs once the pool is closed. Rejects if a run
+   * throws.
    */
   async run(jobs: readonly PoolJob[], done: (index: number, outcome: CaseOutcome) => void): Promise<void> {
     let next = 0;
