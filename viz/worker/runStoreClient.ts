@@ -1,4 +1,4 @@
-/** The page's hold on the worker: one question, one promise. */
+/** The web UI's client for the worker that holds the runs. Each request returns a promise. */
 import type { Answer, LongName, QuestionName, Questions, Said } from './messages.ts';
 import type { RunOutline } from '../model/runStore.ts';
 import { startWorker } from './startWorker.ts';
@@ -11,7 +11,7 @@ interface Waiting {
   readonly isRun: boolean;
 }
 
-/** Follows a run that is being opened. Forks are not reported. */
+/** Receives the progress of a run that is being opened. Forks are not reported. */
 export interface OpeningListener {
   begin(name: string): void;
   outline(outline: RunOutline): void;
@@ -19,20 +19,20 @@ export interface OpeningListener {
   end(): void;
 }
 
-/** The person did not want the run any more. */
+/** The error with which a run is rejected when the user cancels it. */
 export class StoppedError extends Error {}
 
 const LONG: ReadonlySet<QuestionName> = new Set<LongName>(['open', 'openText', 'fork']);
 
 export class RunStoreClient {
-  /** Begun with the first question: the first picture needs none. */
+  /** The worker, started on the first request, since the start screen does not need it. */
   private worker: Worker | null = null;
   private readonly waiting: Map<number, Waiting> = new Map();
   private questions = 0;
-  /** The last question that opened a run. */
+  /** The ID of the latest request that opened a run. */
   private openingId = -1;
   opening: OpeningListener | null = null;
-  /** Hears when the first run begins to be made, and when the last one is. */
+  /** Called when the worker starts computing runs, and when it finishes the last of them. */
   onRunning: (isRunning: boolean) => void = () => undefined;
 
   private get running(): Worker {
@@ -49,7 +49,7 @@ export class RunStoreClient {
     return (this.worker = worker);
   }
 
-  /** Rejects with what the worker says went wrong. */
+  /** Sends a request to the worker. Rejects with the worker's error message. */
   ask<Name extends QuestionName>(
     name: Name,
     ask: Questions[Name]['ask'],
@@ -70,12 +70,14 @@ export class RunStoreClient {
     });
   }
 
-  /** Whoever waits for a run hears that it was stopped; what is shown stays as it is. */
+  /**
+   * Cancels all runs being computed. Their requests reject with `StoppedError`, and the displayed run is unaffected.
+   */
   stop(): void {
     this.worker?.postMessage({ name: 'stop' } satisfies Said);
   }
 
-  /** Whoever still waits never hears. */
+  /** Terminates the worker. Pending requests never settle. */
   end(): void {
     this.worker?.terminate();
     this.waiting.clear();

@@ -1,4 +1,4 @@
-/** What the sandbox page and its worker say to each other. */
+/** The messages between the sandbox page and its worker. */
 import type { RunReport } from '../../sim/report.ts';
 import type { Wording } from '../../sim/text/phrase.ts';
 import type { Challenge } from '../model/sandbox/challenges.ts';
@@ -15,7 +15,7 @@ export interface Shown {
   readonly script: Script;
 }
 
-/** Times are simulated microseconds. */
+/** The requests that the sandbox worker handles. Times are in simulated microseconds. */
 export interface SandboxQuestions {
   /** Validates a script, and starts a session with it. */
   open(script: unknown): Shown;
@@ -23,7 +23,7 @@ export interface SandboxQuestions {
   goTo(micros: number): Shown;
   act(deed: Deed): Shown;
   hinder(what: { readonly flight: Flight; readonly how: Hindrance }): Shown;
-  /** Needs no open session. */
+  /** Computes the forecast for a script. No session needs to be open. */
   forecast(script: Script): Forecast;
   grade(challenge: Challenge): readonly Condition[];
   /** Catches up with the live deployment whose control API is at this address. */

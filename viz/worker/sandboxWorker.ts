@@ -1,4 +1,6 @@
-/** Runs a sandbox session, or the mirror of a live deployment. It answers in the order of the questions. */
+/**
+ * The worker that runs a sandbox session, or the mirror of a live deployment. It replies in the order of the requests.
+ */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { said } from '../../engine/core/said.ts';
 import type { RecordingPart } from '../../sim/live/increments.ts';
@@ -72,7 +74,9 @@ const answer = async ({ id, name, ask }: SandboxQuestion): Promise<SandboxAnswer
   }
 };
 
-/** A run cannot wait for Lua in the middle of a command, so it is loaded first. */
+/**
+ * The tail of the request queue. It starts by loading Lua, since a run cannot wait for Lua in the middle of a command.
+ */
 let last: Promise<unknown> = loadLua().catch(() => undefined);
 
 addEventListener('message', ({ data }: MessageEvent<SandboxQuestion>) => {

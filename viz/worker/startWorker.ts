@@ -1,4 +1,4 @@
-/** The workers of the hosted page. The one-file page has `startWorkerInline.ts` in the place of this module. */
+/** Starts the workers of the hosted web UI. The single-file build replaces this module with `startWorkerInline.ts`. */
 
 export type WorkerName = 'runs' | 'sandbox';
 

@@ -1,4 +1,7 @@
-/** The worker of the one-file page: its text is in the page, since a page from `file://` may load no other file. */
+/**
+ * Starts the worker of the single-file build. Its code is inlined, since a page opened from `file://` cannot load other
+ * files.
+ */
 import InlineWorker from './worker.ts?worker&inline';
 
 export const startWorker = (): Worker => new InlineWorker();

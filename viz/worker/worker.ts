@@ -1,5 +1,6 @@
 /**
- * Runs simulations away from the page, so that it stays responsive. The same modules as on Node, hence the same hashes.
+ * The worker that runs simulations, so that the web UI stays responsive. It uses the same modules as Node.js, so trace
+ * hashes match.
  */
 import { GENERATOR_VERSION, withRecordedGenerator } from '../../sim/fault/random/generatorVersion.ts';
 import { ScenarioError } from '../../engine/core/errors.ts';
@@ -22,10 +23,10 @@ import { readRange } from '../model/window/range.ts';
 
 type Files = typeof filesModule;
 
-/** Loaded when it is first needed. */
+/** Loads the file support module on first use. */
 const files = (): Promise<Files> => import('./files.ts');
 
-/** At once where no file has to be read. */
+/** Returns a built-in scenario, synchronously unless it needs a deployment file. */
 const named = (name: string): ResolvedScenario | Promise<ResolvedScenario> => {
   const known = findScenario(name);
   if (known === null) throw new ScenarioError(said`unknown scenario '${name.slice(0, NAME_SHOWN_MAX)}'`);
@@ -101,15 +102,18 @@ const longHandlers: LongHandlers = {
 
 const isLong = (name: QuestionName): name is LongName => name in longHandlers;
 
-/** How long the worker does one thing before it hears what else is asked. */
+/** How long the worker computes before it checks for new requests. */
 const TURN_MS = 30;
 
-/** Runs that are being made, or wait for their turn. */
+/** The queue of runs that are being computed or waiting. */
 let openings: readonly { readonly id: number; readonly run: Opening; readonly again: () => Maybe<Opening> }[] = [];
-/** Those that wait for a part of the worker to be loaded. */
+/** The IDs of the run requests that are waiting for a module to load. */
 let loading: readonly number[] = [];
 let isAwake = false;
-/** A message to itself comes behind what the page has asked meanwhile, and sooner than any timer. */
+/**
+ * The channel that schedules the worker's next turn. A message to itself arrives after pending requests, but sooner
+ * than a timer.
+ */
 const turns = new MessageChannel();
 
 const say = (answer: Answer, given: Transferable[] = []): void => postMessage(answer, { transfer: given });
@@ -123,7 +127,7 @@ const wake = (): void => {
   turns.port2.postMessage(null);
 };
 
-/** Goes on with the first run that is wanted; without any, gets ready for the next look into the one that is shown. */
+/** Advances the first queued run. If there is none, prepares for the next inspection of the displayed run. */
 const turn = (): void => {
   const [first] = openings;
   const until = performance.now() + TURN_MS;
@@ -173,7 +177,7 @@ const hear = ({ id, name, ask }: Request): void => {
   else say({ id, kind: 'answer', answer }, name === 'slice' ? buffersOf(answer as Slice) : []);
 };
 
-/** The run is begun when what it needs is there, unless nobody wants it any more. */
+/** Queues a run once its modules have loaded, unless it has been cancelled meanwhile. */
 const load = (id: number, opening: Promise<Opening>, again: () => Maybe<Opening>): void => {
   loading = [...loading, id];
   const loaded = (then: () => void): void => {
