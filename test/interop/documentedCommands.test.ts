@@ -1,4 +1,7 @@
-/** Every command and option in a real server's COMMAND DOCS works as that version, or docs/reference/versions.md lists it. */
+/**
+ * Checks that the engine supports every command and option in the COMMAND DOCS of each real version, except those that
+ * docs/reference/versions.md lists.
+ */
 import { expect, test } from 'vitest';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import { ErrorReply, type Reply } from '../../engine/protocol/reply.ts';
@@ -9,7 +12,7 @@ import { unsupportedCommands } from '../support/unsupportedCommands.ts';
 import { requireVersions, supplied } from '../support/versionPrograms.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-/** They would end or block the server, or make it connect somewhere. Only their existence is compared. */
+/** Commands that would stop or block the server, or make it open a connection. Only their existence is compared. */
 const NOT_SENT =
   /^(?:SHUTDOWN|MIGRATE|REPLICAOF|SLAVEOF|FAILOVER|P?SYNC|REPLCONF|MONITOR|DEBUG|CLIENT REPLY|CLUSTER)\b/;
 
@@ -31,7 +34,7 @@ const KEYS: Readonly<Record<string, readonly (readonly string[])[]>> = {
 
 const errorOf = (reply: Reply): string | null => (reply instanceof ErrorReply ? reply.text : null);
 
-/** Null if the server accepts the call. */
+/** Returns the server's error for the call, or null if the server accepts the call. */
 const refusalOf = async (port: number, { command, group, words }: DocumentedCall): Promise<string | null> => {
   const client = await RawClient.open(port);
   try {
@@ -48,7 +51,7 @@ const refusalOf = async (port: number, { command, group, words }: DocumentedCall
   }
 };
 
-/** Replies whose form only RESP3 shows, and fields that monitoring tools read. */
+/** Returns the RESP3 form of an INCREX reply, and the fragmentation fields of MEMORY STATS that monitoring reads. */
 const laterReplies = async (port: number): Promise<readonly unknown[]> => {
   const client = await RawClient.open(port);
   await client.run('HELLO', '3');
@@ -70,29 +73,32 @@ const VERSIONS = [
 ] as const;
 
 requireVersions(() =>
-  test.each(fewerInCi(supplied(VERSIONS)))('%s', async (version) => {
-    const [real, ours] = await Promise.all([
-      startServerProcess(`real ${version}`),
-      startServerProcess(`our ${version}`),
-    ]);
-    try {
-      const client = await RawClient.open(real.port);
-      const calls = documentedCalls(await client.run('COMMAND', 'DOCS'));
-      client.close();
-      const missing = new Set<string>();
-      for (const call of calls) {
-        const [theirs, own] = await Promise.all([refusalOf(real.port, call), refusalOf(ours.port, call)]);
-        const isUnknown = /unknown (?:sub)?command|Modules are not/i.test(own ?? '');
-        if (isUnknown) missing.add(call.command);
-        else if (own !== null && own !== theirs && (theirs === null || /syntax|not supported/.test(own)))
-          missing.add(call.name);
+  test.each(fewerInCi(supplied(VERSIONS)))(
+    'the engine accepts every documented command of %s, except those listed as unsupported',
+    async (version) => {
+      const [real, ours] = await Promise.all([
+        startServerProcess(`real ${version}`),
+        startServerProcess(`our ${version}`),
+      ]);
+      try {
+        const client = await RawClient.open(real.port);
+        const calls = documentedCalls(await client.run('COMMAND', 'DOCS'));
+        client.close();
+        const missing = new Set<string>();
+        for (const call of calls) {
+          const [theirs, own] = await Promise.all([refusalOf(real.port, call), refusalOf(ours.port, call)]);
+          const isUnknown = /unknown (?:sub)?command|Modules are not/i.test(own ?? '');
+          if (isUnknown) missing.add(call.command);
+          else if (own !== null && own !== theirs && (theirs === null || /syntax|not supported/.test(own)))
+            missing.add(call.name);
+        }
+        const [theirs, own] = await Promise.all([real, ours].map(({ port }) => laterReplies(port)));
+        expect(own).toEqual(theirs);
+        expect(calls.length).toBeGreaterThan(600);
+        expect([...missing].sort()).toEqual([...unsupportedCommands(version)].sort());
+      } finally {
+        await Promise.all([real.stop(), ours.stop()]);
       }
-      const [theirs, own] = await Promise.all([real, ours].map(({ port }) => laterReplies(port)));
-      expect(own).toEqual(theirs);
-      expect(calls.length).toBeGreaterThan(600);
-      expect([...missing].sort()).toEqual([...unsupportedCommands(version)].sort());
-    } finally {
-      await Promise.all([real.stop(), ours.stop()]);
-    }
-  }),
+    },
+  ),
 );

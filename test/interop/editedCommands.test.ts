@@ -1,4 +1,7 @@
-/** Real servers of every version accept the commands that fixes write, and their logs and INFO are recognised. */
+/**
+ * Checks that real servers of every version accept the command lines that fixes write, and that the importer recognises
+ * their logs and INFO output.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -40,35 +43,37 @@ const refusal = (text: string): string => refusalOf(() => loadTexts({ output: te
 
 describe('real servers', () =>
   requireVersions(() => {
-    test.each(fewerInCi(REAL_VERSIONS, { every: 3 }))('%s', (version) =>
-      withServers([startServerProcess(`real ${version}`, commandOf('main').slice(1))], async (main) => {
-        expect(main.cli('CONFIG', 'GET', 'appendfsync')).toContain('always');
-        expect(main.cli('CONFIG', 'GET', 'client-output-buffer-limit')).toContain(' 1000 500 60');
-        expect(refusal(main.log())).toContain('is a log');
-        for (const section of ['all', 'server', 'clients', 'memory', 'persistence', 'stats', 'replication'])
-          expect(refusal(main.cli('INFO', section)), section).toContain('is output of INFO');
-        const sentinels = ['first', 'second'].map((service) => {
-          const file = join(main.directory, `${service}.conf`);
-          writeFileSync(file, sentinelConf('127.0.0.1', main.port));
-          return startServerProcess(`real ${version}`, commandOf(service).slice(2), [], [file]);
-        });
-        await withServers(sentinels, async (...started) => {
-          for (const sentinel of started) {
-            const state = sentinel.cli('SENTINEL', 'MASTER', 'store');
-            expect(state).toContain('down-after-milliseconds\n4321\n');
-            expect(state).toContain('failover-timeout\n8765\n');
-            expect(refusal(sentinel.log())).toContain('is a log');
-            expect(refusal(sentinel.cli('INFO', 'sentinel'))).toContain('is output of INFO');
-          }
-        });
-      }),
+    test.each(fewerInCi(REAL_VERSIONS, { every: 3 }))(
+      '%s accepts the command lines that fixes write, and its log and INFO are recognised',
+      (version) =>
+        withServers([startServerProcess(`real ${version}`, commandOf('main').slice(1))], async (main) => {
+          expect(main.cli('CONFIG', 'GET', 'appendfsync')).toContain('always');
+          expect(main.cli('CONFIG', 'GET', 'client-output-buffer-limit')).toContain(' 1000 500 60');
+          expect(refusal(main.log())).toContain('is a log');
+          for (const section of ['all', 'server', 'clients', 'memory', 'persistence', 'stats', 'replication'])
+            expect(refusal(main.cli('INFO', section)), section).toContain('is output of INFO');
+          const sentinels = ['first', 'second'].map((service) => {
+            const file = join(main.directory, `${service}.conf`);
+            writeFileSync(file, sentinelConf('127.0.0.1', main.port));
+            return startServerProcess(`real ${version}`, commandOf(service).slice(2), [], [file]);
+          });
+          await withServers(sentinels, async (...started) => {
+            for (const sentinel of started) {
+              const state = sentinel.cli('SENTINEL', 'MASTER', 'store');
+              expect(state).toContain('down-after-milliseconds\n4321\n');
+              expect(state).toContain('failover-timeout\n8765\n');
+              expect(refusal(sentinel.log())).toContain('is a log');
+              expect(refusal(sentinel.cli('INFO', 'sentinel'))).toContain('is output of INFO');
+            }
+          });
+        }),
     );
 
     test.each([
       ['--log-format', 'logfmt'],
       ['--log-timestamp-format', 'iso8601'],
       ['--log-timestamp-format', 'milliseconds'],
-    ])('the log of Valkey with %s %s', (...options) =>
+    ])('the importer recognises a Valkey log written with %s %s', (...options) =>
       withServers([startServerProcess('real valkey-9', options)], async (server) => {
         expect(refusal(server.log())).toContain('is a log');
       }),

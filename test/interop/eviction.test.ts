@@ -1,6 +1,6 @@
 /**
- * `maxmemory` beside redis-server's: what is refused, which keys go, and what readers of the stream and subscribers are
- * told.
+ * Compares `maxmemory` with redis-server: which commands are refused, which keys are evicted, and what replicas and
+ * subscribers receive.
  */
 import { type Socket, connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -13,7 +13,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 const KEYS = 600;
 const VALUE = 'x'.repeat(400);
-/** The hot half of the keys is asked for over and over, the other one never. */
+/** The number of hot keys, which are read repeatedly. The other keys are never read. */
 const HOT = KEYS / 2;
 
 let servers: readonly ServerProcess[] = [];
@@ -71,7 +71,7 @@ const REFUSALS: readonly (readonly string[])[] = [
   ['CONFIG', 'SET', 'maxmemory-clients', '0'],
 ];
 
-describe('eviction beside redis-server 7.0', () =>
+describe('eviction compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeAll(async () => {
       servers = await Promise.all(
@@ -87,7 +87,7 @@ describe('eviction beside redis-server 7.0', () =>
       await Promise.all(servers.map((server) => server.stop()));
     });
 
-    test('what is refused without room, and by which words', async () => {
+    test('the engine refuses the same commands over maxmemory as Redis, with the same errors', async () => {
       const [theirs, ours] = await Promise.all(
         clients.map(async (client) => {
           const replies = await ask(client, REFUSALS);
@@ -98,8 +98,8 @@ describe('eviction beside redis-server 7.0', () =>
     });
 
     /**
-     * How many of the cold and of the hot keys are left when half of all had to go. `volatile`: every second key has an
-     * expiry.
+     * Lowers `maxmemory` to force eviction, and counts the cold, hot and persistent keys that remain. Every second key
+     * has a TTL, for the `volatile-*` policies.
      */
     const survivors = async (
       client: RawClient,
@@ -121,7 +121,7 @@ describe('eviction beside redis-server 7.0', () =>
         Array.from({ length: KEYS / 2 }, (_, index) => ['EXPIRE', `k${index * 2}`, String(10_000 + index)]),
       );
       const used = await info(client, 'used_memory');
-      // What lies idle for long: without waiting for it.
+      // RESTORE with IDLETIME gives the cold keys a long idle time without waiting.
       const payload = String(await client.run('DUMP', 'k0'));
       if (policy.endsWith('lru')) {
         await ask(
@@ -165,7 +165,7 @@ describe('eviction beside redis-server 7.0', () =>
       ['allkeys-random', ({ cold, hot }) => expect(Math.abs(hot - cold)).toBeLessThan(HOT / 4)],
       ['volatile-lru', ({ cold, hot, persistent }) => expect([persistent, hot > cold]).toEqual([KEYS / 2, true])],
       ['volatile-ttl', ({ cold, hot, persistent }) => expect([persistent, hot < cold]).toEqual([KEYS / 2, true])],
-    ])('%s takes the right ones', async (policy, isRight) => {
+    ])('the %s policy evicts the expected keys', async (policy, isRight) => {
       const kept = await Promise.all(clients.map((client) => survivors(client, policy)));
       for (const one of kept) {
         expect(one.cold + one.hot).toBeLessThan(KEYS * 0.85);
@@ -174,8 +174,8 @@ describe('eviction beside redis-server 7.0', () =>
       }
     });
 
-    /** Replies that nobody reads, of one client after the other, until keys go for them. */
-    test('what clients were not sent yet counts, but small replies take nothing', async () => {
+    /** Adds clients that never read their replies, one at a time, until their output buffers cause evictions. */
+    test('unsent replies count towards maxmemory, but small replies cause no eviction', async () => {
       for (const [place, client] of clients.entries()) {
         const { port } = servers[place] as ServerProcess;
         await ask(client, [
@@ -207,7 +207,7 @@ describe('eviction beside redis-server 7.0', () =>
       }
     });
 
-    test('maxmemory-clients: who holds most goes, unless CLIENT NO-EVICT spares it', async () => {
+    test('maxmemory-clients evicts the client that uses most memory, unless it has set CLIENT NO-EVICT', async () => {
       for (const [place, client] of clients.entries()) {
         const { port } = servers[place] as ServerProcess;
         const open = (text: string): Promise<{ readonly closed: Promise<void>; isClosed: boolean; end(): void }> =>
@@ -227,7 +227,7 @@ describe('eviction beside redis-server 7.0', () =>
               resolve(state);
             });
           });
-        // Each leaves a request unfinished, whose beginning the server holds.
+        // Each client sends an incomplete request, which stays in the server's query buffer.
         const unfinished = `*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$3000000\r\n${'x'.repeat(2_900_000)}`;
         const spared = await open(`CLIENT NO-EVICT on\r\n${unfinished}`);
         const greedy = await open(unfinished);
@@ -235,7 +235,7 @@ describe('eviction beside redis-server 7.0', () =>
           String(await client.run('CLIENT', 'LIST')).split('qbuf=2900000 ').length - 1;
         while ((await held()) < 2) await new Promise((resolve) => setTimeout(resolve, 5));
         await client.run('CONFIG', 'RESETSTAT');
-        // Room for one of the two beside this client, which may still hold the megabyte that it sent above.
+        // The limit fits one of the two large clients plus `client`, which may still hold the megabyte sent earlier.
         await client.run('CONFIG', 'SET', 'maxmemory-clients', '5mb');
         await greedy.closed;
         expect(await info(client, 'evicted_clients')).toBe(1);
@@ -245,7 +245,7 @@ describe('eviction beside redis-server 7.0', () =>
       }
     });
 
-    test('the stream gets a DEL for each key that went, subscribers an event, and INFO their number', async () => {
+    test('each evicted key is replicated as DEL, published as a keyspace event and counted in INFO', async () => {
       for (const [place, client] of clients.entries()) {
         const { port } = servers[place] as ServerProcess;
         const stream = await RawStream.open(port);

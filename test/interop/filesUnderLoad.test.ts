@@ -1,6 +1,6 @@
 /**
- * Snapshots and append-only files made in the middle of random writes: redis-check-rdb and redis-check-aof accept what
- * ours writes, and each kind of server loads what the other one left, to an equal digest.
+ * Tests snapshots and AOFs written during random writes. redis-check-rdb and redis-check-aof must accept them, and the
+ * engine and redis-server must load each other's files with the same digest.
  *
  * @module-tag nightly
  */
@@ -16,7 +16,7 @@ import { Load } from '../support/load.ts';
 import { runsOf } from '../support/randomCommands.ts';
 import { count, digest, fields, until, untilNothingRunsOut } from '../support/serverState.ts';
 
-/** Snapshots and rewrites in the course of one load. */
+/** The number of snapshots and AOF rewrites in each test. */
 const ROUNDS = runsOf(4);
 const TEST_MS = 60_000 + ROUNDS * 10_000;
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
@@ -37,7 +37,7 @@ const withDirectory = async (use: (directory: string) => Promise<void>): Promise
 const start = (kind: ServerKind, directory: string, ...directives: readonly string[]): Promise<ServerProcess> =>
   startServerProcess(kind, ['--dir', directory, '--enable-debug-command', 'local', ...directives]);
 
-/** What the program says of the file; `sound` when it accepts it. */
+/** Runs a checker on the file. Returns `sound` if the checker accepts it, or else the checker's output. */
 const verdict = (program: string, file: string): string => {
   const { status, stdout, stderr } = spawnSync(program, [file], { encoding: 'latin1' });
   return status === 0 ? 'sound' : `${stdout}${stderr}`;
@@ -61,7 +61,7 @@ const ask = async (server: ServerProcess, name: 'BGSAVE' | 'BGREWRITEAOF'): Prom
   expect(answer[1], name).toBe('ok');
 };
 
-/** Loads the directory with a server of that kind; the digest of what it has. */
+/** Starts a server of the given kind on the directory, and returns the digest of the data that it loaded. */
 const loadedBy = async (kind: ServerKind, directory: string, appends: 'yes' | 'no'): Promise<string> => {
   let found = '';
   await withServers([start(kind, directory, '--appendonly', appends)], async (server) => {
@@ -75,7 +75,7 @@ describe('files written under load', () =>
     for (const kind of KINDS) {
       const other: ServerKind = kind === 'redis' ? 'faultline' : 'redis';
       it.each(FORMS)(
-        `by ${kind} are sound, and ${other} loads them: %s %s %s %s`,
+        `files that ${kind} writes under load are valid and load in ${other}, with %s %s %s %s`,
         (...form) =>
           withDirectory(async (directory) => {
             const because = `FAULTLINE_INTEROP_SEED=${SEED}`;

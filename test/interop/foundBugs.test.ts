@@ -30,7 +30,7 @@ const BUGS = ROWS.map(([link = '', ...cells]) => {
   };
 });
 
-/** The release of a server, as the table names it. */
+/** Returns the release of a server binary, as the table in found-bugs.md names it. */
 const releaseOf = (server: string): string =>
   execFileSync(server, ['--version'], { encoding: 'utf8' }).replace(/ server v=(\S+).*/s, ' $1');
 
@@ -43,7 +43,7 @@ const consecutivePorts = async (): Promise<readonly number[]> => {
   return ports;
 };
 
-/** Returns what the script prints. It must leave no server and no file behind. */
+/** Runs the script and returns its output. Asserts that the script leaves no server or file behind. */
 const runScript = async (script: string, server: string): Promise<string> => {
   const ports = await consecutivePorts();
   const directory = mkdtempSync(join(tmpdir(), 'faultline-bug-'));
@@ -58,7 +58,7 @@ const runScript = async (script: string, server: string): Promise<string> => {
   return stdout;
 };
 
-test('each script has a symptom, and a result for each release', () => {
+test('each script in found-bugs.md has a symptom, and a result for each release', () => {
   expect(PAGE.match(/^```bash$/gm)).toHaveLength(BUGS.length);
   for (const { title, cells, script, symptom } of BUGS) {
     expect(cells, title).toEqual(RELEASES.map(() => expect.stringMatching(/^(?:yes|no|–)$/)));
@@ -68,7 +68,7 @@ test('each script has a symptom, and a result for each release', () => {
   }
 });
 
-test('the simulated runs that the page names exist', () => {
+test('the saved runs that found-bugs.md refers to exist', () => {
   const files = PAGE.match(/(?<=node_modules\/faultline\/)\S+\.json/g);
   expect(files?.filter((file) => !existsSync(file))).toEqual([]);
 });
@@ -88,7 +88,7 @@ requireVersions(() => {
       const cases = RELEASES.map((release, index) => [release, cells[index]] as const).filter(
         ([release, cell]) => cell !== '–' && release !== NOT_INSTALLED,
       );
-      test.for(cases)('affects %s: %s', async ([release, cell]) => {
+      test.for(cases)("the bug's script gives the documented result on %s (affected: %s)", async ([release, cell]) => {
         const output = await runScript(script, servers.get(release) ?? expect.fail(`${release} is not installed`));
         const [, expected, actual] = /expected: (.*)\nactual: (.*)\n$/.exec(output) ?? expect.fail(output);
         expect(expected).not.toBe(symptom);

@@ -1,6 +1,6 @@
 /**
- * Bitmaps, HyperLogLogs and GEO beside redis-server: random sequences, equal replies byte for byte, an equal
- * replication stream, equal keyspace notifications, and equal strings in the end.
+ * Compares bitmaps, HyperLogLogs and GEO with redis-server on random command sequences. The replies, the replication
+ * stream, the keyspace notifications and the final strings must be identical.
  */
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -134,7 +134,7 @@ const latitude = fc.oneof(
   { weight: 9, arbitrary: fc.double({ min: -85, max: 85, noNaN: true }).map(String) },
   fc.constantFrom('38.115556', '37.502669', '0', '85.05112878', '-85.05112878', '86', 'x'),
 );
-/** Near one place too, where small circles find something. */
+/** Generates a coordinate close to `centre`, so that searches with a small radius find members. */
 const near = (centre: number): fc.Arbitrary<string> =>
   fc.integer({ min: -2000, max: 2000 }).map((offset) => String(centre + offset / 1000));
 const spot = fc.oneof(
@@ -213,7 +213,7 @@ const families: readonly (readonly [string, readonly fc.Arbitrary<Words>[], runs
 
 const WRAPPING = new Set(['MULTI', 'EXEC', 'SELECT', 'PING']);
 
-describe('further families beside redis-server 7.0', () =>
+describe('bitmaps, HyperLogLogs and GEO compared with redis-server 7.0', () =>
   requireRedis(() => {
     let server: ServerProcess;
     let client: RawClient;
@@ -260,13 +260,16 @@ describe('further families beside redis-server 7.0', () =>
       );
     };
 
-    test.each(families)('%s', async (_name, family, runs) => {
-      await fc.assert(fc.asyncProperty(fc.array(fc.oneof(...family), { minLength: 1, maxLength: 40 }), compareRun), {
-        numRuns: runs,
-      });
-    });
+    test.each(families)(
+      'random commands for %s give the same replies, replication stream and events as in Redis',
+      async (_name, family, runs) => {
+        await fc.assert(fc.asyncProperty(fc.array(fc.oneof(...family), { minLength: 1, maxLength: 40 }), compareRun), {
+          numRuns: runs,
+        });
+      },
+    );
 
-    test('PFSELFTEST finds nothing', () => {
+    test('PFSELFTEST replies OK', () => {
       expect(encodeReply(new DirectCall().run('PFSELFTEST'), 2)).toBe('+OK\r\n');
     });
   }));

@@ -1,4 +1,7 @@
-/** HELP and COMMAND DOCS name what those of redis-server name, in our own sentences, and redis-cli can show them. */
+/**
+ * Checks that HELP and COMMAND DOCS list the same commands as redis-server without copying its descriptions, and that
+ * redis-cli can display them.
+ */
 import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type ServerProcess, freePort, startServerProcess } from '../support/redisServer.ts';
@@ -10,7 +13,7 @@ const CONTAINERS =
 
 const subcommandsIn = (help: string) => new Set(help.match(/^[A-Z][A-Z-]+(?= |$)/gm));
 
-describe('beside redis-server 7.0', () =>
+describe('help texts compared with redis-server 7.0', () =>
   requireRedis(() => {
     const servers: ServerProcess[] = [];
     beforeAll(async () => {
@@ -24,13 +27,13 @@ describe('beside redis-server 7.0', () =>
     const ask = (...words: readonly string[]): readonly string[] =>
       servers.map(({ port }) => execFileSync('redis-cli', ['-p', String(port), ...words], { encoding: 'utf8' }));
 
-    test.each(CONTAINERS.split(' '))('%s HELP lists the same subcommands', (container) => {
+    test.each(CONTAINERS.split(' '))('%s HELP lists the same subcommands as in Redis', (container) => {
       const [theirs, ours] = ask(container, 'HELP').map(subcommandsIn);
       expect(ours?.size).toBeGreaterThan(3);
       expect(ours).toEqual(theirs);
     });
 
-    test('SENTINEL HELP lists the same subcommands', () =>
+    test('SENTINEL HELP lists the same subcommands as in Redis', () =>
       withSides({}, async (sides) => {
         const [theirs, ours] = sides.map(({ sentinel }) =>
           subcommandsIn(
@@ -41,7 +44,7 @@ describe('beside redis-server 7.0', () =>
         expect(ours).toEqual(theirs);
       }));
 
-    test('no sentence of HELP is one of theirs', () => {
+    test('no description in a HELP reply is copied from Redis', () => {
       const replies = `${CONTAINERS} DEBUG`.split(' ').map((container) => ask(container, 'HELP'));
       const copied = replies.flatMap(([theirs = '', ours = '']) =>
         (ours.match(/(?<=^ {4}).+/gm) ?? expect.fail(ours)).filter((line) => theirs.includes(line)),
@@ -49,7 +52,7 @@ describe('beside redis-server 7.0', () =>
       expect(copied).toEqual([]);
     });
 
-    test('every command and subcommand has a summary of our own', () => {
+    test('every command and subcommand has a summary that is not copied from Redis', () => {
       const [theirs = '', ours = ''] = ask('--json', 'COMMAND', 'DOCS');
       const summaries = ours.match(/(?<="summary":")[^"]*/g) ?? [];
       expect(summaries).toHaveLength(ours.match(/"group":"(?!,)/g)?.length ?? 0);
@@ -57,11 +60,14 @@ describe('beside redis-server 7.0', () =>
       expect(summaries.filter((text) => text === '' || theirs.includes(`"${text.replace(/\.$/, '')}`))).toEqual([]);
     });
 
-    test.each(['set', 'zadd', 'client kill'])('redis-cli shows the same syntax for %s', (name) => {
-      const [theirs, ours] = ask('help', ...name.split(' ')).map((text) => text.replace(/.*summary:.*/g, ''));
-      expect(ours).toContain(name.toUpperCase());
-      expect(ours).toEqual(theirs);
-    });
+    test.each(['set', 'zadd', 'client kill'])(
+      'redis-cli shows the same syntax of %s for the engine and for Redis',
+      (name) => {
+        const [theirs, ours] = ask('help', ...name.split(' ')).map((text) => text.replace(/.*summary:.*/g, ''));
+        expect(ours).toContain(name.toUpperCase());
+        expect(ours).toEqual(theirs);
+      },
+    );
 
     test('LATENCY DOCTOR reports a spike, and where to look for it', () => {
       expect(ask('LATENCY', 'DOCTOR')[1]).toContain('set latency-monitor-threshold');

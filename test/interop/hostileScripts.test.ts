@@ -1,7 +1,4 @@
-/**
- * Scripts that want too much: the same bytes back as from redis-server 7.0, and a server that goes on whatever it was
- * asked.
- */
+/** Tests Lua scripts that exceed limits. The engine must reply like redis-server 7.0, and survive every script. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { OK } from '../../engine/protocol/reply.ts';
 import { RawClient } from '../support/rawClient.ts';
@@ -15,7 +12,7 @@ import { fewerInCi } from '../support/tiers.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 
-describe('hostile scripts beside redis-server 7.0', () =>
+describe('hostile scripts compared with redis-server 7.0', () =>
   requireRedis(() => {
     let servers: readonly ServerProcess[];
 
@@ -25,22 +22,25 @@ describe('hostile scripts beside redis-server 7.0', () =>
 
     afterAll(() => Promise.all((servers ?? []).map((server) => server.stop())));
 
-    test.each(fewerInCi(Object.entries(HOSTILE_SCRIPTS), { every: 3 }))('%s', async (_about, scripts) => {
-      for (const script of scripts) {
-        for (const version of ['2', '3']) {
-          const [theirs, ours] = await Promise.all(
-            servers.map(({ port }) =>
-              wireText(port, ['HELLO', version], ['CLIENT', 'REPLY', 'ON'], ['EVAL', script, '0']),
-            ),
-          );
-          const isSame = answerOf(ours) === answerOf(theirs);
-          expect(isSame, `${script}\nredis-server: ${shown(theirs)}\nours: ${shown(ours)}`).toBe(true);
+    test.each(fewerInCi(Object.entries(HOSTILE_SCRIPTS), { every: 3 }))(
+      'hostile scripts get the same replies as from Redis: %s',
+      async (_about, scripts) => {
+        for (const script of scripts) {
+          for (const version of ['2', '3']) {
+            const [theirs, ours] = await Promise.all(
+              servers.map(({ port }) =>
+                wireText(port, ['HELLO', version], ['CLIENT', 'REPLY', 'ON'], ['EVAL', script, '0']),
+              ),
+            );
+            const isSame = answerOf(ours) === answerOf(theirs);
+            expect(isSame, `${script}\nredis-server: ${shown(theirs)}\nours: ${shown(ours)}`).toBe(true);
+          }
         }
-      }
-    });
+      },
+    );
   }));
 
-/** What redis-server does not survive, or never ends. */
+/** Scripts that crash redis-server or never finish on it, each with the error that the engine returns. */
 const EXHAUSTING: readonly (readonly [about: string, script: string, answer: RegExp])[] = [
   ['a text that doubles', "local s = 'x' while true do s = s .. s end", /^-ERR not enough memory/],
   ['many texts', "local t = {} while true do t[#t + 1] = string.rep('x', 1e6):upper() end", /^-ERR not enough memory/],
@@ -73,7 +73,7 @@ const EXHAUSTING: readonly (readonly [about: string, script: string, answer: Reg
   ],
   ['an error that is a table', 'error({})', /^-ERR unknown error/],
   ['an error whose text is none', 'error({err = {}})', /^-ERR unknown error/],
-  // These take seconds.
+  // The remaining cases take seconds each.
   [
     'a text that is kept at each length',
     "local s, t = 'x', {} while true do s = s .. 'y' t[#t + 1] = s end",
@@ -102,7 +102,7 @@ const EXHAUSTING: readonly (readonly [about: string, script: string, answer: Reg
   ],
 ];
 
-/** They can be ended by SCRIPT KILL alone. */
+/** Scripts that only SCRIPT KILL can stop. */
 const ENDLESS: readonly string[] = [
   'while true do end',
   'while true do pcall(error) end',
@@ -113,7 +113,7 @@ const ENDLESS: readonly string[] = [
   "local t = {} while true do pcall(function() while true do t[#t + 1] = string.rep('x', 1e6) end end) end",
 ];
 
-describe('a server that is asked for too much', () => {
+describe("scripts that exhaust the engine's resources", () => {
   let server: ServerProcess;
 
   beforeAll(async () => {
@@ -122,12 +122,15 @@ describe('a server that is asked for too much', () => {
 
   afterAll(() => server?.stop());
 
-  test.each(fewerInCi(EXHAUSTING, 3))('refuses %s', async (_about, script, answer) => {
-    expect(await wireText(server.port, ['EVAL', script, '0'])).toMatch(answer);
-    expect(server.log()).not.toContain('unforeseen');
-  });
+  test.each(fewerInCi(EXHAUSTING, 3))(
+    'the engine returns an error for a hostile script: %s',
+    async (_about, script, answer) => {
+      expect(await wireText(server.port, ['EVAL', script, '0'])).toMatch(answer);
+      expect(server.log()).not.toContain('unforeseen');
+    },
+  );
 
-  test.each(fewerInCi(ENDLESS))('can be rid of %s', async (script) => {
+  test.each(fewerInCi(ENDLESS))('SCRIPT KILL stops the endless script %s', async (script) => {
     const answer = wireText(server.port, ['EVAL', script, '0']);
     const other = await RawClient.open(server.port);
     while ((await other.run('SCRIPT', 'KILL')) !== OK);
@@ -136,10 +139,10 @@ describe('a server that is asked for too much', () => {
   });
 });
 
-/** Two full heaps of a script, and what is not collected yet. */
+/** The memory limit of the fuzzed server: two full script heaps, plus garbage that is not yet collected. */
 const SCRIPT_MEMORY_MB_MAX = 4000;
 
-test('whatever is drawn, the server goes on', { tags: 'nightly' }, async () => {
+test('the server survives randomly generated scripts', { tags: 'nightly' }, async () => {
   const server = await startFuzzedServer();
   try {
     await fuzzScripts({ port: server.port, seed: 1, scripts: fewerInCi(2000, 100) });
@@ -149,7 +152,7 @@ test('whatever is drawn, the server goes on', { tags: 'nightly' }, async () => {
   }
 });
 
-/** Behind that of HELLO, which names the connection. */
+/** Drops the HELLO reply from the received text, because that reply contains the connection ID. */
 const answerOf = (text = ''): string => text.slice(text.indexOf('+OK\r\n'));
 
 const shown = (text = ''): string => JSON.stringify(answerOf(text).slice(0, 200));

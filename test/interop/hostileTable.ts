@@ -1,6 +1,6 @@
 /**
- * Scripts that want too much, by what they want it of. Those that end redis-server 7.0.15 itself, or hold it for ever,
- * are left out: they are in `test/interop/hostileScripts.test.ts`, for our server alone.
+ * Lua scripts that exceed limits, grouped by the feature that they stress. Scripts that crash or hang redis-server
+ * 7.0.15 are in `test/interop/hostileScripts.test.ts` instead, and run only on the engine.
  */
 export const HOSTILE_SCRIPTS: Readonly<Record<string, readonly string[]>> = {
   'deep replies': [

@@ -1,4 +1,4 @@
-/** The size that is read from the INFO of a real server. */
+/** Tests reading the data size and write rate from the INFO output of a real server. */
 import { describe, expect, test } from 'vitest';
 import { readInfoSize } from '../../sim/importers/deployment/infoSize.ts';
 import { startServerProcess, withServers } from '../support/redisServer.ts';
@@ -7,7 +7,7 @@ import { requireVersions } from '../support/versionPrograms.ts';
 
 describe('INFO of redis-server', () =>
   requireRedis(() => {
-    test('gives its keys and their memory', () =>
+    test("readInfoSize reads the key count and data size from a real server's INFO", () =>
       withServers([startServerProcess('redis', ['--enable-debug-command', 'yes'])], (server) => {
         server.cli('DEBUG', 'POPULATE', '50000', 'key', '1000');
         const each = Number(server.cli('MEMORY', 'USAGE', 'key:12345'));

@@ -1,4 +1,4 @@
-/** Details of keys and databases beside redis-server 7.0: the same conversations, the same bytes. */
+/** Compares edge cases of keys and databases with redis-server 7.0. The replies must be identical. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Step, converse } from '../support/conversation.ts';
 import { type ServerKind, type ServerProcess, startServerProcess } from '../support/redisServer.ts';
@@ -94,7 +94,7 @@ const CONVERSATIONS: readonly (readonly [about: string, steps: readonly Step[]])
 
 let servers: readonly ServerProcess[] = [];
 
-describe('details of keys beside redis-server 7.0', () =>
+describe('edge cases of keys compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeAll(async () => {
       servers = await Promise.all(
@@ -104,12 +104,12 @@ describe('details of keys beside redis-server 7.0', () =>
 
     afterAll(() => Promise.all(servers.map((server) => server.stop())));
 
-    test.each(CONVERSATIONS)('%s', async (_about, steps) => {
+    test.each(CONVERSATIONS)('the engine replies like Redis: %s', async (_about, steps) => {
       const [theirs, ours] = await Promise.all(servers.map(({ port }) => converse(port, steps)));
       expect(ours).toEqual(theirs);
     });
 
-    test('what is freed in the background, by type and size', async () => {
+    test('the engine lazily frees the same values as Redis, for each type and size', async () => {
       const fill = (
         count: number,
       ): string => `for i = 1, ${count} do redis.call('xadd', 'stream', i .. '-1', 'f', 'v') redis.call('sadd', 'set', 'm' .. i)
@@ -141,7 +141,7 @@ describe('details of keys beside redis-server 7.0', () =>
       expect(counted[1]).toEqual(counted[0]);
     });
 
-    test('after FLUSHALL with save points nothing has changed since the last save', async () => {
+    test('rdb_changes_since_last_save matches Redis after FLUSHALL and FLUSHDB with save points', async () => {
       const changes = await Promise.all(
         servers.map(async (server) => {
           await converse(server.port, [

@@ -1,6 +1,6 @@
 /**
- * `kill -9` while a child saves: who hears of it when, and which file is left. A real server, and the engine in the
- * virtual world, where the process is in no container.
+ * Tests `kill -9` during BGSAVE: when a client's connection closes, and which file remains. Compares a real server with
+ * the simulated engine, whose process is not in a container.
  */
 import { once } from 'node:events';
 import { connect } from 'node:net';
@@ -18,18 +18,18 @@ const PORT = 7000;
 const KILLED_AFTER_MS = 300;
 
 interface Left {
-  /** How long after the kill the peer of a connection from before the save heard of it. */
+  /** The time from the kill until a connection that was opened before the save closes. */
   readonly heardMs: number;
   readonly files: readonly string[];
 }
 
 interface Save {
   readonly keys: number;
-  /** Microseconds for each. */
+  /** The value of `rdb-key-save-delay`, in microseconds per key. */
   readonly keyDelay: number;
 }
 
-/** The name of a temporary file has the child's process ID. */
+/** Returns the RDB file names, with the child's process ID in temporary names replaced by `PID`. */
 const withoutPid = (files: readonly string[]): readonly string[] =>
   files.filter((name) => name.endsWith('.rdb')).map((name) => name.replace(/\d+/, 'PID'));
 
@@ -45,11 +45,11 @@ const real = async ({ keys, keyDelay }: Save): Promise<Left> => {
       const closed = once(socket, 'close').then(() => performance.now());
       await once(socket, 'data');
       await new Promise((resolve) => setTimeout(resolve, KILLED_AFTER_MS));
-      // The planned time, so that a late kill cannot shorten what is measured.
+      // Use the planned time of the kill, so that a late kill cannot shorten the measured delay.
       const killedAt = savingAt + KILLED_AFTER_MS;
       process.kill(server.pid, 'SIGKILL');
       left = { heardMs: (await closed) - killedAt, files: withoutPid(readdirSync(server.directory)) };
-      // Whoever has ended leaves the directory to the test.
+      // Wait until the server has exited and no longer uses the directory.
       await until(
         () => Promise.resolve(server.how()),
         (how) => how !== null,
@@ -103,7 +103,7 @@ describe('a server that is killed while a child saves', () =>
         ['temp-PID.rdb'],
         500,
       ],
-    ] as const)('%s', async (_, save, files, leastMs) => {
+    ] as const)('a server killed during BGSAVE %s', async (_, save, files, leastMs) => {
       const simulated = virtual(save);
       expect(simulated.heardMs).toBeLessThan(4 * leastMs);
       for (const left of [await real(save), simulated]) {

@@ -1,7 +1,4 @@
-/**
- * Commands that came after Redis 7.0, beside servers of later versions: what they answer, and how COMMAND describes
- * them.
- */
+/** Compares commands added after Redis 7.0 with real servers: their replies, and how COMMAND describes them. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import { type Reply, Status } from '../../engine/protocol/reply.ts';
@@ -30,8 +27,8 @@ const ALTERED: readonly string[] = [
   'wait',
 ];
 /**
- * Valkey lets more commands run beside a long script, and says less and other things of hashes' fields. WAIT and
- * WAITAOF are in this category since 7.4, here WAITAOF alone is.
+ * Values in COMMAND INFO that are not compared. Valkey allows more commands during a busy script, and describes hash
+ * field commands differently. WAIT and WAITAOF are `@blocking` since 7.4, but in the engine only WAITAOF is.
  */
 const UNCOMPARED: readonly unknown[] = [
   '@blocking',
@@ -43,11 +40,11 @@ const UNCOMPARED: readonly unknown[] = [
   'RW and UPDATE because it changes the TTL',
 ];
 
-/** Flags and the like come in any order. */
+/** Sorts a reply recursively, because flags come in any order, and removes the values in `UNCOMPARED`. */
 const sorted = (reply: Reply): unknown => {
   if (reply instanceof Status) return reply.text;
   return Array.isArray(reply)
-    ? // Our key specifications have no notes.
+    ? // The engine's key specifications have no `notes` field.
       (reply as readonly Reply[])
         .slice(reply[0] === 'notes' ? 2 : 0)
         .map(sorted)
@@ -56,7 +53,7 @@ const sorted = (reply: Reply): unknown => {
     : reply;
 };
 
-/** Valkey says these errors in other words, and counts a lag in its own way. */
+/** Cases that are skipped for Valkey, which words these errors differently and computes group lag differently. */
 const REDIS_ONLY: readonly string[] = [
   'the lag of groups',
   'fields that expire, said wrongly',
@@ -65,7 +62,7 @@ const REDIS_ONLY: readonly string[] = [
   'MSETEX, said wrongly',
 ];
 
-/** Elsewhere they show how long something took. */
+/** Cases that run only against the newest Redis. On other versions their replies contain elapsed times. */
 const NEWEST_ONLY: readonly string[] = ['what COMMAND says of them', 'XNACK'];
 
 const CONVERSATIONS: Readonly<Record<string, readonly Line[]>> = {
@@ -581,7 +578,7 @@ const CONVERSATIONS: Readonly<Record<string, readonly Line[]>> = {
 requireVersions(() =>
   describe.each(
     fewerInCi(supplied(['redis-8.8', 'valkey-9', 'redis-7.2', 'redis-7.4', 'redis-8.2', 'valkey-8', 'valkey-8.1']), 3),
-  )('later commands beside %s', (version) => {
+  )('commands added after Redis 7.0, compared with %s', (version) => {
     let servers: readonly ServerProcess[] = [];
     beforeAll(async () => {
       servers = await Promise.all([startServerProcess(`real ${version}`), startServerProcess(`our ${version}`)]);
@@ -595,7 +592,7 @@ requireVersions(() =>
         servers.map(async ({ port }) => {
           const client = await RawClient.open(port);
           const answers: string[] = [];
-          // Valkey 9 also names the command that may not stand there.
+          // Valkey 9 adds the command's name to the "not allowed inside" error, so remove the name.
           for (const line of lines)
             answers.push(
               `${line.join(' ')}: ${encodeReply(await client.run(...line), 2).replace(/Command '\w+' not allowed inside/, 'Command not allowed inside')}`,
@@ -608,12 +605,15 @@ requireVersions(() =>
     const isCompared = (name: string): boolean =>
       (version === 'redis-8.8' || !NEWEST_ONLY.includes(name)) &&
       (!version.startsWith('valkey') || !REDIS_ONLY.includes(name));
-    test.each(Object.entries(CONVERSATIONS).filter(([name]) => isCompared(name)))('%s', async (_name, lines) => {
-      const [theirs, ours] = await said(lines);
-      expect(ours).toEqual(theirs);
-    });
+    test.each(Object.entries(CONVERSATIONS).filter(([name]) => isCompared(name)))(
+      'the engine replies like the real server of the same version: %s',
+      async (_name, lines) => {
+        const [theirs, ours] = await said(lines);
+        expect(ours).toEqual(theirs);
+      },
+    );
 
-    test('CLIENT LIST shows the library', async () => {
+    test('CLIENT INFO shows the library name and the NO-TOUCH flag', async () => {
       const [theirs, ours] = await said([
         ['CLIENT', 'SETINFO', 'lib-name', 'mine'],
         ['CLIENT', 'NO-TOUCH', 'on'],
@@ -625,7 +625,7 @@ requireVersions(() =>
       expect(shown(ours)).toEqual(shown(theirs));
     });
 
-    test('COMMAND describes them, and older ones that have changed', async () => {
+    test('COMMAND INFO matches the real server for commands added or changed after Redis 7.0', async () => {
       const later = laterFacts(versionOf(version).behaviour)
         .map((fact) => fact.split(';')[0] as string)
         .filter((name) => !name.startsWith('sentinel|'));
@@ -643,13 +643,13 @@ requireVersions(() =>
 );
 
 requireVersions(() =>
-  describe('WAITAOF in mixed chains', () => {
+  describe('WAITAOF between the engine and real servers', () => {
     test.each([
       [`real ${REDIS_8}`, `our ${REDIS_8}`],
       [`our ${REDIS_8}`, `real ${REDIS_8}`],
       ['our valkey-9', 'real valkey-9'],
       ['real valkey-9', 'our valkey-9'],
-    ] as const)('%s hears of the disk of %s', async (first, second) => {
+    ] as const)('WAITAOF on %s counts the fsync of a replica that runs %s', async (first, second) => {
       const primary = await startServerProcess(first, ['--repl-diskless-sync-delay', '0', '--appendonly', 'yes']);
       const replica = await startServerProcess(second, [
         '--appendonly',

@@ -1,7 +1,6 @@
 /**
- * The list "What is left out" of `docs/reference/server.md` is the difference to redis-server 7.0, no more and no less: of the
- * commands that COMMAND names, of a server and of a sentinel, of the directives that CONFIG GET knows, of DEBUG's
- * subcommands, and of the lines of INFO.
+ * Checks that the list "What is left out" in `docs/reference/server.md` is exactly what the engine lacks compared with
+ * redis-server 7.0: server and sentinel commands, directives, DEBUG subcommands and INFO fields.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +14,7 @@ import { type SentinelProcess, startSentinelProcess } from '../support/sentinelP
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 
-/** The names in backticks of one point of the list. */
+/** Returns the names in backticks in one item of the list "What is left out". */
 const listed = (point: string): readonly string[] => {
   const text = readFileSync(join(packageRoot(), 'docs/reference/server.md'), 'utf8');
   const section = /\n## What is left out\n([\s\S]*?)(?:\n##|$)/.exec(text)?.[1] ?? '';
@@ -24,14 +23,14 @@ const listed = (point: string): readonly string[] => {
   return [...line.matchAll(/`([^`]+)`/g)].map(([, name]) => name as string).toSorted();
 };
 
-/** Commands and subcommands as COMMAND tells them. */
+/** Returns the names of the commands and subcommands in a COMMAND reply. */
 const commandNames = (rows: Reply): string[] =>
   (rows as readonly (readonly Reply[])[]).flatMap((row) => {
     const subcommands = Array.isArray(row[9]) ? (row[9] as readonly (readonly Reply[])[]) : [];
     return [String(row[0]), ...subcommands.map(([name]) => String(name))];
   });
 
-/** What the first has and the second lacks. */
+/** Returns the names that redis-server has and the engine lacks. */
 const missing = ([theirs, ours]: readonly (readonly string[])[]): readonly string[] => {
   const known = new Set(ours);
   return [...new Set(theirs)].filter((name) => !known.has(name)).toSorted();
@@ -40,7 +39,7 @@ const missing = ([theirs, ours]: readonly (readonly string[])[]): readonly strin
 const upper = (names: readonly string[]): readonly string[] =>
   names.map((name) => name.toUpperCase().replace('|', ' ')).toSorted();
 
-describe('what is left out', () =>
+describe("the manual's list of unsupported Redis features", () =>
   requireRedis(() => {
     let servers: readonly ServerProcess[] = [];
     let sentinels: readonly SentinelProcess[] = [];
@@ -69,14 +68,14 @@ describe('what is left out', () =>
       for (const sentinel of sentinels) sentinel.remove();
     });
 
-    test('commands', async () => {
+    test('the manual lists exactly the Redis commands that the engine lacks', async () => {
       const names = (await askServers('COMMAND')).map(commandNames);
       expect(names[0]?.length).toBeGreaterThan(300);
       expect(upper(missing(names))).toEqual(listed('Commands'));
       expect(missing(names.toReversed())).toEqual([]);
     });
 
-    test('commands of a sentinel', async () => {
+    test("the engine's sentinel has every command of a real sentinel", async () => {
       const names = (
         await ask(
           sentinels.map(({ port }) => port),
@@ -87,7 +86,7 @@ describe('what is left out', () =>
       expect(upper(missing(names))).toEqual([]);
     });
 
-    test('directives', async () => {
+    test('the manual lists exactly the directives that the engine lacks', async () => {
       const names = (await askServers('CONFIG', 'GET', '*')).map((reply) =>
         reply instanceof MapReply
           ? reply.entries.map(([name]) => String(name))
@@ -97,7 +96,7 @@ describe('what is left out', () =>
       expect(missing(names)).toEqual(listed('Directives'));
     });
 
-    test("DEBUG's subcommands", async () => {
+    test('the manual lists exactly the DEBUG subcommands that the engine lacks', async () => {
       const names = (await askServers('DEBUG', 'HELP')).map((lines) =>
         (lines as readonly Reply[])
           .map((line) => /^([A-Z][A-Z-]+)/.exec(line instanceof Status ? line.text : String(line))?.[1])
@@ -107,7 +106,7 @@ describe('what is left out', () =>
       expect(missing(names)).toEqual(listed('Subcommands of DEBUG'));
     });
 
-    test('lines of INFO', async () => {
+    test('the manual lists exactly the INFO fields that the engine lacks', async () => {
       const names = (await askServers('INFO', 'everything')).map((text) =>
         String(text)
           .split('\r\n')

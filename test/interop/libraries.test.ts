@@ -1,7 +1,6 @@
 /**
- * ioredis and node-redis used broadly: the same programme on redis-server and on our server, through the library's own
- * functions and its own understanding of the answers; what comes of it is the same. In a cluster and behind sentinels:
- * libraryDeployments.test.ts.
+ * Runs the same ioredis and node-redis calls against redis-server and the engine, and compares the results as the
+ * library parses them. Cluster and Sentinel deployments are tested in libraryDeployments.test.ts.
  */
 import { Redis } from 'ioredis';
 import { RESP_TYPES, createClient, createClientPool, defineScript, type CommandParser } from 'redis';
@@ -19,7 +18,7 @@ const expectSame = async (run: (port: number) => Promise<readonly unknown[]>): P
   return ours as readonly unknown[];
 };
 
-/** The answer, or the error in its place. */
+/** Resolves to the reply, or to the error message if the call fails. */
 const orError = (answer: Promise<unknown>): Promise<unknown> =>
   answer.catch((failure: unknown) => `error: ${(failure as Error).message}`);
 
@@ -45,7 +44,7 @@ const withIoredis = (
 const ADD_TO_ALL =
   "for i, key in ipairs(KEYS) do redis.call('INCRBY', key, ARGV[1]) end return redis.call('MGET', unpack(KEYS))";
 
-/** Resolves once `count` things were heard. */
+/** Returns a callback that collects values, and a promise that resolves once `count` values have arrived. */
 const heard = <Thing>(
   count: number,
 ): { readonly hear: (thing: Thing) => void; readonly all: Promise<readonly Thing[]> } => {
@@ -63,7 +62,7 @@ const heard = <Thing>(
   };
 };
 
-describe('ioredis on our server as on redis-server', () =>
+describe('ioredis on the engine and on redis-server', () =>
   requireRedis(() => {
     beforeAll(async () => {
       const [redis, faultline] = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
@@ -73,7 +72,7 @@ describe('ioredis on our server as on redis-server', () =>
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
     });
 
-    it('its functions for every type', () =>
+    it('ioredis commands for every data type give the same results as on Redis', () =>
       withIoredis(async (client) => [
         await client.mset({ a: '1', b: '2' }),
         await client.mget('a', 'b', 'c'),
@@ -140,7 +139,7 @@ describe('ioredis on our server as on redis-server', () =>
         await client.command('COUNT').then((count) => Number(count) > 200),
       ]).then((answers) => expect(answers.length).toBeGreaterThan(60)));
 
-    it('pipelines, transactions and optimistic locks', () =>
+    it('ioredis pipelines, transactions and WATCH give the same results as on Redis', () =>
       withIoredis(async (client, another) => {
         const other = another();
         const pipeline = client.pipeline();
@@ -172,7 +171,7 @@ describe('ioredis on our server as on redis-server', () =>
         return [...results, found.size];
       }));
 
-    it('scripts: defineCommand, by text and by digest, after SCRIPT FLUSH, in pipelines; functions', () =>
+    it('ioredis scripts and functions work as on Redis, also after SCRIPT FLUSH and in pipelines', () =>
       withIoredis(async (client) => {
         client.defineCommand('addToAll', { lua: ADD_TO_ALL });
         client.defineCommand('keyed', { lua: 'return {KEYS[1], ARGV[1], ARGV[2]}', numberOfKeys: 1 });
@@ -219,7 +218,7 @@ describe('ioredis on our server as on redis-server', () =>
         return results;
       }));
 
-    it('Pub/Sub: channels and patterns, and what a subscriber may not do', () =>
+    it('ioredis channel and pattern subscriptions, and their restrictions, work as on Redis', () =>
       withIoredis(async (client, another) => {
         const subscriber = another();
         const { hear, all } = heard<string>(4);
@@ -246,7 +245,7 @@ describe('ioredis on our server as on redis-server', () =>
         return results;
       }));
 
-    it('streams: entries, ranges, groups whose consumers wait, claims', () =>
+    it('ioredis stream ranges, blocking group reads and claims give the same results as on Redis', () =>
       withIoredis(async (client, another) => {
         const waiting = another();
         const results: unknown[] = [await client.xgroup('CREATE', 'jobs', 'workers', '$', 'MKSTREAM')];
@@ -287,7 +286,7 @@ describe('ioredis on our server as on redis-server', () =>
         return results;
       }));
 
-    it('a stranger who connects late: offline queue, a name, a database and READONLY errors of its own', () =>
+    it('ioredis with lazyConnect, a connection name, a database and a key prefix works as on Redis', () =>
       expectSame(async (port) => {
         const client = new Redis({
           port,
@@ -353,7 +352,7 @@ const withNodeRedis = async (
 };
 
 for (const protocol of [2, 3] as const) {
-  describe(`node-redis with RESP${protocol} on our server as on redis-server`, () =>
+  describe(`node-redis with RESP${protocol} on the engine and on redis-server`, () =>
     requireRedis(() => {
       beforeAll(async () => {
         const [redis, faultline] = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
@@ -363,7 +362,7 @@ for (const protocol of [2, 3] as const) {
         await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
       });
 
-      it('its functions for every type', () =>
+      it('node-redis commands for every data type give the same results as on Redis', () =>
         withNodeRedis(protocol, async (client) => [
           await client.set('a', '1', { expiration: { type: 'EX', value: 100 }, condition: 'NX' }),
           await client.ttl('a'),
@@ -426,7 +425,7 @@ for (const protocol of [2, 3] as const) {
           await client.latencyDoctor().then((text) => text.length > 10),
         ]));
 
-      it('pipelines, transactions, scripts and functions', () =>
+      it('node-redis pipelines, transactions, scripts and functions give the same results as on Redis', () =>
         withNodeRedis(protocol, async (client) => {
           const results: unknown[] = [
             await Promise.all(Array.from({ length: 300 }, (_, index) => client.incrBy('n', index))),
@@ -477,7 +476,7 @@ for (const protocol of [2, 3] as const) {
           return [...results, found.toSorted()];
         }));
 
-      it('Pub/Sub and streams with groups', () =>
+      it('node-redis Pub/Sub and consumer groups give the same results as on Redis', () =>
         withNodeRedis(protocol, async (client, port) => {
           const subscriber = await nodeRedis(port, protocol)
             .on('error', () => {})
@@ -526,7 +525,7 @@ for (const protocol of [2, 3] as const) {
           }
         }));
 
-      it('a pool of connections, each waiting for its own', () =>
+      it('a node-redis pool runs concurrent BLPOP calls with the same results as on Redis', () =>
         expectSame(async (port) => {
           const pool = createClientPool(
             { url: `redis://127.0.0.1:${port}`, RESP: protocol },

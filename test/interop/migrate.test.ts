@@ -1,6 +1,6 @@
 /**
- * What MIGRATE sends, and what it makes of the answers, beside redis-server: the target is a socket of the test that
- * notes the commands of each connection and answers as told.
+ * Compares with redis-server what MIGRATE sends and how it handles replies. The target is a mock server that records
+ * the commands of each connection and sends the replies that the test chooses.
  */
 import { type Server, type Socket, createServer } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -12,10 +12,10 @@ import { type ServerKind, type ServerProcess, startServerProcess } from '../supp
 import { requireRedis } from '../support/requireRedis.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
-/** Long enough for a time to live that is still the same number of digits when it is read. */
+/** A TTL long enough to keep its number of digits until the test reads it. */
 const FAR_MS = '500000000';
 
-/** The bytes of an answer; `close` ends the connection; null says nothing. */
+/** The mock target's reaction to a command: the bytes of a reply, `close` to disconnect, or null for no reply. */
 type Answer = string | null;
 
 class Target {
@@ -39,7 +39,7 @@ class Target {
     return String(typeof address === 'object' && address !== null ? address.port : 0);
   }
 
-  /** Says something on the connection that was opened last. */
+  /** Writes the text to the most recently opened connection. */
   say(text: string): void {
     this.sockets.at(-1)?.write(text);
   }
@@ -85,7 +85,7 @@ interface Bench {
   migrate(...words: readonly string[]): Promise<void>;
 }
 
-/** Does the same with both, and compares what the target heard and the client was told. */
+/** Runs `use` on redis-server and on the engine, and compares what the target and the client received. */
 const compare = async (use: (bench: Bench) => Promise<void>): Promise<void> => {
   const outcomes: Partial<Record<ServerKind, unknown>> = {};
   for (const kind of KINDS) {
@@ -110,7 +110,7 @@ const compare = async (use: (bench: Bench) => Promise<void>): Promise<void> => {
   expect(outcomes.faultline).toEqual(outcomes.redis);
 };
 
-describe('MIGRATE beside redis-server', () =>
+describe('MIGRATE compared with redis-server', () =>
   requireRedis(() => {
     beforeAll(async () => {
       const [redis, faultline] = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
@@ -121,7 +121,7 @@ describe('MIGRATE beside redis-server', () =>
       await Promise.all(Object.values(servers).map((server) => server.stop()));
     });
 
-    it('sends RESTORE over one connection, and SELECT only when the database changes', () =>
+    it('MIGRATE sends RESTORE over one connection, and SELECT only when the database changes', () =>
       compare(async ({ run, migrate }) => {
         await run('SET', 'a', '1');
         await run('SET', 'b', '2', 'PX', FAR_MS);
@@ -134,7 +134,7 @@ describe('MIGRATE beside redis-server', () =>
         await run('DBSIZE');
       }));
 
-    it('keeps the keys that the target refuses', () =>
+    it('MIGRATE keeps the keys that the target refuses', () =>
       compare(async ({ target, run, migrate }) => {
         await run('MSET', 'a', '1', 'b', '2', 'c', '3');
         target.answer = (argv) => (argv[1] === 'b' ? '-BUSYKEY Target key name already exists.\r\n' : '+OK\r\n');
@@ -144,7 +144,7 @@ describe('MIGRATE beside redis-server', () =>
         await migrate('b', '0', '1000');
       }));
 
-    it('passes the password on, and keeps the keys where it is wrong', () =>
+    it('MIGRATE sends the password to the target, and keeps the keys if it is wrong', () =>
       compare(async ({ target, run, migrate }) => {
         await run('MSET', 'a', '1', 'b', '2');
         target.answer = (argv) => (argv[0] === 'AUTH' && argv.length === 3 ? '-WRONGPASS no\r\n' : '+OK\r\n');
@@ -155,7 +155,7 @@ describe('MIGRATE beside redis-server', () =>
         await migrate('b', '99', '1000', 'COPY');
       }));
 
-    it('tries again where the connection ends before the first answer, and once only', () =>
+    it('MIGRATE retries once if the connection closes before the first RESTORE reply', () =>
       compare(async ({ target, run, migrate }) => {
         await run('SET', 'a', '1');
         let drops = 1;
@@ -167,7 +167,7 @@ describe('MIGRATE beside redis-server', () =>
         await run('EXISTS', 'a');
       }));
 
-    it('deletes what was acknowledged before the connection ended, and no more', () =>
+    it('MIGRATE deletes only the keys that were acknowledged before the connection closed', () =>
       compare(async ({ target, run, migrate }) => {
         await run('MSET', 'a', '1', 'b', '2', 'c', '3');
         target.answer = (argv) => (argv[1] === 'b' ? 'close' : '+OK\r\n');
@@ -176,7 +176,7 @@ describe('MIGRATE beside redis-server', () =>
         await run('EXISTS', 'b', 'c');
       }));
 
-    it('opens a new connection where the old one was closed meanwhile', () =>
+    it('MIGRATE reconnects if its cached connection has been closed', () =>
       compare(async ({ target, run, migrate }) => {
         await run('MSET', 'a', '1', 'b', '2');
         await migrate('a', '0', '1000');
@@ -185,7 +185,7 @@ describe('MIGRATE beside redis-server', () =>
         await run('DBSIZE');
       }));
 
-    it('gives up where the target says nothing in time', () =>
+    it('MIGRATE times out if the target does not reply', () =>
       compare(async ({ target, run, migrate }) => {
         await run('SET', 'a', '1');
         target.answer = () => null;
@@ -193,7 +193,7 @@ describe('MIGRATE beside redis-server', () =>
         await run('EXISTS', 'a');
       }));
 
-    it('lets nobody see a key that is on its way', async () => {
+    it('a read of a key that is being migrated waits until MIGRATE has finished', async () => {
       for (const kind of KINDS) {
         const target = await Target.open();
         const [mover, reader] = await Promise.all([
@@ -223,7 +223,7 @@ describe('MIGRATE beside redis-server', () =>
     });
   }));
 
-/** Answers some turns of the event loop later: the question of the reader has long left by then. */
+/** Replies OK after `turns` turns of the event loop, by which time the reader's GET has been sent. */
 const answerLater = (target: Target, turns: number): void => {
   if (turns === 0) target.say('+OK\r\n');
   else setImmediate(() => answerLater(target, turns - 1));

@@ -1,4 +1,6 @@
-/** For tests that state the same expectations of redis-server and of our server: one server, its INFO, raw sockets. */
+/**
+ * Helpers for tests that expect the same of redis-server and the engine: a server process, its INFO and raw sockets.
+ */
 import { type Socket, connect } from 'node:net';
 import { RawClient } from '../support/rawClient.ts';
 import { type ServerKind, type ServerProcess, startServerProcess } from '../support/redisServer.ts';
@@ -7,7 +9,7 @@ export const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 /** Options of `expect.poll` that allow for a loaded machine. */
 export const PATIENTLY = { timeout: 30_000, interval: 10 } as const;
 
-/** A connection that sends what it is given. It collects what it receives unless its socket is paused. */
+/** A raw connection and the text received on it. Nothing is collected while its socket is paused. */
 export interface Peer {
   readonly socket: Socket;
   text: string;
@@ -46,7 +48,7 @@ export class ObservedServer {
     return Object.fromEntries([...text.matchAll(/^([^:\r\n]+):(.*)$/gm)].map(([, name, value]) => [name, value]));
   }
 
-  /** NaN if INFO has no such field. */
+  /** Returns an INFO field as a number, or NaN if the field is missing. */
   async number(name: string): Promise<number> {
     return Number((await this.info())[name]);
   }
@@ -63,8 +65,8 @@ export class ObservedServer {
   }
 
   /**
-   * A replica that takes a diskless snapshot and never acknowledges it, so that the whole stream waits in the server.
-   * The server needs `repl-diskless-sync-delay 0`.
+   * Connects a mock replica that receives a diskless snapshot and never acknowledges it, so that the server buffers the
+   * whole replication stream. The server needs `repl-diskless-sync-delay 0`.
    */
   async stalledReplica(): Promise<Peer> {
     const peer = this.send('REPLCONF capa eof\r\n');
