@@ -1,7 +1,6 @@
 /**
- * Whose slots are whose after the unusual: a node that was away while slots moved there and back, a takeover by a
- * replica that has just started, a primary that is new. Each on nodes of either kind alone, which must come to the
- * same.
+ * Tests slot ownership in unusual cases: a node that was down while slots moved, a takeover by a replica that has just
+ * started, and a new primary. Each test runs on a Redis cluster and on an engine cluster.
  */
 import { join } from 'node:path';
 import { describe, expect } from 'vitest';
@@ -21,7 +20,7 @@ import { type ServerKind, eventually, startServerProcess, withServers } from '..
 import { requireRedis } from '../support/requireRedis.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
-/** News travel fast, and nobody is replaced unless a test says so. */
+/** Options for fast gossip and no automatic failover. */
 const BY_HAND: readonly string[] = ['--cluster-node-timeout', '1500', '--cluster-replica-no-failover', 'yes'];
 
 const slotsIn = (line: string): string => line.split(' ').slice(8).join(' ');
@@ -33,7 +32,7 @@ const moveSlot = (slot: number, from: ClusterProcess, to: ClusterProcess): void 
 };
 
 requireRedis(() =>
-  describe.each(KINDS)('nodes of %s', (kind) => {
+  describe.each(KINDS)('slot ownership on %s nodes', (kind) => {
     simulatedTest(
       "a node that missed a move votes for the new owner's replica, although the old owner has the greater epoch",
       () =>
@@ -85,7 +84,7 @@ requireRedis(() =>
         }),
     );
 
-    simulatedTest('a replica that has started without its primary takes over by force, with an epoch of its own', () =>
+    simulatedTest('a replica that starts while its primary is down gets a new epoch with FAILOVER TAKEOVER', () =>
       withDirectory(async (directory) => {
         const nodes: ClusterProcess[] = [];
         try {
@@ -116,7 +115,7 @@ requireRedis(() =>
       }),
     );
 
-    simulatedTest('a primary with its first slot gets a replica of one that has two', () =>
+    simulatedTest('a replica migrates from a primary with two replicas to a primary that gets its first slot', () =>
       withNodes(
         [kind, kind, kind, kind],
         async (nodes) => {
@@ -148,51 +147,49 @@ requireRedis(() =>
       ),
     );
 
-    simulatedTest(
-      'a primary deletes the keys of a slot that it lost, and tells neither its replica nor its files',
-      () =>
-        withDirectory(async (directory) => {
-          const nodes: ClusterProcess[] = [];
-          try {
-            const kept = ['--appendonly', 'yes', '--appendfsync', 'always'];
-            nodes.push(
-              await startNode(kind, [...BY_HAND, ...kept], { directory }),
-              await startNode(kind, BY_HAND),
-              await startNode(kind, BY_HAND),
-            );
-            const [old, taker, replica] = nodes as unknown as readonly [ClusterProcess, ClusterProcess, ClusterProcess];
-            await makeCluster([old, taker]);
-            await follow(replica, old);
-            // {b} is in slot 3300, {c} in 7365.
-            old.cli('MSET', '{b}1', 'value', '{b}2', 'value');
-            old.cli('SET', '{c}', 'value');
-            await eventually(
-              () => replica.cli('DBSIZE'),
-              (count) => count === '3',
-            );
-            const changes = /rdb_changes_since_last_save:\d+/;
-            const before = changes.exec(old.cli('INFO', 'persistence'))?.[0];
-            taker.cli('CLUSTER', 'SETSLOT', '3300', 'NODE', taker.name);
-            await eventually(
-              () => old.cli('DBSIZE'),
-              (count) => count === '1',
-            );
-            expect(changes.exec(old.cli('INFO', 'persistence'))?.[0]).toBe(before);
-            old.cli('SET', '{c}', 'later');
-            expect(old.cli('WAIT', '1', '5000')).toBe('1');
-            expect(replica.cli('DBSIZE')).toBe('3');
-            await old.stop();
-            const again = await startNode(kind, [...BY_HAND, ...kept], old);
-            nodes.push(again);
-            expect(again.cli('DBSIZE')).toBe('3');
-            expect(lineOf(again, again)).toContain(`[3300-<-${taker.name}]`);
-          } finally {
-            await Promise.all(nodes.map((node) => node.stop()));
-          }
-        }),
+    simulatedTest('a primary deletes the keys of a lost slot without propagating that to its replica or AOF', () =>
+      withDirectory(async (directory) => {
+        const nodes: ClusterProcess[] = [];
+        try {
+          const kept = ['--appendonly', 'yes', '--appendfsync', 'always'];
+          nodes.push(
+            await startNode(kind, [...BY_HAND, ...kept], { directory }),
+            await startNode(kind, BY_HAND),
+            await startNode(kind, BY_HAND),
+          );
+          const [old, taker, replica] = nodes as unknown as readonly [ClusterProcess, ClusterProcess, ClusterProcess];
+          await makeCluster([old, taker]);
+          await follow(replica, old);
+          // {b} is in slot 3300, {c} in 7365.
+          old.cli('MSET', '{b}1', 'value', '{b}2', 'value');
+          old.cli('SET', '{c}', 'value');
+          await eventually(
+            () => replica.cli('DBSIZE'),
+            (count) => count === '3',
+          );
+          const changes = /rdb_changes_since_last_save:\d+/;
+          const before = changes.exec(old.cli('INFO', 'persistence'))?.[0];
+          taker.cli('CLUSTER', 'SETSLOT', '3300', 'NODE', taker.name);
+          await eventually(
+            () => old.cli('DBSIZE'),
+            (count) => count === '1',
+          );
+          expect(changes.exec(old.cli('INFO', 'persistence'))?.[0]).toBe(before);
+          old.cli('SET', '{c}', 'later');
+          expect(old.cli('WAIT', '1', '5000')).toBe('1');
+          expect(replica.cli('DBSIZE')).toBe('3');
+          await old.stop();
+          const again = await startNode(kind, [...BY_HAND, ...kept], old);
+          nodes.push(again);
+          expect(again.cli('DBSIZE')).toBe('3');
+          expect(lineOf(again, again)).toContain(`[3300-<-${taker.name}]`);
+        } finally {
+          await Promise.all(nodes.map((node) => node.stop()));
+        }
+      }),
     );
 
-    simulatedTest('a replica that may not take over says why in its log', () =>
+    simulatedTest('a replica that is not allowed to fail over logs the reason', () =>
       withNodes(
         [kind, kind, kind, kind],
         async (nodes) => {
@@ -210,7 +207,7 @@ requireRedis(() =>
             () => lineOf(replica, old),
             (line) => /,fail[, ]/.test(line),
           );
-          // Nothing is logged while the failure is new.
+          // The replica does not log why it cannot fail over during the first seconds after the failure.
           await sleep(6000);
           replica.cli('CONFIG', 'SET', 'cluster-replica-no-failover', 'no');
           await eventually(
@@ -235,7 +232,7 @@ requireRedis(() =>
       ),
     );
 
-    simulatedTest("a replica's rewritten configuration does not say whom it follows, and starts it again", () =>
+    simulatedTest('CONFIG REWRITE on a cluster replica omits replicaof, and the replica restarts from that file', () =>
       withDirectory(async (directory) => {
         const file = join(directory, 'redis.conf');
         machine().files.write(file, 'cluster-enabled yes\nrepl-diskless-sync-delay 0\n');

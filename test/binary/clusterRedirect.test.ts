@@ -1,7 +1,6 @@
 /**
- * Where requests are sent, beside redis-server: three nodes (two primaries and a replica of the first) are taken
- * through the same conversation, all real, all ours, and mixed both ways. The answers are the same, byte for byte, but
- * for ports and names.
+ * Compares cluster redirection with redis-server. Two primaries and a replica of the first receive the same commands in
+ * Redis, engine and mixed clusters. The replies must be identical except for ports and node names.
  */
 import { describe, expect } from 'vitest';
 import { encodeReply } from '../../engine/protocol/encode.ts';
@@ -21,9 +20,10 @@ const OTHERS: readonly (readonly ServerKind[])[] = [
 const HALF = 8192;
 
 /**
- * One line a step: who asks, then the words. `@A` is the name of node A, `%A` its port, `""` an empty word. `name>`
- * begins a request whose answer comes later, and stands where `name<` does; `stop` and `go` are about the process of a
- * node. Slots: {b} is in 3300 and {bar} in 5061, of node A; {a} in 15495 and {foo} in 12182, of node B.
+ * The commands to send, one per line: the client's name, then the arguments. `@A` is the name of node A, `%A` its port,
+ * and `""` an empty argument. `name>` sends a request without waiting, and `name<` reads its reply. `stop` and `go`
+ * pause and resume a node's process. Node A owns {b} (slot 3300) and {bar} (5061). Node B owns {a} (15495) and {foo}
+ * (12182).
  */
 const CONVERSATION = `
 a SET {b}1 x
@@ -267,7 +267,7 @@ const join = async ([a, b, replica]: readonly ClusterProcess[]): Promise<void> =
   }
 };
 
-/** The whole conversation, a line for each answer. */
+/** Sends the commands of `CONVERSATION` and returns one line for each reply. */
 const talk = async (nodes: readonly ClusterProcess[], sessions: Sessions): Promise<readonly string[]> => {
   const letters = ['A', 'B', 'R'] as const;
   const nodeOf = (letter: string | undefined): ClusterProcess =>
@@ -304,7 +304,7 @@ const talk = async (nodes: readonly ClusterProcess[], sessions: Sessions): Promi
       blank(encodeReply(await ((sessions[name] ?? sessions[name.slice(0, -1)]) as RawClient).run(...words), 2));
     if (who.endsWith('>')) {
       later.set(name, ask());
-      // The next command, on another connection, must not overtake it.
+      // Wait so that the next command, which uses another connection, cannot arrive first.
       await sleep(10);
     } else said.push(`${line} => ${who.endsWith('<') ? ((await later.get(name)) ?? '') : await ask()}`);
   }
@@ -327,9 +327,9 @@ const answers = async (kinds: readonly ServerKind[]): Promise<readonly string[]>
   return said;
 };
 
-describe('redirection and migration beside redis-server', () =>
+describe('redirection and migration compared with redis-server', () =>
   requireRedis(() => {
-    simulatedTest('answers as redis-server does, among its own and mixed', async () => {
+    simulatedTest('engine and mixed clusters redirect commands exactly as a Redis cluster does', async () => {
       const expected = await answers(ALL_REAL);
       expect(expected.filter((line) => line.includes('MOVED')).length).toBeGreaterThan(10);
       for (const kinds of OTHERS) expect({ kinds, said: await answers(kinds) }).toEqual({ kinds, said: expected });

@@ -1,7 +1,7 @@
 /**
- * What CLUSTER, READONLY, READWRITE and ASKING answer, beside redis-server 7.0: one node, byte by byte, with right and
- * wrong arguments in RESP2 and RESP3; then three nodes, from MEET to FAILOVER and RESET. Identities, ports and times
- * are taken out, and nodes stand in the order of their places in the test; nothing else is changed.
+ * Compares the replies to CLUSTER, READONLY, READWRITE and ASKING with redis-server 7.0. One node is compared byte by
+ * byte, with valid and invalid arguments, in RESP2 and RESP3. Three nodes are compared from MEET to FAILOVER and RESET.
+ * IDs, ports and times are masked, and lists of nodes are sorted.
  */
 import { describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -22,7 +22,7 @@ interface Node {
   readonly id: string;
 }
 
-/** Nodes of one kind, who know nothing of the other kind's. */
+/** One side of the comparison: a separate group of nodes that are all Redis or all the engine. */
 class Side {
   readonly kind: ServerKind;
   readonly nodes: readonly Node[];
@@ -61,7 +61,7 @@ class Side {
     return found;
   }
 
-  /** `{id0}`, `{port0}`, `{bus0}`: of this side's first node. */
+  /** Replaces placeholders such as `{id0}`, `{port0}` and `{bus0}` with the values of the node at that index. */
   filled(text: string): string {
     return text.replace(/\{(id|port|bus)([0-9])\}/g, (_all, what: string, index: string) => {
       const { server, busPort, id } = this.node(Number(index));
@@ -69,7 +69,7 @@ class Side {
     });
   }
 
-  /** The other way round. */
+  /** Replaces node IDs, ports and times in the text with placeholders. */
   plain(text: string): string {
     let result = text;
     for (const [index, { server, busPort, id }] of this.nodes.entries()) {
@@ -81,7 +81,7 @@ class Side {
     return (
       result
         .replace(/\b[0-9a-f]{40}\b/g, '{id}')
-        // CLUSTER NODES: when a ping went out and a pong came in.
+        // Mask the ping-sent and pong-received times of CLUSTER NODES.
         .replace(/((?:master|slave|handshake|fail)\S* \S+) [0-9]+ [0-9]+ /g, '$1 T T ')
     );
   }
@@ -93,10 +93,10 @@ class Side {
 
 const words = (line: string): readonly string[] => line.split(' ').map((word) => (word === "''" ? '' : word));
 
-describe('CLUSTER beside redis-server', () =>
+describe('CLUSTER compared with redis-server', () =>
   requireRedis(() => {
     describe('one node', () => {
-      // Two seconds after its start a primary counts the primaries with slots for the first time: it says one until then.
+      // A primary reports `cluster_size:1` until it first counts the primaries with slots, 2 s after its start.
       const startSides = async (): Promise<readonly Side[]> => {
         const sides = await Promise.all(BOTH_KINDS.map((kind) => Side.start(kind, 1)));
         for (const side of sides)
@@ -117,7 +117,7 @@ describe('CLUSTER beside redis-server', () =>
           await client.ask(['HELLO', protocol]);
           const found: Record<string, string> = {};
           for (const [index, line] of lines.entries()) {
-            // Bulks are as long as the numbers of the ports are.
+            // Remove the lengths of bulk strings, which depend on the number of digits in the ports.
             found[`${index} ${line}`] = side
               .plain(await client.ask(words(side.filled(line))))
               .replace(/([$=])[0-9]+\r\n/g, '$1\r\n');
@@ -129,14 +129,14 @@ describe('CLUSTER beside redis-server', () =>
       };
 
       for (const protocol of ['2', '3'] as const) {
-        simulatedTest(`looking and changing, RESP${protocol}`, async () => {
+        simulatedTest(`a single node replies to CLUSTER subcommands as Redis does in RESP${protocol}`, async () => {
           const sides = await startSides();
           const [real, ours] = await Promise.all(sides.map((side) => answers(side, protocol, ONE_NODE)));
           expect(ours).toEqual(real);
         });
       }
 
-      simulatedTest('keys by slot, in their order', async () => {
+      simulatedTest('the keys of a slot are counted and listed in the same order as in Redis', async () => {
         const sides = await startSides();
         for (const side of sides) {
           side.node(0).server.cli('CLUSTER', 'ADDSLOTSRANGE', '0', '16383');
@@ -151,7 +151,7 @@ describe('CLUSTER beside redis-server', () =>
       });
     });
 
-    simulatedTest('three nodes: greeted, followed, moved, failed over, forgotten', async () => {
+    simulatedTest('three nodes reply as Redis does during MEET, REPLICATE, SETSLOT, FAILOVER and FORGET', async () => {
       const sides = await Promise.all(BOTH_KINDS.map((kind) => Side.start(kind, 3)));
       try {
         const [real, ours] = await Promise.all(sides.map(threeNodes));
@@ -161,7 +161,7 @@ describe('CLUSTER beside redis-server', () =>
       }
     });
 
-    simulatedTest('without a cluster', async () => {
+    simulatedTest('cluster commands get the same replies as in Redis when cluster mode is disabled', async () => {
       const servers = await Promise.all(BOTH_KINDS.map((kind) => startServerProcess(kind, [])));
       try {
         const [real, ours] = await Promise.all(
@@ -180,7 +180,7 @@ describe('CLUSTER beside redis-server', () =>
     });
   }));
 
-/** Maps that name a node, in the order of the nodes: redis-server has them in the order of a hash table. */
+/** Sorts the per-node parts of a reply, which redis-server lists in hash table order. */
 const sorted = (line: string, text: string): string => {
   const parts = line.endsWith('NODES')
     ? text.split('\\n')
@@ -193,7 +193,7 @@ const sorted = (line: string, text: string): string => {
     .join('\n');
 };
 
-/** Runs the steps, and awaits what the bus brings between them. */
+/** Runs `STEPS` on three nodes, waiting for gossip where a step requires it, and returns the replies. */
 const threeNodes = async (side: Side): Promise<readonly string[]> => {
   const clients = await Promise.all(side.nodes.map(({ server }) => RawClient.open(server.port)));
   const transcript: string[] = [];
@@ -221,12 +221,12 @@ const threeNodes = async (side: Side): Promise<readonly string[]> => {
   return transcript;
 };
 
-/** What the clock drives. */
+/** Masks the values in a reply that depend on timing. */
 const changing = (text: string): string =>
   text
     .replace(/("create-time",)[0-9]+/g, '$1T')
     .replace(/("send-buffer-(?:allocated|used)",)[0-9]+/g, '$1N')
-    // Whether a node has to be told of a newer owner depends on whose message comes first.
+    // Whether an UPDATE message is sent depends on which node's message arrives first.
     .replace(/cluster_stats_messages_update_\w+:[0-9]+\\r\\n/g, '')
     .replace(/(cluster_stats_messages_[\w-]+:)[0-9]+/g, '$1N');
 
@@ -413,7 +413,10 @@ const KEYS: readonly string[] = [
   'CLUSTER FLUSHSLOTS',
 ];
 
-/** Commands to nodes by number; `until <command>: <what its answer shows>` waits, `stop` ends the process. */
+/**
+ * Pairs of a node index and a command. `until <command>: <pattern>` waits for a matching reply, and `stop` stops the
+ * node.
+ */
 const STEPS: readonly (readonly [number, string])[] = [
   [0, 'CLUSTER SET-CONFIG-EPOCH 1'],
   [1, 'CLUSTER SET-CONFIG-EPOCH 2'],
@@ -462,7 +465,7 @@ const STEPS: readonly (readonly [number, string])[] = [
   [2, 'CLUSTER INFO'],
   [0, 'CLUSTER RESET'],
   [0, 'CLUSTER FLUSHSLOTS'],
-  // A slot moves, and with the last one the node goes.
+  // Move slot 8 from node 0 to node 1, after trying to reassign a slot that still has a key.
   [0, 'CLUSTER SETSLOT 7365 NODE {id1}'],
   [0, 'CLUSTER SETSLOT 8 MIGRATING {id1}'],
   [1, 'CLUSTER SETSLOT 8 IMPORTING {id0}'],
@@ -478,7 +481,7 @@ const STEPS: readonly (readonly [number, string])[] = [
   [1, 'CLUSTER BUMPEPOCH'],
   [0, 'CLUSTER BUMPEPOCH'],
   [0, 'CLUSTER COUNT-FAILURE-REPORTS {id1}'],
-  // A replica takes over, by agreement and without.
+  // Fail over with CLUSTER FAILOVER, then back with TAKEOVER.
   [2, 'CLUSTER FAILOVER'],
   [2, 'until ROLE: master'],
   [0, 'until ROLE: slave'],
@@ -493,7 +496,7 @@ const STEPS: readonly (readonly [number, string])[] = [
   [1, 'until CLUSTER NODES: id2[^\\n]* slave'],
   [0, 'CLUSTER NODES'],
   [2, 'until ROLE: connected'],
-  // Forgotten, and on its own again.
+  // Reset node 2 and make node 0 forget it.
   [2, 'CLUSTER RESET'],
   [2, 'CLUSTER NODES'],
   [2, 'DBSIZE'],
@@ -503,7 +506,7 @@ const STEPS: readonly (readonly [number, string])[] = [
   [2, 'CLUSTER RESET HARD'],
   [2, 'CLUSTER NODES'],
   [2, 'CLUSTER INFO'],
-  // Alone of two primaries, a node suspects the other, and no majority agrees.
+  // Stop one of the two primaries. The other flags it as PFAIL, but has no majority for FAIL.
   [1, 'stop'],
   [0, 'until CLUSTER INFO: state:fail'],
   [0, 'CLUSTER NODES'],

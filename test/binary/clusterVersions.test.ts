@@ -1,6 +1,6 @@
 /**
- * Clusters of real nodes of Redis 7.2 and 8.8, and of Valkey 8 and 9, with ours of the same version: they agree on
- * shards, on who was forgotten, and on who takes over.
+ * Tests clusters that mix real nodes of Redis 7.2 and 8.8 or Valkey 8 and 9 with engine nodes of the same version. They
+ * must agree on shard IDs, forgotten nodes and failovers.
  */
 import { join } from 'node:path';
 import { describe, expect } from 'vitest';
@@ -25,9 +25,9 @@ const knows = (by: ClusterProcess, node: ClusterProcess): boolean => lineOf(by, 
 
 requireVersions(() =>
   describe.each(fewerInCi(['redis-8.8', 'valkey-9', 'redis-7.2', 'valkey-8'] as const))(
-    'a cluster of %s and ours',
+    'a mixed cluster of real and engine nodes of %s',
     (version) => {
-      simulatedTest('one CLUSTER FORGET reaches all, whoever is told', async () => {
+      simulatedTest('CLUSTER FORGET spreads to all nodes from either a real node or an engine node', async () => {
         await withNodes(
           [`real ${version}`, `our ${version}`, `our ${version}`, `real ${version}`, `our ${version}`],
           async (nodes) => {
@@ -37,7 +37,7 @@ requireVersions(() =>
               nodes[0]?.cli('CLUSTER', 'MEET', '127.0.0.1', String(extra.port));
               await untilServing(nodes.slice(0, 3), 4);
               await extra.stop();
-              // The first time a real node is told, the second time ours.
+              // Send CLUSTER FORGET to a real node the first time, and to an engine node the second time.
               const teller = nodes.find(({ name }) => name === [told, other][index]) as ClusterProcess;
               expect(teller.cli('CLUSTER', 'FORGET', extra.name)).toBe('OK');
               await eventually(
@@ -54,7 +54,7 @@ requireVersions(() =>
         [`real ${version}`, `our ${version}`],
         [`our ${version}`, `real ${version}`],
       ] as const)(
-        'a primary (%s) and its replica (%s) have one shard, also after a failover',
+        'a primary (%s) and its replica (%s) share a shard ID, which survives a failover',
         async (first, second) => {
           await withNodes([first, 'faultline', `our ${version}`, second], async ([primary, old, third, replica]) => {
             const nodes = [primary, old, third].map((node) => node as ClusterProcess);
@@ -66,7 +66,7 @@ requireVersions(() =>
               () => shardOf(replica),
               (shard) => shard === shardOf(primary),
             );
-            // Voters must know who asks them.
+            // The primaries must know the replica before they can vote for it.
             await untilServing(nodes, 4);
             const shard = shardOf(primary);
             await primary?.stop();

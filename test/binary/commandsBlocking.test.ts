@@ -1,6 +1,6 @@
 /**
- * Clients that wait for keys, on a real redis-server and on our handlers: the same ones are served, in the same order,
- * with the same replies, and the stream says the same.
+ * Compares blocking commands on redis-server and on the engine's handlers. Both must serve the same clients in the same
+ * order, with the same replies and the same replication stream.
  */
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -16,7 +16,7 @@ import { simulateEachTest } from '../support/machine/simulatedTest.ts';
 type Words = readonly string[];
 
 const WAITERS = 4;
-/** Questions until a state is taken for not reached. */
+/** The maximum number of polls while waiting for a state. */
 const ATTEMPTS_MAX = 300;
 const WRAPPING = new Set(['MULTI', 'EXEC', 'SELECT', 'PING']);
 
@@ -29,7 +29,7 @@ const count = fc.constantFrom('1', '2', '3');
 const words = (...parts: readonly (string | fc.Arbitrary<string>)[]): fc.Arbitrary<Words> =>
   fc.tuple(...parts.map((part) => (typeof part === 'string' ? fc.constant(part) : part)));
 
-/** `<timeout>` is filled in, different for each, so that a client is known by its command. */
+/** Generates blocking commands. `<timeout>` gets a different value for each client, so a command identifies it. */
 const waiting: fc.Arbitrary<Words> = fc.oneof(
   words('BLPOP', key, '<timeout>'),
   words('BRPOP', key, key, '<timeout>'),
@@ -45,7 +45,7 @@ const waiting: fc.Arbitrary<Words> = fc.oneof(
 const streamKey = fc.constantFrom('x', 'y');
 const entryId = fc.constantFrom('$', '$', '2', '4-1', '0');
 const consumer = fc.constantFrom('c', 'd');
-/** In milliseconds. */
+/** Generates commands that block on stream keys. `000` is appended because BLOCK takes milliseconds. */
 const waitingForStream: fc.Arbitrary<Words> = fc.oneof(
   words('XREAD', 'BLOCK', '<timeout>000', 'STREAMS', streamKey, entryId),
   words('XREAD', 'COUNT', '1', 'BLOCK', '<timeout>000', 'STREAMS', 'x', 'y', entryId, entryId),
@@ -100,7 +100,7 @@ const giving: fc.Arbitrary<Words> = fc.oneof(
 
 simulateEachTest();
 
-describe('waiting clients beside redis-server 7.0', () =>
+describe('blocked clients compared with redis-server 7.0', () =>
   requireRedis(() => {
     let server: ServerProcess;
     let client: RawClient;
@@ -128,7 +128,7 @@ describe('waiting clients beside redis-server 7.0', () =>
       throw new Error(`not ${clients} clients are waiting: ${info}`);
     };
 
-    /** One after the other, so that the order of waiting is known. */
+    /** Sends the blocking commands one at a time, so that their order is known. Returns how many blocked. */
     const startWaiting = async (
       waiters: readonly Words[],
       direct: DirectCall,
@@ -183,7 +183,7 @@ describe('waiting clients beside redis-server 7.0', () =>
       const line = (argv: readonly Bytes[]): string => argv.map((item) => (TIME.test(item) ? 'TIME' : item)).join(' ');
       expect(direct.stream.map(line)).toEqual(theirs.slice(1).map(line));
       await untilBlocked(blocked - direct.served.length);
-      // A reply may be on its way still when the server has counted it.
+      // A reply may still be in transit after the server has stopped counting its client as blocked.
       for (let attempt = 0; attempt < ATTEMPTS_MAX && replies.size < direct.served.length; attempt++)
         await client.run('PING');
       expect(replies).toEqual(new Map(direct.served.map(({ argv, reply }) => [argv.join(' '), encodeReply(reply, 2)])));
@@ -216,9 +216,9 @@ describe('waiting clients beside redis-server 7.0', () =>
         { numRuns },
       );
 
-    test('the same are served in the same way', () => check(giving, waiting, [], 120));
+    test('clients blocked on lists and sorted sets are served as in Redis', () => check(giving, waiting, [], 120));
 
-    test('readers of streams are served, or told that there is nothing to wait for, in the same way', () =>
+    test('clients blocked on streams get the same entries or errors as in Redis', () =>
       check(
         givingToStream,
         waitingForStream,

@@ -1,6 +1,6 @@
 /**
- * Random command sequences on a real redis-server and on our handlers: equal replies, equal expiry times (within a
- * tolerance, for the clocks), an equal replication stream, and equal keyspace notifications.
+ * Runs random command sequences on redis-server and on the engine's handlers. Replies, replication streams and keyspace
+ * notifications must be equal, and expiry times equal within a tolerance for the clocks.
  */
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -93,9 +93,9 @@ const members = fc.array(member, { minLength: 1, maxLength: 5 });
 const keys = fc.array(key, { minLength: 1, maxLength: 3 });
 
 /**
- * Expiries that are long from now, or past: nothing runs out while a sequence runs. Those from now are filled in by
- * place, all different and far apart, because the two sides run some milliseconds apart and GT and LT must see the same
- * order.
+ * Generates TTLs that are long or already past, so that no key expires during a sequence. `fillIn` replaces the
+ * placeholder with widely spaced values based on the command's index, because the two sides run some milliseconds apart
+ * and GT and LT must see the same order.
  */
 const seconds = fc.oneof(
   { weight: 5, arbitrary: fc.constant('<seconds>') },
@@ -418,7 +418,7 @@ const sortedSets: readonly fc.Arbitrary<Words>[] = [
   command('ZSCAN', key, '0', 'MATCH', fc.constantFrom('*', '[0-9]', 'f*')),
 ];
 
-/** By bytes: of sets whose members all have one score, since the order is not defined otherwise. */
+/** Lexicographic range commands. All members have the same score, because the order is undefined otherwise. */
 const lexicographic: readonly fc.Arbitrary<Words>[] = [
   command('ZADD', 'l', '0', member),
   command('ZADD', 'l', '0', member, '0', member),
@@ -431,10 +431,7 @@ const lexicographic: readonly fc.Arbitrary<Words>[] = [
   command('ZRANGESTORE', 'm', 'l', lexBound, lexBound, 'BYLEX', maybe(word('REV')), limit),
 ];
 
-/**
- * What elements weigh, and what is shown for them. Equal sortPattern as texts keep the order of a list, of nothing
- * else.
- */
+/** Generates the BY patterns of SORT. With ALPHA, elements of equal weight have a defined order only in a list. */
 const sortPattern = fc.constantFrom('w*', 'h->*', 'w*->f', 'h*->f', 'nosort', '#', '');
 const shown = fc.constantFrom('#', 'w*', 'h*->f', 'h*->', 'nothing', '*');
 const sortLimit = command(
@@ -443,7 +440,8 @@ const sortLimit = command(
   fc.integer({ min: -1, max: 4 }).map(String),
 );
 /**
- * With weights that are missing, ALPHA leaves the order of a set's members to a hash table: it is not asked for here.
+ * Generates the last options of SORT BY. ALPHA is omitted, because with missing weights it returns the members of a set
+ * in hash table order.
  */
 const sortByEnd = fc.oneof(
   command(maybe(word('DESC', 'asc')), maybe(sortLimit)),
@@ -487,7 +485,7 @@ const families: readonly (readonly fc.Arbitrary<Words>[])[] = [
 ];
 const anyCommand = fc.oneof(...families.map((family) => fc.oneof(...family)));
 
-/** Mostly one family, so that the keys hold what its commands want. */
+/** Generates command sequences, each mostly from one family so that the keys usually have the right type. */
 const sequences = fc.oneof(
   ...families.map((family) =>
     fc.array(
@@ -502,9 +500,9 @@ const sequences = fc.oneof(
   ),
 );
 
-/** Replies whose order or members are chance: compared sorted, or by how many there are. */
+/** Commands whose replies have no defined order, and are sorted before comparison. */
 const UNORDERED = new Set(['SMEMBERS', 'SINTER', 'SUNION', 'SDIFF', 'KEYS']);
-/** Unordered only where the value has outgrown its listpack: fields, or pairs of them. */
+/** Commands whose replies have no defined order once the value is too large for a listpack. */
 const SOMETIMES_UNORDERED = new Set(['HKEYS', 'HVALS', 'HGETALL', 'HSCAN', 'ZSCAN']);
 const BY_CHANCE = new Set(['SPOP', 'SRANDMEMBER', 'HRANDFIELD', 'ZRANDMEMBER']);
 
@@ -524,11 +522,11 @@ const sorted = (items: unknown): unknown =>
     ? [...items].sort((left, right) => compare(String(left) as Bytes, String(right) as Bytes))
     : items;
 
-/** A flat list of pairs as pairs. */
+/** Splits a flat array into pairs. */
 const paired = (items: unknown): unknown =>
   Array.isArray(items) ? items.flatMap((item, index) => (index % 2 === 0 ? [[item, items[index + 1]]] : [])) : items;
 
-/** `isListpack`: the value at the command's key is one. */
+/** Normalises a reply for comparison. `isListpack` is whether the command's key is encoded as a listpack. */
 const comparable = (argv: Words, reply: Reply, isListpack: boolean): unknown => {
   const name = upper(argv[0] as Bytes);
   const value = plain(reply);
@@ -543,7 +541,7 @@ const comparable = (argv: Words, reply: Reply, isListpack: boolean): unknown => 
   return [kind, value];
 };
 
-/** Looked at without a command, which might delete an expired key. */
+/** Returns whether the key is encoded as a listpack. It runs no command, which might delete an expired key. */
 const isListpack = (direct: DirectCall, name: string): boolean => {
   const value = direct.keyspace.database(direct.databaseId).peek(name as Bytes)?.value;
   return value !== undefined && typeof value !== 'string' && value.encoding === 'listpack';
@@ -557,14 +555,17 @@ const expectReply = (argv: Words, ours: Reply, theirs: Reply, isListpack: boolea
     expect(Math.abs(ours - theirs), argv.join(' ')).toBeLessThan(TOLERANCE_MS);
     return;
   }
-  // 64-bit times beyond 2^53 are kept rounded.
+  // The engine rounds times beyond 2^53, so they cannot be compared.
   if (SHOWS_TIME.has(argv[0] as string) && typeof theirs === 'bigint') return;
   expect(comparable(argv, ours, isListpack), `reply to ${JSON.stringify(argv)}`).toEqual(
     comparable(argv, theirs, isListpack),
   );
 };
 
-/** SORT takes a range error of some earlier conversion for one of its own, until a score is read. */
+/**
+ * A command that clears a stale range error in Redis by parsing a score. Otherwise SORT would mistake the error of an
+ * earlier conversion for its own.
+ */
 const FORGETS_RANGE_ERROR: Words = ['ZADD', 'nothing', 'XX', '1', 'm'];
 
 const WRAPPING = new Set(['MULTI', 'EXEC', 'SELECT', 'PING']);
@@ -589,7 +590,7 @@ const expectStream = (
   }
 };
 
-/** Gives our set the members that the real one kept, so that chance does not drive the two apart. */
+/** After SPOP, gives the engine's set the members that Redis kept, so that random choices do not make them differ. */
 const heal = (direct: DirectCall, argv: Words, ours: Reply, theirs: Reply, popped: Set<string>): void => {
   if (upper(argv[0] as Bytes) !== 'SPOP') return;
   const items = (reply: Reply): readonly string[] => {
@@ -611,7 +612,7 @@ const heal = (direct: DirectCall, argv: Words, ours: Reply, theirs: Reply, poppe
   direct.events.length = told;
 };
 
-/** SORT goes through a set or sorted set in the order of a hash table, so keys that it misses are compared sorted. */
+/** Sorts consecutive `keymiss` events, because SORT visits a set or sorted set in hash table order. */
 const withoutOrderOfMisses = (events: readonly string[]): readonly string[] => {
   const out: string[] = [];
   let misses: string[] = [];
@@ -627,7 +628,7 @@ const withoutOrderOfMisses = (events: readonly string[]): readonly string[] => {
 
 simulateEachTest();
 
-describe('commands beside redis-server 7.0', () =>
+describe('commands compared with redis-server 7.0', () =>
   requireRedis(() => {
     let server: ServerProcess;
     let client: RawClient;
@@ -645,9 +646,9 @@ describe('commands beside redis-server 7.0', () =>
         'local',
       ]);
       client = await RawClient.open(server.port);
-      // RESP3, so that maps and sets show as such.
+      // Use RESP3, so that maps and sets can be distinguished from arrays.
       await client.run('HELLO', '3');
-      // What expires goes when a command finds it, on both sides alike.
+      // Disable active expiry, so that both sides delete an expired key only when a command accesses it.
       await client.run('DEBUG', 'SET-ACTIVE-EXPIRE', '0');
       stream = await RawStream.open(server.port);
       await client.run('CONFIG', 'SET', 'notify-keyspace-events', 'Eg$lshzxemtn');
@@ -691,11 +692,11 @@ describe('commands beside redis-server 7.0', () =>
       await client.run('DEL', marker);
     };
 
-    test('random sequences agree in replies and in the stream', async () => {
+    test('random command sequences give the same replies and replication stream as in Redis', async () => {
       await fc.assert(fc.asyncProperty(sequences, compareRun), { numRuns: 450 });
     });
 
-    test('glob patterns select the same keys', async () => {
+    test('KEYS matches the same keys as Redis for random glob patterns', async () => {
       const part = fc.constantFrom('*', '?', '[', ']', '^', '-', '\\', 'a', 'b', 'c', '[a-c]', '[^b]', '[c-a]', '**');
       const name = fc
         .array(fc.constantFrom('a', 'b', 'c', '-', ']', '\\', '*', '^', '['), { maxLength: 5 })
@@ -710,7 +711,7 @@ describe('commands beside redis-server 7.0', () =>
       await fc.assert(fc.asyncProperty(sequence, compareRun), { numRuns: 150 });
     });
 
-    test('long chains of INCRBYFLOAT agree to the last digit', async () => {
+    test('long sequences of INCRBYFLOAT match Redis to the last digit', async () => {
       const step = fc.oneof(
         decimal,
         fc.double({ noNaN: true, noDefaultInfinity: true }).map(String),

@@ -1,6 +1,6 @@
 /**
- * One of two servers that are given the same commands: its clients, those of them that wait for keys, its replication
- * stream and its append-only file, each up to a marker that a further client sets.
+ * Wraps one of two servers that receive the same commands in a differential test. It manages normal and blocked
+ * clients, and reads the replication stream and the AOF up to a marker key that a control client sets.
  */
 import { join } from 'node:path';
 import type { Bytes } from '../../engine/core/bytes.ts';
@@ -16,7 +16,7 @@ import { machine } from '../support/machine/testMachine.ts';
 
 export const CLIENTS = 2;
 const WAITERS = 3;
-/** Questions until a state is taken for not reached. */
+/** The maximum number of polls while waiting for a state. */
 const ATTEMPTS_MAX = 2000;
 const DIRECTIVES: readonly string[] = [
   '--repl-diskless-sync',
@@ -52,7 +52,7 @@ export class ComparedServer {
   private readonly tap: StreamTap;
   private fileAt = 0;
   private markers = 0;
-  /** What waiting clients were told, in the order in which they began to wait. */
+  /** The replies to blocking commands, in the order in which the commands were sent. */
   private told: (Reply | undefined)[] = [];
 
   private constructor(
@@ -89,7 +89,7 @@ export class ComparedServer {
     }
   }
 
-  /** An empty server whose clients use database 0, whatever was before. */
+  /** Unblocks and resets the clients, and deletes all data. */
   async reset(): Promise<void> {
     for (const waiter of this.waiters) {
       while (waiter.isWaiting) await this.control.run('CLIENT', 'UNBLOCK', String(waiter.id));
@@ -108,7 +108,10 @@ export class ComparedServer {
     return this.control.run(...argv);
   }
 
-  /** One of the clients starts to wait, or is answered at once; true: none was free. */
+  /**
+   * Sends a blocking command from a free client, and waits until it blocks or returns. Returns true if no client was
+   * free.
+   */
   async wait(database: number, argv: Words): Promise<boolean> {
     const free = this.waiters.find((waiter) => !waiter.isWaiting);
     if (free === undefined) return true;
@@ -123,7 +126,7 @@ export class ComparedServer {
     return false;
   }
 
-  /** Until each waiting client waits in the server too, or has its answer. */
+  /** Waits until each client with a pending blocking command is blocked in the server or has its reply. */
   async settleWaiters(): Promise<void> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       const blocked = await this.infoNumber('clients', 'blocked_clients');
@@ -136,13 +139,13 @@ export class ComparedServer {
     return [...this.told];
   }
 
-  /** Until active expiry has deleted every key whose time has come. */
+  /** Waits until active expiry has deleted every expired key. */
   async untilExpiredAreGone(): Promise<void> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) if (await areExpiredGone(this.control)) return;
     throw new Error(`${this.kind}: expired keys stay`);
   }
 
-  /** What the stream and the append-only file have got since the last time. */
+  /** Returns the text appended to the replication stream and to the AOF since the previous call. */
   async takeText(): Promise<{ readonly stream: string; readonly file: string }> {
     const marker = ['SET', `marker:${this.markers++}`, 'x'] as readonly string[] as readonly Bytes[];
     await this.control.run(...marker);

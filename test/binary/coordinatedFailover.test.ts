@@ -1,6 +1,6 @@
 /**
- * SENTINEL FAILOVER … COORDINATED by sentinels of Valkey 9 and ours, over servers of both: no write is lost, and the
- * same is said.
+ * Tests SENTINEL FAILOVER … COORDINATED with every combination of Valkey 9 and engine sentinels and servers. No write
+ * may be lost, and the published events must be the same.
  */
 import { describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -19,7 +19,7 @@ const REAL: VersionedKind = 'real valkey-9';
 
 const PAUSE_MS = 10;
 
-/** Writes to the primary that the first sentinel names for as long as it is open, and knows what was acknowledged. */
+/** Writes continuously to the primary that a sentinel reports, and records the acknowledged writes. */
 class Load {
   readonly acknowledged: string[] = [];
   private isOver = false;
@@ -53,7 +53,7 @@ class Load {
   }
 }
 
-/** What the acting sentinel published, until the switch. */
+/** Runs a coordinated failover under load. Returns the events of the leading sentinel up to `+switch-master`. */
 const coordinated = async (servers: VersionedKind, sentinels: VersionedKind): Promise<readonly string[]> => {
   let events: readonly string[] = [];
   await Deployment.with(
@@ -94,25 +94,31 @@ const coordinated = async (servers: VersionedKind, sentinels: VersionedKind): Pr
 
 requireVersions(() =>
   describe('a coordinated failover', () => {
-    simulatedTest('loses nothing, and has the events of real sentinels', async () => {
-      const real = await coordinated(REAL, REAL);
-      expect(real).toContain('+switch-master');
-      expect(await coordinated(OURS, REAL)).toEqual(real);
-      expect(await coordinated(REAL, OURS)).toEqual(real);
-      expect(await coordinated(OURS, OURS)).toEqual(real);
-    });
+    simulatedTest(
+      'a coordinated failover loses no writes and publishes the same events as real sentinels',
+      async () => {
+        const real = await coordinated(REAL, REAL);
+        expect(real).toContain('+switch-master');
+        expect(await coordinated(OURS, REAL)).toEqual(real);
+        expect(await coordinated(REAL, OURS)).toEqual(real);
+        expect(await coordinated(OURS, OURS)).toEqual(real);
+      },
+    );
 
-    simulatedTest.each<VersionedKind>([REAL, OURS])('%s refuses what it cannot do', async (kind) => {
-      await Deployment.with(
-        { servers: [kind, kind], sentinels: [kind], quorum: 1 },
-        async ({ sentinels: [sentinel] }) => {
-          const say = (...words: readonly string[]): string | undefined =>
-            sentinel?.cli('SENTINEL', 'FAILOVER', ...words);
-          expect(say()).toMatch(/^ERR wrong number of arguments for 'sentinel\|failover' command/);
-          expect(say('other', 'COORDINATED')).toMatch(/^ERR No such master with that name/);
-          expect(say(NAME, 'GENTLY')).toMatch(/^ERR Unknown failover option specified/);
-        },
-      );
-    });
+    simulatedTest.each<VersionedKind>([REAL, OURS])(
+      'a sentinel (%s) rejects invalid arguments of SENTINEL FAILOVER',
+      async (kind) => {
+        await Deployment.with(
+          { servers: [kind, kind], sentinels: [kind], quorum: 1 },
+          async ({ sentinels: [sentinel] }) => {
+            const say = (...words: readonly string[]): string | undefined =>
+              sentinel?.cli('SENTINEL', 'FAILOVER', ...words);
+            expect(say()).toMatch(/^ERR wrong number of arguments for 'sentinel\|failover' command/);
+            expect(say('other', 'COORDINATED')).toMatch(/^ERR No such master with that name/);
+            expect(say(NAME, 'GENTLY')).toMatch(/^ERR Unknown failover option specified/);
+          },
+        );
+      },
+    );
   }),
 );

@@ -1,6 +1,6 @@
 /**
- * `repl-diskless-load` beside a real redis-server: both ways under each mode, the link cut in the middle of the
- * snapshot, and attempts that fail in each way, where what is left, and what is asked for next, must be the same.
+ * Compares `repl-diskless-load` with redis-server: syncs in both directions in each mode, a link that is cut during the
+ * snapshot, and failed attempts. The remaining data and the next sync request must be the same.
  */
 import { join } from 'node:path';
 import { describe, expect } from 'vitest';
@@ -20,7 +20,7 @@ import { type ScriptedStep, startScriptedPrimary } from '../support/scriptedPrim
 import { fewerInCi } from '../support/tiers.ts';
 
 const KEYS = 20_000;
-/** Clients are served while a snapshot is read, each time so many bytes more are there. */
+/** Options that make a loading server serve its clients after every 20,000 bytes of the snapshot. */
 const OFTEN = ['--loading-process-events-interval-bytes', '20000'];
 const MODES = ['on-empty-db', 'swapdb'] as const;
 const PAIRS: readonly (readonly [ServerKind, ServerKind])[] = [
@@ -57,29 +57,31 @@ describe('repl-diskless-load', () =>
   requireRedis(() => {
     for (const mode of MODES) {
       for (const [primaryKind, replicaKind] of fewerInCi(PAIRS, 2)) {
-        simulatedTest(`${mode}: ${replicaKind} loads from ${primaryKind} without a file, and follows`, () =>
-          withServers([primary(primaryKind), replica(replicaKind, mode)], async (one, two) => {
-            if (one === undefined || two === undefined) return;
-            fill(one);
-            expect(follow(two, one.port)).toBe('OK');
-            await isUp(two);
-            expect(two.cli('DBSIZE')).toBe(String(KEYS));
-            expect(hasFile(two)).toBe(false);
-            one.cli('SET', 'after', '1');
-            await eventually(
-              () => two.cli('GET', 'after'),
-              (value) => value === '1',
-            );
-            expect(field(one, 'stats', 'sync_full')).toBe('1');
-            expect(two.log()).toContain('receiving streamed RDB from master with EOF to parser');
-          }),
+        simulatedTest(
+          `with ${mode}, a ${replicaKind} replica syncs from ${primaryKind} without writing an RDB file`,
+          () =>
+            withServers([primary(primaryKind), replica(replicaKind, mode)], async (one, two) => {
+              if (one === undefined || two === undefined) return;
+              fill(one);
+              expect(follow(two, one.port)).toBe('OK');
+              await isUp(two);
+              expect(two.cli('DBSIZE')).toBe(String(KEYS));
+              expect(hasFile(two)).toBe(false);
+              one.cli('SET', 'after', '1');
+              await eventually(
+                () => two.cli('GET', 'after'),
+                (value) => value === '1',
+              );
+              expect(field(one, 'stats', 'sync_full')).toBe('1');
+              expect(two.log()).toContain('receiving streamed RDB from master with EOF to parser');
+            }),
         );
       }
     }
 
     for (const isSame of [false, true]) {
       simulatedTest(
-        `swapdb: ours keeps its data when the link to a real primary goes, ${isSame ? 'same' : 'another'} history`,
+        `with swapdb, an engine replica keeps its data if a sync is cut (${isSame ? 'same' : 'another'} history)`,
         () =>
           withServers(
             [primary('redis', '--repl-backlog-size', '16384'), replica('faultline', 'swapdb', ...OFTEN)],
@@ -116,35 +118,33 @@ describe('repl-diskless-load', () =>
       );
     }
 
-    simulatedTest(
-      'on-empty-db: ours is empty when the link to a real primary goes, and is filled by the next attempt',
-      () =>
-        withServers(
-          [primary('redis', '--rdb-key-save-delay', '200'), replica('faultline', 'on-empty-db', ...OFTEN)],
-          async (one, two) => {
-            if (one === undefined || two === undefined) return;
-            fill(one);
-            follow(two, one.port);
-            await eventually(
-              () => field(two, 'persistence', 'loading'),
-              (value) => value === '1',
-            );
-            one.cli('CONFIG', 'SET', 'repl-diskless-sync-delay', '3');
-            one.cli('CLIENT', 'KILL', 'TYPE', 'replica');
-            await eventually(
-              () => field(two, 'persistence', 'loading'),
-              (value) => value === '0',
-            );
-            expect(two.cli('DBSIZE')).toBe('0');
-            one.cli('CONFIG', 'SET', 'rdb-key-save-delay', '0');
-            await isUp(two);
-            expect(two.cli('DBSIZE')).toBe(String(KEYS));
-          },
-        ),
+    simulatedTest('with on-empty-db, an engine replica is empty after a cut sync until the next one succeeds', () =>
+      withServers(
+        [primary('redis', '--rdb-key-save-delay', '200'), replica('faultline', 'on-empty-db', ...OFTEN)],
+        async (one, two) => {
+          if (one === undefined || two === undefined) return;
+          fill(one);
+          follow(two, one.port);
+          await eventually(
+            () => field(two, 'persistence', 'loading'),
+            (value) => value === '1',
+          );
+          one.cli('CONFIG', 'SET', 'repl-diskless-sync-delay', '3');
+          one.cli('CLIENT', 'KILL', 'TYPE', 'replica');
+          await eventually(
+            () => field(two, 'persistence', 'loading'),
+            (value) => value === '0',
+          );
+          expect(two.cli('DBSIZE')).toBe('0');
+          one.cli('CONFIG', 'SET', 'rdb-key-save-delay', '0');
+          await isUp(two);
+          expect(two.cli('DBSIZE')).toBe(String(KEYS));
+        },
+      ),
     );
 
     simulatedTest.each((['redis', 'faultline'] as const).flatMap((kind) => MODES.map((mode) => [kind, mode] as const)))(
-      'nobody is answered while the snapshot stands still, until the timeout: %s, %s',
+      'a %s replica with %s serves no client during a stalled snapshot until repl-timeout',
       async (kind, mode) => {
         const snapshot = await snapshotOf();
         await withServers([replica(kind, mode, '--repl-timeout', '3')], async (server) => {
@@ -154,7 +154,7 @@ describe('repl-diskless-load', () =>
             follow(server, scripted.port);
             const client = await RawClient.open(server.port);
             while (scripted.stepsDone === 0) await sleep(10);
-            // So that it has read what there is.
+            // Give the replica time to read the part of the snapshot that was sent.
             await sleep(200);
             const from = machine().nowMs();
             expect(await client.run('PING')).toMatchObject({ text: 'PONG' });
@@ -178,21 +178,25 @@ describe('repl-diskless-load', () =>
     ];
     for (const mode of fewerInCi(['swapdb', 'disabled', 'on-empty-db'])) {
       for (const [name, script] of scripts) {
-        // Without the socket the mark is what ends the file, so another one is waited for for ever.
+        // When the snapshot goes to disk, only the EOF mark ends it, so a wrong mark would make the replica keep
+        // waiting.
         if (mode === 'disabled' && script[0] === 'wrongMark') continue;
-        simulatedTest(`${mode}: a snapshot that ${name} leaves the same`, async () => {
-          const snapshot = await snapshotOf();
-          const outcomes: string[] = [];
-          for (const kind of ['redis', 'faultline'] as const) {
-            for (const isOurs of [false, true]) outcomes.push(await outcome(kind, mode, isOurs, snapshot, script));
-          }
-          expect(outcomes.slice(2)).toEqual(outcomes.slice(0, 2));
-        });
+        simulatedTest(
+          `with ${mode}, Redis and the engine end in the same state after a snapshot that ${name}`,
+          async () => {
+            const snapshot = await snapshotOf();
+            const outcomes: string[] = [];
+            for (const kind of ['redis', 'faultline'] as const) {
+              for (const isOurs of [false, true]) outcomes.push(await outcome(kind, mode, isOurs, snapshot, script));
+            }
+            expect(outcomes.slice(2)).toEqual(outcomes.slice(0, 2));
+          },
+        );
       }
     }
   }));
 
-/** A snapshot of a real server. */
+/** Returns an RDB file written by a real server. */
 const snapshotOf = async (): Promise<Buffer> => {
   let snapshot: Buffer = Buffer.alloc(0);
   await withServers([startServerProcess('redis', ['--rdbcompression', 'no'])], async (server) => {
@@ -204,7 +208,10 @@ const snapshotOf = async (): Promise<Buffer> => {
   return snapshot;
 };
 
-/** What a replica is like once the script is through: its data, its place, what it asked for; or that it has ended. */
+/**
+ * Syncs a replica from a scripted primary. Returns a description of its data, replication position and sync requests
+ * afterwards, or of its exit.
+ */
 const outcome = async (
   kind: ServerKind,
   mode: string,
@@ -215,13 +222,13 @@ const outcome = async (
   let found = '';
   await withServers([replica(kind, mode)], async (server) => {
     if (server === undefined) return;
-    // The empty set is what on-empty-db is about.
+    // `on-empty-db` only takes effect if the replica has no keys.
     if (mode !== 'on-empty-db') server.cli('SET', 'own', '1');
     const own = field(server, 'replication', 'master_replid');
     const scripted = await startScriptedPrimary(snapshot, () => (isOurs ? own : 'a'.repeat(40)), script);
     try {
       follow(server, scripted.port);
-      // A real one that waits for the snapshot answers nobody, so it is asked only once all that will come is out.
+      // A real replica does not reply while it waits for the snapshot, so query it only after the script has finished.
       const isOver = (): boolean =>
         scripted.stepsDone === script.length &&
         (script.at(-1) === 'whole' ? linkStatus(server) === 'up' : scripted.requests.length > script.length);

@@ -1,4 +1,4 @@
-/** Valkey's dual-channel replication between real servers and ours, in either role. */
+/** Tests Valkey's dual-channel replication between real servers and the engine, in either role. */
 import { describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import { type ServerProcess, eventually, startServerProcess, withServers } from '../support/redisServer.ts';
@@ -36,7 +36,7 @@ const expectSameData = async (primary: ServerProcess, replica: ServerProcess, ke
 requireVersions(() =>
   describe('dual-channel replication', () => {
     simulatedTest.each(pairs('valkey-8', 'valkey-9'))(
-      '%s sends %s the stream during the snapshot',
+      'a primary (%s) sends the replication stream to its replica (%s) during the snapshot',
       async (first, second) => {
         const slow = ['--rdb-key-save-delay', '7000'];
         await withServers(
@@ -62,7 +62,7 @@ requireVersions(() =>
     );
 
     simulatedTest.each(pairs('valkey-9'))(
-      '%s sends %s a snapshot that ends before the second PSYNC, with a password and without a file',
+      '%s syncs %s with a password and diskless load when the snapshot ends before the second PSYNC',
       async (first, second) => {
         const user = ['--user', 'copier', 'on', '>secret', '+@all'];
         const login = ['--masteruser', 'copier', '--masterauth', 'secret', '--repl-diskless-load', 'swapdb'];
@@ -84,16 +84,19 @@ requireVersions(() =>
       ['our valkey-9', [], 'real valkey-9', DUAL],
       ['real valkey-9', [...DUAL, '--repl-diskless-sync', 'no'], 'our valkey-9', DUAL],
       ['our valkey-9', [...DUAL, '--repl-diskless-sync', 'no'], 'real valkey-9', DUAL],
-    ])('%s %j uses one connection for %s %j', async (first, ofPrimary, second, ofReplica) => {
-      await withServers(
-        [startServerProcess(first, [...PRIMARY, ...ofPrimary]), startServerProcess(second, ofReplica)],
-        async (...servers) => {
-          const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
-          replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
-          await expectSameData(primary, replica, 0);
-          expect(syncs(primary)).toBe('sync_full:1 sync_partial_ok:0');
-        },
-      );
-    });
+    ])(
+      'a primary (%s %j) falls back to a single connection for its replica (%s %j)',
+      async (first, ofPrimary, second, ofReplica) => {
+        await withServers(
+          [startServerProcess(first, [...PRIMARY, ...ofPrimary]), startServerProcess(second, ofReplica)],
+          async (...servers) => {
+            const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
+            replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
+            await expectSameData(primary, replica, 0);
+            expect(syncs(primary)).toBe('sync_full:1 sync_partial_ok:0');
+          },
+        );
+      },
+    );
   }),
 );

@@ -1,21 +1,21 @@
 /**
- * What sentinels publish in a failover, freed of what differs from run to run (ports, run IDs, epochs), and the
- * comparison of a run with several others: the same events, in an order that none of them contradicts.
+ * Compares the events that sentinels publish in a failover with those of other runs. Ports, run IDs and epochs are
+ * masked. The runs must have the same events, and the required events must be in order.
  */
 import type { RecordedEvent } from '../support/sentinelProcess.ts';
 
 export type FailoverRole = 'leader' | 'voter';
 
-/** One sentinel's part in one run. */
+/** The role and the events of one sentinel in one failover. */
 export interface Part {
   readonly role: FailoverRole;
   /** Names of the events, in the order of their first occurrence. */
   readonly order: readonly string[];
-  /** The form of each event's text. */
+  /** The texts of each event, with IDs, addresses and epochs masked. */
   readonly forms: ReadonlyMap<string, ReadonlySet<string>>;
 }
 
-/** `primary mymain 127.0.0.1 7001` becomes `KIND mymain IP PORT`: words that name something of this run alone. */
+/** Replaces the run IDs, addresses, quorum counts and epoch in an event's text with placeholders. */
 const formOf = (text: string): string =>
   text
     .replace(/[0-9a-f]{40}/g, 'RUNID')
@@ -33,7 +33,7 @@ export const partOf = (events: readonly RecordedEvent[]): Part => {
   return { role: forms.has('+elected-leader') ? 'leader' : 'voter', order: [...forms.keys()], forms };
 };
 
-/** What must happen in every run, one before the next. */
+/** The events that a sentinel in each role must publish in every failover, in order. */
 const CHAINS: Readonly<Record<FailoverRole, readonly string[]>> = {
   leader: [
     '+sdown',
@@ -58,10 +58,7 @@ const CHAINS: Readonly<Record<FailoverRole, readonly string[]>> = {
   voter: ['+new-epoch', '+vote-for-leader', '+config-update-from', '+switch-master', '+slave'],
 };
 
-/**
- * Events that come or not as the clocks of the processes meet: after the promotion, whoever is asked may or may not
- * have switched.
- */
+/** Events that depend on timing. For example, a node that is queried after the promotion may not have switched yet. */
 const BY_CHANCE: readonly string[] = [
   '-odown',
   '+odown',
@@ -69,14 +66,14 @@ const BY_CHANCE: readonly string[] = [
   '+sdown',
   '+role-change',
   '-role-change',
-  // Two that begin in one second: one is elected, the other gives up or follows.
+  // If two sentinels start a failover in the same second, one is elected and the other aborts or follows it.
   '+try-failover',
   '-failover-abort-not-elected',
-  // A hello that was under way when the primary went.
+  // Caused by a hello message that was in transit when the primary went down.
   '+sentinel',
 ];
 
-/** Why `part` is not like `others` of the same role; empty when it is. */
+/** Returns the differences between `part` and the sentinels with the same role in other runs. */
 export const differences = (part: Part, others: readonly Part[]): readonly string[] => {
   const found: string[] = [];
   const known = new Set(others.flatMap((other) => other.order));

@@ -1,6 +1,6 @@
 /**
- * Fields that expire, between real servers of Redis 7.4, 8.2, 8.8 and Valkey 9 and ours: over the stream, by snapshots,
- * in files and in values.
+ * Tests the transfer of hash field expiry times between the engine and real Redis 7.4, 8.2, 8.8 and Valkey 9: by
+ * replication stream, full sync, files and MIGRATE.
  */
 import { describe, expect } from 'vitest';
 import { handOverFiles } from '../support/handOverFiles.ts';
@@ -22,7 +22,7 @@ const EXPECTED = `${FAR}\n${Number(FAR) + 70_000_000_000}\n-1`;
 
 requireVersions(() =>
   describe.each(fewerInCi(supplied(['redis-8.2', 'valkey-9', 'redis-7.4', 'redis-8.8'])))(
-    'fields that expire in %s',
+    'hash field expiry in %s',
     (version) => {
       const pairs: readonly (readonly [VersionedKind, VersionedKind])[] = [
         [`real ${version}`, `our ${version}`],
@@ -30,7 +30,7 @@ requireVersions(() =>
         [`our ${version}`, `our ${version}`],
       ];
 
-      simulatedTest.each(pairs)('%s tells %s of them', async (first, second) => {
+      simulatedTest.each(pairs)('%s replicates the expiry times of hash fields to %s', async (first, second) => {
         const common = ['--repl-diskless-sync-delay', '0'];
         await withServers(
           [startServerProcess(first, common), startServerProcess(second, common)],
@@ -63,7 +63,7 @@ requireVersions(() =>
               () => replica.cli('EXISTS', 'last'),
               (text) => text === '1',
             );
-            // Readers do not see it as soon as its time has come; its primary deletes it later.
+            // The replica hides an expired field immediately, but HLEN counts it until the primary deletes it.
             await eventually(
               () => replica.cli('HLEN', 'before'),
               (text) => text === '2',
@@ -80,24 +80,27 @@ requireVersions(() =>
               [writer, reader, 'yes'],
             ] as const,
         ),
-      )('%s leaves them to %s in its files (appendonly %s)', async (writer, reader, appendonly) => {
+      )('hash field expiry times saved by %s are loaded by %s (appendonly %s)', async (writer, reader, appendonly) => {
         await handOverFiles(writer, reader, appendonly, fill, (server, key) =>
           expect(times(server, key)).toBe(EXPECTED),
         );
       });
 
-      simulatedTest.each(pairs)('%s moves them to %s by MIGRATE', async (first, second) => {
-        await withServers([startServerProcess(first), startServerProcess(second)], async (...servers) => {
-          const [source, target] = servers as readonly [ServerProcess, ServerProcess];
-          fill(source, 'small');
-          source.cli('CONFIG', 'SET', 'hash-max-listpack-entries', '1');
-          fill(source, 'large');
-          for (const key of ['small', 'large']) {
-            expect(source.cli('MIGRATE', '127.0.0.1', String(target.port), key, '0', '5000')).toBe('OK');
-            expect(times(target, key)).toBe(EXPECTED);
-          }
-        });
-      });
+      simulatedTest.each(pairs)(
+        'MIGRATE from %s to %s keeps the expiry times of hash fields',
+        async (first, second) => {
+          await withServers([startServerProcess(first), startServerProcess(second)], async (...servers) => {
+            const [source, target] = servers as readonly [ServerProcess, ServerProcess];
+            fill(source, 'small');
+            source.cli('CONFIG', 'SET', 'hash-max-listpack-entries', '1');
+            fill(source, 'large');
+            for (const key of ['small', 'large']) {
+              expect(source.cli('MIGRATE', '127.0.0.1', String(target.port), key, '0', '5000')).toBe('OK');
+              expect(times(target, key)).toBe(EXPECTED);
+            }
+          });
+        },
+      );
     },
   ),
 );

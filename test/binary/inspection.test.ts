@@ -18,7 +18,7 @@ const persisted = (key: string, fields: string) => [
   `HPERSIST ${key} FIELDS 1 f`,
 ];
 
-/** A script whose commands reach neither the AOF nor replicas. */
+/** Wraps commands in a script that propagates them to neither the AOF nor replicas. */
 const hidden = (commands: string) =>
   `EVAL redis.set_repl(0);${commands
     .split(' ; ')
@@ -55,11 +55,14 @@ requireVersions(() => {
     });
   });
 
-  test.for(['PING', 'BGREWRITEAOF'])('equal data of all types raises no alarm after %s', (command) => {
-    const report = run({ steps: DATA, later: [command], hasReplica: true });
-    expect(report.failures).toEqual([]);
-    expect(verdictNamed(report, 'aof-data-matches')?.comparisons).toBe(14);
-  });
+  test.for(['PING', 'BGREWRITEAOF'])(
+    'the final inspection reports no difference for equal data of all types after %s',
+    (command) => {
+      const report = run({ steps: DATA, later: [command], hasReplica: true });
+      expect(report.failures).toEqual([]);
+      expect(verdictNamed(report, 'aof-data-matches')?.comparisons).toBe(14);
+    },
+  );
 
   test.for([
     ['SELECT 3 ; SET s v', 'a key of type string is missing; the key is s in database 3'],
@@ -74,7 +77,7 @@ requireVersions(() => {
     ['XSETID x 5-0 ENTRIESADDED 9', 'entries-added'],
     ['XSETID x 5-0 MAXDELETEDID 2-0', 'max-deleted-entry-id'],
     ['XCFGSET x IDMP-MAXSIZE 7', 'IDMP settings'],
-  ] as const)('both comparisons see a hidden %s', ([command, difference]) => {
+  ] as const)('the replica and AOF comparisons both detect an unpropagated %s', ([command, difference]) => {
     const report = run({ steps: DATA, later: [hidden(command)], hasReplica: true });
     for (const name of ['replica-data-matches', 'aof-data-matches'])
       expect(verdictNamed(report, name)?.detail).toContain(difference);

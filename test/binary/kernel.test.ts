@@ -1,4 +1,4 @@
-/** What the shim and the simulated kernel do for a real server. */
+/** Tests the shim and the simulated kernel with a real server. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,7 +17,7 @@ const binary = 'redis-server';
 const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-/** A primary and a replica with nothing to say to each other. */
+/** Returns a scenario with a primary and a replica whose replication link is idle. */
 const idlePair = (plan: readonly PlanEntry[], ...directives: string[][]): ResolvedScenario => ({
   name: 'pair',
   teaches: '',
@@ -58,13 +58,13 @@ const tests = (): void => {
   test.each([
     ['0', [1, 1]],
     ['3', [1, 0]],
-  ])('with tcp-keepalive %s, the replicas 4 s and 8 s after a power loss are %j', (seconds, expected) => {
+  ])('with tcp-keepalive %s, connected_slaves 4 s and 8 s after a replica loses power is %j', (seconds, expected) => {
     const asks = [7000, 11_000].map((atMs) => script(atMs, 'n1', counter('connected_slaves')));
     const [, ...counts] = replies(idlePair([power(at(3000), 'n2'), ...asks], ['tcp-keepalive', seconds]));
     expect(counts.map((reply) => countIn(reply))).toEqual(expected);
   });
 
-  test('long writes to a socket are cut, and arrive whole', () => {
+  test('large socket writes are split into partial writes, and the data arrives intact', () => {
     const writesFor = (size: number): number => {
       const appends = Array.from({ length: 40 }, (_, index) =>
         script(2000 + 100 * index, 'n1', `return redis.call('APPEND', 'key', string.rep('${index % 10}', ${size}))`),
@@ -80,7 +80,7 @@ const tests = (): void => {
   });
 
   test.each(['sentinel/primary-killed', 'cluster/primary-killed'])(
-    'in %s, most round trips are waits',
+    'in %s, most round trips from the shim to the kernel end in epoll_wait',
     { tags: 'nightly' },
     (name) => {
       const decode = vi.spyOn(Frames.prototype, 'decode');
