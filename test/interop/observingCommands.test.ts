@@ -1,6 +1,6 @@
 /**
- * MONITOR, SLOWLOG, LATENCY, MEMORY and the rest by which a server is watched, beside redis-server's: the same
- * conversations with both, the same bytes but for clocks, ports and durations.
+ * Compares MONITOR, SLOWLOG, LATENCY, MEMORY and other monitoring commands with redis-server. The replies must be
+ * identical except for timestamps, ports and durations.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { encodeReply } from '../../engine/protocol/encode.ts';
@@ -13,7 +13,7 @@ import { count, field, until } from '../support/serverState.ts';
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 let servers: Readonly<Record<ServerKind, ServerProcess>>;
 
-/** Clock times, ports, and durations of commands. */
+/** Replaces addresses, timestamps and client IDs with placeholders, and drops the MONITOR lines of the test's PINGs. */
 const blank = (text: string): string =>
   text
     .replace(/127\.0\.0\.1:\d+/g, 'ADDRESS')
@@ -33,7 +33,7 @@ const expectSame = async (
   expect(shown(ours)).toEqual(shown(theirs));
 };
 
-/** One connection, one command after the other; the answers as they would stand on the wire. */
+/** Sends the commands in order on one connection, and returns the replies encoded as RESP2. */
 const talk = async (port: number, conversation: readonly (readonly string[])[]): Promise<string[]> => {
   const client = await RawClient.open(port);
   const answers: string[] = [];
@@ -79,7 +79,7 @@ const SLOW: readonly (readonly string[])[] = [
   ['CONFIG', 'SET', 'slowlog-log-slower-than', '10000'],
 ];
 
-describe('commands that watch a server, beside redis-server 7.0', () =>
+describe('monitoring commands compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeAll(async () => {
       const started = await Promise.all(
@@ -92,7 +92,7 @@ describe('commands that watch a server, beside redis-server 7.0', () =>
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
     });
 
-    test('INFO errorstats: errors within transactions and scripts, and those that nobody asked for', async () => {
+    test('INFO errorstats counts errors in transactions, scripts and unblocked clients like Redis', async () => {
       const [theirs, ours] = await Promise.all(
         KINDS.map(async (kind) => {
           const { port } = servers[kind];
@@ -142,7 +142,7 @@ describe('commands that watch a server, beside redis-server 7.0', () =>
       expect(theirs?.[1]).toContain('errorstat_UNBLOCKED:count=2');
     });
 
-    test('MONITOR: who hears what, and in which order', () =>
+    test('MONITOR shows the same commands in the same order as in Redis', () =>
       expectSame([
         ['m', 'MONITOR'],
         ['a', 'SET', 'k', 'a"b\\\x01\xff\r\n'],
@@ -176,7 +176,7 @@ describe('commands that watch a server, beside redis-server 7.0', () =>
         ['c', 'QUIT'],
       ]));
 
-    test('MONITOR: what runs a script, and then its calls', () =>
+    test("MONITOR shows the command that runs a script, and then the script's calls", () =>
       expectSame([
         ['m', 'MONITOR'],
         ['a', 'EVAL', "redis.call('set', 'k', '1') redis.call('select', 3) return redis.call('get', 'k')", '0'],
@@ -195,14 +195,14 @@ describe('commands that watch a server, beside redis-server 7.0', () =>
         ['m', 'QUIT'],
       ]));
 
-    test('SLOWLOG: what is kept, how requests are cut short', async () => {
+    test('SLOWLOG keeps entries and truncates their arguments like Redis', async () => {
       const [theirs, ours] = await Promise.all(KINDS.map((kind) => talk(servers[kind].port, SLOW)));
       const blanked = (answers: readonly string[] = []): string[] =>
         answers.map((answer) => blank(answer).replace(/(\*6\r\n):\d+\r\n:TIME\r\n:\d+\r\n/g, '$1ENTRY\r\n'));
       expect(blanked(ours)).toEqual(blanked(theirs));
     });
 
-    test('LATENCY: spikes and graph', () =>
+    test('LATENCY reports, graphs and resets spikes like Redis', () =>
       expectSame(
         [
           ['a', 'LATENCY', 'LATEST'],
@@ -229,7 +229,7 @@ describe('commands that watch a server, beside redis-server 7.0', () =>
             .replace(/\b[01]\ns\n/, 'N\ns\n'),
       ));
 
-    test('LATENCY: a long cycle that deletes expired keys', async () => {
+    test('LATENCY LATEST reports a long active expiry cycle', async () => {
       for (const { port, cli } of Object.values(servers)) {
         cli('CONFIG', 'SET', 'latency-monitor-threshold', '1');
         const script = "for i = 1, 10000 do redis.call('set', 'e' .. i, 'v', 'px', 1) end";
@@ -272,7 +272,7 @@ describe('commands that watch a server, beside redis-server 7.0', () =>
             .replace(/(histogram_usec\r\n)\*\d+\r\n(:\d+\r\n)+/g, '$1STEPS'),
       ));
 
-    test('MEMORY: what a key weighs, to the byte where there is no chance in it', () =>
+    test('MEMORY USAGE matches Redis exactly for keys whose size is deterministic', () =>
       expectSame([
         ['a', 'FLUSHALL'],
         ['a', 'SET', 's', 'a'],
@@ -301,7 +301,7 @@ describe('commands that watch a server, beside redis-server 7.0', () =>
         ['a', 'LOLWUT', 'VERSION', '7'],
       ]));
 
-    test('keyspace notifications on both kinds of channel, as the directive says', () =>
+    test('keyspace and keyevent notifications follow notify-keyspace-events as in Redis', () =>
       expectSame([
         ['s', 'PSUBSCRIBE', '__key*'],
         ['a', 'SET', 'unheard', 'x'],
@@ -334,7 +334,7 @@ describe('commands that watch a server, beside redis-server 7.0', () =>
         ['a', 'FLUSHALL'],
       ]));
 
-    test('CLIENT LIST: what each client takes', () =>
+    test('CLIENT LIST reports the memory use of each client like Redis', () =>
       expectSame(
         [
           ['a', 'CLIENT', 'INFO'],
@@ -366,13 +366,13 @@ describe('commands that watch a server, beside redis-server 7.0', () =>
               (_all, buffer: string, between: string, total: string) => `${between}${Number(total) - Number(buffer)}`,
             )
             .replace(/[$=]\d+\r\n(?=(txt:)?id=)/g, '')
-            // The client that counts the steps may be asked about in the very turn in which it is answered.
+            // The client that sends a PING for each step may still have its reply buffered when CLIENT LIST runs.
             .replace(/obl=\d+(?=.*cmd=ping)/g, 'obl=N')
-            // The server's cron turns the list.
+            // The server's cron rotates the client list, so sort the lines.
             .replace(/(?:^id=.*\n)+/gm, (lines) => lines.split('\n').sort().join('\n')),
       ));
 
-    test('the buffer for replies follows what a client is sent', async () => {
+    test("a client's reply buffer shrinks and grows with the size of its replies", async () => {
       for (const kind of KINDS) {
         const { port, cli } = servers[kind];
         const client = await RawClient.open(port);
@@ -398,7 +398,7 @@ describe('commands that watch a server, beside redis-server 7.0', () =>
       }
     });
 
-    test('CLIENT, CONFIG: help, filters, RESET', () =>
+    test('CLIENT LIST, KILL, NO-EVICT and REPLY handle filters and invalid arguments like Redis', () =>
       expectSame([
         ['a', 'CLIENT', 'LIST', 'TYPE', 'x'],
         ['a', 'CLIENT', 'LIST', 'ID', 'x'],

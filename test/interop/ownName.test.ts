@@ -1,6 +1,6 @@
 /**
- * Errors in which a server says its name, of real Valkeys and ours: while a script runs, when data cannot be saved, and
- * while they are loaded.
+ * Compares with real Valkey the errors that contain the server's name: during a busy script, after a failed save and
+ * while loading.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -41,7 +41,7 @@ const errorsOf = async ({ port, directory }: ServerProcess, primary: ServerProce
   errors.push(await refused('PING'), await answer('FUNCTION', 'KILL'));
   await client.run('SCRIPT', 'KILL');
   await script;
-  // No file can take the place of a directory.
+  // Make BGSAVE fail: the RDB file cannot replace a directory of the same name.
   mkdirSync(join(directory, 'taken'));
   await client.run('CONFIG', 'SET', 'dbfilename', 'taken');
   await client.run('BGSAVE');
@@ -55,17 +55,20 @@ const errorsOf = async ({ port, directory }: ServerProcess, primary: ServerProce
 };
 
 requireVersions(() =>
-  test.each(['valkey-8', 'valkey-9'] as const)('%s says its name', async (version) => {
-    const kinds = [
-      startServerProcess('redis', ['--repl-diskless-sync', 'no', '--enable-debug-command', 'yes']),
-      startServerProcess(`real ${version}`, OPTIONS),
-      startServerProcess(`our ${version}`, OPTIONS),
-    ];
-    await withServers(kinds, async (primary, ...servers) => {
-      primary?.cli('DEBUG', 'POPULATE', '500', 'key', '500');
-      const [theirs, ours] = await Promise.all(servers.map((server) => errorsOf(server, primary as ServerProcess)));
-      expect(ours).toEqual(theirs);
-      expect(ours?.filter((text) => text.includes(' Valkey is '))).toHaveLength(6);
-    });
-  }),
+  test.each(['valkey-8', 'valkey-9'] as const)(
+    'the engine names Valkey in the same errors as a real %s',
+    async (version) => {
+      const kinds = [
+        startServerProcess('redis', ['--repl-diskless-sync', 'no', '--enable-debug-command', 'yes']),
+        startServerProcess(`real ${version}`, OPTIONS),
+        startServerProcess(`our ${version}`, OPTIONS),
+      ];
+      await withServers(kinds, async (primary, ...servers) => {
+        primary?.cli('DEBUG', 'POPULATE', '500', 'key', '500');
+        const [theirs, ours] = await Promise.all(servers.map((server) => errorsOf(server, primary as ServerProcess)));
+        expect(ours).toEqual(theirs);
+        expect(ours?.filter((text) => text.includes(' Valkey is '))).toHaveLength(6);
+      });
+    },
+  ),
 );

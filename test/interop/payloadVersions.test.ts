@@ -1,4 +1,4 @@
-/** DUMP, RESTORE and MIGRATE between versions: who takes whose values, ours as the real ones do. */
+/** Tests DUMP, RESTORE and MIGRATE across versions. The engine must accept the same payloads as the real servers. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ErrorReply, type Reply } from '../../engine/protocol/reply.ts';
 import type { VersionName } from '../../engine/versions.ts';
@@ -23,7 +23,7 @@ const VALUES: readonly (readonly string[])[] = [
 const textOf = (reply: Reply): string => (reply instanceof ErrorReply ? reply.text : 'taken');
 
 requireVersions(() =>
-  describe('values between versions', () => {
+  describe('DUMP payloads across versions', () => {
     const servers = new Map<VersionedKind, ServerProcess>();
     const clients = new Map<VersionedKind, RawClient>();
     const run = (kind: VersionedKind, ...words: readonly string[]): Promise<Reply> =>
@@ -41,7 +41,7 @@ requireVersions(() =>
       await Promise.all([...servers.values()].map((server) => server.stop()));
     });
 
-    /** What becomes of each value of each writer. */
+    /** Runs `command` for each key of each source server, and returns whether each value was accepted or its error. */
     const takes = async (
       writers: readonly VersionedKind[],
       command: (writer: VersionedKind, key: string) => Promise<Reply>,
@@ -52,24 +52,30 @@ requireVersions(() =>
       return answers;
     };
 
-    test.each(fewerInCi(REAL_VERSIONS, { every: 3 }))('RESTORE of %s', async (version: VersionName) => {
-      const restoredBy = (reader: VersionedKind): Promise<readonly string[]> =>
-        takes(KINDS, async (writer, key) =>
-          run(reader, 'RESTORE', `${key}:restored`, '0', String(await run(writer, 'DUMP', key)), 'REPLACE'),
-        );
-      const theirs = await restoredBy(`real ${version}`);
-      expect(await restoredBy(`our ${version}`)).toEqual(theirs);
-      expect(theirs.some((answer) => answer.endsWith('taken'))).toBe(true);
-    });
+    test.each(fewerInCi(REAL_VERSIONS, { every: 3 }))(
+      'RESTORE accepts the same payloads in the engine as in a real %s',
+      async (version: VersionName) => {
+        const restoredBy = (reader: VersionedKind): Promise<readonly string[]> =>
+          takes(KINDS, async (writer, key) =>
+            run(reader, 'RESTORE', `${key}:restored`, '0', String(await run(writer, 'DUMP', key)), 'REPLACE'),
+          );
+        const theirs = await restoredBy(`real ${version}`);
+        expect(await restoredBy(`our ${version}`)).toEqual(theirs);
+        expect(theirs.some((answer) => answer.endsWith('taken'))).toBe(true);
+      },
+    );
 
-    test.each(fewerInCi(REAL_VERSIONS, { every: 3 }))('MIGRATE to %s', async (version: VersionName) => {
-      // Nobody can move a key to itself.
-      const others = KINDS.filter((kind) => !kind.endsWith(version));
-      const movedTo = (reader: VersionedKind): Promise<readonly string[]> =>
-        takes(others, (writer, key) =>
-          run(writer, 'MIGRATE', '127.0.0.1', String(servers.get(reader)?.port), key, '1', '5000', 'COPY', 'REPLACE'),
-        );
-      expect(await movedTo(`our ${version}`)).toEqual(await movedTo(`real ${version}`));
-    });
+    test.each(fewerInCi(REAL_VERSIONS, { every: 3 }))(
+      'MIGRATE to the engine gives the same results as to a real %s',
+      async (version: VersionName) => {
+        // A server cannot migrate a key to itself.
+        const others = KINDS.filter((kind) => !kind.endsWith(version));
+        const movedTo = (reader: VersionedKind): Promise<readonly string[]> =>
+          takes(others, (writer, key) =>
+            run(writer, 'MIGRATE', '127.0.0.1', String(servers.get(reader)?.port), key, '1', '5000', 'COPY', 'REPLACE'),
+          );
+        expect(await movedTo(`our ${version}`)).toEqual(await movedTo(`real ${version}`));
+      },
+    );
   }),
 );

@@ -1,4 +1,4 @@
-/** What a server keeps on its disk, and what it makes of it at the next start: a real server and ours. */
+/** Tests saving, loading and shutdown on a real server and on the engine. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -13,10 +13,10 @@ const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 
 const hasSnapshot = ({ directory }: ServerProcess): boolean => existsSync(join(directory, 'dump.rdb'));
 
-describe('what is kept on the disk', () =>
+describe('persistence on redis-server and on the engine', () =>
   requireRedis(() => {
     it.each(KINDS)(
-      'a file that only served a synchronisation is removed where nothing is to be kept: %s',
+      'rdb-del-sync-files makes %s remove the RDB file of a full sync if persistence is off',
       async (kind) => {
         const options = ['--rdb-del-sync-files', 'yes', '--repl-diskless-sync', 'no'];
         await withServers([startServerProcess(kind, options)], async (primary) => {
@@ -35,7 +35,7 @@ describe('what is kept on the disk', () =>
               (has) => !has,
             );
             expect([forgetful, saving].map(hasSnapshot)).toEqual([false, true]);
-            // What was saved on request stays.
+            // A file written by an explicit SAVE is not removed.
             primary.cli('SAVE');
             expect(primary.log()).toContain(
               'Removing the RDB file used to feed replicas in a persistence-less instance',
@@ -50,7 +50,7 @@ describe('what is kept on the disk', () =>
     );
 
     it.each(KINDS.flatMap((kind) => ['', '900 1'].map((points) => [kind, points] as const)))(
-      'FLUSHALL ends a save of the old data, and leaves an empty file where there are save points: %s, "%s"',
+      'FLUSHALL aborts BGSAVE, and writes an empty RDB file only with save points (%s, save "%s")',
       async (kind, points) => {
         await withServers(
           [
@@ -90,7 +90,7 @@ describe('what is kept on the disk', () =>
       },
     );
 
-    it.each(KINDS)('SAVE takes its time, also while the append-only file is rewritten: %s', async (kind) => {
+    it.each(KINDS)('SAVE on %s blocks until it has finished, also during an AOF rewrite', async (kind) => {
       await withServers(
         [startServerProcess(kind, ['--rdb-key-save-delay', '2000', '--enable-debug-command', 'local'])],
         async (server) => {
@@ -111,42 +111,39 @@ describe('what is kept on the disk', () =>
       );
     });
 
-    it.each(KINDS)(
-      'who is shut down asks its replicas what they have, and waits no longer than that takes: %s',
-      async (kind) => {
-        const options = ['--repl-diskless-sync-delay', '0', '--repl-ping-replica-period', '1000'];
-        await withServers([startServerProcess(kind, options)], async (primary) => {
-          if (primary === undefined) return;
-          await withServers(
-            [startServerProcess('redis', [...options, '--replicaof', '127.0.0.1', String(primary.port)])],
-            async (replica) => {
-              if (replica === undefined) return;
-              await untilLinked(replica);
-              const write = ['SET', 'key', 'value'];
-              primary.cli(...write);
-              const before = await until(
-                () => count(replica, 'master_repl_offset'),
-                (offset) => offset > 0,
-              );
-              const client = await RawClient.open(primary.port);
-              void client.run(...write);
-              void client.run('SHUTDOWN');
-              await until(
-                () => Promise.resolve(primary.how()),
-                (how) => how !== null,
-              );
-              client.close();
-              const sent = [write, ['REPLCONF', 'GETACK', '*']].map(
-                (words) => encodeCommand(words.map((word) => bytes(word))).length,
-              );
-              await until(
-                () => count(replica, 'master_repl_offset'),
-                (offset) => offset === before + (sent[0] ?? 0) + (sent[1] ?? 0),
-              );
-              expect(primary.log()).toContain('1 of 1 replicas are in sync when shutting down.');
-            },
-          );
-        });
-      },
-    );
+    it.each(KINDS)('SHUTDOWN on %s sends REPLCONF GETACK, and exits once the replica is in sync', async (kind) => {
+      const options = ['--repl-diskless-sync-delay', '0', '--repl-ping-replica-period', '1000'];
+      await withServers([startServerProcess(kind, options)], async (primary) => {
+        if (primary === undefined) return;
+        await withServers(
+          [startServerProcess('redis', [...options, '--replicaof', '127.0.0.1', String(primary.port)])],
+          async (replica) => {
+            if (replica === undefined) return;
+            await untilLinked(replica);
+            const write = ['SET', 'key', 'value'];
+            primary.cli(...write);
+            const before = await until(
+              () => count(replica, 'master_repl_offset'),
+              (offset) => offset > 0,
+            );
+            const client = await RawClient.open(primary.port);
+            void client.run(...write);
+            void client.run('SHUTDOWN');
+            await until(
+              () => Promise.resolve(primary.how()),
+              (how) => how !== null,
+            );
+            client.close();
+            const sent = [write, ['REPLCONF', 'GETACK', '*']].map(
+              (words) => encodeCommand(words.map((word) => bytes(word))).length,
+            );
+            await until(
+              () => count(replica, 'master_repl_offset'),
+              (offset) => offset === before + (sent[0] ?? 0) + (sent[1] ?? 0),
+            );
+            expect(primary.log()).toContain('1 of 1 replicas are in sync when shutting down.');
+          },
+        );
+      });
+    });
   }));

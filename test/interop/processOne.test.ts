@@ -1,6 +1,6 @@
 /**
- * Generated start commands run in real shells as process 1 of a PID namespace. The imported model must say what happens
- * at SIGTERM and after a crash of the server, or have the omission `script`.
+ * Runs generated start commands in real shells as PID 1 of a PID namespace. The imported model must predict what
+ * happens on SIGTERM and after a server crash, or report the script as not modelled (omission `script`).
  */
 import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
@@ -13,7 +13,7 @@ import { fewerInCi } from '../support/tiers.ts';
 
 const LIKE_SERVER = 'forwards exits';
 
-/** Starts on which the model was once wrong. */
+/** Regression cases: start commands that exposed errors in the model. */
 const FOUND: readonly Start[] = [
   { shell: 'dash', script: "redis-server & trap '' TERM; exec sleep 9999", form: 'file', hasInit: true },
 ];
@@ -88,7 +88,7 @@ const starts: fc.Arbitrary<Start> = fc.record({
   hasInit: fc.constantFrom(false, false, false, true),
 });
 
-/** Null: the import has an omission. */
+/** Returns the modelled behaviour on a stop and on a server exit, or null if the importer cannot model the script. */
 const modelled = (start: Start): string | null => {
   const store = {
     image: start.shell === 'ash' ? 'redis:7.4-alpine' : 'redis:7.4',
@@ -118,7 +118,7 @@ const compare = (): void => {
     (await Promise.all([containers.run(start, 'onStop'), containers.run(start, 'onServerExit')])).join(' ');
   const cases = [...FOUND, ...fc.sample(starts, fewerInCi(1200, 100))];
 
-  test('the model knows what process 1 does at a stop and after a crash', async () => {
+  test('the imported model predicts what PID 1 does on SIGTERM and after a server crash', async () => {
     const decided = cases.map((start) => ({ ...start, ours: modelled(start) })).filter(({ ours }) => ours !== null);
     const different: string[] = [];
     for (const one of decided) {

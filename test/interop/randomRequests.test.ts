@@ -5,7 +5,7 @@ import { fuzz } from '../support/requestFuzz.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 
 requireRedis(() => {
-  test('ten rounds of random requests leave a server that answers, within its memory', async () => {
+  test('the server still replies and stays within its memory limit after ten rounds of fuzzing', async () => {
     const server = await startFuzzedServer();
     try {
       const report = await fuzz({

@@ -1,6 +1,6 @@
 /**
- * RDB files beside redis-server 7.0: ours pass redis-check-rdb and load there to an equal digest, and the reverse; DUMP
- * and RESTORE go both ways; the digest is the one that DEBUG DIGEST prints.
+ * Tests RDB compatibility with redis-server 7.0. The engine's files pass redis-check-rdb, each side loads the other's
+ * files and DUMP payloads, and the engine's digest equals DEBUG DIGEST.
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -21,7 +21,7 @@ type Words = readonly string[];
 
 const RUNS = 60;
 
-describe('RDB beside redis-server 7.0', () =>
+describe('RDB compatibility with redis-server 7.0', () =>
   requireRedis(() => {
     let server: ServerProcess;
     let client: RawClient;
@@ -43,7 +43,7 @@ describe('RDB beside redis-server 7.0', () =>
 
     const file = (): string => join(server.directory, 'dump.rdb');
 
-    /** The same commands on both. */
+    /** Runs the same commands on an emptied redis-server and on a new engine keyspace, and returns the latter. */
     const fill = async (commands: readonly Words[]): Promise<DirectCall> => {
       await client.run('FLUSHALL');
       const direct = new DirectCall();
@@ -52,7 +52,7 @@ describe('RDB beside redis-server 7.0', () =>
       return direct;
     };
 
-    test('equal data has the digest that DEBUG DIGEST prints', async () => {
+    test("the engine's digest equals Redis's DEBUG DIGEST for the same data", async () => {
       expect(redisDigest(new DirectCall().keyspace)).toBe('0'.repeat(40));
       await fc.assert(
         fc.asyncProperty(randomData(5), async (commands) => {
@@ -65,7 +65,7 @@ describe('RDB beside redis-server 7.0', () =>
       );
     });
 
-    test('what redis-server saves loads here', async () => {
+    test('the engine loads RDB files that redis-server saves', async () => {
       await fc.assert(
         fc.asyncProperty(randomData(6), fc.boolean(), async (commands, compresses) => {
           await client.run('CONFIG', 'SET', 'rdbcompression', compresses ? 'yes' : 'no');
@@ -79,7 +79,7 @@ describe('RDB beside redis-server 7.0', () =>
       );
     });
 
-    test('what we save passes redis-check-rdb and loads there', async () => {
+    test("the engine's RDB files pass redis-check-rdb and load in redis-server", async () => {
       await fc.assert(
         fc.asyncProperty(randomData(6), fc.boolean(), async (commands, compresses) => {
           await client.run('CONFIG', 'SET', 'rdbcompression', compresses ? 'yes' : 'no');
@@ -93,7 +93,7 @@ describe('RDB beside redis-server 7.0', () =>
       );
     });
 
-    test('uncompressed, what both dump is the same but for the order in a hashtable', async () => {
+    test('uncompressed values are serialised exactly as in Redis, except for hashtable order', async () => {
       await client.run('CONFIG', 'SET', 'rdbcompression', 'no');
       await fc.assert(
         fc.asyncProperty(randomData(1), async (commands) => {
@@ -101,7 +101,7 @@ describe('RDB beside redis-server 7.0', () =>
           const theirs = (await client.run('DUMP', 'k0')) as string;
           const ours = saveRdb(direct.keyspace, false);
           const encoding = await text('OBJECT', 'ENCODING', 'k0');
-          // A group of a stream says when it was read: compared in a test of its own.
+          // Consumer groups contain read timestamps, so a separate test compares streams.
           if (encoding === 'stream') return;
           if (encoding === 'hashtable') expect(ours.length).toBeGreaterThan(theirs.length - 10);
           else expect(ours.includes(theirs.slice(1, -10)), encoding).toBe(true);
@@ -111,7 +111,7 @@ describe('RDB beside redis-server 7.0', () =>
       await client.run('CONFIG', 'SET', 'rdbcompression', 'yes');
     });
 
-    test('DUMP and RESTORE go both ways', async () => {
+    test("the engine and Redis restore each other's DUMP payloads", async () => {
       await fc.assert(
         fc.asyncProperty(randomData(1), async (commands) => {
           const direct = await fill(commands);
@@ -143,7 +143,7 @@ describe('RDB beside redis-server 7.0', () =>
       const ttl = fc.constantFrom('0', '100000', '-1', 'x', '4000000000000', '1');
       await fc.assert(
         fc.asyncProperty(anyText, ttl, options, fc.option(damage), async (value, when, words, harm) => {
-          // As a time to live, 1 ms may pass on the real server between two commands.
+          // Skip a relative TTL of 1 ms, which could expire on the real server between two commands.
           fc.pre(when !== '1' || words.includes('absttl'));
           const direct = await fill([['SET', 'k0', value]]);
           let payload = direct.run('DUMP', 'k0') as string;

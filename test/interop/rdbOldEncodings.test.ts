@@ -1,6 +1,6 @@
 /**
- * Values in the encodings of older versions, made by hand: RESTORE of redis-server 7.0 and ours take the same ones, to
- * equal digests. Ziplists, zipmaps, plain lists, sorted sets with scores as text, lists of ziplists.
+ * Builds payloads in old RDB encodings: ziplists, zipmaps, plain lists, sorted sets with text scores and lists of
+ * ziplists. redis-server 7.0 and the engine must restore them with equal digests.
  */
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -90,7 +90,7 @@ const scoreText = (score: number): string => (Number.isFinite(score) ? String(sc
 const byScore = (items: readonly (readonly [string, number])[]): (readonly [string, number])[] =>
   items.toSorted((left, right) => (left[1] === right[1] ? (left[0] < right[0] ? -1 : 1) : left[1] < right[1] ? -1 : 1));
 
-/** Type and value. */
+/** Generates an RDB type byte followed by a value in that encoding. */
 const body: fc.Arbitrary<string> = fc.oneof(
   elements.map((all) => code(1) + length(all.length) + all.map(string).join('')),
   elements.map((all) => code(10) + string(ziplist(all))),
@@ -115,7 +115,7 @@ const payload = (content: string): string => {
   return checked + crc.digest();
 };
 
-describe('values of older versions beside redis-server 7.0', () =>
+describe('old RDB encodings compared with redis-server 7.0', () =>
   requireRedis(() => {
     let server: ServerProcess;
     let client: RawClient;
@@ -130,7 +130,7 @@ describe('values of older versions beside redis-server 7.0', () =>
       await server?.stop();
     });
 
-    test('both take them to equal values and encodings', async () => {
+    test('the engine and Redis restore old RDB encodings to the same values and encodings', async () => {
       await fc.assert(
         fc.asyncProperty(body, async (content) => {
           const direct = new DirectCall();
@@ -146,7 +146,7 @@ describe('values of older versions beside redis-server 7.0', () =>
       );
     });
 
-    test('what is not built is refused by name', () => {
+    test('RESTORE rejects payloads with an unsupported RDB type or an invalid body', () => {
       const direct = new DirectCall();
       for (const type of [6, 7, 15, 19, 99]) {
         const reply = direct.run('RESTORE', 'k', '0', payload(code(type) + string('anything')));

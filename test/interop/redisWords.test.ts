@@ -1,6 +1,5 @@
 /**
- * What programs wait for in a server's title, log and INFO, beside redis-server 7.0: both kinds must say it in the same
- * words.
+ * Checks that the texts which tools match in a server's process title, log and INFO equal those of redis-server 7.0.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -22,7 +21,7 @@ import { startSentinelProcess } from '../support/sentinelProcess.ts';
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 const directories: string[] = [];
 
-/** Runs a server that finds these files, until it gives up. */
+/** Starts a server on the given files, expects it to exit with status 1, and returns its log. */
 const refusal = async (
   kind: ServerKind,
   files: Readonly<Record<string, Buffer | string>>,
@@ -57,18 +56,18 @@ const snapshot = async (): Promise<Buffer> => {
   return file;
 };
 
-/** What `ps` shows. */
+/** Returns the process title as `ps` shows it, with the port replaced by `PORT`. */
 const titleOf = ({ pid, port }: ServerProcess): string =>
   readFileSync(`/proc/${pid}/cmdline`, 'latin1').split('\0')[0]?.replaceAll(String(port), 'PORT') ?? '';
 
-describe('the words of Redis', () =>
+describe('process titles, logs and INFO compared with redis-server 7.0', () =>
   requireRedis(() => {
     afterAll(() => {
       for (const directory of directories) rmSync(directory, { recursive: true });
     });
 
     it.skipIf(process.platform !== 'linux').each(KINDS)(
-      'the title follows its template, also when that changes: %s',
+      'the process title of %s follows proc-title-template, also after CONFIG SET',
       async (kind) => {
         const template = '{title} at {listen-addr} {server-mode} {port} {tls-port} [{unixsocket}] {config-file}';
         await withServers([startServerProcess(kind, ['--proc-title-template', template])], async (server) => {
@@ -80,7 +79,7 @@ describe('the words of Redis', () =>
       },
     );
 
-    it('damaged files', async () => {
+    it('corrupt RDB files and AOFs cause the same log messages as in Redis', async () => {
       const good = await snapshot();
       const bad = Buffer.from(good);
       bad[bad.length - 1] = (bad[bad.length - 1] as number) ^ 1;
@@ -126,7 +125,7 @@ describe('the words of Redis', () =>
       }
     });
 
-    it.each(KINDS)('a report at SIGABRT: %s', async (kind) => {
+    it.each(KINDS)('%s logs a crash report on SIGABRT', async (kind) => {
       // The memory test in the real server's crash report sometimes hangs.
       const server = await startServerProcess(kind, ['--crash-memcheck-enabled', 'no']);
       try {
@@ -152,7 +151,7 @@ describe('the words of Redis', () =>
       }
     });
 
-    it('INFO and CLIENT of a sentinel', async () => {
+    it('a sentinel has the same INFO fields and CLIENT replies as a real sentinel', async () => {
       const sides = await Promise.all(KINDS.map((kind) => startSentinelProcess(kind, [])));
       try {
         const [theirs = [], ours] = sides.map(({ cli }) => [

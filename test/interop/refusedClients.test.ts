@@ -7,10 +7,10 @@ import { startServerProcess, withServers } from '../support/redisServer.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 import { until } from '../support/serverState.ts';
 
-/** For the protected mode of Redis 7.0, only 127.0.0.1 is local. */
+/** A loopback address that counts as remote: the protected mode of Redis 7.0 treats only 127.0.0.1 as local. */
 const ELSEWHERE = '127.0.0.2';
 
-/** What the server sends until it closes the connection. */
+/** Connects, sends `input`, and returns everything that the server sends until it closes the connection. */
 const received = (port: number, input = ''): Promise<string> => {
   const socket = machine().connect(port, ELSEWHERE);
   if (input !== '') socket.write(input);
@@ -19,7 +19,7 @@ const received = (port: number, input = ''): Promise<string> => {
 
 describe('refused clients, compared with redis-server 7.0', () =>
   requireRedis(() => {
-    test.each(['redis', 'faultline'] as const)('%s refuses and counts those beyond maxclients', (kind) =>
+    test.each(['redis', 'faultline'] as const)('%s refuses and counts connections beyond maxclients', (kind) =>
       withServers([startServerProcess(kind)], async ({ port }) => {
         const [first, second] = [await RawClient.open(port), await RawClient.open(port)];
         await second.run('PING');
@@ -32,7 +32,7 @@ describe('refused clients, compared with redis-server 7.0', () =>
       }),
     );
 
-    test('protected mode refuses other addresses, unless it is off or a password is set', () =>
+    test('protected mode refuses remote clients, unless it is off or a password is set', () =>
       withServers([startServerProcess('redis'), startServerProcess('faultline')], async (...servers) => {
         const [theirs, ours] = await Promise.all(
           servers.map(async ({ port }) => {

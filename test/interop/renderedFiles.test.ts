@@ -51,7 +51,10 @@ const load = (folder: string, ...files: readonly string[]): Topology =>
 const loadOutput = (folder: string, text: string): Topology =>
   importDeployment([{ file: 'rendered.yaml', text }], readerBeside(folder));
 
-/** Compose sorts the services, and the importer numbers addresses in their order. */
+/**
+ * Returns the topology without its order and generated addresses. Compose sorts the services, and the importer assigns
+ * addresses in service order.
+ */
 const inAnyOrder = ({ machines, processes, cluster, published = [] }: Topology): unknown => ({
   machines: new Set(
     machines.map(({ address, ...machine }) => (address.startsWith('10.0.0.') ? machine : { ...machine, address })),
@@ -125,25 +128,31 @@ const FIXES: readonly Fix[] = [
 
 describe('docker-compose config', () =>
   requireProgram('docker-compose', (run) => {
-    test.each(Object.entries(PROJECTS))('%s', (_name, files) => {
-      const folder = folderWith(files);
-      const given = Object.keys(files).filter((name) => name.startsWith('compose.'));
-      const output = run(folder, [...given.flatMap((name) => ['-f', name]), 'config']);
-      expect(inAnyOrder(loadOutput(folder, output))).toEqual(inAnyOrder(load(folder, ...given)));
-    });
+    test.each(Object.entries(PROJECTS))(
+      'a Compose project imports like its docker-compose config output: %s',
+      (_name, files) => {
+        const folder = folderWith(files);
+        const given = Object.keys(files).filter((name) => name.startsWith('compose.'));
+        const output = run(folder, [...given.flatMap((name) => ['-f', name]), 'config']);
+        expect(inAnyOrder(loadOutput(folder, output))).toEqual(inAnyOrder(load(folder, ...given)));
+      },
+    );
 
-    test.each(Object.entries(PROJECTS))('%s, after fixes', (_name, files) => {
-      const given = Object.keys(files).filter((name) => name.startsWith('compose.'));
-      const fixed = FIXES.reduce<readonly DeploymentFile[]>(
-        (before, fix) => editFiles(before, fix) ?? before,
-        given.map((file) => ({ file, text: files[file] ?? '' })),
-      );
-      const folder = folderWith({ ...files, ...Object.fromEntries(fixed.map(({ file, text }) => [file, text])) });
-      const output = run(folder, [...given.flatMap((name) => ['-f', name]), 'config']);
-      expect(inAnyOrder(loadOutput(folder, output))).toEqual(inAnyOrder(load(folder, ...given)));
-      // The server of this project is defined in files that are not passed.
-      expect(output.includes('appendfsync')).toBe(!('common.yaml' in files));
-    });
+    test.each(Object.entries(PROJECTS))(
+      'a Compose project with fixes applied imports like its docker-compose config output: %s',
+      (_name, files) => {
+        const given = Object.keys(files).filter((name) => name.startsWith('compose.'));
+        const fixed = FIXES.reduce<readonly DeploymentFile[]>(
+          (before, fix) => editFiles(before, fix) ?? before,
+          given.map((file) => ({ file, text: files[file] ?? '' })),
+        );
+        const folder = folderWith({ ...files, ...Object.fromEntries(fixed.map(({ file, text }) => [file, text])) });
+        const output = run(folder, [...given.flatMap((name) => ['-f', name]), 'config']);
+        expect(inAnyOrder(loadOutput(folder, output))).toEqual(inAnyOrder(load(folder, ...given)));
+        // The project with common.yaml gets no fix, because its server is defined in files that are not passed.
+        expect(output.includes('appendfsync')).toBe(!('common.yaml' in files));
+      },
+    );
   }));
 
 const BASE: Texts = {
@@ -199,14 +208,14 @@ describe('kubectl kustomize', () =>
       'configMapGenerator: [{ name: config, behavior: replace, files: [redis.conf=own.conf] }]',
       'secretGenerator: [{ name: word, behavior: merge, envs: [word.env] }]',
       'patches: [{ target: { name: web }, patch: "- { op: add, path: /spec/replicas, value: 2 }" }]',
-    ])('an overlay with %j', (change) => {
+    ])('a Kustomize overlay with %j imports like its kubectl kustomize output', (change) => {
       const folder = overlay(change);
       expect(whatRuns(loadOutput(folder, run(folder, ['kustomize', 'live'])))).toEqual(
         whatRuns(load(folder, 'live/kustomization.yaml')),
       );
     });
 
-    test('the command in the refusal of a patch gives the patched deployment', () => {
+    test('the kubectl command suggested for an unsupported patch produces the patched deployment', () => {
       const folder = overlay(
         'patches: [{ target: { kind: StatefulSet }, patch: "- { op: add, path: /spec/replicas, value: 2 }" }]',
       );

@@ -1,7 +1,6 @@
 /**
- * A primary with its replica, beside the same pair of redis-server 7.0: who deletes what has expired, what a replica
- * refuses of its primary's stream, and what waiting clients are told when the node follows somebody else, or gets its
- * data anew.
+ * Compares a primary and its replica with the same pair of redis-server 7.0: which node deletes expired keys, which
+ * replicated commands a replica refuses, and what blocked clients receive after REPLICAOF or a full sync.
  */
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -54,7 +53,7 @@ const until = async (what: string, ask: () => Promise<boolean>): Promise<void> =
   throw new Error(`never so: ${what}`);
 };
 
-/** The replica has applied all that the primary has said. */
+/** Waits until the replica has applied the primary's whole replication stream. */
 const caughtUp = ({ primary, replica }: Pair): Promise<void> =>
   until(
     'the replica has all',
@@ -82,13 +81,13 @@ const startPair = async (kind: ServerKind): Promise<Pair> => {
     primaryServer: first,
     replicaServer: second,
   };
-  // It is sent the stream only after its first acknowledgement.
+  // The primary sends the replication stream only after the replica's first acknowledgement.
   await pair.primary.run('SET', 'first', '1');
   await until('the stream flows', async () => (await pair.replica.run('GET', 'first')) === '1');
   return pair;
 };
 
-/** The same on both; what ours says. */
+/** Runs `scenario` on the Redis pair and the engine pair, asserts equal results, and returns the result. */
 const same = async (scenario: (pair: Pair) => Promise<unknown>): Promise<unknown> => {
   const [theirs, ours] = await Promise.all(
     pairs.map(async (pair) => {
@@ -101,7 +100,7 @@ const same = async (scenario: (pair: Pair) => Promise<unknown>): Promise<unknown
   return ours;
 };
 
-/** The client waits; the answer is awaited later. */
+/** Sends a blocking command to the replica, waits until the client is blocked, and returns the pending reply. */
 const waits = async (
   { replica }: Pair,
   client: RawClient,
@@ -113,7 +112,7 @@ const waits = async (
   return { answer };
 };
 
-describe('a primary and its replica beside redis-server 7.0', () =>
+describe('a primary and its replica compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeAll(async () => {
       pairs = await Promise.all(KINDS.map(startPair));
@@ -126,7 +125,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
       servers = [];
     });
 
-    test('with replica-ignore-maxmemory no a replica refuses what its primary writes, and counts it as applied', async () => {
+    test('with replica-ignore-maxmemory no, a full replica refuses writes but advances its offset', async () => {
       const said = await same(async (pair) => {
         const { primary, replica } = pair;
         const before = Number(await info(replica, 'unexpected_error_replies'));
@@ -154,7 +153,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
       expect((said as readonly unknown[]).slice(0, 2)).toEqual([1, 0]);
     });
 
-    test('with replica-ignore-maxmemory no a replica evicts by itself', () =>
+    test('with replica-ignore-maxmemory no, a replica evicts keys independently of its primary', () =>
       same(async (pair) => {
         const { primary, replica, replicaServer } = pair;
         for (let index = 0; index < 5; index++) await primary.run('SET', `k${index}`, 'v');
@@ -189,14 +188,14 @@ describe('a primary and its replica beside redis-server 7.0', () =>
         return [left, told.sort()];
       }));
 
-    test('nothing is deleted during a pause, and all of it after', () =>
+    test('a key that expires during CLIENT PAUSE is deleted only after the pause', () =>
       same(async (pair) => {
         const { primary, replica } = pair;
-        // Its time comes within the pause.
+        // This key expires during the pause.
         await primary.run('SET', 'a', '1', 'PX', '30');
         await primary.run('SET', 'b', '1');
         await primary.run('MULTI');
-        // What was queued still runs.
+        // Commands queued after CLIENT PAUSE in the same transaction still run.
         for (const words of [
           ['CLIENT', 'PAUSE', '200', 'WRITE'],
           ['EXPIRE', 'b', '-1'],
@@ -212,7 +211,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
         return said;
       }));
 
-    test('a writable replica deletes what its writers find, and what they gave an expiry themselves', () =>
+    test('a writable replica deletes expired keys on writes, and expires keys whose TTL its clients set', () =>
       same(async (pair) => {
         const { primary, replica, replicaServer } = pair;
         await primary.run('DEBUG', 'SET-ACTIVE-EXPIRE', '0');
@@ -262,7 +261,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
       }));
 
     test.each(['disabled', 'swapdb'])(
-      'readers who wait while the data are replaced (repl-diskless-load %s)',
+      'XREAD blocked on a replica during a full sync behaves as in Redis (repl-diskless-load %s)',
       async (load) => {
         await same(async (pair) => {
           const { primary, replica, replicaServer } = pair;
@@ -301,7 +300,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
           await primary.run('EXEC');
           await until('another full synchronisation', async () => (await info(primary, 'sync_full')) !== syncs);
           await caughtUp(pair);
-          // Without an acknowledgement the stream is held back for a second.
+          // The primary delays the replication stream for up to a second, until the replica acknowledges.
           await primary.run('SET', 'x', '1');
           await until('the stream flows', async () => (await replica.run('GET', 'x')) === '1');
           await primary.run('XADD', 'fresh', '3-1', 'f', 'v');
@@ -310,7 +309,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
       },
     );
 
-    test('while a replica swaps its data for newer ones, nothing expires there', async () => {
+    test('keys do not expire on a replica during an asynchronous swapdb load', async () => {
       const said = await same(async (pair) => {
         const { primary, replica } = pair;
         await primary.run('DEBUG', 'POPULATE', '1000');
@@ -328,7 +327,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
           'key-load-delay',
           '1000',
         );
-        // More is written than the backlog holds, in the same history.
+        // Overflow the backlog to force a full sync with the same replication ID.
         await primary.run('CONFIG', 'SET', 'repl-backlog-size', '16384');
         await primary.run('MULTI');
         await primary.run('CLIENT', 'KILL', 'TYPE', 'replica');
@@ -346,7 +345,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
       expect(said).toEqual(['v', 0, null]);
     });
 
-    test('what a replica asks is not answered, and the log says so', () =>
+    test('a primary disconnects and logs a replica whose command would generate a reply', () =>
       same(async ({ primary, primaryPort, primaryServer }) => {
         const before = Number(await info(primary, 'unexpected_error_replies'));
         for (const question of ['GET x', 'PING', 'NOTHING', 'SUBSCRIBE x', 'REPLCONF x y']) {
@@ -367,7 +366,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
         return [Number(await info(primary, 'unexpected_error_replies')) - before, log];
       }));
 
-    test('a paused replica reads on, and applies and counts all of it afterwards', () =>
+    test('a paused replica keeps reading the replication stream, and applies it after the pause', () =>
       same(async (pair) => {
         const { primary, replica } = pair;
         await replica.run('CLIENT', 'PAUSE', '100000', 'WRITE');
@@ -388,7 +387,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
         return [during, await replica.run('LRANGE', 'list', '0', '-1')];
       }));
 
-    test('what a pause held back runs client by client, with what each sent behind it', async () => {
+    test("after CLIENT UNPAUSE, each client's whole pipeline runs before the next client's", async () => {
       const said = await same(async ({ primary, primaryPort }) => {
         const answers: Promise<Reply>[] = [];
         await primary.run('CLIENT', 'PAUSE', '100000', 'WRITE');
@@ -405,7 +404,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
       expect(said).toEqual(['a1', 'a2', 'a3', 'b1', 'b2', 'b3']);
     });
 
-    test('a primary that becomes a replica disconnects who waits, and refuses what a pause held back', async () => {
+    test('a primary that becomes a replica disconnects blocked clients and refuses paused writes', async () => {
       const said = await same(async (pair) => {
         const { primary, primaryPort, replicaServer } = pair;
         await primary.run('XGROUP', 'CREATE', 's', 'g', '$', 'MKSTREAM');
@@ -428,7 +427,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
         await primary.run('CLIENT', 'PAUSE', '100000', 'WRITE');
         await ask('SET', 'x', '1');
         await ask('PUBLISH', 'x', '1');
-        // A command that would only be queued waits too, so it is refused later.
+        // The pause also delays a write inside MULTI, so that write is refused after the role change.
         const queued = inMulti.run('SET', 'y', '1');
         await primary.run('REPLICAOF', '127.0.0.1', String(replicaServer.port));
         await primary.run('CLIENT', 'UNPAUSE');
@@ -449,7 +448,7 @@ describe('a primary and its replica beside redis-server 7.0', () =>
       ]);
     });
 
-    test('a replica that is sent to another primary disconnects who waits', async () => {
+    test('a replica that is pointed at another primary disconnects its blocked clients', async () => {
       const said = await same(async (pair) => {
         const waiting = await waits(
           pair,

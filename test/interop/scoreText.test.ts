@@ -1,6 +1,6 @@
 /**
- * Scores as text, in every version beside a real server of it: in replies, and in ZSCAN, which shows how they are
- * stored.
+ * Compares the formatting of scores with a real server of each version, in ZSCORE replies and in ZSCAN, which shows the
+ * stored text.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -45,14 +45,14 @@ const CORNERS: readonly string[] = [
   '1234567890123456789012',
   '12345678901234567890123456',
 ];
-/** As people write them: with up to 15 digits. */
+/** Generates scores with few significant digits, as people write them. */
 const written = fc
   .tuple(fc.integer({ min: -(10 ** 9), max: 10 ** 9 }), fc.integer({ min: -12, max: 12 }))
   .map(([digits, power]) => `${digits}e${power}`);
 
 requireVersions(() =>
-  describe.each(REAL_VERSIONS)('scores of %s', (version) => {
-    test('have the same digits', async () => {
+  describe.each(REAL_VERSIONS)('score formatting of %s', (version) => {
+    test('the engine formats sorted set scores exactly like the real server', async () => {
       await withServers(
         [startServerProcess(`real ${version}`), startServerProcess(`our ${version}`)],
         async (...servers) => {

@@ -1,6 +1,6 @@
 /**
- * EVAL and its like, SCRIPT, FUNCTION and FCALL beside redis-server 7.0: conversations with the same answers, the same
- * replication stream, libraries that go both ways as DUMP payloads and in snapshots, and a script that takes too long.
+ * Compares the EVAL family, SCRIPT, FUNCTION and FCALL with redis-server 7.0: replies, the replication stream, the
+ * exchange of libraries in DUMP payloads and snapshots, and busy scripts.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { encodeReply } from '../../engine/protocol/encode.ts';
@@ -45,15 +45,15 @@ const talk = async (kind: ServerKind, conversation: Conversation): Promise<strin
   return answers;
 };
 
-/** Until a script runs that others have to wait for. */
+/** Waits until the server replies BUSY because a script is running. */
 const eventuallyBusy = async (client: RawClient): Promise<void> => {
   while (!encodeReply(await client.run('PING'), 2).startsWith('-BUSY'))
     await new Promise((resolve) => setTimeout(resolve, 5));
 };
 
 /**
- * The replies to SCRIPT KILL and to a script that has written and then counts. How far it must count to be caught
- * running depends on the machine, so it counts further each time that it ends first.
+ * Sends SCRIPT KILL while a script that has written is in a counting loop, and returns both replies. The loop's
+ * duration depends on the machine, so the count doubles each time the script finishes too early.
  */
 async function tryToKillWriter(other: RawClient, run: (...words: string[]) => Promise<string>): Promise<string[]> {
   const script =
@@ -247,7 +247,10 @@ const CONVERSATIONS: readonly [string, Conversation][] = [
   ],
 ];
 
-/** The slots of a, b and foo are 15495, 3300 and 12182; those up to 13000 are served. */
+/**
+ * Script commands for a cluster node that serves slots 0 to 13000. The slots of the keys `a`, `b` and `foo` are 15495,
+ * 3300 and 12182.
+ */
 const CLUSTERED: Conversation = [
   ['EVAL', 'return 1', '0'],
   ['EVAL', 'return redis.call("set", KEYS[1], 1)', '1', 'b'],
@@ -266,7 +269,7 @@ const CLUSTERED: Conversation = [
   ['FCALL', 'c', '1', 'a'],
 ];
 
-/** What is written, in which order, with what around it. */
+/** Script commands that show which writes are propagated, in which order, and when they are wrapped in MULTI. */
 const WRITES: Conversation = [
   ['EVAL', 'redis.call("set", "a", 1)', '0'],
   ['EVAL', 'redis.call("set", "a", 1) redis.call("incr", "a") redis.call("get", "a")', '0'],
@@ -301,7 +304,7 @@ const WRITES: Conversation = [
   ['SET', 'end', '1'],
 ];
 
-describe('commands of scripts beside redis-server 7.0', () =>
+describe('scripting commands compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeAll(async () => {
       const [redis, faultline] = await Promise.all(KINDS.map((kind) => startServerProcess(kind, DIRECTIVES)));
@@ -312,12 +315,15 @@ describe('commands of scripts beside redis-server 7.0', () =>
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
     });
 
-    test.each(CONVERSATIONS)('%s', async (_name, conversation) => {
-      const [theirs, ours] = await Promise.all(KINDS.map((kind) => talk(kind, conversation)));
-      expect(ours).toEqual(theirs);
-    });
+    test.each(CONVERSATIONS)(
+      'scripting commands get the same replies as from Redis: %s',
+      async (_name, conversation) => {
+        const [theirs, ours] = await Promise.all(KINDS.map((kind) => talk(kind, conversation)));
+        expect(ours).toEqual(theirs);
+      },
+    );
 
-    test('the replication stream of scripts and libraries', async () => {
+    test('scripts and function libraries produce the same replication stream as in Redis', async () => {
       const [theirs, ours] = await Promise.all(
         KINDS.map(async (kind) => {
           const tap = await StreamTap.open(servers[kind].port);
@@ -331,7 +337,7 @@ describe('commands of scripts beside redis-server 7.0', () =>
       expect(ours).toEqual(theirs);
     });
 
-    test('the same writes in the append-only file, loaded again', async () => {
+    test('reloading the AOF after script writes gives the same state as in Redis', async () => {
       const states = await Promise.all(
         KINDS.map(async (kind) => {
           const server = servers[kind];
@@ -352,7 +358,7 @@ describe('commands of scripts beside redis-server 7.0', () =>
       expect(states[1]).toEqual(states[0]);
     });
 
-    test('DUMP payloads of libraries go both ways', async () => {
+    test("the engine and Redis restore each other's FUNCTION DUMP payloads", async () => {
       for (const [from, to] of [
         ['redis', 'faultline'],
         ['faultline', 'redis'],
@@ -378,7 +384,7 @@ describe('commands of scripts beside redis-server 7.0', () =>
     test.each([
       ['redis', 'faultline'],
       ['faultline', 'redis'],
-    ] as const)('libraries come with a snapshot from %s to %s', async (from, to) => {
+    ] as const)('function libraries are transferred in a full sync from %s to %s', async (from, to) => {
       await talk(from, [['FUNCTION', 'FLUSH'], load(LIBRARY), ['SET', 'snapshot', from]]);
       await withServers(
         [startServerProcess(to, ['--replicaof', '127.0.0.1', String(servers[from].port)])],
@@ -398,7 +404,7 @@ describe('commands of scripts beside redis-server 7.0', () =>
       );
     });
 
-    test('on a node of a cluster: slots of declared and of other keys', async () => {
+    test("a cluster node checks the slots of a script's declared and undeclared keys like Redis", async () => {
       await withServers(
         KINDS.map((kind) =>
           startServerProcess(kind, ['--cluster-enabled', 'yes', '--cluster-require-full-coverage', 'no']),
@@ -424,7 +430,7 @@ describe('commands of scripts beside redis-server 7.0', () =>
       );
     });
 
-    test('a script that takes too long: BUSY, SCRIPT KILL, and what cannot be killed', async () => {
+    test('a long script causes BUSY replies, and can be killed only if it has not written', async () => {
       const outcomes = await Promise.all(
         KINDS.map(async (kind) => {
           const others = await RawClient.open(servers[kind].port);

@@ -1,7 +1,6 @@
 /**
- * Short scripts, by what they are about, for the comparison with redis-server. None depends on the order of a table
- * that is no list, on an address or on the clock. Scripts that end redis-server 7.0.15 itself, such as `error({})`, are
- * left out.
+ * Short Lua scripts for the comparison with redis-server, grouped by topic. None depends on hash table order, memory
+ * addresses or the clock. Scripts that crash redis-server 7.0.15, such as `error({})`, are excluded.
  */
 export const SCRIPTS: Readonly<Record<string, readonly string[]>> = {
   numbers: [

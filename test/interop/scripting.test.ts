@@ -1,6 +1,6 @@
 /**
- * Scripts beside redis-server 7.0: the same texts to both, the same bytes back, in both versions of the protocol.
- * What is known to differ is in docs/reference/scripting.md, each with a line in `DIFFERENCES` below.
+ * Checks that Lua scripts get the same replies as from redis-server 7.0, in RESP2 and RESP3. Known differences are
+ * listed in docs/reference/scripting.md and in `DIFFERENCES` below.
  */
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -12,7 +12,7 @@ import { SCRIPTS } from './scriptTable.ts';
 
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 
-/** One for each line of the table in docs/reference/scripting.md that a script can show. */
+/** A script for each known difference in docs/reference/scripting.md that a script can demonstrate. */
 const DIFFERENCES: readonly (readonly [what: string, script: string])[] = [
   ['goto', 'local goto = 5 return goto'],
   ['break', 'while true do break local x = 1 end return 1'],
@@ -31,7 +31,7 @@ const DIFFERENCES: readonly (readonly [what: string, script: string])[] = [
 let servers: Readonly<Record<ServerKind, ServerProcess>>;
 let clients: Readonly<Record<ServerKind, RawClient>>;
 
-/** A value that both encode in one order: an object has one member. */
+/** Generates a JSON value. Each object has one member, so that the encoding does not depend on key order. */
 const VALUE: fc.Arbitrary<unknown> = fc.letrec((tie) => ({
   value: fc.oneof(
     { maxDepth: 4 },
@@ -54,7 +54,7 @@ const answers = async (kind: ServerKind, version: 2 | 3, scripts: readonly strin
   return found;
 };
 
-describe('scripts beside redis-server 7.0', () =>
+describe('Lua scripts compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeAll(async () => {
       const [redis, faultline] = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
@@ -68,19 +68,19 @@ describe('scripts beside redis-server 7.0', () =>
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
     });
 
-    test.each(Object.entries(SCRIPTS))('%s', async (_name, scripts) => {
+    test.each(Object.entries(SCRIPTS))('Lua scripts get the same replies as from Redis: %s', async (_name, scripts) => {
       for (const version of [2, 3] as const) {
         const [theirs, ours] = await Promise.all(KINDS.map((kind) => answers(kind, version, scripts)));
         expect(ours).toEqual(theirs);
       }
     });
 
-    test.each(DIFFERENCES)('a known difference: %s', async (_what, script) => {
+    test.each(DIFFERENCES)("the engine's Lua differs from Redis as documented: %s", async (_what, script) => {
       const [theirs, ours] = await Promise.all(KINDS.map((kind) => answers(kind, 2, [script])));
       expect(ours).not.toEqual(theirs);
     });
 
-    test('random values as JSON, MessagePack and in memory', async () => {
+    test('cjson, cmsgpack and struct encode and decode random values as in Redis', async () => {
       await fc.assert(
         fc.asyncProperty(
           VALUE,
@@ -103,7 +103,7 @@ describe('scripts beside redis-server 7.0', () =>
       );
     });
 
-    test('random formats and numbers as printf writes them', async () => {
+    test('string.format gives the same text as in Redis for random formats and numbers', async () => {
       const directive = fc
         .tuple(
           fc.constantFrom('', '-', '0', '+', ' ', '#', '-+'),

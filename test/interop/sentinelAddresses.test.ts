@@ -7,7 +7,7 @@ import { BOTH_KINDS } from '../support/sentinelSides.ts';
 const LINES = ['MONITOR short 127.1 1 1', 'MONITOR sixth ::1 1 1', 'GET-MASTER-ADDR-BY-NAME sixth', 'REMOVE sixth'];
 
 requireRedis(() =>
-  test('a short IPv4 address and an IPv6 address are treated as by redis-sentinel', async () => {
+  test('SENTINEL MONITOR handles a short IPv4 address and an IPv6 address like redis-sentinel', async () => {
     const [real, ours] = await Promise.all(
       BOTH_KINDS.map(async (kind) => {
         const sentinel = await startSentinelProcess(kind, []);
