@@ -1,4 +1,4 @@
-/** Wrong lengths, and buffers at their limits, compared with redis-server. */
+/** Compares the handling of invalid lengths and of buffer limits with redis-server. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { RawClient, RawStream } from '../support/rawClient.ts';
 import { type ServerKind, type ServerProcess, eventually, startServerProcess } from '../support/redisServer.ts';
@@ -13,7 +13,7 @@ const bulk = (size: number): string => `$${size}\r\n${'x'.repeat(size)}\r\n`;
 
 let servers: Readonly<Record<ServerKind, ServerProcess>>;
 
-/** What comes back until the server closes, or `quietMs` have passed. A reset is a close. */
+/** Sends `input` and returns what arrives until the connection is closed or reset, or `quietMs` has passed. */
 const answer = async (port: number, input: string, quietMs = QUIET_MS): Promise<string> => {
   const socket = machine().connect(port).setEncoding('latin1');
   let text = '';
@@ -38,7 +38,7 @@ const both = async (input: string, change: readonly string[] = []): Promise<void
 
 simulateEachTest();
 
-describe('limits beside redis-server 7.0', () =>
+describe('limits compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeEach(async () => {
       const started = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
@@ -49,7 +49,7 @@ describe('limits beside redis-server 7.0', () =>
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
     });
 
-    test('lengths', async () => {
+    test('malformed and oversized requests get the same replies as in Redis', async () => {
       await Promise.all(
         [
           'x'.repeat(70_000),
@@ -66,13 +66,13 @@ describe('limits beside redis-server 7.0', () =>
       );
     });
 
-    test('a bulk longer than proto-max-bulk-len', async () => {
+    test('a bulk string longer than proto-max-bulk-len is rejected as in Redis', async () => {
       await both('*1\r\n$1048577\r\n', ['proto-max-bulk-len', '1048576']);
       await both('*1\r\n$1048576\r\n');
       for (const kind of KINDS) servers[kind].cli('CONFIG', 'SET', 'proto-max-bulk-len', '512mb');
     });
 
-    test('input beyond client-query-buffer-limit: what waits, not what was read', async () => {
+    test('client-query-buffer-limit counts only input that has not been parsed yet', async () => {
       await both(`*3\r\n$3\r\nSET\r\n$1\r\nk\r\n${bulk(2_000_000)}`, ['client-query-buffer-limit', '1mb']);
       await Promise.all(
         [
@@ -85,7 +85,7 @@ describe('limits beside redis-server 7.0', () =>
       expect(servers.faultline.log()).toContain('Closing client that reached max query buffer length: id=');
     });
 
-    test('output beyond client-output-buffer-limit: nothing of it is sent, and no further command runs', async () => {
+    test('a client over client-output-buffer-limit gets no reply, and its later commands do not run', async () => {
       const get = (key: string): string => `*2\r\n$3\r\nGET\r\n$1\r\n${key}\r\n`;
       for (const kind of KINDS)
         for (const [key, size] of [
@@ -97,7 +97,7 @@ describe('limits beside redis-server 7.0', () =>
       await Promise.all(
         [get('k'), `${get('k')}${get('k')}*3\r\n$3\r\nSET\r\n$4\r\nnext\r\n$1\r\n1\r\n`].map((input) => both(input)),
       );
-      // In a transaction all commands run.
+      // A transaction runs to its end even if its replies exceed the limit.
       await both(
         `*1\r\n$5\r\nMULTI\r\n${get('k')}${get('k')}*3\r\n$3\r\nSET\r\n$4\r\nlast\r\n$1\r\n1\r\n*1\r\n$4\r\nEXEC\r\n`,
       );
@@ -131,7 +131,7 @@ describe('limits beside redis-server 7.0', () =>
       );
     });
 
-    test('one write may be too much for a replica, whose limit is never below the backlog', async () => {
+    test("one write can exceed a replica's output buffer limit, which is at least the backlog size", async () => {
       const outcomes = await Promise.all(
         KINDS.map(async (kind) => {
           const { port, cli } = servers[kind];
@@ -165,7 +165,7 @@ describe('limits beside redis-server 7.0', () =>
       ]);
     });
 
-    test('what somebody may send who has not authenticated', async () => {
+    test('requests from unauthenticated clients have the same size limits as in Redis', async () => {
       await both('*11\r\n$1\r\nx\r\n', ['requirepass', 'p']);
       await Promise.all(
         [
@@ -174,7 +174,7 @@ describe('limits beside redis-server 7.0', () =>
           `*2\r\n$4\r\nAUTH\r\n$1\r\np\r\n*11\r\n${'$4\r\nECHO\r\n'.repeat(11)}`,
         ].map((input) => both(input)),
       );
-      // It is in force as soon as nobody needs a password any more, for those who were there before too.
+      // Removing `requirepass` takes effect immediately.
       const [theirs, ours] = await Promise.all(
         KINDS.map(async (kind) => {
           const { port } = servers[kind];
@@ -187,7 +187,7 @@ describe('limits beside redis-server 7.0', () =>
       expect(ours).toEqual(theirs);
     });
 
-    test('who sends HTTP is disconnected, and the commands in its body do not run', async () => {
+    test('a client that sends HTTP is disconnected, and the commands in the body do not run', async () => {
       await Promise.all(
         [
           'POST / HTTP/1.1\r\n\r\nSET web 1\r\n',

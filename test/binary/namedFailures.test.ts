@@ -1,4 +1,4 @@
-/** Saved runs of random searches. What each must report is known from the servers' logs and source. */
+/** Replays saved runs of random searches. The expected reports are based on the servers' logs and source code. */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runScenario } from '../../scenarios/api/runScenario.ts';
@@ -32,7 +32,7 @@ const run = (name: string, binary: string | string[], excuses = true, edit = (te
 const upgradingTo = (path: string): string[] => [`redis-7.0=${serverOf('redis-7.0')}`, `redis-7.2=${path}`];
 
 requireVersions(() => {
-  test('an upgraded node that rejects its nodes.conf is one failure', { tags: 'nightly' }, () => {
+  test('an upgraded node that rejects its nodes.conf is reported as a single failure', { tags: 'nightly' }, () => {
     const { groups, excuseOf } = run('nodes-conf-after-upgrade', upgradingTo(releasePath('redis-7.2.4')));
     expect(groups).toEqual([
       expect.stringMatching(/^n2 does not start: it rejects its nodes.conf .*corrupted cluster/),
@@ -41,7 +41,7 @@ requireVersions(() => {
     expect(run('nodes-conf-after-upgrade', upgradingTo(serverOf('redis-7.2'))).groups).toEqual([]);
   });
 
-  test('a nodes.conf that a full disk has cut off is one failure without excuses', () => {
+  test('a nodes.conf truncated by a full disk is a single failure if known defects are not tolerated', () => {
     const binaries = upgradingTo(serverOf('redis-7.2'));
     const { groups, excuseOf } = run('nodes-conf-on-full-disk', binaries, false);
     expect(groups).toEqual([
@@ -50,7 +50,7 @@ requireVersions(() => {
     expect(excuseOf('syncs-end')).toContain('n1 cannot read snapshots from its primary n2');
   });
 
-  test('a nodes.conf that a full disk has cut off is a known defect of Redis 7.0', { tags: 'nightly' }, () => {
+  test('a nodes.conf truncated by a full disk is reported as a known defect of Redis 7.0', { tags: 'nightly' }, () => {
     const binaries = upgradingTo(serverOf('redis-7.2'));
     expect(run('nodes-conf-on-full-disk', binaries)).toMatchObject({ groups: [], defects: ['redis#10924'] });
   });
@@ -62,14 +62,14 @@ requireVersions(() => {
     expect(report.ledger.lostWrites.map(({ operation }) => operation)).toContainEqual(expect.stringMatching(/C1:64$/));
   });
 
-  test('a server that is loading its torn AOF again at the end counts as down', () => {
+  test('a server that is still restarting on a damaged AOF at the end of the run counts as down', () => {
     const { groups, report, excuseOf } = run('restart-loop-at-end', serverOf('redis-8.8'));
     expect(report.nodes[1]).toMatchObject({ name: 'n2', state: 'running', role: null });
     expect(groups).toEqual([]);
     expect(excuseOf('convergence')).toMatch(/^n2 does not start: it rejects its AOF \(Bad file format/);
   });
 
-  test('a sentinel that loses its epoch with the power is a known defect of Redis 6.2', () => {
+  test('a sentinel that loses its epoch in a power loss is reported as a known defect of Redis 6.2', () => {
     const name = 'sentinel-epoch-not-synced';
     expect(run(name, serverOf('redis-6.2'), false).groups).toContain('s1 went back from epoch 2 to 1');
     const { groups, defects } = run(name, serverOf('redis-6.2'));
@@ -77,7 +77,7 @@ requireVersions(() => {
     expect(defects).toContain('redis#10737');
   });
 
-  test('the writes that Valkey 9.1 leaves out of its AOF after a dual-channel sync are one failure', () => {
+  test('writes that Valkey 9.1 omits from its AOF after a dual-channel sync are a single failure', () => {
     const [name, binary] = ['aof-misses-dual-channel', serverOf('valkey-9')];
     const { groups, report, failsAsSaved } = run(name, binary);
     expect(groups).toEqual([expect.stringMatching(/^set:\S+ is missing C1:24/)]);
@@ -89,7 +89,7 @@ requireVersions(() => {
   });
 
   if (!existsSync(OLD)) return reportMissing(`${OLD}: run .ci/install`);
-  test('a rejected line is printed with the reason that the server gives', async () => {
+  test('a rejected configuration line is printed with the reason that the server gives', async () => {
     const sentence =
       /s2 does not start: it rejects its configuration file \(.*?known-replica.*?Duplicate hostname and port/.source;
     const { report, failsAsSaved } = run('duplicate-known-replica', OLD);

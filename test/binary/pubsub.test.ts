@@ -1,6 +1,6 @@
 /**
- * Publishing and killing clients beside redis-server 7.0: the same conversations of several connections, and every byte
- * that each of them was sent.
+ * Compares Pub/Sub and CLIENT KILL with redis-server 7.0. Several connections send the same commands to both servers,
+ * and must receive the same bytes.
  */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type Step, converse } from '../support/conversation.ts';
@@ -12,7 +12,7 @@ import { simulateEachTest } from '../support/machine/simulatedTest.ts';
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 let servers: Readonly<Record<ServerKind, ServerProcess>>;
 
-/** Ports and numbers of connections, ages and sizes are the process's own. */
+/** Masks client IDs, ports, ages and buffer sizes, which differ between processes. */
 const blank = (said: Record<string, string>): Record<string, string> =>
   Object.fromEntries(
     Object.entries(said).map(([who, text]) => [
@@ -34,7 +34,7 @@ const expectSame = async (steps: readonly Step[]): Promise<Record<string, string
   return ours;
 };
 
-/** The same for listeners of either protocol. */
+/** Returns a RESP2 case and a RESP3 case for the steps. */
 const both = (steps: readonly Step[]): [string, readonly Step[]][] => [
   ['RESP2', steps],
   ['RESP3', [...new Set(steps.map(([who]) => who))].map((who): Step => [who, 'HELLO', '3']).concat(steps)],
@@ -42,7 +42,7 @@ const both = (steps: readonly Step[]): [string, readonly Step[]][] => [
 
 simulateEachTest();
 
-describe('pub/sub beside redis-server 7.0', () =>
+describe('Pub/Sub compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeEach(async () => {
       const started = await Promise.all(KINDS.map((kind) => startServerProcess(kind, ['--repl-diskless-sync', 'no'])));
@@ -91,12 +91,12 @@ describe('pub/sub beside redis-server 7.0', () =>
           ['p', 'PUBLISH', 'news', 'seven'],
           ['p', 'PUBSUB', 'CHANNELS'],
         ]),
-      )('%s', async (_version, steps) => {
+      )('subscribing, publishing and unsubscribing give the same replies as Redis in %s', async (_version, steps) => {
         await expectSame(steps);
       });
     });
 
-    describe('what a subscriber may ask', () => {
+    describe('commands sent by a subscribed client', () => {
       test.each(
         both([
           ['a', 'PING'],
@@ -125,11 +125,11 @@ describe('pub/sub beside redis-server 7.0', () =>
           ['a', 'GET', 'x'],
           ['a', 'HELLO', '2'],
         ]),
-      )('%s', async (_version, steps) => {
+      )('a subscribed client can run the same commands as in Redis with %s', async (_version, steps) => {
         await expectSame(steps);
       });
 
-      test('errors', () =>
+      test('invalid Pub/Sub commands get the same errors as in Redis', () =>
         expectSame([
           ['a', 'SUBSCRIBE'],
           ['a', 'PUBLISH', 'x'],
@@ -143,7 +143,7 @@ describe('pub/sub beside redis-server 7.0', () =>
         ]));
     });
 
-    describe('between MULTI and EXEC', () => {
+    describe('Pub/Sub in transactions', () => {
       test.each(
         both([
           ['b', 'SUBSCRIBE', 'c'],
@@ -161,11 +161,11 @@ describe('pub/sub beside redis-server 7.0', () =>
           ['a', 'UNSUBSCRIBE', 'c'],
           ['a', 'GET', 'x'],
         ]),
-      )('%s', async (_version, steps) => {
+      )('Pub/Sub commands in a transaction give the same replies as Redis in %s', async (_version, steps) => {
         await expectSame(steps);
       });
 
-      test('the protocol may change in the middle', () =>
+      test('HELLO can change the protocol in the middle of a transaction', () =>
         expectSame([
           ['a', 'MULTI'],
           ['a', 'GET', 'x'],
@@ -176,7 +176,7 @@ describe('pub/sub beside redis-server 7.0', () =>
         ]));
     });
 
-    test('CLIENT REPLY holds back no messages', () =>
+    test('CLIENT REPLY does not suppress Pub/Sub messages', () =>
       expectSame([
         ['a', 'HELLO', '3'],
         ['a', 'CLIENT', 'REPLY', 'OFF'],
@@ -190,7 +190,7 @@ describe('pub/sub beside redis-server 7.0', () =>
         ['a', 'GET', 'x'],
       ]));
 
-    test('subscribers in CLIENT LIST and INFO', async () => {
+    test('CLIENT LIST and CLIENT INFO show flags and subscription counts as Redis does', async () => {
       const said = await expectSame([
         ['a', 'CLIENT', 'SETNAME', 'listener'],
         ['a', 'SUBSCRIBE', 'x', 'y'],
@@ -208,7 +208,7 @@ describe('pub/sub beside redis-server 7.0', () =>
       expect(said['p']).toContain('flags=P db=0 sub=2 psub=1 ssub=1');
     });
 
-    test('PUBLISH reaches replicas and what listens there', async () => {
+    test('PUBLISH and SPUBLISH are propagated in the replication stream', async () => {
       for (const kind of KINDS) {
         const server = servers[kind];
         const stream = await RawStream.open(server.port);
@@ -235,7 +235,7 @@ describe('pub/sub beside redis-server 7.0', () =>
     });
   }));
 
-describe('CLIENT KILL beside redis-server 7.0', () =>
+describe('CLIENT KILL compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeEach(async () => {
       const started = await Promise.all(KINDS.map((kind) => startServerProcess(kind)));
@@ -357,11 +357,11 @@ describe('CLIENT KILL beside redis-server 7.0', () =>
           ['a', 'CLIENT', 'UNBLOCK', '99999999', 'x'],
         ],
       ],
-    ])('%s', async (_name, steps) => {
+    ])('CLIENT KILL behaves as in Redis: %s', async (_name, steps) => {
       await expectSame(steps);
     });
 
-    test("TYPE replica ends a replica, TYPE master a replica's link, and both come back", async () => {
+    test('a replica reconnects after CLIENT KILL TYPE slave and after CLIENT KILL TYPE master', async () => {
       const primary = servers.faultline;
       const replica = await startServerProcess('faultline', [
         '--replicaof',

@@ -1,6 +1,6 @@
 /**
- * What Redis 6.2 does differently from 7.0 (`engine/changes/redis7.ts`). Each test runs against the real 6.2 and the
- * engine with the same expectations. The real 7.0 shows that it differs.
+ * Tests the differences between Redis 6.2 and 7.0 (`engine/changes/redis7.ts`). Each test has the same expectations for
+ * the real 6.2 and the engine, and runs on the real 7.0 to confirm the difference.
  */
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -40,7 +40,7 @@ const startIn = (
   port: number | null = null,
 ): Promise<ServerProcess> => startServerProcess(kind, directives, [], [], port, directory);
 
-/** Sends commands whose words are separated by spaces, and returns the code of each error, or `ok`. */
+/** Sends each line as a command with space-separated arguments. Returns each reply's error code, or `ok`. */
 const run = async ({ port }: ServerProcess, lines: readonly string[]): Promise<readonly string[]> => {
   const client = await RawClient.open(port);
   const codes: string[] = [];
@@ -52,7 +52,7 @@ const run = async ({ port }: ServerProcess, lines: readonly string[]): Promise<r
   return codes;
 };
 
-/** Answers a replica's handshake with a full sync of history `id`, and sends only the start of the snapshot. */
+/** Starts a fake primary that offers a full sync with replication ID `id`, but sends only the start of the snapshot. */
 const stalledPrimary = async (id: string): Promise<{ readonly port: number; close(): void }> => {
   const sockets: Wire[] = [];
   const listener = await machine().listen((socket) => {
@@ -73,7 +73,7 @@ const stalledPrimary = async (id: string): Promise<{ readonly port: number; clos
 };
 
 const shutdownAndRestart = (kind: VersionedKind, is6: boolean): void => {
-  simulatedTest('waits at shutdown for a paused replica only from 7.0 on', () =>
+  simulatedTest('a primary waits for a paused replica at shutdown only from 7.0 on', () =>
     withServers(
       [startServerProcess(kind, NO_DELAY), startServerProcess(is6 ? REAL : kind)],
       async (primary, replica) => {
@@ -87,7 +87,7 @@ const shutdownAndRestart = (kind: VersionedKind, is6: boolean): void => {
     ),
   );
 
-  simulatedTest('needs a full sync after a restart from its snapshot only before 7.0', () =>
+  simulatedTest('a primary that restarts from its snapshot forces a full sync only before 7.0', () =>
     withDirectory((directory) =>
       withServers([startIn(kind, directory, NO_DELAY), startServerProcess(is6 ? REAL : kind)], async (old, replica) => {
         await follow(replica, old);
@@ -105,7 +105,7 @@ const shutdownAndRestart = (kind: VersionedKind, is6: boolean): void => {
 };
 
 const replicas = (kind: VersionedKind, is6: boolean): void => {
-  simulatedTest('an unfinished full sync: the offset, PING when stale, and the next sync', () =>
+  simulatedTest('in a stalled full sync, only a 6.2 replica loses its offset and still replies to PING', () =>
     withServers([startServerProcess(kind, NO_DELAY), startServerProcess(kind)], async (primary, replica) => {
       await follow(replica, primary);
       primary.cli('SET', 'k', 'v');
@@ -128,7 +128,7 @@ const replicas = (kind: VersionedKind, is6: boolean): void => {
     }),
   );
 
-  simulatedTest('a replica that cannot save continues only before 7.0', () =>
+  simulatedTest('a replica that cannot save applies writes before 7.0, and exits from 7.0 on', () =>
     withServers([startServerProcess(kind, NO_DELAY), startServerProcess(kind)], async (primary, replica) => {
       await follow(replica, primary);
       machine().files.remove(join(replica.directory, 'dump.rdb'));
@@ -148,7 +148,7 @@ const replicas = (kind: VersionedKind, is6: boolean): void => {
 };
 
 const buffers = (kind: VersionedKind, is6: boolean): void => {
-  simulatedTest('applies a replica output buffer limit below the backlog size only before 7.0', () =>
+  simulatedTest('a replica output buffer limit below the backlog size applies only before 7.0', () =>
     withServers([startServerProcess(kind, ['--repl-diskless-sync', 'no'])], async (primary) => {
       const stream = await RawStream.open(primary.port);
       primary.cli('CONFIG', 'SET', 'client-output-buffer-limit', 'replica 32768 0 0');
@@ -159,7 +159,7 @@ const buffers = (kind: VersionedKind, is6: boolean): void => {
     }),
   );
 
-  simulatedTest('serves its old data under swapdb only from 7.0 on', () =>
+  simulatedTest('a replica serves its old data during a swapdb load only from 7.0 on', () =>
     withServers(
       [
         startServerProcess(is6 ? REAL : kind, [
@@ -189,7 +189,7 @@ const buffers = (kind: VersionedKind, is6: boolean): void => {
 };
 
 const cluster = (kind: VersionedKind, is6: boolean): void => {
-  simulatedTest('a slot move: split keys, and the primary that loses its last slot', () =>
+  simulatedTest("only from 7.0 on, a slot's source replies TRYAGAIN and becomes a replica after its last slot", () =>
     withNodes([kind, kind], async ([source, target]) => {
       if (source === undefined || target === undefined) throw new Error('two nodes were started');
       const slot = source.cli('CLUSTER', 'KEYSLOT', 'a');
@@ -207,7 +207,7 @@ const cluster = (kind: VersionedKind, is6: boolean): void => {
   );
 
   if (is6)
-    simulatedTest('considers a 7.0 node failed once it announces a hostname', () =>
+    simulatedTest('a 6.2 node considers a 7.0 node failed once that node announces a hostname', () =>
       withServers(
         [kind, 'redis' as const].map((one) => startNode(one, ['--cluster-node-timeout', '1000'])),
         async (old, newer) => {
@@ -237,7 +237,7 @@ const SINCE_7_0 = [
 ];
 
 const commands = (kind: VersionedKind, is6: boolean): void => {
-  simulatedTest('the commands and options of 7.0, and DEBUG', () =>
+  simulatedTest('6.2 rejects the commands and options added in 7.0, but allows DEBUG by default', () =>
     withServers([startServerProcess(kind)], async (server) => {
       expect(await run(server, SINCE_7_0)).toEqual(SINCE_7_0.map(() => (is6 ? 'ERR' : 'ok')));
       expect(await run(server, ['DEBUG SLEEP 0', 'CONFIG SET dbfilename a.rdb'])).toEqual(
@@ -247,7 +247,7 @@ const commands = (kind: VersionedKind, is6: boolean): void => {
     }),
   );
 
-  simulatedTest('applies protected mode in spite of bind only from 7.0 on', () =>
+  simulatedTest('protected mode applies despite a bind directive only from 7.0 on', () =>
     withServers([startServerProcess(kind, ['--protected-mode', 'yes'])], async ({ port }) => {
       // 127.0.0.2 is this machine, but protected mode does not count it as loopback.
       const socket = machine().connect(port, '127.0.0.2');
@@ -258,7 +258,7 @@ const commands = (kind: VersionedKind, is6: boolean): void => {
     }),
   );
 
-  simulatedTest('sentinels know master-reboot-down-after-period only from 7.0 on', async () => {
+  simulatedTest('sentinels accept master-reboot-down-after-period only from 7.0 on', async () => {
     const sentinel = await startSentinelProcess(kind, [`sentinel monitor m 127.0.0.1 ${await freePort()} 1`]);
     try {
       expect(sentinel.cli('SENTINEL', 'SET', 'm', 'master-reboot-down-after-period', '1000')).toMatch(
@@ -304,20 +304,20 @@ const contents = ({ cli }: ServerProcess): readonly string[] => [
 ];
 
 const files = (): void => {
-  simulatedTest('the same command names as the real server', () =>
+  simulatedTest('the engine lists the same commands as Redis 6.2, apart from four known differences', () =>
     withServers([startServerProcess(REAL), startServerProcess(OURS)], async (...servers) => {
       const namesOf = async ({ port }: ServerProcess): Promise<readonly string[]> =>
         ((await (await RawClient.open(port)).run('COMMAND')) as readonly (readonly string[])[]).map(
           ([name = '']) => name,
         );
       const [theirs = [], ours = []] = await Promise.all(servers.map(namesOf));
-      // The real server handles QUIT outside its table.
+      // Redis 6.2 handles QUIT outside its command table.
       expect(ours.filter((name) => !theirs.includes(name))).toEqual(['quit']);
       expect(theirs.filter((name) => !ours.includes(name)).sort()).toEqual(['host:', 'post', 'stralgo']);
     }),
   );
 
-  simulatedTest('times to live are relative in the stream and absolute in the AOF', () =>
+  simulatedTest('in 6.2, TTLs are relative in the replication stream and absolute in the AOF', () =>
     withServers(
       // With `everysec`, a server postpones writing the file while a slow fsync is running.
       [REAL, OURS].map((kind) => startServerProcess(kind, ['--appendonly', 'yes', '--appendfsync', 'always'])),
@@ -377,7 +377,7 @@ const files = (): void => {
     }),
   );
 
-  simulatedTest('a real replica gets every type from our snapshot, and group reads from our stream', () =>
+  simulatedTest('a real 6.2 replica gets every data type and consumer group reads from an engine primary', () =>
     withServers([startServerProcess(OURS), startServerProcess(REAL)], async (primary, replica) => {
       await run(primary, DATA);
       await follow(replica, primary);
@@ -392,8 +392,8 @@ const files = (): void => {
 };
 
 requireVersions(() => {
-  describe.each([REAL, OURS, 'real redis-7.0'] as const)('%s', (kind) => {
+  describe.each([REAL, OURS, 'real redis-7.0'] as const)('version-dependent behaviour of %s', (kind) => {
     for (const tests of [shutdownAndRestart, replicas, buffers, cluster, commands]) tests(kind, kind.endsWith('6.2'));
   });
-  describe('the real Redis 6.2 and ours', files);
+  describe('compatibility of the engine with Redis 6.2', files);
 });

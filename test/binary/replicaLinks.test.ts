@@ -1,6 +1,6 @@
 /**
- * What ends connections, those of replicas above all, what does not, and what either side then knows: a real server and
- * ours in either place.
+ * Tests when connections, mainly replication links, are closed, and the state of each side afterwards. Redis and the
+ * engine take both roles.
  */
 import { join } from 'node:path';
 import { describe, expect } from 'vitest';
@@ -29,7 +29,7 @@ const replicaOf = ({ port }: { readonly port: number }): readonly string[] => [
   String(port),
 ];
 
-/** A connection with a name, and whether it is still open. */
+/** Opens a connection with this client name. The result reports whether it is still open. */
 const named = async (port: number, name: string): Promise<{ readonly isOpen: () => boolean }> => {
   const socket = machine().connect(port);
   await new Promise((resolve) => {
@@ -39,7 +39,7 @@ const named = async (port: number, name: string): Promise<{ readonly isOpen: () 
   return { isOpen: () => !socket.readableEnded && !socket.destroyed };
 };
 
-/** What PING is answered; null where nobody listens yet. */
+/** Returns the reply to PING, or null if the server is not listening yet. */
 const firstAnswer = (port: number): Promise<string | null> =>
   new Promise((resolve) => {
     const socket = machine().connect(port);
@@ -70,7 +70,7 @@ const snapshotOfOneKey = async (): Promise<Buffer> => {
 describe('links between primaries and replicas', () =>
   requireRedis(() => {
     simulatedTest.each(KINDS)(
-      'a replica that follows another primary in vain knows since when its data grow old: %s',
+      'a %s replica that cannot reach its new primary reports how long its link has been down',
       async (kind) => {
         await withServers([startServerProcess('redis', PRIMARY)], async (primary) => {
           if (primary === undefined) return;
@@ -99,9 +99,9 @@ describe('links between primaries and replicas', () =>
     );
 
     simulatedTest.each(KINDS.flatMap((primary) => KINDS.map((replica) => [primary, replica] as const)))(
-      'a replica that loads for longer than the timeout is not dropped: %s -> %s',
+      'a %s primary keeps a %s replica that loads for longer than repl-timeout',
       async (primaryKind, replicaKind) => {
-        // Loading takes five seconds. Signs of life come once a second, and are timed in whole seconds.
+        // Loading takes five seconds. The replica sends a keepalive every second, and timeouts use whole seconds.
         const timeout = ['--repl-timeout', '3'];
         await withServers([startServerProcess(primaryKind, [...PRIMARY, ...timeout])], async (primary) => {
           if (primary === undefined) return;
@@ -112,7 +112,7 @@ describe('links between primaries and replicas', () =>
             async (replica) => {
               if (replica === undefined) return;
               await untilLinked(replica);
-              // An acknowledgement more, and both have seen that the other is there.
+              // A dropped replica would have needed a second full sync.
               await until(
                 () => count(primary, 'sync_full'),
                 (full) => full > 0,
@@ -126,7 +126,7 @@ describe('links between primaries and replicas', () =>
     );
 
     simulatedTest.each(KINDS.flatMap((primary) => KINDS.map((replica) => [primary, replica] as const)))(
-      'a replica counts for min-replicas-to-write as soon as it has its snapshot, and while it loads: %s -> %s',
+      'a %s primary counts a %s replica for min-replicas-to-write while it loads the snapshot',
       async (primaryKind, replicaKind) => {
         await withServers([startServerProcess(primaryKind, PRIMARY)], async (primary) => {
           if (primary === undefined) return;
@@ -149,7 +149,7 @@ describe('links between primaries and replicas', () =>
     );
 
     simulatedTest.each(KINDS)(
-      'a primary can accept writes for between one and two seconds beyond min-replicas-max-lag: %s',
+      'a %s primary can accept writes for one to two seconds beyond min-replicas-max-lag',
       async (kind) => {
         const fenced = ['--min-replicas-to-write', '1', '--min-replicas-max-lag', '1'];
         await withServers([startServerProcess(kind, [...PRIMARY, ...fenced])], async (primary) => {
@@ -158,9 +158,9 @@ describe('links between primaries and replicas', () =>
           replica.write('PSYNC ? -1\r\n');
           const isAccepted = async (): Promise<boolean> => !((await client.run('INCR', 'n')) instanceof ErrorReply);
           while (!(await isAccepted())) await sleep(20);
-          // Without this one, the replica can stop counting during the wait.
+          // Without this ACK, the replica could exceed min-replicas-max-lag during the sleep below.
           replica.write('REPLCONF ACK 0\r\n');
-          // The last acknowledgement comes early in a second.
+          // Send the last ACK just after the start of a clock second.
           await sleep(1150 - (machine().nowMs() % 1000));
           replica.write('REPLCONF ACK 0\r\n');
           const silentSince = machine().nowMs();
@@ -175,7 +175,7 @@ describe('links between primaries and replicas', () =>
     );
 
     simulatedTest.each(KINDS)(
-      'a replica asks a primary that does not know PSYNC by SYNC, and is soon there again if that fails: %s',
+      'a %s replica falls back to SYNC if PSYNC is refused, and retries promptly if that fails',
       async (kind) => {
         const snapshot = await snapshotOfOneKey();
         await withServers([startServerProcess(kind)], async (replica) => {
@@ -207,7 +207,7 @@ describe('links between primaries and replicas', () =>
     );
 
     simulatedTest.each(KINDS.flatMap((primary) => KINDS.map((replica) => [primary, replica] as const)))(
-      'a replica that cannot keep its snapshot asks for the next one at once, and gets it at the next cron: %s -> %s',
+      'a %s primary serves one full sync per cron tick to a %s replica that cannot store it',
       async (primaryKind, replicaKind) => {
         for (const diskless of ['no', 'yes']) {
           await withServers(
@@ -237,60 +237,67 @@ describe('links between primaries and replicas', () =>
       },
     );
 
-    simulatedTest.each(KINDS)('who comes while a server loads a little waits for its answer: %s', async (kind) => {
-      const directory = machine().files.temporary('loading');
-      const port = await freePort();
-      const start = (): Promise<ServerProcess> => startServerProcess(kind, PRIMARY, [], [], port, directory);
-      try {
-        await withServers([start()], async (server) => {
-          server?.cli('DEBUG', 'POPULATE', '15000', 'key', '100');
-          server?.cli('SAVE');
-        });
-        const first = until(
-          () => firstAnswer(port),
-          (answer) => answer !== null,
-        );
-        await withServers([start()], async () => expect(await first).toBe('+PONG\r\n'));
-      } finally {
-        machine().files.remove(directory);
-      }
-    });
-
-    simulatedTest.each(KINDS)('what one replica has yet to be sent stays in the backlog for all: %s', async (kind) => {
-      await withServers([startServerProcess(kind, [...PRIMARY, '--repl-backlog-size', '64kb'])], async (primary) => {
-        if (primary === undefined) return;
-        const replicas = [
-          startServerProcess('redis', replicaOf(primary)),
-          startServerProcess('redis', replicaOf(primary)),
-        ];
-        await withServers(replicas, async (slow, away) => {
-          if (slow === undefined || away === undefined) return;
-          await Promise.all([untilLinked(slow), untilLinked(away)]);
-          slow.signal('SIGSTOP');
-          const writer = await RawClient.open(primary.port);
-          const write = async (megabytes: number): Promise<void> => {
-            for (let written = 0; written < megabytes; written++) await writer.run('SET', 'key', 'x'.repeat(1_000_000));
-          };
-          // More than the sockets hold.
-          await write(12);
-          await untilAtSameOffset(primary, away);
-          away.cli('REPLICAOF', '127.0.0.1', String(await freePort()));
-          await write(4);
-          writer.close();
-          const before = await count(primary, 'sync_partial_ok');
-          away.cli('REPLICAOF', '127.0.0.1', String(primary.port));
-          await untilLinked(away);
-          expect(await count(primary, 'sync_partial_ok')).toBe(before + 1);
-          slow.signal('SIGCONT');
-          await until(
-            () => count(primary, 'repl_backlog_histlen'),
-            (length) => length < 1_000_000,
+    simulatedTest.each(KINDS)(
+      'a client that connects while %s loads a small dataset waits instead of getting LOADING',
+      async (kind) => {
+        const directory = machine().files.temporary('loading');
+        const port = await freePort();
+        const start = (): Promise<ServerProcess> => startServerProcess(kind, PRIMARY, [], [], port, directory);
+        try {
+          await withServers([start()], async (server) => {
+            server?.cli('DEBUG', 'POPULATE', '15000', 'key', '100');
+            server?.cli('SAVE');
+          });
+          const first = until(
+            () => firstAnswer(port),
+            (answer) => answer !== null,
           );
-        });
-      });
-    });
+          await withServers([start()], async () => expect(await first).toBe('+PONG\r\n'));
+        } finally {
+          machine().files.remove(directory);
+        }
+      },
+    );
 
-    simulatedTest('the backlog is given up in the same pieces', async () => {
+    simulatedTest.each(KINDS)(
+      "%s keeps a slow replica's unsent data in the backlog, where other replicas can use it",
+      async (kind) => {
+        await withServers([startServerProcess(kind, [...PRIMARY, '--repl-backlog-size', '64kb'])], async (primary) => {
+          if (primary === undefined) return;
+          const replicas = [
+            startServerProcess('redis', replicaOf(primary)),
+            startServerProcess('redis', replicaOf(primary)),
+          ];
+          await withServers(replicas, async (slow, away) => {
+            if (slow === undefined || away === undefined) return;
+            await Promise.all([untilLinked(slow), untilLinked(away)]);
+            slow.signal('SIGSTOP');
+            const writer = await RawClient.open(primary.port);
+            const write = async (megabytes: number): Promise<void> => {
+              for (let written = 0; written < megabytes; written++)
+                await writer.run('SET', 'key', 'x'.repeat(1_000_000));
+            };
+            // Write more than the socket buffers can hold.
+            await write(12);
+            await untilAtSameOffset(primary, away);
+            away.cli('REPLICAOF', '127.0.0.1', String(await freePort()));
+            await write(4);
+            writer.close();
+            const before = await count(primary, 'sync_partial_ok');
+            away.cli('REPLICAOF', '127.0.0.1', String(primary.port));
+            await untilLinked(away);
+            expect(await count(primary, 'sync_partial_ok')).toBe(before + 1);
+            slow.signal('SIGCONT');
+            await until(
+              () => count(primary, 'repl_backlog_histlen'),
+              (length) => length < 1_000_000,
+            );
+          });
+        });
+      },
+    );
+
+    simulatedTest('the engine trims the backlog in the same blocks as Redis', async () => {
       const lengths = (kind: ServerKind, size: string): Promise<readonly number[]> =>
         new Promise((resolve, reject) => {
           void withServers(
@@ -318,7 +325,7 @@ describe('links between primaries and replicas', () =>
     });
 
     simulatedTest.each(KINDS)(
-      'who is dropped while a child saves hears of it when the child ends, unless he came after its start: %s',
+      'on %s, a killed connection that predates BGSAVE stays open until the child exits',
       async (kind) => {
         await withServers([startServerProcess(kind, ['--rdb-key-save-delay', '10000', ...PRIMARY])], async (server) => {
           if (server === undefined) return;
@@ -343,7 +350,7 @@ describe('links between primaries and replicas', () =>
     );
 
     simulatedTest.each(KINDS)(
-      'a pause at a replica holds the stream of its primary, and CLIENT UNPAUSE with all others: %s',
+      "on a %s replica, CLIENT PAUSE delays the primary's stream, and ALL also delays UNPAUSE",
       async (kind) => {
         await withServers([startServerProcess('redis', PRIMARY)], async (primary) => {
           if (primary === undefined) return;
@@ -369,7 +376,7 @@ describe('links between primaries and replicas', () =>
     );
 
     simulatedTest.each(KINDS)(
-      "WAIT waits for what was written until its client's last command, whoever wrote it: %s",
+      "on %s, WAIT covers the writes of all clients up to the caller's last command",
       async (kind) => {
         await withServers([startServerProcess(kind, PRIMARY)], async (primary) => {
           if (primary === undefined) return;
@@ -401,7 +408,7 @@ describe('links between primaries and replicas', () =>
           ] as const,
       ),
     )(
-      'a chain goes on after its primary started anew from its snapshot, unless too much expired: %s, %i keys, in full: %s',
+      'a chain recovers after its %s primary restarts with %i expired keys (full sync: %s)',
       async (kind, keys, isFull) => {
         const options = [...PRIMARY, '--repl-backlog-size', '16kb'];
         const directory = machine().files.temporary('chain');

@@ -1,7 +1,4 @@
-/**
- * Details of scripts, functions and what the server says of its commands, beside redis-server 7.0: the same
- * conversations, the same bytes.
- */
+/** Compares details of scripts, functions and command introspection with redis-server 7.0, byte by byte. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { bytes, toHex } from '../../engine/core/bytes.ts';
 import { sha1 } from '../../engine/core/sha1.ts';
@@ -124,7 +121,7 @@ const CONVERSATIONS: readonly (readonly [about: string, commands: readonly (read
   ['a reload without a dump', [['DEBUG', 'RELOAD', 'NOSAVE', 'NOFLUSH'], ['PING'], ['DEBUG', 'RELOAD'], ['PING']]],
 ];
 
-/** Some of these wait until the pause is over, and some do not. */
+/** Command sequences to send during CLIENT PAUSE WRITE. Only some of them are delayed. */
 const PAUSED: readonly (readonly (readonly string[])[])[] = [
   [['EVAL', 'return 1', '0']],
   [['EVAL_RO', 'return 1', '0']],
@@ -144,10 +141,7 @@ const WRITING = '#!lua\nreturn 1';
 const READING = '#!lua flags=no-writes\nreturn 1';
 const LOOSE = "return redis.pcall('set', 'k', 'v')";
 
-/**
- * Where a script may run is decided by its flags, before it starts and when it is queued. Some say first what the
- * server is to be like.
- */
+/** Cases in which a script's flags decide whether it may start or be queued. Each first sets up a server state. */
 const ADMITTED: readonly (readonly [about: string, steps: readonly Step[]])[] = [
   [
     'a replica',
@@ -227,7 +221,7 @@ const ADMITTED: readonly (readonly [about: string, steps: readonly Step[]])[] = 
   ],
 ];
 
-/** On a replica that has no link and serves no stale data, which refuses PING too. */
+/** Commands for a disconnected replica with `replica-serve-stale-data no`, which refuses even PING. */
 const STALE: readonly (readonly string[])[] = [
   ['FUNCTION', 'LOAD', 'REPLACE', FUNCTIONS],
   ['CONFIG', 'SET', 'replica-serve-stale-data', 'no'],
@@ -250,7 +244,7 @@ const STALE: readonly (readonly string[])[] = [
 
 simulateEachTest();
 
-describe('details beside redis-server 7.0', () =>
+describe('scripting details compared with redis-server 7.0', () =>
   requireRedis(() => {
     let servers: readonly ServerProcess[];
 
@@ -260,14 +254,14 @@ describe('details beside redis-server 7.0', () =>
 
     afterEach(() => Promise.all((servers ?? []).map((server) => server.stop())));
 
-    test.each(CONVERSATIONS)('%s', async (_about, commands) => {
+    test.each(CONVERSATIONS)('the engine replies as Redis does: %s', async (_about, commands) => {
       for (const words of commands) {
         const [theirs, ours] = await Promise.all(servers.map(({ port }) => wireText(port, words)));
         expect(`${words.join(' ')} -> ${ours}`).toBe(`${words.join(' ')} -> ${theirs}`);
       }
     });
 
-    test.each(ADMITTED)('scripts and %s', async (_about, steps) => {
+    test.each(ADMITTED)('scripts are accepted and refused as in Redis in the case of %s', async (_about, steps) => {
       const nobody = String(await freePort());
       const [theirs, ours] = await Promise.all(
         servers.map(({ port }) =>
@@ -284,7 +278,7 @@ describe('details beside redis-server 7.0', () =>
       expect(shown(ours)).toBe(shown(theirs));
     });
 
-    test('scripts and a replica that serves no stale data', async () => {
+    test('a replica that serves no stale data accepts and refuses the same scripts as Redis', async () => {
       const nobody = String(await freePort());
       const [theirs, ours] = await Promise.all(
         servers.map(async ({ port }) => {
@@ -299,7 +293,7 @@ describe('details beside redis-server 7.0', () =>
       expect(ours).toEqual(theirs);
     });
 
-    test.each(PAUSED)('under CLIENT PAUSE WRITE: %j', async (...commands) => {
+    test.each(PAUSED)('CLIENT PAUSE WRITE delays %j exactly when Redis does', async (...commands) => {
       const waited = await Promise.all(
         servers.map(async ({ port }) => {
           await wireText(port, ['CLIENT', 'PAUSE', '300', 'WRITE']);

@@ -1,4 +1,4 @@
-/** `explore --binary`: runs that end early, and shards. `test/realtime/sharedBinaries.test.ts` has `--queue`. */
+/** Tests early endings and shards of `explore --binary`. `test/realtime/sharedBinaries.test.ts` covers `--queue`. */
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,9 +32,9 @@ const early = (): void => {
   const seeds = ['sentinel/chaos', 'cluster/chaos'].flatMap((name) =>
     Array.from({ length: 20 }, (_, index) => [name, index + 1] as const),
   );
-  // In this one, a sentinel is hindered less than 40 s before the early end.
+  // With seed 12, a fault affects a sentinel less than 40 s before the run ends early.
   test.each([['sentinel/chaos', 12] as const, ...fewerInCi(seeds, 1)])(
-    '%s, seed %i: the verdicts are those of the full run',
+    'ending %s early with seed %i gives the same verdicts as the full run',
     (name, seed) => {
       const resultOf = (report: RunReport) => ({
         failures: failureClasses(report),
@@ -55,13 +55,13 @@ const early = (): void => {
     return { virtualMs, files: files.map((one) => join(out, one)) };
   };
 
-  test('a run that passes ends early, and replays', async () => {
+  test('a passing run ends early and can be replayed', async () => {
     const { virtualMs, files } = await search('passes', pauses, '--objective', 'rare');
     expect(virtualMs).toBeLessThan(30_000);
     expect((await faultline('replay', files[0] ?? '', '--binary', binary)).status).toBe(0);
   });
 
-  test('a run that fails is saved in full', async () => {
+  test('a failing run is saved at its full length and replays with the same failure', async () => {
     const { files } = await search('fails', { ...pauses, expects: { verdicts: { convergence: 'violated' } } });
     const failure = files.find((one) => 'failure' in JSON.parse(readFileSync(one, 'utf8'))) ?? '';
     expect((await faultlineJson('replay', failure, '--binary', binary, '--json'))['replayed']).toEqual({
@@ -70,7 +70,7 @@ const early = (): void => {
     });
   });
 
-  test('a property sees the full run', { tags: 'nightly' }, async () => {
+  test('a run does not end early if --property is given', { tags: 'nightly' }, async () => {
     const property = written('full.mjs', 'export const property = () => true;');
     expect((await search('property', pauses, '--property', property)).virtualMs).toBeGreaterThan(45_000);
   });
@@ -86,7 +86,7 @@ const shards = (): void => {
   };
   const merge = (...words: string[]) => faultline('merge', ...words, '--out', directory, '--quiet');
 
-  test('are merged only if they and the command have one binary', async () => {
+  test('merge requires the same binary for all shards and on its own command line', async () => {
     const [first, second, third] = [await shard('1/2', binary), await shard('2/2', binary), await shard('2/2', other)];
     expect(await merge(first, second, '--binary', binary)).toMatchObject({
       status: 0,
@@ -102,7 +102,7 @@ const shards = (): void => {
     expect((await merge(first, second)).errors).toMatch(/but this command has no --binary/);
   });
 
-  test('differ if one binary runs different servers', async () => {
+  test('merge rejects shards that used the same binary for different servers', async () => {
     const [first, second] = [
       await shard('1/2', `redis-main=${binary}`),
       await shard('2/2', `redis-replica-1=${binary}`),
@@ -116,6 +116,6 @@ const shards = (): void => {
 requireTool('gcc', () =>
   requireVersions(() => {
     describe('runs that end early', early);
-    describe('shards', shards);
+    describe('shards of a search with --binary', shards);
   }),
 );

@@ -1,4 +1,4 @@
-/** The commands that a search derives from a server's own description. The server judges them. */
+/** Tests the commands that a search derives from a server's command documentation, by sending them to the server. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -49,7 +49,7 @@ const derived = (): void => {
     ['redis-7.0', []],
     ['redis-8.8', ['TRIMSLOTS']],
     ['valkey-9', ['CLUSTER FLUSHSLOT']],
-  ] as const)('%s', ([version, leftOut]) => {
+  ] as const)('commands derived from %s', ([version, leftOut]) => {
     const binary = serverOf(version);
     const commands = () => serverCommandsOf(testedBinaries([binary], []));
 
@@ -62,8 +62,8 @@ const derived = (): void => {
       expect(new Set(others)).toEqual(new Set([...LEFT_OUT, ...leftOut]));
     });
 
-    test('the server accepts the syntax of nine forms in ten, and of some form of each command', () => {
-      // A step cannot contain the line break of a library.
+    test('the server accepts over 90 percent of the derived forms, and at least one for each command', () => {
+      // Skip FUNCTION LOAD, because a plan step cannot contain the line break that a library needs.
       const forms = commands().flatMap(({ name, forms: all }) =>
         name === 'FUNCTION LOAD' ? [] : all.slice(0, 8).map((form) => ({ name, form })),
       );
@@ -78,14 +78,18 @@ const derived = (): void => {
       expect(accepted.length / forms.length).toBeGreaterThan(0.9);
     });
 
-    test('nine commands in ten change data in 200 seeds', { tags: 'nightly', timeout: 3_600_000 }, async () => {
-      const flags = ['--binary', binary, '--seeds', '200', '--no-mutate', '--no-shrink', '--out', scratch()];
-      const reach = (await faultlineJson('explore', 'persistence/random', '--json', ...flags))['commands'] as Reached;
-      expect(reach.reached.length).toBeGreaterThanOrEqual(9 * reach.missed.length);
-    });
+    test(
+      'at least nine in ten derived commands change data within 200 seeds',
+      { tags: 'nightly', timeout: 3_600_000 },
+      async () => {
+        const flags = ['--binary', binary, '--seeds', '200', '--no-mutate', '--no-shrink', '--out', scratch()];
+        const reach = (await faultlineJson('explore', 'persistence/random', '--json', ...flags))['commands'] as Reached;
+        expect(reach.reached.length).toBeGreaterThanOrEqual(9 * reach.missed.length);
+      },
+    );
   });
 
-  test('only commands that change data are counted', () => {
+  test('changedData lists only the commands that changed data', () => {
     const commands = [
       'SET <a> <value>',
       'GET <a>',
@@ -107,7 +111,7 @@ const derived = (): void => {
     expect(runScenario(scenario, 1, { binary: serverOf('valkey-9') }).changedData).toEqual(['INCR', 'SET']);
   });
 
-  test('Redis 6.2 describes no commands, and an upgrade uses only those that both versions have', () => {
+  test('no commands are derived for Redis 6.2, and an upgrade uses only commands of both versions', () => {
     expect(serverCommandsOf(testedBinaries([serverOf('redis-6.2')], []))).toEqual([]);
     const both = serverCommandsOf(testedBinaries([serverOf('redis-7.0'), `redis-8.8=${serverOf('redis-8.8')}`], []));
     const text = both.flatMap(({ forms }) => forms).join('\n');

@@ -1,4 +1,6 @@
-/** A step that waits for a state asks the node that it hits. The server's own reply or log says whether it was right. */
+/**
+ * Tests plan steps that wait for a node state. Each step queries the selected node, whose reply must confirm the state.
+ */
 import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../scenarios/api/runScenario.ts';
 import { at, command } from '../../scenarios/authoring/plan.ts';
@@ -67,7 +69,7 @@ const states = (options: { binary?: string }): void => {
       ),
     ));
 
-  test('a sentinel is electing, and then a replica is promoted', () =>
+  test('a sentinel failover passes through the states electing and promoted', () =>
     expect(
       answers(
         resolvedScenario('sentinel/chaos'),
@@ -77,7 +79,7 @@ const states = (options: { binary?: string }): void => {
       ),
     ).toEqual(like(/^s2 .*failover_in_progress/, /^n[23] master/)));
 
-  test('cluster nodes are migrating, importing and electing', () =>
+  test('plan steps can wait for cluster nodes that are migrating, importing or electing', () =>
     expect(
       answers(
         resolvedScenario('cluster/chaos'),
@@ -92,14 +94,16 @@ const states = (options: { binary?: string }): void => {
     ).toEqual(like(/^n1 .*\[5->-/s, /^n2 .*\[5-<-/s, /^n6 .*auth-req_sent/s)));
 };
 
-describe('the engine', () => states({}));
+describe('node states on the engine', () => states({}));
 requireTool('gcc', () =>
   requireVersions(() =>
-    describe.for(['redis-8.8', 'valkey-9'] as const)('%s', (version) => states({ binary: serverOf(version) })),
+    describe.for(['redis-8.8', 'valkey-9'] as const)('node states on a real %s', (version) =>
+      states({ binary: serverOf(version) }),
+    ),
   ),
 );
 
-test('an unknown state is an error that lists the known ones', () =>
+test('the error for an unknown node state lists the valid states', () =>
   expect(() => runScenario({ ...TRIO, plan: [step('kill', 'a node in state synching')] }, 1)).toThrow(
     /synching.*syncing/,
   ));

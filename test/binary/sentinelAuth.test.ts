@@ -1,6 +1,6 @@
 /**
- * Sentinels among nodes with passwords, under names instead of addresses, behind other addresses, and with renamed
- * commands, beside redis-sentinel 7.0: the same events, the same file, the same state, and a failover that works.
+ * Compares sentinels with redis-sentinel 7.0 when passwords, hostnames, announced addresses or renamed commands are
+ * used. Events, configuration files and state must be the same, and failover must work.
  */
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -10,10 +10,10 @@ import { NAME, fields } from '../support/sentinelDeployment.ts';
 import { type SentinelProcess, startSentinelProcess } from '../support/sentinelProcess.ts';
 import { type Side, type SidesPlan, withSides } from '../support/sentinelSides.ts';
 
-/** Of nodes and of sentinels: redis-cli takes it from the environment. */
+/** The password of both servers and sentinels. redis-cli reads it from the environment. */
 const PASSWORD = 'secret';
 
-/** The file, without what the clock and dictionaries decide. */
+/** Returns the `sentinel` lines of the configuration file, sorted and with run-specific values masked. */
 const file = (side: Side): readonly string[] =>
   side
     .plain(side.sentinel.configuration())
@@ -27,7 +27,7 @@ const same = async <Value>(sides: readonly [Side, Side], ask: (side: Side) => Pr
   return real;
 };
 
-/** Kills the primary and waits until the old one is watched, and found down, as a replica; the events as a set. */
+/** Kills the primary and waits until the sentinel marks it SDOWN as a replica. Returns the distinct events, sorted. */
 const failover = async (side: Side, replicaName: string): Promise<readonly string[]> => {
   const from = side.sentinel.events.length;
   await side.primary.stop();
@@ -49,7 +49,7 @@ const compareFailover = (plan: SidesPlan, replicaName = '127.0.0.1:{primary}'): 
       );
   });
 
-/** The default user's password is added last: nobody is asked for it before. */
+/** Commands that set up authentication. `requirepass` comes last, so that the earlier commands need no password. */
 const SECRET: Pick<SidesPlan, 'settings'> = {
   settings: [
     ['ACL', 'SETUSER', 'watcher', 'on', '>other', '~*', '&*', '+@all'],
@@ -60,9 +60,9 @@ const SECRET: Pick<SidesPlan, 'settings'> = {
 
 const TIMEOUT = `sentinel failover-timeout ${NAME} 8000`;
 
-describe('sentinels with passwords, names and renamed commands beside redis-sentinel 7.0', () =>
+describe('sentinels with passwords, hostnames and renamed commands, compared with redis-sentinel 7.0', () =>
   requireRedis(() => {
-    // What redis-cli authenticates with; where nobody asks for it it only warns.
+    // redis-cli authenticates with REDISCLI_AUTH. It only prints a warning if the server needs no password.
     beforeAll(() => {
       process.env['REDISCLI_AUTH'] = PASSWORD;
     });
@@ -71,11 +71,11 @@ describe('sentinels with passwords, names and renamed commands beside redis-sent
       delete process.env['REDISCLI_AUTH'];
     });
 
-    simulatedTest('a password of the nodes, given by auth-pass', () =>
+    simulatedTest('a sentinel with auth-pass fails over password-protected servers as redis-sentinel does', () =>
       compareFailover({ ...SECRET, lines: [TIMEOUT, `sentinel auth-pass ${NAME} secret`] }),
     );
 
-    simulatedTest('a user of the nodes, given by auth-user', () =>
+    simulatedTest('a sentinel with auth-user fails over as redis-sentinel does', () =>
       compareFailover({
         ...SECRET,
         lines: [TIMEOUT, `sentinel auth-pass ${NAME} other`, `sentinel auth-user ${NAME} watcher`],
@@ -86,12 +86,12 @@ describe('sentinels with passwords, names and renamed commands beside redis-sent
       ['no password', []],
       ['a wrong password', [`sentinel auth-pass ${NAME} wrong`]],
       ['a wrong user', [`sentinel auth-pass ${NAME} secret`, `sentinel auth-user ${NAME} nobody`]],
-    ])('%s: the primary is held to be down, and set right by SENTINEL SET', (_what, lines) =>
+    ])('a sentinel with %s marks the primary SDOWN until SENTINEL SET fixes the credentials', (_what, lines) =>
       withSides(
         { ...SECRET, lines: [...lines, `sentinel down-after-milliseconds ${NAME} 600000`], isReady: null },
         async (sides) => {
           await same(sides, async (side) => {
-            // Only now is the test sure to have subscribed.
+            // Lower the timeout only now, when the test has certainly subscribed to the events.
             side.sentinel.cli('SENTINEL', 'SET', NAME, 'down-after-milliseconds', '2500');
             await side.hasPublished(['+sdown master']);
             const flags = fields(side.sentinel.cli('SENTINEL', 'MASTER', NAME)).get('flags');
@@ -110,7 +110,7 @@ describe('sentinels with passwords, names and renamed commands beside redis-sent
       ),
     );
 
-    simulatedTest('localhost, resolved and announced', () =>
+    simulatedTest('failover matches redis-sentinel with resolve-hostnames and announce-hostnames', () =>
       compareFailover(
         {
           host: 'localhost',
@@ -121,7 +121,7 @@ describe('sentinels with passwords, names and renamed commands beside redis-sent
       ),
     );
 
-    simulatedTest('localhost, resolved only', () =>
+    simulatedTest('failover matches redis-sentinel with resolve-hostnames alone', () =>
       compareFailover({
         host: 'localhost',
         directives: ['--replica-announce-ip', 'localhost'],
@@ -129,7 +129,7 @@ describe('sentinels with passwords, names and renamed commands beside redis-sent
       }),
     );
 
-    simulatedTest('renamed commands of the nodes', () =>
+    simulatedTest('failover matches redis-sentinel when the servers have renamed commands', () =>
       compareFailover({
         directives: [
           '--rename-command',
@@ -151,7 +151,7 @@ describe('sentinels with passwords, names and renamed commands beside redis-sent
       }),
     );
 
-    /** A pair of sentinels of one primary, one of each kind, and both ways round who asks whom. */
+    /** Calls `use` with a primary and two sentinels that monitor it, one real and one on the engine. */
     const withPair = async (
       lines: readonly string[],
       password: string | null,
@@ -180,15 +180,14 @@ describe('sentinels with passwords, names and renamed commands beside redis-sent
       }
     };
 
-    simulatedTest('announce-ip and announce-port are what the others see', () =>
+    simulatedTest('other sentinels see the address from announce-ip and announce-port', () =>
       withPair(['sentinel announce-ip 127.0.0.9', 'sentinel announce-port 7'], null, async (_primary, ...sentinels) => {
         const [real, ours] = sentinels as [SentinelProcess, SentinelProcess];
         for (const [teller, hearer] of [
           [real, ours],
           [ours, real],
         ] as const) {
-          // Both announce the same place, so that each takes the other's entry away again; what was said once is in
-          // the events.
+          // Both announce the same address, so each removes its entry for the other again. Check the events instead.
           const id = teller.cli('SENTINEL', 'MYID');
           await eventually(
             () => hearer.events,
@@ -210,7 +209,7 @@ describe('sentinels with passwords, names and renamed commands beside redis-sent
         true,
       ],
       ['a wrong sentinel-pass', ['requirepass secret', 'sentinel sentinel-pass wrong'], false],
-    ] as const)('among sentinels, %s', (_what, lines, isHeard) =>
+    ] as const)('sentinels can reach each other only with valid credentials: %s', (_what, lines, isHeard) =>
       withPair(lines, PASSWORD, async (_primary, ...sentinels) => {
         for (const sentinel of sentinels) {
           await eventually(

@@ -1,6 +1,6 @@
 /**
- * Who is held to be down, and what is done about nodes that are not what they should be, beside redis-sentinel 7.0: the
- * same events with the same texts, and the same state in the end.
+ * Compares failure detection and the reconfiguration of servers with redis-sentinel 7.0. The events, their texts and
+ * the final state must be the same.
  */
 import { describe, expect } from 'vitest';
 import { type Reply, PONG, error } from '../../engine/protocol/reply.ts';
@@ -15,7 +15,7 @@ import { BOTH_KINDS, type Side, type SidesPlan, withSides } from '../support/sen
 
 const DOWN_AFTER_MS = 2500;
 
-/** What a node answers to PING once it was seen to be in good order. */
+/** The reply that each fake node gives to PING after the sentinel has first seen it healthy. */
 const PINGS: Readonly<Record<string, Reply | null>> = {
   pong: PONG,
   busy: error('BUSY Redis is busy running a script.'),
@@ -29,7 +29,7 @@ const PINGS: Readonly<Record<string, Reply | null>> = {
   lower: error('loading'),
 };
 
-/** What a node says of itself in INFO from then on. */
+/** The INFO lines that each fake node returns after the sentinel has first seen it healthy. */
 const INFOS: Readonly<Record<string, readonly string[]>> = {
   demoted: ['role:slave', 'master_host:127.0.0.1', 'master_port:1'],
   roleless: ['connected_slaves:0'],
@@ -37,7 +37,7 @@ const INFOS: Readonly<Record<string, readonly string[]>> = {
   empty: [],
 };
 
-/** Events and state of each name, as `use` left them. */
+/** Makes a sentinel monitor one fake primary per name, calls `use`, and returns each primary's flags and events. */
 const watchFakes = async (
   kind: 'redis' | 'faultline',
   names: readonly string[],
@@ -50,7 +50,7 @@ const watchFakes = async (
     sentinel = await startSentinelProcess(
       kind,
       [...nodes].flatMap(([name, { port }]) => [
-        // With nobody else to agree, nothing is done about it.
+        // A single sentinel cannot reach quorum 2, so no failover starts.
         `sentinel monitor ${name} 127.0.0.1 ${port} 2`,
         `sentinel down-after-milliseconds ${name} ${DOWN_AFTER_MS}`,
       ]),
@@ -82,9 +82,9 @@ const watchFakes = async (
 
 const DOWN = ['busy', 'misconf', 'noauth', 'nothing', 'number', 'err', 'lower'];
 
-describe('down or not, and what is set right, beside redis-sentinel 7.0', () =>
+describe('failure detection and reconfiguration compared with redis-sentinel 7.0', () =>
   requireRedis(() => {
-    simulatedTest('answers to PING, valid and not', async () => {
+    simulatedTest('the same PING replies lead to SDOWN as in redis-sentinel', async () => {
       const [real, ours] = await Promise.all(
         BOTH_KINDS.map((kind) =>
           watchFakes(kind, Object.keys(PINGS), async (nodes, sentinel) => {
@@ -93,7 +93,7 @@ describe('down or not, and what is set right, beside redis-sentinel 7.0', () =>
               () => sentinel.events.filter(({ event }) => event === '+sdown').length,
               (count) => count === DOWN.length,
             );
-            // Long enough for the others to be found down as well, if they were to be.
+            // Wait long enough that any of the other nodes could also have been marked SDOWN.
             await sleep(DOWN_AFTER_MS);
             for (const node of nodes.values()) node.ping = PONG;
             await eventually(
@@ -113,25 +113,28 @@ describe('down or not, and what is set right, beside redis-sentinel 7.0', () =>
       expect(ours).toEqual(real);
     });
 
-    simulatedTest('what a primary says of itself', async () => {
-      const [real, ours] = await Promise.all(
-        BOTH_KINDS.map((kind) =>
-          watchFakes(kind, Object.keys(INFOS), async (nodes, sentinel) => {
-            for (const [name, node] of nodes) node.info = INFOS[name] ?? [];
-            // A primary that calls itself a replica is down after down-after and two INFO periods.
-            await eventually(
-              () => sentinel.events.filter(({ event }) => event === '+sdown').length,
-              (count) => count === 1,
-            );
-            await sleep(DOWN_AFTER_MS);
-          }),
-        ),
-      );
-      expect(real?.['demoted']?.some((event) => event.startsWith('+sdown'))).toBe(true);
-      expect(ours).toEqual(real);
-    });
+    simulatedTest(
+      "a sentinel reacts to a wrong or missing role in a primary's INFO as redis-sentinel does",
+      async () => {
+        const [real, ours] = await Promise.all(
+          BOTH_KINDS.map((kind) =>
+            watchFakes(kind, Object.keys(INFOS), async (nodes, sentinel) => {
+              for (const [name, node] of nodes) node.info = INFOS[name] ?? [];
+              // A primary that reports the replica role is SDOWN after down-after-milliseconds plus two INFO periods.
+              await eventually(
+                () => sentinel.events.filter(({ event }) => event === '+sdown').length,
+                (count) => count === 1,
+              );
+              await sleep(DOWN_AFTER_MS);
+            }),
+          ),
+        );
+        expect(real?.['demoted']?.some((event) => event.startsWith('+sdown'))).toBe(true);
+        expect(ours).toEqual(real);
+      },
+    );
 
-    /** The events of both, as sets, after `use`; they must be equal, and hold those that begin with `expected`. */
+    /** Runs `use` on both sides, waits for events with the `expected` prefixes, and asserts equal sets of events. */
     const compare = (plan: SidesPlan, expected: readonly string[], use: (side: Side) => Promise<void>): Promise<void> =>
       withSides(plan, async (sides) => {
         const [real, ours] = await Promise.all(
@@ -148,7 +151,7 @@ describe('down or not, and what is set right, beside redis-sentinel 7.0', () =>
     const DEBUG = ['SENTINEL', 'DEBUG', 'info-period', '1000'];
     const TIMEOUT = `sentinel failover-timeout ${NAME} 6000`;
 
-    simulatedTest('a primary that is stopped and goes on later is made a replica', () =>
+    simulatedTest('a paused primary that resumes after the failover is converted to a replica', () =>
       compare(
         { lines: [TIMEOUT] },
         [
@@ -172,7 +175,7 @@ describe('down or not, and what is set right, beside redis-sentinel 7.0', () =>
       ),
     );
 
-    simulatedTest('a replica that was pointed elsewhere by hand is pointed back', () =>
+    simulatedTest('a sentinel reconfigures a replica that was manually pointed at another server', () =>
       compare(
         { replicas: 2, lines: [`sentinel failover-timeout ${NAME} 3000`] },
         ['+fix-slave-config slave 127.0.0.1:{second}'],
@@ -188,7 +191,7 @@ describe('down or not, and what is set right, beside redis-sentinel 7.0', () =>
       ),
     );
 
-    simulatedTest('a replica that was made a primary by hand is made a replica again', () =>
+    simulatedTest('a sentinel converts a manually promoted replica back to a replica', () =>
       compare(
         { lines: [TIMEOUT] },
         ['-role-change', '+convert-to-slave slave 127.0.0.1:{replica}', '+role-change'],
@@ -204,7 +207,7 @@ describe('down or not, and what is set right, beside redis-sentinel 7.0', () =>
       ),
     );
 
-    simulatedTest('SENTINEL FAILOVER', () =>
+    simulatedTest('SENTINEL FAILOVER publishes the same events as redis-sentinel', () =>
       compare(
         { replicas: 2, lines: [TIMEOUT] },
         ['+switch-master', '+slave slave 127.0.0.1:{primary}', '+slave-reconf-done'],
@@ -226,7 +229,7 @@ describe('down or not, and what is set right, beside redis-sentinel 7.0', () =>
       ),
     );
 
-    simulatedTest('replicas of priority 0 are no candidates', () =>
+    simulatedTest('replicas with priority 0 are never promoted', () =>
       compare(
         { replicas: 2, lines: [`sentinel failover-timeout ${NAME} 60000`] },
         ['-failover-abort-no-good-slave'],

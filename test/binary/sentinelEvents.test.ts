@@ -1,7 +1,6 @@
 /**
- * The order of events of a failover, ours against several real runs recorded here: per role the same events, with the
- * same forms of arguments, in an order that no real run contradicts; and our virtual time from kill to switch against
- * the real one.
+ * Compares the events of an engine failover with several real failovers. The leader and the voters must each publish
+ * the same events, with arguments of the same form and in a consistent order.
  */
 import { describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -14,13 +13,10 @@ import { type Part, differences, partOf } from './eventOrder.ts';
 
 const REAL_RUNS = Number(process.env['FAULTLINE_INTEROP_RUNS'] ?? 4);
 const OUR_RUNS = 2;
-/** The last event of a failover: the dead primary, which is now a replica, is found to be down again. */
+/** Returns whether this is the last event of a failover: SDOWN of the dead primary, now listed as a replica. */
 const isEnd = ({ event, text }: RecordedEvent): boolean => event === '+sdown' && text.startsWith('slave ');
 
-/**
- * One failover by three sentinels of a kind over servers of the same kind: what each of them published from the kill
- * on.
- */
+/** Kills a primary that three sentinels monitor, and returns the events that each publishes from then on. */
 const failover = async (kind: ServerKind): Promise<readonly Part[]> => {
   const parts: Part[] = [];
   await Deployment.with(
@@ -41,27 +37,30 @@ const failover = async (kind: ServerKind): Promise<readonly Part[]> => {
 
 requireRedis(() =>
   describe('the events of a failover', () => {
-    simulatedTest('are those of real sentinels, in an order that they do not contradict', async () => {
-      const real: Part[] = [];
-      for (let run = 0; run < REAL_RUNS; run++) real.push(...(await failover('redis')));
-      for (const role of ['leader', 'voter'] as const) {
-        const others = real.filter((part) => part.role === role);
-        // The recorded runs themselves agree on the chain: else the comparison says nothing.
-        for (const part of others) expect(differences(part, others)).toEqual([]);
-      }
-      for (let run = 0; run < OUR_RUNS; run++) {
-        const parts = await failover('faultline');
-        expect(parts.filter(({ role }) => role === 'leader')).toHaveLength(1);
-        for (const part of parts) {
-          expect(
-            differences(
-              part,
-              real.filter(({ role }) => role === part.role),
-            ),
-            `a ${part.role} of ours: ${part.order.join(' ')}`,
-          ).toEqual([]);
+    simulatedTest(
+      'engine sentinels publish the same failover events as real sentinels, in a consistent order',
+      async () => {
+        const real: Part[] = [];
+        for (let run = 0; run < REAL_RUNS; run++) real.push(...(await failover('redis')));
+        for (const role of ['leader', 'voter'] as const) {
+          const others = real.filter((part) => part.role === role);
+          // The real runs must pass the comparison themselves, or it would be meaningless.
+          for (const part of others) expect(differences(part, others)).toEqual([]);
         }
-      }
-    });
+        for (let run = 0; run < OUR_RUNS; run++) {
+          const parts = await failover('faultline');
+          expect(parts.filter(({ role }) => role === 'leader')).toHaveLength(1);
+          for (const part of parts) {
+            expect(
+              differences(
+                part,
+                real.filter(({ role }) => role === part.role),
+              ),
+              `a ${part.role} of ours: ${part.order.join(' ')}`,
+            ).toEqual([]);
+          }
+        }
+      },
+    );
   }),
 );

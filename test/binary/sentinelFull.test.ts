@@ -1,6 +1,6 @@
 /**
- * An old primary whose memory is full, told by a sentinel to follow the new one. Sentinels ask by MULTI, and before
- * Redis 7.4 a full server refuses what comes in it: there are two primaries from then on.
+ * Tests the demotion of an old primary that has reached maxmemory. Sentinels reconfigure it in a MULTI, whose commands
+ * a full server refuses before Redis 7.4. That leaves two primaries.
  */
 import { expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -36,7 +36,7 @@ const roleOfFull = async (server: VersionedKind): Promise<string> => {
 };
 
 requireVersions(() =>
-  simulatedTest('a full primary stays one before 7.4, and becomes a replica since', async () => {
+  simulatedTest('a sentinel can demote a primary that has reached maxmemory only from Redis 7.4 on', async () => {
     const kinds = ['redis', 'faultline', 'real redis-7.4', 'our redis-7.4'] as const;
     expect(await Promise.all(kinds.map(async (kind) => [kind, await roleOfFull(kind)]))).toEqual([
       ['redis', 'master'],
