@@ -8,14 +8,14 @@ const summary = (...given: Parameters<typeof report>) =>
     .join('\n');
 
 describe('the summary of a check', () => {
-  test('gives the worst downtime that ends, and names the faults after which it does not', () => {
+  test('the check summary gives the longest finite downtime and names the faults without recovery', () => {
     const text = summary([row('a/kill', recovering(4000)), row('a/pause', recovering(6200)), row('a/power', down())]);
     expect(text).toContain('Writes continue or recover in 2 of 3 faults, with at most 6.2 s of downtime (a/pause).');
     expect(text).toContain('Writes do not recover within 30.0 s after a/power.');
     expect(text).toContain('No acknowledged write was lost in the 3 faults that were run.');
   });
 
-  test('describes each kind of loss, the worst first', () => {
+  test('the check summary describes each kind of data loss, the worst first', () => {
     expect(
       summary([
         row('a/power', losing('recent', 900)),
@@ -25,7 +25,7 @@ describe('the summary of a check', () => {
     ).toContain('in 3 of 3 faults: after a/kill, the whole dataset; after a/power, 0.9 s of writes on n1.');
   });
 
-  test('never counts unverified writes as kept', () => {
+  test('the check summary never counts unverified writes as kept', () => {
     const rows = [row('a/kill', unverified())];
     expect(summary(rows)).toContain(
       'Data loss is not measured after a/kill: 600 of 600 acknowledged writes could not be read back',
@@ -34,7 +34,7 @@ describe('the summary of a check', () => {
     expect(report([...rows, row('b/kill', run())]).outcome.data.measured).toBe(false);
   });
 
-  test('begins with what was not run, and has no measurements then', () => {
+  test('an incomplete check starts its summary with how many faults ran, and reports no measurements', () => {
     const { outcome } = report([row('a/kill', run())], { notRun: ['b/kill', 'c/kill'] });
     expect(outcome.summary[0]?.text).toMatch(/^Incomplete: only 1 of 3 faults was run/);
     expect([outcome.data.measured, outcome.downtime.measured, outcome.redundancy.measured]).toEqual([
@@ -47,7 +47,7 @@ describe('the summary of a check', () => {
     );
   });
 
-  test('names findings that show more than the rows', () => {
+  test('the check summary names findings that show data loss or downtime absent from the fault table', () => {
     const finding = (id: string, failure: string): Finding => ({
       id,
       says: '',

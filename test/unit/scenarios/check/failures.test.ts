@@ -13,8 +13,8 @@ const zoned: Topology = {
 };
 const names = (topology: Topology): readonly string[] => singleFailures(topology).map(({ name }) => name);
 
-describe('components', () => {
-  test('are processes, machines, zones where there are several, and links', () => {
+describe('components of a deployment', () => {
+  test('componentsOf lists processes, machines and links, and zones only if there are several', () => {
     const count = (topology: Topology, kind: string): number =>
       componentsOf(topology).filter((one) => one.kind === kind).length;
     expect(['process', 'machine', 'zone', 'links'].map((kind) => count(beside, kind))).toEqual([6, 3, 0, 3]);
@@ -22,8 +22,8 @@ describe('components', () => {
   });
 });
 
-describe('failures', () => {
-  test('have names of their own, by which they are found', () => {
+describe('fault cases', () => {
+  test('every fault case has a unique name by which it can be looked up', () => {
     for (const topology of [beside, zoned]) {
       const all = [...singleFailures(topology), ...pairedFailures(topology)];
       expect(new Set(all.map(({ name }) => name)).size).toBe(all.length);
@@ -33,7 +33,7 @@ describe('failures', () => {
     expect(() => faultCaseNamed(beside, names(beside).slice(0, 3).join(' + '))).toThrow(/at most 2/);
   });
 
-  test('of a pair: neither contains the other', () => {
+  test('two faults are not paired if one of them includes the other', () => {
     const pairs = pairedFailures(beside).map(({ name }) => name);
     expect(pairs).toContain('n1/kill + n2/kill');
     expect(pairs).toContain('n1/kill + n2/power');
@@ -44,7 +44,7 @@ describe('failures', () => {
     expect(pairs).toContain('n1/power + n2 - n3/partition');
   });
 
-  test('strike who they say; clients stay with a machine only where that is said', () => {
+  test('a fault targets its named component, and only partition-with-clients also isolates clients', () => {
     const plan = (name: string): unknown =>
       planOf(faultCaseNamed(zoned, name), 1000, { inZone: (zone) => [`client-${zone}`], beside: ['C1'] }, zoned);
     expect(plan('n1/kill')).toEqual([{ when: { atMs: 1000 }, do: 'kill', target: 'n1' }]);
@@ -63,7 +63,7 @@ describe('failures', () => {
     ]);
   });
 
-  test('pods are updated and drained; nothing else happens at the same time', () => {
+  test('pods add rolling-update and drain faults, which are never paired with other faults', () => {
     const pods: Topology = {
       ...beside,
       machines: beside.machines.map((machine) => ({ ...machine, pod: { set: 'redis', graceMs: 30_000 } })),
@@ -82,13 +82,13 @@ describe('failures', () => {
       [{ when: { atMs: 1000 }, do: 'rollingUpdate', target: 'n1' }],
       [{ when: { atMs: 1000 }, do: 'drain', target: 'n2' }],
     ]);
-    // Three grace periods, and what it takes to start.
+    // The duration includes a grace period and the start-up time for each of the three pods.
     expect(caseScenario(pods, faultCaseNamed(pods, 'redis/rolling-update'), 30_000).durationMs).toBe(
       20_000 + 3 * 32_000 + 15_000,
     );
   });
 
-  test('applications fail with their computer and their zone', () => {
+  test('a fault of a machine or zone also affects the applications that run there', () => {
     const apps = [
       { name: 'worker-1', zone: 'zone-0', host: null },
       { name: 'worker-2', zone: 'zone-1', host: 'n2' },

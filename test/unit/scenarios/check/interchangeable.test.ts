@@ -1,4 +1,4 @@
-/** Which faults stand for one another. */
+/** Tests which fault cases are interchangeable, so that the runs of one can represent the other. */
 import { describe, expect, test } from 'vitest';
 import { loadDeployment } from '../../../../scenarios/check/checkDeployment.ts';
 import { pairedFailures, singleFailures } from '../../../../scenarios/check/failures.ts';
@@ -18,7 +18,7 @@ const replicas = (second: string): string => `services:
 const SAME = 'command: redis-server --replicaof main 6379';
 
 describe('interchangeable faults', () => {
-  test('equal replicas are, and the primary is like neither', () => {
+  test('faults of identical replicas are interchangeable, but not with faults of the primary', () => {
     const twins = twinsIn(replicas(SAME));
     expect(twins.get('b/kill')).toMatchObject({ cell: { name: 'a/kill' } });
     expect(Object.fromEntries(twins.get('b/kill')?.names ?? [])).toEqual({ main: 'main', a: 'b', b: 'a' });
@@ -34,23 +34,23 @@ describe('interchangeable faults', () => {
     ['the node that they replicate from', 'command: redis-server --replicaof a 6379', null],
     ['a shared machine', SAME, 'machines: {m1: [main, a], m2: [b]}'],
     ['the zone', SAME, 'zones: {east: [main, a], west: [b]}'],
-  ])('replicas that differ in %s are not', (_what, second, place) => {
+  ])('replicas that differ in %s are not interchangeable', (_what, second, place) => {
     expect(twinsIn(replicas(second), place).has('b/kill')).toBe(false);
   });
 
-  test('replicas on other ports are', () => {
+  test('replicas that differ only in their ports are interchangeable', () => {
     const text = replicas(`${SAME} --port 6381`).replace('replicaof main 6379}', 'replicaof main 6379 --port 6380}');
     expect(twinsIn(text).has('b/kill')).toBe(true);
   });
 
-  test("in a cluster, the link to a primary's own replica differs from that to another", () => {
+  test('partitioning a cluster primary from its own replica or from another is not interchangeable', () => {
     const twins = twinsIn(readSeed('cluster.compose.yaml'));
     const standIn = (name: string): string => twins.get(name)?.cell.name ?? name;
     expect(standIn('redis-node-2/kill')).toBe('redis-node-0/kill');
     expect(new Set([3, 4, 5].map((node) => standIn(`redis-node-0 - redis-node-${node}/partition`))).size).toBe(2);
   });
 
-  test('pairs of faults within a shard differ from those across shards', () => {
+  test('pairs of faults within a shard are not interchangeable with pairs across shards', () => {
     const twins = twinsIn(readSeed('cluster.compose.yaml'), null, 'compose.yaml', pairedFailures);
     const names = [0, 1, 2].flatMap((primary) =>
       [3, 4, 5].map((replica) => `redis-node-${primary}/kill + redis-node-${replica}/kill`),
@@ -60,7 +60,7 @@ describe('interchangeable faults', () => {
     expect(sizes.sort((left, right) => left - right)).toEqual([3, 6]);
   });
 
-  test("a sentinel in the primary's pod differs from the others", () => {
+  test("the sentinel in the primary's pod is not interchangeable with the other sentinels", () => {
     const twins = twinsIn(readSeed('kubernetes.values.yaml'), null, 'values.yaml');
     expect(twins.get('redis-node-2-sentinel/kill')?.cell.name).toBe('redis-node-1-sentinel/kill');
     expect(twins.has('redis-node-1-sentinel/kill')).toBe(false);

@@ -1,4 +1,4 @@
-/** Runs, rows and reports made by hand, for tests of what a check concludes from them. */
+/** Builds runs, rows and reports without simulating, for tests of what `check` concludes from them. */
 import type { CaseOutcome, RowOutcome } from '../../../../scenarios/check/caseRun.ts';
 import { type FaultCoverage, checkOutcomeOf } from '../../../../scenarios/check/summary/checkOutcome.ts';
 import type { Component, ComponentKind } from '../../../../scenarios/check/components.ts';

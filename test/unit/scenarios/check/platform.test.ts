@@ -1,4 +1,4 @@
-/** The commands that deploy a fix are those of the user's platform, with all that the check was given. */
+/** Tests that the command to deploy a fix suits the user's platform and repeats the inputs given to `check`. */
 import { describe, expect, test } from 'vitest';
 import { loadDeployment } from '../../../../scenarios/check/checkDeployment.ts';
 import { type Invocation, platformOf } from '../../../../scenarios/check/findings/platform.ts';
@@ -13,7 +13,7 @@ const commandFor = (files: readonly DeploymentFile[], invocation: Invocation = {
 
 const service = (more = ''): string => `services:\n  db:\n    image: redis:7.2\n${more}`;
 
-describe('Compose', () => {
+describe('deploy commands for Compose', () => {
   const files: readonly DeploymentFile[] = [
     { file: 'compose.yaml', text: service('    profiles: [data]\n') },
     {
@@ -28,23 +28,23 @@ describe('Compose', () => {
     inherited: ['PORT', 'EDITOR', 'COMPOSE_PROJECT_NAME'],
   };
 
-  test('repeats every file, profile and variable, and shows no secret and nothing of the environment', () =>
+  test('the deploy command repeats all files, profiles and variables, hiding secret or inherited values', () =>
     expect(commandFor(files, invocation)).toBe(
       'Run COMPOSE_PROJECT_NAME="${COMPOSE_PROJECT_NAME:?}" LIMIT=1gb LOGIN="${LOGIN:?}" PORT="${PORT:?}" ' +
         "docker compose -f compose.yaml -f 'my files/prod.yaml' --profile data up -d.",
     ));
 
-  test('warns that it drops an override file that was not checked', () =>
+  test('the deploy command comes with a warning if it drops an override file that was not checked', () =>
     expect(
       commandFor([{ file: 'compose.yaml', text: service() }], { unreadOverride: 'compose.override.yaml' }),
     ).toMatch(
       /^Only if you deploy without compose\.override\.yaml, run docker compose -f compose\.yaml up -d: it drops/,
     ));
 
-  test('names the services of one stage', () =>
+  test('the deploy command for one stage of a rollout names the services of that stage', () =>
     expect(commandFor(files, invocation, true)).toMatch(/--profile data up -d --no-deps db\.$/));
 
-  test('has one command for each host', () => {
+  test('a deployment with one Compose file per host gets one deploy command per host', () => {
     const host = (address: string, command: string): string =>
       `services:\n  db${address}:\n    image: redis:7.2\n    command: ${command}\n    ports: ["10.0.0.${address}:6379:6379"]\n`;
     const hosts = [
@@ -56,13 +56,13 @@ describe('Compose', () => {
     );
   });
 
-  test('is not the command of a swarm', () =>
+  test('a Swarm stack is deployed with docker stack deploy, not docker compose', () =>
     expect(
       commandFor([{ file: 'stack.yaml', text: service('    deploy: { update_config: { parallelism: 1 } }\n') }]),
     ).toBe('Run docker stack deploy -c stack.yaml STACK, with the name of your stack.'));
 });
 
-describe('Kubernetes', () => {
+describe('deploy commands for Kubernetes', () => {
   const VALUES = { file: 'values.yaml', text: 'architecture: standalone\n' };
   const object = (apiVersion: string, kind: string, spec: object): DeploymentFile => ({
     file: 'cache.yaml',
@@ -104,5 +104,8 @@ describe('Kubernetes', () => {
       {},
       'Run kubectl apply -f cache.yaml. If that replaces no pod, run kubectl rollout restart statefulset/cache -n shop.',
     ],
-  ])('%#', (files, invocation, command) => expect(commandFor(files, invocation)).toContain(command));
+  ])(
+    'the deploy command uses the Kubernetes tool that matches the input files (case %#)',
+    (files, invocation, command) => expect(commandFor(files, invocation)).toContain(command),
+  );
 });

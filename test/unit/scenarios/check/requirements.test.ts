@@ -28,7 +28,7 @@ const APP: CaseApp = {
 };
 
 describe('requirements', () => {
-  test('are read part by part', () => {
+  test('parseRequirements reads each requirement of a comma-separated list', () => {
     expect(parseRequirements('survives=1machine, lost<=0.1%,outage<=15s,rpo<=250ms')).toMatchObject({
       survives: { count: 1, kind: 'machine' },
       lostMax: 0.001,
@@ -48,11 +48,11 @@ describe('requirements', () => {
     'lost<=1%,lost<=2%',
     'rto<=1s,outage<=2s',
     'rpo<=1%',
-  ])('%j is refused', (text) => {
+  ])('parseRequirements rejects %j', (text) => {
     expect(() => parseRequirements(text)).toThrow(ConfigError);
   });
 
-  test('a machine that is not survived breaks survives=1machine, a process does not', () => {
+  test('survives=1machine is broken by an outage after a machine fault, but not after a process fault', () => {
     expect(judged('survives=1machine', [cell('a/power'), run()], [cell('a/kill', ['process']), down()]).ok).toBe(true);
     expect(judged('survives=1machine', [cell('a/power'), run()], [cell('b/power'), down()])).toMatchObject({
       ok: false,
@@ -60,7 +60,7 @@ describe('requirements', () => {
     });
   });
 
-  test('two at once count only where two are asked for', () => {
+  test('two simultaneous machine faults count for survives=2machine, but not for survives=1machine', () => {
     const rows = [
       [cell('a/power'), run()],
       [cell('a/power + b/power', ['machine', 'machine']), down()],
@@ -68,14 +68,14 @@ describe('requirements', () => {
     expect([judged('survives=1machine', ...rows).ok, judged('survives=2machine', ...rows).ok]).toEqual([true, false]);
   });
 
-  test('bounds include their end', () => {
+  test('the upper bounds of requirements are inclusive', () => {
     expect(
       ['lost<=0.9%', 'lost<=1%', 'rpo<=499ms', 'rpo<=0.5s'].map((text) => meets(text, losing('recent', 500))),
     ).toEqual([false, true, false, true]);
     expect(['rto<=4999ms', 'outage<=5s'].map((text) => meets(text, recovering(5000)))).toEqual([false, true]);
   });
 
-  test('no bound is met by a loss or a downtime that has none', () => {
+  test('unbounded data loss or downtime fails even the most generous requirement', () => {
     expect([
       meets('rto<=60m', down()),
       meets('rpo<=60m', losing('isolated', null)),
@@ -83,7 +83,7 @@ describe('requirements', () => {
     ]).toEqual([false, false, false]);
   });
 
-  test('what was not measured meets no requirement on it, and does not affect others', () => {
+  test('an unmeasured metric fails the requirements on that metric, and no others', () => {
     expect(['lost<=100%', 'rpo<=60m', 'rto<=1s'].map((text) => meets(text, unverified()))).toEqual([
       false,
       false,
@@ -97,22 +97,25 @@ describe('requirements', () => {
     ]);
   });
 
-  test.each(HARM_NAMES)('%s bounds its own count in the worst run, which must be measured', (name) => {
-    const withHarms = (harms: Harms) => run({ apps: [APP], harms });
-    const others = Object.fromEntries(HARM_NAMES.map((other) => [other, 9]));
-    const judgedRuns = (limit: number, ...counts: readonly (number | null)[]) => {
-      const runs = counts.map((count) => withHarms({ ...others, [name]: count }));
-      const one = cell('a/power');
-      return judgeRequirements(parseRequirements(`${name}<=${limit}`), report([rowOf(one, runs)]), [one]);
-    };
-    expect(judgedRuns(2, 0, 2).ok).toBe(true);
-    expect(judgedRuns(2, 3, 0)).toMatchObject({ ok: false, reasons: [{ text: expect.stringMatching(/\b3 \w/) }] });
-    expect(judgedRuns(2, 0, null)).toMatchObject({ ok: false, reasons: [{ text: expect.stringContaining(name) }] });
-    expect([meets(`${name}<=9`, withHarms({})), meets(`${name}<=9`, run())]).toEqual([false, false]);
-    expect(() => parseRequirements(`${name}<=1,${name}<=2`)).toThrow(ConfigError);
-  });
+  test.each(HARM_NAMES)(
+    'a requirement on %s limits that count in the worst run, and fails if it is not measured',
+    (name) => {
+      const withHarms = (harms: Harms) => run({ apps: [APP], harms });
+      const others = Object.fromEntries(HARM_NAMES.map((other) => [other, 9]));
+      const judgedRuns = (limit: number, ...counts: readonly (number | null)[]) => {
+        const runs = counts.map((count) => withHarms({ ...others, [name]: count }));
+        const one = cell('a/power');
+        return judgeRequirements(parseRequirements(`${name}<=${limit}`), report([rowOf(one, runs)]), [one]);
+      };
+      expect(judgedRuns(2, 0, 2).ok).toBe(true);
+      expect(judgedRuns(2, 3, 0)).toMatchObject({ ok: false, reasons: [{ text: expect.stringMatching(/\b3 \w/) }] });
+      expect(judgedRuns(2, 0, null)).toMatchObject({ ok: false, reasons: [{ text: expect.stringContaining(name) }] });
+      expect([meets(`${name}<=9`, withHarms({})), meets(`${name}<=9`, run())]).toEqual([false, false]);
+      expect(() => parseRequirements(`${name}<=1,${name}<=2`)).toThrow(ConfigError);
+    },
+  );
 
-  test('the shared host counts for survives and for loss, but not for a bare bound on downtime', () => {
+  test('a shared-host fault counts for survives and rpo alone, but not for rto with or without rpo', () => {
     const host = cell('docker-host/power', ['machine'], { isSharedHost: true });
     const rows = [
       [cell('a/power'), run()],
@@ -124,7 +127,7 @@ describe('requirements', () => {
     expect(judged('survives=1machine', ...rows).reasons[0]?.text).toContain('--spread');
   });
 
-  test('faults that were not run count against the requirements that they belong to', () => {
+  test('a fault that was not run fails only the requirements that cover it', () => {
     const faultCases = [cell('a/power'), cell('a/kill', ['process'])] as const;
     for (const coverage of [{ notRun: ['a/kill'] }, { partlyRun: ['a/kill'] }]) {
       const partial = report([rowOf(faultCases[0], [run()])], coverage);
@@ -137,7 +140,7 @@ describe('requirements', () => {
     expect(judged('survives=1zone', [cell('a/power'), run()]).ok).toBe(false);
   });
 
-  test('an omission counts until it is accepted by its name', () => {
+  test('an unmodelled part of the deployment fails the requirements until it is accepted by name', () => {
     const made = report([rowOf(cell('a/power'), [run()])], {
       topology: { ...TOPOLOGY, omissions: [{ name: 'proxy', text: 'haproxy is left out' }] },
     });

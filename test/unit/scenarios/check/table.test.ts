@@ -4,8 +4,8 @@ import { korean } from '../../../../scenarios/locale/ko/index.ts';
 import { inWords, phrase } from '../../../../sim/text/phrase.ts';
 import { down, losing, recovering, row, run, unverified } from './made.ts';
 
-describe('a row', () => {
-  test('is as bad as its worst run, and names its seed', () => {
+describe('a row of the fault table', () => {
+  test("a fault's row reports the outcome and the seed of its worst run", () => {
     expect(row('a/power', recovering(4000, 1), recovering(6000, 2), recovering(5000, 3))).toMatchObject({
       verdict: 'recovers',
       recovered: 3,
@@ -16,7 +16,7 @@ describe('a row', () => {
     });
   });
 
-  test('a loss counts more than an outage, and does not hide it', () => {
+  test("a fault's row ranks data loss above an outage, but still reports the outage", () => {
     expect(row('a/power', down(1), losing('recent', 300, 10, 2))).toMatchObject({
       verdict: 'loses data',
       availability: 'not even repaired',
@@ -27,19 +27,19 @@ describe('a row', () => {
     });
   });
 
-  test('needs manual recovery if one run does not recover', () => {
+  test("a fault's verdict is manual recovery if any of its runs does not recover", () => {
     expect(row('a/power', recovering(4000), down(2))).toMatchObject({ verdict: 'needs a hand', recovered: 1 });
     expect(row('a/power', run())).toMatchObject({ verdict: 'serves on' });
   });
 
-  test('one run with unverified writes makes its loss unknown', () => {
+  test('one run with unverified writes makes the data loss of the whole row unmeasured', () => {
     const made = row('a/power', run(), unverified());
     expect(made.outcome.data.measured).toBe(false);
     expect(shownVerdict(made)).toBe('not measured');
     expect(row('a/power', losing('recent', 300), unverified()).outcome.data.measured).toBe(false);
   });
 
-  test('keeps what went wrong with the check itself, in other languages too', () => {
+  test("a fault's row keeps the problems of its runs, in English and as translatable messages", () => {
     const { problems, problemPhrases = [] } = row(
       'a/power',
       run({

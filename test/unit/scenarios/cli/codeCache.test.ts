@@ -1,4 +1,4 @@
-/** Whatever happens to the code cache, the code that runs is that of the source. */
+/** Tests that the code that runs always matches its source, whatever the state of the V8 code cache. */
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import { compileCached } from '../../../../scenarios/cli/codeCache.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
-// V8 would otherwise reuse what this process has compiled, and ignore the entry.
+// Without this flag, V8 would reuse code that this process has compiled, and ignore the cache file.
 setFlagsFromString('--no-compilation-cache');
 afterAll(() => {
   setFlagsFromString('--compilation-cache');
@@ -23,7 +23,7 @@ const run = (folder: string, source: string, filename = '/lib/part-AAAAAAAA.cjs'
   return [(script.runInThisContext() as () => unknown)(), script.cachedDataRejected === false];
 };
 
-test('a stale, truncated or corrupt entry is replaced, and an intact one is used', () => {
+test('a stale, truncated or corrupt code cache entry is replaced, and an intact entry is used', () => {
   const step = fc.tuple(fc.nat(2), fc.constantFrom('none', 'truncate', 'flip'), fc.nat());
   const property = fc.property(fc.array(step), (steps) => {
     const folder = newFolder();
@@ -41,14 +41,14 @@ test('a stale, truncated or corrupt entry is replaced, and an intact one is used
   fc.assert(property, { seed: 1, numRuns: 50 });
 });
 
-test('another build replaces the entry, and stacks name its own file and line', () => {
+test('a new build replaces the code cache entry, and stack traces show the new file and line', () => {
   const folder = newFolder();
   for (const file of ['/old/part-AAAAAAAA.cjs', '/new/part-B-BBBB_B.cjs', '/new/part-B-BBBB_B.cjs'])
     expect(run(folder, '\nreturn new Error().stack;', file)[0]).toContain(`${file}:2:8`);
   expect(readdirSync(folder)).toHaveLength(1);
 });
 
-test('the code runs when its entry can be neither read nor written', () => {
+test('code still runs when its cache entry can be neither read nor written', () => {
   const folder = newFolder();
   run(folder, 'return 1;');
   const entry = entryIn(folder);

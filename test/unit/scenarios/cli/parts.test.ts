@@ -1,4 +1,4 @@
-/** The parts of the command line that need no world: flags, figures, suggestions, shards, files. */
+/** Tests the parts of the CLI that need no simulation: flags, campaign shards, text formatting and file reading. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,9 +15,11 @@ import pico from 'picocolors';
 const style: Style = { colours: pico.createColors(false), width: 60 };
 
 describe('flags', () => {
-  test.each(['0', '7', '9007199254740991'])('%s is a seed', (text) => expect(parseSeed(text)).toBe(Number(text)));
+  test.each(['0', '7', '9007199254740991'])('parseSeed accepts %s', (text) =>
+    expect(parseSeed(text)).toBe(Number(text)),
+  );
   test.each(['', '-1', '1.5', '0x10', '9007199254740992', '1e3', ' 1', '99999999999999999999'])(
-    '%j is none',
+    'parseSeed rejects %j',
     (text) => {
       expect(() => parseSeed(text)).toThrow(ConfigError);
     },
@@ -33,11 +35,11 @@ describe('flags', () => {
     { seeds: '2', save: 'x' },
     { seeds: '2', seed: '9007199254740990' },
     { seeds: '2', workers: '0' },
-  ])('%j is refused', (flags) => expect(() => parseRunFlags(flags)).toThrow(ConfigError));
+  ])('parseRunFlags rejects %j', (flags) => expect(() => parseRunFlags(flags)).toThrow(ConfigError));
 });
 
 describe('campaigns', () => {
-  test('shards share all seeds out, once each', () => {
+  test('each seed of a campaign is assigned to exactly one shard', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 1, max: 7 }), (seeds, count) => {
         const shares = Array.from({ length: count }, (_, index) =>
@@ -51,19 +53,19 @@ describe('campaigns', () => {
   });
 });
 
-describe('words and tables', () => {
-  test('groups digits', () => {
+describe('text and table formatting', () => {
+  test('numbers are formatted with thousands separators', () => {
     expect([0, 999, 1000, 1234567].map(grouped)).toEqual(['0', '999', '1,000', '1,234,567']);
   });
 
-  test('a table is no wider than the terminal, and loses nothing', () => {
+  test('a table fits the terminal width without dropping any text', () => {
     const text = 'a long text that will certainly not fit into what is left of the line';
     const drawn = table(style, ['one', 'two'], [['short', text]]);
     for (const line of drawn.split('\n')) expect(line.length).toBeLessThanOrEqual(style.width);
     for (const word of text.split(' ')) expect(drawn).toContain(word);
   });
 
-  test('wraps at spaces', () => {
+  test('wrap breaks text at spaces to fit the terminal width', () => {
     const wrapped = wrap(style, 'word '.repeat(40).trim(), 2);
     for (const line of wrapped.split('\n')) expect(line.length).toBeLessThanOrEqual(style.width);
   });
@@ -76,7 +78,7 @@ describe('files', () => {
   });
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  test('errors are one line', () => {
+  test('reading a missing file, a directory or a path with no base directory gives a clear error', () => {
     expect(() => readTextFile(join(directory, 'missing'))).toThrow(ScenarioError);
     expect(() => readTextFile(directory)).toThrow(/not a file$/);
     expect(() => readerIn(null)('../package.json')).toThrow(/without a directory$/);

@@ -6,7 +6,7 @@ test.each([
   ['\u001b[2Jgone', '\\u{1b}[2Jgone'],
   ['a\u202eb', 'a\\u{202e}b'],
   ['::stop-commands::x\n  ::error::y\n##[group]z\na::b', ': :stop-commands::x\n  : :error::y\n# #[group]z\na::b'],
-])('%j is shown, not obeyed', (text, safe) => {
+])('%j is printed with any terminal escapes and CI commands neutralised', (text, safe) => {
   expect(shown(text)).toBe(safe);
   expect(worded(undefined, text)).toBe(safe);
 });

@@ -1,4 +1,4 @@
-/** The cells, and what counting says of them. */
+/** Tests the cells of the Sentinel quorum table, and the outcomes that quorum arithmetic predicts for them. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -10,14 +10,14 @@ import {
   survivableFailures,
 } from '../../../../../scenarios/catalog/quorum/cells.ts';
 
-describe('the cells', () => {
-  test('are every number of sentinels, quorum and failures, once', () => {
+describe('cells of the Sentinel quorum table', () => {
+  test('quorumCells lists each combination of sentinel count, quorum and failed sentinels once', () => {
     const cells = quorumCells(7);
     expect(cells).toHaveLength(168);
     expect(new Set(cells.map((cell) => JSON.stringify(cell))).size).toBe(168);
   });
 
-  test('a failover needs more than detection, and never less', () => {
+  test('a failover needs both the quorum and a majority of sentinels, so it implies detection', () => {
     fc.assert(
       fc.property(fc.constantFrom(...quorumCells(7)), (cell) => {
         if (canFailOver(cell)) expect(canDetect(cell)).toBe(true);
@@ -29,12 +29,12 @@ describe('the cells', () => {
     );
   });
 
-  test('the document counts as we do', () => {
+  test('survivableFailures agrees with each documented row of sentinel count and quorum', () => {
     for (const { servers, quorum, survives } of DOCUMENT_ROWS)
       expect(survivableFailures(servers, quorum)).toBe(survives);
   });
 
-  test('every misreading points to cells that exist', () => {
+  test('every listed misconception about quorums refers to existing cells of the quorum table', () => {
     const known = quorumCells(7).map((cell) => JSON.stringify(cell));
     for (const { shows } of MISREADINGS) for (const cell of shows) expect(known).toContain(JSON.stringify(cell));
   });

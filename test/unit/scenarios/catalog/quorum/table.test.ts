@@ -1,10 +1,10 @@
-/** Rows and verdicts made of runs: known-good and known-bad ones. */
+/** Tests how rows and verdicts of the Sentinel quorum table are built from known-good and known-bad runs. */
 import { describe, expect, test } from 'vitest';
 import { quorumCells, canDetect, canFailOver, type QuorumCell } from '../../../../../scenarios/catalog/quorum/cells.ts';
 import type { CellRun } from '../../../../../scenarios/catalog/quorum/cellRun.ts';
 import { quorumReport, quorumRow } from '../../../../../scenarios/catalog/quorum/table.ts';
 
-/** What a run of a cell looks like when all goes as counting says. */
+/** Returns a run of `cell` whose outcome is exactly what quorum arithmetic predicts. */
 const usual = (cell: QuorumCell, seed: number): CellRun => ({
   seed,
   odown: canDetect(cell),
@@ -22,8 +22,8 @@ const rows = (change: (cell: QuorumCell, run: CellRun) => CellRun = (_, run) => 
     ),
   );
 
-describe('the table', () => {
-  test('is ok when every run is as counting says, and finds the document right', () => {
+describe('the Sentinel quorum table', () => {
+  test('the quorum report is ok and confirms the documented rows when all runs match the prediction', () => {
     const report = quorumReport(rows());
     expect(report.ok).toBe(true);
     expect(report.document.map(({ verdict }) => verdict)).toEqual(['right', 'right', 'right', 'right', 'right']);
@@ -40,7 +40,7 @@ describe('the table', () => {
     });
   });
 
-  test('names the seed of a run that differs, and the document is wrong where a failover did not come', () => {
+  test('the quorum report names the seed of a missing failover and marks the documented row as wrong', () => {
     const report = quorumReport(
       rows((cell, run) =>
         cell.sentinels === 3 && cell.quorum === 2 && cell.failed === 1 && run.seed === 2
@@ -61,7 +61,7 @@ describe('the table', () => {
     expect(report.document.find(({ servers }) => servers === 3)).toMatchObject({ verdict: 'wrong', measured: 0 });
   });
 
-  test('a violated check makes a cell differ', () => {
+  test('a violated invariant counts as a difference and fails the quorum report', () => {
     const report = quorumReport(
       rows((cell, run) =>
         cell.sentinels === 1 && cell.failed === 0 ? { ...run, violated: ['one-vote-per-epoch'] } : run,
@@ -71,7 +71,7 @@ describe('the table', () => {
     expect(report.ok).toBe(false);
   });
 
-  test('what was not run is said to be so', () => {
+  test('the quorum report marks documented rows without runs as not run', () => {
     const report = quorumReport(rows().filter(({ sentinels }) => sentinels < 3));
     expect(report.document.map(({ verdict }) => verdict)).toEqual(['right', 'right', 'not run', 'not run', 'not run']);
   });

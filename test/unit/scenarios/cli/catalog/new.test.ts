@@ -1,4 +1,4 @@
-/** `faultline new`: what it writes runs at once, and nothing is written over. */
+/** Tests that `faultline new` writes a scenario that runs without edits, and never overwrites a file. */
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,7 +32,7 @@ const runs = (path: string): void => {
   expect(runScenario(scenario, 1).failures).toEqual([]);
 };
 
-test('without a deployment', () => {
+test('faultline new writes a runnable scenario without a deployment, and never overwrites it', () => {
   const path = join(directory, 'mine.json');
   expect(newCommand(join(directory, 'mine'))).toBe(0);
   expect(printed).toContain(`faultline run ${path}`);
@@ -46,15 +46,18 @@ test('without a deployment', () => {
   expect(readFileSync(path, 'utf8')).toBe(text);
 });
 
-test.each(Object.keys(FILES))('beside %s', (file) => {
-  newCommand(`of-${file}`, join(directory, 'deploy', file));
-  runs(join(directory, 'deploy', `of-${file}.json`));
-  expect(() => newCommand(join(directory, 'elsewhere.json'), join(directory, 'deploy', file))).toThrow(
-    'in different directories',
-  );
-});
+test.each(Object.keys(FILES))(
+  'faultline new writes a runnable scenario for %s, only in the directory of that file',
+  (file) => {
+    newCommand(`of-${file}`, join(directory, 'deploy', file));
+    runs(join(directory, 'deploy', `of-${file}.json`));
+    expect(() => newCommand(join(directory, 'elsewhere.json'), join(directory, 'deploy', file))).toThrow(
+      'in different directories',
+    );
+  },
+);
 
-test('what cannot be deployed, or written, is told', () => {
+test('faultline new reports a missing deployment file or output directory', () => {
   expect(() => newCommand(join(directory, 'x'), join(directory, 'missing.yaml'))).toThrow('no such file');
   expect(() => newCommand(join(directory, 'nowhere', 'x'))).toThrow('no such file or directory');
 });

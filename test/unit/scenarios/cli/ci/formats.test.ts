@@ -1,4 +1,4 @@
-/** SARIF, Markdown, annotations and JUnit of a check, and the lines that they point to. */
+/** Tests the SARIF, Markdown, annotation and JUnit output of `check`, and the source lines that they point to. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { Ajv } from 'ajv';
@@ -62,13 +62,13 @@ interface Log {
   readonly runs: readonly [{ tool: { driver: { rules: readonly { id: string }[] } }; results: readonly Result[] }];
 }
 
-describe('SARIF', () => {
+describe('SARIF output', () => {
   const logOf = (...given: Parameters<typeof formats>): Log =>
     JSON.parse(sarifText(formats(...given).diagnostics, '1.2.3')) as Log;
 
-  test('is valid against the schema of version 2.1.0', () => {
+  test('the SARIF output is valid against the schema of version 2.1.0', () => {
     const path = createRequire(import.meta.url).resolve('@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json');
-    // Apart from these two keys, the schema means the same in draft 4 and in draft 7.
+    // Apart from `$schema` and `id`, the schema means the same in JSON Schema drafts 4 and 7.
     const { $schema: _draft, id: _id, ...schema } = JSON.parse(readFileSync(path, 'utf8')) as Record<string, unknown>;
     const uri = /^(?:[\w.~:/!*'()-]|%[0-9A-F]{2})*$/;
     const options = {
@@ -82,7 +82,7 @@ describe('SARIF', () => {
     expect(validate({ ...logOf(), version: '2' })).toBe(false);
   });
 
-  test('has a result with file and line for findings, requirements and regressions', () => {
+  test('the SARIF output gives a file and line for each finding, unmet requirement and regression', () => {
     const [{ results, tool }] = logOf().runs;
     expect(
       results.map(({ ruleId, level, locations: [first], suppressions = [] }) => {
@@ -107,17 +107,20 @@ describe('SARIF', () => {
     ['low', 'low', {}, 'error'],
     ['low', 'high', {}, 'note'],
     ['high', 'high', { isAdvisory: true }, 'warning'],
-  ] as const)('a %s finding with failOn %s and %o is an error only if it fails', (severity, failOn, more, level) => {
-    const { printed, gate } = judged({ findings: [finding('no-volume', severity, more)] }, { failOn });
-    const locator = new Locator([{ file: 'compose.yaml', text: COMPOSE }], noOtherFiles);
-    const diagnostics = diagnosticsOf(printed, gate, { locator, config: null, root: '.' });
-    expect(gate.ok).toBe(level !== 'error');
-    expect(JSON.parse(sarifText(diagnostics, '1')).runs).toMatchObject([
-      { results: [{ level }], tool: { driver: { rules: [{ defaultConfiguration: { level } }] } } },
-    ]);
-  });
+  ] as const)(
+    'a %s finding with failOn %s and %o is a SARIF error only if it fails the check',
+    (severity, failOn, more, level) => {
+      const { printed, gate } = judged({ findings: [finding('no-volume', severity, more)] }, { failOn });
+      const locator = new Locator([{ file: 'compose.yaml', text: COMPOSE }], noOtherFiles);
+      const diagnostics = diagnosticsOf(printed, gate, { locator, config: null, root: '.' });
+      expect(gate.ok).toBe(level !== 'error');
+      expect(JSON.parse(sarifText(diagnostics, '1')).runs).toMatchObject([
+        { results: [{ level }], tool: { driver: { rules: [{ defaultConfiguration: { level } }] } } },
+      ]);
+    },
+  );
 
-  test('has fingerprints that survive moved lines and other measurements', () => {
+  test('SARIF fingerprints stay the same when lines move or measurements change', () => {
     const prints = ({ runs: [{ results }] }: Log): readonly string[] =>
       results.map(({ partialFingerprints }) => partialFingerprints.primaryLocationLineHash);
     expect(prints(logOf(`\n\n${COMPOSE}`, 70_000))).toEqual(prints(logOf()));
@@ -125,7 +128,7 @@ describe('SARIF', () => {
   });
 });
 
-test('Markdown has the result, and no markup of the user', () => {
+test('the Markdown report shows the result and escapes markup from user input', () => {
   const { printed, gate, diagnostics } = formats();
   const rows = { ...printed.report, faults: [row('a|b\n```/kill', { down: 'never' })], topology: AWKWARD };
   const text = markdownText({ ...printed, report: rows }, gate, diagnostics);
@@ -136,7 +139,7 @@ test('Markdown has the result, and no markup of the user', () => {
   expect(text.replace(/````sh.*````/s, '')).not.toMatch(/(?<!\\)(?:<img|`|\[x|@me|:\/\/)|\u001b|^::/m);
 });
 
-test('annotations are one line each, with file and line', () => {
+test('each GitHub annotation is a single line that gives a file and line number', () => {
   const lines = annotationsOf(formats().diagnostics);
   expect(lines.map((line) => /^::(\w+) /.exec(line)?.[1])).toEqual(['error', 'error', 'error', 'notice', 'warning']);
   expect(lines[0]).toMatch(
@@ -145,13 +148,13 @@ test('annotations are one line each, with file and line', () => {
   expect(lines.join('')).not.toMatch(/[\u0000-\u001f]/);
 });
 
-test('the terminal gets no commands and no control characters', () => {
+test('the terminal output contains no CI workflow commands or escape characters from user input', () => {
   const { gate } = formats();
   for (let columns = 60; columns < 100; columns++)
     expect(gateText(styleFor({ columns }), gate)).not.toMatch(/^\s*::|##\[|\u001b/m);
 });
 
-test('JUnit fails what fails the check, and skips what is accepted', () => {
+test('the JUnit report has a failure for each reason the check fails, and skips accepted findings', () => {
   const { printed, gate, diagnostics } = formats();
   const text = checkJunitText(printed, gate, diagnostics);
   const having = (tag: string): readonly unknown[] =>
@@ -166,13 +169,13 @@ test('JUnit fails what fails the check, and skips what is accepted', () => {
   expect(text.replace(/<!\[CDATA\[.*?\]\]>/gs, '')).not.toMatch(/<img|\u001b|\]\]>\s*\nAcc/);
 });
 
-describe('the line of a finding', () => {
+describe('the source location of a finding', () => {
   const at = (files: readonly DeploymentFile[], origin: string, rule: string = ''): string => {
     const { file, line } = new Locator(files, noOtherFiles).locate(origin, rule);
     return `${file}:${line}`;
   };
 
-  test('is its setting in the service, also in an override file, or else the service', () => {
+  test('a Compose finding points to its setting, even in an override file, or else to its service', () => {
     const base = { file: 'a.yaml', text: COMPOSE };
     const override = { file: 'b.yaml', text: 'services:\n  copy:\n    restart: "no"\n', isChange: true as const };
     expect(at([base], 'a.yaml: services.copy', 'no-restart-policy')).toBe('a.yaml:6');
@@ -180,7 +183,7 @@ describe('the line of a finding', () => {
     expect(at([base, override], 'a.yaml: services.copy', 'no-restart-policy')).toBe('b.yaml:3');
   });
 
-  test('is in the workload of a pod, in chart values, or in a configuration file', () => {
+  test('a finding points to its line in a Kubernetes manifest, Helm values or a configuration file', () => {
     const set = (name: string): string => `kind: StatefulSet\nmetadata: {name: ${name}}\n`;
     const manifests = [{ file: 'm.yaml', text: `kind: Service\n---\n${set('redis-sentinel')}---\n${set('redis')}` }];
     expect(at(manifests, 'm.yaml: pod redis-0')).toBe('m.yaml:6');

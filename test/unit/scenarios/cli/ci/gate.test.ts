@@ -1,4 +1,4 @@
-/** What fails a check: severities, acceptances, and comparisons with a baseline. */
+/** Tests the rules that make `check` fail: severity thresholds, accepted findings and baseline comparisons. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { CheckDocument } from '../../../../../scenarios/check/checkDocument.ts';
@@ -27,11 +27,11 @@ describe('--fail-on', () => {
     ['high', true],
     ['medium', false],
     ['low', false],
-  ] as const)('%s with a medium finding passes: %s', (failOn, ok) => {
+  ] as const)('with --fail-on %s, a check with a medium finding has ok set to %s', (failOn, ok) => {
     expect(judged({ findings: [NO_SENTINELS] }, { failOn }).gate.ok).toBe(ok);
   });
 
-  test('shows an accepted finding with its reason, and warns of an acceptance without a finding', () => {
+  test('the report shows why a finding is accepted, and warns of accepted findings that were not found', () => {
     const acceptances = [
       { id: 'no-volume', reason: 'a cache' },
       { id: 'single-node', reason: 'cheap' },
@@ -45,7 +45,7 @@ describe('--fail-on', () => {
     expect(judged({ asked: { findings: false } }, { acceptances }).gate.unused).toEqual([]);
   });
 
-  test('does not pass without evidence', () => {
+  test('--fail-on fails if findings of that severity were disabled or not fully evaluated', () => {
     const unfinished = (id: string): Made => ({ coverage: { unfinishedFindings: [id] } });
     expect(judged({ asked: { findings: false } }, { failOn: 'high' }).gate.ok).toBe(false);
     expect(judged(unfinished('no-volume'), { failOn: 'high' }).gate.ok).toBe(false);
@@ -53,7 +53,7 @@ describe('--fail-on', () => {
     expect(judged(unfinished('no-volume')).gate.ok).toBe(true);
   });
 
-  test('adds no text and changes no result when it is not used', () => {
+  test('without --fail-on, the CI gate adds no text and keeps the result of the check', () => {
     expect(gateText(styleFor({}), judged({ findings: [NO_VOLUME] }).gate)).toBe('');
     expect(judged({ rows: [], unserved: 'no primary' }).gate.ok).toBe(false);
     expect(judged({ rows: [row('main/kill', {}, { problems: ['diverged'] })] }).gate.ok).toBe(false);
@@ -61,7 +61,7 @@ describe('--fail-on', () => {
   });
 });
 
-describe('a fault against its baseline', () => {
+describe('comparison of a fault with its baseline', () => {
   const compare = (then: Harm, now: Harm): Gate =>
     against({ rows: [row('main/power', then)] }, { rows: [row('main/power', now)] });
 
@@ -73,7 +73,7 @@ describe('a fault against its baseline', () => {
     [{}, { loss: 20 }, 'the data loss of main/power from none to 20 ms of writes on main'],
     [{ loss: 500 }, { loss: 5000 }, 'from 0.5 s of writes on main to 5.0 s'],
     [{ loss: 'shard' }, { loss: 'dataset' }, 'to the whole dataset'],
-  ])('%j to %j regresses, and the reverse improves', (then, now, text) => {
+  ])('a change from %j to %j is a regression, and the reverse is an improvement', (then, now, text) => {
     const [worse, better] = [compare(then, now), compare(now, then)];
     expect(worse).toMatchObject({ ok: false, failingFaults: ['main/power'] });
     expect(texts(worse.comparison?.regressions)).toEqual([expect.stringContaining(text)]);
@@ -91,7 +91,7 @@ describe('a fault against its baseline', () => {
       { loss: 'dataset', down: 'never' },
     ],
     [{ loss: 'unknown' }, { loss: 'unknown' }],
-  ])('%j to %j is no change', (then, now) => {
+  ])('a change from %j to %j is neither a regression nor an improvement', (then, now) => {
     expect(compare(then, now)).toMatchObject({ ok: true, comparison: { regressions: [], improvements: [] } });
   });
 
@@ -99,46 +99,46 @@ describe('a fault against its baseline', () => {
     [{}, { loss: 'unknown' }],
     [{ loss: 'dataset' }, { loss: 'unknown' }],
     [{ down: 'never' }, { down: 'unknown' }],
-  ])('%j to %j regresses, and the reverse is no regression', (then, now) => {
+  ])('a change from %j to the unmeasured %j is a regression, but the reverse is not', (then, now) => {
     expect(texts(compare(then, now).comparison?.regressions)).toEqual([expect.stringContaining('unknown')]);
     expect(compare(now, then).ok).toBe(true);
   });
 
-  test('says when the baseline did not know', () => {
+  test('the comparison reports faults whose data loss the baseline did not measure', () => {
     expect(gapsOf(compare({ loss: 'unknown' }, { loss: 'dataset' }))).toEqual({ unknown: ['main/power'] });
   });
 
-  test('a smaller loss does not hide a longer downtime', () => {
+  test('less data loss than in the baseline does not hide a regression in downtime', () => {
     expect(compare({ loss: 'dataset' }, { down: 30_000 })).toMatchObject({
       ok: false,
       comparison: { regressions: [{ kind: 'downtime' }], improvements: [{ kind: 'loss' }] },
     });
   });
 
-  test('only a new violation of an invariant fails', () => {
+  test('an invariant violation fails the check only if the baseline does not have it', () => {
     const violated = { rows: [row('main/kill', {}, { problems: ['diverged'] })] };
     expect(against({}, violated).ok).toBe(false);
     expect(against(violated, violated).ok).toBe(true);
   });
 });
 
-describe('faults in one report only', () => {
+describe('faults that are only in the baseline or only in the current report', () => {
   const then = { rows: [row('main/power', { down: 6000 }), row('copy/power'), row('main/kill', { down: 'never' })] };
 
-  test('a rename hides no regression, and causes none', () => {
+  test('renaming a node neither hides nor causes a regression', () => {
     const renamed = (down: number): Made => ({ rows: [row('db/power', { down }), ...then.rows.slice(1)] });
     expect(against(then, renamed(6000)).ok).toBe(true);
     expect(gapsOf(against(then, renamed(6000)))).toEqual({ added: ['db/power'], removed: ['main/power'] });
     expect(against(then, renamed(63_000)).comparison?.regressions).toMatchObject([{ subject: 'db/power' }]);
   });
 
-  test('a new kind of fault is reported as not compared', () => {
+  test('a kind of fault that the baseline lacks is reported as not compared', () => {
     const gate = against(then, { rows: [...then.rows, row('main/pause', { down: 'never' })] });
     expect(gapsOf(gate)).toEqual({ notInBaseline: ['main/pause'] });
     expect(gateText(styleFor({}), gate)).toContain('Passed: no regressions in what could be compared');
   });
 
-  test('--only, now or then, is reported', () => {
+  test('faults that --only excluded from the check or from its baseline are reported as not compared', () => {
     const subset = { rows: [row('copy/power')], coverage: { only: 'copy' } };
     expect(gapsOf(against(then, subset))).toEqual({ notSelected: ['main/power', 'main/kill'] });
     expect(gapsOf(against(subset, then))).toEqual({ notInBaseline: ['main/kill', 'main/power'] });
@@ -146,13 +146,13 @@ describe('faults in one report only', () => {
     expect(against(subset, { rows: [row('main/kill')], coverage: { only: 'kill' } }).ok).toBe(false);
   });
 
-  test('faults that --budget skipped do not pass', () => {
+  test('the baseline comparison fails if --budget skipped a fault', () => {
     const gate = against(then, { rows: then.rows.slice(1), coverage: { notRun: ['main/power'] } });
     expect(gapsOf(gate)).toEqual({ notRun: ['main/power'] });
     expect(gate).toMatchObject({ ok: false, comparison: { regressions: [] } });
   });
 
-  test('a deployment that stops serving regresses, and one that starts passes', () => {
+  test('a deployment that no longer serves is a regression, and one that now serves passes', () => {
     const unserved = { rows: [], unserved: 'no primary' };
     expect(against(then, unserved).comparison?.regressions).toMatchObject([{ kind: 'unserved' }]);
     expect(against(unserved, then).ok).toBe(true);
@@ -167,8 +167,8 @@ describe('faults in one report only', () => {
   });
 });
 
-describe('findings and requirements against a baseline', () => {
-  test('only a new finding that is not accepted fails', () => {
+describe('comparison of findings and requirements with a baseline', () => {
+  test('with a baseline, a finding fails the check only if it is new and not accepted', () => {
     const [one, both] = [{ findings: [NO_VOLUME] }, { findings: [NO_VOLUME, NO_SENTINELS] }];
     expect(against(one, one, { failOn: 'high' }).ok).toBe(true);
     expect(texts(against(one, both).comparison?.regressions)).toEqual(['adds the finding no-sentinels']);
@@ -177,7 +177,7 @@ describe('findings and requirements against a baseline', () => {
     expect(against({ findings: [{ ...NO_VOLUME, afterMends: true }] }, one).ok).toBe(false);
   });
 
-  test('warns of a fix that was not safe to deploy directly', () => {
+  test('the comparison warns if a resolved finding had a fix that was not safe to deploy directly', () => {
     const rollout = { safety: 'steps', hazard: 'lost', steps: [], evidence: '', runs: 2, phrases: {} } as const;
     const fix = { change: '', edits: [], verified: true, evidence: '', rollout };
     const gapsAfter = (found: typeof NO_VOLUME) => against({ findings: [found] }, { findings: [] }).comparison?.gaps;
@@ -185,14 +185,14 @@ describe('findings and requirements against a baseline', () => {
     expect(gapsAfter(NO_VOLUME)).toEqual([]);
   });
 
-  test('a report without findings neither excuses nor resolves any', () => {
+  test('a report with findings disabled neither exempts findings from --fail-on nor resolves any', () => {
     const [without, one] = [{ asked: { findings: false } }, { findings: [NO_VOLUME] }];
     expect(against(without, one).ok).toBe(true);
     expect(against(without, one, { failOn: 'high' }).ok).toBe(false);
     expect(against(one, without).comparison).toMatchObject({ improvements: [], gaps: [{ kind: 'findings' }] });
   });
 
-  test('each requirement is compared alone, whatever the baseline required', () => {
+  test('each requirement is compared with the baseline separately, even if the baseline required none', () => {
     const asked = { require: 'survives=1machine,rpo<=1s,rto<=15s' };
     const made = (down: number): Made => ({ rows: [row('main/power', { loss: 'dataset', down })] });
     const same = against(made(14_000), { ...made(14_000), asked });
@@ -202,7 +202,7 @@ describe('findings and requirements against a baseline', () => {
     ]);
   });
 
-  test('a new omission fails the requirements', () => {
+  test('an unmodelled part of the deployment fails the requirements only if the baseline lacks it', () => {
     const topology = { ...topologyOf(), omissions: [{ name: 'proxy' as const, text: 'haproxy' }] };
     const asked = { require: 'rto<=15s' };
     expect(against({ asked }, { asked, topology }).ok).toBe(false);
@@ -213,7 +213,7 @@ describe('findings and requirements against a baseline', () => {
 describe('the baseline file', () => {
   const read = (json: string): unknown => parseBaseline('base.json', json, topologyOf());
 
-  test('may be from a release', () => {
+  test('a report from an earlier release can be used as a baseline', () => {
     const file = new URL('../../../../compat/v2/checks/fixed.json', import.meta.url);
     const { report, findings } = JSON.parse(readFileSync(file, 'utf8')) as CheckDocument;
     const json = JSON.stringify({ ...report, gist: [], findings, required: null, ok: true });
@@ -246,10 +246,12 @@ describe('the baseline file', () => {
       jsonOf({}).replaceAll('"totalMs": 0', '"totalMs": "0"'),
       /^base\.json: faults\[0\]\.outcome\.downtime\.value\.totalMs: /,
     ],
-  ])('is refused: %#', (json, message) => expect(() => read(json)).toThrow(message));
+  ])('parseBaseline rejects a file that is not a valid check report (case %#)', (json, message) =>
+    expect(() => read(json)).toThrow(message),
+  );
 });
 
-test('a baseline of another declared size is compared, with a warning', () => {
+test('a baseline with a different declared dataset size is still compared, with a warning', () => {
   const at = (size: Partial<WrittenSize>): Made => ({ topology: applySize(topologyOf(), { size }) });
   const warnings = (then: Made, now: Made): readonly string[] => texts(against(then, now).comparison?.gaps);
   const small = { data: '1GB', keys: 1000, writeRate: '1MB/s' };
@@ -263,7 +265,7 @@ test('a baseline of another declared size is compared, with a warning', () => {
   expect(against(at(small), { rows: [row('main/kill', { down: 'never' })] }).ok).toBe(false);
 });
 
-describe('a baseline of 0.9.0', () => {
+describe('a baseline written by version 0.9.0', () => {
   const text = readFileSync(new URL('../../../../compat/v4/baselines/project.json', import.meta.url), 'utf8');
   const baseline = parseBaseline('project.json', text, topologyOf());
   const [own] = baseline.report.faults;
@@ -273,14 +275,14 @@ describe('a baseline of 0.9.0', () => {
     return { rows: [row('primary/kill', {}, own), row('primary/power', {}, more)] };
   };
 
-  test('does not fail for an invariant that it did not check', () => {
+  test('a check against a 0.9.0 baseline does not fail for an invariant that 0.9.0 lacked', () => {
     const { gate } = judged(violating('no-crash'), { baseline });
     expect(gate.reasons).toEqual([]);
     expect(gapsOf(gate)).toMatchObject({ invariants: ['primary/power'] });
     expect(judged(violating('ledger-no-bugs'), { baseline }).gate.ok).toBe(false);
   });
 
-  test('does not fail for a finding that it did not have', () => {
+  test('a check against a 0.9.0 baseline does not fail for a kind of finding that 0.9.0 lacked', () => {
     const made = { rows: [row('primary/kill', {}, own)], findings: [finding('added-later', 'critical')] };
     const { gate } = judged(made, { baseline, failOn: 'high' });
     expect(gate.reasons).toEqual([]);

@@ -1,4 +1,4 @@
-/** Results of checks that are written down instead of run. */
+/** Builds results of `check` for tests, without running a simulation. */
 import { gateOpening } from '../../../../../scenarios/cli/ci/gateOpening.ts';
 import { type CheckDeploymentOptions, loadDeployment } from '../../../../../scenarios/check/checkDeployment.ts';
 import { type FaultCoverage, checkOutcomeOf } from '../../../../../scenarios/check/summary/checkOutcome.ts';
@@ -24,7 +24,7 @@ services:
     command: redis-server --replicaof main 6379
 `;
 
-/** `variant` tells deployments apart. */
+/** Returns the topology of `COMPOSE`. Each `variant` sets another `hz`, so it counts as another deployment. */
 export const topologyOf = (variant: number = 0): Topology =>
   loadDeployment(
     { files: [{ file: 'compose.yaml', text: COMPOSE.replace('6379', `6379 --hz ${10 + variant}`) }], place: null },
@@ -33,7 +33,7 @@ export const topologyOf = (variant: number = 0): Topology =>
 
 export interface Harm {
   readonly down?: number | 'afterRepair' | 'never' | 'unknown';
-  /** A number: the last so many ms of writes. */
+  /** The data loss. A number is the span of most recent writes that were lost, in ms. */
   readonly loss?: number | LossExtent | 'unknown';
 }
 
@@ -140,12 +140,14 @@ export const judged = (made: Made, rules: Partial<GateRules> = {}): { printed: P
   return { printed: { ...printed, opening: gateOpening(printed, gate, made.asked?.require) }, gate };
 };
 
-/** What `--json` prints. */
+/** Returns the output of `check --json` for the described result. */
 export const jsonOf = (made: Made): string => {
   const { printed, gate } = judged(made);
   return checkJson(printed, gateJson(printed, gate));
 };
 
-/** The baseline of another deployment, unless `made` has a topology. */
+/**
+ * Returns the described result as a baseline. Its deployment differs from the default, unless `made` sets a topology.
+ */
 export const baselineOf = (made: Made): Baseline =>
   parseBaseline('base.json', jsonOf({ topology: topologyOf(1), ...made }), topologyOf());

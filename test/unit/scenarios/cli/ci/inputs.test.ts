@@ -1,4 +1,4 @@
-/** What `check` reads: `faultline.yaml`, the files that it finds in a folder, and standard input. */
+/** Tests the inputs of `check`: `faultline.yaml`, the files that it finds in a folder, and standard input. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -60,10 +60,13 @@ describe('faultline.yaml', () => {
   const fitsSchema = new Ajv2020().compile(schema as object);
   const initial = configText({ files: ['true', 'a b.yaml'], overrides: ['../c.yaml'] }, './schema.json');
 
-  test.each([FULL, initial, initial.replace(/^# (?=require|accept|baseline| )/gm, '')])('is valid: %#', (text) => {
-    expect(readConfig('faultline.yaml', text).values.failOn).toBe('high');
-    expect(fitsSchema(parse(text)) || fitsSchema.errors).toBe(true);
-  });
+  test.each([FULL, initial, initial.replace(/^# (?=require|accept|baseline| )/gm, '')])(
+    'a valid faultline.yaml is accepted by readConfig and by the JSON Schema (case %#)',
+    (text) => {
+      expect(readConfig('faultline.yaml', text).values.failOn).toBe('high');
+      expect(fitsSchema(parse(text)) || fitsSchema.errors).toBe(true);
+    },
+  );
 
   test.each([
     ['files: [a]\nfailon: high', /^f\.yaml:2: failon: no field named 'failon'; did you mean failOn/],
@@ -75,7 +78,7 @@ describe('faultline.yaml', () => {
     ['accept: {omissions: [nginx]}', /^f\.yaml:1: accept\.omissions\[0\]: must be one of proxy/],
     ['env:\n  PASSWORD: 123456', /^f\.yaml:2: env\.PASSWORD: must be text; put the value in quotes$/],
     ['- a', /^f\.yaml:1: file: must be an object/],
-  ])('%j is refused with its line, and by the schema', (text, message) => {
+  ])('the configuration %j is rejected with its line number, and also fails the JSON Schema', (text, message) => {
     expect(() => readConfig('f.yaml', text)).toThrow(message);
     expect(fitsSchema(parse(text))).toBe(false);
   });
@@ -85,9 +88,11 @@ describe('faultline.yaml', () => {
     ['seeds: 1\nwithin: soon', /^f\.yaml:2: within: must be a duration/],
     ['budget: 1y', /^f\.yaml:1: budget: must be a duration/],
     ['accept:\n  findings:\n    - &a {id: no-volume, reason: x}\n    - *a', /findings\[1\]\.id: is specified twice/],
-  ])('%j is refused with its line', (text, message) => expect(() => readConfig('f.yaml', text)).toThrow(message));
+  ])('the configuration %j is rejected with its line number', (text, message) =>
+    expect(() => readConfig('f.yaml', text)).toThrow(message),
+  );
 
-  test('stands for flags, with paths relative to itself, and flags override it', () => {
+  test('faultline.yaml provides defaults for flags, with paths relative to the file', () => {
     const folder = folderWith({ 'ci.yaml': FULL, 'compose.yaml': COMPOSE, 'prod.yaml': '' });
     const config = `${folder}/ci.yaml`;
     expect(checkSettings([], { config, seeds: '1', spread: false, env: ['MODE=b'] })).toMatchObject({
@@ -111,7 +116,7 @@ describe('faultline.yaml', () => {
     expect([flags.within, flags.failOn, flags.baseline]).toEqual(['90s', undefined, undefined]);
   });
 
-  test('names the line of a missing file and of an unknown process', () => {
+  test('errors for a missing file or an unknown process give the line in faultline.yaml', () => {
     const folder = folderWith({ 'ci.yaml': FULL.replace('- copy', '- kopy'), 'compose.yaml': COMPOSE });
     const config = `${folder}/ci.yaml`;
     expect(() => checkSettings([], { config })).toThrow(/ci\.yaml:2: overrides\[0\]: .*prod\.yaml: no such file/);
@@ -122,7 +127,7 @@ describe('faultline.yaml', () => {
   });
 });
 
-describe('the deployment in a folder', () => {
+describe('discovery of the deployment in a folder', () => {
   const WEB = 'services:\n  web: {image: nginx}\n';
   const VALUES = 'architecture: replication\nsentinel: {enabled: true}\n';
   const MANIFEST = 'apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: redis}\n';
@@ -148,9 +153,11 @@ describe('the deployment in a folder', () => {
     [{ 'kustomization.yaml': 'resources: [a.yaml]', 'a.yaml': MANIFEST }, 'kustomization.yaml'],
     [{ 'a.yaml': MANIFEST, 'b.yml': MANIFEST, 'a.mended.yaml': MANIFEST }, 'a.yaml b.yml'],
     [{ 'redis.conf': '', 'two.conf': 'replicaof a 1', 'nginx.conf': 'events {}' }, 'redis.conf two.conf'],
-  ])('%#: is found', (files, words) => expect(found(files)).toBe(words));
+  ])('findDeployment selects the files of the deployment in a folder (case %#)', (files, words) =>
+    expect(found(files)).toBe(words),
+  );
 
-  test('is not guessed', () => {
+  test('findDeployment fails if a folder has several deployments or none', () => {
     expect(() => found({ 'compose.yaml': COMPOSE, 'values.yaml': VALUES })).toThrow(
       /^2 deployments found in .*compose\.yaml; .*values\.yaml\); specify one/,
     );
@@ -160,19 +167,19 @@ describe('the deployment in a folder', () => {
 });
 
 describe('standard input', () => {
-  test('is decoded like a file, across chunks', async () => {
+  test('UTF-16 on standard input is decoded correctly across chunk boundaries', async () => {
     const bytes = Buffer.from('\ufeffname: 캐시\n', 'utf16le');
     expect(await readStandardInput(Readable.from([bytes.subarray(0, 5), bytes.subarray(5)]))).toBe(
       '\ufeffname: 캐시\n',
     );
   });
 
-  test("loses Helm's notice of a pulled chart, and keeps its line numbers", async () => {
+  test("Helm's notice of a pulled chart is removed from standard input without shifting line numbers", async () => {
     const text = 'Pulled: registry.example/redis:20.1.0\nDigest: sha256:abc\n---\nkind: Pod\n';
     expect(await readStandardInput(Readable.from([Buffer.from(text)]))).toBe('\n\n---\nkind: Pod\n');
   });
 
-  test('is refused if it is empty, endless or a terminal', async () => {
+  test('standard input is rejected if it is empty, endless or a terminal', async () => {
     const endless = function* (): Generator<Buffer> {
       for (;;) yield Buffer.alloc(1024 * 1024);
     };
@@ -182,7 +189,7 @@ describe('standard input', () => {
   });
 });
 
-test('size.keys takes the counts that --keys takes', () => {
+test('size.keys accepts the same count formats as --keys', () => {
   const textOf = (keys: string): string => `size:\n  data: 1GB\n  keys: ${keys}\n`;
   const keysOf = (keys: string): unknown =>
     applySize(topologyOf(), { size: readConfig('f.yaml', textOf(keys)).values.size ?? {} }).size?.keys;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { figureRows, sideBySide } from '../../../../../scenarios/cli/output/appFigures.ts';
 
-test('rows that say nothing are left out; times are seconds, and what one column lacks is a dash', () => {
+test('the metrics table omits all-zero rows, and shows times in seconds and missing values as dashes', () => {
   const columns = [
     { outageMs: 1500, sentAgain: 0, restarts: 0 },
     { outageMs: 0, sentAgain: 0, commands: 12_000 },
@@ -16,7 +16,7 @@ test('rows that say nothing are left out; times are seconds, and what one column
   ]);
 });
 
-test('five columns stand side by side', () => {
+test('sideBySide splits columns into groups of at most five', () => {
   expect(sideBySide(5)).toEqual([[0, 5]]);
   expect(sideBySide(6)).toEqual([
     [0, 5],

@@ -9,7 +9,7 @@ const run = rememberedRuns();
 const attempts = (name: string): readonly (readonly string[])[] =>
   run(name, 1).failovers?.map((failover) => becauseLines(style, run(name, 1), failover)) ?? [];
 
-test('the chain of a failover ends with its promotion, or with what stopped it', () => {
+test('the causal chain of a failover ends with the promotion, or with the event that prevented it', () => {
   expect(attempts('lessons/split-brain')[0]?.at(-1)).toContain('is promoted');
   expect(attempts('lessons/two-sentinels')[0]?.at(-1)).toContain('An election to replace');
   expect(attempts('lessons/two-sentinels')[0]?.[0]).toContain('n1 loses power');

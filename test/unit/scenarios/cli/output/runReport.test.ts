@@ -1,4 +1,4 @@
-/** The lines of a run's report that stand only where they say something. */
+/** Tests the lines of a run's report that appear only when they are relevant. */
 import { describe, expect, test } from 'vitest';
 import { styleFor } from '../../../../../scenarios/node/io/tables.ts';
 import { runReportText } from '../../../../../scenarios/cli/output/runReport.ts';
@@ -11,7 +11,7 @@ const textOf = (name: string): string => {
 };
 
 describe('runReportText', () => {
-  test('WAIT: what the clients send, what it acknowledged, and what was lost of that', () => {
+  test('the run report shows the WAIT arguments, the writes WAIT confirmed and how many were lost', () => {
     const text = textOf('replication/wait-and-still-lost');
     expect(text).toContain('client: setAdd, 10 ops/s, WAIT 1 50');
     expect(text).toMatch(/\d+ also confirmed by WAIT, 1\d\d of which were lost/);
@@ -20,7 +20,7 @@ describe('runReportText', () => {
     expect(text).not.toContain('Stale reads');
   });
 
-  test('readers: whom they ask, and how old what they saw was', () => {
+  test('the run report shows which server a reader uses and how stale its reads were', () => {
     const text = textOf('replication/stale-replica-reads');
     expect(text).toContain('client: reader, 20 ops/s, reads from redis-replica-1:6379');
     expect(text).toMatch(/Stale reads\n {2}\d+ of 1,\d\d\d reads returned stale data: max [12]\.\d\d\d s, median 1\./);
@@ -28,7 +28,7 @@ describe('runReportText', () => {
     expect(text).not.toContain('WAIT');
   });
 
-  test('commands of the plan are shown in full, large values by their size', () => {
+  test("the run report shows the plan's commands in full, and large values by their size", () => {
     const text = textOf('replication/slow-replica-resumes');
     expect(text).toContain('CONFIG SET repl-backlog-size 64mb');
     expect(text).toContain('49,152-byte values');

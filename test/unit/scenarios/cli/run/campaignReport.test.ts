@@ -22,7 +22,7 @@ const RUNS: readonly CampaignRun[] = [
   { ...runOf(4, {}), ok: false, figures: {}, failures: ['it broke'] },
 ];
 
-test('each figure names the first run with its greatest value; a run without it does not count', () => {
+test('each campaign metric names the first seed with its maximum, ignoring runs without the metric', () => {
   const { figures, violated } = campaignReport('own/one', RUNS, 1);
   expect([figures.lost, figures.failoverMs, figures.unavailableMs?.seed, figures.staleMs]).toEqual([
     { runs: 3, median: 7, p90: 7, max: 7, seed: 2 },
@@ -36,14 +36,14 @@ test('each figure names the first run with its greatest value; a run without it 
   ]);
 });
 
-test('the table has what happened, and the seeds to look into', () => {
+test('the campaign table shows only measured metrics and violations, each with a seed to inspect', () => {
   const text = campaignText(styleFor({}), campaignReport('own/one', RUNS, 1), RUNS, String);
   expect(text).toMatch(/longest failover +0\.900 s +2\.500 s +2\.500 s +2\n/);
   expect(text).toMatch(/monotonic-reads +2 +1\n/);
   expect(text).not.toContain('stalest read');
 });
 
-test('as CSV each run is a line, and names are text', () => {
+test('the campaign CSV has one line per run, and quotes the names of violated invariants', () => {
   const lines = campaignCsv([{ scenario: 'own/one', runs: RUNS }]).split('\n');
   const names = lines[0]?.split(',') ?? [];
   const first = lines[1]?.split(',') ?? [];
@@ -57,7 +57,7 @@ test('as CSV each run is a line, and names are text', () => {
   expect(lines[4]?.split(',').length).toBe(names.length);
 });
 
-test('a statement that was true in no run makes a campaign not OK, unless another shard may have such a run', () => {
+test('a sometimes assertion that is never true fails a whole campaign, but not a single shard', () => {
   const runs = [runOf(1, { lost: 0 }), runOf(2, { lost: 0 })].map((run, index) => ({
     ...run,
     sometimes: { 'a write is lost': 0, 'a failover': index },

@@ -1,4 +1,4 @@
-/** Debuggers find an application's files as their author has them, and may stop in them. */
+/** Tests that a debugger sees an application's original source files and can pause in them. */
 import { pathToFileURL } from 'node:url';
 import inspector, { type Debugger } from 'node:inspector';
 import { expect, test } from 'vitest';
@@ -10,7 +10,7 @@ import { linesOf, programs, scenario } from '../../../../support/appRun.ts';
 
 const { write } = programs();
 
-test('the first start stops at the first line; its script has the address and the map of the file', async () => {
+test("--inspect pauses on line 1 of the first start only, with the file's URL and source map", async () => {
   const file = write(
     'worker.ts',
     'const role: string = "worker";\nconsole.log(role);\nsetTimeout(() => { process.exit(0); }, 100);',
@@ -42,6 +42,6 @@ test('the first start stops at the first line; its script has the address and th
   expect(stops).toEqual([[pathToFileURL(file).href, '0', 'data:application/json']]);
 });
 
-test('without an application there is nothing to stop in', () => {
+test('--inspect is rejected without --app', () => {
   expect(() => stopping([])).toThrow('--inspect: requires --app');
 });

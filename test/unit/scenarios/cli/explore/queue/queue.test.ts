@@ -1,6 +1,6 @@
 /**
- * Addresses of a Redis, and when jobs that were given out together are over; `test/realtime/sharedSearch.test.ts` has
- * the whole.
+ * Tests the parsing of the queue's Redis URL, and when a batch of dispatched jobs is complete. The end-to-end test is
+ * `test/realtime/sharedSearch.test.ts`.
  */
 import { describe, expect, test } from 'vitest';
 import { ConfigError } from '../../../../../../engine/core/errors.ts';
@@ -9,7 +9,7 @@ import { parseRedisAddress } from '../../../../../../scenarios/cli/explore/queue
 import { summaryWith } from '../../../../sim/explore/reports.ts';
 import type { ExploreResult } from '../../../../../../scenarios/node/runner/exploreJob.ts';
 
-describe('an address', () => {
+describe('the Redis URL of the queue', () => {
   test.each([
     ['redis://queue', 'redis://queue:6379', { host: 'queue', port: 6379, db: 0 }],
     [
@@ -22,7 +22,9 @@ describe('an address', () => {
       'rediss://[::1]:6380',
       { host: '::1', port: 6380, db: 0, username: 'me', password: 'p@ss', tls: {} },
     ],
-  ])('%s', (text, shown, options) => expect(parseRedisAddress(text, '--queue')).toEqual({ shown, options }));
+  ])('parseRedisAddress converts %s to connection options', (text, shown, options) =>
+    expect(parseRedisAddress(text, '--queue')).toEqual({ shown, options }),
+  );
 
   test.each([
     '',
@@ -33,21 +35,21 @@ describe('an address', () => {
     'redis://queue:99999',
     'redis://queue/name',
     'redis://queue?db=1',
-  ])('%j is none', (text) => {
+  ])('parseRedisAddress rejects %j', (text) => {
     expect(() => parseRedisAddress(text, '--queue')).toThrow(ConfigError);
   });
 
-  test('a wrong one is told without its password', () => {
+  test('the error for an invalid Redis URL omits the password', () => {
     expect(() => parseRedisAddress('redis://me:secret@queue/name', 'worker')).toThrow(
       /^worker: expected an address such as .*, got 'redis:\/\/queue\/name'$/,
     );
   });
 });
 
-describe('jobs that were given out', () => {
+describe('a batch of dispatched jobs', () => {
   const result: ExploreResult = { kind: 'run', summary: summaryWith([]) };
 
-  test('are over when all have come, in whatever order; the same one counts in each of its places', async () => {
+  test('a job batch ends once all results arrive in any order, and duplicate jobs share a result', async () => {
     const heard: number[] = [];
     const round = new GivenOut(['a', 'b', 'a'], { onResult: (_, place) => heard.push(place) });
     round.take('b', result);
@@ -58,7 +60,7 @@ describe('jobs that were given out', () => {
     expect(heard).toEqual([1, 0, 2]);
   });
 
-  test('where it is to stop, those in front of a result are waited for, and those behind are given up', async () => {
+  test('a stopped job batch waits for jobs before a received result, and abandons later jobs', async () => {
     let isStopped = false;
     const round = new GivenOut(['a', 'b', 'c', 'd'], { isOver: () => isStopped });
     isStopped = true;
@@ -70,7 +72,7 @@ describe('jobs that were given out', () => {
     expect([...round.open.keys()]).toEqual(['d']);
   });
 
-  test('the first one is waited for even after the end, if one is needed', async () => {
+  test('a job batch waits past its deadline for a first result only if needsOne is set', async () => {
     const round = new GivenOut(['a', 'b'], { endsAt: 0, needsOne: true });
     expect(round.isOver).toBe(false);
     round.take('b', result);
