@@ -1,4 +1,7 @@
-/** An imported command gives the settings that the real server of its image has, or is refused if that server exits. */
+/**
+ * Checks that importing a container's command gives the same settings as the real server of its image has, and that the
+ * import is refused if that server would exit.
+ */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -11,7 +14,7 @@ import { importDeployment } from '../../sim/importers/deployment/importDeploymen
 import { REAL_VERSIONS, requireVersions, serverOf } from '../support/versionPrograms.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-/** A bar separates arguments. */
+/** Server options to combine, one per line, with `|` between arguments. */
 const OPTIONS: readonly string[] = `--save
 --save|
 --save|""
@@ -49,7 +52,7 @@ const argumentLists = fc
   .array(fc.constantFrom(...OPTIONS), { minLength: 1, maxLength: 3 })
   .map((options) => options.flatMap((option) => option.split('|')));
 
-/** Null: the import is refused. */
+/** Returns the values of the `SHOWN` settings after importing the command, or null if the import is refused. */
 const imported = (image: string, command: readonly string[]): readonly string[] | null => {
   const text = JSON.stringify({ services: { store: { image, command } } });
   try {
@@ -69,7 +72,7 @@ const imported = (image: string, command: readonly string[]): readonly string[] 
   }
 };
 
-/** Null: the server exits. */
+/** Returns the values of the `SHOWN` settings on a real server started with `args`, or null if the server exits. */
 const real = async (program: string, args: readonly string[], password: string): Promise<readonly string[] | null> => {
   const cwd = mkdtempSync(join(tmpdir(), 'faultline-arguments-'));
   const server = spawn(program, ['--port', '0', '--unixsocket', 'socket', ...args], { cwd });
@@ -96,20 +99,23 @@ const IMAGES: readonly (readonly [image: string, program: string])[] = [
 ];
 
 /**
- * Defects of single releases, which are not modelled. Redis 7.0.0 misreads several forms of `--save`, and Valkey 8.1.1
- * does not escape quotes and backslashes.
+ * Arguments to skip for a release, because of bugs that are not modelled. Redis 7.0.0 misreads several forms of
+ * `--save`, and Valkey 8.1.1 does not escape quotes and backslashes.
  */
 const DEFECTS: Readonly<Record<string, RegExp>> = { 'redis:7.0.0': /--save/, 'valkey:8.1.1': /["\\]/ };
 
 requireVersions(() =>
-  test.each(IMAGES)('the arguments of %s are read as its server reads them', async (image, program) => {
-    const different: string[] = [];
-    for (const args of fc.sample(argumentLists, fewerInCi(120, 10))) {
-      if (DEFECTS[image]?.test(args.join('|')) === true) continue;
-      const ours = imported(image, args);
-      const theirs = await real(program, args, ours?.[0] ?? '');
-      if (String(ours) !== String(theirs)) different.push(`${args.join('|')} gives ${theirs}, not ${ours}`);
-    }
-    expect(different).toEqual([]);
-  }),
+  test.each(IMAGES)(
+    'the importer parses the arguments of the image %s like its real server',
+    async (image, program) => {
+      const different: string[] = [];
+      for (const args of fc.sample(argumentLists, fewerInCi(120, 10))) {
+        if (DEFECTS[image]?.test(args.join('|')) === true) continue;
+        const ours = imported(image, args);
+        const theirs = await real(program, args, ours?.[0] ?? '');
+        if (String(ours) !== String(theirs)) different.push(`${args.join('|')} gives ${theirs}, not ${ours}`);
+      }
+      expect(different).toEqual([]);
+    },
+  ),
 );

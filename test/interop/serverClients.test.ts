@@ -1,4 +1,4 @@
-/** Clients of the world against our server: redis-cli, redis-benchmark and ioredis, as they are installed. */
+/** Runs unmodified clients against the engine: redis-cli, redis-benchmark and ioredis. */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 
 const MINUTE_MS = 60_000;
 
-describe('our server and the clients of Redis', () =>
+describe('the engine with real Redis clients', () =>
   requireRedis(() => {
     let server: ServerProcess;
     beforeAll(async () => {
@@ -19,7 +19,7 @@ describe('our server and the clients of Redis', () =>
       await server.stop();
     });
 
-    it('answers redis-cli', () => {
+    it('redis-cli works against the engine', () => {
       expect(server.cli('PING')).toBe('PONG');
       expect(server.cli('SET', 'text', 'with "quotes" and é')).toBe('OK');
       expect(server.cli('GET', 'text')).toBe(Buffer.from('with "quotes" and é').toString('latin1'));
@@ -30,7 +30,7 @@ describe('our server and the clients of Redis', () =>
       expect(server.cli('-3', 'SMEMBERS', 'none')).toBe('');
     });
 
-    it('takes inline commands, and a pipe of them', () => {
+    it('the engine accepts inline commands from redis-cli --pipe', () => {
       const script = Array.from({ length: 1000 }, (_, index) => `SET piped:${index} ${index}\r\n`).join('');
       const said = execFileSync('redis-cli', ['-p', String(server.port), '--pipe'], { input: script });
       expect(said.toString()).toContain('errors: 0, replies: 1000');
@@ -38,7 +38,7 @@ describe('our server and the clients of Redis', () =>
     });
 
     it(
-      'serves redis-benchmark',
+      'redis-benchmark works against the engine',
       () => {
         const said = execFileSync(
           'redis-benchmark',
@@ -53,7 +53,7 @@ describe('our server and the clients of Redis', () =>
     );
 
     it(
-      'serves ioredis: pipelines, transactions, binary values and large ones',
+      'the engine handles pipelines, transactions, and binary and large values from ioredis',
       async () => {
         const client = new Redis(server.port, '127.0.0.1');
         try {
@@ -81,7 +81,7 @@ describe('our server and the clients of Redis', () =>
     );
 
     it(
-      'serves ioredis: a stream with a group whose consumers wait for its entries',
+      'ioredis consumers that block on XREADGROUP receive new stream entries',
       async () => {
         const producer = new Redis(server.port, '127.0.0.1');
         const consumers = ['one', 'two'].map(() => new Redis(server.port, '127.0.0.1'));
@@ -127,7 +127,7 @@ describe('our server and the clients of Redis', () =>
     );
 
     it(
-      'saves by a child process of its own',
+      'BGSAVE succeeds and logs the PID of its child process',
       async () => {
         server.cli('SET', 'saved', '1');
         expect(server.cli('BGSAVE')).toBe('Background saving started');
@@ -142,10 +142,10 @@ describe('our server and the clients of Redis', () =>
     );
   }));
 
-describe('the command line of our server', () =>
+describe("the engine's command line", () =>
   requireRedis(() => {
     it(
-      'reads a file, an include and options, of which the last counts',
+      'the server reads a configuration file, an include and options, and the last value wins',
       async () => {
         const server = await startServerProcess('faultline', ['--maxclients', '77']);
         try {
@@ -165,7 +165,7 @@ describe('the command line of our server', () =>
       MINUTE_MS,
     );
 
-    it('ends with status 1 and the place of what it cannot read', () => {
+    it('the server exits with status 1 and names the invalid directive or unreadable file', () => {
       const refused = runOurServer(['--port', '0', '--nosuchdirective', 'x']);
       expect(refused.status).toBe(1);
       expect(refused.stderr).toContain('*** FATAL CONFIG FILE ERROR');
@@ -174,14 +174,14 @@ describe('the command line of our server', () =>
       expect(runOurServer(['--sentinel'])).toMatchObject({ status: 1 });
     });
 
-    it('prints version and help', () => {
+    it('the server prints its version for --version and its usage for --help', () => {
       expect(runOurServer(['--version']).stdout).toMatch(
         /^Redis server v=7\.0\.15 .* build=faultline-\d+\.\d+\.\d+\n$/,
       );
       expect(runOurServer(['--help']).stdout).toContain('faultline server --port 7778 --replicaof 127.0.0.1 7777');
     });
 
-    it('shuts down on SIGTERM with status 0', async () => {
+    it('the server exits with status 0 on SIGTERM', async () => {
       const server = await startServerProcess('faultline');
       expect(await server.stop('SIGTERM')).toBe(0);
       expect(() => server.cli('PING')).toThrow();

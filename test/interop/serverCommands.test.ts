@@ -1,6 +1,6 @@
 /**
- * The server's own commands beside redis-server's: the same questions to both, the same answers, byte for byte where
- * nothing in them depends on the process (identifiers, ports, times and sizes are blanked).
+ * Compares server and connection commands with redis-server. The replies must be identical once IDs, ports, times and
+ * sizes are masked.
  */
 import { type Socket, connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -12,12 +12,12 @@ import { requireRedis } from '../support/requireRedis.ts';
 
 type Conversation = readonly (readonly string[])[];
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
-/** Both answer DEBUG and take passwords off and on; neither saves. */
+/** Options for both servers: enable DEBUG, and start a diskless sync without delay. */
 const DIRECTIVES = ['--enable-debug-command', 'yes', '--repl-diskless-sync-delay', '0'];
 
 let servers: Readonly<Record<ServerKind, ServerProcess>>;
 
-/** One connection, one command after the other; the answers as they would stand on the wire. */
+/** Sends the commands in order on one connection, and returns the replies encoded as RESP. */
 const talk = async (kind: ServerKind, conversation: Conversation, version: RespVersion = 2): Promise<string[]> => {
   const client = await RawClient.open(servers[kind].port);
   const answers: string[] = [];
@@ -29,7 +29,7 @@ const talk = async (kind: ServerKind, conversation: Conversation, version: RespV
   return answers;
 };
 
-/** Sends raw bytes and gives what comes back until the server closes, or until `until` stands at its end. */
+/** Sends raw bytes, and returns the received text once it ends with `until` or the server closes the connection. */
 const raw = (kind: ServerKind, input: string, until: string): Promise<string> =>
   new Promise((resolve, reject) => {
     let text = '';
@@ -64,7 +64,7 @@ const names = (answer: string): string[] =>
     .filter((line) => line.includes(':'))
     .map((line) => line.slice(0, line.indexOf(':')));
 
-describe('server commands beside redis-server 7.0', () =>
+describe('server commands compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeAll(async () => {
       const started = await Promise.all(KINDS.map((kind) => startServerProcess(kind, DIRECTIVES)));
@@ -75,7 +75,7 @@ describe('server commands beside redis-server 7.0', () =>
       await Promise.all(Object.values(servers ?? {}).map((server) => server.stop()));
     });
 
-    describe('errors', () => {
+    describe('error replies', () => {
       test.each<[string, Conversation]>([
         [
           'unknown commands',
@@ -210,9 +210,9 @@ describe('server commands beside redis-server 7.0', () =>
             ['BGSAVE', 'SCHEDULE', 'x'],
           ],
         ],
-      ])('%s', async (_name, conversation) => expectSame(conversation));
+      ])('the engine returns the same errors as Redis: %s', async (_name, conversation) => expectSame(conversation));
 
-      test('a password: who may do what before AUTH', async () => {
+      test('with requirepass set, the engine allows the same commands before AUTH as Redis', async () => {
         for (const kind of KINDS) servers[kind].cli('CONFIG', 'SET', 'requirepass', 'secret');
         await expectSame(
           [
@@ -239,7 +239,7 @@ describe('server commands beside redis-server 7.0', () =>
     });
 
     describe('CONFIG', () => {
-      test('GET: the same values for every directive that we know, and the same for patterns', async () => {
+      test('CONFIG GET * returns the same value as Redis for every directive that the engine has', async () => {
         const listed = await Promise.all(
           KINDS.map(async (kind) => {
             const client = await RawClient.open(servers[kind].port);
@@ -311,7 +311,7 @@ describe('server commands beside redis-server 7.0', () =>
             ['CONFIG', 'RESETSTAT', 'x'],
           ],
         ],
-      ])('%s', async (_name, conversation) => expectSame(conversation));
+      ])('CONFIG replies as in Redis: %s', async (_name, conversation) => expectSame(conversation));
     });
 
     describe('CLIENT', () => {
@@ -347,9 +347,9 @@ describe('server commands beside redis-server 7.0', () =>
             ['CLIENT', 'LIST', 'ID', '999999'],
           ],
         ],
-      ])('%s', async (_name, conversation) => expectSame(conversation));
+      ])('CLIENT replies as in Redis: %s', async (_name, conversation) => expectSame(conversation));
 
-      test('the fields of LIST and INFO, and how they look', async () => {
+      test('CLIENT LIST and CLIENT INFO have the same fields in the same order as in Redis', async () => {
         const shape = (answer: string): string[] =>
           answer
             .split('\r\n')
@@ -371,7 +371,7 @@ describe('server commands beside redis-server 7.0', () =>
     describe('HELLO', () => {
       const blank = (answer: string): string => answer.replace(/(id\r\n:)\d+/, '$1N');
 
-      test('both versions and the errors', async () => {
+      test('HELLO replies like Redis to valid and invalid arguments', async () => {
         await expectSame(
           [
             ['HELLO'],
@@ -390,7 +390,7 @@ describe('server commands beside redis-server 7.0', () =>
         );
       });
 
-      test.each(['2', '3'])('version %s on the wire', async (version) => {
+      test.each(['2', '3'])('replies after HELLO %s match Redis byte for byte', async (version) => {
         const input = `HELLO ${version}\r\nGET nothing\r\nCONFIG GET hz\r\nSADD set:hello a\r\nSMEMBERS set:hello\r\nDEL set:hello\r\nMULTI\r\nPING\r\nEXEC\r\nCLIENT GETNAME\r\nECHO end\r\n`;
         const [theirs, ours] = await Promise.all(KINDS.map((kind) => raw(kind, input, '$3\r\nend\r\n')));
         expect(blank(ours as string)).toBe(blank(theirs as string));
@@ -398,7 +398,7 @@ describe('server commands beside redis-server 7.0', () =>
     });
 
     describe('COMMAND', () => {
-      test('INFO of every command that we have: name, arity, flags, first key, last key, step', async () => {
+      test('COMMAND INFO gives the same name, arity, flags and key positions as Redis for every command', async () => {
         const client = await RawClient.open(servers.faultline.port);
         const list = ((await client.run('COMMAND', 'LIST')) as readonly string[]).map(String);
         client.close();
@@ -413,14 +413,14 @@ describe('server commands beside redis-server 7.0', () =>
         expect(ours).toEqual(theirs);
       });
 
-      test('an unknown name', async () =>
+      test('COMMAND handles unknown command names like Redis', async () =>
         expectSame([
           ['COMMAND', 'INFO', 'nothing'],
           ['COMMAND', 'NOTHING'],
           ['COMMAND', 'INFO', 'get|x', 'config|nothing'],
         ]));
 
-      test('LIST, and the keys of a request', async () => {
+      test('COMMAND LIST and COMMAND GETKEYS reply as in Redis', async () => {
         const keysOf = (...requests: readonly string[]): Conversation =>
           requests.map((request) => ['COMMAND', 'GETKEYS', ...request.split(' ')]);
         await expectSame([
@@ -471,7 +471,7 @@ describe('server commands beside redis-server 7.0', () =>
       const section = (kind: ServerKind): string[] =>
         names(servers[kind].cli('INFO', 'replication').replaceAll('\n', '\r\n').replaceAll('\r\r', '\r'));
 
-      test('INFO and ROLE of a primary, alone and with a replica; and of a replica, up and down', async () => {
+      test('INFO and ROLE match Redis on a primary, and on a replica whose link is up or down', async () => {
         expect(section('faultline')).toEqual(section('redis'));
         const replicas = await Promise.all(
           KINDS.map((kind) =>
@@ -513,7 +513,7 @@ describe('server commands beside redis-server 7.0', () =>
         }
       });
 
-      test('a node that follows nobody it can reach, and is promoted', async () => {
+      test('INFO matches Redis when a node replicates from an unreachable primary and is then promoted', async () => {
         const states = await Promise.all(
           KINDS.map(async (kind) => {
             const server = await startServerProcess(kind, DIRECTIVES);
@@ -540,7 +540,7 @@ describe('server commands beside redis-server 7.0', () =>
         expect(states[1]).toEqual(states[0]);
       });
 
-      test('EXEC with writes on a node that was demoted meanwhile', async () => {
+      test('EXEC replies as in Redis if the node became a replica after a write was queued', async () => {
         const answers = await Promise.all(
           KINDS.map(async (kind) => {
             const client = await RawClient.open(servers[kind].port);
@@ -557,7 +557,7 @@ describe('server commands beside redis-server 7.0', () =>
       });
     });
 
-    describe('the protocol, byte for byte', () => {
+    describe('protocol edge cases', () => {
       test.each<[string, string, string]>([
         ['a negative bulk length', '*1\r\n$-5\r\nPING\r\n', ''],
         ['a bulk length that is no number', '*1\r\n$x\r\n', ''],
@@ -574,14 +574,14 @@ describe('server commands beside redis-server 7.0', () =>
         ['inline with quotes', 'ECHO "a\\x41\\n"\r\nECHO \'b c\'\r\nECHO end\r\n', '$3\r\nend\r\n'],
         ['a bare line feed', 'PING\nECHO end\n', '$3\r\nend\r\n'],
         ['QUIT', 'PING\r\nQUIT\r\nPING\r\n', ''],
-      ])('%s', async (_name, input, until) => {
+      ])('raw input gets the same response as from Redis: %s', async (_name, input, until) => {
         const [theirs, ours] = await Promise.all(KINDS.map((kind) => raw(kind, input, until)));
         expect(ours).toBe(theirs);
       });
     });
   }));
 
-/** A row of COMMAND INFO without categories and tips, which we do not have. */
+/** Formats a row of COMMAND INFO as its name, arity, sorted flags and key positions. */
 const describeRow = (name: string, row: readonly Reply[] | null): string => {
   if (row === null || !Array.isArray(row)) return `${name}: none`;
   const flags = row[2] as readonly Reply[] & { readonly items?: readonly Reply[] };

@@ -1,6 +1,6 @@
 /**
- * CONFIG SET beside redis-server 7.0: names and bounds, what the process itself stands on (its port, its addresses),
- * and what is protected. Errors, what is in force afterwards, and where the server can be reached.
+ * Compares CONFIG SET with redis-server 7.0 for names, limits, `port`, `bind` and protected directives. Checks the
+ * errors, the resulting values and the ports on which the server is reachable.
  */
 import { type Server, createServer } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -12,7 +12,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 type Ports = Readonly<Record<'own' | 'other' | 'taken', number>>;
 
-/** A port that somebody listens on, until `release`. */
+/** Occupies the port by listening on it, until the returned server is closed. */
 const takePort = (port: number): Promise<Server> =>
   new Promise((resolve, reject) => {
     const server = createServer();
@@ -31,7 +31,7 @@ const isReached = async (port: number): Promise<boolean> => {
   }
 };
 
-describe('CONFIG SET beside redis-server 7.0', () =>
+describe('CONFIG SET compared with redis-server 7.0', () =>
   requireRedis(() => {
     const started: ServerProcess[] = [];
     const others: Server[] = [];
@@ -42,7 +42,8 @@ describe('CONFIG SET beside redis-server 7.0', () =>
     });
 
     /**
-     * What both say to the same lines, with names in place of the ports; after each line, where they can be reached.
+     * Sends the commands to both servers, and compares the reply and the reachable ports after each. The words `own`,
+     * `other` and `taken` are placeholders for port numbers.
      */
     const compare = async (lines: readonly string[], directives: readonly string[] = []): Promise<void> => {
       const said = await Promise.all(
@@ -82,7 +83,7 @@ describe('CONFIG SET beside redis-server 7.0', () =>
       expect(said[1]).toEqual(said[0]);
     };
 
-    test('port: a new one, one that is taken, the same again, none', () =>
+    test('CONFIG SET port handles a free port, an occupied port, the current port and 0 like Redis', () =>
       compare([
         'CONFIG SET port taken',
         'CONFIG GET port',
@@ -107,7 +108,7 @@ describe('CONFIG SET beside redis-server 7.0', () =>
         'INFO nothing',
       ]));
 
-    test('names as they are typed, old and new ones together, and bounds', () =>
+    test('CONFIG SET handles letter case, aliases and value limits like Redis', () =>
       compare([
         'CONFIG SET MAXMEMORY x',
         'CONFIG SET Databases 3',
@@ -123,14 +124,14 @@ describe('CONFIG SET beside redis-server 7.0', () =>
         'CONFIG GET repl-backlog-ttl',
         'CONFIG SET timeout 4294967296',
         'CONFIG SET maxclients 0',
-        // Both are in force with the next write.
+        // Both `min-replicas-*` settings apply from the next write.
         'CONFIG SET min-replicas-to-write 1 min-replicas-max-lag 10',
         'SET a 1',
         'CONFIG SET min-replicas-max-lag 0',
         'SET a 1',
       ]));
 
-    test('bind: addresses, optional ones, those that the machine does not have', () =>
+    test('CONFIG SET bind handles valid, optional and unavailable addresses like Redis', () =>
       compare([
         'CONFIG SET bind 127.0.0.1',
         'CONFIG SET bind 1.2.3.4',
@@ -155,33 +156,35 @@ describe('CONFIG SET beside redis-server 7.0', () =>
         'CONFIG GET bind',
       ]));
 
-    test.each([['no'], ['local'], ['yes']])('protected directives with enable-protected-configs %s', (setting) =>
-      compare(
-        [
-          'CONFIG SET dbfilename x.rdb',
-          'CONFIG GET dbfilename',
-          'CONFIG SET dbfilename a/b',
-          'CONFIG SET dbfilename x.rdb nothing 1',
-          'CONFIG SET nothing 1 dbfilename x.rdb',
-          'CONFIG SET hz x dbfilename x.rdb',
-          'CONFIG SET enable-protected-configs yes',
-          'CONFIG SET databases 1 dbfilename x.rdb',
-          'CONFIG SET dbfilename x.rdb databases 1',
-          'CONFIG SET dbfilename a dbfilename b',
-          'CONFIG GET dbfilename',
-          'SET a 1',
-          'SAVE',
-          'CONFIG SET tcp-keepalive x',
-          'CONFIG SET tcp-keepalive 10',
-          'CONFIG GET tcp-keepalive',
-          'CONFIG GET dir',
-          ...(setting === 'no' ? ['CONFIG SET dir /tmp', 'CONFIG SET dir /tmp hz x'] : []),
-        ],
-        ['--enable-protected-configs', setting],
-      ),
+    test.each([['no'], ['local'], ['yes']])(
+      'CONFIG SET treats protected directives like Redis with enable-protected-configs %s',
+      (setting) =>
+        compare(
+          [
+            'CONFIG SET dbfilename x.rdb',
+            'CONFIG GET dbfilename',
+            'CONFIG SET dbfilename a/b',
+            'CONFIG SET dbfilename x.rdb nothing 1',
+            'CONFIG SET nothing 1 dbfilename x.rdb',
+            'CONFIG SET hz x dbfilename x.rdb',
+            'CONFIG SET enable-protected-configs yes',
+            'CONFIG SET databases 1 dbfilename x.rdb',
+            'CONFIG SET dbfilename x.rdb databases 1',
+            'CONFIG SET dbfilename a dbfilename b',
+            'CONFIG GET dbfilename',
+            'SET a 1',
+            'SAVE',
+            'CONFIG SET tcp-keepalive x',
+            'CONFIG SET tcp-keepalive 10',
+            'CONFIG GET tcp-keepalive',
+            'CONFIG GET dir',
+            ...(setting === 'no' ? ['CONFIG SET dir /tmp', 'CONFIG SET dir /tmp hz x'] : []),
+          ],
+          ['--enable-protected-configs', setting],
+        ),
     );
 
-    test('while data are loaded, some directives answer LOADING', async () => {
+    test('while the server loads data, CONFIG SET replies LOADING for the same directives as Redis', async () => {
       const primary = await startServerProcess('redis', [
         '--repl-diskless-sync',
         'no',
@@ -228,12 +231,12 @@ describe('CONFIG SET beside redis-server 7.0', () =>
       expect(ours?.at(-1)).toContain('-LOADING');
     });
 
-    test('several clients that change the port wait for one another; from MULTI it is refused', async () => {
+    test('concurrent CONFIG SET port calls are serialised, and a call inside MULTI is refused', async () => {
       const server = await startServerProcess('faultline');
       started.push(server);
       const [first, second, third] = [await freePort(), await freePort(), await freePort()];
       const clients = await Promise.all([0, 1, 2, 3].map(() => RawClient.open(server.port)));
-      // One that was not accepted yet goes with the listening socket.
+      // Make sure that every connection has been accepted: pending connections close with the listening socket.
       for (const client of clients) await client.run('PING');
       const replies = await Promise.all(
         [first, second, third].map((port, index) =>

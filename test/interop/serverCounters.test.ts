@@ -34,7 +34,7 @@ const exercise = async (server: ObservedServer): Promise<void> => {
   await expect.poll(() => server.number('instantaneous_ops_per_sec'), PATIENTLY).toBeGreaterThan(0);
 };
 
-/** For each numeric field of INFO that is positive after `exercise`, whether CONFIG RESETSTAT makes it zero. */
+/** Returns, for each INFO field that is positive after `exercise`, whether CONFIG RESETSTAT resets it to zero. */
 const resetFields = async (server: ObservedServer): Promise<Map<string, boolean>> => {
   await exercise(server);
   const { client } = server;
@@ -47,7 +47,7 @@ const resetFields = async (server: ObservedServer): Promise<Map<string, boolean>
 
 describe('counters, compared with redis-server 7.0', () =>
   requireRedis(() => {
-    test('CONFIG RESETSTAT resets the same fields of INFO', async () => {
+    test('CONFIG RESETSTAT resets the same INFO fields as in Redis', async () => {
       const [theirs, ours] = await Promise.all(
         KINDS.map((kind) => ObservedServer.during(kind, '--repl-diskless-sync no', resetFields)),
       );

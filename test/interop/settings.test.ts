@@ -1,6 +1,6 @@
 /**
- * Every version has the settings of its real server, and no others: names, aliases, defaults and the values of every
- * choice, by CONFIG SET, in a file and on the command line.
+ * Checks that each version of the engine has exactly the settings of its real server: names, aliases, defaults and enum
+ * values, through CONFIG SET, a file and the command line.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -20,19 +20,22 @@ const configOf = (version: VersionName): Config => new Config(undefined, version
 
 const GIVEN_UP = VERSION_NAMES.flatMap((name) => directivesOf({ name }).givenUp);
 
-/** The names of all versions here, hidden ones too, which no real server lists. */
+/** The setting names of all supported versions, including hidden settings that `CONFIG GET *` omits. */
 const NAMES = [
   ...new Set([...VERSION_NAMES.flatMap((one) => Array.from(configOf(one).list(), ({ name }) => name)), ...GIVEN_UP]),
 ];
 
-/** The test sets these when it starts a server. Redis 6.2 shows `replicaof` only if it is named exactly. */
+/**
+ * Settings that are not compared. The test sets them when it starts a server, except `replicaof`, which Redis 6.2 shows
+ * only if it is named exactly.
+ */
 const PLACES = ['replicaof', 'port', 'bind', 'dir', 'logfile', 'save'];
 
-/** What these accept depends on the machine or the build, or a change would cut the test off. */
+/** Settings whose valid values depend on the machine or the build, or whose change would lock the test out. */
 const OF_PLATFORM =
   /^(?:port|bind.*|dir|requirepass|locale-collate|activedefrag|oom-score-adj|rdma-(?:bind|port)|tls-(?:port|cluster|replication))$/;
 
-/** Redis 8.8 enables these only at its start. They have no effect here, and can always be set. */
+/** The error of Redis 8.8 for settings that can be enabled only at startup. The engine accepts them without effect. */
 const ONLY_AT_START = 'memory tracking cannot be enabled at runtime';
 
 const pairsOf = (reply: Reply): readonly (readonly [string, string])[] => {
@@ -46,7 +49,7 @@ const withoutPlaces = (pairs: readonly (readonly [string, string])[]): Record<st
 const valuesOf = async (client: RawClient, patterns: readonly string[]): Promise<Record<string, string>> =>
   withoutPlaces((await Promise.all(patterns.map((one) => client.run('CONFIG', 'GET', one)))).flatMap(pairsOf));
 
-/** The error or OK, and the value afterwards. The setting is then restored. */
+/** Runs CONFIG SET, and returns its error or OK with the resulting value. Then restores the setting to `usual`. */
 const tried = async (client: RawClient, name: string, value: string, usual: string): Promise<string> => {
   const [reply, after] = await Promise.all([
     client.run('CONFIG', 'SET', name, value),
@@ -56,11 +59,11 @@ const tried = async (client: RawClient, name: string, value: string, usual: stri
   return `${reply instanceof ErrorReply ? reply.text : 'OK'} => ${pairsOf(after)[0]?.[1]}`;
 };
 
-/** The values that an error lists. */
+/** Returns the allowed values that an error message lists. */
 const choicesIn = (error: string): readonly string[] =>
   error.includes("'yes' or 'no'") ? ['yes', 'no'] : (/following: (.*?)(?: =>|$)/m.exec(error)?.[1]?.split(', ') ?? []);
 
-/** What a real server prints for options with which it exits at once. */
+/** Runs a real server with options that make it exit immediately, and returns its output. */
 const printed = (version: VersionName, cwd: string, ...options: readonly string[]): string => {
   const { file } = programOf(`real ${version}`, 'server');
   const { stdout, stderr } = spawnSync(file, ['--port', '0', ...options], { cwd, encoding: 'latin1', timeout: 30_000 });
@@ -91,13 +94,13 @@ const compare = (version: VersionName): void => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  test('CONFIG GET shows the same names and defaults, and hides the same', async () => {
+  test('CONFIG GET shows and hides the same settings as the real server, with the same defaults', async () => {
     expect(Object.keys(defaults).length).toBeGreaterThan(150);
     expect(await valuesOf(ours, ['*'])).toEqual(await valuesOf(real, ['*']));
     expect(await valuesOf(ours, NAMES)).toEqual(defaults);
   });
 
-  test('CONFIG SET accepts and rejects the same, and a file accepts every choice', async () => {
+  test('CONFIG SET validates values like the real server, and a file accepts every enum value', async () => {
     const differences: string[] = [];
     const choices: string[] = [];
     const config = configOf(version);
@@ -117,17 +120,17 @@ const compare = (version: VersionName): void => {
     expect(differences).toEqual([]);
   });
 
-  test('at the start, what CONFIG cannot set accepts the same values', async () => {
+  test('immutable settings are validated at startup as by the real server', async () => {
     const config = configOf(version);
     for (const [name, usual] of Object.entries(defaults)) {
-      // Redis 6.2 reads any text as a mode.
+      // `unixsocketperm` is skipped because Redis 6.2 accepts any text as a file mode.
       if (['slaveof', 'unixsocketperm'].includes(name) || (await tried(real, name, usual, usual)).startsWith('OK'))
         continue;
-      // The last option is invalid, so the server only reads its options.
+      // The last option is invalid, so the server exits after parsing its options.
       const output = printed(version, folder, `--${name}`, JUNK, '--hz', 'never');
       const problem = output.includes(">>> 'hz") ? null : (output.split('\n').at(-1) ?? '');
       const found = directiveProblem(config, [name, JUNK]);
-      // Redis 6.2 has other words for some errors.
+      // Compare only the outcome and the listed values, because Redis 6.2 words some errors differently.
       expect([name, found === null, choicesIn(found ?? '')]).toEqual([
         name,
         problem === null,
@@ -136,18 +139,18 @@ const compare = (version: VersionName): void => {
     }
   });
 
-  test('at the start, what CONFIG does not know is ignored or rejected in the same way', () => {
+  test('directives unknown to CONFIG are ignored or rejected at startup as by the real server', () => {
     const config = configOf(version);
     const unknown = NAMES.filter((name) => defaults[name] === undefined && !PLACES.includes(name));
     const accepted = unknown.filter((name) => directiveProblem(config, [name, '1']) === null);
-    // Each name costs a process.
+    // Test only a sample, because each name needs its own server process.
     const sample = [...accepted, ...unknown.filter((name) => GIVEN_UP.includes(name)), ...fewerInCi(unknown, 4)];
     expect(
       [...new Set(sample)].filter((name) => printed(version, folder, `--${name}`, '1').includes('not listen anywhere')),
     ).toEqual(accepted);
   });
 
-  test('a sentinel accepts the same names for its reboot period', () => {
+  test('a sentinel accepts the same spellings of master-reboot-down-after-period as the real one', () => {
     for (const name of ['master', 'primary'].map((role) => `${role}-reboot-down-after-period`)) {
       const file = join(folder, 'sentinel.conf');
       // The last line is invalid, so the sentinel exits, and names the first line that it rejects.
@@ -163,8 +166,8 @@ const compare = (version: VersionName): void => {
     }
   });
 
-  test('starts with all settings in a file and on the command line, and the real one with the rewritten file', async () => {
-    // Redis 6.2 has `watchdog-period` only in CONFIG.
+  test('the engine starts with every setting specified, and the real server loads its rewritten file', async () => {
+    // Redis 6.2 accepts `watchdog-period` only through CONFIG, not at startup.
     const given = Object.entries(defaults).filter(([name, value]) => value !== '' && name !== 'watchdog-period');
     const file = join(folder, 'server.conf');
     writeFileSync(
@@ -179,7 +182,7 @@ const compare = (version: VersionName): void => {
       expect(cli('CONFIG', 'SET', 'lua-time-limit', '1234')).toBe('OK');
       expect(cli('CONFIG', 'REWRITE')).toBe('OK');
     });
-    // Its directory is gone.
+    // Remove `dir` and `logfile`, because the first server's directory has been deleted.
     writeFileSync(file, readFileSync(file, 'utf8').replace(/^(?:dir|logfile) .*\n/gm, ''));
     await withServers([startServerProcess(`real ${version}`, [], [], [file])], async ({ port }) => {
       const client = await RawClient.open(port);

@@ -1,6 +1,6 @@
 /**
- * A start script has the output, the files and the server that it has in the real shell, or the interpreter reports what
- * it cannot do. Bash and dash run with Debian's programs, and ash with BusyBox's.
+ * Compares the shell interpreter with real shells. A script must give the same output, files and server, or be reported
+ * as unsupported. Bash and dash run with Debian's programs, and ash with BusyBox's.
  */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
@@ -12,7 +12,7 @@ import { generatedScripts } from '../support/shell/generatedScripts.ts';
 import { BASH_IDIOMS, PORTABLE_IDIOMS } from '../support/shell/idioms.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-/** One script per line, with `@@` for a line end. They are written for Bash. */
+/** Short Bash scripts. The file has one script per line, with `@@` for a line break. */
 const SNIPPETS = readFileSync(new URL('../support/shell/snippets.txt', import.meta.url), 'utf8')
   .trimEnd()
   .split('\n')
@@ -25,7 +25,10 @@ const compare = (shell: ShellName): void => {
   beforeAll(() => void (shells = new RealShells()));
   afterAll(() => shells.remove());
 
-  /** `equalMin`: the fraction of the scripts that must have the real result. */
+  /**
+   * Asserts that each script gives the real shell's result or is reported as unsupported. At least the fraction
+   * `equalMin` must give the real result.
+   */
   const expectSame = (title: string, scripts: readonly string[], equalMin: number): void => {
     const runs = scripts.map((script) => ({ script, real: shells.run(shell, script) }));
     for (const mode of MODES) {
@@ -40,11 +43,13 @@ const compare = (shell: ShellName): void => {
     }
   };
 
-  test('common idioms', () => expectSame('idioms', [...PORTABLE_IDIOMS, ...(shell === 'bash' ? BASH_IDIOMS : [])], 1));
+  test('common shell idioms give the same results in the interpreter as in the real shell', () =>
+    expectSame('idioms', [...PORTABLE_IDIOMS, ...(shell === 'bash' ? BASH_IDIOMS : [])], 1));
 
-  test('snippets', () => expectSame('snippets', SNIPPETS, shell === 'bash' ? 0.7 : 0.55));
+  test('script snippets match the real shell or are reported as unsupported', () =>
+    expectSame('snippets', SNIPPETS, shell === 'bash' ? 0.7 : 0.55));
 
-  test('generated scripts', { tags: 'nightly' }, () =>
+  test('generated scripts match the real shell or are reported as unsupported', { tags: 'nightly' }, () =>
     expectSame(
       'generated',
       fc.sample(generatedScripts(shell === 'bash'), fewerInCi(3000, 200)),
@@ -53,10 +58,12 @@ const compare = (shell: ShellName): void => {
   );
 
   if (shell !== 'bash')
-    test("generated scripts with Bash's extensions", () =>
+    test('generated scripts with Bash extensions match the real shell or are reported as unsupported', () =>
       expectSame('extensions', fc.sample(generatedScripts(true, false), fewerInCi(1000, 60)), 0.1));
 };
 
 requireTool('busybox', () =>
-  requireTool('envsubst', () => describe.each(['bash', 'dash', 'ash'] as const)('%s', compare)),
+  requireTool('envsubst', () =>
+    describe.each(['bash', 'dash', 'ash'] as const)('the shell interpreter compared with %s', compare),
+  ),
 );

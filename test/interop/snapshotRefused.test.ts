@@ -1,6 +1,6 @@
 /**
- * Replicas that get a whole snapshot and cannot use it: their old data are gone all the same, and a file that is too
- * new stays.
+ * Tests replicas that receive a complete snapshot but cannot use it. Their old data is flushed anyway, and an RDB file
+ * of a newer format stays on disk.
  */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,33 +19,35 @@ import { type VersionedKind, requireVersions } from '../support/versionPrograms.
 const REFUSED = /Failed trying to [^:]*/;
 
 requireRedis(() =>
-  it.each<ServerKind>(['redis', 'faultline'])('%s', (kind) =>
-    withServers(
-      [startServerProcess('redis', ['--repl-diskless-sync-delay', '0']), startServerProcess(kind)],
-      async (primary, replica) => {
-        if (primary === undefined || replica === undefined) return;
-        // No file can take the place of a directory.
-        mkdirSync(join(replica.directory, 'dump.rdb', 'inside'), { recursive: true });
-        replica.cli('SET', 'old', 'data');
-        replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
-        const log = await eventually(replica.log, (text) => REFUSED.test(text));
-        expect(REFUSED.exec(log)?.[0]).toBe(
-          'Failed trying to rename the temp DB into dump.rdb in MASTER <-> REPLICA synchronization',
-        );
-        const steps = ['Flushing old data', 'Loading DB in memory', 'Failed trying to rename'].map((step) =>
-          log.indexOf(step),
-        );
-        expect(steps).toEqual(steps.toSorted((left, right) => left - right));
-        expect(replica.cli('REPLICAOF', 'NO', 'ONE')).toBe('OK');
-        expect(replica.cli('DBSIZE')).toBe('0');
-      },
-    ),
+  it.each<ServerKind>(['redis', 'faultline'])(
+    'a %s replica loses its old data even if it cannot rename the received snapshot',
+    (kind) =>
+      withServers(
+        [startServerProcess('redis', ['--repl-diskless-sync-delay', '0']), startServerProcess(kind)],
+        async (primary, replica) => {
+          if (primary === undefined || replica === undefined) return;
+          // Make the rename fail: the RDB file cannot replace a directory of the same name.
+          mkdirSync(join(replica.directory, 'dump.rdb', 'inside'), { recursive: true });
+          replica.cli('SET', 'old', 'data');
+          replica.cli('REPLICAOF', '127.0.0.1', String(primary.port));
+          const log = await eventually(replica.log, (text) => REFUSED.test(text));
+          expect(REFUSED.exec(log)?.[0]).toBe(
+            'Failed trying to rename the temp DB into dump.rdb in MASTER <-> REPLICA synchronization',
+          );
+          const steps = ['Flushing old data', 'Loading DB in memory', 'Failed trying to rename'].map((step) =>
+            log.indexOf(step),
+          );
+          expect(steps).toEqual(steps.toSorted((left, right) => left - right));
+          expect(replica.cli('REPLICAOF', 'NO', 'ONE')).toBe('OK');
+          expect(replica.cli('DBSIZE')).toBe('0');
+        },
+      ),
   ),
 );
 
 requireVersions(() =>
   it.each<VersionedKind>(['real redis-7.2', 'our redis-7.2'])(
-    '%s does not start again with the snapshot of a newer primary',
+    '%s fails to restart after receiving the snapshot of a newer primary',
     async (kind) => {
       const directory = mkdtempSync(join(tmpdir(), 'faultline-newer-'));
       try {

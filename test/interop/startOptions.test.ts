@@ -1,7 +1,6 @@
 /**
- * Command lines and configuration files beside redis-server 7.0: what is in force afterwards, or the error, word for
- * word. A redis-server that got through its configuration without a place to listen at says so and ends, or it is asked
- * over a unix socket.
+ * Compares the parsing of command lines and configuration files with redis-server 7.0: the resulting settings, or the
+ * exact error. redis-server gets `--port 0`, so it either exits after parsing or is queried over a Unix socket.
  */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +14,7 @@ import { UnreadableFile } from '../../engine/node/configReader.ts';
 import { configErrorText, loadConfiguration } from '../../engine/node/startConfig.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 
-/** What there is to include, in the directory where both start. */
+/** The configuration files in the directory where both servers start. */
 const FILES: Readonly<Record<string, string>> = {
   'plain.conf': 'port 0\n\n  # a comment\nhz 20\nsave 100 1\nsave 200 2\n',
   'outer.conf': 'port 0\nhz 20\ninclude inner.conf\ntimeout 7\n',
@@ -29,7 +28,7 @@ const FILES: Readonly<Record<string, string>> = {
   'sentinel-line.conf': 'port 0\nsentinel monitor a 127.0.0.1 1 1\n',
 };
 
-/** Lines that end with an error, or that get through; words are separated by a bar. */
+/** Command lines that the server rejects, one per line, with `|` between arguments. */
 const LINES: readonly string[] = `--bogus|1
 --hz|x
 --hz
@@ -96,7 +95,7 @@ sentinel-line.conf
 plain.conf|--hz|y
 outer.conf|--timeout|x`.split('\n');
 
-/** Lines whose configuration is asked for; those that name no file listen on no port but the socket. */
+/** Valid command lines, whose resulting settings are compared. The real server listens only on a Unix socket. */
 const ASKED: readonly string[] = `plain.conf
 plain.conf|--hz|40|--timeout 5
 outer.conf
@@ -134,10 +133,10 @@ const SHOWN: readonly string[] = [
   'unixsocketperm',
 ];
 
-/** Both begin with the process's ID and the time. */
+/** Removes the process ID and timestamp from the start of each log line. */
 const unstamped = (log: string): string => log.replace(/^.*? [#*] /gm, '').trim();
 
-describe('command lines and configuration files beside redis-server 7.0', () =>
+describe('command lines and configuration files compared with redis-server 7.0', () =>
   requireRedis(() => {
     const home = process.cwd();
     let directory = '';
@@ -152,7 +151,7 @@ describe('command lines and configuration files beside redis-server 7.0', () =>
       rmSync(directory, { recursive: true });
     });
 
-    /** What ours makes of it, in this process. */
+    /** Parses the arguments with the engine in this process, and returns the `SHOWN` settings or the error. */
     const ours = (argv: readonly string[]): string => {
       process.chdir(directory);
       const command = parseCommandLine(argv);
@@ -183,14 +182,14 @@ describe('command lines and configuration files beside redis-server 7.0', () =>
         child.on('close', (status) => resolve(`${status}: ${errors === '' ? unstamped(log) : errors.trim()}`));
       });
 
-    /** Both words of a line go in front of the rest, behind a configuration file. */
+    /** Splits a line into arguments, and inserts `--port 0` and `more` first, or after a leading configuration file. */
     const withPortZero = (line: string, ...more: readonly string[]): string[] => {
       const words = line.split('|');
       const file = words[0]?.endsWith('.conf') === true ? words.splice(0, 1) : [];
       return [...file, '--port', '0', ...more, ...words];
     };
 
-    test('what cannot be used is refused in the same words', async () => {
+    test('invalid options and configuration files are rejected with the same messages as in Redis', async () => {
       const said: string[] = [];
       for (let from = 0; from < LINES.length; from += 8) {
         said.push(...(await Promise.all(LINES.slice(from, from + 8).map((line) => real(withPortZero(line))))));
@@ -200,7 +199,7 @@ describe('command lines and configuration files beside redis-server 7.0', () =>
       );
     });
 
-    test('what can be used is in force', async () => {
+    test('valid options and configuration files give the same settings as in Redis', async () => {
       const asked = await Promise.all(
         ASKED.map(async (line, index) => {
           const socket = join(directory, `${index}.sock`);
@@ -221,7 +220,7 @@ describe('command lines and configuration files beside redis-server 7.0', () =>
     });
   }));
 
-/** CONFIG GET of each, once the server answers; values follow their names. */
+/** Waits until the server replies on the Unix socket, and returns a "name value" line for each `SHOWN` setting. */
 const askConfig = async (path: string, password: string | null): Promise<string> => {
   const request = `${password === null ? '' : `AUTH ${password}\r\n`}${SHOWN.map((name) => `CONFIG GET ${name}\r\n`).join('')}QUIT\r\n`;
   for (let tries = 0; tries < 200; tries++) {

@@ -1,11 +1,14 @@
-/** A replica that loads its data at startup does not claim to be a primary: proxies and operators act on that. */
+/**
+ * A replica that is loading its data at startup must not report itself as a primary, because proxies and operators act
+ * on the role.
+ */
 import { expect, it, vi } from 'vitest';
 import { withDirectory } from '../support/clusterNodes.ts';
 import { type ServerKind, freePort, startServerProcess } from '../support/redisServer.ts';
 import { RawClient } from '../support/rawClient.ts';
 import { requireRedis } from '../support/requireRedis.ts';
 
-/** 200 keys take four seconds. */
+/** Options that slow down loading, so that 200 keys take four seconds. */
 const SLOW_LOAD = ['--key-load-delay', '20000', '--loading-process-events-interval-bytes', '1024'];
 
 requireRedis(() => {

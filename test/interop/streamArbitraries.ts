@@ -1,4 +1,4 @@
-/** Random stream commands: few keys, groups and consumers, IDs that are close together, and words that are no good. */
+/** Generators of random stream commands, with few keys, groups and consumers, nearby IDs and some invalid arguments. */
 import fc from 'fast-check';
 
 export type Words = readonly string[];
@@ -49,7 +49,7 @@ const id = fc.oneof(
   { weight: 1, arbitrary: wideId },
   { weight: 1, arbitrary: junk },
 );
-/** `*` is only given where the last ID lies in the future, so that both sides find the same. */
+/** An ID with an automatic sequence number. A bare `*` depends on the clock, so only `inFuture` uses it. */
 const openId = small.map((ms) => `${ms}-*`);
 const bound = fc.oneof(
   { weight: 4, arbitrary: fc.constantFrom('-', '+') },
@@ -76,7 +76,7 @@ const word = fc.constantFrom(
 );
 const group = fc.constantFrom('g', 'g', 'g', 'h', 'none');
 const consumer = fc.constantFrom('c', 'c', 'd', 'Eve');
-/** Far from what passes while a sequence runs. */
+/** An idle time argument. The values are far from a sequence's run time, so timing cannot affect the result. */
 const idle = fc.oneof({ weight: 4, arbitrary: fc.constant('0') }, fc.constantFrom('50000', '-1', 'x'));
 
 const command = (...parts: readonly (string | fc.Arbitrary<string> | fc.Arbitrary<Words>)[]): fc.Arbitrary<Words> =>
@@ -105,7 +105,7 @@ const adding: fc.Arbitrary<Words> = fc.oneof(
   command('XADD', key, some(fc.oneof(trim, limit, words('NOMKSTREAM'))), openId, fields),
 );
 
-/** Many entries of the same shape, so that there are several nodes. */
+/** A series of XADD commands with the same fields, so that the stream spans several nodes. */
 const burst: fc.Arbitrary<readonly Words[]> = fc
   .tuple(fc.constantFrom('s', 't'), small, fc.integer({ min: 3, max: 14 }), fields)
   .map(([name, ms, count, pairs]) => Array.from({ length: count }, () => ['XADD', name, `${ms}-*`, ...pairs]));
@@ -263,7 +263,7 @@ const anyCommand = fc.oneof(
   { weight: 9, arbitrary: consuming },
 );
 
-/** Begins with a stream whose last ID is in the future, in which `*` is the next sequence. */
+/** `XADD *` commands on a stream whose last ID is in the future, so that the new IDs do not depend on the clock. */
 const inFuture = fc
   .array(fc.oneof(command('XADD', 'u', '*', fields), command('XADD', 'u', maybe(trim), '*', fields)), {
     minLength: 1,
@@ -271,7 +271,7 @@ const inFuture = fc
   })
   .map((all) => [['XADD', 'u', '4000000000000-18446744073709551614', 'f', 'v'], ...all]);
 
-/** Sequences of commands; keys are s, t, u and text. */
+/** Generates sequences of stream commands on the keys `s`, `t`, `u` and `text`. */
 export const streamSequences: fc.Arbitrary<readonly Words[]> = fc
   .array(
     fc.oneof(

@@ -1,6 +1,6 @@
 /**
- * Random stream commands on a real redis-server and on our handlers: equal replies, stream, notifications and digests,
- * and the same value in the end: node for node, as a payload that either side makes of what the other made.
+ * Runs random stream commands on redis-server and on the engine. The replies, replication stream, notifications and
+ * digests must be equal. So must the final values, node for node, when each side restores the other's DUMP payload.
  */
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -18,7 +18,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { STREAM_KEYS, type Words, streamSequences } from './streamArbitraries.ts';
 
 const RUNS = Number(process.env['FAULTLINE_PLANS'] ?? 140);
-/** Times of this decade, and idle times, which both sides see at different moments. */
+/** Matches a current Unix time in milliseconds. These are masked, because the two servers run at different moments. */
 const TIME = /^1[6-9][0-9]{11}$/;
 const IDLE_STEP_MS = 100_000;
 const WRAPPING = new Set(['MULTI', 'EXEC', 'SELECT', 'PING']);
@@ -27,7 +27,7 @@ const writer = new ValueWriter({ compression: false, listMaxListpackSize: -2 });
 const payloadOf = (value: StreamValue): Bytes =>
   sealPayload(bytes(String.fromCharCode(writer.type(value)) + writer.value(value)));
 
-/** The value without its times. */
+/** Returns the stream's DUMP payload with the seen and delivery times masked. */
 const timeless = (value: StreamValue): Bytes => {
   const copy = value.copy();
   for (const { pending, consumers } of copy.groups.values()) {
@@ -45,7 +45,7 @@ const isIdle = (argv: Words, path: readonly (string | number)[]): boolean => {
   );
 };
 
-/** Times by the word, idle times in steps. */
+/** Replaces timestamps in a reply with `TIME`, and rounds idle times down to units of `IDLE_STEP_MS`. */
 const masked = (argv: Words, reply: Reply, path: readonly (string | number)[] = []): Reply => {
   if (Array.isArray(reply))
     return (reply as readonly Reply[]).map((item, place) => masked(argv, item, [...path, place]));
@@ -57,13 +57,13 @@ const masked = (argv: Words, reply: Reply, path: readonly (string | number)[] = 
   return TIME.test(String(reply)) ? bytes('TIME') : reply;
 };
 
-/** Of SCAN, which gives keys in an order of its own. */
+/** Sorts the keys of a SCAN reply, whose order is unspecified. */
 const sorted = (reply: Reply): Reply => {
   const [cursor, keys] = reply as readonly [Reply, readonly Bytes[]];
   return [cursor, [...keys].sort(compare)];
 };
 
-/** RESP2 has no maps: XINFO's idle times are found in RESP3 only. */
+/** Formats a reply for comparison. The idle times of XINFO are masked only in RESP3, because RESP2 has no maps. */
 const show = (argv: Words, reply: Reply, protocol: 2 | 3): string =>
   reply instanceof ErrorReply
     ? `-${reply.text}`
@@ -79,7 +79,7 @@ const valueOf = (direct: DirectCall, key: string): StreamValue | undefined => {
   return value instanceof StreamValue ? value : undefined;
 };
 
-describe('stream commands beside redis-server 7.0', () =>
+describe('stream commands compared with redis-server 7.0', () =>
   requireRedis(() => {
     let server: ServerProcess;
     let client: RawClient;
@@ -131,7 +131,7 @@ describe('stream commands beside redis-server 7.0', () =>
       return direct;
     };
 
-    /** The same value on both sides, and each loads what the other saved. */
+    /** Asserts that both servers hold the same streams, and that each restores the other's DUMP payloads. */
     const compareValues = async (direct: DirectCall): Promise<void> => {
       for (const key of STREAM_KEYS) {
         const theirs = await client.run('DUMP', key);
@@ -182,7 +182,7 @@ describe('stream commands beside redis-server 7.0', () =>
       await compareValues(direct);
     };
 
-    test('random sequences agree in replies, in the stream, and in what they leave', async () => {
+    test('random stream commands give the same replies, replicated commands and final data as in Redis', async () => {
       await fc.assert(
         fc.asyncProperty(
           streamSequences,

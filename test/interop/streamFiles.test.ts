@@ -1,6 +1,6 @@
 /**
- * Streams in files beside redis-server 7.0: the commands of a rewritten append-only file are its own, word for word; a
- * stream as Redis 5 and 6 stored it loads to the same value.
+ * Compares stream persistence with redis-server 7.0. An AOF rewrite must produce identical commands, and a stream in
+ * the format of Redis 5 and 6 must load to the same value.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,13 +26,13 @@ import { SEED } from '../support/seed.ts';
 import { STREAM_KEYS, streamSequences } from './streamArbitraries.ts';
 import { until } from '../support/serverState.ts';
 
-/** Named where something fails. */
+/** The number of random command sequences from which the AOF rewrite test builds its streams. */
 const STREAMS = 60;
 const OLD_STREAMS = 60;
 
 const writer = new ValueWriter({ compression: false, listMaxListpackSize: -2 });
 
-/** Streams of all kinds that random commands leave. */
+/** Returns the streams that result from `count` random command sequences. */
 const randomStreams = (count: number): StreamValue[] =>
   fc.sample(streamSequences, { numRuns: count }).flatMap((sequence) => {
     const direct = new DirectCall();
@@ -47,13 +47,13 @@ const randomStreams = (count: number): StreamValue[] =>
 const payloadOf = (stream: StreamValue): Bytes =>
   sealPayload(bytes(String.fromCharCode(writer.type(stream)) + writer.value(stream)));
 
-/** IDs that fit a double. */
+/** Returns whether the last IDs of the stream and of its groups fit in a double. */
 const isNarrow = (stream: StreamValue): boolean =>
   typeof stream.lastId.ms === 'number' &&
   typeof stream.lastId.seq === 'number' &&
   [...stream.groups.values()].every(({ lastId }) => typeof lastId.ms === 'number' && typeof lastId.seq === 'number');
 
-/** As Redis 5 wrote it: nothing of what was ever added or deleted. */
+/** Returns the stream's DUMP payload in the format of Redis 5, which has no metadata on added or deleted entries. */
 const oldPayload = (stream: StreamValue): Bytes => {
   const text = (all: string): string => encodeLength(all.length) + all;
   let body = '\x0f' + encodeLength(stream.blocks.length);
@@ -77,7 +77,7 @@ const oldPayload = (stream: StreamValue): Bytes => {
   return sealPayload(bytes(body));
 };
 
-describe('streams in files beside redis-server 7.0', () =>
+describe('stream persistence compared with redis-server 7.0', () =>
   requireRedis(() => {
     let server: ServerProcess;
     let client: RawClient;
@@ -99,7 +99,7 @@ describe('streams in files beside redis-server 7.0', () =>
       await server?.stop();
     });
 
-    /** The commands of the last base, by key. */
+    /** Returns the commands of the latest AOF base file, grouped by key. */
     const baseCommands = (): Map<string, string> => {
       const directory = join(server.directory, 'appendonlydir');
       const name =
@@ -117,7 +117,7 @@ describe('streams in files beside redis-server 7.0', () =>
       return texts;
     };
 
-    test('a rewrite writes the same commands', async () => {
+    test('an AOF rewrite produces the same commands for streams as in Redis', async () => {
       const streams = randomStreams(STREAMS);
       for (const [index, stream] of streams.entries()) {
         expect(await client.run('RESTORE', `k${index}`, '0', payloadOf(stream))).toHaveProperty('text', 'OK');
@@ -139,7 +139,7 @@ describe('streams in files beside redis-server 7.0', () =>
       }
     });
 
-    test('what older versions stored is the same value here and there', async () => {
+    test('a stream in the format of Redis 5 restores to the same value as in redis-server', async () => {
       const streams = randomStreams(OLD_STREAMS).filter(isNarrow);
       expect(streams.length).toBeGreaterThan(OLD_STREAMS / 2);
       for (const stream of streams) {

@@ -1,6 +1,6 @@
 /**
- * What streams of Redis 8.8 remember besides their entries, between a real server and ours: producers, and entries that
- * were given back.
+ * Tests that the stream state of Redis 8.8 transfers between a real server and the engine: idempotent producers, and
+ * entries released with XNACK.
  */
 import { describe, expect, test } from 'vitest';
 import { handOverFiles } from '../support/handOverFiles.ts';
@@ -18,7 +18,7 @@ const fill = (server: ServerProcess, key: string): void => {
   server.cli('XADD', key, 'IDMP', 'one', 'a', '*', 'f', 'v');
 };
 
-/** Whoever takes the stream over finds all of that. */
+/** Asserts that the server has the entries, producer state and pending entries that `fill` created. */
 const expectWhole = (server: ServerProcess, key: string): void => {
   expect(server.cli('XLEN', key)).toBe('4');
   server.cli('XADD', key, 'IDMP', 'one', 'a', '*', 'f', 'v');
@@ -42,7 +42,7 @@ requireVersions(() =>
       ['our redis-8.8', 'real redis-8.8'],
     ];
 
-    test.each(pairs)('%s tells %s of them', async (first, second) => {
+    test.each(pairs)('%s replicates idempotent producers and XNACK state to %s', async (first, second) => {
       const common = ['--repl-diskless-sync-delay', '0'];
       await withServers([startServerProcess(first, common), startServerProcess(second, common)], async (...servers) => {
         const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
@@ -73,12 +73,15 @@ requireVersions(() =>
             [writer, reader, 'yes'],
           ] as const,
       ),
-    )('%s leaves them to %s in its files (appendonly %s)', async (writer, reader, appendonly) => {
-      await handOverFiles(writer, reader, appendonly, fill, expectWhole);
-    });
+    )(
+      'idempotent producers and XNACK state saved by %s load in %s (appendonly %s)',
+      async (writer, reader, appendonly) => {
+        await handOverFiles(writer, reader, appendonly, fill, expectWhole);
+      },
+    );
 
     test.each(['real redis-8.8', 'our redis-8.8'] as const)(
-      '%s: a client that waits with CLAIM gets what others have left for long enough, and what is given back',
+      'a blocked XREADGROUP CLAIM on %s gets idle entries and entries released with XNACK',
       async (kind) => {
         await withServers([startServerProcess(kind)], async (server) => {
           const [other, waiting] = [await RawClient.open(server.port), await RawClient.open(server.port)];

@@ -1,6 +1,6 @@
 /**
- * TLS between real programs and ours: redis-cli to our server, replication in both directions, who is let in, what is
- * refused and how settings change; beside redis-server where words count.
+ * Tests the engine's TLS with real programs: redis-cli, replication in both directions, client authentication and
+ * changes of settings. Startup errors are compared with redis-server.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -50,7 +50,7 @@ describe('TLS', () =>
         '0',
       ];
 
-      /** What redis-cli says over TLS, without a certificate of its own unless one is named. */
+      /** Runs redis-cli over TLS and returns its output. `own` holds the options for a client certificate, if any. */
       const cli = (port: number, own: readonly string[], ...words: readonly string[]): string => {
         const { stdout, stderr } = spawnSync(
           'redis-cli',
@@ -62,7 +62,7 @@ describe('TLS', () =>
       const mine = (): string[] => ['--cert', made.certificate, '--key', made.key];
       const strange = (): string[] => ['--cert', made.strangerCertificate, '--key', made.strangerKey];
 
-      test('redis-cli comes in with a certificate that the authority has signed, and with no other, unless it may', async () => {
+      test('a TLS client needs a certificate signed by the CA, unless tls-auth-clients is relaxed', async () => {
         const tlsPort = await freePort();
         await withServers([startServerProcess('faultline', directives(tlsPort))], async (server) => {
           expect(cli(tlsPort, mine(), 'SET', 'k', 'v'.repeat(100_000))).toBe('OK');
@@ -73,7 +73,7 @@ describe('TLS', () =>
           expect([cli(tlsPort, [], 'PING'), cli(tlsPort, mine(), 'PING')]).toEqual(['PONG', 'PONG']);
           expect(server?.cli('CONFIG', 'SET', 'tls-auth-clients', 'no')).toBe('OK');
           expect(cli(tlsPort, strange(), 'PING')).toBe('PONG');
-          // Plain text at the port of TLS, and TLS at the other, come to nothing, and nothing breaks.
+          // Plain text on the TLS port and TLS on the plain port both fail, and the server keeps working.
           expect(
             spawnSync('redis-cli', ['-p', String(tlsPort), 'PING'], { encoding: 'latin1', timeout: 5000 }).stdout,
           ).not.toContain('PONG');
@@ -82,7 +82,7 @@ describe('TLS', () =>
         });
       });
 
-      test('settings change while it runs; what cannot be is refused, and the old ones stay', async () => {
+      test('CONFIG SET applies valid TLS settings, and keeps the old ones if the new ones are invalid', async () => {
         const tlsPort = await freePort();
         const other = await freePort();
         await withServers([startServerProcess('faultline', directives(tlsPort))], async (server) => {
@@ -111,13 +111,13 @@ describe('TLS', () =>
         });
       });
 
-      test('redis-server and ours replicate to each other over TLS alone', () =>
+      test('redis-server and the engine replicate to each other over TLS', () =>
         Promise.all(
           PAIRS.map(async ([one, other]) => {
             const [onePort, otherPort] = [await freePort(), await freePort()];
             const secure = (tlsPort: number): string[] => [...directives(tlsPort), '--tls-replication', 'yes'];
             const options = [...secure(otherPort), '--replicaof', `127.0.0.1 ${onePort}`];
-            // Whichever comes first: a replica tries again.
+            // The start order does not matter, because the replica retries its connection.
             await withServers(
               [startServerProcess(one, secure(onePort)), startServerProcess(other, options)],
               async (primary, replica) => {
@@ -136,7 +136,7 @@ describe('TLS', () =>
           }),
         ));
 
-      test('what is missing ends the process, in the words of redis-server', () => {
+      test('a missing TLS setting makes the server exit with the same messages as redis-server', () => {
         const attempts: readonly (readonly string[])[] = [
           ['--tls-cert-file', made.certificate],
           ['--tls-cert-file', made.certificate, '--tls-key-file', made.key],
