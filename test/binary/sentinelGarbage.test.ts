@@ -1,7 +1,7 @@
 /**
- * Hellos and requests for votes as anybody could send them, beside redis-sentinel 7.0. What is of the right form
- * changes both sentinels alike; what is not never changes ours into something that the real one does not believe as
- * well, and is logged.
+ * Sends arbitrary hello messages and vote requests to an engine sentinel and to redis-sentinel 7.0. Well-formed
+ * messages must change both in the same way. The engine must log malformed messages, and never accept one that the real
+ * sentinel rejects.
  */
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
@@ -13,13 +13,13 @@ import { type Side, WireClient, withSides } from '../support/sentinelSides.ts';
 
 const SEED = 4;
 const HELLO_CHANNEL = '__sentinel__:hello';
-/** Nothing is found to be down, and no failover starts, while the messages are sent. */
+/** Sentinel configuration that prevents SDOWN and failovers during the test. */
 const LINES = [`sentinel down-after-milliseconds ${NAME} 600000`, 'loglevel verbose'];
 
 const IDS = ['b', 'c', 'd'].map((digit) => digit.repeat(40));
 const LAST_ID = 'e'.repeat(40);
 
-/** Each message may raise epochs by so much; before each both are brought to the same. */
+/** The most by which one message can raise an epoch. Both sentinels are set to the same epoch before each message. */
 const EPOCH_STEP = 100;
 const NEAR = fc.integer({ min: -3, max: EPOCH_STEP - 1 });
 
@@ -46,7 +46,7 @@ const textOf = (hello: Hello): string =>
     hello.configEpoch,
   ].join(',');
 
-/** `+n` is an epoch relative to the present one. */
+/** Generates epochs of the form `+n`, which are relative to the current epoch. */
 const epochs = NEAR.map((near) => `+${near}`);
 const wellFormed: fc.Arbitrary<Hello> = fc.record({
   ip: fc.constantFrom('127.0.0.1', '127.0.0.2', '127.0.0.3'),
@@ -59,7 +59,7 @@ const wellFormed: fc.Arbitrary<Hello> = fc.record({
   configEpoch: fc.constantFrom('0', '0', '1', '3', '7'),
 });
 
-/** One field is not what it should be. */
+/** Generates a hello message with one invalid field, and the name of that field. */
 const spoilt: fc.Arbitrary<readonly [Hello, field: keyof Hello]> = fc
   .tuple(
     wellFormed,
@@ -94,7 +94,7 @@ const spoilt: fc.Arbitrary<readonly [Hello, field: keyof Hello]> = fc
   )
   .map(([hello, [field, value]]) => [{ ...hello, [field]: value }, field]);
 
-/** Not eight fields, or anything at all. */
+/** Generates random bytes, or hello messages that do not have eight fields. */
 const formless: fc.Arbitrary<string> = fc.oneof(
   fc
     .string({ unit: fc.integer({ min: 0, max: 255 }).map((code) => String.fromCharCode(code)), maxLength: 60 })
@@ -105,7 +105,7 @@ const formless: fc.Arbitrary<string> = fc.oneof(
   fc.tuple(wellFormed, fc.constantFrom(',', ',x', ',,,,,,,')).map(([hello, more]) => textOf(hello) + more),
 );
 
-/** What a sentinel holds to be true. */
+/** A sentinel's view of its primary, the epochs and the other sentinels. */
 interface View {
   readonly primary: string;
   readonly configEpoch: string;
@@ -130,11 +130,11 @@ class Listener {
     return this.client.ask(words);
   }
 
-  /** As after a start, but for the epoch, which is `epoch` on both sides. */
+  /** Resets the sentinel's state for the primary, and raises its current epoch to `epoch`. */
   async renew(epoch: number): Promise<void> {
     await this.ask('SENTINEL', 'REMOVE', NAME);
     await this.ask('SENTINEL', 'MONITOR', NAME, '127.0.0.1', String(this.side.primary.port), '2');
-    // From the start on: a name is needed, whose vote counts for nothing here.
+    // A vote request raises the epoch. It needs a run ID, but the vote itself does not matter here.
     await this.ask(
       'SENTINEL',
       'IS-MASTER-DOWN-BY-ADDR',
@@ -180,9 +180,9 @@ const withListeners = (use: (real: Listener, ours: Listener) => Promise<void>): 
 const filled = (side: Side, text: string, epoch: number): string =>
   side.filled(text).replace(/,\+(-?[0-9]+)/g, (_, near: string) => `,${epoch + Number(near)}`);
 
-describe('what anybody may say to a sentinel, beside redis-sentinel 7.0', () =>
+describe('arbitrary messages to a sentinel, compared with redis-sentinel 7.0', () =>
   requireRedis(() => {
-    /** Sends one message to both and looks at what they believe then. */
+    /** Sends a hello message to both sentinels. Returns their shared view before it, and each one's view after it. */
     const tried = async (
       real: Listener,
       ours: Listener,
@@ -196,7 +196,7 @@ describe('what anybody may say to a sentinel, beside redis-sentinel 7.0', () =>
       return [before, await real.view(), await ours.view()];
     };
 
-    simulatedTest('hellos of the right form change both alike', () =>
+    simulatedTest('well-formed hello messages change an engine sentinel and a real sentinel in the same way', () =>
       withListeners(async (real, ours) => {
         let epoch = EPOCH_STEP;
         let changed = 0;
@@ -210,26 +210,24 @@ describe('what anybody may say to a sentinel, beside redis-sentinel 7.0', () =>
       }),
     );
 
-    simulatedTest(
-      'hellos with one bad field: an address changes both alike; a number or a run ID, ours not at all',
-      () =>
-        withListeners(async (real, ours) => {
-          let epoch = EPOCH_STEP;
-          let stricter = 0;
-          for (const [hello, field] of fc.sample(spoilt, { numRuns: 120, seed: SEED })) {
-            const [before, realAfter, oursAfter] = await tried(real, ours, textOf(hello), epoch);
-            // Port 0 is one that both take.
-            const isTaken = field.toLowerCase().endsWith('ip') || hello[field] === '0';
-            expect(oursAfter, `after ${textOf(hello)}`).toEqual(isTaken ? realAfter : before);
-            if (JSON.stringify(oursAfter) !== JSON.stringify(realAfter)) stricter++;
-            epoch += EPOCH_STEP;
-          }
-          // Redis takes what is no number for one, and believes it.
-          expect(stricter).toBeGreaterThan(20);
-        }),
+    simulatedTest('the engine treats a bad address in a hello as Redis does, but ignores a bad number or run ID', () =>
+      withListeners(async (real, ours) => {
+        let epoch = EPOCH_STEP;
+        let stricter = 0;
+        for (const [hello, field] of fc.sample(spoilt, { numRuns: 120, seed: SEED })) {
+          const [before, realAfter, oursAfter] = await tried(real, ours, textOf(hello), epoch);
+          // Both sentinels accept port 0.
+          const isTaken = field.toLowerCase().endsWith('ip') || hello[field] === '0';
+          expect(oursAfter, `after ${textOf(hello)}`).toEqual(isTaken ? realAfter : before);
+          if (JSON.stringify(oursAfter) !== JSON.stringify(realAfter)) stricter++;
+          epoch += EPOCH_STEP;
+        }
+        // Redis accepts fields that are not valid numbers, so the engine is often stricter.
+        expect(stricter).toBeGreaterThan(20);
+      }),
     );
 
-    simulatedTest('anything else changes nothing, over the nodes too, and is logged', () =>
+    simulatedTest('malformed hello messages are ignored and logged, whether sent directly or through a server', () =>
       withListeners(async (real, ours) => {
         for (const one of [real, ours]) {
           await one.renew(EPOCH_STEP);
@@ -250,7 +248,7 @@ describe('what anybody may say to a sentinel, beside redis-sentinel 7.0', () =>
               await channel.ask(['PUBLISH', HELLO_CHANNEL, filled(one.side, message, EPOCH_STEP)]);
           }
           expect(await one.view()).toEqual(before);
-          // What is said last over the nodes shows that all before it was heard.
+          // Send a valid hello last on each channel. Its effect shows that all earlier messages were received.
           for (const [index, channel] of channels.entries()) {
             const id = IDS[index] as string;
             await channel.ask([
@@ -270,43 +268,41 @@ describe('what anybody may say to a sentinel, beside redis-sentinel 7.0', () =>
       }),
     );
 
-    simulatedTest(
-      'requests for votes with anything in them are answered alike, and leave both with the same vote',
-      () =>
-        withListeners(async (real, ours) => {
-          let epoch = EPOCH_STEP;
-          const word = fc.string({
-            unit: fc.integer({ min: 1, max: 255 }).map((code) => String.fromCharCode(code)),
-            maxLength: 20,
-          });
-          const requests = fc.tuple(
-            fc.constantFrom('127.0.0.1', '127.0.0.1', '127.0.0.1', '', 'nowhere.invalid'),
-            fc.oneof(fc.constant('{primary}'), fc.constant('{primary}'), word),
-            fc.oneof(epochs, epochs, word),
-            fc.oneof(fc.constantFrom('*', ...IDS), word),
+    simulatedTest('arbitrary vote requests get the same replies and votes as from redis-sentinel', () =>
+      withListeners(async (real, ours) => {
+        let epoch = EPOCH_STEP;
+        const word = fc.string({
+          unit: fc.integer({ min: 1, max: 255 }).map((code) => String.fromCharCode(code)),
+          maxLength: 20,
+        });
+        const requests = fc.tuple(
+          fc.constantFrom('127.0.0.1', '127.0.0.1', '127.0.0.1', '', 'nowhere.invalid'),
+          fc.oneof(fc.constant('{primary}'), fc.constant('{primary}'), word),
+          fc.oneof(epochs, epochs, word),
+          fc.oneof(fc.constantFrom('*', ...IDS), word),
+        );
+        let votes = 0;
+        for (const words of fc.sample(requests, { numRuns: 150, seed: SEED })) {
+          await Promise.all([real.renew(epoch), ours.renew(epoch)]);
+          const [realAnswer, ourAnswer] = await Promise.all(
+            [real, ours].map(({ side, client }) =>
+              client.ask([
+                'SENTINEL',
+                'IS-MASTER-DOWN-BY-ADDR',
+                ...words.map((one) => filled(side, `,${one}`, epoch).slice(1)),
+              ]),
+            ),
           );
-          let votes = 0;
-          for (const words of fc.sample(requests, { numRuns: 150, seed: SEED })) {
-            await Promise.all([real.renew(epoch), ours.renew(epoch)]);
-            const [realAnswer, ourAnswer] = await Promise.all(
-              [real, ours].map(({ side, client }) =>
-                client.ask([
-                  'SENTINEL',
-                  'IS-MASTER-DOWN-BY-ADDR',
-                  ...words.map((one) => filled(side, `,${one}`, epoch).slice(1)),
-                ]),
-              ),
-            );
-            expect(ourAnswer, words.join(' ')).toBe(realAnswer);
-            expect(await ours.view()).toEqual(await real.view());
-            if (ourAnswer?.endsWith('*\r\n:0\r\n') === false) votes++;
-            epoch += EPOCH_STEP;
-          }
-          expect(votes).toBeGreaterThan(20);
-        }),
+          expect(ourAnswer, words.join(' ')).toBe(realAnswer);
+          expect(await ours.view()).toEqual(await real.view());
+          if (ourAnswer?.endsWith('*\r\n:0\r\n') === false) votes++;
+          epoch += EPOCH_STEP;
+        }
+        expect(votes).toBeGreaterThan(20);
+      }),
     );
 
-    simulatedTest('epochs that no election reaches: the real one is stuck in them from then on, ours is not', () =>
+    simulatedTest('an engine sentinel ignores out-of-range epochs, which a real sentinel adopts permanently', () =>
       withListeners(async (real, ours) => {
         await Promise.all([real.renew(EPOCH_STEP), ours.renew(EPOCH_STEP)]);
         const before = await ours.view();

@@ -1,4 +1,4 @@
-/** Failover by real sentinels and ours, over real servers and ours, in every mix: all agree, and one leads. */
+/** Tests failover with mixes of real and engine sentinels and servers. All sentinels must agree, with one leader. */
 import { describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
 import type { ServerProcess } from '../support/redisServer.ts';
@@ -24,7 +24,7 @@ const mixesOf = (real: VersionedKind, ours: VersionedKind): readonly Mix[] => [
   },
 ];
 
-/** A sentinel that shall lead asks first: the others find the primary down a little later. */
+/** Returns the kind of each sentinel that was elected leader. */
 const led = (deployment: Deployment): readonly string[] =>
   deployment.sentinels
     .filter((sentinel) => sentinel.events.some(({ event }) => event === '+elected-leader'))
@@ -55,22 +55,22 @@ const failOver = ({ what, servers, sentinels }: Mix): void => {
 
 requireVersions(() =>
   describe.each(fewerInCi(supplied(['valkey-9', 'redis-7.2', 'redis-8.2', 'redis-8.8', 'valkey-8', 'redis-6.2'])))(
-    'sentinels of both kinds of %s',
+    'real and engine sentinels of %s',
     (version) => {
       const mixes = mixesOf(`real ${version}`, `our ${version}`);
-      // Valkey 8 and Redis 6.2 fail over like their neighbours: both kinds together are enough.
+      // Valkey 8 and Redis 6.2 fail over like the adjacent versions, so the fully mixed case is enough.
       (version === 'valkey-8' || version === 'redis-6.2' ? mixes.slice(-1) : mixes).forEach(failOver);
     },
   ),
 );
 
 requireRedis(() =>
-  describe('sentinels of both kinds', () => {
+  describe('real and engine sentinels', () => {
     mixesOf('redis', 'faultline').forEach(failOver);
 
     for (const leader of ['redis', 'faultline'] as const) {
       simulatedTest(
-        `two real sentinels and ours agree when ${leader === 'redis' ? 'a real one' : 'ours'} leads`,
+        `two real sentinels and our sentinel agree on a failover when ${leader === 'redis' ? 'a real one' : 'ours'} leads`,
         async () => {
           const plan: DeploymentPlan = {
             servers: ['redis', 'redis', 'faultline'],
@@ -78,7 +78,7 @@ requireRedis(() =>
             quorum: 1,
           };
           await Deployment.with(plan, async (deployment) => {
-            // With quorum 1 whoever finds the primary down first leads; the others still vote.
+            // With quorum 1, the first sentinel to mark the primary SDOWN becomes the leader. The others still vote.
             for (const sentinel of deployment.sentinels) {
               sentinel.cli(
                 'SENTINEL',

@@ -1,7 +1,7 @@
 /**
- * A sentinel whose failover is still open while the others fail over once more, back to the old primary:
- * `incidents/redis-7145`, on real servers. Real sentinels can make two nodes follow each other; ours do the same, and with
- * `end-overtaken-failovers` they do not.
+ * Reproduces `incidents/redis-7145` on real servers: one sentinel's failover is still in progress while the others fail
+ * over again, back to the old primary. Real and engine sentinels can then make two nodes replicate from each other. The
+ * engine's `end-overtaken-failovers` prevents that.
  */
 import { describe, expect, test } from 'vitest';
 import { onMachines, simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -14,7 +14,7 @@ const SECOND_MS = 1000;
 
 const roleOf = (server: ServerProcess): string => server.cli('ROLE').split('\n')[0] ?? '';
 
-/** The roles of both nodes that have been the primary, after each has stood still for a while. */
+/** Pauses the primary and then its successor, each until a failover. Returns the final roles of both. */
 const failInTurn = async (sentinels: ServerKind, lines: readonly string[]): Promise<readonly string[]> => {
   let roles: readonly string[] = [];
   const kinds: readonly ServerKind[] = [sentinels, sentinels, sentinels];
@@ -24,7 +24,7 @@ const failInTurn = async (sentinels: ServerKind, lines: readonly string[]): Prom
       const [first, second, third] = deployment.servers as [ServerProcess, ServerProcess, ServerProcess];
       second.cli('CONFIG', 'SET', 'replica-priority', '10');
       third.cli('CONFIG', 'SET', 'replica-priority', '200');
-      // Its next primary has no password, and refuses this one: the first failover does not end.
+      // The new primary has no password and rejects this replica's AUTH, so the first failover cannot finish.
       third.cli('CONFIG', 'SET', 'masterauth', 'nobody knows it');
       await eventually(
         () => deployment.sentinels.map((sentinel) => sentinel.cli('SENTINEL', 'REPLICAS', NAME)),
@@ -49,7 +49,7 @@ const failInTurn = async (sentinels: ServerKind, lines: readonly string[]): Prom
         () => deployment.sentinels.filter((sentinel) => deployment.primaryPort(sentinel) === first.port).length,
         (count) => count >= 2,
       );
-      // The sentinel that led the first failover hears of the second one.
+      // Give the leader of the first failover time to learn of the second.
       await sleep(3 * SECOND_MS);
       third.cli('CONFIG', 'SET', 'masterauth', '');
       second.signal('SIGCONT');
@@ -61,16 +61,16 @@ const failInTurn = async (sentinels: ServerKind, lines: readonly string[]): Prom
 };
 
 requireRedis(() =>
-  describe('a failover that others have overtaken', () => {
-    test('can leave two nodes that follow each other', async () => {
+  describe('a failover that is overtaken by a later failover', () => {
+    test('overlapping failovers of real sentinels can leave two nodes replicating from each other', async () => {
       expect(await onMachines(4, () => failInTurn('redis', []))).toContainEqual(['slave', 'slave']);
     });
 
-    test('can do the same with our sentinels', async () => {
+    test('overlapping failovers of engine sentinels can leave two nodes replicating from each other', async () => {
       expect(await onMachines(4, () => failInTurn('faultline', []))).toContainEqual(['slave', 'slave']);
     });
 
-    simulatedTest('ends with end-overtaken-failovers', async () => {
+    simulatedTest('with end-overtaken-failovers, overlapping failovers leave one primary and its replica', async () => {
       expect(await failInTurn('faultline', ['sentinel end-overtaken-failovers yes'])).toEqual(['master', 'slave']);
     });
   }),

@@ -1,7 +1,6 @@
 /**
- * What a sentinel answers, byte by byte, beside redis-sentinel 7.0: every subcommand with right and wrong arguments, in
- * RESP2 and RESP3, and the commands that it shares with servers. Times, ages, ports and identities are taken out;
- * nothing else is.
+ * Compares a sentinel's replies with redis-sentinel 7.0, byte by byte: every subcommand with valid and invalid
+ * arguments in RESP2 and RESP3, and the commands shared with servers. Times, ages, ports and IDs are masked.
  */
 import { describe, expect } from 'vitest';
 import type { Reply, Status } from '../../engine/protocol/reply.ts';
@@ -11,7 +10,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { NAME } from '../support/sentinelDeployment.ts';
 import { type Side, WireClient, withSides } from '../support/sentinelSides.ts';
 
-/** Ages, counters that the clock drives, and what the two programs do not share. */
+/** Reply fields whose values depend on timing, and are masked before comparison. */
 const CHANGING = [
   'last-ping-sent',
   'last-ok-ping-reply',
@@ -29,16 +28,16 @@ const withoutTimes = (text: string): string =>
   text
     .replace(/([$=])[0-9]+\r\n/g, '$1\r\n')
     .replace(new RegExp(`(\\$\\r\\n(?:${CHANGING.join('|')})\\r\\n\\$\\r\\n)[0-9]+`, 'g'), '$1N')
-    // The age of an INFO and its text.
+    // Mask the age and the text of a cached INFO reply.
     .replace(/:[0-9]+\r\n\$\r\n# Server\r\n[^]*?# Keyspace\r\n/g, ':N\r\n$\r\nINFO\r\n')
-    // Nobody listens where the invented sentinels are: now a connection is being tried, now none is.
+    // Nothing listens at the addresses of the fake sentinels, so their `disconnected` flag comes and goes.
     .replace(/,disconnected\r\n/g, '\r\n')
     .replace(/(\r\n\$\r\nid\r\n:)[0-9]+/g, '$1N')
-    // CLIENT LIST and CLIENT INFO: addresses and buffers.
+    // Mask the addresses, IDs, ages and buffer sizes in CLIENT LIST and CLIENT INFO.
     .replace(/ (addr|laddr)=[^ ]*/g, ' $1=A')
     .replace(/\b(id|fd|age|idle|qbuf|qbuf-free|argv-mem|multi-mem|rbs|rbp|obl|oll|omem|tot-mem)=[0-9]+/g, '$1=N');
 
-/** Commands, one a line; `''` is an empty word, `_` inside a quoted word a blank. */
+/** Splits a command line into arguments at spaces. `''` is an empty argument. */
 const words = (line: string): readonly string[] => line.split(' ').map((word) => (word === "''" ? '' : word));
 
 interface Answers {
@@ -360,9 +359,9 @@ const SHARED: readonly string[] = [
   'SSUBSCRIBE a',
 ];
 
-describe("a sentinel's answers beside redis-sentinel 7.0", () =>
+describe("a sentinel's replies compared with redis-sentinel 7.0", () =>
   requireRedis(() => {
-    simulatedTest('the table of its commands: names, arities and flags of the subcommands', () =>
+    simulatedTest('COMMAND INFO gives SENTINEL subcommands the same names, arities and flags as in Redis', () =>
       withSides({}, async (sides) => {
         const [real, ours] = await Promise.all(
           sides.map(async ({ sentinel }) => {
@@ -382,7 +381,7 @@ describe("a sentinel's answers beside redis-sentinel 7.0", () =>
       }),
     );
 
-    simulatedTest('COMMAND LIST', () =>
+    simulatedTest('COMMAND LIST on a sentinel lists the same commands as redis-sentinel', () =>
       withSides({}, async (sides) => {
         const [real, ours] = await Promise.all(
           sides.map(async ({ sentinel }) => {
@@ -398,16 +397,18 @@ describe("a sentinel's answers beside redis-sentinel 7.0", () =>
     );
 
     for (const version of [2, 3]) {
-      simulatedTest(`every subcommand with right and wrong arguments, in RESP${version}`, () =>
-        withSides({}, async (sides) => {
-          const asked = (lines: readonly string[]): Promise<void> => compare(sides, [`HELLO ${version}`, ...lines]);
-          await asked(LOOKING);
-          await asked(CHANGES);
-          await asked(WATCHING);
-          // HELP is in our own words: help.test.ts compares it.
-          await asked(SENTINEL_WORDS.filter((word) => word !== 'help').map((word) => `SENTINEL ${word}`));
-          await asked(SHARED);
-        }),
+      simulatedTest(
+        `every SENTINEL subcommand replies as in Redis to valid and invalid arguments in RESP${version}`,
+        () =>
+          withSides({}, async (sides) => {
+            const asked = (lines: readonly string[]): Promise<void> => compare(sides, [`HELLO ${version}`, ...lines]);
+            await asked(LOOKING);
+            await asked(CHANGES);
+            await asked(WATCHING);
+            // Skip HELP, because the engine has its own help text. help.test.ts covers it.
+            await asked(SENTINEL_WORDS.filter((word) => word !== 'help').map((word) => `SENTINEL ${word}`));
+            await asked(SHARED);
+          }),
       );
     }
   }));

@@ -1,6 +1,6 @@
 /**
- * A sentinel's own rewritten file in the other's hands, and simulated crashes of the leader with a successor of the
- * other kind.
+ * Tests that real and engine sentinels can load each other's rewritten configuration files, and can finish each other's
+ * failovers after a simulated crash of the leader.
  */
 import { describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -9,49 +9,52 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { Deployment, NAME, fields } from '../support/sentinelDeployment.ts';
 import type { SentinelProcess } from '../support/sentinelProcess.ts';
 
-/** The lines of a file that are about its state, in any order. */
+/** Returns the `sentinel` lines of a configuration file, sorted. */
 const state = (text: string): readonly string[] =>
   text
     .split('\n')
     .filter((line) => line.startsWith('sentinel '))
     .sort();
 
-/** What of it must not depend on who wrote it: epochs move on by themselves. */
+/** Removes the lines with epochs, which can advance between two comparisons. */
 const lasting = (lines: readonly string[]): readonly string[] => lines.filter((line) => !/epoch/.test(line));
 
 const OTHER: Readonly<Record<ServerKind, ServerKind>> = { redis: 'faultline', faultline: 'redis' };
 
 requireRedis(() =>
-  describe("sentinels that take each other's place", () => {
+  describe('real and engine sentinels replacing each other', () => {
     for (const kind of ['redis', 'faultline'] as const) {
-      simulatedTest(`a ${kind} sentinel is swapped for the other kind on its own file, and back`, async () => {
-        await Deployment.with(
-          { servers: ['redis', 'redis'], sentinels: [kind, kind, kind], quorum: 2 },
-          async (deployment) => {
-            const old = deployment.servers[0] as ServerProcess;
-            const first = deployment.sentinels[0] as SentinelProcess;
-            const before = state(first.configuration());
-            const id = first.cli('SENTINEL', 'MYID');
-            await first.stop('SIGTERM');
-            const second = await first.restart(OTHER[kind]);
-            deployment.sentinels[0] = second;
-            expect(second.cli('SENTINEL', 'MYID')).toBe(id);
-            expect(lasting(state(second.configuration()))).toEqual(lasting(before));
-            await deployment.everybodyKnown(1);
-            await old.stop();
-            const port = await deployment.switched(old.port);
-            const switched = state(second.configuration());
-            expect(switched).toContain(`sentinel monitor ${NAME} 127.0.0.1 ${port} 2`);
-            await second.stop('SIGTERM');
-            const third = await second.restart(kind);
-            deployment.sentinels[0] = third;
-            expect(third.cli('SENTINEL', 'MYID')).toBe(id);
-            expect(deployment.primaryPort(third)).toBe(port);
-            expect(lasting(state(third.configuration()))).toEqual(lasting(switched));
-            expect(Number(fields(third.cli('SENTINEL', 'MASTER', NAME)).get('config-epoch'))).toBeGreaterThan(0);
-          },
-        );
-      });
+      simulatedTest(
+        `a ${kind} sentinel keeps its state when restarted as the other implementation and back`,
+        async () => {
+          await Deployment.with(
+            { servers: ['redis', 'redis'], sentinels: [kind, kind, kind], quorum: 2 },
+            async (deployment) => {
+              const old = deployment.servers[0] as ServerProcess;
+              const first = deployment.sentinels[0] as SentinelProcess;
+              const before = state(first.configuration());
+              const id = first.cli('SENTINEL', 'MYID');
+              await first.stop('SIGTERM');
+              const second = await first.restart(OTHER[kind]);
+              deployment.sentinels[0] = second;
+              expect(second.cli('SENTINEL', 'MYID')).toBe(id);
+              expect(lasting(state(second.configuration()))).toEqual(lasting(before));
+              await deployment.everybodyKnown(1);
+              await old.stop();
+              const port = await deployment.switched(old.port);
+              const switched = state(second.configuration());
+              expect(switched).toContain(`sentinel monitor ${NAME} 127.0.0.1 ${port} 2`);
+              await second.stop('SIGTERM');
+              const third = await second.restart(kind);
+              deployment.sentinels[0] = third;
+              expect(third.cli('SENTINEL', 'MYID')).toBe(id);
+              expect(deployment.primaryPort(third)).toBe(port);
+              expect(lasting(state(third.configuration()))).toEqual(lasting(switched));
+              expect(Number(fields(third.cli('SENTINEL', 'MASTER', NAME)).get('config-epoch'))).toBeGreaterThan(0);
+            },
+          );
+        },
+      );
     }
 
     for (const [kind, failure] of [
@@ -60,7 +63,7 @@ requireRedis(() =>
       ['redis', 'crash-after-promotion'],
       ['faultline', 'crash-after-promotion'],
     ] as const) {
-      simulatedTest(`the failover of a ${kind} leader that meets ${failure} is finished by the others`, async () => {
+      simulatedTest(`other sentinels finish the failover after a ${kind} leader simulates ${failure}`, async () => {
         const plan = {
           servers: ['redis', 'redis', 'redis'],
           sentinels: [kind, OTHER[kind], OTHER[kind]],

@@ -1,6 +1,4 @@
-/**
- * The time from the kill of a primary to the switch: the median of the engine's runs against that of real binaries.
- */
+/** Compares the median time from killing a primary to `+switch-master` on the engine and on real binaries. */
 import { describe, expect } from 'vitest';
 import { runCell } from '../../scenarios/catalog/quorum/cellRun.ts';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -12,13 +10,13 @@ import { Deployment } from '../support/sentinelDeployment.ts';
 const REAL_RUNS = 9;
 const VIRTUAL_RUNS = 20;
 const TIMING = { downAfterMs: 2000, failoverTimeoutMs: 18_000 };
-/** How far the medians may be apart. */
+/** The maximum relative difference between the two medians. */
 const TOLERANCE = 0.1;
 
 const median = (values: readonly number[]): number =>
   [...values].sort((left, right) => left - right)[values.length >> 1] as number;
 
-/** `delayMs`: the time before the kill, which varies its place in the second between two PINGs. */
+/** Returns the failover time of real binaries in milliseconds. `delayMs` shifts the kill between two PINGs. */
 const realRun = async (delayMs: number): Promise<number> => {
   let tookMs = 0;
   await Deployment.with(
@@ -28,8 +26,7 @@ const realRun = async (delayMs: number): Promise<number> => {
       const killedAt = machine().nowMs();
       const old = deployment.servers[0] as ServerProcess;
       await old.stop();
-      // Who asks is told of the new primary from its promotion on: the switch itself is an event of its own, a little
-      // later.
+      // Wait for the event itself, because queries return the new primary a little earlier, from its promotion on.
       const switches = await eventually(
         () => deployment.sentinels.flatMap(({ events }) => events.filter(({ event }) => event === '+switch-master')),
         (events) => events.length > 0,
@@ -41,8 +38,8 @@ const realRun = async (delayMs: number): Promise<number> => {
 };
 
 requireRedis(() =>
-  describe('from kill to switch', () => {
-    simulatedTest('the virtual median lies within a tenth of the real one', async () => {
+  describe('the time from killing a primary to +switch-master', () => {
+    simulatedTest('the median failover time of the engine is within 10 percent of that of real sentinels', async () => {
       const real: number[] = [];
       for (let run = 0; run < REAL_RUNS; run++) real.push(await realRun((run * 1000) / REAL_RUNS));
       const virtual = Array.from(

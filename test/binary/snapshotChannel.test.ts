@@ -1,6 +1,6 @@
 /**
- * A replica of Redis 8 takes the stream while it loads its snapshot: real servers of 8.2 and 8.8 and ours, in either
- * role.
+ * Tests the RDB channel of Redis 8, with which a replica receives the replication stream during its snapshot. Real 8.2
+ * and 8.8 servers and the engine take both roles.
  */
 import { describe, expect } from 'vitest';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -8,7 +8,7 @@ import { type ServerProcess, eventually, startServerProcess, withServers } from 
 import { type VersionedKind, requireVersions, REDIS_8, supplied } from '../support/versionPrograms.ts';
 
 const KEYS = 300;
-/** The snapshot takes more than a second. */
+/** Options that make the snapshot take more than a second. */
 const SLOW: readonly string[] = [
   '--rdb-key-save-delay',
   '5000',
@@ -20,7 +20,7 @@ const SLOW: readonly string[] = [
 const VALUE = 'x'.repeat(1000);
 
 requireVersions(() =>
-  describe('a snapshot over a connection of its own', () => {
+  describe('a full sync over the RDB channel', () => {
     simulatedTest.each<readonly [VersionedKind, VersionedKind]>([
       ...supplied(['redis-8.2', 'redis-8.8']).flatMap(
         (version) =>
@@ -30,7 +30,7 @@ requireVersions(() =>
           ] as const,
       ),
       ['our redis-8.2', 'our redis-8.2'],
-    ])('%s sends %s both at once', async (first, second) => {
+    ])('a primary (%s) sends its replica (%s) the snapshot and the stream simultaneously', async (first, second) => {
       await withServers([startServerProcess(first, SLOW), startServerProcess(second)], async (...servers) => {
         const [primary, replica] = servers as readonly [ServerProcess, ServerProcess];
         primary.cli('DEBUG', 'POPULATE', String(KEYS));
@@ -73,7 +73,7 @@ requireVersions(() =>
     simulatedTest.each<readonly [VersionedKind, VersionedKind]>([
       [`real ${REDIS_8}`, `our ${REDIS_8}`],
       [`our ${REDIS_8}`, `real ${REDIS_8}`],
-    ])('%s sends %s one after the other, if one of them wants no such connection', async (first, second) => {
+    ])('%s sends %s the stream only after the snapshot if either has repl-rdb-channel no', async (first, second) => {
       const none = ['--repl-rdb-channel', 'no'];
       await withServers(
         [
@@ -127,7 +127,7 @@ requireVersions(() =>
       },
     );
 
-    simulatedTest('a replica that goes meanwhile leaves nothing behind, and comes again', async () => {
+    simulatedTest('a replica that leaves during a sync is fully disconnected and can sync again', async () => {
       await withServers(
         [startServerProcess('our redis-8.2', SLOW), startServerProcess('our redis-8.2')],
         async (...servers) => {

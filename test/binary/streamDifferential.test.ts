@@ -1,7 +1,7 @@
 /**
- * The same random commands on a real server and on ours of the same version, each as a process: the replication streams
- * are equal byte for byte, so are the append-only files, and so are the replies. Times that a server makes of its own
- * clock are compared within a tolerance, nothing else is. Expiry is lazy in one test, active in the other.
+ * Runs the same random commands on a real server and an engine server of the same version. Replication streams, AOFs
+ * and replies must be byte-identical, except that timestamps have a tolerance. One test uses lazy expiry and another
+ * active expiry.
  */
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -35,7 +35,7 @@ const RUN_MS_MAX = 1000;
 const PROPERTY_MS_MAX = 35_000;
 const TEST_MS = 60_000 + RUNS * RUN_MS_MAX;
 const PAUSE_MS = 500;
-/** The two servers run a command at different times. */
+/** The tolerance for timestamps, because the two servers run a command at different times. */
 const TOLERANCE_MS = 3000;
 
 type Step =
@@ -53,7 +53,7 @@ type Step =
       readonly to: string;
       readonly options: Words;
     }
-  /** Keys that live for a moment are made; it passes. */
+  /** A step that creates short-lived keys and waits until they have expired. */
   | { readonly kind: 'outlive'; readonly client: number; readonly commands: readonly Words[] };
 
 const client = fc.nat({ max: CLIENTS - 1 });
@@ -63,9 +63,8 @@ const plain = fc.array(
     { weight: 4, arbitrary: anySelect },
     { weight: 2, arbitrary: anyWatch },
     anyScan,
-    // More replicas than there are: the time always runs out, and the stream has asked for an acknowledgement.
-    // Long enough that its time is not up within the turn in which it came: then its client's next command would go
-    // first.
+    // This WAIT needs more replicas than exist, so it always adds an ACK request to the stream and times out. The
+    // timeout must outlast the current event loop turn, or the client's next command would be propagated first.
     fc.constant<Words>(['WAIT', '2', '50']),
   ),
   { minLength: 1, maxLength: 4 },
@@ -116,7 +115,7 @@ const steps = fc.array(step, { minLength: 1, maxLength: 40, size: 'max' });
 
 const ran = (...commands: readonly Words[]): Step => ({ kind: 'run', client: 0, commands, isPipelined: false });
 
-/** Differences that random commands have found, each as the fewest steps that show it. */
+/** Regression cases: the shortest steps for each difference that random commands have found. */
 const FOUND: readonly (readonly [string, readonly Step[]])[] = [
   [
     'WATCH of a key that has expired, and RESTORE over it',
@@ -252,7 +251,7 @@ const FOUND: readonly (readonly [string, readonly Step[]])[] = [
   ],
 ];
 
-/** A time of this decade in milliseconds, as a whole argument. */
+/** Matches a RESP argument that is a present-day Unix time in milliseconds. */
 const TIME = /(?<=\r\n\$13\r\n)1[6-9][0-9]{11}(?=\r\n)/g;
 
 const expectSameText = (what: string, ours: string, theirs: string, shape: (text: string) => string): void => {
@@ -263,13 +262,10 @@ const expectSameText = (what: string, ours: string, theirs: string, shape: (text
   }
 };
 
-/** Which members SPOP takes is chance: only what follows from their number is compared. */
+/** Masks the members that SPOP picks at random, so that only their number is compared. */
 const popped = (text: string): string => text.replace(/pop:[0-9]/g, 'pop:N');
 
-/**
- * The order in which active expiry and SCAN find expired keys is chance too: deletions that follow one another are
- * sorted.
- */
+/** Sorts consecutive deletions, because active expiry and SCAN find expired keys in random order. */
 const sortedDeletions = (text: string): string =>
   popped(text).replace(/(?:\*2\r\n\$(?:3\r\nDEL|6\r\nUNLINK)\r\n\$[0-9]+\r\n[a-z0-9]+\r\n)+/g, (run) =>
     run
@@ -278,13 +274,13 @@ const sortedDeletions = (text: string): string =>
       .join(''),
   );
 
-/** SPOP's members come in any order, and SCAN's keys, whether they are asked for directly or by EXEC. */
+/** Encodes a reply with its arrays sorted, because SPOP and SCAN reply in any order, also inside EXEC. */
 const sortedMembers = (reply: Reply): string =>
   Array.isArray(reply) ? `[${(reply as readonly Reply[]).map(sortedMembers).sort().join('')}]` : encodeReply(reply, 2);
 
 const comparable = (argv: Words, reply: Reply): string => {
   const name = (argv[0] ?? '').toUpperCase();
-  // How many have acknowledged is a question of time.
+  // The number of replicas that have acknowledged depends on timing.
   if (name === 'WAIT') return typeof reply;
   if (name === 'SPOP' || name === 'SCAN') return popped(sortedMembers(reply));
   if (name === 'EXEC' && Array.isArray(reply)) return (reply as readonly Reply[]).map(sortedMembers).join('');
@@ -296,16 +292,13 @@ const SETTINGS: readonly (readonly string[])[] = [
   ['--lazyfree-lazy-expire', 'yes', '--lazyfree-lazy-user-del', 'yes', '--lazyfree-lazy-server-del', 'yes'],
 ];
 
-/**
- * Between Redis 7.0 and 8.8, and before Valkey 9, what differs is known from the versions around: one of the settings
- * is enough.
- */
+/** Returns the settings to test. Redis 7.0, 8.8 and Valkey 9 get all; one is enough for the versions in between. */
 const settingsOf = (version: VersionName): typeof SETTINGS =>
   ['redis-7.0', 'redis-8.8', 'valkey-9'].includes(version) ? SETTINGS : SETTINGS.slice(1);
 
 const compareStreams = (version: VersionName): void => {
   describe.each(settingsOf(version).map((directives) => [directives]))(
-    `our stream beside that of ${version}, started with %j`,
+    `the replication stream compared with ${version}, with the options %j`,
     (directives) => {
       let redis: ComparedServer;
       let ours: ComparedServer;
@@ -328,8 +321,8 @@ const compareStreams = (version: VersionName): void => {
       };
 
       /**
-       * Active expiry comes when it likes: it is waited for, so that its deletions stand at the same place in both
-       * streams.
+       * Runs a command on both servers, then waits for any active expiry, so that both streams have its deletions at
+       * the same position.
        */
       const settled = async (place: number, argv: Words, isActive: boolean): Promise<void> => {
         await onBoth(place, argv);
@@ -353,7 +346,8 @@ const compareStreams = (version: VersionName): void => {
             return;
           }
           case 'restore': {
-            // Both are asked, since that deletes an expired key; both restore what the real one gave.
+            // Send DUMP to both servers, because it deletes an expired key. Both then restore the real server's
+            // payload.
             const [, payload] = await both((server) => server.command('DUMP', one.from));
             if (typeof payload !== 'string') return;
             const [ttl = '0', ...options] = one.options;
@@ -367,7 +361,7 @@ const compareStreams = (version: VersionName): void => {
           isActive || all.some((one) => 'commands' in one && one.commands.some(([name]) => name === 'SCAN'))
             ? sortedDeletions
             : popped;
-        // Valkey keeps a client's capitals in some of the commands that Redis writes anew.
+        // Valkey keeps the client's letter case in some commands that Redis rewrites for propagation.
         const shape = (text: string): string =>
           version.startsWith('valkey') ? sorted(text).toLowerCase() : sorted(text);
         await both((server) => server.reset());
@@ -391,7 +385,7 @@ const compareStreams = (version: VersionName): void => {
         await both((server) => server.command('DEBUG', 'SET-ACTIVE-EXPIRE', isActive ? '1' : '0'));
         await fc.assert(
           fc.asyncProperty(steps, (all) => compareRun(all, isActive)),
-          // Most of what can differ is in all versions alike.
+          // Other versions get fewer runs, because they share most of their behaviour with Redis 7.0.
           {
             numRuns: version === 'redis-7.0' ? RUNS : Math.ceil(RUNS / 3),
             interruptAfterTimeLimit: PROPERTY_MS_MAX + RUNS * RUN_MS_MAX,
@@ -399,15 +393,23 @@ const compareStreams = (version: VersionName): void => {
         );
       };
 
-      test.each(FOUND)('%s', async (_what, all) => {
+      test.each(FOUND)('the replication stream and the AOF match the real server for %s', async (_what, all) => {
         await both((server) => server.command('DEBUG', 'SET-ACTIVE-EXPIRE', '0'));
         await compareRun(all, false);
       });
-      test('with lazy expiry', () => check(false), TEST_MS);
-      test('with active expiry', () => check(true), TEST_MS);
+      test(
+        'random commands give the same stream, AOF and replies as the real server with lazy expiry',
+        () => check(false),
+        TEST_MS,
+      );
+      test(
+        'random commands give the same stream, AOF and replies as the real server with active expiry',
+        () => check(true),
+        TEST_MS,
+      );
 
       test(
-        'WAIT asks the replicas after a pause, though its own time has run out by then',
+        'a WAIT that times out during CLIENT PAUSE still requests an ACK after the pause',
         async () => {
           const offset = async (server: ComparedServer): Promise<number> =>
             Number(/master_repl_offset:([0-9]+)/.exec(String(await server.command('INFO', 'replication')))?.[1] ?? NaN);

@@ -25,7 +25,7 @@ const file = (processes: object[]) => ({
     clients: [
       { ...client, name: 'C1', kind: 'setAdd' },
       { ...client, name: 'C2', kind: 'setAdd' },
-      // The server logs these in another form.
+      // The server rewrites these commands before it appends them to the AOF.
       { ...client, name: 'C3', kind: 'commands', commands: ['SETEX <string> 100 <value>', 'INCRBYFLOAT <float> 0.1'] },
     ],
     probes: [],
@@ -39,7 +39,7 @@ const file = (processes: object[]) => ({
 });
 
 requireVersions(() => {
-  test('a write in the part that is kept counts as kept', () => {
+  test('a write in the surviving part of a torn AOF is not counted as lost', () => {
     const text = readFileSync(new URL('cases/torn-after-pause.json', import.meta.url), 'utf8');
     const scenario = readScenario(JSON.parse(text), 'file', noOtherFiles);
     const { failures, ledger } = runScenario(scenario, 9204, { binary: serverOf('redis-8.8') });
@@ -72,12 +72,15 @@ requireVersions(() => {
     }
   });
 
-  test.for([[primary], [primary, replica]])('the ledger agrees with the final read (deployment %#)', (processes) => {
-    const scenario = readScenario(file(processes), 'file', noOtherFiles);
-    const reports = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) =>
-      runScenario(scenario, seed, { binary: serverOf('redis-8.8') }),
-    );
-    expect(reports.flatMap(({ failures }) => failures)).toEqual([]);
-    expect(reports.some(({ ledger }) => ledger.lost > 0 && ledger.lost < 30)).toBe(true);
-  });
+  test.for([[primary], [primary, replica]])(
+    'the ledger agrees with the final read after a power loss tears the AOF (deployment %#)',
+    (processes) => {
+      const scenario = readScenario(file(processes), 'file', noOtherFiles);
+      const reports = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) =>
+        runScenario(scenario, seed, { binary: serverOf('redis-8.8') }),
+      );
+      expect(reports.flatMap(({ failures }) => failures)).toEqual([]);
+      expect(reports.some(({ ledger }) => ledger.lost > 0 && ledger.lost < 30)).toBe(true);
+    },
+  );
 });

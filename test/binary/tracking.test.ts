@@ -1,4 +1,4 @@
-/** Client-side caching beside redis-server's: conversations of several connections, what each is sent byte for byte. */
+/** Compares client-side caching with redis-server. Several connections must each receive the same bytes. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type Step, converse } from '../support/conversation.ts';
 import { type ServerKind, type ServerProcess, startServerProcess } from '../support/redisServer.ts';
@@ -9,7 +9,7 @@ import { simulateEachTest } from '../support/machine/simulatedTest.ts';
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 let servers: readonly ServerProcess[] = [];
 
-/** Ids of clients depend on who was there before. */
+/** Masks client IDs, which depend on earlier connections. */
 const blank = (text: string): string =>
   text
     .replace(/(\$2\r\nid\r\n:)\d+/g, '$1ID')
@@ -215,7 +215,7 @@ const CONVERSATIONS: readonly (readonly [string, readonly Step[]])[] = [
 
 simulateEachTest();
 
-describe('client-side caching beside redis-server 7.0', () =>
+describe('client-side caching compared with redis-server 7.0', () =>
   requireRedis(() => {
     beforeEach(async () => {
       servers = await Promise.all(KINDS.map((kind) => startServerProcess(kind, ['--enable-debug-command', 'yes'])));
@@ -235,12 +235,12 @@ describe('client-side caching beside redis-server 7.0', () =>
         }),
       );
 
-    test.each(CONVERSATIONS)('%s', async (_name, steps) => {
+    test.each(CONVERSATIONS)('CLIENT TRACKING behaves as in Redis: %s', async (_name, steps) => {
       const [theirs, ours] = await both(async () => steps);
       expect(ours).toEqual(theirs);
     });
 
-    test('of keys that are evicted before a command, its client hears before the reply', async () => {
+    test("invalidations for keys evicted before a command arrive before that command's reply", async () => {
       const policy = ['CONFIG', 'SET', 'maxmemory-policy', 'allkeys-random'];
       const [theirs, ours] = await Promise.all(
         servers.map(({ port }) =>
@@ -262,7 +262,7 @@ describe('client-side caching beside redis-server 7.0', () =>
       expect(theirs).toContain('invalidate');
     });
 
-    test('a full table is trimmed before a command, also one that is only queued', async () => {
+    test('a full tracking table is trimmed before each command, even in a transaction', async () => {
       for (const { port, cli } of servers) {
         cli('FLUSHALL');
         cli('CONFIG', 'SET', 'tracking-table-max-keys', '1');
@@ -280,9 +280,9 @@ describe('client-side caching beside redis-server 7.0', () =>
       }
     });
 
-    test('above tracking-table-max-keys keys are given up, and who has them is told', async () => {
+    test('keys beyond tracking-table-max-keys are dropped, and their clients get invalidations', async () => {
       for (const { port, cli } of servers) {
-        // Keys of clients that are gone would be given up too, or in place of ours.
+        // Clear the table first, or keys tracked for disconnected clients could be dropped instead.
         cli('FLUSHALL');
         cli('CONFIG', 'SET', 'tracking-table-max-keys', '2');
         const said = await converse(port, [
@@ -300,9 +300,9 @@ describe('client-side caching beside redis-server 7.0', () =>
       }
     });
 
-    test('REDIRECT to a subscriber that speaks RESP2, which then goes', async () => {
+    test('REDIRECT to a RESP2 subscriber behaves as in Redis, also after the subscriber is killed', async () => {
       const [theirs, ours] = await both(async (port) => {
-        // Ids count up by one: a speaker's opening does not change the next one's.
+        // Client IDs are sequential, so the listener's ID can be predicted from that of a probe connection.
         const said = await converse(port, [['probe', 'CLIENT', 'ID']]);
         const last = Number(/:(\d+)/.exec(said['probe'] ?? '')?.[1]);
         const listener = String(last + 2);

@@ -25,7 +25,7 @@ const run = (name: string, seed: number, binary: string, excuses = false) => {
 const savedExample = (name: string): SavedRun =>
   readSavedRun(JSON.parse(readFileSync(`scenarios/examples/${name}.json`, 'utf8')), name);
 
-test('the saved run late-vote shows the election that the manual pictures', () => {
+test('the saved run late-vote reproduces the election shown in the manual', () => {
   const { scenario, seed } = savedExample('late-vote');
   expect(runScenario(scenario, seed).failures).toEqual([
     expect.stringMatching(/^elected-by-majority: .*n11 took over in epoch 15/),
@@ -45,7 +45,7 @@ requireVersions(() => {
     ['votes-reused', 2, 'redis-7.2', 'valkey-9', 'valkey#782', /^elected-by-majority: .*took over again/],
     ['replica-missed-epoch', 1, 'redis-7.2', 'valkey-9', 'valkey#2178', /^service-restored: violated/],
   ] as const)(
-    '%s is excused only where it is known, and only if excuses are on',
+    'the bug in %s fails only on affected versions, and is a known defect if excuses are on',
     (name, seed, bad, good, issue, failure) => {
       const unexcused = run(name, seed, serverOf(bad));
       expect(unexcused.failures).toContainEqual(expect.stringMatching(failure));
@@ -77,7 +77,7 @@ requireVersions(() => {
     },
   );
 
-  test('a transaction that is left open fails only the trial restart while no later start has lost writes', () => {
+  test('an unfinished transaction in the AOF fails only aof-data-matches until a restart loses writes', () => {
     const text = readFileSync(new URL('cases/transaction-left-open.json', import.meta.url), 'utf8');
     const file = JSON.parse(text);
     const scenario = readScenario({ ...file, plan: file.plan.slice(0, 1) }, 'one start', noOtherFiles);
@@ -120,7 +120,7 @@ requireVersions(() => {
     expect(runScenario(scenario, seed).failures).toEqual([]);
   });
 
-  test('a drawn deployment takes binaries by version, since its servers have no fixed names', () => {
+  test('a random deployment rejects binaries selected by server name', () => {
     const binaries = readBinaries([`redis-main=${serverOf('redis-8.8')}`], []);
     expect(() => checkBinaryNames(binaries, findScenario('replication/random') as ResolvedScenario)).toThrow(
       /no server or version named 'redis-main'/,
@@ -134,7 +134,7 @@ requireVersions(() => {
       { realServers: realServers(readBinaries([serverOf(version)], [])) },
     ).failures;
 
-  test('sentinel/random finds that Valkey 9.1 answers WAITAOF before the sync', { tags: 'nightly' }, () =>
+  test('sentinel/random finds that Valkey 9.1 replies to WAITAOF before the fsync', { tags: 'nightly' }, () =>
     expect(drawn('sentinel', 'valkey-9', 10_196)).toContainEqual(expect.stringMatching(/^waitaof-is-durable/)),
   );
 
@@ -151,11 +151,11 @@ requireVersions(() => {
       ] as const,
       2,
     ),
-  )('%s/random on %s, seed %i, raises no alarm when %s', ([family, version, seed]) =>
+  )('%s/random on %s with seed %i reports no failure when %s', ([family, version, seed]) =>
     expect(drawn(family, version, seed)).toEqual([]),
   );
 
-  test('a writable replica that ignores min-replicas-to-write raises no alarm', () =>
+  test('a writable replica that ignores min-replicas-to-write is not reported as a failure', () =>
     expect(run('writable-replica', 33, serverOf('valkey-9'), true).failures).toEqual([]));
 
   test.for([
@@ -165,7 +165,7 @@ requireVersions(() => {
     ['a write is synced only in a rewritten AOF', 'synced-by-rewrite', 'redis-6.2.5', 169],
     ['redis#10737 loses a write despite appendfsync always', 'rewrite-undone', 'redis-6.2.5', 205],
     ['a node takes over while it is being removed', 'takeover-during-removal', 'redis-7.2.11', 72],
-  ] as const)('no alarm is raised when %s', { tags: 'nightly' }, ([, name, release, seed]) =>
+  ] as const)('no failure is reported when %s', { tags: 'nightly' }, ([, name, release, seed]) =>
     expect(run(name, seed, releasePath(release), true).failures).toEqual([]),
   );
 

@@ -1,4 +1,4 @@
-/** What a Valkey primary sends its replicas for the cluster, between the real server and ours in both directions. */
+/** Tests the cluster commands that a Valkey primary sends its replicas, with real and engine nodes in both roles. */
 import { expect } from 'vitest';
 import { follow, lineOf, makeCluster, untilServing, withNodes } from '../support/clusterNodes.ts';
 import { simulatedTest } from '../support/machine/simulatedTest.ts';
@@ -7,7 +7,7 @@ import { requireVersions } from '../support/versionPrograms.ts';
 
 requireVersions(() => {
   simulatedTest.each([...pairs('valkey-9'), ...pairs('valkey-8')])(
-    'an open slot of a primary (%s) reaches its replica (%s), and survives a failover',
+    'the slot migration state of a primary (%s) reaches its replica (%s) and survives a failover',
     keepOpenSlot,
   );
 

@@ -1,6 +1,6 @@
 /**
- * Who waits for entries of streams at a replica while that gets a new snapshot, in versions before and after the change
- * beside ours.
+ * Tests clients that are blocked in XREAD on a replica during a full sync. The engine is compared with Redis 7.0 and
+ * Valkey 8, which behave differently.
  */
 import { expect, test } from 'vitest';
 import { encodeReply } from '../../engine/protocol/encode.ts';
@@ -12,7 +12,7 @@ import { simulateEachTest } from '../support/machine/simulatedTest.ts';
 
 const DIRECTIVES: readonly string[] = ['--repl-diskless-sync-delay', '0', '--enable-debug-command', 'local'];
 
-/** What the readers of a stream that was there before, and of a new one, are told. */
+/** Returns the replies to two blocked readers: one of a new stream, and one of a stream that predates the sync. */
 const told = async (kind: VersionedKind): Promise<readonly string[]> => {
   const answers: string[] = [];
   await withServers(
@@ -71,9 +71,12 @@ requireVersions(() =>
   test.each([
     ['redis-7.0', false],
     ['valkey-8', true],
-  ] as const)('readers at a replica of %s', async (version, waits) => {
-    const [theirs, ours] = [await told(`real ${version}`), await told(`our ${version}`)];
-    expect(ours).toEqual(theirs);
-    expect(ours[1]?.includes('3-1')).toBe(waits);
-  }),
+  ] as const)(
+    'clients blocked in XREAD during a full sync get the same replies as on a real %s replica',
+    async (version, waits) => {
+      const [theirs, ours] = [await told(`real ${version}`), await told(`our ${version}`)];
+      expect(ours).toEqual(theirs);
+      expect(ours[1]?.includes('3-1')).toBe(waits);
+    },
+  ),
 );

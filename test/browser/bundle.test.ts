@@ -1,6 +1,7 @@
 /**
- * What a browser loads: the page stays under 300 kB gzipped, the worker is measured apart, and what a first picture
- * does not need (importers, exports) is in parts of its own. Needs `dist/page` (npm run build).
+ * Tests the bundle of the web UI. The initial load, without the worker, must stay under 300 kB gzipped. Code that the
+ * first render does not need, such as importers and exports, must be in separate chunks. Needs `dist/page` (npm run
+ * build).
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -9,7 +10,7 @@ import { describe, expect, test } from 'vitest';
 
 const ASSETS = fileURLToPath(new URL('../../dist/page/assets/', import.meta.url));
 const PAGE_BYTES_MAX = 300_000;
-/** What a part on demand holds, by a text that stands nowhere else. */
+/** The chunks that are loaded on demand, each with a string that identifies its code. */
 const ON_DEMAND: readonly (readonly [string, string])[] = [
   ['files', 'MULTILINE_IMPLICIT_KEY'],
   ['luaEngine', 'attempt to yield'],
@@ -32,7 +33,7 @@ describe('the bundle', () => {
       .map((file) => readFileSync(`${ASSETS}${file}`, 'utf8'))
       .join('');
 
-  test('all that the first picture needs is under 300 kB gzipped', () => {
+  test('the scripts and styles of the initial page load are under 300 kB gzipped', () => {
     const page = [...readFileSync(`${ASSETS}../index.html`, 'utf8').matchAll(/assets\/([\w.-]+\.(?:js|css))"/g)].map(
       ([, file = '']) => file,
     );

@@ -1,7 +1,7 @@
 /**
- * The report of `faultline check --html`, opened from its file: the map of failures, and a cell's worst run, which
- * comes to the hash that the command line gives for it. And a check that the page makes by itself, which comes to what
- * the command line does. Needs `dist/` (npm run build) and chromium.
+ * Tests the report of `faultline check --html`, opened as a file: its map of fault cases, and that the worst run of a
+ * case has the same trace hash as in the CLI. Also compares a check in the web UI with the CLI. Needs `dist/` (npm run
+ * build) and Chromium.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -41,49 +41,53 @@ const faultline = (...argv: readonly string[]): string => {
 };
 
 describeInChromium('the report of a check', () => {
-  test('each cell opens its worst run, which is the one that the command line shows', { tags: 'nightly' }, async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
-    const browser = await launchChromium();
-    try {
-      const html = join(directory, 'check.html');
-      const report = JSON.parse(
-        faultline('check', FILE, '--only', 'redis-main/', '--seeds', '2', '--no-findings', '--json', '--html', html),
-      ) as { readonly faults: readonly { readonly cell: string; readonly verdict: string; readonly seed: number }[] };
-      const page = await (await browser.newContext({ viewport: { width: 375, height: 700 } })).newPage();
-      const requests: string[] = [];
-      page.on('request', (request) => requests.push(request.url()));
-      await page.goto(pathToFileURL(html).href);
-      await page.click('#check-maps > summary');
-      expect(await page.locator('#check button.cell').count()).toBe(report.faults.length);
-      expect(await violations(page)).toEqual([]);
-      const worst = report.faults.find(({ verdict }) => verdict === 'loses data');
-      if (worst === undefined) throw new Error('nothing loses data');
-      await page.click('#check button.cell.loses');
-      await page.waitForFunction(
-        () => 'faultline' in window && (window as unknown as PageGlobals).faultline.current !== null,
-      );
-      const hash = await page.evaluate(
-        () => (globalThis as unknown as PageGlobals).faultline.current?.report.traceHash,
-      );
-      const shown = JSON.parse(
-        faultline('check', FILE, '--show', worst.cell, '--seed', String(worst.seed), '--json'),
-      ) as { readonly traceHash: string };
-      expect(hash).toBe(shown.traceHash);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth)).toBe(true);
-      expect(requests.filter((address) => !/^(?:file|blob|data):/.test(address))).toEqual([]);
-      // Another language comes on demand elsewhere; here it is in the page.
-      const korean = await (await browser.newContext({ locale: 'ko-KR' })).newPage();
-      await korean.goto(pathToFileURL(html).href);
-      await korean.click('#check-maps > summary');
-      expect(await korean.textContent('#check .check-map thead')).toContain('강제 종료');
-    } finally {
-      await browser.close();
-      rmSync(directory, { recursive: true });
-    }
-  });
+  test(
+    'a fault case in the HTML report opens its worst run, with the same trace hash as in the CLI',
+    { tags: 'nightly' },
+    async () => {
+      const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
+      const browser = await launchChromium();
+      try {
+        const html = join(directory, 'check.html');
+        const report = JSON.parse(
+          faultline('check', FILE, '--only', 'redis-main/', '--seeds', '2', '--no-findings', '--json', '--html', html),
+        ) as { readonly faults: readonly { readonly cell: string; readonly verdict: string; readonly seed: number }[] };
+        const page = await (await browser.newContext({ viewport: { width: 375, height: 700 } })).newPage();
+        const requests: string[] = [];
+        page.on('request', (request) => requests.push(request.url()));
+        await page.goto(pathToFileURL(html).href);
+        await page.click('#check-maps > summary');
+        expect(await page.locator('#check button.cell').count()).toBe(report.faults.length);
+        expect(await violations(page)).toEqual([]);
+        const worst = report.faults.find(({ verdict }) => verdict === 'loses data');
+        if (worst === undefined) throw new Error('nothing loses data');
+        await page.click('#check button.cell.loses');
+        await page.waitForFunction(
+          () => 'faultline' in window && (window as unknown as PageGlobals).faultline.current !== null,
+        );
+        const hash = await page.evaluate(
+          () => (globalThis as unknown as PageGlobals).faultline.current?.report.traceHash,
+        );
+        const shown = JSON.parse(
+          faultline('check', FILE, '--show', worst.cell, '--seed', String(worst.seed), '--json'),
+        ) as { readonly traceHash: string };
+        expect(hash).toBe(shown.traceHash);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth)).toBe(true);
+        expect(requests.filter((address) => !/^(?:file|blob|data):/.test(address))).toEqual([]);
+        // The web UI normally loads Korean on demand, but the HTML report must embed it.
+        const korean = await (await browser.newContext({ locale: 'ko-KR' })).newPage();
+        await korean.goto(pathToFileURL(html).href);
+        await korean.click('#check-maps > summary');
+        expect(await korean.textContent('#check .check-map thead')).toContain('강제 종료');
+      } finally {
+        await browser.close();
+        rmSync(directory, { recursive: true });
+      }
+    },
+  );
 
   test(
-    'files that are handed to the page are checked there, with what they mount, and come to the same table',
+    'checking an uploaded Compose file and its mounted file gives the same results as the CLI',
     { tags: 'nightly' },
     async () => {
       const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
@@ -97,7 +101,7 @@ describeInChromium('the report of a check', () => {
         const page = await (await browser.newContext({ locale: 'en-GB' })).newPage();
         await page.goto(server.address);
         await page.click('.way[data-way=test]');
-        // Without the file that it mounts nothing can be said of it.
+        // The Compose file cannot be checked without the redis.conf that it mounts.
         await page.setInputFiles('#deployment', compose);
         await page.waitForFunction(
           () => document.querySelector('#test [role=alert]')?.textContent?.includes('redis.conf') ?? false,
@@ -135,7 +139,7 @@ describeInChromium('the report of a check', () => {
         expect((await page.locator('.finding summary').allTextContents()).sort()).toEqual(
           findings.map(({ id, severity, says }) => `${id} (${severity}) ${says}`).sort(),
         );
-        // The lines of the terminal's table, in their order, and its first finding.
+        // The page must show the rows of the CLI's table in the same order, and the same first finding.
         const printed = spawnSync(process.execPath, [COMMAND, 'check', compose, '--seeds', '3'], {
           encoding: 'utf8',
         }).stdout;
@@ -164,38 +168,42 @@ describeInChromium('the report of a check', () => {
     },
   );
 
-  test('a size that is typed in is checked, and its headroom is plotted', { tags: 'nightly' }, async () => {
-    const server = await servePage();
-    const browser = await launchChromium();
-    try {
-      const page = await (await browser.newContext({ locale: 'en-GB' })).newPage();
-      const file = {
-        name: 'compose.yaml',
-        mimeType: 'text/yaml',
-        buffer: Buffer.from(COMPOSE.replace(/^.*redis\.conf.*\n/gm, '')),
-      };
-      await page.goto(server.address);
-      await page.click('.way[data-way=test]');
-      await page.fill('#size-data', 'much');
-      await page.setInputFiles('#deployment', file);
-      await page.waitForSelector('#test [role=alert]:has-text("expected a size")');
-      await page.fill('#size-data', '2GB');
-      await page.fill('#size-rate', '40MB/s');
-      await page.check('#size-headroom');
-      await page.setInputFiles('#deployment', file);
-      await page.waitForSelector('#check .headroom .position', { timeout: 280_000 });
-      expect(await page.textContent('#check')).toMatch(/resync-loop[^]*2 GB of data/);
-      // The deployment is above the boundary, which passes its write rate at the fourth point.
-      const heightOf = async (selector: string) => Number(await page.getAttribute(selector, 'cy'));
-      expect(await heightOf('.headroom .position')).toBeLessThan(await heightOf('.headroom circle >> nth=3'));
-      expect(await violations(page)).toEqual([]);
-    } finally {
-      await browser.close();
-      server.close();
-    }
-  });
+  test(
+    'the web UI checks a deployment with the entered data size and plots its headroom',
+    { tags: 'nightly' },
+    async () => {
+      const server = await servePage();
+      const browser = await launchChromium();
+      try {
+        const page = await (await browser.newContext({ locale: 'en-GB' })).newPage();
+        const file = {
+          name: 'compose.yaml',
+          mimeType: 'text/yaml',
+          buffer: Buffer.from(COMPOSE.replace(/^.*redis\.conf.*\n/gm, '')),
+        };
+        await page.goto(server.address);
+        await page.click('.way[data-way=test]');
+        await page.fill('#size-data', 'much');
+        await page.setInputFiles('#deployment', file);
+        await page.waitForSelector('#test [role=alert]:has-text("expected a size")');
+        await page.fill('#size-data', '2GB');
+        await page.fill('#size-rate', '40MB/s');
+        await page.check('#size-headroom');
+        await page.setInputFiles('#deployment', file);
+        await page.waitForSelector('#check .headroom .position', { timeout: 280_000 });
+        expect(await page.textContent('#check')).toMatch(/resync-loop[^]*2 GB of data/);
+        // The deployment must be plotted above the boundary, whose fourth point has the deployment's write rate.
+        const heightOf = async (selector: string) => Number(await page.getAttribute(selector, 'cy'));
+        expect(await heightOf('.headroom .position')).toBeLessThan(await heightOf('.headroom circle >> nth=3'));
+        expect(await violations(page)).toEqual([]);
+      } finally {
+        await browser.close();
+        server.close();
+      }
+    },
+  );
 
-  test('a deployment that cannot start is a result, also after a reload', async () => {
+  test('the web UI explains why a deployment cannot start, and keeps that result after a reload', async () => {
     const server = await servePage();
     const browser = await launchChromium();
     try {

@@ -1,4 +1,4 @@
-/** "True or false?" against `faultline claims`, and the claim above the story of its runs. */
+/** Compares the "True or false?" page with `faultline claims`, and tests the claim shown above a run's story. */
 import { afterEach, expect, test } from 'vitest';
 import type { ClaimResult } from '../../scenarios/catalog/claims/claim.ts';
 import { claims } from '../../scenarios/catalog/claims/index.ts';
@@ -10,13 +10,13 @@ import { choose } from '../support/pagePanels.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const VERDICTS = { holds: 'True', 'holds if': 'Only under a condition', refuted: 'False' };
-/** The first three are quick, and have one verdict each. */
+/** The numbers of all claims. The first three are quick to run and cover the three verdicts. */
 const NUMBERS = [...new Set([7, 21, 34, ...claims.map(({ n }) => n)])];
 
 const fromCommand = async (n: number): Promise<ClaimResult> =>
   (JSON.parse((await faultline('claims', '--only', String(n), '--json')).out) as [ClaimResult])[0];
 
-/** The page prints clauses as sentences. */
+/** Normalises case and punctuation, because the web UI shows the CLI's clauses as full sentences. */
 const wordsOf = (text: string | null): string => (text ?? '').toLowerCase().replace(/`|[.;](?= |$)/g, '');
 
 describeInChromium('true or false', () => {
@@ -32,30 +32,33 @@ describeInChromium('true or false', () => {
   const guess = (n: number, verdict: string) => page().click(`#claim-${n} [data-guess="${verdict}"]`);
   afterEach(() => expect(errors).toEqual([]));
 
-  test.each(fewerInCi(NUMBERS, 3))('claim %i has the verdict and figures of the command, after a guess', async (n) => {
-    await open(`page=claims&claim=${n}`);
-    await sees(`#claim-${n}:focus`);
-    const { statement, verdict, condition, cases } = await fromCommand(n);
-    expect(await texts(`#claim-${n} .claim-result`)).toEqual(['']);
-    await guess(n, 'holds');
-    await sees(`#claim-${n} .pill`);
-    expect(wordsOf(await page().textContent(`#claim-${n} h4`))).toBe(wordsOf(`${n}. ${statement}`));
-    expect(await texts('#claims .pill')).toEqual([VERDICTS[verdict]]);
-    expect(await texts('.claim-condition')).toEqual(condition === undefined ? [] : [`True if ${condition}.`]);
-    expect((await texts('.claim-evidence')).map(wordsOf)).toEqual(cases.map(({ evidence }) => wordsOf(evidence)));
-    expect(await page().textContent('#claims-score')).toContain(`${verdict === 'holds' ? 1 : 0} of 1 right`);
-    for (const [index, { replay }] of cases.entries()) {
-      const href = await page().locator('.claim-cases li').nth(index).locator('a').first().getAttribute('href');
-      const query = new URL(href ?? '').searchParams;
-      expect(replay).toContain(
-        query.has('page')
-          ? `quorum --only ${query.get('mode')}`
-          : `run ${query.get('scenario')} --seed ${query.get('seed')}`,
-      );
-    }
-  });
+  test.each(fewerInCi(NUMBERS, 3))(
+    'after a guess, claim %i shows the same verdict and evidence as the CLI',
+    async (n) => {
+      await open(`page=claims&claim=${n}`);
+      await sees(`#claim-${n}:focus`);
+      const { statement, verdict, condition, cases } = await fromCommand(n);
+      expect(await texts(`#claim-${n} .claim-result`)).toEqual(['']);
+      await guess(n, 'holds');
+      await sees(`#claim-${n} .pill`);
+      expect(wordsOf(await page().textContent(`#claim-${n} h4`))).toBe(wordsOf(`${n}. ${statement}`));
+      expect(await texts('#claims .pill')).toEqual([VERDICTS[verdict]]);
+      expect(await texts('.claim-condition')).toEqual(condition === undefined ? [] : [`True if ${condition}.`]);
+      expect((await texts('.claim-evidence')).map(wordsOf)).toEqual(cases.map(({ evidence }) => wordsOf(evidence)));
+      expect(await page().textContent('#claims-score')).toContain(`${verdict === 'holds' ? 1 : 0} of 1 right`);
+      for (const [index, { replay }] of cases.entries()) {
+        const href = await page().locator('.claim-cases li').nth(index).locator('a').first().getAttribute('href');
+        const query = new URL(href ?? '').searchParams;
+        expect(replay).toContain(
+          query.has('page')
+            ? `quorum --only ${query.get('mode')}`
+            : `run ${query.get('scenario')} --seed ${query.get('seed')}`,
+        );
+      }
+    },
+  );
 
-  test('Back from a run returns to the claim and the score, and Start again clears them', async () => {
+  test('going back from a run restores the claim and the score, and "Start again" clears them', async () => {
     await open('');
     await choose(page(), 'claims');
     await guess(7, 'holds');
@@ -99,14 +102,14 @@ describeInChromium('true or false', () => {
     expect(/(?:\b[a-z]+ ){4}/.test(await page().innerText('#claims'))).toBe(language === 'en');
   });
 
-  test.each(['en', 'ko'])('in %s, the destinations fit in one row on a phone', async (language) => {
+  test.each(['en', 'ko'])('in %s, the navigation links fit in one row on a phone', async (language) => {
     await open('', language, 375);
     await sees('#pages [data-choice=claims]');
     const tops = await page().$$eval('#pages a', (links) => links.map((link) => link.getBoundingClientRect().top));
     expect(new Set(tops).size).toBe(1);
   });
 
-  test('the gallery has no cards of claims, and its search knows the older names of the roles', async () => {
+  test('the gallery omits claims, and its search accepts master and slave as synonyms', async () => {
     await open('page=explore');
     await sees('#all-scenarios');
     const found = async (search: string) => {
