@@ -1,4 +1,4 @@
-/** Runs at a declared size, compared with arithmetic on the declared speeds and with what the servers report. */
+/** Tests runs with a declared dataset size against times calculated from the declared speeds, and against INFO. */
 import { describe, expect, test } from 'vitest';
 import type { VersionName } from '../../engine/index.ts';
 import { atSize } from '../../scenarios/api/atSize.ts';
@@ -26,7 +26,7 @@ interface Setup {
   readonly replicas?: number;
 }
 
-/** 2,000 MB, written at 5 MB/s. */
+/** Returns a Sentinel deployment with 2,000 MB of data and a write rate of 5 MB/s. */
 const deployment = ({ directives = [], speeds, version = 'redis-7.0', replicas = 1 }: Setup = {}): Topology => {
   const plain = sentinelTopology({
     replicas,
@@ -69,7 +69,7 @@ const near = (seconds: number) => expect.toSatisfy((ms: number) => Math.abs(ms /
 
 testEveryScenario(/^size\//, fewerInCi([1, 2, 3]), rememberedRuns());
 
-test('the servers report the declared memory, keys and growth of the stream', () => {
+test('INFO reports memory, keys and offset growth that match the declared size and write rate', () => {
   const infoAt = (seconds: number) => {
     const visit = new Visit(planned(deployment()), 1);
     visit.advance(seconds * 1e6);
@@ -82,8 +82,9 @@ test('the servers report the declared memory, keys and growth of the stream', ()
   expect((late('master_repl_offset') - early('master_repl_offset')) / MB).toBeCloseTo(50, 0);
 });
 
-describe('a full sync takes the time of its stages', () => {
-  // Transfer, 2 s to free the old data, 10 s to load; then the writes of that time are applied at 500 MB/s.
+describe('the duration of a full sync', () => {
+  // The expected time is the transfer, 2 s to free the old data and 10 s to load. The writes made meanwhile are then
+  // applied at 500 MB/s.
   test.each<[string, Setup, number]>([
     ['limited by the save', {}, 20 + 2 + 10],
     ['limited by the network', { speeds: { network: 55 } }, (2000 / 55 + 2 + 10) * 1.1],
@@ -94,15 +95,15 @@ describe('a full sync takes the time of its stages', () => {
     ['as Redis 6.2', { version: 'redis-6.2' }, 20 + 2 + 2 + 10],
     ['as Redis 8.8', { version: 'redis-8.8' }, 20 + 2 + 10],
     ['over two channels', { version: 'valkey-9', directives: ['dual-channel-replication-enabled yes'] }, 20 + 10],
-  ])('%s', (_, setup, seconds) => {
+  ])('a full sync takes the sum of the times of its stages: %s', (_, setup, seconds) => {
     const size = resynced(deployment({ ...setup, directives: [NO_LIMIT, ...(setup.directives ?? [])] }));
     expect(size).toMatchObject({ fullSyncs: 1, loops: [], unfinished: [], longestSyncMs: near(seconds) });
     expect(size.report.outcome?.redundancy).toMatchObject({ value: { state: 'restored' } });
   });
 });
 
-test('a sync loops below the limit that its writes need, and converges above it', () => {
-  // 32 s at 5 MB/s.
+test('a full sync loops if the output buffer limit is too small, and completes otherwise', () => {
+  // The sync takes 32 s at a write rate of 5 MB/s, so the output buffer needs 160 MB.
   const at160 = (limit: number) =>
     resynced(deployment({ directives: [`client-output-buffer-limit replica ${limit}mb 0 0`] }));
   expect(at160(140).loops).toMatchObject([{ node: 'n2', cause: 'outputBuffer' }]);
@@ -132,14 +133,14 @@ test('a final save that outlasts the grace period leaves the older snapshot', ()
   expect(stopped(25_000)).toMatchObject({ interruptions: [], report: { ledger: { lost: 0 } } });
   const { interruptions, report } = stopped(15_000);
   expect(interruptions).toMatchObject([{ cause: 'grace', atMs: near(35) }]);
-  // An hour between saves, and twice the 20 s of a save.
+  // The loss covers an hour between saves, plus twice the 20 s that a save takes.
   const bytes = (3601 + 40) * 5 * MB;
   expect(report.outcome?.data).toMatchObject({
     value: { extent: 'snapshot', atSize: { bytes, writes: bytes / 1024 } },
   });
 });
 
-test('a snapshot needs its size on the disk', () => {
+test('BGSAVE fails if the free disk space is less than the declared dataset size', () => {
   const failed = (room: number) =>
     sizeOf({
       ...planned(deployment(), fullDisk(at(19_000), 'n1', 40_000, room * MB), command(at(20_000), 'n1', 'BGSAVE')),
@@ -148,7 +149,7 @@ test('a snapshot needs its size on the disk', () => {
   expect([failed(1900), failed(2100)]).toEqual([true, false]);
 });
 
-test('the shards of a cluster share the size', () => {
+test('the declared dataset size is divided among the shards of a cluster', () => {
   const cluster = clusterTopology({ primaries: 3, replicasEach: 1, directives: [NO_LIMIT.split(' ')] });
   const size = { ...deployment().size, data: 6000 * MB, writeRate: 15 * MB };
   expect(resynced({ ...cluster, size })).toMatchObject({ loops: [], longestSyncMs: near(32) });
@@ -159,7 +160,7 @@ test('a plan that begins before the dataset is stored fails the run', () => {
   expect([report.ok, report.failures]).toEqual([false, expect.arrayContaining([unfilled?.text])]);
 });
 
-test('a visit is the same run, although the run becomes longer', () => {
+test('a step-by-step Visit is extended for a large dataset just as a normal run is', () => {
   const scenario = planned(deployment({ replicas: 0 }), kill(at(20_000), 'n1'));
   const visit = new Visit(scenario, 1);
   visit.advance(Infinity);
@@ -168,7 +169,7 @@ test('a visit is the same run, although the run becomes longer', () => {
 });
 
 test.each(['sentinel/chaos', 'cluster/chaos', 'persistence/chaos'])(
-  '%s violates no safety invariant at size',
+  '%s violates no safety invariant with a 1 GB dataset',
   (name) => {
     for (const seed of fewerInCi([1, 2, 3, 4, 5, 6, 7, 8])) {
       const report = runScenario(atSize(name, { data: '1GB', writeRate: '4MB/s' }), seed);

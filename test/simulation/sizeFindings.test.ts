@@ -1,4 +1,4 @@
-/** Each finding about size is shown by a run, and is gone in a run of the fixed files. */
+/** Tests that a run reproduces each finding about dataset size, and that a run of the fixed files does not. */
 import { expect, test } from 'vitest';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
 import { loadDeployment } from '../../scenarios/check/checkDeployment.ts';
@@ -101,7 +101,7 @@ test.each<[string, string, Partial<WrittenSize>, RegExp]>(
     ],
     { every: 3 },
   ),
-)('%s (%#)', (id, text, size, fixed) => {
+)('the finding %s is reproduced by a run, and its fix removes it (%#)', (id, text, size, fixed) => {
   const load = (given: Parameters<typeof loadDeployment>[0]) => loadDeployment(given, { size: { ...SIZE, ...size } });
   const deployment = { files: [{ file: 'deployment.yaml', text }], place: null };
   const suspect = suspectsOf(load(deployment)).find((one) => one.id === id);
@@ -116,41 +116,50 @@ test.each<[string, string, Partial<WrittenSize>, RegExp]>(
   expect([isBad(outcome), outcome.problems]).toEqual([false, []]);
 });
 
-test('a result near its limit is marginal, and the fix needs no restart', { tags: 'nightly' }, async () => {
-  // A sync takes 10.5 s, in which 105 MB are written.
-  const check = (limit: number) =>
-    checkDeployment([{ file: 'compose.yaml', text: compose(`--client-output-buffer-limit replica ${limit}mb 0 0`) }], {
-      size: { ...SIZE, data: '500MB' },
-      only: 'copy/pause',
-    });
-  const [below, above] = [await check(80), await check(150)];
-  const loopIn = ({ findings }: typeof below) => findings.find(({ id }) => id === 'resync-loop');
-  expect(loopIn(below)).toMatchObject({ severity: 'high', marginal: 'faster', mend: { verified: true } });
-  expect(loopIn(below)?.mend?.rollout?.steps[0]).toMatch(
-    /^Run CONFIG SET client-output-buffer-limit "replica \d+mb 0 0"/,
-  );
-  expect(loopIn(above)).toMatchObject({ severity: 'low', marginal: 'slower' });
-  expect([below, above].map(({ report }) => report.faults[0]?.isMarginal)).toEqual([true, true]);
-  expect(below.report.outcome.summary.map(({ text }) => text).join('\n')).toContain(
-    'Servers keep loading or syncing and never recover after copy/pause',
-  );
-});
+test(
+  'a resync-loop finding near the buffer limit is marginal, and is fixed with CONFIG SET',
+  { tags: 'nightly' },
+  async () => {
+    // A sync takes 10.5 s, in which 105 MB are written.
+    const check = (limit: number) =>
+      checkDeployment(
+        [{ file: 'compose.yaml', text: compose(`--client-output-buffer-limit replica ${limit}mb 0 0`) }],
+        { size: { ...SIZE, data: '500MB' }, only: 'copy/pause' },
+      );
+    const [below, above] = [await check(80), await check(150)];
+    const loopIn = ({ findings }: typeof below) => findings.find(({ id }) => id === 'resync-loop');
+    expect(loopIn(below)).toMatchObject({ severity: 'high', marginal: 'faster', mend: { verified: true } });
+    expect(loopIn(below)?.mend?.rollout?.steps[0]).toMatch(
+      /^Run CONFIG SET client-output-buffer-limit "replica \d+mb 0 0"/,
+    );
+    expect(loopIn(above)).toMatchObject({ severity: 'low', marginal: 'slower' });
+    expect([below, above].map(({ report }) => report.faults[0]?.isMarginal)).toEqual([true, true]);
+    expect(below.report.outcome.summary.map(({ text }) => text).join('\n')).toContain(
+      'Servers keep loading or syncing and never recover after copy/pause',
+    );
+  },
+);
 
-test('the headroom is where the writes of one sync fill the output buffer', { tags: 'nightly' }, async () => {
-  const text = compose('--client-output-buffer-limit replica 100mb 0 0');
-  const size = { data: '200MB', writeRate: '40MB/s', speeds: { ...SPEEDS, write: '400MB/s' } };
-  const topology = loadDeployment({ files: [{ file: 'compose.yaml', text }], place: null }, { size });
-  const runs = new Runs({
-    firstSeed: 1,
-    runner: (jobs, _, done) =>
-      Promise.resolve(jobs.forEach(({ scenario, seed }, index) => done(index, runFaultCase(scenario, seed)))),
-  });
-  const headroom = await findHeadroom(topology, runs);
-  if (!headroom.measured) throw new Error(headroom.reason.text);
-  // A megabyte takes 21 ms to save, free and load. Writes arrive in steps of 0.1 s.
-  const filled = (data: number | null, rate: number | null) => (((data ?? 0) / MB) * 0.021 * ((rate ?? 0) / MB)) / 100;
-  const { boundary, writeRate } = headroom.value;
-  for (const line of boundary.slice(0, 4)) expect(filled(line.data.worksUpTo, line.writeRate)).toBeCloseTo(0.92, 0.6);
-  expect(filled(200 * MB, writeRate?.worksUpTo ?? null)).toBeCloseTo(0.92, 0.6);
-  expect(writeRate?.breaks?.cause).toBe('outputBuffer');
-});
+test(
+  'findHeadroom finds the size at which the writes during one sync fill the output buffer',
+  { tags: 'nightly' },
+  async () => {
+    const text = compose('--client-output-buffer-limit replica 100mb 0 0');
+    const size = { data: '200MB', writeRate: '40MB/s', speeds: { ...SPEEDS, write: '400MB/s' } };
+    const topology = loadDeployment({ files: [{ file: 'compose.yaml', text }], place: null }, { size });
+    const runs = new Runs({
+      firstSeed: 1,
+      runner: (jobs, _, done) =>
+        Promise.resolve(jobs.forEach(({ scenario, seed }, index) => done(index, runFaultCase(scenario, seed)))),
+    });
+    const headroom = await findHeadroom(topology, runs);
+    if (!headroom.measured) throw new Error(headroom.reason.text);
+    // A megabyte takes 21 ms to save, free and load. Writes arrive in steps of 0.1 s.
+    const filled = (data: number | null, rate: number | null) =>
+      (((data ?? 0) / MB) * 0.021 * ((rate ?? 0) / MB)) / 100;
+    const { boundary, writeRate } = headroom.value;
+    for (const line of boundary.slice(0, 4)) expect(filled(line.data.worksUpTo, line.writeRate)).toBeCloseTo(0.92, 0.6);
+    expect(filled(200 * MB, writeRate?.worksUpTo ?? null)).toBeCloseTo(0.92, 0.6);
+    expect(writeRate?.breaks?.cause).toBe('outputBuffer');
+  },
+);

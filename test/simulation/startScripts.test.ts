@@ -1,4 +1,4 @@
-/** Users' start scripts in whole runs: they run at every start, with the replies and the files of that moment. */
+/** Tests users' start scripts in whole runs. A script runs at every start, and sees the current replies and files. */
 import { describe, expect, test } from 'vitest';
 import { withOrder } from '../../sim/importers/podUpdate.ts';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
@@ -51,7 +51,7 @@ const scenarioOf = (topology: Topology, seconds: number, plan: readonly PlanEntr
   settlingMs: 3000,
 });
 
-/** The report, and the seconds at which a node has logged a text. */
+/** Runs the plan. Returns the report and helpers, such as `when` for the seconds at which a node logged a text. */
 const run = (topology: Topology, seconds: number, ...plan: readonly PlanEntry[]) => {
   const logs: { at: number; node: string; message: string }[] = [];
   const report = runScenario(scenarioOf(topology, seconds, plan), 1, {
@@ -72,17 +72,17 @@ const ASK = 'redis-cli -h watch -p 26379 sentinel get-master-addr-by-name main';
 const cell = (topology: Topology, name: string) =>
   runFaultCase(caseScenario(topology, faultCaseNamed(topology, name), 50_000), 1);
 
-describe('a script that asks Sentinel', () => {
-  test('makes the primary a replica of itself, so its empty directory loses nothing', () => {
+describe('a start script that queries Sentinel', () => {
+  test('an emptied primary loses no writes when its start script makes it a replica of itself', () => {
     const topology = load(scriptedPods({ script: ASKS_SENTINEL, isEphemeral: true }));
-    // As on real servers that keep their addresses, the sentinels notice the return before their failover.
+    // As on real servers that keep their addresses, the sentinels see the primary return before they fail over.
     const { lost, writeOutageMs, problems } = cell({ ...topology, refusesOldAddresses: true }, 'store-0/replace');
     expect([lost, problems, topology.omissions]).toEqual([0, [], undefined]);
     expect(writeOutageMs).toBeGreaterThan(25_000);
     expect(cell(topology, 'store-0/replace').lost).toBe(0);
   });
 
-  test('waits as long as it says, and follows the new primary', () => {
+  test('a start script that waits for the failover starts its server as a replica', () => {
     const script = `${FIRST}while leader=$(${ASK} | head -n 1); [ "$leader" = "$(hostname).store" ]; do sleep 2; done
 [ -z "$leader" ] || follow="--replicaof $leader 6379"
 exec redis-server $follow`;
@@ -91,7 +91,7 @@ exec redis-server $follow`;
     expect([node('store-0')?.role, report.failures]).toEqual(['replica', []]);
   });
 
-  test('runs in a pod that is added, with the name of that pod', () => {
+  test("a start script runs in a pod added by scaling, and sees that pod's name", () => {
     const script = `echo "replica-announce-ip $POD.store" > /conf/r.conf\n${ASKS_SENTINEL.replaceAll('redis-server', 'redis-server /conf/r.conf')}`;
     const env = [{ name: 'POD', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }];
     const { when } = run(
@@ -102,14 +102,14 @@ exec redis-server $follow`;
     expect(when('watch-0', '+slave slave store-3.store:6379')).toHaveLength(1);
   });
 
-  test('reaches it through a Service with a cluster IP, its variables and another port', () => {
+  test("a start script reaches Sentinel through a ClusterIP Service's variables and mapped port", () => {
     const script = ASKS_SENTINEL.replace('-h watch -p 26379', '-h $WATCH_SERVICE_HOST -p $WATCH_SERVICE_PORT');
     const topology = load(scriptedPods({ script }, { service: { ports: [{ port: 5000, targetPort: 26_379 }] } }));
     const { node, scripts } = run(topology, 8, step(5, 'kill', 'store-0'));
     expect([node('store-0')?.role, scripts]).toEqual(['replica', []]);
   });
 
-  test('hangs on a sentinel without power, unless it has a timeout', () => {
+  test('a start script hangs on a powered-off sentinel unless it uses a timeout', () => {
     const startsOf = (prefix: string): readonly number[] => {
       const script = ASKS_SENTINEL.replace('redis-cli -h watch', `${prefix}redis-cli -h watch-0.watch`);
       return run(load(scriptedPods({ script })), 15, step(2, 'power', 'watch-0'), step(4, 'kill', 'store-1')).when(
@@ -121,7 +121,7 @@ exec redis-server $follow`;
     expect(startsOf('').filter((seconds) => seconds < 15)).toEqual([0]);
   });
 
-  test('may configure a server that it has started in the background', () => {
+  test('a start script can configure a server that it started in the background', () => {
     const script = `redis-server &
 until redis-cli ping; do sleep 0.1; done
 leader=$(${ASK} | head -n 1)
@@ -148,7 +148,7 @@ leader=$(${ASK} | head -n 1)
 [ "\${leader:=store-0.store}" = "$(hostname).store" ] && touch /conf/r.conf || echo "replicaof $leader 6379" > /conf/r.conf`;
   const server = 'exec redis-server /conf/r.conf';
 
-  test('runs for each new pod and after a reboot, but not when a container restarts', () => {
+  test('an init container runs for a new pod and after a reboot, but not on a container restart', () => {
     const plan = [
       step(2, 'kill', 'store-1'),
       step(5, 'deletePod', 'store-1'),
@@ -160,24 +160,24 @@ leader=$(${ASK} | head -n 1)
     ]);
   });
 
-  test('resolves the name of its own pod, which is not ready yet', () => {
+  test('an init container resolves the name of its own pod before the pod is ready', () => {
     const own = `getent hosts $(hostname).store || exit 1\n${init}`;
     const { when } = run(load(scriptedPods({ script: server, init: own })), 18, step(8, 'deletePod', 'store-0'));
     expect(when('store-0', 'has ended')).toEqual([]);
     expect(when('store-0', READY)).toHaveLength(2);
   });
 
-  test('that fails is run again with a back-off, and keeps its server from starting', () => {
+  test("a failing init container is retried with a back-off, and delays the server's start", () => {
     const failing = `[ "$(hostname)" = store-0 ] || redis-cli -h store-0.store ping || exit 1\n${init.replace('sleep 4', '')}`;
     const plan = [step(1, 'terminate', 'store-0', { forMs: 4000 }), step(2, 'deletePod', 'store-1')];
     const topology = load(scriptedPods({ script: server, init: failing }));
-    // With OrderedReady, the new pod would wait for the first.
+    // With OrderedReady, the new pod would wait for store-0.
     const { when } = run({ ...topology, machines: withOrder(topology.machines, false) }, 16, ...plan);
     expect(when('store-1', 'has ended with status 1')).toEqual([4, 4]);
     expect(when('store-1', READY)).toEqual([0, 14]);
   });
 
-  test('of a sentinel asks the data nodes, whose replies end with a carriage return', () => {
+  test("a sentinel's init container finds the primary from INFO replies with CRLF line endings", () => {
     const finding = `for n in 0 1 2; do
   [ "$(redis-cli -h store-$n.store info replication | grep role: | tr -d '\\r')" = role:master ] && found=store-$n.store
 done
@@ -191,7 +191,7 @@ printf '${SENTINEL_LINES.replace('store-0.store', '%s')}' $found > /conf/s.conf`
   });
 });
 
-/** A primary, and a replica with this mounted entrypoint. */
+/** Returns a Compose deployment of a primary, and a replica that has `script` as its mounted entrypoint. */
 const composed = (script: string, more: string = ''): Topology =>
   load(
     `services:
@@ -201,7 +201,7 @@ const composed = (script: string, more: string = ''): Topology =>
   );
 
 describe('a mounted entrypoint', () => {
-  test('that looks up an address keeps it until its next start', () => {
+  test('a replica keeps the address that its entrypoint resolved until its next start', () => {
     const topology = composed(`exec redis-server --replicaof $(getent hosts main | awk '{ print $1 }') 6379`);
     const moved = step(2, 'newAddress', 'main', { address: '10.0.0.77', forMs: 1000 });
     expect(run(topology, 10, moved).node('copy')?.primary).toBe('10.0.0.2:6379');
@@ -209,7 +209,7 @@ describe('a mounted entrypoint', () => {
   });
 
   test.each(['redis-cli -h main ping', 'nc -z main 6379', 'getent hosts main', '(echo > /dev/tcp/main/6379)'])(
-    'that waits with "%s" starts when the primary is back',
+    'an entrypoint that waits with "%s" starts its server when the primary is back',
     (question) => {
       const topology = composed(
         `#!/bin/bash\nuntil ${question}; do sleep 1; done\nexec redis-server --replicaof main 6379`,
@@ -219,7 +219,7 @@ describe('a mounted entrypoint', () => {
     },
   );
 
-  test('that waits only for a service which is not simulated stays as it was', () => {
+  test('an entrypoint that waits only for an unsimulated service is not rerun at each start', () => {
     const { processes, omissions } = composed(
       'until nc -z database 5432; do sleep 1; done\nexec redis-server --replicaof main 6379',
     );
@@ -229,7 +229,7 @@ describe('a mounted entrypoint', () => {
   test.each([
     ['/tmp/seen', [0, 4, 7]],
     ['/data/seen', [0, 4, 9]],
-  ])('finds %s for as long as Docker keeps it, and a script that only a later start runs', (path, starts) => {
+  ])('an entrypoint sees %s for as long as Docker keeps it, and can source a script on restart', (path, starts) => {
     const topology = composed(
       `redis-cli -h main ping\n[ ! -f ${path} ] || . /more/later.sh\ntouch ${path}\nexec redis-server --replicaof main 6379`,
     );
@@ -237,7 +237,7 @@ describe('a mounted entrypoint', () => {
     expect([when('copy', READY), scripts]).toEqual([starts, []]);
   });
 
-  test("sees the server's data files, and may remove them", () => {
+  test("an entrypoint sees the server's data files, and can remove them", () => {
     const topology = composed(
       'redis-cli -h main ping\n[ ! -f dump.rdb ] || { rm dump.rdb; sleep 2; }\n[ ! -f dump.rdb ] || exit 1\nexec redis-server --replicaof main 6379',
     );
@@ -251,7 +251,7 @@ describe('a mounted entrypoint', () => {
     ['OLD=/data/dump.rdb\nrm -f "$OLD"', 'no', true],
     ['rm -f /data/dump.rdb', 'yes', false],
     ['rm -f /tmp/dump.pid', 'no', false],
-  ])('that asks nothing runs %s again; with appendonly %s, the data is lost: %s', (line, aof, isLost) => {
+  ])('an entrypoint without queries reruns %s on restart (appendonly %s, data lost: %s)', (line, aof, isLost) => {
     const topology = load(
       'services: { main: { image: "redis:7.0", entrypoint: /start.sh, volumes: ["./start.sh:/start.sh"] } }',
       { 'start.sh': `${line}\nexec redis-server --appendonly ${aof}` },
@@ -261,12 +261,12 @@ describe('a mounted entrypoint', () => {
     expect(outcome.lossCause?.text).toBe(isLost ? "the primary's start script removes its data files" : undefined);
   });
 
-  test('whose server differs at its second start is followed', () => {
+  test('an entrypoint can give its server different arguments at the second start', () => {
     const topology = composed('[ ! -f /e ] || exec redis-server\ntouch /e\nexec redis-server --replicaof main 6379');
     expect(run(topology, 4, step(2, 'kill', 'copy')).node('copy')?.role).toBe('primary');
   });
 
-  test('that gives the server a wrong line ends it, as in Redis', () => {
+  test('a server exits, as Redis does, if its entrypoint passes an invalid directive', () => {
     const topology = composed('exec redis-server --replicaof $(getent hosts main | cut -d" " -f1) 6379');
     const { when } = run(topology, 14, step(8, 'terminate', 'main', { forMs: 5000 }), step(10, 'kill', 'copy'));
     expect(when('copy', 'replicaof').length).toBeGreaterThan(1);
@@ -274,7 +274,7 @@ describe('a mounted entrypoint', () => {
   });
 });
 
-test('a sentinel keeps the file that it has rewritten, if its script leaves that alone', () => {
+test('a sentinel keeps its rewritten configuration if its start script does not overwrite it', () => {
   const script = `[ -f /data/s.conf ] || cat > /data/s.conf <<END\n${SENTINEL_LINES}END\nredis-cli -h store ping\nexec redis-sentinel /data/s.conf`;
   const topology = load(scriptedPods({ script: ASKS_SENTINEL }, { script }));
   const { when, report } = run(
@@ -288,7 +288,7 @@ test('a sentinel keeps the file that it has rewritten, if its script leaves that
   expect(report.failures).toEqual([]);
 });
 
-describe('what cannot be interpreted', () => {
+describe('script commands that cannot be interpreted', () => {
   const later = (line: string): string => ASKS_SENTINEL.replace('then\n', `then\n  ${line}\n`);
 
   test.each([
@@ -301,7 +301,7 @@ describe('what cannot be interpreted', () => {
     ['redis-cli -h elsewhere.example ping', /queries elsewhere\.example, which is not simulated/],
     ['while true; do :; done', /line 3 of the script cannot be interpreted at a later start/],
     ['f() { sleep 0.01; if true; then f; fi; }; f', /cannot be interpreted at a later start/],
-  ])('on a later branch is an omission of the run that reaches it: %s', (line, text) => {
+  ])('an unsupported script line is reported only by a run that reaches it: %s', (line, text) => {
     const topology = load(scriptedPods({ script: later(line) }));
     expect([topology.omissions, run(topology, 2).scripts]).toEqual([undefined, []]);
     const { scripts, node } = run(topology, 5, step(2, 'kill', 'store-1'));
@@ -309,7 +309,7 @@ describe('what cannot be interpreted', () => {
     expect(node('store-1')?.role).toBe('replica');
   });
 
-  test('in an init container leaves the pod as at its first start', () => {
+  test('after an unsupported command in an init container, the pod starts as it did the first time', () => {
     const init = `leader=$(${ASK} | head -n 1)
 [ -z "$leader" ] || leader=$(echo $leader | jq -r .)
 [ "$(hostname)" = store-0 ] && touch /conf/r.conf || echo "replicaof \${leader:-store-0.store} 6379" > /conf/r.conf`;
@@ -319,7 +319,7 @@ describe('what cannot be interpreted', () => {
     expect(node('store-1')?.role).toBe('replica');
   });
 
-  test('keeps a requirement of check from being met', async () => {
+  test('an unsupported script command prevents a check requirement from being met', async () => {
     const check = (script: string) =>
       checkDeployment([{ file: 'a.yaml', text: scriptedPods({ script }) }], {
         only: 'store-1/kill',
@@ -339,13 +339,13 @@ describe('what cannot be interpreted', () => {
     ['notify-team\n', /line 1 of the script: 'notify-team' cannot be interpreted/],
     ['redis-cli -h store-0.store set seen 1\n', /sends SET at the first start/],
     ['until redis-cli -h vault.example ping; do sleep 1; done\n', /every start behaves like the first/],
-  ])('at the first start is an omission of the deployment: %s', (line, text) => {
+  ])('an unsupported script line at the first start is reported on import: %s', (line, text) => {
     const { omissions } = load(scriptedPods({ script: `${line}${FIRST}exec redis-server $follow\nredis-cli ping` }));
     expect(omissions).toEqual([{ name: 'script', text: expect.stringMatching(text) }]);
   });
 });
 
-describe('passwords', () => {
+describe('passwords in start scripts', () => {
   const secret = (value: string): object => ({
     apiVersion: 'v1',
     kind: 'Secret',
@@ -373,7 +373,7 @@ exec redis-server --requirepass ${spelling} --masterauth ${spelling} $follow`;
     [`'${MARKER}'`, MARKER],
     [`"a\\$b${MARKER}"`, `a$b${MARKER}`],
     ['"$W"', 'redis'],
-  ])('%s with %s is in no report, trace or saved run, and still works', (spelling, value) => {
+  ])("a script's password %s with the value %s works, and is in no report, trace or saved run", (spelling, value) => {
     const plain = scenarioOf(deployment(spelling, value), 6, [step(2, 'kill', 'store-2')]);
     const scenario = redactSecrets(plain);
     const trace: string[] = [];
@@ -382,13 +382,13 @@ exec redis-server --requirepass ${spelling} --masterauth ${spelling} $follow`;
     expect(leakIn([JSON.stringify(report), saved, ...trace].join('\n'))).toBeNull();
     expect(saved).not.toContain('W=redis');
     expect([report.failures, report.outcome?.scope.omissions]).toEqual([[], []]);
-    // The script has logged in, and slept.
+    // The start time shows that the script authenticated and then slept.
     expect(trace.findLast((line) => line.includes('"store-2"') && line.includes(READY))).toMatch(/"at":4\d{6},/);
     expect(runScenario(readSavedRun(JSON.parse(saved), 'saved').scenario, 1).traceHash).toBe(report.traceHash);
     expect(revealSecrets(scenario)).toEqual(plain);
   });
 
-  test('a script that computes one is not stored', () => {
+  test('a start script that computes a password is not stored in the topology', () => {
     const topology = composed(
       `redis-cli -h main ping\nexec redis-server --requirepass $(echo $WORD | tr A Z)`,
       `, environment: { WORD: ${MARKER.replace('Z', 'A')} }`,
@@ -404,7 +404,7 @@ describe('changes to a process with a script', () => {
   const topology = load(scriptedPods({ script: ASKS_SENTINEL.replaceAll('--appendonly yes', '--appendonly no') }));
   const AOF = 'Creating AOF';
 
-  test('a directive that is edited stays in effect at later starts', () => {
+  test('an edited directive stays in effect when the start script runs again', () => {
     const processes = topology.processes.map((process) => ({
       ...process,
       directives: process.directives.map((words) => (words[0] === 'appendonly' ? ['appendonly', 'yes'] : words)),
@@ -414,13 +414,13 @@ describe('changes to a process with a script', () => {
     ).toEqual([2]);
   });
 
-  test('a new script takes effect with the next pod, and replaces only its own pods', () => {
+  test('a changed start script affects only its own pods, and applies once a pod is recreated', () => {
     const { both, changed } = changeOf(topology, load(scriptedPods({ script: `\n${ASKS_SENTINEL}` })));
     expect(changed.map(({ name }) => name)).toEqual(['store-0', 'store-1', 'store-2']);
     expect(run(both, 8, step(1, 'kill', 'store-1'), step(3, 'deletePod', 'store-1')).when('store-1', AOF)[0]).toBe(5);
   });
 
-  test('its faults are interchangeable unless the script names the pod', () => {
+  test('faults on two replicas are treated as equivalent unless the start script names their pods', () => {
     const twins = (one: Topology): number =>
       twinsOf(
         one,
@@ -439,7 +439,7 @@ describe('changes to a process with a script', () => {
   });
 });
 
-test('scripts that wait for each other for ever are an outage, and no fault of the simulator', () => {
+test('deadlocked start scripts are reported as an outage, not as a simulator error', () => {
   const script = `[ -f /data/seen ] && until redis-cli -h store ping; do sleep 1; done\ntouch /data/seen\n${FIRST}exec redis-server $follow`;
   const topology = load(scriptedPods({ script }));
   const { report } = run(topology, 20, ...[0, 1, 2].map((ordinal) => step(10, 'kill', `store-${ordinal}`)));

@@ -1,4 +1,4 @@
-/** The stories of the scenarios that `testEveryScenario`, `chaos.test.ts` and `incidents.test.ts` do not run. */
+/** Checks the stories of scenarios that `testEveryScenario`, `chaos.test.ts` and `incidents.test.ts` do not run. */
 import { test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { runScenario } from '../../sim/index.ts';
@@ -13,4 +13,7 @@ const check = (name: string): void => {
   for (const seed of SEEDS) expectTrueStory(scenario, runScenario(scenario, seed));
 };
 
-test.each(scenarios.map(({ name }) => name).filter((name) => /^(?:lessons|claims|managed)\//.test(name)))('%s', check);
+test.each(scenarios.map(({ name }) => name).filter((name) => /^(?:lessons|claims|managed)\//.test(name)))(
+  'the story of %s matches what happened in the run',
+  check,
+);

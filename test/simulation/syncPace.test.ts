@@ -1,5 +1,5 @@
 /**
- * How soon a full synchronisation that failed is tried again: at the primary's next cron, as between real servers
+ * Tests that a failed full sync is retried at the primary's next cron, as on real servers
  * (`test/binary/replicaLinks.test.ts`).
  */
 import { expect, test } from 'vitest';
@@ -11,7 +11,7 @@ test.each([
   ['n1', 'no'],
   ['n2', 'no'],
   ['n2', 'yes'],
-])('%s has no room for the snapshot, repl-diskless-sync %s: ten tries a second', (full, diskless) => {
+])('a full sync is retried ten times a second while %s has a full disk (repl-diskless-sync %s)', (full, diskless) => {
   const directives = [
     ['repl-diskless-sync', diskless],
     ['repl-diskless-sync-delay', '0'],

@@ -1,4 +1,4 @@
-/** What must hold for the story of any run. */
+/** Assertions that apply to the story (the step-by-step explanation) of any run. */
 import { expect } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { korean } from '../../scenarios/locale/ko/index.ts';
@@ -12,10 +12,13 @@ import { readingProblems } from '../support/readableReport.ts';
 import { falseSteps } from '../support/stepFacts.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-/** Checking the facts repeats the run. Outside the nightly run, that is done for every fifth fixed plan. */
+/**
+ * The scenarios whose story facts are checked even if their plan is fixed. The check repeats the run, so only the
+ * nightly run takes all; otherwise every fifth is taken.
+ */
 const REPEATED: readonly string[] = fewerInCi(scenarios, { every: 5 }).map(({ name }) => name);
 
-/** What a scenario's headline says must be a step of its story. */
+/** Pairs a pattern in a scenario's headline (`teaches`) with the code of a step that its story must then contain. */
 const CLAUSES: readonly (readonly [clause: RegExp, code: RegExp])[] = [
   [/HAProxy/, /^(?:routed|connectionsKept)/],
   [/operator promotes/, /^operated/],
@@ -30,7 +33,10 @@ const CLAUSES: readonly (readonly [clause: RegExp, code: RegExp])[] = [
   [/restart(?:s|ed) empty|comes back empty/, /^(?:back|promoted)\.empty/],
 ];
 
-/** The story is in order, whole in both languages, adds up to the outcome, and each sentence is true at its instant. */
+/**
+ * Asserts that a run's story is in order, is complete in both languages and adds up to the outcome, and that each
+ * sentence is true at its time.
+ */
 export const expectTrueStory = (scenario: ResolvedScenario, report: RunReport): void => {
   const { seed } = report;
   const { steps = [], account, accounts = {} } = report.explanation ?? {};
@@ -60,11 +66,11 @@ export const expectTrueStory = (scenario: ResolvedScenario, report: RunReport): 
       steps.map((step) => step.code),
       `${scenario.teaches} ${clause}`,
     ).toContainEqual(expect.stringMatching(code));
-  // The catalogue sets no upper bound, which a user's slow application would exceed under `--app`.
-  // This one holds for the seeds 1 to 3.
+  // The catalogue sets no maximum downtime, because a slow application would exceed it under `--app`. The bound below
+  // holds for seeds 1 to 3.
   const downtimeMsMin = scenario.expects.downtimeMs?.min;
   if (downtimeMsMin !== undefined) expect(downtimeMsOf(report)).toBeLessThan(2 * downtimeMsMin);
-  // Harm that a plan caused is traced back to that plan.
+  // Data loss or downtime must be attributed to a fault of the plan.
   const isHarmed = report.ledger.lost > 0 || steps.some(({ code }) => /^(?:served|stuck)\b/.test(code));
   if (isHarmed) expect(Object.values(account?.faults ?? {}).flat()).not.toEqual([]);
 };

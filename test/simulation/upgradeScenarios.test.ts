@@ -1,4 +1,4 @@
-/** The way to another version, as its scenarios show it. */
+/** Runs the built-in scenarios about version upgrades. */
 import { rememberedRuns, testEveryScenario } from './everyScenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 

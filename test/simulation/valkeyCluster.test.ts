@@ -1,4 +1,7 @@
-/** Where Valkey's cluster differs from that of Redis. docs/reference/fidelity-real-time.md has the same scenarios on real servers. */
+/**
+ * Tests how Valkey's cluster differs from Redis's. docs/reference/fidelity-real-time.md has the same scenarios on real
+ * servers.
+ */
 import { describe, expect, test } from 'vitest';
 import type { VersionName } from '../../engine/index.ts';
 import { at, command, kill, terminate } from '../../scenarios/authoring/plan.ts';
@@ -32,7 +35,7 @@ test('a second failover waits for the timer of the first election only in Redis'
     expect(runOn(scenario, version).unavailableMs).toBeLessThan(19_000);
 });
 
-test('Valkey 8.1 holds simultaneous elections in turn', () => {
+test('Valkey 8.1 staggers the elections when three primaries fail simultaneously', () => {
   const scenario = resolvedScenario('cluster/three-primaries-at-once');
   for (const seed of [1, 2, 3]) expect(runOn(scenario, 'valkey-8.1', seed).unavailableMs).toBeLessThan(10_000);
 });
@@ -44,9 +47,9 @@ test('the third CLUSTER FAILOVER succeeds from Valkey 8.1 on', () => {
   expect(report.unavailableMs).toBeLessThan(500);
 });
 
-test.each(['source', 'target'])('a slot move survives the failover of its %s', (victim) => {
+test.each(['source', 'target'])('in Valkey 9, a slot migration survives the failover of its %s', (victim) => {
   const scenario = resolvedScenario(`cluster/resharding-crash-${victim}-keys`);
-  // Without the operator's repair, which can lose keys in any version.
+  // Omit the operator's repair from the plan, because it can lose keys in any version.
   const plan = scenario.plan as readonly PlanEntry[];
   const report = runOn({ ...scenario, plan: plan.slice(0, 2), durationMs: 35_000 }, 'valkey-9');
   expect(report.ledger.lost).toBe(0);
@@ -60,13 +63,14 @@ describe('shutdown-on-sigterm', () => {
       'valkey-9',
     );
 
-  test('failover hands over at once and loses nothing', () => {
+  test('shutdown-on-sigterm failover promotes a replica immediately and loses no writes', () => {
     const report = stopped('failover');
     expect(report.ledger.lost).toBe(0);
     expect(report.unavailableMs).toBeLessThan(2000);
   });
 
-  test('default waits for the node timeout', () => expect(stopped('default').unavailableMs).toBeGreaterThan(5000));
+  test('with shutdown-on-sigterm default, the failover waits for the node timeout', () =>
+    expect(stopped('default').unavailableMs).toBeGreaterThan(5000));
 });
 
 test('a primary that returns under another node ID is replaced from Valkey 8.1 on', () => {

@@ -1,4 +1,4 @@
-/** Every change of every built-in scenario can be set up, has a name of its own, and shows no secret. */
+/** Tests that the changes which `--why` tries on built-in scenarios are valid, uniquely named and free of secrets. */
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../../scenarios/index.ts';
 import { expandScenario } from '../../../../sim/index.ts';
@@ -11,19 +11,22 @@ import { loaded } from '../../../gate/causes/search.ts';
 import { resolvedScenario } from '../../resolved.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
 
-test.each(fewerInCi(scenarios, { every: 8 }).map(({ name }) => name))('%s', (name) => {
-  const scenario = expandScenario(resolvedScenario(name), 1);
-  const changes = changesOf(scenario);
-  expect(new Set(changes.map(({ id }) => id)).size).toBe(changes.length);
-  for (const change of changes) {
-    const changed = withChanges(scenario, [change]);
-    expect(change.id).toMatch(/^[\w.=-]+$/);
-    expect([changed.topology, changed.plan], change.id).not.toEqual([scenario.topology, scenario.plan]);
-    expect(() => checkScenario(changed), change.id).not.toThrow();
-  }
-});
+test.each(fewerInCi(scenarios, { every: 8 }).map(({ name }) => name))(
+  'every change that --why tries on %s is valid and has a unique ID',
+  (name) => {
+    const scenario = expandScenario(resolvedScenario(name), 1);
+    const changes = changesOf(scenario);
+    expect(new Set(changes.map(({ id }) => id)).size).toBe(changes.length);
+    for (const change of changes) {
+      const changed = withChanges(scenario, [change]);
+      expect(change.id).toMatch(/^[\w.=-]+$/);
+      expect([changed.topology, changed.plan], change.id).not.toEqual([scenario.topology, scenario.plan]);
+      expect(() => checkScenario(changed), change.id).not.toThrow();
+    }
+  },
+);
 
-test('labels have no passwords and no secret names', () => {
+test('the labels of --why changes contain no passwords or renamed command names', () => {
   const file = healthy('sentinel', 1);
   const [nodes, sentinels] = [file.topology.processes.slice(0, 2), file.topology.processes.slice(-3)];
   for (const line of ['requirepass hunter2', 'user app on >hunter2 ~*', 'rename-command CONFIG hunter2'])
@@ -35,7 +38,7 @@ test('labels have no passwords and no secret names', () => {
   expect(labels.join()).not.toMatch(/hunter2|redacted/);
 });
 
-test('a line that repeats the default is no change, and an unknown name is an error', () => {
+test('--why skips directives that repeat the default, and --change rejects an unknown name', () => {
   const file = healthy('single', 1, 0);
   for (const line of ['hz 10', 'maxmemory 0', 'repl-backlog-size 1mb', 'timeout 5']) set(file.topology.processes, line);
   const scenario = loaded(file);
@@ -52,6 +55,6 @@ test.each([
   ['args:\n  - --replica-priority\n  - "0"\n', ['f:2']],
   ['[\n  [\n    "replica-priority",\n    "0"\n  ]\n]', ['f:3']],
   ['my-replica-priority 0\nreplica-priority\n0 is another line', []],
-])('a directive is located in %j', (text, places) => {
+])('only the lines that set replica-priority 0 are found in %j', (text, places) => {
   expect(placesOf([['replica-priority', '0']], [{ file: 'f', text }])).toEqual(places);
 });

@@ -56,22 +56,22 @@ describe('links', () => {
     ['a named run', NAMED],
     ['forks and a view', FORKED],
     ['a run of its own', { ...FORKED, source: { run: '{"faultline":1,"ü":"𝄞"}' } }],
-  ])('%s comes back as it went', async (_name, link) => {
+  ])('a link with %s survives a round trip through its URL', async (_name, link) => {
     const address = await addressOf(link, BASE);
     expect(await linkIn(address)).toEqual(link);
     const { searchParams, hash } = new URL(address);
     expect(searchParams.get('lang')).toBe('ko');
-    // What is long never goes to a server.
+    // Long data belongs in the URL fragment, which is never sent to a server.
     expect(new URL(address).search.length).toBeLessThan(300);
     expect(hash.includes('forks=')).toBe(link.forks.length > 0);
   });
 
-  test('an address that names no run is none', async () => {
+  test('a URL that names no run yields no link', async () => {
     expect(bareAddress(BASE)).toBe('http://page/index.html?lang=ko');
     expect(await linkIn('http://page/?lang=ko')).toBeNull();
   });
 
-  test('a link without its end says so, and one whose sign was encoded is whole', async () => {
+  test('a truncated link is rejected, and a link whose # was percent-encoded is accepted', async () => {
     const source = { run: '{"faultline":1}' };
     const whole = await addressOf(
       { source, seed: 3, forks: [], shown: 0, traceHash: 'ab', view: null },
@@ -82,7 +82,7 @@ describe('links', () => {
       await expect(linkIn(cut)).rejects.toThrow('the link is truncated');
   });
 
-  test('any text packs and unpacks', () =>
+  test('unpack restores any text that pack has compressed', () =>
     fc.assert(
       fc.asyncProperty(fc.string({ unit: 'binary' }), async (text) => {
         expect(await unpack(await pack(text))).toBe(text);
@@ -90,15 +90,15 @@ describe('links', () => {
       { numRuns: 30 },
     ));
 
-  test('a few characters that stand for very many are not unpacked to the end', async () => {
+  test('unpack rejects input that is too long or that expands beyond the limit', async () => {
     const packed = await pack(' '.repeat(UNPACKED_LENGTH_MAX + 1));
     expect(packed.length).toBeLessThan(10_000);
     await expect(unpack(packed)).rejects.toThrow(`exceeds ${UNPACKED_LENGTH_MAX}`);
     await expect(unpack('A'.repeat(PACKED_LENGTH_MAX + 1))).rejects.toThrow('too long');
   });
 
-  test('what is too long for a link is said', async () => {
-    // Numbers of a multiplicative generator, which no compression shortens.
+  test('pack rejects text that is too large for a link', async () => {
+    // Pseudo-random characters from a multiplicative generator, which compress poorly.
     let state = 1;
     const noise = Array.from({ length: 200_000 }, () => {
       state = Math.imul(state, 48_271) % 0x7fffffff;
@@ -146,7 +146,7 @@ describe('links', () => {
     ['a fork of another kind', () => forked([{ parent: 0, change: { kind: 'eval' } }]), 'must be a plan or a setting'],
     ['forks that are no list', () => forked({ length: 1 }), 'at most'],
     ['a fork that is nothing', () => forked([null]), 'fork 1 must come after its parent'],
-  ])('%s is one clear line', async (_name, address, message) => {
+  ])('an invalid link is rejected with a clear message: %s', async (_name, address, message) => {
     await expect(linkIn(await address())).rejects.toThrow(message);
   });
 });
@@ -160,7 +160,7 @@ test('the link to a deployment file that was opened has no password', async () =
   expect(JSON.stringify(link)).not.toContain('marker-4711');
 });
 
-test('a link records the version of the generator, and one of a later version is refused', async () => {
+test('a link records the generator version, and a link with a newer version is rejected', async () => {
   const old = 'https://example.com/?scenario=cluster/random&seed=7';
   const link = (await linkIn(old)) ?? expect.fail('no link');
   expect(link.generator).toBeUndefined();

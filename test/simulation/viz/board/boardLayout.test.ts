@@ -1,4 +1,7 @@
-/** The cards of the whiteboard are inside it, apart from each other and on their side, and links end at their edges. */
+/**
+ * Tests the board's layout: cards stay in view and on their side of a partition, cards do not overlap, and links end at
+ * their edges.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarioWithFile } from '../../../../viz/worker/files.ts';
@@ -22,7 +25,7 @@ const overlaps = (one: CardBox, other: CardBox): boolean =>
   Math.abs(one.x - other.x) < (one.width + other.width) / 2 &&
   Math.abs(one.y - other.y) < (one.height + other.height) / 2;
 
-test.each([...runs])('%s has room at any size', (_name, run) => {
+test.each([...runs])('the cards of %s fit on the board without overlap at any size', (_name, run) => {
   const room = [fc.integer({ min: 300, max: 1600 }), fc.integer({ min: 100, max: 900 })] as const;
   const holds = fc.property(...room, (width, height) => {
     const layout = layOutBoard(run, partitionAt(run, 0), width, height);
@@ -49,14 +52,14 @@ test.each([...runs])('%s has room at any size', (_name, run) => {
   fc.assert(holds, { seed: 74, numRuns: 60 });
 });
 
-test('names lose what all of them share, unless nothing would be left of one', () => {
+test('shortNames removes a common prefix or suffix unless too little of a name would remain', () => {
   expect([...shortNames(['redis-main', 'redis-replica-1']).values()]).toEqual(['main', 'replica-1']);
   expect([...shortNames(['n1-sentinel', 'n2-sentinel']).values()]).toEqual(['n1', 'n2']);
   expect([...shortNames(['redis-1', 'redis-2']).values()]).toEqual(['redis-1', 'redis-2']);
   expect([...shortNames(['n1', 'n2']).values()]).toEqual(['n1', 'n2']);
 });
 
-test('three shards have three frames, also in a run whose only event is a manual failover', () => {
+test('the board frames each of three shards before and after a manual failover', () => {
   const store = new RunStore();
   const calm = finished(store.open({ ...scenarioWithFile('lessons/cluster-failover'), plan: [] }, 1));
   const run = finished(store.fork(calm.id, { kind: 'console', node: 'n6', at: 8e6, argv: ['CLUSTER', 'FAILOVER'] }));

@@ -1,6 +1,6 @@
 /**
- * The values on the stage are those of INFO, CLUSTER NODES and the disk: at each step of each lesson, and at random
- * times of other runs. No effect is shown before its message has arrived.
+ * Compares the values that the web UI draws with INFO, CLUSTER NODES and the disk, at each lesson step and at random
+ * times of other runs. Also tests that no effect is shown before its message arrives.
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -18,7 +18,7 @@ import { tallyOf } from '../../../../viz/model/mechanism/tallies.ts';
 
 const PING_BYTES = 14;
 
-/** Returns the number of servers that replied. */
+/** Compares the drawn values with the servers' state at the time `at`. Returns the number of servers that replied. */
 const compare = (store: RunStore, run: RunView, at: number, where: string): number => {
   const { scenario, seed } = store.played(run.id, true);
   const { servers, slots } = new Board(run).stateAt(at);
@@ -74,19 +74,24 @@ const compare = (store: RunStore, run: RunView, at: number, where: string): numb
   return all.filter(({ info }) => 'run_id' in info).length;
 };
 
-test.each(lessons.map((lesson) => [lesson.name, lesson] as const))('at each step of %s', (_name, lesson) => {
-  const store = new RunStore();
-  const run = finished(store.open(stagedScenario(lesson) as ResolvedScenario, lesson.seed));
-  const anchors = findAnchors(
-    store.recording(run.id),
-    lesson.steps.map(({ when }) => when),
-  );
-  for (const [index, { key }] of lesson.steps.entries()) {
-    const at = anchors[index]?.at ?? NaN;
-    const running = new Board(run).stateAt(at).servers.filter(({ state, condition }) => state !== 'dead' && !condition);
-    expect.soft(compare(store, run, at, key), `${key}: servers that replied`).toBeGreaterThanOrEqual(running.length);
-  }
-});
+test.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
+  "the drawn values match the servers' state at each step of the lesson %s",
+  (_name, lesson) => {
+    const store = new RunStore();
+    const run = finished(store.open(stagedScenario(lesson) as ResolvedScenario, lesson.seed));
+    const anchors = findAnchors(
+      store.recording(run.id),
+      lesson.steps.map(({ when }) => when),
+    );
+    for (const [index, { key }] of lesson.steps.entries()) {
+      const at = anchors[index]?.at ?? NaN;
+      const running = new Board(run)
+        .stateAt(at)
+        .servers.filter(({ state, condition }) => state !== 'dead' && !condition);
+      expect.soft(compare(store, run, at, key), `${key}: servers that replied`).toBeGreaterThanOrEqual(running.length);
+    }
+  },
+);
 
 test.each(
   fewerInCi(
@@ -104,12 +109,12 @@ test.each(
     ],
     2,
   ),
-)('at random times of %s', (name) => {
+)("the drawn values match the servers' state at random times of %s", (name) => {
   const store = new RunStore();
   const scenario = scenarioWithFile(name);
   const run = finished(store.open(scenario, 1));
   const { rows } = store.recording(run.id);
-  // A server's own timer could change its state before it has replied.
+  // Use only times with no event in the next 2 ms, or a timer could change a server's state before it replies.
   const isQuiet = (at: number) => (rows.at[store.recording(run.id).firstAt(at)] ?? 0) > at + 2000;
   const times = fc.sample(
     fc.noBias(fc.integer({ min: 1e6, max: scenario.durationMs * 1000 - 1e4 })).filter(isQuiet),
@@ -134,7 +139,7 @@ test.each(['one-write', 'one-replica'])('in %s, a value and an OK appear when th
   }
 });
 
-test('a vote counts when it has reached its candidate', () => {
+test('the board counts a vote only once it has reached the candidate', () => {
   const { scenario } = lessons.find(({ name }) => name === 'one-failover') as Lesson;
   const store = new RunStore();
   const run = finished(store.open(scenario as ResolvedScenario, 2));

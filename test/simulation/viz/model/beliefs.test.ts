@@ -5,7 +5,7 @@ import { resolvedScenario } from '../../resolved.ts';
 import { finished } from '../../../support/finished.ts';
 import { played } from '../../../unit/viz/model/played.ts';
 
-test('before a failover all believe in the old primary, after it in the new one', () => {
+test('nodes and clients see the old primary before a failover, and no longer after it', () => {
   const { recording, scenario } = played('sentinel/primary-killed');
   const { topology } = scenario;
   const addressOf = (name: string): string | null => {
@@ -30,7 +30,7 @@ test('before a failover all believe in the old primary, after it in the new one'
   }
 });
 
-test('whoever is dead believes nothing: without power, and in a cluster too', () => {
+test('a powered-off node or a killed cluster node has no view of the primary', () => {
   const runStore = new RunStore();
   for (const [name, dead, from, to] of [
     ['replication/primary-power-loss', 'redis-main', 20, 40],
@@ -49,7 +49,7 @@ test('whoever is dead believes nothing: without power, and in a cluster too', ()
   }
 });
 
-test('a lost write leads to what doomed it, and to where its last copy went', () => {
+test('the record of a lost write links to the first and the last event that led to its loss', () => {
   const runStore = new RunStore();
   const {
     id,

@@ -6,7 +6,7 @@ import { played } from '../../../unit/viz/model/played.ts';
 describe('compareReports', () => {
   const { report } = played('sentinel/primary-killed');
 
-  test('says which run did better in what, by the sense of each figure', () => {
+  test('compareReports picks the better run for each metric, whether higher or lower is better', () => {
     const other = {
       ...report,
       syncs: { ...report.syncs, full: report.syncs.full + 1 },
@@ -21,14 +21,14 @@ describe('compareReports', () => {
     expect(pair('acknowledged')).toMatchObject({ better: 'right' });
     expect(pair('lost')).toMatchObject({ left: 0, right: 0, better: null });
     expect(pair('failoverMs')).toMatchObject({ left: expect.any(Number) });
-    // Nobody reads in this scenario.
+    // No client reads in this scenario.
     expect(pair('staleMs')).toBeUndefined();
     expect(verdicts).toEqual([
       { name: report.verdicts[0]?.name, left: report.verdicts[0]?.verdict, right: 'violated' },
     ]);
   });
 
-  test('compares the same clients, however each run groups them', () => {
+  test('compareReports compares the same clients even if the two runs group them differently', () => {
     expect(compareReports(report, report).downtimes).toMatchObject([{ clients: null, part: 'down', better: null }]);
     const split = played('sentinel/minority-primary').report;
     const moved = JSON.parse(JSON.stringify(split), (key, value: string[]) =>
@@ -48,7 +48,7 @@ describe('compareReports', () => {
     ]);
   });
 
-  test('does not count writes that could not be read back as none lost', () => {
+  test('compareReports does not treat unmeasured data loss as zero loss', () => {
     const { figures } = compareReports(
       played('sentinel/two-sentinels').report,
       played('sentinel/certificate-expires').report,
@@ -56,7 +56,7 @@ describe('compareReports', () => {
     expect(figures.find(({ name }) => name === 'lost')).toMatchObject({ left: 6, right: null, better: null });
   });
 
-  test('a run is as good as itself', () => {
+  test('compareReports finds no difference between a run and itself', () => {
     const { figures, verdicts } = compareReports(report, report);
     expect(figures.every(({ better, left, right }) => better === null && left === right)).toBe(true);
     expect(verdicts).toEqual([]);

@@ -7,7 +7,7 @@ import { played } from '../../../unit/viz/model/played.ts';
 const faultsOf = ({ recording, report, scenario }: Played): ReturnType<typeof buildFaults> =>
   buildFaults(recording, report, buildLanes(recording, scenario));
 
-test('a partition is a span with its sides, a kill an instant', () => {
+test('buildFaults gives a partition a duration and two sides, and a kill no duration', () => {
   const cut = played('sentinel/minority-primary');
   const partition = faultsOf(cut).find(({ kind }) => kind === 'partition');
   expect(partition?.groups.length).toBe(2);
@@ -26,7 +26,7 @@ test('a partition is a span with its sides, a kill an instant', () => {
   expect(start).toMatchObject({ kind: 'start', isAction: true });
 });
 
-test('a machine is without power until somebody boots it, whatever the plan still has open', () => {
+test('a power loss is shown until the machine is booted, even if its plan step has no end', () => {
   const [power] = faultsOf(played('replication/primary-power-loss')).filter(({ kind }) => kind === 'power');
   expect(power).toMatchObject({ names: ['redis-main'], from: 20_000_000 });
   expect(power?.to).toBeGreaterThanOrEqual(40_000_000);

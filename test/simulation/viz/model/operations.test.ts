@@ -9,7 +9,7 @@ import {
 } from '../../../../viz/model/operations.ts';
 import { played } from '../../../unit/viz/model/played.ts';
 
-test('lost writes are marked as such, and lead to what doomed them', () => {
+test('buildOperations marks lost writes, and links them to the events that caused the loss', () => {
   const { recording, report } = played('sentinel/minority-primary');
   const { columns, losses, strip } = buildOperations(recording, report);
   const lost = FATES.indexOf('lost');
@@ -33,7 +33,7 @@ test('lost writes are marked as such, and lead to what doomed them', () => {
   });
 });
 
-/** As `buildOperations` makes them, of one client. */
+/** Builds the columns for the operations of a single client, as `buildOperations` does. */
 const columnsOf = (fates: readonly number[]): OperationColumns => {
   const fate = Uint8Array.from(fates);
   const best = (candidates: readonly number[]): number[] => {
@@ -57,7 +57,7 @@ const columnsOf = (fates: readonly number[]): OperationColumns => {
   };
 };
 
-test('the gravest of a stretch is found by blocks as it is one by one', () => {
+test('the block index finds the same worst outcome in a range of operations as a linear scan', () => {
   const fates = fc.array(fc.constantFrom<number>(0, 0, 0, 0, 0, 1, 2, 3), {
     minLength: 1,
     maxLength: 2600,

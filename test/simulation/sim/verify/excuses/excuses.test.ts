@@ -1,4 +1,4 @@
-/** Which stalls are excused, by what proof; and that nothing else is. */
+/** Tests which unavailability at the end of a run counts as expected ("excused"), and the reason reported for it. */
 import { describe, expect, test } from 'vitest';
 import { bytes, epoch } from '../../../../../engine/index.ts';
 import { replicationChaos } from '../../../../../scenarios/catalog/replication/chaos.ts';
@@ -31,14 +31,14 @@ const verdictOf = (report: RunReport, name: string): VerdictReport | undefined =
 const stall = (report: RunReport): VerdictReport | undefined => verdictOf(report, 'stall-is-excusable');
 const stop = (target: string, atMs = 8000): PlanEntry => ({ when: { atMs }, do: 'stop', target });
 
-describe('without sentinels', () => {
-  test('no stall', () =>
+describe('expected unavailability without sentinels', () => {
+  test('stall-is-excusable holds when a run ends without unavailability', () =>
     expect(stall(run(replicationChaos, []))).toMatchObject({
       verdict: 'holds',
       detail: 'no unavailability at the end',
     }));
 
-  test('the primary is dead, and only a human replaces it: the liveness checks were not exercised', () => {
+  test('liveness checks are not exercised if a stopped primary needs manual recovery', () => {
     const report = run(replicationChaos, [stop('redis-main')]);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
     expect(stall(report)?.detail).toContain('redis-main was stopped manually and never restarted');
@@ -46,14 +46,14 @@ describe('without sentinels', () => {
       expect(verdictOf(report, name)?.verdict).toBe('not exercised');
   });
 
-  test('roles are as a human left them', () => {
+  test('unavailability is attributed to the operator who promoted a replica', () => {
     const report = run(replicationChaos, [{ when: { atMs: 8000 }, do: 'promote', target: 'redis-replica-1' }]);
     expect(stall(report)?.detail).toContain(
       "redis-replica-1 is a primary, as set by an operator; roles were last set by 'promote' at 8 s",
     );
   });
 
-  test('the primary takes no writes without replicas, and a human has sent them away', () => {
+  test('min-replicas-to-write explains rejected writes after an operator detaches the replicas', () => {
     const away = ['redis-replica-1', 'redis-replica-2'].map((target): PlanEntry => ({
       when: { atMs: 8000 },
       do: 'command',
@@ -72,7 +72,7 @@ describe('without sentinels', () => {
     );
   });
 
-  test('where no scenario asks for the excuse, a stall stays a violation', () => {
+  test('an outage violates service-restored if the scenario does not list stall-is-excusable', () => {
     const { verdicts, failures } = run({ ...replicationChaos, expects: { verdicts: { 'service-restored': 'any' } } }, [
       stop('redis-main'),
     ]);
@@ -81,14 +81,14 @@ describe('without sentinels', () => {
   });
 });
 
-describe('with sentinels', () => {
-  test('too few of them are left', () => {
+describe('expected unavailability with sentinels', () => {
+  test('unavailability is expected when too few sentinels are left to vote', () => {
     const report = run(sentinelChaos, [stop('s1'), stop('s2'), stop('n1', 9000)]);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
     expect(stall(report)?.detail).toContain('1 of 3 sentinels can vote, but 2 are required: s1 was stopped manually');
   });
 
-  test('nobody can be promoted', () => {
+  test('unavailability is expected when no replica can be promoted', () => {
     const barred = (topology: Topology): Topology => ({
       ...topology,
       processes: topology.processes.map((process) =>
@@ -112,7 +112,7 @@ describe('with sentinels', () => {
       ),
     });
 
-  test('a replica of another node is left alone for failover-timeout', () => {
+  test('a replica of the wrong node is tolerated while the sentinels wait for failover-timeout', () => {
     const chained: PlanEntry = {
       when: { atMs: 8000 },
       do: 'command',
@@ -135,7 +135,7 @@ describe('with sentinels', () => {
     ).toBe('no unavailability at the end');
   });
 
-  test('the primary misses its replicas, and takes no writes without them', () => {
+  test('unavailability is expected when stopped replicas leave min-replicas-to-write unmet', () => {
     const report = run(
       sentinelChaos,
       [stop('n3'), stop('n2', 9000)],
@@ -148,7 +148,7 @@ describe('with sentinels', () => {
     );
   });
 
-  test('the data of the only replica are too old', () => {
+  test('unavailability is expected when the only replica is too stale to be promoted', () => {
     const quick = (topology: Topology): Topology => ({
       ...topology,
       processes: topology.processes.map((process) => ({
@@ -173,7 +173,7 @@ describe('with sentinels', () => {
     expect(stall(report)?.detail).toContain('n2 lost its replication link at 3.1');
   });
 
-  test('all data nodes came back at other addresses', () => {
+  test('unavailability is expected when all data nodes restart at new addresses', () => {
     const moves = ['n1', 'n2', 'n3'].map((target, index): PlanEntry => ({
       when: { atMs: 8000 },
       do: 'newAddress',
@@ -189,7 +189,7 @@ describe('with sentinels', () => {
     expect(stall(report)?.detail).toContain('no sentinel lists n2 (10.9.0.2) as a replica');
   });
 
-  test('enough of them, and nobody does it: no excuse', () => {
+  test('it is a violation when enough sentinels are running but none fails over', () => {
     const report = run(sentinelChaos, [stop('n1')], ['neverFailsOver']);
     expect(stall(report)).toMatchObject({ verdict: 'violated' });
     expect(verdictOf(report, 'service-restored')?.verdict).toBe('violated');
@@ -198,7 +198,10 @@ describe('with sentinels', () => {
 });
 
 describe('sentinels that disagree', () => {
-  /** Who holds which primary with which configuration epoch; the last one may be dead. */
+  /**
+   * Returns the reason why the sentinels are expected to disagree, or null if there is none. `beliefs` has each
+   * sentinel's primary and config epoch.
+   */
   const divided = (
     beliefs: readonly (readonly [primary: string, epoch: number])[],
     isLastDead = false,
@@ -226,9 +229,8 @@ describe('sentinels that disagree', () => {
     return excuse === null ? null : inWords(excuse);
   };
 
-  // Seed 1126 of sentinel/chaos: a failover that waited for a replica was overtaken by one back to the primary that it
-  // replaced.
-  test('in one epoch: no hello changes their minds', () => {
+  // From seed 1126 of sentinel/chaos: while a failover waited for a replica, a newer failover restored the old primary.
+  test('sentinels that see different primaries in the same config epoch are a known defect', () => {
     expect(
       divided([
         ['a:1', 2],
@@ -240,7 +242,7 @@ describe('sentinels that disagree', () => {
     );
   });
 
-  test('in epoch 0: no failover took place, so it is no defect', () => {
+  test('sentinels that disagree in epoch 0, before any failover, are not reported as a defect', () => {
     expect(
       divided([
         ['a:1', 0],
@@ -249,7 +251,7 @@ describe('sentinels that disagree', () => {
     ).toMatch(/cannot resolve the tie$/);
   });
 
-  test('in different epochs, or with a dead one: no excuse', () => {
+  test('sentinels must agree unless running ones are tied in the highest config epoch', () => {
     expect(
       divided([
         ['a:1', 3],
@@ -284,14 +286,14 @@ describe('sentinels that disagree', () => {
   });
 });
 
-describe('in a cluster', () => {
-  test('a range has nobody left', () => {
+describe('expected unavailability in a cluster', () => {
+  test('unavailability is expected when all nodes of a shard are stopped', () => {
     const report = run(clusterChaos, [stop('n1'), stop('n5')]);
     expect(stall(report)).toMatchObject({ verdict: 'holds' });
     expect(stall(report)?.detail).toContain('no node serves the slots of n1: n1 was stopped manually');
   });
 
-  test('no majority of the primaries is left', () => {
+  test("unavailability is expected when a majority of the cluster's primaries is stopped", () => {
     const report = run(clusterChaos, [stop('n1'), stop('n2')]);
     expect(stall(report)?.detail).toContain(
       '1 of 3 primaries with slots is left, but 2 must agree: n1 was stopped manually',
@@ -305,12 +307,12 @@ describe('in a cluster', () => {
       processes: topology.processes.map((process) => ({ ...process, directives: [...process.directives, line] })),
     });
 
-  test('a primary takes no writes without its replica, and that is dead', () => {
+  test("min-replicas-to-write explains rejected writes when a shard's only replica is stopped", () => {
     const report = run(clusterChaos, [stop('n5')], [], withLine('min-replicas-to-write', '1'));
     expect(stall(report)?.detail).toContain('n1 rejects writes with fewer than 1 replica: n5 was stopped manually');
   });
 
-  test('a replica may not be elected', () => {
+  test('cluster-replica-no-failover explains why a stopped primary is not replaced', () => {
     const report = run(clusterChaos, [stop('n1')], [], withLine('cluster-replica-no-failover', 'yes'));
     expect(stall(report)?.detail).toContain('n5 cannot be elected: cluster-replica-no-failover is yes');
   });

@@ -35,7 +35,7 @@ describe('the export for Perfetto', () => {
       .map(({ pid, tid, args }) => [`${pid}/${tid}`, args?.name]),
   );
 
-  test('lanes are threads, and their states follow each other without a gap', () => {
+  test('the Perfetto export has a thread for each timeline lane, and a slice for each state', () => {
     expect(document.otherData).toMatchObject({ traceHash: report.traceHash, messagesLeftOut: 0 });
     expect([...threads.values()].sort()).toEqual(lanes.map(({ name }) => name).sort());
     for (const { name, spans } of lanes) {
@@ -48,7 +48,7 @@ describe('the export for Perfetto', () => {
     }
   });
 
-  test('every flow begins on one lane, and ends later on another', () => {
+  test('every Perfetto flow connects two known threads, and does not end before it starts', () => {
     const starts = new Map(document.traceEvents.filter(({ ph }) => ph === 's').map((event) => [event.id, event]));
     const ends = document.traceEvents.filter(({ ph }) => ph === 'f');
     expect(ends.length).toBe(starts.size);
@@ -79,7 +79,7 @@ describe('the export for ShiViz', () => {
   };
   const events = read(19_900_000, 24_000_000);
 
-  test('its own expression reads every line, and a host counts its events', () => {
+  test("the ShiViz export parses with its own regex, and each host's clock counts its events", () => {
     expect(events.length).toBeGreaterThan(300);
     expect(events.length).toBeLessThan(LINES_MAX);
     const counts = new Map<string, number>();
@@ -87,22 +87,22 @@ describe('the export for ShiViz', () => {
       counts.set(host, (counts.get(host) ?? 0) + 1);
       expect(clock[host]).toBe(counts.get(host));
     }
-    // Nobody is known to have got further than it has.
+    // No vector clock may credit a host with more events than the host has.
     for (const { clock } of events)
       for (const [host, count] of Object.entries(clock)) expect(count).toBeLessThanOrEqual(counts.get(host) ?? 0);
   });
 
-  test('a vote knows of the request that it answers', () => {
+  test('in the ShiViz export, the vector clock of a vote includes more than one sentinel', () => {
     const vote = events.find(({ text }) => text.includes('voted in epoch'));
     expect(Object.keys(vote?.clock ?? {}).filter((host) => host.startsWith('redis-sentinel')).length).toBeGreaterThan(
       1,
     );
   });
 
-  test('no more lines than can be drawn', () => {
+  test('the ShiViz export is limited to LINES_MAX lines', () => {
     const lines = read(0, recording.endAt);
     expect(lines).toHaveLength(LINES_MAX);
-    // Whoever reads it is told that it is not all.
+    // The last line states that the export is truncated.
     expect(lines.at(-1)?.text).toMatch(/^[1-9]\d* more events up to [\d.]+ s are omitted/);
   });
 });

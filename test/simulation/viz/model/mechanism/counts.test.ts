@@ -1,4 +1,4 @@
-/** The numbers on the nodes of the stage, compared with the ledger and the account of the same run. */
+/** Compares the write counts that the web UI draws on nodes with the ledger and the explanation of the same run. */
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../../../scenarios/index.ts';
 import type { Holding } from '../../../../../viz/model/mechanism/holdings.ts';
@@ -8,7 +8,7 @@ import { finished } from '../../../../support/finished.ts';
 import { resolvedScenario } from '../../../resolved.ts';
 import { fewerInCi } from '../../../../support/tiers.ts';
 
-/** Each has a loss that the account tells, so that silence cannot pass. */
+/** Scenarios whose explanation reports a loss, so that the comparison cannot pass vacuously. */
 const WITH_LOSS = ['sentinel/minority-primary', 'cluster/minority-partition', 'replication/primary-power-loss'];
 const CATALOGUE = scenarios.map(({ name }) => name).filter((name) => !WITH_LOSS.includes(name));
 
@@ -17,7 +17,7 @@ const open = (name: string): RunView => finished(new RunStore().open(resolvedSce
 const holdingAt = (run: RunView, node: string, ms: number): Holding | undefined =>
   new Board(run).stateAt(ms * 1000).servers.find(({ name }) => name === node)?.holding;
 
-/** What the stage and the account say of each loss that the account tells. */
+/** Returns the drawn and the reported number of writes for each loss in the run's explanation. */
 const lossesOf = (run: RunView): readonly { readonly drawn: number; readonly told: number; readonly at: string }[] =>
   (run.report.explanation?.steps ?? []).flatMap(({ code, facts, atMs }) =>
     facts.flatMap((fact) => {
@@ -27,7 +27,10 @@ const lossesOf = (run: RunView): readonly { readonly drawn: number; readonly tol
     }),
   );
 
-/** The writes of the primaries at the end. Null: the ledger also knows of losses that leave the history as it is. */
+/**
+ * Returns the number of writes on the primaries at the end, as drawn and according to the ledger. Returns null if the
+ * two are not comparable, such as after a loss that leaves the replication history unchanged.
+ */
 const keptOf = (run: RunView): { readonly drawn: number; readonly told: number } | null => {
   const { acknowledged, lost, unknown, lostWrites } = run.report.ledger;
   const isInHistory = lostWrites.every(({ chain }) =>
@@ -47,18 +50,18 @@ const expectAgreement = (run: RunView): void => {
   expect(kept?.drawn, 'on the primaries at the end').toBe(kept?.told);
 };
 
-test.each(WITH_LOSS)('%s shows the loss of its verdict on the node that discards it', (name) => {
+test.each(WITH_LOSS)('in %s, the board shows the lost writes on the node that discards them', (name) => {
   const run = open(name);
   expect(lossesOf(run)).not.toEqual([]);
   expect(keptOf(run)).not.toBeNull();
   expectAgreement(run);
 });
 
-test.each(fewerInCi(CATALOGUE, { every: 48 }))('%s has the counts of its account on the stage', (name) => {
+test.each(fewerInCi(CATALOGUE, { every: 48 }))('in %s, the write counts on the board match the report', (name) => {
   expectAgreement(open(name));
 });
 
-test('during a split brain, the old primary has as many diverged writes as the ledger will lose of those so far', () => {
+test("during a split brain, the old primary's diverged count equals its writes so far that get lost", () => {
   const run = open('sentinel/minority-primary');
   const { lostWrites } = run.report.ledger;
   for (const ms of [19_203, 40_003, 85_003])

@@ -1,4 +1,4 @@
-/** What the whiteboard shows of writes, sentinels and pods, compared with what the nodes reply at the same instant. */
+/** Compares the writes, sentinels and pods that the board shows with the nodes' replies at the same instant. */
 import { describe, expect, test } from 'vitest';
 import type { ResolvedScenario } from '../../../../../sim/scenario.ts';
 import { runScenario } from '../../../../../sim/run/run.ts';
@@ -11,7 +11,7 @@ import { fewerInCi } from '../../../../support/tiers.ts';
 
 const runStore = new RunStore();
 
-/** Every write adds one member to a set. */
+/** Reduces the workload to clients whose every write adds one member to a set. */
 const setsOnly = (scenario: ResolvedScenario): ResolvedScenario => ({
   ...scenario,
   plan: JSON.parse(JSON.stringify(scenario.plan).replaceAll(/,"P\d"/g, '')) as ResolvedScenario['plan'],
@@ -40,14 +40,14 @@ const membersAt = ({ id }: RunView, seconds: number, node: string): ReadonlySet<
   return new Set(sets.flatMap((set, index) => quoted(set).map((member) => `${keys[index]} ${member}`)));
 };
 
-describe('the strip of writes', () => {
+describe('the write counts of a node on the board', () => {
   test.each(
     fewerInCi([
       ['sentinel/minority-primary', [14.003, 21.003]],
       ['lessons/which-replica', [13.003, 24.003, 35.003]],
       ['lessons/unpersisted-primary', [9.003, 25.003]],
     ]),
-  )('%s: counts the members that each node has, and those that the newest primary lacks', (name, times) => {
+  )("in %s, the board counts each node's writes, and those that the newest primary lacks", (name, times) => {
     const run = open(name, setsOnly);
     let compared = 0;
     for (const seconds of times) {
@@ -66,7 +66,7 @@ describe('the strip of writes', () => {
     expect(compared).toBeGreaterThan(500);
   });
 
-  test('what is on disk survives a power loss, and what is only in memory need not', () => {
+  test("after a power loss, the board keeps a node's writes on disk and shows none in memory", () => {
     const run = open('lessons/two-sentinels', setsOnly);
     const [before, dead] = [serverAt(run, 9.999, 'n1')?.holding, serverAt(run, 20, 'n1')?.holding];
     expect(before?.onDisk).toBeGreaterThan(100);
@@ -93,7 +93,7 @@ describe('the strip of writes', () => {
   });
 });
 
-describe('sentinels', () => {
+describe('sentinels on the board', () => {
   test.each(
     fewerInCi([
       ['lessons/quorum-and-majority', [11, 16, 30]],
@@ -101,7 +101,7 @@ describe('sentinels', () => {
       ['sentinel/minority-primary', [16, 18.5, 30]],
       ['incidents/redis-7753', [15, 30, 45, 60]],
     ]),
-  )('%s: suspicion and the votes needed agree with SENTINEL MASTERS', (name, times) => {
+  )("in %s, the board's SDOWN, ODOWN and required votes match SENTINEL MASTERS", (name, times) => {
     const run = open(name);
     let compared = 0;
     for (const seconds of times) {
@@ -122,7 +122,7 @@ describe('sentinels', () => {
     expect(compared).toBeGreaterThan(3);
   });
 
-  test('the tally shows a quorum that is missed, and an election that is lost', () => {
+  test('the vote tally shows a missed quorum and a lost election', () => {
     const missed = open('lessons/quorum-and-majority');
     expect(tallyOf(serversAt(missed, 11))).toBeNull();
     expect(tallyOf(serversAt(missed, 16))).toEqual({
@@ -144,7 +144,7 @@ describe('sentinels', () => {
   });
 });
 
-describe('conditions', () => {
+describe('node conditions on the board', () => {
   test('a primary is blocked for as long as its slow command runs', () => {
     const run = open('lessons/slow-command');
     expect([9.9, 10.1, 18.9, 19.2].map((seconds) => serverAt(run, seconds, 'n1')?.condition)).toEqual([
@@ -155,7 +155,7 @@ describe('conditions', () => {
     ]);
   });
 
-  test('a replica shows a priority that is not the default', () => {
+  test("the board shows a replica's priority only if it is not the default", () => {
     const run = open('lessons/which-replica');
     expect(['n2', 'n4'].map((name) => serverAt(run, 5, name)?.priority)).toEqual([undefined, 0]);
   });
@@ -181,7 +181,7 @@ test('a value that was only out of date is not shown as erased by a restart or a
   expect(states).toEqual(['held', 'held', 'held']);
 });
 
-test('in a busy run, no card lists the keys of the workload', () => {
+test("in a run with many writes, the node cards do not list the workload's keys", () => {
   const run = open('lessons/lost-majority');
   expect(['n1', 'n3', 'n5'].map((node) => serverAt(run, 17, node)?.card?.data)).toEqual([[], [], []]);
 });
