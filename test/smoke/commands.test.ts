@@ -1,4 +1,7 @@
-/** Each command once, with a small input and without Redis. `test/command` and `test/realtime` have the details. */
+/**
+ * Runs each CLI command once, with a small input and without Redis. Detailed tests are in `test/command` and
+ * `test/realtime`.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -19,7 +22,7 @@ afterAll(() => rmSync(cwd, { recursive: true }));
 
 const faultline = (line: string) => faultlineAt({ cwd }, ...line.split(' '));
 
-/** Starts a command that serves until the test ends, and resolves with the first of its output that matches. */
+/** Starts a command that runs until the test ends. Resolves with the first match of `pattern` in its output. */
 const serving = (line: string, pattern: RegExp): Promise<string> => {
   const child: ChildProcess = spawn(process.execPath, [COMMAND, ...line.split(' ')], { cwd });
   const closed = once(child, 'close');
@@ -38,7 +41,7 @@ const serving = (line: string, pattern: RegExp): Promise<string> => {
   });
 };
 
-/** With their exit status, and a part of what they print. */
+/** Command lines to run, each with its expected exit status and a part of its expected output. */
 const LINES: readonly (readonly [line: string, status: number, text: string])[] = [
   [
     'check project/compose.yaml --only primary/kill --within 5s --seeds 1 --no-findings --require rpo<=1s',
@@ -89,7 +92,7 @@ const OTHERS: Readonly<Record<string, () => Promise<void>>> = {
     onTestFinished(() => client.close());
     await expect.poll(() => client.run('INFO', 'clients'), { timeout: 60_000 }).not.toContain('connected_clients:1\r');
   },
-  // Our own server stands in for Redis. Whether the two runs agree depends on the load of the machine.
+  // Faultline's server replaces Redis here. Whether the two runs agree depends on the machine's load.
   compare: async () => {
     const argv = 'compare scenarios/short.json --network proxies --runs 1 --seeds 1 --workers 1'.split(' ');
     const { out, errors } = await faultlineAt({ cwd }, ...argv, '--server', SERVER);
@@ -97,7 +100,7 @@ const OTHERS: Readonly<Record<string, () => Promise<void>>> = {
   },
 };
 
-test('every command has a case', () => {
+test('every CLI command has a smoke test', () => {
   const tested = [
     ...LINES.map(([line]) => line.split(' ')[0]),
     ...Object.keys(OTHERS).flatMap((name) => name.split(' and ')),
@@ -109,8 +112,8 @@ test('every command has a case', () => {
   );
 });
 
-test.each(LINES)('%s', async (line, status, text) =>
+test.each(LINES)('faultline %s exits with the expected status and output', async (line, status, text) =>
   expect(await faultline(line)).toMatchObject({ status, out: expect.stringContaining(text) }),
 );
 
-test.each(Object.entries(OTHERS))('%s', (_name, run) => run());
+test.each(Object.entries(OTHERS))('the smoke test of faultline %s passes', (_name, run) => run());

@@ -1,4 +1,4 @@
-/** One whole run of each family of scenarios. `test/simulation` runs them all. */
+/** Runs one scenario of each family. `test/simulation` runs all scenarios. */
 import { expect, test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { runScenario } from '../../sim/index.ts';
@@ -20,10 +20,10 @@ const NAMES = [
 
 const familyOf = (name: string): string | undefined => name.split('/')[0];
 
-test('every family has one', () =>
+test('every scenario family has a smoke test', () =>
   expect(new Set(NAMES.map(familyOf))).toEqual(new Set(scenarios.map(({ name }) => familyOf(name)))));
 
-test.each(NAMES)('%s is as expected', (name) => {
+test.each(NAMES)('the scenario %s meets its expectations and violates no safety invariant', (name) => {
   const report = runScenario(resolvedScenario(name), 1);
   expect([...report.failures, ...safetyProblems(report)], report.replay).toEqual([]);
 });

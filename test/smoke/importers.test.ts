@@ -1,4 +1,4 @@
-/** A deployment of each format is imported, comes up and serves. `test/unit/sim/importers` has the details. */
+/** Imports and starts one deployment of each format. Detailed tests are in `test/unit/sim/importers`. */
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { expect, test } from 'vitest';
@@ -13,7 +13,7 @@ test.each([
   ['HAProxy', 'test/gate/cases/proxy/compose.yaml'],
   ['redis.conf', 'test/gate/cases/loopback/main.conf'],
   ['nodes.conf', 'test/compat/v1/data/nodes.conf'],
-])('%s', (_format, path) => {
+])('a deployment imported from %s starts and has a primary', (_format, path) => {
   const files = [{ file: basename(path), text: readFileSync(path, 'utf8') }];
   const run = new InteractiveRun(openScenario(idleScenario(importDeployment(files, readerBeside(dirname(path))))), 1);
   expect(run.warmUp()).toBe(true);

@@ -1,4 +1,4 @@
-/** Vitest's global setup: says which cases the run takes, and gives all workers the same seed. */
+/** Vitest's global setup: prints which test cases will run, and gives all workers the same seed. */
 import type { TestProject } from 'vitest/node';
 import { SEED } from './seed.ts';
 import { IS_NIGHTLY } from './tiers.ts';

@@ -1,4 +1,4 @@
-/** Small programs in the virtual world, beside one server. */
+/** Helpers that run small applications in the simulation, alongside a single server. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -20,13 +20,13 @@ export const scenario: ResolvedScenario = {
 };
 
 export interface Programs {
-  /** Writes a file beside the others. Returns its path. */
+  /** Writes a file in the temporary directory, and returns its path. */
   write(name: string, text: string): string;
-  /** The text is CommonJS, in `app.cjs`. */
+  /** Writes the CommonJS source `text` to `app.cjs`, and runs it in the simulation. */
   run(text: string, options?: AppOptions, plan?: ResolvedScenario['plan']): Promise<RunReport>;
 }
 
-/** A directory for the programs of one test file, gone at its end. */
+/** Creates a temporary directory for the applications of one test file. It is removed after the file's tests. */
 export const programs = (): Programs => {
   const directory = mkdtempSync(join(tmpdir(), 'faultline-app-'));
   afterAll(() => rmSync(directory, { recursive: true }));

@@ -1,4 +1,4 @@
-/** axe-core on a page of a real browser: the rules of WCAG that a program can check. */
+/** Runs axe-core on a browser page, to check the WCAG rules that can be tested automatically. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
@@ -21,7 +21,7 @@ interface AxeGlobals {
   };
 }
 
-/** What axe finds that is serious or critical, a line each. */
+/** Returns one line for each serious or critical accessibility violation that axe finds. */
 export const violations = async (page: Page): Promise<readonly string[]> => {
   await page.evaluate(AXE);
   const found = await page.evaluate(async () => {

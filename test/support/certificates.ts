@@ -1,4 +1,4 @@
-/** Certificates for a test, by openssl: an authority, two names that it has signed, and one that nobody has. */
+/** Creates test certificates with openssl: a CA, a node certificate signed by it, and a self-signed certificate. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 
@@ -6,9 +6,9 @@ export interface Certificates {
   readonly authority: string;
   readonly certificate: string;
   readonly key: string;
-  /** The same key behind the password `secret`. */
+  /** The path of a copy of `key` that is encrypted with the password `secret`. */
   readonly lockedKey: string;
-  /** Signed by itself alone. */
+  /** The path of a self-signed certificate, which the CA has not signed. */
   readonly strangerCertificate: string;
   readonly strangerKey: string;
 }

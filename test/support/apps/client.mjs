@@ -1,4 +1,4 @@
-/** The sentinel client of node-redis, from an ES module. */
+/** An ES module that increments a counter through the Sentinel client of node-redis. */
 import { createSentinel } from 'redis';
 
 const sentinelRootNodes = process.env.REDIS_SENTINELS.split(',').map((place) => ({

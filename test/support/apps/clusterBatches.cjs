@@ -1,4 +1,4 @@
-/** Sends transactions or pipelines to a cluster, and prints what its own code sees. */
+/** Sends transactions or pipelines to a cluster, and prints the number of failures and the longest call. */
 const Redis = require('ioredis');
 
 const nodes = process.env.REDIS_NODES.split(',').map((node) => `redis://${node}`);

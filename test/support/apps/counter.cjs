@@ -1,4 +1,4 @@
-/** Increments a counter ten times a second through ioredis, as many services do, and says how long its calls took. */
+/** Increments a counter ten times a second through ioredis, and prints its errors and its longest call. */
 const Redis = require('ioredis');
 
 const places = process.env.REDIS_SENTINELS.split(',').map((place) => ({

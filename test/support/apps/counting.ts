@@ -1,4 +1,4 @@
-/** Counts on a server, and says how far it is. What it has counted goes on with its next start. */
+/** Increments a counter in Redis and prints each value. The count continues after the application restarts. */
 import { Redis } from 'ioredis';
 
 const redis = new Redis(process.env['REDIS_URL'] as string);

@@ -1,5 +1,5 @@
-// A program made of the parts that PROGRAM describes: see test/gate/apps/programs.ts. It prints each attempt of its work
-// and how that ended, so that a test knows what happened without asking Faultline.
+// A test application whose behaviour the PROGRAM variable describes: see test/gate/apps/programs.ts. It prints each
+// attempt and its result, so that a test knows what happened independently of Faultline.
 const { REDIS_URL, REDIS_SENTINELS, REDIS_SENTINEL_NAME, REDIS_NODES } = process.env;
 const { library, work, reaction, heartbeat, subscriber, worker, exitsAtMs } = JSON.parse(process.env.PROGRAM);
 const started = Date.now();
@@ -15,7 +15,7 @@ const DELAYS_MS = { givesUp: null, hangs: 600_000, slowly: 7000 };
 const ioredis = (delayMs, fails) => {
   const Redis = require('ioredis');
   const retry = () => delayMs;
-  // Without a limit on retries, it still sends a call that has timed out once it has a connection again.
+  // Without a retry limit, ioredis still sends a timed-out call once it has reconnected.
   const maxRetriesPerRequest = work.keepsCalls ? null : 0;
   const options = { retryStrategy: retry, ...(fails && { maxRetriesPerRequest, commandTimeout: 1500 }) };
   const redis = REDIS_NODES
@@ -45,7 +45,7 @@ const nodeRedis = (delayMs, fails) => {
   };
 };
 
-/** A client that Faultline does not know. Each call has a connection of its own, and a timeout. */
+/** Creates a raw socket client that Faultline does not recognise. Each call has its own connection and a timeout. */
 const plain = () => {
   const [{ host, port }] = placesIn(new URL(REDIS_URL).host);
   const exchange = (...commands) =>
@@ -70,7 +70,7 @@ const plain = () => {
 
 const connect = (delayMs = 200, fails = false) => (library === 'redis' ? nodeRedis : ioredis)(delayMs, fails);
 
-// In a cluster of three, these tags are on different shards.
+// In a cluster of three shards, these hash tags are on different shards.
 const TAGS = REDIS_NODES ? ['{b}', '{c}', '{a}'] : [''];
 const COMMANDS = {
   set: (client, key) => client.send(['SET', key, 'paid']),

@@ -1,4 +1,4 @@
-/** Increments a counter for a minute, and compares at the end what was promised with what is there. */
+/** Increments a counter for a minute, then prints the number of acknowledged increments and the stored value. */
 const Redis = require('ioredis');
 
 const sentinels = process.env.REDIS_SENTINELS.split(',').map((place) => ({

@@ -1,4 +1,4 @@
-// Uses Redis as LIBRARY, PATTERN and PAYLOAD say, keeps its own count of what happened, and prints it at the end.
+// Uses Redis as LIBRARY, PATTERN and PAYLOAD specify, keeps its own counts of the results, and prints them at the end.
 const { LIBRARY, PATTERN, PAYLOAD, REDIS_URL, REDIS_SENTINELS, REDIS_SENTINEL_NAME, REDIS_PASSWORD } = process.env;
 const [FROM_MS, UNTIL_MS, COUNT_MS, QUIET_MS] = process.env.TIMES.split(',').map(Number);
 const STEP_MS = 50;
@@ -74,7 +74,7 @@ const produce = async (write) => {
 
 const consume = async (take) => {
   const client = await connect();
-  // No call is left to time out after the count.
+  // Stop early, so that no call times out after the counts are printed.
   while (now() < COUNT_MS - 1500) if ((await take(client)) === FAILED) await sleep(STEP_MS);
 };
 
@@ -163,7 +163,7 @@ const QUEUES = {
 const repeats = (texts) => texts.length - new Set(texts).size;
 
 setTimeout(async () => {
-  // In real time a worker may be behind, and a job that is on its way would be in one count and not in the other.
+  // In real time, wait for the worker to catch up. A job in transit would be in one count but not in the other.
   for (let seen = QUIET_MS ? -1 : Infinity; seen < own.received.length; await sleep(QUIET_MS))
     seen = own.received.length;
   const { acknowledged, received, stored, ...counts } = own;
@@ -181,7 +181,7 @@ setTimeout(async () => {
   );
 }, COUNT_MS);
 
-// If a job is lost between its ID and its data, Bull calls the worker with an empty job, which nobody has added.
+// If a job's ID survives but its data is lost, Bull calls the worker with an empty job that was never added.
 const work = ({ data }) => void (data.payload === undefined ? own.empty++ : own.received.push(data.payload));
 
 if (LIBRARY in QUEUES) void produce(QUEUES[LIBRARY](work));

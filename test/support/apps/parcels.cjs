@@ -1,4 +1,4 @@
-/** Puts a parcel on a list for every order. At the end it compares. */
+/** Pushes a parcel onto a list for every order. At the end, prints its own counts and the length of the list. */
 const Redis = require('ioredis');
 
 const redis = new Redis(process.env.REDIS_URL, {

@@ -1,5 +1,5 @@
-// With PATTERN=writes, it prints the seconds from its first lost write to its last. Otherwise it is an idle BullMQ
-// worker, and prints how many errors reached it.
+// With PATTERN=writes, this application prints the seconds from its first lost write to its last. Otherwise it is an
+// idle BullMQ worker, and prints how many errors it received.
 const { PATTERN, REDIS_SENTINELS, REDIS_SENTINEL_NAME: name } = process.env;
 const Redis = require('ioredis');
 const { Queue, Worker } = require('bullmq');

@@ -1,4 +1,4 @@
-/** Stand-ins for what the shop needs of the world, and the people who order there. */
+/** A mock of the shop's payment service, and simulated users who place orders. */
 interface World {
   request(asked: { url: string; method?: string; timeoutMs?: number }): Promise<{ status: number }>;
 }

@@ -1,6 +1,6 @@
 /**
- * Puts jobs on a list, three at once, and takes them with the command in TAKE. In the end it says how many it has
- * taken, and how many are neither taken nor on a list.
+ * Pushes jobs onto a list, three at a time, and pops them with the command in TAKE. At the end, prints how many jobs it
+ * took, and how many were lost.
  */
 const Redis = require('ioredis');
 
@@ -8,7 +8,7 @@ const options = { host: 'redis', autoResendUnfulfilledCommands: false };
 const [shop, worker] = [new Redis(options), new Redis(options)];
 for (const redis of [shop, worker]) redis.on('error', () => {});
 const pause = (ms, value) => new Promise((resolve) => setTimeout(resolve, ms, value));
-// A list that is popped where it is pushed is a stack, unless a command waits on it.
+// Push at the opposite end: a list that is pushed and popped at one end counts as a stack, unless the pop blocks.
 const push = process.env.TAKE.startsWith('rpop') ? 'lpush' : 'rpush';
 const pushed = new Set();
 const taken = [];
@@ -16,7 +16,7 @@ const day = { isOver: false };
 
 const work = async () => {
   while (!day.isOver) {
-    // Calls whose connection broke never end.
+    // A call whose connection broke never settles, so it needs a timeout.
     const reply = await Promise.race([worker.call(...process.env.TAKE.split(' ')).catch(() => null), pause(400, null)]);
     taken.push(...[reply].flat(2).filter((word) => word?.startsWith('order')));
     if (reply === null) await pause(5);

@@ -1,4 +1,4 @@
-/** Adds a job ten times a second; says where it looks for Redis, and in which queue its jobs are. */
+/** Prints its queue name and the sentinel addresses from its environment, then adds a job ten times a second. */
 const Redis = require('ioredis');
 
 const { QUEUE, SENTINELS = '', REDIS_SENTINELS = 'no sentinels' } = process.env;

@@ -1,4 +1,4 @@
-/** Advice is offered only if its run helps, and the fork that the user then opens is that run. */
+/** Tests that a setting is advised only if a trial run shows that it helps, and that its fork reproduces that run. */
 import { expect, test } from 'vitest';
 import { type Advice, advise } from '../../../../viz/model/remedy.ts';
 import { observe } from '../../../../sim/why/observation.ts';
@@ -9,7 +9,7 @@ import { played } from '../../../unit/viz/model/played.ts';
 
 const adviceFor = (name: string): Advice => finished(advise(played(name).scenario, played(name).report));
 
-test('an isolated primary needs more replicas than it had on its side', { tags: 'nightly' }, () => {
+test('the advice for an isolated primary is to require more replicas than it could reach', { tags: 'nightly' }, () => {
   const runStore = new RunStore();
   const run = finished(runStore.open(resolvedScenario('sentinel/minority-primary'), 1));
   let advice = runStore.advice(run.id);
@@ -26,7 +26,7 @@ test('an isolated primary needs more replicas than it had on its side', { tags: 
   expect(observe(finished(runStore.fork(run.id, remedy.change)).report)).toEqual(remedy.after);
 });
 
-test('a setting that saves no write is run and dropped, for one that does', () => {
+test('the advice skips a setting that saves no writes, and offers one that does', () => {
   const { remedy, tried } = adviceFor('cluster/minority-partition');
   expect(tried.map(({ directive }) => directive)).toEqual(['min-replicas-to-write']);
   expect(remedy?.directive).toBe('cluster-node-timeout');
@@ -35,7 +35,7 @@ test('a setting that saves no write is run and dropped, for one that does', () =
 });
 
 test.each(['sentinel/certificate-expires', 'incidents/redis-7753'])(
-  'nothing is offered for %s',
+  'no setting is advised for %s, although some are tried',
   { tags: 'nightly' },
   (name) => {
     const { remedy, tried } = adviceFor(name);
@@ -44,11 +44,11 @@ test.each(['sentinel/certificate-expires', 'incidents/redis-7753'])(
   },
 );
 
-test('a setting that only shifts the clients is not offered for a lock with two holders', () => {
+test("no setting is advised for a lock held twice if it merely shifts the clients' timing", () => {
   expect(adviceFor('sentinel/lock-held-twice').remedy).toBeNull();
 });
 
-test('nothing is tried for a run without harm', () => {
+test('no setting is tried for a run without data loss or downtime', () => {
   expect(adviceFor('cluster/resharding')).toEqual({ remedy: null, tried: [] });
 });
 

@@ -1,6 +1,6 @@
 /**
- * What runs really say is said in Korean: details of verdicts, causes of losses, outcomes of strikes, failures, labels
- * of marks, every record and why it came. Names, commands and what a server answers stay as they are.
+ * Tests that all text from runs is translated into Korean: verdict details, causes of loss, fault outcomes, failures,
+ * timeline labels, and trace records with their causes. Names, commands and server replies stay untranslated.
  */
 import { describe, expect, test } from 'vitest';
 import { type Wording, inWords, phrase } from '../../../../sim/text/phrase.ts';
@@ -11,7 +11,7 @@ import { phrasesKorean } from '../../../../scenarios/locale/ko/phrases.ts';
 import { SENTENCES } from '../../../../viz/texts/sentences.ts';
 import { played } from '../../../unit/viz/model/played.ts';
 
-/** Runs that say a great deal: sentinels, a cluster, losses, disks, checks of consistency. */
+/** Scenarios that produce a wide range of messages: sentinels, a cluster, losses, disks and consistency checks. */
 const RUNS: readonly string[] = [
   'lessons/split-brain',
   'lessons/lost-majority',
@@ -19,7 +19,7 @@ const RUNS: readonly string[] = [
   'sentinel/queue-loses-jobs',
   'cluster/removing-a-node',
 ];
-/** What is Redis's own word in every language. */
+/** Patterns of Redis replies and names, which are not translated. */
 const OWN_WORDS: readonly RegExp[] = [/^OK$/, /^ERR /, /^[+-]/, /^[\w-]+$/];
 
 interface Said {
@@ -27,7 +27,7 @@ interface Said {
   readonly said: Wording;
 }
 
-/** All that a report says, and the phrases that stand beside it. */
+/** Returns the English texts of a report, each with its translatable phrase. */
 const saidIn = ({ verdicts, ledger, strikes, failures, failurePhrases = [] }: RunReport): readonly Said[] => [
   ...verdicts.map((one) => ({ english: one.detail, said: one.phrase ?? one.detail })),
   ...ledger.lostWrites.map((one) => ({ english: one.cause, said: one.phrase ?? one.cause })),
@@ -35,11 +35,11 @@ const saidIn = ({ verdicts, ledger, strikes, failures, failurePhrases = [] }: Ru
   ...failures.map((english, index) => ({ english, said: failurePhrases[index] ?? english })),
 ];
 
-describe.each(RUNS)('%s', (name) => {
+describe.each(RUNS)('the Korean translation of %s', (name) => {
   const run = played(name);
   const { recording, report } = run;
 
-  test('its report is said in Korean', () => {
+  test('every message of the report is translated into Korean', () => {
     const marks = buildMoments(recording, report).map((one) => ({ english: one.label, said: one.phrase ?? one.label }));
     const all = [...saidIn(report), ...marks];
     expect(all.filter(({ english, said }) => inWords(said).trim() !== english)).toEqual([]);
@@ -49,7 +49,7 @@ describe.each(RUNS)('%s', (name) => {
     ).toEqual([]);
   });
 
-  test('each of its records is said in Korean, and why it came', () => {
+  test('the descriptions and causes of trace records are translated into Korean', () => {
     const ko = SENTENCES.ko;
     const decisions = decisionsOf(recording);
     const mute = new Set<string>();
@@ -63,7 +63,7 @@ describe.each(RUNS)('%s', (name) => {
   });
 });
 
-test('phrases in phrases are said too, and the words of others stay as they are', () => {
+test('nested phrases are translated, and server errors inside them stay unchanged', () => {
   const found = phrase('found.none', { what: phrase('compared.votes') });
   const failure = phrase('failure.unexpected', {
     check: 'one-vote-per-epoch',

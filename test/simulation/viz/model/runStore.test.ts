@@ -15,7 +15,7 @@ describe('RunStore', () => {
   const runStore = new RunStore();
   const run = finished(runStore.open(cut, 3));
 
-  test('opens a run with everything that the page draws at once', () => {
+  test('RunStore opens a run with all the data that the web UI draws initially', () => {
     expect(run.fork).toBeNull();
     expect(run.records).toBeGreaterThan(10_000);
     expect(run.lanes.map(({ name }) => name)).toContain('redis-sentinel-2');
@@ -23,7 +23,7 @@ describe('RunStore', () => {
     expect(run.beliefs.length).toBeGreaterThan(3);
   });
 
-  test('a record says why it happened, and shows what is not kept by running again', () => {
+  test('RunStore explains a trace record, and reruns the scenario for details that were not stored', () => {
     const leader = run.moments.find(({ kind }) => kind === 'leader');
     const view = runStore.record(run.id, leader?.row as number);
     expect(view.why[0]).toContain('was elected in epoch');
@@ -36,7 +36,7 @@ describe('RunStore', () => {
     expect(() => runStore.record(run.id, run.records)).toThrow('no record');
   });
 
-  test('a node answers its own commands as of that time', () => {
+  test("RunStore.ask returns a node's replies as of the given time", () => {
     expect(runStore.ask(run.id, 10_000_000, 'redis-main', [['ROLE'], ['INFO', 'replication']])).toEqual([
       expect.stringContaining('1) "master"'),
       expect.stringContaining('connected_slaves:2'),
@@ -44,7 +44,7 @@ describe('RunStore', () => {
     expect(runStore.ask(run.id, 21_000_000, 'redis-main', [['ROLE']])[0]).toContain('no reply');
   });
 
-  test('after a look it gets ready for the next one, of the run that was looked into last', () => {
+  test('after a query, RunStore prepares for the next query of the most recently queried run', () => {
     const other = new RunStore();
     const tiny = { ...cut, plan: [], durationMs: 1500, settlingMs: 0 };
     const [one, two] = [finished(other.open(tiny, 1)), finished(other.open(tiny, 2))];
@@ -62,7 +62,7 @@ describe('RunStore', () => {
     expect(steps()).toBeGreaterThan(3);
   });
 
-  test('a fork begins to differ where it was made', () => {
+  test('a fork first differs from its parent run at the time of the added step', () => {
     const atMicros = 10_000_001;
     const fork = finished(
       runStore.fork(run.id, { kind: 'plan', entries: [{ when: { atMicros }, do: 'kill', target: 'redis-replica-1' }] }),
@@ -72,7 +72,7 @@ describe('RunStore', () => {
     expect(runStore.difference(run.id, run.id)).toBeNull();
   });
 
-  test('one setting changed is a fork as well', () => {
+  test('RunStore can fork a run by changing one setting', () => {
     const change = {
       kind: 'setting',
       process: 'sentinels',
@@ -95,11 +95,11 @@ describe('RunStore', () => {
     [{ kind: 'plan', entries: Array.from({ length: 1000 }, () => cut.plan[0]) }, 'fork: plan'],
     [{ kind: 'plan', entries: [{ when: { atMicros: 1 }, do: 'nonsense' }] }, "no fault or action named 'nonsense'"],
     [{ kind: 'setting', process: 'data', directive: 'maxmemory', value: 'x'.repeat(500) }, 'fork: topology'],
-  ] as const)('a change that a link brings is as bounded as any scenario: %#', (change, message) => {
+  ] as const)('a fork from a link is validated with the same limits as a scenario: %#', (change, message) => {
     expect(() => finished(runStore.fork(run.id, change as unknown as ForkChange))).toThrow(message);
   });
 
-  test('forgets the leaf that was not asked for the longest, and says so', () => {
+  test('RunStore evicts the least recently used run without forks, and reports it as no longer open', () => {
     const tiny = { ...cut, plan: [], durationMs: 100, settlingMs: 0 };
     const first = new RunStore();
     const ids = Array.from({ length: RUNS_MAX + 1 }, (_, seed) => finished(first.open(tiny, seed)).id);

@@ -7,7 +7,7 @@ import { finished } from '../../../support/finished.ts';
 describe('presetsFor', () => {
   const sentinel = resolvedScenario('sentinel/primary-killed');
 
-  test('says what the deployment has now, and else the defaults', () => {
+  test("presetsFor returns the deployment's current settings, or else the defaults", () => {
     const presets = presetsFor(sentinel);
     const valueOf = (label: string): string | undefined => presets.find((one) => one.label === label)?.value;
     expect(valueOf('quorum (mymain)')).toBe('2');
@@ -20,7 +20,7 @@ describe('presetsFor', () => {
     expect(cluster.some(({ process }) => process === 'sentinels')).toBe(false);
   });
 
-  test('each, set to what it is already, changes nothing that anybody sees', () => {
+  test('setting any preset to its current value leaves the number of acknowledged writes unchanged', () => {
     const source = { ...sentinel, durationMs: 700, settlingMs: 0, expects: { verdicts: {} }, plan: [] };
     const runStore = new RunStore();
     const root = finished(runStore.open(source, 1));
@@ -30,7 +30,7 @@ describe('presetsFor', () => {
     }
   });
 
-  test('a quorum of three of three is another run', () => {
+  test('a fork with quorum 3 has no failover when one of three sentinels is down', () => {
     const source = {
       ...sentinel,
       durationMs: 16_000,

@@ -24,17 +24,17 @@ const headerOf = (lines: readonly string[]): TraceFile => readTraceHeader(lines.
 const open = (lines: readonly string[]): RunView =>
   finished(new RunStore().openSource(readSource(`${lines.join('\n')}\n`, 'run.jsonl', 1, readerIn(null))));
 
-describe('traces', () => {
+describe('trace files', () => {
   const ours = resolvedScenario('replication/primary-killed');
   const lines = traceOf(ours);
 
-  test('one of ours is run again, and is the same record by record', () => {
+  test('opening the trace of a built-in scenario reruns it, and every record matches', () => {
     const view = open(lines);
     expect(view.origin).toEqual({ kind: 'trace', differsAt: null });
     expect([view.records, view.report.seed]).toEqual([lines.length - 1, 2]);
   });
 
-  test('the first record that differs is named, and so is one that is missing', () => {
+  test('differenceFromFile returns the first trace record that differs or is missing', () => {
     const { recording } = playedFromTrace(headerOf(lines));
     const changed = lines.with(500, (lines[500] as string).replace(/"b":\d+/, '"b":123456'));
     expect(differenceFromFile(recording, headerOf(lines))).toBeNull();
@@ -44,7 +44,7 @@ describe('traces', () => {
     expect(differenceFromFile(recording, headerOf([...lines, oneMore]))).toBe(lines.length);
   });
 
-  test('of a stranger the records are shown, and nothing is judged or run', () => {
+  test('the trace of an unknown scenario is displayed, but not verified or rerun', () => {
     const strange = traceOf({
       ...resolvedScenario('sentinel/primary-killed'),
       name: 'mine',
@@ -69,7 +69,7 @@ describe('traces', () => {
     expect(runStore.record(view.id, 0).why).not.toHaveLength(0);
   });
 
-  test('a file that was cut off says so', () => {
+  test('a truncated trace file is reported as truncated', () => {
     const whole = lines.join('\n');
     const cut = readTraceHeader(whole.slice(0, whole.length / 2), 'run.jsonl') as TraceFile;
     expect(() => playedFromTrace(cut)).toThrow(/^run\.jsonl: line \d+: incomplete line; the file is truncated$/);
@@ -81,7 +81,7 @@ describe('traces', () => {
     ['{"id":2,"at":0,"parent":2,"kind":"log","node":"","a":0,"b":0}', 'a parent must come before its child'],
     ['{"id":2,"at":0,"parent":0,"kind":"toString","node":"","a":0,"b":0}', "unknown record kind 'toString'"],
     ['{"id":2,"at":0,"parent":0,"kind":"note","node":"","a":0,"b":0,"x":1}', 'note is missing its kind'],
-  ])('a damaged line is named: %s', (line, message) => {
+  ])('an invalid trace line is rejected with a specific error: %s', (line, message) => {
     const header = '{"trace":"faultline","version":1,"seed":1,"scenario":"mine"}';
     expect(() => open([header, '{"id":1,"at":0,"parent":0,"kind":"log","node":"a","a":0,"b":0}', line])).toThrow(
       message,

@@ -1,4 +1,7 @@
-/** The cells of the quorum grid: their runs agree with counting, and each opens as a run with the same result. */
+/**
+ * Tests that the simulated result of each quorum grid cell matches the calculated one, and that the cell opens as a run
+ * with that result.
+ */
 import { expect, test } from 'vitest';
 import { runScenario } from '../../../../sim/run/run.ts';
 import { openedSource } from '../../../../viz/worker/files.ts';
@@ -22,7 +25,7 @@ test.each<readonly [GridCell, GridResult, number]>([
   [{ ...cluster, failed: 2 }, 'nothing', 0],
   [{ ...cluster, replicas: 0, fullCoverage: false }, 'part', 0],
   [{ ...cluster, primaries: 1 }, 'nothing', 0],
-])('%j: %s', (cell, result, failovers) => {
+])('the quorum grid cell %j is both calculated and simulated as %s', (cell, result, failovers) => {
   expect([countedResult(cell), simulatedResult(cell)]).toEqual([result, result]);
   const counted = arithmeticOf(cell);
   expect(counted.kind !== 'unowned' && counted.left >= counted.needed).toBe(failovers === 1);

@@ -1,4 +1,4 @@
-/** Header, bar, caption, table and advice give each group of clients the same figures. The bar is the reference. */
+/** Tests that the web UI's header, captions, table and advice give each client group the downtime of its drawn bar. */
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../../scenarios/index.ts';
 import { compareDowntime } from '../../../../viz/model/comparison.ts';
@@ -21,7 +21,7 @@ const IN_CI = [
 const NAMES = fewerInCi([...new Set([...IN_CI, ...scenarios.map(({ name }) => name)])], IN_CI.length);
 const PARTS = ['down', 'lost'] as const;
 const TIME = /([\d,.]+) (s|ms)\b/;
-/** Figures have one decimal of a second. */
+/** The tolerance of comparisons, because times are displayed rounded to 0.1 s. */
 const ROUNDING_MS = 52;
 
 const drawnMs = ({ spans }: Band, part: string, fromMs = 0, toMs = Infinity): number =>
@@ -29,7 +29,7 @@ const drawnMs = ({ spans }: Band, part: string, fromMs = 0, toMs = Infinity): nu
     .filter(({ what, isUntimed }) => what === part && isUntimed !== true)
     .reduce((sum, { from, to }) => sum + Math.max(0, Math.min(to / 1000, toMs) - Math.max(from / 1000, fromMs)), 0);
 
-/** The first time after `label`; 0 if there is none. */
+/** Returns the first duration after `label` in the text, in milliseconds, or 0 if there is none. */
 const statedMs = (words: string, label = ''): number => {
   const [, value = '0', unit] = (words.includes(label) && TIME.exec(words.slice(words.indexOf(label)))) || [];
   return Number(value.replaceAll(',', '')) * (unit === 's' ? 1000 : 1);
@@ -40,7 +40,7 @@ const expectAmong = (stated: number, drawn: readonly number[], words: string): v
     .soft(Math.min(...drawn.map((ms) => Math.abs(ms - stated))), `${words} against ${drawn.join()}`)
     .toBeLessThan(ROUNDING_MS);
 
-/** The rows of the clients that `words` names; all if it names none, or only some of them. */
+/** Returns the rows of the clients that the text names, or all rows if it names none or abbreviates the list. */
 const rowsOf = (rows: readonly Band[], words: string): readonly Band[] => {
   const named = rows.filter(({ names }) => names.some((name) => words.split(/[,:]? /).includes(name)));
   return named.length === 0 || words.includes(' more')
@@ -99,7 +99,7 @@ const checkComparison = ({ report }: RunView, rows: readonly Band[]): void => {
   }
 };
 
-test.each(NAMES)('%s has one figure for each part of its downtime', (name) => {
+test.each(NAMES)('all parts of the web UI show the same downtimes for %s', (name) => {
   const run = finished(new RunStore().open(scenarioWithFile(name), 1));
   const rows = buildBands(run);
   checkHeader(run, rows);

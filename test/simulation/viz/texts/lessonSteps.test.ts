@@ -1,4 +1,4 @@
-/** What each step of a lesson says is what the stage shows at its time. */
+/** Tests that the text of each lesson step matches what the board shows at that time. */
 import { expect, test } from 'vitest';
 import { bytes, keySlot } from '../../../../engine/index.ts';
 import { isKey } from '../../../../viz/model/mechanism/cards.ts';
@@ -45,7 +45,7 @@ type Rule = readonly [RegExp, (seen: ReturnType<typeof seenIn>, ...names: string
 const isParted = ({ cuts }: ReturnType<typeof seenIn>, one = '', other = '') =>
   cuts.some(({ groups }) => groups.some((side) => side.includes(one) !== side.includes(other)));
 
-/** A phrase, and what must be on the stage wherever a step has it. */
+/** Pairs a pattern in a lesson step's text with the condition that the board must meet at that step. */
 const RULES: readonly Rule[] = [
   [
     /\b(n\d)(?:,| process)? is killed|(n\d)(?:, the primary,)? goes down|Machine (n\d) loses power/,
@@ -146,7 +146,7 @@ const RULES: readonly Rule[] = [
 ];
 
 test.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
-  '%s',
+  'the text of each step of the lesson %s matches the board',
   (name, { scenario, staged = scenario, seed, steps }) => {
     const store = new RunStore();
     const run = finished(store.open(staged as ResolvedScenario, seed));

@@ -1,4 +1,4 @@
-/** The story that the page tells of a run: its turns in their order, its verdict, and the chains behind it. */
+/** Tests the web UI's story of a run: the order of its events, its verdict and its causal chains. */
 import { describe, expect, test } from 'vitest';
 import { at, command, kill } from '../../../../scenarios/authoring/plan.ts';
 import { withProperty } from '../../../../sim/run/property.ts';
@@ -23,7 +23,7 @@ const runOf = (name: string): RunView => {
 
 const codesOf = (moments: readonly StoryMoment[]): string => moments.map(({ code }) => code).join(' ');
 
-/** What must be told of each, in this order; more may come between. */
+/** The event codes that each scenario's story must contain, in this order. Other events may come between them. */
 const TOLD: Readonly<Record<string, string>> = {
   'sentinel/primary-killed': 'begins.watched kill agreed promoted served back.rival ends',
   'sentinel/two-sentinels': 'begins.watched power agreed.alone notElected back.primary served ends.lost',
@@ -46,16 +46,19 @@ const TOLD: Readonly<Record<string, string>> = {
     'begins.watched partition doomed agreed promoted.rival.two served healed discarded.both ends.lost',
 };
 
-test.each(Object.entries(TOLD))('%s tells its turns in their order, and not too many', (name, codes) => {
-  const { story } = runOf(name).board;
-  expect(` ${codesOf(story)} `).toMatch(new RegExp(` ${codes.split(' ').join(' (?:\\S+ )*')} `));
-  expect(story.length).toBeLessThanOrEqual(MOMENTS_MAX);
-  expect(story.map((moment) => moment.at)).toEqual(
-    story.map((moment) => moment.at).sort((left, right) => left - right),
-  );
-});
+test.each(Object.entries(TOLD))(
+  'the story of %s has its key events in order, and at most MOMENTS_MAX events',
+  (name, codes) => {
+    const { story } = runOf(name).board;
+    expect(` ${codesOf(story)} `).toMatch(new RegExp(` ${codes.split(' ').join(' (?:\\S+ )*')} `));
+    expect(story.length).toBeLessThanOrEqual(MOMENTS_MAX);
+    expect(story.map((moment) => moment.at)).toEqual(
+      story.map((moment) => moment.at).sort((left, right) => left - right),
+    );
+  },
+);
 
-test('a redirection with ASK is told when there is one', () => {
+test('the story of a resharding mentions the ASK redirection', () => {
   const { story } = finished(new RunStore().open(scenarioWithFile('cluster/resharding'), 2)).board;
   expect(story.map((moment) => storyWords(moment).title)).toContain('n1 replies with ASK.');
 });
@@ -64,14 +67,14 @@ describe('the verdict', () => {
   const pillsOf = (name: string): readonly string[] =>
     verdictOf(runOf(name).report, false).map(({ tone, phrase }) => `${tone}: ${phrased(phrase)}`);
 
-  test('is red for a lock with two holders', () => {
+  test('the verdict is red when two clients held the same lock', () => {
     expect(pillsOf('sentinel/lock-held-twice')).toEqual([
       'loss: two clients held the lock for 3.8 s',
       'outage: writes fail for 6.2 s',
     ]);
   });
 
-  test('begins with a failed assertion', () => {
+  test('the verdict lists a failed assertion first', () => {
     const [first] = verdictOf(
       withProperty(() => 'no order', runOf('sentinel/minority-primary').report),
       false,
@@ -83,7 +86,7 @@ describe('the verdict', () => {
     ]);
   });
 
-  test('begins with an unexpected violation, which also makes the ending red', () => {
+  test("the verdict lists an unexpected violation first, and the story's ending is red", () => {
     const scenario = {
       ...scenarioWithFile('sentinel/certificate-expires'),
       expects: { verdicts: { 'service-restored': 'holds' } },
@@ -94,18 +97,18 @@ describe('the verdict', () => {
     expect(phrased(first?.phrase)).toMatch(/^[a-z-]+ violated$/);
   });
 
-  test('is not green while no replica is in sync', () => {
+  test('the verdict is not green if no replica is in sync', () => {
     expect(pillsOf('size/resync-loop').at(-1)).toBe('outage: no replica in sync');
   });
 
-  test('is not green where loss was not measured', () => {
+  test('the verdict is not green if data loss was not measured', () => {
     expect(pillsOf('sentinel/certificate-expires')).toEqual([
       'outage: data loss not measured',
       'outage: down until the run was stopped',
     ]);
   });
 
-  test('has the downtime that the story has, for each side of a partition', () => {
+  test('the verdict gives the downtime of each side of a partition, and agrees with the story', () => {
     const name = 'sentinel/minority-primary';
     expect(pillsOf(name).slice(1)).toEqual([
       'outage: C3, C4, C5: writes fail for 5.5 s',
@@ -117,17 +120,17 @@ describe('the verdict', () => {
   });
 });
 
-describe('Why', () => {
+describe('causal chains', () => {
   const FAILOVER = 'partition suspected agreed elected promoted.rival.two';
 
-  test('leads from the partition to the second primary', () => {
+  test('the causal chain of a second primary leads from the partition to the promotion', () => {
     const run = runOf('sentinel/minority-primary');
     const { step, row = -1 } = run.board.story.find(({ code }) => code === 'promoted.rival.two') ?? {};
     expect(codesOf(chainOf(run, step))).toBe(FAILOVER);
     expect(stepOfRecord(run, row)).toBe(step);
   });
 
-  test('leads from the partition to the discard for any lost write, as it does for the run', () => {
+  test('the causal chain of a lost write leads from the partition to the discarding of the write', () => {
     const run = runOf('sentinel/minority-primary');
     for (const { row } of run.operations.losses.filter((_, index) => index % 200 === 0))
       expect(codesOf(chainOf(run, stepOfRecord(run, row) ?? -1))).toBe(
@@ -137,7 +140,7 @@ describe('Why', () => {
   });
 });
 
-test("a fork tells each of the user's actions, even one without effect, and takes its title from the last", () => {
+test("a fork's story has every user action, even without effect, and its title names the last", () => {
   const forks = new RunStore();
   const { id } = finished(forks.open(scenarioWithFile('lessons/split-brain'), 1));
   const first = finished(forks.fork(id, { kind: 'plan', entries: [command(at(20_000), 'n1', 'GET', 'mine')] }));
@@ -152,11 +155,11 @@ test("a fork tells each of the user's actions, even one without effect, and take
   expect(forkTitle(first.board.story, '')).toBe('Your fork at 20.0 s: An operator sends GET mine to n1.');
 });
 
-test('red is for loss alone', () => {
+test('the story of a run without data loss has no red event', () => {
   expect(runOf('sentinel/primary-killed').board.story.filter(({ tone }) => tone === 'loss')).toEqual([]);
 });
 
-test('English verbs go with the number of names, and many names are counted', () => {
+test('English verbs agree in number with a list of nodes, and long lists are abbreviated', () => {
   const killed = (nodes: readonly string[]): string => storyWords({ code: 'kill', values: { nodes } }).title;
   expect(killed(['n1'])).toBe('n1 is killed.');
   expect(killed(['n1', 'n2'])).toBe('n1 and n2 are killed.');

@@ -17,7 +17,7 @@ describe('a command that is typed into a finished run', () => {
     return { view, ...runStore.consoleResult(view.id, change) };
   };
 
-  test('is acknowledged by the isolated primary, and is one more lost write', () => {
+  test('a console write to an isolated primary is acknowledged, and counts as one more lost write', () => {
     const { view, reply, fate } = type(root.id, 'n1', 25, 'SET mine hello');
     expect([reply, view.report.ledger.lost]).toEqual(['OK', root.report.ledger.lost + 1]);
     expect(view.report.outcome?.availability.downtime).toMatchObject({ measured: true });
@@ -31,12 +31,12 @@ describe('a command that is typed into a finished run', () => {
     expect(type(view.id, 'n1', 26, 'APPEND mine !').reply).toBe('(integer) 6');
   });
 
-  test('survives if it was written before the partition', () => {
+  test('a console write made before the partition survives', () => {
     const { view, fate } = type(root.id, 'n1', 5, 'SET mine hello');
     expect([fate, ...runStore.ask(view.id, view.endAt, 'n1', [['GET', 'mine']])]).toEqual(['kept', '"hello"']);
   });
 
-  test('is refused by a replica, after the clients have stopped, and for an unknown node', () => {
+  test('a console write is rejected on a replica, on an unknown node or after the clients have stopped', () => {
     expect(type(root.id, 'n2', 5, 'SET a 1')).toMatchObject({
       reply: expect.stringContaining('READONLY'),
       fate: 'none',
@@ -58,11 +58,11 @@ test.each([
   ['CONFIG SET save 1', ['control']],
   ['SENTINEL FAILOVER x', ['control']],
   ['DEBUG SLEEP 1', ['control']],
-])('%s changes %j', (line, categories) => {
+])('the console command %s has the categories %j', (line, categories) => {
   expect(categoriesOf(line.split(' '))).toEqual(categories);
 });
 
-test('completion offers the commands and subcommands of that kind of server', () => {
+test('console completion offers commands and subcommands that suit a data node or a sentinel', () => {
   expect(completionsOf('s', false)[0]).toBe('SET ');
   expect(completionsOf('cluster no', false)).toEqual(['CLUSTER NODES ']);
   expect(completionsOf('se', true)).toEqual(['SENTINEL ']);
@@ -73,23 +73,26 @@ test.each([
   ['lessons/one-write', 'n1', 1, ['SELECT 1', 'SELECT 99', 'SELECT 0', 'INCR b', 'NOSUCH']],
   ['lessons/resharding', 'n4', 14.5, ['ASKING', 'ASKING', 'INCR b']],
   ['lessons/cluster-failover', 'n5', 7, ['READONLY', 'READWRITE']],
-])('in %s, the console gets the replies of a single connection', (name, node, seconds, lines) => {
-  const store = new RunStore();
-  const command = fc.constantFrom(...lines, 'GET b', 'MULTI', 'EXEC', 'DISCARD').map((line) => line.split(' '));
-  for (const commands of fc.sample(fc.array(fc.noBias(command), { minLength: 12, maxLength: 12 }), 3)) {
-    let run = finished(store.open(resolvedScenario(name), 1)).id;
-    let earlier: Commands = [];
-    const expected = store.ask(run, seconds * 1e6, node, commands);
-    const replies = commands.map((argv, index) => {
-      const change: ConsoleChange = { kind: 'console', node, at: seconds * 1e6 + index * 5000, argv, earlier };
-      const isFork = executedBy(earlier, argv).flatMap(categoriesOf).length > 0;
-      if (isFork) run = finished(store.fork(run, change)).id;
-      const reply = isFork
-        ? store.consoleResult(run, change).reply
-        : store.ask(run, change.at, node, [...earlier, argv]).at(-1);
-      earlier = stateAfter(earlier, argv, reply?.startsWith('(error)') === true);
-      return reply;
-    });
-    expect(replies, commands.join('; ')).toEqual(expected);
-  }
-});
+])(
+  'in %s, console commands get the same replies as they would on a single connection',
+  (name, node, seconds, lines) => {
+    const store = new RunStore();
+    const command = fc.constantFrom(...lines, 'GET b', 'MULTI', 'EXEC', 'DISCARD').map((line) => line.split(' '));
+    for (const commands of fc.sample(fc.array(fc.noBias(command), { minLength: 12, maxLength: 12 }), 3)) {
+      let run = finished(store.open(resolvedScenario(name), 1)).id;
+      let earlier: Commands = [];
+      const expected = store.ask(run, seconds * 1e6, node, commands);
+      const replies = commands.map((argv, index) => {
+        const change: ConsoleChange = { kind: 'console', node, at: seconds * 1e6 + index * 5000, argv, earlier };
+        const isFork = executedBy(earlier, argv).flatMap(categoriesOf).length > 0;
+        if (isFork) run = finished(store.fork(run, change)).id;
+        const reply = isFork
+          ? store.consoleResult(run, change).reply
+          : store.ask(run, change.at, node, [...earlier, argv]).at(-1);
+        earlier = stateAfter(earlier, argv, reply?.startsWith('(error)') === true);
+        return reply;
+      });
+      expect(replies, commands.join('; ')).toEqual(expected);
+    }
+  },
+);

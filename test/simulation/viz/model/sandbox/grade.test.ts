@@ -13,7 +13,7 @@ const unmet = (name: Challenge['name'], script: Script): readonly string[] =>
 
 const BUSY = 'n1 EVAL while(true)do\tend 0';
 
-/** What was tried, and the conditions that it misses. */
+/** Attempts at challenges: the challenge, a description, the moves, and the conditions that remain unmet. */
 const PLAYS: readonly (readonly [Challenge['name'], string, readonly Line[], readonly string[]])[] = [
   ['failover', 'a kill', ['n1 SET a 1', kill('n1'), 6, 'n2 SET b 1', 'n3 SET b 1'], []],
   ['failover', 'no first write', [kill('n1'), 6, 'n2 SET b 1', 'n3 SET b 1'], ['wroteFirst', 'readBack']],
@@ -75,27 +75,33 @@ const BUILDS: readonly (readonly [Challenge['name'], Partial<Setup>, readonly st
   ['survive', { ...SAFE, timeoutMs: 30_000 }, ['primaryKilled', 'sentinelAndPrimary']],
 ];
 
-describe('a challenge', () => {
-  test.each(fewerInCi(PLAYS, { every: 5 }))('%s: %s', (name, _what, lines, missed) => {
-    expect(unmet(name, played(named(name).setup, ...lines).script)).toEqual(missed);
-  });
+describe('the grading of sandbox challenges', () => {
+  test.each(fewerInCi(PLAYS, { every: 5 }))(
+    'the challenge %s reports the right unmet conditions for %s',
+    (name, _what, lines, missed) => {
+      expect(unmet(name, played(named(name).setup, ...lines).script)).toEqual(missed);
+    },
+  );
 
-  test.each(BUILDS)('%s: %j', (name, changes, missed) => {
+  test.each(BUILDS)('the challenge %s reports the right unmet conditions for the setup %j', (name, changes, missed) => {
     expect(unmet(name, newScript({ ...named(name).setup, ...changes }))).toEqual(missed);
   });
 
-  test.each(CHALLENGES)('$name has a solution above, and is not solved by doing nothing', ({ name, setup }) => {
-    expect([...PLAYS, ...BUILDS].some((row) => row[0] === name && (row.at(-1) as string[]).length === 0)).toBe(true);
-    expect(unmet(name, newScript(setup))).not.toEqual([]);
-  });
+  test.each(CHALLENGES)(
+    'the challenge $name has a tested solution, and is not solved by doing nothing',
+    ({ name, setup }) => {
+      expect([...PLAYS, ...BUILDS].some((row) => row[0] === name && (row.at(-1) as string[]).length === 0)).toBe(true);
+      expect(unmet(name, newScript(setup))).not.toEqual([]);
+    },
+  );
 
-  test('does not count another deployment, or moves that were rewound', () => {
+  test('a challenge is not solved on a different deployment, or by moves that were rewound', () => {
     const lines = ['n1 SET a 1', 1, restart('n1'), 5];
     expect(unmet('wipe', played(STARTS.replication, ...lines).script)).toEqual(['sameSetup']);
     expect(unmet('wipe', { ...played(STARTS.sentinel, ...lines).script, now: 15_500_000 })).toContain('everywhereLost');
   });
 
-  test('has trials that can be opened, and show why they failed', () => {
+  test('a failed trial of a challenge can be opened in the sandbox, and shows the lost write', () => {
     const failed = grade(named('survive'), newScript({ ...STARTS.sentinel })).find(({ isMet }) => !isMet);
     const { exchanges } = new Sandbox(readScript(failed?.trial)).frames.scene();
     expect(exchanges[0]?.copies).toMatchObject({ holders: [], unknown: [] });

@@ -23,8 +23,8 @@ const STARTED = SHAPES.filter((shape) => shape !== 'managed');
 
 const SPLIT_BRAIN: readonly Line[] = ['n1 SET kept 1', isolate('n1', 'cli1'), 'n1 SET mine hello', 6, HEAL, 15];
 
-describe('a setup', () => {
-  test.each(STARTED)('%s is the deployment of that name', (shape) => {
+describe('a sandbox setup', () => {
+  test.each(STARTED)('the sandbox setup %s equals the built-in deployment of that name', (shape) => {
     expect(topologyFor(STARTS[shape])).toEqual(shapeTopology(shape));
   });
 
@@ -33,12 +33,12 @@ describe('a setup', () => {
     { ...STARTS.cluster, replicas: 0 },
     { ...STARTS.sentinel, replicas: 4, sentinels: 5, persistence: 'always' as const },
     { ...STARTS.sentinel, replicas: 0, sentinels: 1 },
-  ])('is healthy when the session starts: %j', (setup) => {
+  ])('the deployment is healthy when a sandbox session starts: %j', (setup) => {
     const { isHealthy, servers } = played(setup).run.state();
     expect([isHealthy, servers.map(({ name }) => name).sort()]).toEqual([true, [...serversOf(setup)].sort()]);
   });
 
-  test('reaches the servers', () => {
+  test('the settings of a sandbox setup are applied to the servers', () => {
     const setup = { ...STARTS.sentinel, minReplicas: 1, maxLagSeconds: 3, quorum: 3, timeoutMs: 700 };
     const asked = ['n2 CONFIG GET min-replicas-max-lag', 's2 SENTINEL MASTER mymain'];
     const [node, sentinel] = played(setup, ...asked).frames.scene().exchanges;
@@ -50,7 +50,7 @@ describe('a setup', () => {
     }
   });
 
-  test('can change under a session, which loses only what it did to removed servers', () => {
+  test('changing the setup of a sandbox session drops only the moves on removed servers', () => {
     const { script } = played(STARTS.sentinel, 'n3 PING', kill('s3'), isolate('n1', 'n3'), isolate('s3'), 'n1 PING');
     const changed = onSetup(script, { ...STARTS.sentinel, replicas: 1, sentinels: 2 });
     expect(changed.moves).toMatchObject([{ step: isolate('n1') }, { node: 'n1' }]);
@@ -58,8 +58,8 @@ describe('a setup', () => {
   });
 });
 
-describe('a console', () => {
-  test('follows a write from its OK to its loss, as the report does', () => {
+describe('a sandbox console', () => {
+  test('the console tracks a write from its OK to its loss, and agrees with the report', () => {
     const sandbox = played(STARTS.sentinel, ...SPLIT_BRAIN.slice(0, 3));
     const copies = () => sandbox.frames.scene().exchanges.map((exchange) => exchange.copies);
     const [kept, mine] = [
@@ -75,31 +75,31 @@ describe('a console', () => {
     expect(sandbox.run.finish().ledger.lostWrites.map(({ operation }) => operation)).toEqual(['2: set mine hello']);
   });
 
-  test('calls no write safe while two primaries disagree', () => {
+  test('the console shows no write as safe while two primaries have diverged', () => {
     const sandbox = played(STARTS.sentinel, 'n2 REPLICAOF NO ONE', 0.1, 'n2 SET b 2', 0.1, 'n1 SET c 3', 0.1);
     expect(sandbox.frames.scene().exchanges.map(({ copies }) => copies?.rival)).toEqual([undefined, 'n1', 'n2']);
   });
 
-  test('does not call a write lost that a primary promoted by hand has', () => {
+  test('a write is not lost if a manually promoted primary has it', () => {
     const moves = ['n1 SET a 1', 0.1, kill('n1'), 'n2 REPLICAOF NO ONE', 0.1, { do: 'repair' }, 10] as const;
     expect(played(STARTS.replication, ...moves).run.finish().ledger).toMatchObject({ acknowledged: 1, lost: 0 });
   });
 
-  test('does not call a write lost while a disk may have it', () => {
+  test('the console does not show a write as lost while a disk may still have it', () => {
     const sandbox = played({ ...STARTS.standalone, persistence: 'always' }, 'n1 SET a 1', 0.1, kill('n1'));
     expect(last(sandbox)?.copies).toMatchObject({ holders: [], unknown: ['n1'] });
     expect(reopened(sandbox).run.finish().explanation?.accounts?.downtime?.cause?.text).toMatch(/No data node is left/);
     expect(last(playOn(sandbox, { do: 'repair' }, 1))?.copies).toMatchObject({ holders: ['n1'] });
   });
 
-  test('keeps its connection, follows MOVED, and receives messages', () => {
+  test('the console keeps its connection, follows MOVED and receives Pub/Sub messages', () => {
     expect(last(played(STARTS.standalone, 'n1 MULTI', 'n1 INCR a', 'n1 EXEC'))?.reply).toBe('1) (integer) 1');
     expect(last(played(STARTS.cluster, 'n1 SET a 1'))).toMatchObject({ reply: 'OK', redirects: ['n3'], slot: '15495' });
     const { exchanges } = played(STARTS.replication, 'n2 SUBSCRIBE c', 'cli2 n1 PUBLISH c hi').frames.scene();
     expect(exchanges[0]?.reply).toMatch(/"subscribe"[^]*"message"[^]*"hi"/);
   });
 
-  test('says what became of commands without a reply', () => {
+  test('the console shows a command without a reply as refused, waiting or closed', () => {
     expect(last(played(STARTS.standalone, kill('n1'), 'n1 PING'))).toMatchObject({ problem: 'refused', sentAt: null });
     const paused = played(STARTS.standalone, { do: 'pause', target: 'n1' }, 'n1 SET a 1', 'n1 GET a', 1);
     expect(last(paused)?.state).toBe('waiting');
@@ -108,7 +108,7 @@ describe('a console', () => {
     expect(last(playOn(paused, 'n1 SYNC', 1, 'n1', 'n1 PING'))?.reply).toBe('PONG');
   });
 
-  test('keeps passwords out of the script', () => {
+  test("passwords typed into the console are not stored in the session's script or recording", () => {
     const lines = ['n1 CONFIG SET requirepass hunter2', 'cli2 n1 AUTH wrong-one', 'cli2 n1 AUTH hunter2'];
     const sandbox = played(STARTS.standalone, ...lines);
     expect(JSON.stringify([sandbox.script, sandbox.run.recording()])).not.toMatch(/hunter2|wrong-one/);
@@ -117,7 +117,7 @@ describe('a console', () => {
   });
 });
 
-describe('a session', () => {
+describe('a sandbox session', () => {
   const lines = fc.array(
     fc.oneof(
       fc.constantFrom<Line>(kill('n1'), restart('n1'), isolate('n1', 'cli1'), HEAL, { do: 'repair' }),
@@ -127,7 +127,7 @@ describe('a session', () => {
     { minLength: 6, maxLength: 14 },
   );
 
-  test('is the same from its link, after rewinding, as a scenario file and in a mirror', () => {
+  test('a sandbox session has the same trace hash when reopened, rewound, exported or mirrored', () => {
     fc.assert(
       fc.property(fc.constantFrom(...STARTED), lines, (shape, all) => {
         const sandbox = played(STARTS[shape]);
@@ -149,7 +149,7 @@ describe('a session', () => {
     );
   });
 
-  test.each([1, 3, 5, 6])('shows what the nodes say themselves after %i moves', (count) => {
+  test.each([1, 3, 5, 6])("the sandbox board matches the nodes' ROLE and KEYS replies after %i moves", (count) => {
     const sandbox = played(STARTS.sentinel, ...SPLIT_BRAIN.slice(0, count));
     const { board, exchanges } = sandbox.frames.scene();
     const drawn = new Board(board).stateAt(sandbox.run.nowMicros).servers.filter(({ kind }) => kind === 'data');
@@ -160,7 +160,7 @@ describe('a session', () => {
     }
   });
 
-  test('replaces later moves with a new one, but not with an invalid one', () => {
+  test('after a rewind, a valid move replaces the later moves, and an invalid move does not', () => {
     const sandbox = played(STARTS.replication, 1, kill('n2'), 1);
     sandbox.goTo(15.5e6);
     expect(() => sandbox.act({ step: kill('n9') })).toThrow(/n9/);
@@ -186,17 +186,17 @@ describe('a session', () => {
     [{ ...SCRIPT, moves: [{ ...TYPED, argv: ['x'.repeat(3000)] }] }, /exceeds/],
     [{ ...SCRIPT, moves: [{ at: 500e6, step: kill('n9') }] }, /moves\[0\].*n9/],
     [{ ...SCRIPT, moves: [{ at: 500e6, step: { do: 'partition', with: { groups: 1 } } }] }, /groups/],
-  ])('is not opened from a bad link (%#)', (script, message) => {
+  ])('the sandbox rejects an invalid link (%#)', (script, message) => {
     expect(() => new Sandbox(readScript(script))).toThrow(message);
   });
 });
 
-test('a write to a replica that was promoted by hand is not lost to a failover', () => {
+test('the loss of a write to a manually promoted replica is not attributed to a failover', () => {
   const { ledger } = played(STARTS.sentinel, 'n2 REPLICAOF NO ONE', 'n2 SET a 1', 25).run.finish();
   expect(ledger.lostWrites.map(({ phrase }) => phrase?.code)).toEqual(['cause.isolated']);
 });
 
-test('the time in which nobody types is not the downtime of a console', () => {
+test('the idle time of a console is not measured as downtime', () => {
   const { apps } = played(STARTS.sentinel, ...SPLIT_BRAIN, 15, 'n1 KEYS *', 1).run.finish();
   expect(apps?.find(({ name }) => name === 'cli1')?.isOutageUnmeasured).toBe(true);
 });

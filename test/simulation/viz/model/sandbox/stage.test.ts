@@ -1,4 +1,4 @@
-/** What the stage draws and tells of a session: data, messages, voters, and what is pending. */
+/** Tests what the web UI shows of a sandbox session: data, messages, voters and upcoming events. */
 import { describe, expect, test } from 'vitest';
 import { InteractiveRun } from '../../../../../sim/live/interactiveRun.ts';
 import { tallyOf } from '../../../../../viz/model/mechanism/tallies.ts';
@@ -27,7 +27,7 @@ const cardOf = (sandbox: Sandbox, node: string) =>
 const lastReply = (sandbox: Sandbox) => sandbox.frames.scene().exchanges.at(-1)?.reply;
 
 describe('the card of a node', () => {
-  test('has what the node replies, the latest change first', () => {
+  test("a node's card lists the node's data, with the latest change first", () => {
     const sandbox = played(
       STARTS.replication,
       'n1 SET a 1',
@@ -40,14 +40,14 @@ describe('the card of a node', () => {
     expect(cardOf(sandbox, 'n3')).toEqual(['a=2 held', 'h=f: v held', 'l=p,q held']);
   });
 
-  test('is empty after FLUSHALL, and loses a key that expires', () => {
+  test("a node's card shows keys as deleted after FLUSHALL or expiry", () => {
     const sandbox = played(STARTS.replication, 'n1 SET a 1', 'n1 FLUSHALL');
     expect(cardOf(sandbox, 'n2')).toEqual(['a=1 deleted']);
     expect(serversOf(sandbox).map(({ card }) => card?.isEmpty)).toEqual([true, true, true]);
     expect(cardOf(playOn(sandbox, 6, 'n1 SET b 1 PX 500', 1), 'n2')).toEqual(['b=1 deleted']);
   });
 
-  test('marks what is on disk, which is what a restart brings back', () => {
+  test("a node's card marks the keys on disk, which are those that survive a restart", () => {
     const sandbox = played(STARTS.standalone, 'n1 SET a 1', 'n1 SAVE', 1, 'n1 SET b 2', 1);
     expect(cardOf(sandbox, 'n1')).toEqual(['b=2 held', 'a=1 held disk']);
     expect(cardOf(playOn(sandbox, kill('n1'), 1), 'n1')).toEqual(['b=2 erased', 'a=1 held disk']);
@@ -55,7 +55,7 @@ describe('the card of a node', () => {
     expect([lastReply(sandbox), cardOf(sandbox, 'n1')]).toEqual(['1) "a"', ['a=1 held disk']]);
   });
 
-  test('strikes out what a restart or a full sync erases, also a part of a collection', () => {
+  test("a node's card strikes out the keys and hash fields that a restart or a full sync erases", () => {
     const sandbox = played(
       STARTS.replication,
       'n1 HSET h f 1',
@@ -70,7 +70,7 @@ describe('the card of a node', () => {
       expect(cardOf(sandbox, node)?.slice(0, 2).sort()).toEqual(['d=4 erased', 'h=f: 2 erased']);
   });
 
-  test('does not change the run', () => {
+  test('reading the data for the node cards does not change the trace hash', () => {
     const { run } = played(STARTS.sentinel, 'n1 SADD s 2 1', 'n1 SET e 1 PX 10', 'n1 ZADD z 1 m', 2);
     const unwatched = new InteractiveRun(run.recording() as never, 1);
     unwatched.advance(run.nowMicros);
@@ -78,11 +78,11 @@ describe('the card of a node', () => {
   });
 });
 
-describe('a message', () => {
+describe('a message drawn in the sandbox', () => {
   const copy = (sandbox: Sandbox) =>
     flightsOf(sandbox).findLast(({ kind, to }) => kind === 'copy' && to === 'n2') as Flight;
 
-  test('has its command, also behind a SELECT, and no password', () => {
+  test('a drawn message shows its command, even after a SELECT, and redacts passwords', () => {
     const flights = flightsOf(played(STARTS.replication, 'n1 SET x 5', 'n1 AUTH secret')).filter(({ at }) => at > 15e6);
     expect(flights.slice(0, 4).map(({ from, to, text }) => `${from} ${to} ${text}`)).toEqual(
       expect.arrayContaining(['cli1 n1 SET x 5', 'n1 n2 SET x 5', 'n1 n3 SET x 5', 'n1 cli1 OK']),
@@ -90,7 +90,7 @@ describe('a message', () => {
     expect(flights.map(({ text }) => text)).toContain('AUTH redacted');
   });
 
-  test('can be delayed, is seen on its way, and stays delayed in a link', () => {
+  test('a delayed message is shown in transit, and is still delayed when the session is reopened', () => {
     const sandbox = played(STARTS.replication, 'n1 SET x 5', 0.2);
     sandbox.hinder(copy(sandbox), 'delay');
     expect([cardOf(sandbox, 'n2'), cardOf(sandbox, 'n3')]).toEqual([[], ['x=5 held']]);
@@ -99,7 +99,7 @@ describe('a message', () => {
     expect(cardOf(playOn(sandbox, 5), 'n2')).toEqual(['x=5 held']);
   });
 
-  test('is lost if its connection is reset', () => {
+  test('a message in transit is lost if its connection is reset', () => {
     const sandbox = played(STARTS.replication, 'n1 SET x 5');
     sandbox.hinder(flightsOf(sandbox).findLast(({ kind }) => kind === 'ask') as Flight, 'reset');
     expect([cardOf(sandbox, 'n1'), sandbox.frames.scene().exchanges[0]?.state]).toEqual([[], 'closed']);
@@ -120,18 +120,18 @@ describe('voters', () => {
     ]);
   });
 
-  test('a primary that has been replaced no longer counts on its side', () => {
+  test('a replaced primary no longer counts as a voter on its side of a partition', () => {
     const state = stateOf(played(STARTS.cluster, isolate('n1'), 10));
     expect([['n1'], ['n2', 'n3', 'n4', 'n5', 'n6']].map((side) => votersOf(side, state)?.count)).toEqual([0, 3]);
   });
 
-  test('a dead sentinel is no voter, and without sentinels nobody is', () => {
+  test('a dead sentinel is not counted as a voter, and plain replication has no voters', () => {
     const state = stateOf(played(STARTS.sentinel, kill('s2')));
     expect(votersOf(['n3', 's2', 's3'], state)).toEqual({ kind: 'sentinels', count: 1, all: 3, isMajority: false });
     expect(votersOf(['n1'], stateOf(played(STARTS.replication)))).toBeNull();
   });
 
-  test("a cluster's election names who voted", () => {
+  test('the tally of a cluster election names the voters', () => {
     const sandbox = played(STARTS.cluster, kill('n1'));
     const promoted = forecast(sandbox.script).steps.find(({ code }) => code.startsWith('promoted'));
     sandbox.goTo((promoted?.at ?? 0) + 100_000);
@@ -146,7 +146,7 @@ describe('voters', () => {
   });
 });
 
-test('what is pending happens at the time that was announced, and a loss is told as one', () => {
+test('a forecast event happens at the announced time, and a discarded write is shown as erased', () => {
   const sandbox = played(STARTS.sentinel, isolate('n1', 'cli1'), 6, 'n1 SET mine hello', HEAL, 0.5);
   const { steps } = forecast(sandbox.script);
   const pending = pendingOf(steps, sandbox.run.nowMicros);

@@ -1,7 +1,4 @@
-/**
- * What the whiteboard and the bands are drawn from: one split brain and one cluster, held against what is known of
- * them.
- */
+/** Tests the data behind the board and the clients' availability bands, on a split brain and a cluster failover. */
 import { describe, expect, test } from 'vitest';
 import { buildBands } from '../../../../../viz/model/story/bands.ts';
 import { Board, type BoardServer, type BoardState } from '../../../../../viz/model/story/boardState.ts';
@@ -21,10 +18,10 @@ const seconds = (at: number): number => at * 1e6;
 const server = ({ servers }: BoardState, name: string): BoardServer | undefined =>
   servers.find((one) => one.name === name);
 
-describe('how things stand at a time', () => {
+describe("the board's state at a given time", () => {
   const board = new Board(split);
 
-  test('before the cut there is one primary, whom all hold to be it, and clients are told OK', () => {
+  test("before the partition, all nodes agree on one primary, and it acknowledges the clients' writes", () => {
     const state = board.stateAt(seconds(14));
     expect(state.cuts).toEqual([]);
     expect(state.servers.filter((one) => one.state === 'primary').map(({ name }) => name)).toEqual(['n1']);
@@ -34,7 +31,7 @@ describe('how things stand at a time', () => {
     );
   });
 
-  test('behind it there are two, and the clients of the old one are told OK for what is lost', () => {
+  test("during the partition there are two primaries, and the old one's writes are shown as lost", () => {
     const state = board.stateAt(seconds(40));
     expect(state.cuts).toHaveLength(1);
     expect(state.servers.filter((one) => one.state === 'primary').map(({ name }) => name)).toEqual(['n1', 'n5']);
@@ -44,7 +41,7 @@ describe('how things stand at a time', () => {
     expect(board.stateAt(seconds(40), true).clients.map(({ told }) => told)).not.toContain('lost');
   });
 
-  test('a timeout runs down at the sentinels before they act', () => {
+  test("the board shows the sentinels' timeouts counting down before the failover", () => {
     const left = board
       .stateAt(seconds(16))
       .servers.flatMap(({ kind, timeLeft }) => (kind === 'sentinel' && timeLeft !== null ? [timeLeft] : []));
@@ -64,7 +61,7 @@ describe('how things stand at a time', () => {
     expect(beside.filter(({ timeLeft }) => timeLeft !== null)).toEqual([]);
   });
 
-  test('in a cluster it is known which slots each node holds to be its own, and the dead hold nothing', () => {
+  test('the board shows the slots that a cluster node claims, and no primary for a dead node', () => {
     const state = new Board(cluster).stateAt(seconds(40));
     expect(server(state, 'n1')).toMatchObject({ state: 'dead', holds: null });
     expect(server(state, 'n5')).toMatchObject({ state: 'primary', slots: '0-5460' });
@@ -72,8 +69,8 @@ describe('how things stand at a time', () => {
   });
 });
 
-describe('the run in a few bands', () => {
-  test('who says the same all along stands in one, and losses are seen', () => {
+describe("the clients' availability bands", () => {
+  test('clients with the same results share one availability band, which shows their lost writes', () => {
     const bands = buildBands(split);
     expect(bands.map(({ names }) => names.length)).toEqual([2, 3]);
     const [cut] = bands;
@@ -81,7 +78,7 @@ describe('the run in a few bands', () => {
   });
 
   test.each([split, cluster, opened('cluster/minority-partition')])(
-    'the downtime in the row of each group is that of the outcome: $report.scenario',
+    "each client group's band shows the downtime that the report has: $report.scenario",
     (run) => {
       const rows = buildBands(run);
       const groups = run.report.outcome?.availability.groups ?? [];
@@ -111,7 +108,7 @@ describe('the run in a few bands', () => {
     ]);
   });
 
-  test('an application that can react no more is told nothing from then on', () => {
+  test("an application's band is silent from the time that it can no longer react", () => {
     const bands = buildBands({
       ...split,
       report: {},
@@ -125,7 +122,7 @@ describe('the run in a few bands', () => {
     });
   });
 
-  test('each follows itself without a gap, to the end', () => {
+  test('the spans of an availability band start at 0 and have no gaps', () => {
     for (const { spans } of [...buildBands(split), ...buildBands(cluster)]) {
       spans.slice(1).forEach(({ from }, place) => expect(from).toBeCloseTo(spans[place]?.to ?? NaN, 0));
       expect(spans[0]?.from).toBe(0);
@@ -133,7 +130,7 @@ describe('the run in a few bands', () => {
   });
 });
 
-test('an outage is that of clients whose writes last: the side that loses them only seemed to be served', () => {
+test("the board's downtime does not count clients whose writes are later lost as served", () => {
   expect(split.report.unavailableMs).toBe(0);
   expect(split.board.outageMs).toBeGreaterThan(3000);
   expect(cluster.report.outcome?.availability.downtime).toEqual({
@@ -142,16 +139,16 @@ test('an outage is that of clients whose writes last: the side that loses them o
   });
 });
 
-test('messages on the whiteboard are few, in the order of their arrival, and of every kind that there is', () => {
+test("the board's messages are limited in number, sorted by arrival, and cover every kind", () => {
   const times = split.board.flights.map(({ at }) => at);
   expect(times.length).toBeGreaterThan(100);
   expect(times.length).toBeLessThan(20_000);
   expect(times).toEqual(times.toSorted((one, other) => one - other));
-  // Replies are left out of a busy run.
+  // The board omits replies in a run with many messages.
   expect(new Set([...split.board.flights.map(({ kind }) => kind), 'reply', 'protocol'])).toEqual(new Set(FLIGHT_KINDS));
 });
 
-test('among many writes, the first that is lost is followed to its erasure', () => {
+test('in a run with many writes, the board tracks the first lost write until it is erased', () => {
   const [write] = split.board.lost;
   const states = (at: number) =>
     new Board(split, write)
@@ -161,7 +158,7 @@ test('among many writes, the first that is lost is followed to its erasure', () 
   expect([states(14), states(40), states(130)]).toEqual([[], ['n1 held', 'n2 held'], ['n1 erased', 'n2 erased']]);
 });
 
-test('a lock is shown at both its holders for as long as the checker found them', () => {
+test('the board shows both holders of a lock for the period that the invariant reported', () => {
   const run = opened('sentinel/lock-held-twice');
   const { atMs = 0, forMs = 0, clients } = run.report.verdicts.find(({ lock }) => lock)?.lock ?? {};
   const holders = (ms: number) =>
