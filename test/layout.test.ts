@@ -1,7 +1,4 @@
-/**
- * The layout that `docs/architecture.md` shows: which folder may import which, which packages it may use, and how large
- * it may be.
- */
+/** Enforces the layout in `docs/architecture.md`: each folder's allowed imports, allowed packages and maximum size. */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path/posix';
 import { describe, expect, test } from 'vitest';
@@ -10,8 +7,8 @@ import { ROOT, filesIn, needsNode, sources } from './support/sources.ts';
 const FOLDER_FILES_MAX = 30;
 
 /**
- * At run time a file imports only from its own layer and from earlier ones. A file belongs to the longest entry that
- * contains it. The layers of one inner list do not import each other.
+ * The source layers, lowest first. At run time a file imports only from its own layer and earlier ones. A file belongs
+ * to the longest path that contains it. Layers in the same inner list must not import each other.
  */
 const LAYERS: readonly (string | readonly string[])[] = [
   'engine/changes',
@@ -106,7 +103,7 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'viz/bundling',
 ];
 
-/** Layers whose subfolders have no fixed order, but must not import each other in a circle. */
+/** Layers whose subfolders have no fixed order, but must not form an import cycle. */
 const ACYCLIC: readonly string[] = ['engine/server', 'engine/commands', 'sim/verify', 'sim/importers'];
 
 /** The packages that the files below a folder may use. */
@@ -134,10 +131,10 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
 
 interface Import {
   readonly from: string;
-  /** A path from the root, or the name of a package. */
+  /** The imported file's path from the repository root, or the name of a package. */
   readonly to: string;
   readonly isPackage: boolean;
-  /** Only types are imported, so nothing is left at run time. */
+  /** Whether only types are imported, so that the import disappears at run time. */
   readonly isType: boolean;
 }
 
@@ -160,7 +157,7 @@ const rankOf = (path: string): number => RANKS.get(layerOf(path)) ?? -1;
 const topOf = (path: string): number => ['engine', 'sim', 'scenarios', 'viz'].findIndex((folder) => isIn(path, folder));
 const named = (found: readonly Import[]): readonly string[] => found.map(({ from, to }) => `${from} imports ${to}`);
 
-/** Removes the folders that import no other until nothing changes. What remains is a cycle. */
+/** Returns the imports that involve a cycle between the layer's folders, by repeatedly removing leaf folders. */
 const cyclesIn = (layer: string): readonly Import[] => {
   let uses = internal.filter(
     ({ from, to, isType }) => !isType && isIn(from, layer) && isIn(to, layer) && dirname(from) !== dirname(to),
@@ -174,13 +171,13 @@ const cyclesIn = (layer: string): readonly Import[] => {
   }
 };
 
-describe('the layout', () => {
-  test('puts every file in a layer, and has no empty layer', () => {
+describe('the source layout', () => {
+  test('every source file belongs to a layer, and no layer is empty', () => {
     expect(internal.length).toBeGreaterThan(5000);
     expect([...new Set(sources.map(({ path }) => layerOf(path) || path))].sort()).toEqual(LAYERS.flat().sort());
   });
 
-  test('has imports that go to earlier layers only', () => {
+  test('files import only from their own layer and from earlier layers', () => {
     // Within the engine, and between the top-level folders, the order holds for types too.
     const ordered = internal.filter(
       ({ from, to, isType }) => !isType || isIn(from, 'engine') || topOf(from) !== topOf(to),
@@ -190,9 +187,11 @@ describe('the layout', () => {
     ).toEqual([]);
   });
 
-  test.each(ACYCLIC)('has no cycle between the folders of %s', (layer) => expect(named(cyclesIn(layer))).toEqual([]));
+  test.each(ACYCLIC)('the subfolders of %s have no import cycle', (layer) =>
+    expect(named(cyclesIn(layer))).toEqual([]),
+  );
 
-  test('keeps the internals of the engine from the simulator and the scenarios', () => {
+  test("the simulator and the scenarios do not import the engine's internals", () => {
     const outside = internal.filter(
       ({ from, to }) => /^(?:sim|scenarios)\//.test(from) && !needsNode(from) && isIn(to, 'engine'),
     );
@@ -206,19 +205,19 @@ describe('the layout', () => {
     ).toEqual([]);
   });
 
-  test('keeps Node.js out of everything that runs in a browser', () => {
+  test('code that runs in a browser imports nothing that needs Node.js', () => {
     expect(
       named(imports.filter(({ from, to }) => !needsNode(from) && (to.startsWith('node:') || needsNode(to)))),
     ).toEqual([]);
   });
 
-  test('lets a folder use only its own packages', () => {
+  test('each folder imports only the packages that are allowed for it', () => {
     const isAllowed = ({ from, to }: Import): boolean =>
       Object.entries(PACKAGES).some(([folder, names]) => isIn(from, folder) && names.some((name) => isIn(to, name)));
     expect(named(imports.filter((one) => one.isPackage && !one.to.startsWith('node:') && !isAllowed(one)))).toEqual([]);
   });
 
-  test(`has at most ${FOLDER_FILES_MAX} files in a folder`, () => {
+  test(`no source folder has more than ${FOLDER_FILES_MAX} files`, () => {
     const folders = ['engine/server', 'engine/commands', 'sim', 'scenarios', 'viz']
       .flatMap(filesIn)
       .map((path) => dirname(path));
@@ -227,7 +226,7 @@ describe('the layout', () => {
     ).toEqual([]);
   });
 
-  test('is the one that docs/architecture.md shows', () => {
+  test('docs/architecture.md lists every layer, and names only paths that exist', () => {
     const page = readFileSync(join(ROOT, 'docs/architecture.md'), 'utf8');
     const layers = LAYERS.flat().filter((layer) => !layer.endsWith('.ts') && !isIn(layer, 'engine'));
     expect(layers.filter((layer) => !page.includes(` ${layer.split('/').at(-1)}/`))).toEqual([]);

@@ -1,4 +1,4 @@
-/** What a machine can check of the manual. `test/installed/manual.test.ts` runs its commands. */
+/** Static checks of the manual. `test/installed/manual.test.ts` runs the manual's commands. */
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -17,7 +17,7 @@ const linksOf = (page: string): readonly string[] =>
       .replaceAll(/`[^`\n]*`/g, '')
       .matchAll(/\]\((?!https?:)([^)\s]+)\)/g),
   ].map(([, link = '']) => link);
-/** As GitHub makes them. */
+/** Returns the anchors that GitHub generates for the page's headings. */
 const anchorsOf = (page: string): readonly string[] =>
   [...proseOf(page).matchAll(/^#+ (.*)/gm)].map(([, title = '']) =>
     title
@@ -36,22 +36,22 @@ describe('the manual', () => {
     expect(broken).toEqual([]);
   });
 
-  test('has every page in its index', () => {
+  test("the manual's index links to every page", () => {
     const listed = linksOf('docs/README.md').map((link) => `docs/${link}`);
     expect(DOCS.filter((page) => page !== 'docs/README.md' && !listed.includes(page))).toEqual([]);
   });
 
-  test('quotes every requirement in a command, since a shell reads < as a redirection', () => {
+  test('the manual quotes every --require value with <, which a shell would read as a redirection', () => {
     expect(PAGES.flatMap((page) => readPage(page).match(/--require (?!<what>)[^\s'"`]*<.*/g) ?? [])).toEqual([]);
   });
 
-  test.each(['README.md', ...guides()])('%s shows no command or output that is not run', (page) => {
+  test.each(['README.md', ...guides()])('every code block in %s is run by a test or marked as an exception', (page) => {
     const isRun = ({ language, mark }: { language: string; mark: string }): boolean =>
       ['sh', 'text'].includes(language) || /^(?:example|not run): /.test(mark);
     expect(blocksOf(page).filter((block) => !isRun(block))).toEqual([]);
   });
 
-  test('has a README of under 750 words without its output, and the same commands and pages in Korean', () => {
+  test('the README has under 750 words, and the Korean README has the same commands and links', () => {
     expect(
       readPage('README.md')
         .replaceAll(/^```text[^]*?^```$/gm, '')
@@ -64,7 +64,7 @@ describe('the manual', () => {
     expect(essence('README.ko.md')).toEqual(essence('README.md'));
   });
 
-  test('notices an output that differs or is out of order', () => {
+  test('missingPiece detects documented output that differs or is out of order', () => {
     expect(['a b … d', 'a c', 'c … a'].map((shown) => missingPiece(shown, 'a\n  b c d'))).toEqual([null, 'a c', 'a']);
   });
 });

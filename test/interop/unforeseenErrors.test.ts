@@ -1,6 +1,6 @@
 /**
- * What an error costs that nobody foresaw: one request, or the process where data may be half changed. The error is
- * planted under the running server: COMMAND DOCS reads JSON, and JSON cannot be read there.
+ * Tests unexpected exceptions in the server. An exception fails one request, or ends the process if data may be partly
+ * changed. The test injects one by making `JSON.parse` throw, which breaks COMMAND DOCS.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,7 @@ const PLANTED = "JSON.parse = () => { throw new RangeError('planted'); };";
 const FAILING = ['COMMAND', 'DOCS', 'get'];
 const textOf = (reply: Reply): string => (reply instanceof ErrorReply ? reply.text : String(reply));
 
-describe('an unforeseen error', () => {
+describe('unexpected exceptions in the server', () => {
   let directory: string;
   let preload: readonly string[];
 
@@ -39,7 +39,7 @@ describe('an unforeseen error', () => {
     }
   };
 
-  test('costs the request that met it, and what is behind it in the pipeline runs', () =>
+  test('an unexpected exception fails only its own request, and the rest of the pipeline runs', () =>
     withServer([], async (server) => {
       const answers = await wireText(
         server.port,
@@ -57,13 +57,13 @@ describe('an unforeseen error', () => {
       expect(server.how()).toBeNull();
     }));
 
-  test('costs a transaction that has changed nothing its connection, since it was told half of the answer', () =>
+  test('an exception in a read-only transaction closes the connection, as the reply is incomplete', () =>
     withServer([], async (server) => {
       await expect(wireText(server.port, ['MULTI'], ['GET', 'a'], FAILING, ['EXEC'])).rejects.toThrow('closed');
       expect(await wireText(server.port, ['SET', 'a', '1'])).toBe('+OK\r\n');
     }));
 
-  test('ends the process where data were changed already, with a report; what was acknowledged is on the disk', async () => {
+  test('an exception after a partial write crashes the server, and acknowledged writes survive', async () => {
     const data = mkdtempSync(join(tmpdir(), 'faultline-always-'));
     const start = (): Promise<ServerProcess> =>
       startServerProcess('faultline', ['--appendonly', 'yes', '--appendfsync', 'always'], preload, [], null, data);

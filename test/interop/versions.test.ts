@@ -1,6 +1,6 @@
 /**
- * The table of versions (`engine/versions.ts`) beside servers of these versions: what they call themselves, their
- * defaults, how their snapshots begin, and who can follow whom. `.ci/install` puts the servers into `build/servers`.
+ * Compares the version table (`engine/versions.ts`) with real servers: version numbers, defaults, RDB signatures and
+ * which versions can replicate from which. `.ci/install` puts the servers into `build/servers`.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ const KINDS: readonly VersionedKind[] = REAL_VERSIONS.flatMap((version): readonl
   `real ${version}`,
   `our ${version}`,
 ]);
-/** Of replica and primary one is real, the other ours; those of one version come first. */
+/** Pairs of a replica and a primary, one real and one the engine. Pairs of the same version come first. */
 const PAIRS = REAL_VERSIONS.flatMap((_, apart) =>
   REAL_VERSIONS.flatMap((replica, index) => {
     const primary = REAL_VERSIONS[(index + apart) % REAL_VERSIONS.length] as VersionName;
@@ -28,7 +28,7 @@ const PAIRS = REAL_VERSIONS.flatMap((_, apart) =>
 const versionIn = (kind: VersionedKind): VersionName => kind.slice(kind.indexOf(' ') + 1) as VersionName;
 
 requireVersions(() =>
-  describe('versions beside real servers', () => {
+  describe('the version table compared with real servers', () => {
     const servers = new Map<VersionedKind, ServerProcess>();
     const of = (kind: VersionedKind): ServerProcess => servers.get(kind) as ServerProcess;
 
@@ -40,59 +40,67 @@ requireVersions(() =>
     });
     afterAll(() => Promise.all([...servers.values()].map((server) => server.stop())));
 
-    test.each(REAL_VERSIONS)('%s: number, defaults, and how its snapshots begin', (name) => {
-      const { number, compatible, defaults, snapshots } = versionOf(name);
-      const { cli, directory } = of(`real ${name}`);
-      expect(cli('INFO', 'server')).toContain(`redis_version:${compatible}`);
-      expect(cli('INFO', 'server')).toContain(`_version:${number}`);
-      const own = new Map(pairsOf(of(`our ${name}`)));
-      const before = new Map(pairsOf(of('real redis-7.0')));
-      const theirs = pairsOf(of(`real ${name}`)).filter(
-        ([directive]) => own.has(directive) && configName(directive) === directive && !PLACES.includes(directive),
-      );
-      expect(
-        Object.fromEntries(
-          theirs.filter(([directive, value]) => before.has(directive) && before.get(directive) !== value),
-        ),
-      ).toEqual(Object.fromEntries(Object.entries(defaults).filter(([directive]) => !PLACES.includes(directive))));
-      expect(theirs.filter(([directive, value]) => own.get(directive) !== value)).toEqual([]);
-      // Directives of 7.0 that a later version has given up are still known here.
-      expect(
-        [...own.keys()].filter((directive) => !before.has(directive) && !theirs.some(([known]) => known === directive)),
-      ).toEqual([]);
-      expect(cli('SAVE')).toBe('OK');
-      expect(readFileSync(join(directory, 'dump.rdb'), 'latin1').slice(0, snapshots.signature.length)).toBe(
-        snapshots.signature,
-      );
-    });
-
-    test.each(fewerInCi(PAIRS, REAL_VERSIONS.length * 2))('%s follows %s', async (replica, primary) => {
-      const [follower, leader] = [of(replica), of(primary)];
-      // They may have a history in common, and would go on from there without a snapshot.
-      expect(leader.cli('DEBUG', 'CHANGE-REPL-ID')).toBe('OK');
-      follower.cli('REPLICAOF', '127.0.0.1', String(leader.port));
-      try {
-        const attempts = (): number => Number(/sync_full:(\d+)/.exec(leader.cli('INFO', 'stats'))?.[1] ?? 0);
-        const before = attempts();
-        // Who cannot read the snapshot asks again at once.
-        const isUp = await eventually(
-          () =>
-            follower.cli('INFO', 'replication').includes('master_link_status:up')
-              ? true
-              : attempts() > before + 2
-                ? false
-                : null,
-          (answer) => answer !== null,
+    test.each(REAL_VERSIONS)(
+      'the version table has the real version number, defaults and RDB signature of %s',
+      (name) => {
+        const { number, compatible, defaults, snapshots } = versionOf(name);
+        const { cli, directory } = of(`real ${name}`);
+        expect(cli('INFO', 'server')).toContain(`redis_version:${compatible}`);
+        expect(cli('INFO', 'server')).toContain(`_version:${number}`);
+        const own = new Map(pairsOf(of(`our ${name}`)));
+        const before = new Map(pairsOf(of('real redis-7.0')));
+        const theirs = pairsOf(of(`real ${name}`)).filter(
+          ([directive]) => own.has(directive) && configName(directive) === directive && !PLACES.includes(directive),
         );
-        expect(isUp).toBe(readsSnapshotsOf(versionIn(replica), versionIn(primary)));
-      } finally {
-        follower.cli('REPLICAOF', 'NO', 'ONE');
-      }
-    });
+        expect(
+          Object.fromEntries(
+            theirs.filter(([directive, value]) => before.has(directive) && before.get(directive) !== value),
+          ),
+        ).toEqual(Object.fromEntries(Object.entries(defaults).filter(([directive]) => !PLACES.includes(directive))));
+        expect(theirs.filter(([directive, value]) => own.get(directive) !== value)).toEqual([]);
+        // The engine may keep directives of Redis 7.0 that a later version has removed.
+        expect(
+          [...own.keys()].filter(
+            (directive) => !before.has(directive) && !theirs.some(([known]) => known === directive),
+          ),
+        ).toEqual([]);
+        expect(cli('SAVE')).toBe('OK');
+        expect(readFileSync(join(directory, 'dump.rdb'), 'latin1').slice(0, snapshots.signature.length)).toBe(
+          snapshots.signature,
+        );
+      },
+    );
+
+    test.each(fewerInCi(PAIRS, REAL_VERSIONS.length * 2))(
+      "%s can replicate from %s only if it can read that version's snapshots",
+      async (replica, primary) => {
+        const [follower, leader] = [of(replica), of(primary)];
+        // Force a full sync: the two servers may share a replication ID from an earlier case.
+        expect(leader.cli('DEBUG', 'CHANGE-REPL-ID')).toBe('OK');
+        follower.cli('REPLICAOF', '127.0.0.1', String(leader.port));
+        try {
+          const attempts = (): number => Number(/sync_full:(\d+)/.exec(leader.cli('INFO', 'stats'))?.[1] ?? 0);
+          const before = attempts();
+          // A replica that cannot read the snapshot immediately requests another full sync.
+          const isUp = await eventually(
+            () =>
+              follower.cli('INFO', 'replication').includes('master_link_status:up')
+                ? true
+                : attempts() > before + 2
+                  ? false
+                  : null,
+            (answer) => answer !== null,
+          );
+          expect(isUp).toBe(readsSnapshotsOf(versionIn(replica), versionIn(primary)));
+        } finally {
+          follower.cli('REPLICAOF', 'NO', 'ONE');
+        }
+      },
+    );
   }),
 );
 
-/** Each server has its own, or all are told the same. */
+/** Settings whose defaults are not compared, because they differ for each server or the test sets them. */
 const PLACES: readonly string[] = ['port', 'dir', 'bind', 'repl-diskless-sync-delay', 'pidfile', 'logfile', 'save'];
 
 const pairsOf = ({ cli }: ServerProcess): readonly (readonly [string, string])[] => {

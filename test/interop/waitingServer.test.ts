@@ -1,4 +1,4 @@
-/** What clients and logs show while a server shuts down or loads its AOF. Each expectation holds for both servers. */
+/** Tests replies and logs while a server shuts down or loads its AOF, on both redis-server and the engine. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -17,7 +17,7 @@ const writeAof = (directory: string, text: string): void => {
   writeFileSync(join(directory, 'appendonlydir/log.aof'), text);
 };
 
-/** Runs until some client has got another error. */
+/** A script that loops until INFO errorstats changes, that is, until another client has received an error. */
 const SLOW_SCRIPT = `
   local before = redis.call('info', 'errorstats')
   redis.call('rpush', KEYS[1], 'first')
@@ -46,7 +46,7 @@ describe('shutdown, compared with redis-server 7.0', () =>
       }),
     );
 
-    test.each(KINDS)('%s: a signal waits for a paused cron, and SHUTDOWN ABORT cancels it', (kind) =>
+    test.each(KINDS)('%s: shutdown on SIGTERM waits while the cron is paused, and SHUTDOWN ABORT cancels it', (kind) =>
       ObservedServer.during(kind, '', async (server) => {
         const { client } = server;
         const { pid, log, how, cli } = server.process;
@@ -87,7 +87,7 @@ describe('the AOF, compared with redis-server 7.0', () =>
       }),
     );
 
-    test.each(KINDS)('%s: the reason for refusing a file is the last line of the log', (kind) =>
+    test.each(KINDS)('%s: the last log line gives the reason for rejecting an AOF', (kind) =>
       ObservedServer.during('redis', '', async ({ process: { directory } }) => {
         for (const [name, text, reason] of [
           ['format', `${command('SET', 'k', 'v')}!!!\r\n`, /Bad file format reading the append only file.*\n$/],
@@ -101,7 +101,7 @@ describe('the AOF, compared with redis-server 7.0', () =>
       }),
     );
 
-    test.each(KINDS)('%s: turning it off during a rewrite logs that the child is killed', (kind) =>
+    test.each(KINDS)('%s: disabling the AOF during a rewrite logs that the rewrite child is killed', (kind) =>
       ObservedServer.during(kind, '--rdb-key-save-delay 10000000', async ({ client, process }) => {
         await client.run('SET', 'k', 'v');
         await client.run('CONFIG', 'SET', 'appendonly', 'yes');

@@ -1,6 +1,6 @@
 /**
- * The plan generator over many seeds: what it draws validates, keeps its bounds, shows every kind that the deployment
- * can show, and is the same for the same seed.
+ * Tests the chaos plan generator over many seeds. Its plans must be valid, stay within their limits, cover every fault
+ * kind that the deployment supports, and be the same for the same seed.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -24,11 +24,11 @@ const SEEDS = 500;
 const NAMES = ['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'];
 const atMsOf = ({ when }: PlanEntry): number | null => ('atMs' in when ? when.atMs : null);
 
-describe.each(NAMES)('%s', (name) => {
+describe.each(NAMES)('generated plans of %s', (name) => {
   const scenario = resolvedScenario(name);
   const drawn: readonly ExpandedScenario[] = Array.from({ length: SEEDS }, (_, seed) => expandScenario(scenario, seed));
 
-  test('every plan validates, and is the same again', () => {
+  test('generated plans are valid, and the same seed gives the same plan', () => {
     for (const [seed, expanded] of drawn.entries()) {
       if (seed % 25 === 0)
         expect(validateScenario(JSON.parse(JSON.stringify(expanded)), 'x').plan).toEqual(expanded.plan);
@@ -37,7 +37,7 @@ describe.each(NAMES)('%s', (name) => {
     expect(new Set(drawn.map(({ plan }) => JSON.stringify(plan))).size).toBeGreaterThan(SEEDS * 0.98);
   });
 
-  test('bounds hold', () => {
+  test('generated plans stay within the limits of CHAOS_BOUNDS', () => {
     for (const { plan } of drawn) {
       expect([plan.length > 0, plan.length <= CHAOS_BOUNDS.entriesMaxDefault]).toEqual([true, true]);
       const damaged = new Set(
@@ -58,12 +58,12 @@ describe.each(NAMES)('%s', (name) => {
     }
   });
 
-  test('every kind comes, alone where it is asked for', () => {
+  test('every chaos kind appears in generated plans, and can be requested on its own', () => {
     for (const kind of chaosKinds(scenario.topology)) {
       const alone = { ...scenario, plan: { generate: 'chaos', kinds: [kind], entriesMax: 6 } } as const;
       const plans = Array.from({ length: 5 }, (_, seed) => expandScenario(alone, seed).plan);
       for (const plan of plans) {
-        // The operator's repair of three nodes takes more entries than that.
+        // A manual repair of three nodes needs more than six steps, so its plan may be empty.
         if (kind !== 'repair') expect(plan.length, kind).toBeGreaterThan(0);
         expect(plan.length).toBeLessThanOrEqual(6);
       }
@@ -73,7 +73,7 @@ describe.each(NAMES)('%s', (name) => {
   });
 });
 
-/** Has entries of its own name. */
+/** Returns whether the chaos kind generates plan steps with the same name as the kind. */
 const isPlain = (kind: string): boolean =>
   ![
     'save',
@@ -92,7 +92,7 @@ const isPlain = (kind: string): boolean =>
     'faultInHealing',
   ].includes(kind);
 
-test('a kind left out leaves the others as they were', () => {
+test('excluding one chaos kind does not change the steps generated for the others', () => {
   const scenario = resolvedScenario('sentinel/chaos');
   const all = chaosKinds(scenario.topology).filter((kind) => ['pause', 'clog', 'reset', 'kill'].includes(kind));
   const planOf = (kinds: readonly string[], seed: number): readonly PlanEntry[] =>
@@ -105,7 +105,7 @@ test('a kind left out leaves the others as they were', () => {
       all.filter((kind) => kind !== 'pause'),
       seed,
     ).filter(({ do: kind }) => kind === 'clog');
-    // Where nothing else was drawn, one kind is taken all the same.
+    // Skip plans with no clog or only clogs: the generator forces one kind if it has selected none.
     if (clogs.length === 0 || clogs.length === whole.length) continue;
     compared++;
     expect(without).toEqual(clogs);
@@ -113,7 +113,7 @@ test('a kind left out leaves the others as they were', () => {
   expect(compared).toBeGreaterThan(5);
 });
 
-test('a kind that a deployment cannot show is refused by name', () => {
+test('a chaos kind that the deployment does not support is rejected with its name', () => {
   const scenario = resolvedScenario('replication/chaos');
   expect(() => expandScenario({ ...scenario, plan: { generate: 'chaos', kinds: ['pauseLeader'] } }, 1)).toThrow(
     ScenarioError,
@@ -123,7 +123,7 @@ test('a kind that a deployment cannot show is refused by name', () => {
   );
 });
 
-test("a stranger's generator is validated", () => {
+test('validateScenario checks the options of the plan generator', () => {
   const scenario = resolvedScenario('replication/chaos');
   const read = (plan: unknown): unknown =>
     validateScenario(JSON.parse(JSON.stringify({ ...scenario, plan })), 'x').plan;
@@ -139,7 +139,7 @@ test("a stranger's generator is validated", () => {
   expect(() => read({ generate: 'chaos', entriesMax: CHAOS_BOUNDS.entriesMax + 1 })).toThrow(/^x: plan\.entriesMax: /);
 });
 
-describe('on the deployments that come along', () => {
+describe('chaos plans for the bundled example deployments', () => {
   const read = (file: string): string =>
     readFileSync(new URL(`../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
   test.each([
@@ -148,17 +148,17 @@ describe('on the deployments that come along', () => {
     'sentinel.compose.yaml',
     'cluster.compose.yaml',
     'standalone.compose.yaml',
-  ])('%s: whoever a plan aims at is there', (file) => {
+  ])('every target in a generated plan exists in %s', (file) => {
     const scenario = chaosOn(importDeployment([{ file, text: read(file) }], noOtherFiles));
     for (let seed = 0; seed < SEEDS / 5; seed++) checkScenario(expandScenario(scenario, seed));
   });
 });
 
-/** What makes a disk forget, or damages what it holds. */
+/** The faults that make a disk lose or corrupt data. */
 const FORGETFUL = ['lyingFsync', 'tornWrites', 'bitRot', 'ioError', 'undoneRename', 'fullDisk'];
 const LASTING = ['lyingFsync', 'tornWrites', 'bitRot'];
 
-test('plans that a search makes of others spare the disks of sentinels too, and harm one machine for good at most', () => {
+test("mutated plans spare the sentinels' disks, and permanently damage at most one machine's disk", () => {
   const scenario = resolvedScenario('sentinel/chaos');
   const stream = new RandomStream('mutants');
   let plans = Array.from({ length: 300 }, (_, seed) => expandScenario(scenario, seed).plan);

@@ -1,6 +1,6 @@
 /**
- * What a node passes on makes an equal copy: the stream of random commands, applied to an empty keyspace as a replica
- * applies it, leads to the same data. And the running digest equals one computed afresh.
+ * Runs random commands and applies their replication stream to an empty keyspace, which must end with the same data.
+ * Also checks that the incremental digest equals a recomputed one.
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -143,7 +143,7 @@ const command: fc.Arbitrary<readonly string[]> = fc.oneof(
   ] as fc.Arbitrary<readonly string[]>[]),
 );
 
-/** Each command with the milliseconds that pass before it. */
+/** Generates a list of commands, each with the milliseconds that pass before it. */
 const history = fc.array(fc.tuple(fc.constantFrom(0, 0, 0, 1, 7, 60), command), { maxLength: 80 });
 
 const shown = (value: Value): unknown => {
@@ -160,20 +160,20 @@ const contents = (database: Database): unknown =>
     .map((entry) => [entry.key, shown(entry.value), entry.expireAtMs])
     .sort((left, right) => (String(left[0]) < String(right[0]) ? -1 : 1));
 
-test('the stream carries everything', () => {
+test("applying the replication stream of random commands gives a replica the primary's data", () => {
   fc.assert(
     fc.property(history, (steps) => {
       const primary = new DirectCall();
       const replica = new DirectCall();
       replica.keyspace.expiryMode = 'ignore';
       replica.fromStream = true;
-      // What is cut off does not depend on how the replica keeps it.
+      // Use different node sizes: stream trimming must not depend on the replica's storage layout.
       replica.keyspace.limits.streamNodeMaxEntries = 3;
       primary.keyspace.limits.streamNodeMaxEntries = 2;
       for (const [passes, argv] of steps) {
         primary.nowMs += passes;
         primary.run(...argv);
-        // The replica is late, which must not matter.
+        // The replica applies the commands much later, which must not change the result.
         replica.nowMs = primary.nowMs + 1_000_000;
         for (const line of primary.stream) replica.execute(line);
         primary.stream = [];
@@ -188,7 +188,7 @@ test('the stream carries everything', () => {
   );
 });
 
-test('digests and counts do not drift, and no empty collection stays', () => {
+test('incremental digests and expiry counts match recomputed ones, and no empty collection remains', () => {
   fc.assert(
     fc.property(history, (steps) => {
       const direct = new DirectCall();

@@ -1,6 +1,6 @@
 /**
- * Whatever a stranger's file holds, an importer gives a topology that a saved run can hold, or a `ScenarioError` of one
- * line; and the same text gives the same topology.
+ * Fuzzes the importers. Any input must give either a valid, serialisable topology or a one-line `ScenarioError`, and
+ * the same input must give the same result.
  */
 import { describe, expect, test } from 'vitest';
 import fc from 'fast-check';
@@ -131,7 +131,7 @@ const BESIDE: Readonly<Record<string, string>> = {
   'a.env': 'ALLOW_EMPTY_PASSWORD=yes\n',
 };
 
-/** One line of the text with something else in a place of it, taken out, or twice. */
+/** Generates variants of the text in which part of one line is replaced with other characters. */
 const changed = (text: string): fc.Arbitrary<string> => {
   const lines = text.split('\n');
   const piece = fc.oneof(
@@ -186,8 +186,8 @@ const holds = (files: readonly DeploymentFile[], place: string | null = null): v
 
 const RUNS = 150;
 
-describe('whatever the text, a topology that a saved run can hold or a ScenarioError of one line', () => {
-  test('the texts themselves import', () => {
+describe('importers on mutated input', () => {
+  test('the unmutated fixtures import successfully', () => {
     for (const files of [
       [
         {
@@ -205,13 +205,13 @@ describe('whatever the text, a topology that a saved run can hold or a ScenarioE
       expect(importOrRefuse(files)).toBeTypeOf('object');
   });
 
-  test('Docker Compose', () =>
+  test('a mutated Compose file gives a valid topology or a one-line error', () =>
     fc.assert(
       fc.property(changed(COMPOSE), (text) => holds([{ file: 'c.yaml', text }])),
       { numRuns: RUNS },
     ));
 
-  test('redis.conf and sentinel.conf', () =>
+  test('a mutated redis.conf or sentinel.conf gives a valid topology or a one-line error', () =>
     fc.assert(
       fc.property(
         fc.nat(2),
@@ -222,26 +222,26 @@ describe('whatever the text, a topology that a saved run can hold or a ScenarioE
       { numRuns: RUNS },
     ));
 
-  test('nodes.conf', () =>
+  test('a mutated nodes.conf gives a valid topology or a one-line error', () =>
     fc.assert(
       fc.property(changed(NODES), (text) => holds([{ file: 'nodes.conf', text }])),
       { numRuns: RUNS },
     ));
 
-  test('Helm values', () =>
+  test('mutated Helm values give a valid topology or a one-line error', () =>
     fc.assert(
       fc.property(changed(VALUES), (text) => holds([{ file: 'v.yaml', text }])),
       { numRuns: RUNS },
     ));
 
-  test.each(MANIFESTS)('manifests: %s', (_what, text) =>
+  test.each(MANIFESTS)('mutated manifests of %s give a valid topology or a one-line error', (_what, text) =>
     fc.assert(
       fc.property(changed(text), (one) => holds([{ file: 'k.yaml', text: one }])),
       { numRuns: RUNS },
     ),
   );
 
-  test('a placement', () =>
+  test('a mutated placement file gives a valid topology or a one-line error', () =>
     fc.assert(
       fc.property(changed(PLACE), (text) =>
         holds(

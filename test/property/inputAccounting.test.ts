@@ -1,4 +1,4 @@
-/** Every key of a deployment's files is read, known to be harmless, or named. */
+/** Checks that importers ignore nothing silently: every key is used, known to be harmless, or reported. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Scalar, type YAMLMap, isMap, isPair, isScalar, parseAllDocuments, visit } from 'yaml';
@@ -32,12 +32,12 @@ interface Variant {
   text: string;
 }
 
-/** Changes each node of a kind in turn, and returns the changes that the import does not show. */
+/** Applies `change` to each matching YAML node in turn, and returns the variants that leave the import unchanged. */
 const variantsOf = <Kind>(
   file: string,
   change: { applies: (node: unknown) => node is Kind; apply: (node: Kind) => void },
 ) => {
-  // An alias would repeat the change in other places.
+  // Expand YAML aliases first, because an alias would repeat the change elsewhere.
   const plain = parseAllDocuments(textOf(file), { merge: true }).map((document) => JSON.stringify(document.toJS()));
   const text = plain.join('\n---\n');
   const variants: Variant[] = [];
@@ -69,10 +69,13 @@ const isHarmless = (file: string, { path, kind, value }: Variant, key: string[] 
   return effectOf(format, [...path.slice(isCompose ? 2 : 0), ...key].join('.'), value) === 'harmless';
 };
 
-/** Maps whose keys are names that the user chooses, and what is declared but not a server's own. */
+/** Matches the paths of maps that may have any key: user-chosen names, and declarations outside a server's service. */
 const FREE = /^(?:x-|networks|volumes$|volumes\.[^.]+|configs|secrets|data$|stringData$)|\.(?:environment|networks)$/;
 
-/** A part that is named as a whole or switched off, and what is beside a subchart or a ConfigMap's data. */
+/**
+ * Returns whether the change is in a section that is disabled or reported as ignored, or is a top-level key next to a
+ * subchart's values or a ConfigMap's data.
+ */
 const isOutside = (file: string, { path, kind, text }: Variant) => {
   const { warnings = [] } = imported(file, text) ?? {};
   const sections = path.map((_, index) => path.slice(0, index + 1).join('.'));
@@ -84,15 +87,15 @@ const isOutside = (file: string, { path, kind, text }: Variant) => {
   );
 };
 
-test('the fixtures have every format', () => {
+test('the fixtures have over 20 files, including a Helm chart and an operator', () => {
   const topologies = FILES.map((file) => imported(file, textOf(file)));
   expect(FILES.length).toBeGreaterThan(20);
   expect(topologies.some((one) => one?.chart !== undefined)).toBe(true);
   expect(topologies.some((one) => one?.operator !== undefined)).toBe(true);
 });
 
-describe.each(FILES)('%s', (file) => {
-  test('an unknown key is named, in any map', () => {
+describe.each(FILES)('the keys of %s', (file) => {
+  test('the importer reports an unknown key in any map of the file', () => {
     const { all, silent } = variantsOf<YAMLMap>(file, { applies: isMap, apply: (map) => map.set('unheardOf', 7) });
     expect(all).toBeGreaterThan(0);
     const unexplained = silent.filter(
@@ -101,7 +104,7 @@ describe.each(FILES)('%s', (file) => {
     expect(unexplained.map(({ kind = '', path }) => `${String(kind)} ${path.join('.')}`)).toEqual([]);
   });
 
-  test('another value changes the result, unless the key is harmless', () => {
+  test('changing a value changes the import result, unless its key is known to be harmless', () => {
     const other = (value: unknown) =>
       typeof value === 'number' ? value + 1 : typeof value === 'boolean' ? !value : `z${String(value)}`;
     const { silent } = variantsOf(file, {
@@ -115,7 +118,7 @@ describe.each(FILES)('%s', (file) => {
   });
 });
 
-/** Values that are read, and of which most mean the same. */
+/** Matches keys that the importer reads, but for which most values give the same result. */
 const SAME_MEANING = /^(?:x-|version$|name$|networks)|\.environment$|Probe\.exec\.command$/;
 
 const planted = (file: string, path: unknown[], value: unknown) => {
@@ -154,7 +157,7 @@ test.each([
   [COMPOSE, ['services', 'redis-main', 'stop_signal'], 'SIGKILL'],
   [COMPOSE, ['services', 'redis-main', 'post_start'], [{ command: 'redis-cli flushall' }]],
   [COMPOSE, ['services', 'redis-main', 'read_only'], true],
-])('%s: %j blocks a pass', (file, path, value) => {
+])('in %s, setting %j is reported as not modelled', (file, path, value) => {
   expect(imported(file, textOf(file))?.omissions).toBeUndefined();
   expect(planted(file, path, value).omissions).toMatchObject([{ name: 'setting' }]);
 });
@@ -165,7 +168,7 @@ test.each([
   [PODS, [...POD, 'affinity', 'nodeAffinity'], onNodes(['node-1'])],
   [VALUES, ['redis', 'replica', 'nodeSelector'], { 'kubernetes.io/hostname': 'node-1' }],
   [VALUES, ['redis', 'replica', 'affinity'], { nodeAffinity: onNodes(['node-1']) }],
-])('%s: %j puts every pod on one node', (file, path, value) => {
+])('in %s, setting %j puts every pod on one node', (file, path, value) => {
   const { machines, omissions } = planted(file, path, value);
   expect(new Set(machines.map(({ host }) => host))).toEqual(new Set(['node-1']));
   expect(omissions).toBeUndefined();
@@ -174,7 +177,7 @@ test.each([
 test.each([
   ['env', [{ name: 'REDIS_PASSWORD', valueFrom: { secretKeyRef: { name: 'absent', key: 'value' } } }]],
   ['envFrom', [{ secretRef: { name: 'absent' } }]],
-])('a password from a Secret that is not in the files stays a password: %s', (key, value) => {
+])('a password is assumed when %s refers to a Secret that is not in the files', (key, value) => {
   const documents = parseAllDocuments(
     textOf(PODS).replaceAll('/conf/redis.conf', '$& --requirepass "$REDIS_PASSWORD" --masterauth "$REDIS_PASSWORD"'),
   );
@@ -184,7 +187,7 @@ test.each([
   expect(warnings).toContainEqual(expect.stringContaining('Secret absent is not in these files'));
 });
 
-test("a digit's short form is that of musl in Alpine, and is not understood elsewhere", () => {
+test("grep's shorthand for a digit works in Alpine images, and is unsupported in Debian images", () => {
   const service = (image: string) =>
     JSON.stringify({
       services: { db: { image, command: ['sh', '-c', "echo a1 | grep -qE 'a\\d' && exec redis-server --port 7000"] } },

@@ -1,8 +1,8 @@
 /**
- * The write ledger under random plans: whatever strikes, in whatever order, the accounts add up, every loss has an
- * explanation, and no safety check is violated. A search for bugs in the engine and in the checkers alike.
+ * Tests the write ledger under random fault plans. Its counts must add up, every lost write must have an explanation,
+ * and no safety invariant may be violated. This searches for bugs in both the engine and the checkers.
  *
- * FAULTLINE_PLANS sets how many plans are tried (a night's run takes thousands).
+ * FAULTLINE_PLANS sets the number of plans. A nightly run uses thousands.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -42,7 +42,7 @@ const at: fc.Arbitrary<PlanTime> = fc.oneof(
   },
 );
 
-/** What makes saves, reconnections and new histories frequent enough to matter in forty seconds. */
+/** Commands that make saves, reconnections and replication ID changes frequent within a 40-second run. */
 const commands: readonly (readonly string[])[] = [
   ['BGSAVE'],
   ['SAVE'],
@@ -119,7 +119,7 @@ const entry: fc.Arbitrary<PlanEntry> = fc.oneof(
     .map(({ when, target: on, argv }): PlanEntry => ({ when, do: 'command', target: on, with: { argv } })),
 );
 
-/** A plan, and a base line that makes links and saves quick so that more happens in one run. */
+/** Generates a seed and a plan of up to 16 steps. */
 const plans = fc.record({
   seed: fc.integer({ min: 1, max: 1_000_000 }),
   plan: fc.array(entry, { minLength: 1, maxLength: 16, size: 'max' }),
@@ -130,7 +130,7 @@ const attempt = (seed: number, plan: readonly PlanEntry[]): RunReport =>
 
 describe('the ledger under random plans', () => {
   test(
-    'accounts add up, every loss is explained, no safety check is violated',
+    'under random faults the ledger adds up, every loss is explained and safety invariants hold',
     () => {
       let acknowledged = 0;
       let lost = 0;
@@ -139,7 +139,7 @@ describe('the ledger under random plans', () => {
           const report = attempt(seed, plan);
           acknowledged += report.ledger.acknowledged;
           lost += report.ledger.lost;
-          // The everysec window is counted in the node's own seconds: a clock that is set back makes it longer.
+          // The everysec window uses the node's own clock, so a backward clock jump makes it longer.
           const hasJump = plan.some((one) => one.do === 'clockJump');
           const problems = safetyProblems(report).filter(
             (problem) => !(hasJump && problem.startsWith('everysec-window:')),
@@ -149,7 +149,7 @@ describe('the ledger under random plans', () => {
         }),
         { numRuns: PLANS },
       );
-      // A search in which nothing was ever lost has not searched.
+      // Guard against a vacuous test: the runs must acknowledge many writes, and lose some.
       expect(acknowledged).toBeGreaterThan(PLANS * 100);
       // The few plans outside the nightly run may well lose nothing.
       if (PLANS >= 100) expect(lost).toBeGreaterThan(0);
@@ -157,7 +157,7 @@ describe('the ledger under random plans', () => {
     60_000 + PLANS * 1000,
   );
 
-  test('the plan that strikes nothing loses nothing', () => {
+  test('a run without faults loses no writes', () => {
     const { ledger } = runScenario({ ...resolvedScenario(SCENARIO), plan: [], expects: { verdicts: {} } }, 1);
     expect(ledger.acknowledged).toBeGreaterThan(1000);
     expect(ledger).toMatchObject({ lost: 0, unknown: 0, lostWrites: [] });

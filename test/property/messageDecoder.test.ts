@@ -7,7 +7,10 @@ const wire = (words: readonly string[]) =>
 
 const cuts = fc.array(fc.tuple(fc.nat(), fc.boolean()), { maxLength: 12 });
 
-/** The texts of the segments that arrive, and of all. Some segments are dropped once before they arrive. */
+/**
+ * Splits the stream into segments and decodes them. Some segments are dropped once before they arrive. Returns the
+ * texts of the delivered segments, and of all segments.
+ */
 const decodeInParts = (stream: string, places: readonly (readonly [number, boolean])[], secrets: string[] = []) => {
   const decoder = new MessageDecoder(secrets);
   const ends = [...new Set([...places.map(([at]) => 1 + (at % stream.length)), stream.length])].sort((a, b) => a - b);
@@ -20,7 +23,7 @@ const decodeInParts = (stream: string, places: readonly (readonly [number, boole
   return { arrived, all: [...arrived, ...dropped] };
 };
 
-test('each command appears once and in order, however the network splits and repeats the stream', () => {
+test('the trace shows each command once and in order, however segments are split and retransmitted', () => {
   const word = fc.stringMatching(/^[a-z0-9*$:+-]{1,20}$/);
   const command = fc.array(word, { minLength: 1, maxLength: 4 }).map((words) => ['SADD', ...words]);
   fc.assert(
@@ -32,7 +35,7 @@ test('each command appears once and in order, however the network splits and rep
   );
 });
 
-test('no part of a password appears, wherever the stream is split', () => {
+test('the trace shows no part of a password, wherever the stream is split', () => {
   const secret = 'QZXJ7QZXJ8QZXJ9';
   const byPosition = [
     wire(['AUTH', secret]),
@@ -75,7 +78,7 @@ test.each([
     '*3\r\n:1\r\n$1\r\nb\r\n:4\r\n',
     'vote=b epoch=4 down=yes',
   ],
-])('the reply to %j', (request, reply, text) => {
+])('MessageDecoder summarises the reply to %j', (request, reply, text) => {
   const decoder = new MessageDecoder([]);
   decoder.decode({ connection: 1, from: 'a' }, request);
   expect(decoder.decode({ connection: 1, from: 'b' }, reply)).toBe(text);

@@ -1,4 +1,4 @@
-/** What a repository has besides Redis, and the passwords that it lacks, do not change what is simulated. */
+/** Checks that unrelated services and passwords missing from a repository do not change what is simulated. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
@@ -67,7 +67,7 @@ const unrelated = fc
   )
   .map(([service, keys]): object => Object.assign({}, service, ...keys));
 
-test('unrelated services change neither the model, the omissions nor the warnings of a short report', () => {
+test('unrelated Compose services change neither the imported model nor its warnings', () => {
   const seen = (one: Topology) => [whatRuns(one), one.proxies, one.leftOut, one.omissions, shownWarnings(one)];
   fc.assert(
     fc.property(fc.array(unrelated, { minLength: 1, maxLength: 5 }), (others) => {
@@ -87,11 +87,11 @@ test.each([
   { image: 'envoyproxy/envoy', volumes: ['./plain.yaml:/etc/envoy/envoy.yaml'] },
   { image: 'haproxy', volumes: [`./absent.cfg:${PROXY_FILE}`] },
   { image: 'example/twemproxy' },
-])('a proxy that may lead to Redis is an omission: %j', (front) => {
+])('a proxy that may route to Redis is reported as not modelled: %j', (front) => {
   expect(omitted(load({ ...SERVERS, front }))).toEqual(['proxy']);
 });
 
-test('a TCP route of Traefik in the labels of a server is an omission', () => {
+test("a Traefik TCP route in a server's labels is reported as not modelled", () => {
   const redis = { ...SERVERS.redis, labels: ['traefik.tcp.routers.store.entrypoints=plain'] };
   expect(omitted(load({ redis, front: { image: 'traefik' } }))).toContain('proxy');
 });
@@ -122,7 +122,7 @@ const withoutPassword = fc
     ),
   );
 
-test('a password that is not in the repository is assumed, and the report says so', () => {
+test('the importer assumes a password that is missing from the repository, and warns about it', () => {
   const secrets = fc.constantFrom<object>({ file: './absent.txt' }, { external: true }, { environment: 'UNSET' });
   fc.assert(
     fc.property(withoutPassword, secrets, (service, store) => {
@@ -136,12 +136,12 @@ test('a password that is not in the repository is assumed, and the report says s
   );
 });
 
-test('a variable that decides what runs is not assumed', () => {
+test("an unset variable that changes the server's behaviour makes the import fail", () => {
   const redis = { image: 'redis', command: '--requirepass ${PASSWORD} --appendonly ${BYPASS_AOF}' };
   expect(() => load({ redis })).toThrow('variable BYPASS_AOF is not set');
 });
 
-test('an official image is the same under any registry path', () => {
+test('an official image is recognised under any registry path', () => {
   const paths = fc.subarray(['registry.example:5000', 'platform', 'hub', 'arm64v8', 'chainguard'], { minLength: 1 });
   const images = fc.constantFrom('redis:7.4', 'redis:8-alpine', 'valkey:8.1', 'valkey-bundle:9');
   fc.assert(

@@ -1,4 +1,4 @@
-/** The wire: what is encoded is decoded alike, however it is cut; and every byte is accounted for. */
+/** Tests that RESP decoding reverses encoding however the input is split, and that every byte is accounted for. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
@@ -45,7 +45,7 @@ const reply: fc.Arbitrary<Reply> = fc.letrec<{ reply: Reply }>((tie) => ({
   ),
 })).reply;
 
-/** Cuts a text at the given places, every byte where there are none. */
+/** Splits the text at the given positions, or into single bytes if no positions are given. */
 const cut = (text: string, places: readonly number[]): string[] => {
   if (places.length === 0) return [...text];
   const ends = [...places.map((place) => place % (text.length + 1)), text.length].sort((left, right) => left - right);
@@ -54,7 +54,7 @@ const cut = (text: string, places: readonly number[]): string[] => {
 
 const places = fc.array(fc.nat(10_000), { maxLength: 12 });
 
-test('requests survive any cut, with their frames and counts', () => {
+test('requests decode with correct frames and byte counts, however the input is split', () => {
   fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.constantFrom('', '\n', '\r\n', '*0\r\n'), argv), { maxLength: 6 }),
@@ -84,7 +84,7 @@ test('requests survive any cut, with their frames and counts', () => {
   );
 });
 
-test('any bytes give commands or a ProtocolError, whichever way they are cut', () => {
+test('arbitrary bytes give the same commands or ProtocolError, however they are split', () => {
   const outcome = (chunks: readonly string[]): unknown => {
     const decoder = new RequestDecoder();
     const found: unknown[] = [];
@@ -109,7 +109,7 @@ test('any bytes give commands or a ProtocolError, whichever way they are cut', (
   );
 });
 
-test('RESP3 replies come back as they were, whatever the cut', () => {
+test('RESP3 replies survive encoding and decoding, however the input is split', () => {
   fc.assert(
     fc.property(fc.array(reply, { maxLength: 4 }), places, (replies, ends) => {
       const decoder = new ReplyDecoder();
@@ -123,7 +123,7 @@ test('RESP3 replies come back as they were, whatever the cut', () => {
   );
 });
 
-test('RESP2 says the same with fewer types', () => {
+test('RESP2 encodes the RESP3 types as arrays, integers and strings', () => {
   const flat = (one: Reply): Reply => {
     if (Array.isArray(one)) return (one as readonly Reply[]).map(flat);
     if (one instanceof SetReply || one instanceof PushReply) return one.items.map(flat);

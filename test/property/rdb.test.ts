@@ -1,6 +1,6 @@
 /**
- * RDB files: what is written is read again, and damage (every byte changed in every way that matters, every truncation)
- * ends with an `RdbError` that names an offset inside the file, or does no harm. Never a crash, a hang, or other data.
+ * Tests that saved RDB files load with the same data, and that a changed byte or a truncation is either harmless or
+ * gives an `RdbError` with an offset inside the file. Loading must never crash, hang or return other data.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -22,11 +22,11 @@ const filled = (commands: readonly (readonly string[])[]): DirectCall => {
   return direct;
 };
 
-/** One that keeps digests takes every collection apart when it is loaded, the other leaves small ones packed. */
+/** Creates a keyspace. With `keepsDigest` it unpacks every collection on load; otherwise small ones stay packed. */
 const newKeyspace = (keepsDigest: boolean): Keyspace =>
   new Keyspace(16, { touched: () => {}, expired: () => {} }, keepsDigest);
 
-/** The digest of what a file loads to, at once or later; null for a refusal, whose offset is checked. */
+/** Loads the file with eager and with lazy unpacking. Returns the common digest, or null if the file is rejected. */
 const load = (file: string, checksum: boolean): string | null => {
   const [atOnce, later] = [loadInto(newKeyspace(true), file, checksum), loadInto(newKeyspace(false), file, checksum)];
   expect(later).toBe(atOnce);
@@ -45,7 +45,7 @@ const loadInto = (keyspace: Keyspace, file: string, checksum: boolean): string |
   return redisDigest(keyspace);
 };
 
-/** Small, with every encoding that is written. */
+/** Commands for a small data set that uses every encoding that the RDB writer produces. */
 const small: readonly (readonly string[])[] = [
   ['SET', 'text', 'some text'],
   ['SET', 'number', '-70000'],
@@ -60,7 +60,7 @@ const small: readonly (readonly string[])[] = [
   ['ZADD', 'skip', '1e300', 'z'.repeat(65)],
 ];
 
-/** A stream with everything that one can have. */
+/** Commands for a stream with a deleted entry, a group, a consumer and a pending entry. */
 const stream: readonly (readonly string[])[] = [
   ['XADD', 'stream', '1-1', 'f', 'v'],
   ['XADD', 'stream', '5-0', 'g', '300', 'f', 'w'],
@@ -70,7 +70,7 @@ const stream: readonly (readonly string[])[] = [
 ];
 
 describe('RDB files', () => {
-  test('what is written is read again', () => {
+  test('a saved RDB file loads with the same digest', () => {
     fc.assert(
       fc.property(randomData(5), fc.boolean(), (commands, compresses) => {
         const direct = filled(commands);
@@ -81,7 +81,7 @@ describe('RDB files', () => {
     );
   });
 
-  test('what is saved again without being asked for is the same, and so is a copy of it as commands', () => {
+  test('values that stay packed after loading give the same RDB and AOF output as unpacked values', () => {
     fc.assert(
       fc.property(randomData(5), (commands) => {
         const direct = filled(commands);
@@ -96,12 +96,12 @@ describe('RDB files', () => {
     );
   });
 
-  test('a truncated file is refused wherever it ends', () => {
+  test('an RDB file truncated at any offset is rejected', () => {
     const file = saveRdb(filled([...small, ...stream]).keyspace);
     for (let end = 0; end < file.length; end++) expect(load(file.slice(0, end), true), `cut at ${end}`).toBeNull();
   });
 
-  test('a changed byte is refused wherever it stands', () => {
+  test('an RDB file with a changed byte at any offset is rejected', () => {
     const file = saveRdb(filled([...small, ...stream]).keyspace);
     for (let at = 0; at < file.length; at++) {
       for (const change of [0x01, 0x80, 0xff]) {
@@ -111,7 +111,7 @@ describe('RDB files', () => {
     }
   });
 
-  test('without a checksum, structure is checked all the same: a refusal or sound values, never a crash', () => {
+  test('a corrupt RDB file never crashes the loader when checksums are disabled', () => {
     const step = IS_NIGHTLY ? 5 : 47;
     for (const commands of [small, stream]) {
       const file = saveRdb(filled(commands).keyspace, false);
@@ -123,7 +123,7 @@ describe('RDB files', () => {
     }
   });
 
-  test('damage behind a checksum that was made to fit is survived too', () => {
+  test('a corrupt RDB file with a recomputed checksum never crashes the loader', () => {
     fc.assert(
       fc.property(
         randomData(3),

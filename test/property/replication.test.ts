@@ -1,9 +1,8 @@
 /**
- * Three real servers under random commands, transactions, databases, expiry, cut links, kills and changes of role: once
- * all is quiet, whoever follows holds what its primary holds, key by key and by digest, at the same place of the same
- * history.
+ * Runs three engine servers under random commands, transactions, database switches, expiry, cut links, kills and role
+ * changes. Afterwards each replica must have its primary's keys, digest, replication ID and offset.
  *
- * FAULTLINE_PLANS multiplies the number of stories.
+ * FAULTLINE_PLANS sets the number of random runs.
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -125,13 +124,13 @@ class Story {
     }
   }
 
-  /** Everybody follows the first; when it is quiet, all hold the same. */
+  /** Chains all nodes under the first one, waits for replication to settle, and asserts that their states are equal. */
   check(): void {
     this.insist(0, 'REPLICAOF', 'NO', 'ONE');
     this.follow(1, 0);
     this.follow(2, 1);
     this.wait(30_000);
-    // No PING may come between two looks.
+    // Stop replication PINGs, which would change the offsets while the nodes' states are read.
     for (const which of [0, 1, 2])
       this.ask(which, 'CONFIG', 'SET', 'repl-ping-replica-period', '3600', 'repl-timeout', '3600');
     this.ask(0, 'SELECT', '0');
@@ -163,7 +162,7 @@ class Story {
     this.insist(which, 'REPLICAOF', this.node(whom).machine.address, String(PORT));
   }
 
-  /** Asks again while the node loads a snapshot: then it takes no REPLICAOF. */
+  /** Retries the command until it succeeds, because a node refuses REPLICAOF while it loads a snapshot. */
   private insist(which: number, ...words: readonly string[]): void {
     for (let tries = 0; tries < LOADING_TRIES_MAX && this.ask(which, ...words) instanceof ErrorReply; tries++)
       this.wait(50);
@@ -195,7 +194,7 @@ class Story {
 }
 
 test(
-  'who follows holds what its primary holds',
+  "replicas converge on their primary's data after random commands and faults",
   () => {
     fc.assert(
       fc.property(

@@ -1,4 +1,4 @@
-/** Whatever stands in a start script: it is followed, or refused in words. */
+/** Fuzzes the shell interpreter: any start script must either run or be rejected with a `ShellProblem`. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ShellProblem } from '../../sim/shell/shellSyntax.ts';
@@ -112,7 +112,7 @@ const container = {
     path === '/s.conf' ? { file: 's.conf', key: null, text: 'port 1\nabab\n', isRewritten: false } : null,
 };
 
-test('any words of a shell in any order', () => {
+test('a random sequence of shell tokens runs or throws a ShellProblem', () => {
   fc.assert(
     fc.property(fc.array(fc.constantFrom(...PIECES), { maxLength: 40 }), (pieces) => {
       try {
@@ -126,7 +126,7 @@ test('any words of a shell in any order', () => {
   );
 });
 
-test('the same with servers that reply', () => {
+test('a random script with reachable servers runs, stalls or throws a ShellProblem', () => {
   const peers = { address: '10.0.0.1', lookUp: () => ['10.0.0.2'], serverAt: () => ({ port: 6379, password: null }) };
   fc.assert(
     fc.property(fc.array(fc.constantFrom(...PIECES), { maxLength: 12 }), (pieces) => {

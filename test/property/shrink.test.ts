@@ -1,6 +1,6 @@
 /**
- * Shrinking keeps the failure, and never grows: over random plans, and made-up runs that fail when certain entries
- * meet.
+ * Checks that shrinking preserves the failure and never enlarges a scenario. Uses random plans, and mock runs that fail
+ * when the plan has certain steps.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -30,7 +30,10 @@ const anEntry: fc.Arbitrary<PlanEntry> = fc
 
 const aPlan = fc.array(anEntry, { minLength: 3, maxLength: 14 });
 
-/** Fails where entries of these kinds are all there, in two ways; needs client C2 if told so. */
+/**
+ * Returns a mock run that violates `prefix` if the plan has every `needed` kind of step and, with `needsClient`, client
+ * C2 exists. Plans of even length add an unrelated `convergence` violation.
+ */
 const runThat =
   (needed: readonly string[], needsClient: boolean) =>
   (scenario: ExpandedScenario): RunReport => {
@@ -68,7 +71,7 @@ const size = ({ plan, topology, workload, durationMs, settlingMs }: ExpandedScen
 ];
 
 describe('shrinking', () => {
-  test('leaves what it is told to keep as it is', () => {
+  test('shrink leaves the parts listed in keeps unchanged', () => {
     fc.assert(
       fc.property(aPlan, fc.subarray([...SHRINK_PARTS], { minLength: 1 }), (plan, keeps) => {
         const scenario = scenarioWith(plan) as ExpandedScenario;
@@ -88,7 +91,7 @@ describe('shrinking', () => {
     );
   });
 
-  test('keeps the failure and takes all else away, the same each time', () => {
+  test('shrink deterministically removes everything that the failure does not need', () => {
     fc.assert(
       fc.property(
         aPlan,
@@ -112,7 +115,7 @@ describe('shrinking', () => {
           expect(calls).toBe(found.runs);
           expect(found.runs).toBeLessThanOrEqual(SHRINK_RUNS_MAX);
           expect(shrink(scenario, 1, FAILURE, run)).toEqual(found);
-          // Every step was smaller or plainer than the one before: none has more entries.
+          // No shrinking step increases the number of plan steps.
           found.steps.reduce((before, step) => {
             expect(step.entries).toBeLessThanOrEqual(before);
             return step.entries;
@@ -123,7 +126,7 @@ describe('shrinking', () => {
     );
   });
 
-  test('stops at its bound, with what it has', () => {
+  test('shrink stops at runsMax and returns a scenario that still fails', () => {
     fc.assert(
       fc.property(aPlan, fc.integer({ min: 2, max: 12 }), (plan, runsMax) => {
         const run = runThat([(plan[0] as PlanEntry).do], false);
@@ -135,7 +138,7 @@ describe('shrinking', () => {
     );
   });
 
-  test('what does not fail, or not so, is refused', () => {
+  test('shrink rejects a run that passes or fails with another invariant', () => {
     const scenario = scenarioWith([]);
     expect(() => shrink(scenario, 4, null, () => reportWith([]))).toThrow('seed 4 does not fail');
     expect(() => shrink(scenario, 4, FAILURE, runThat(['kill'], false))).toThrow('does not fail with prefix');
@@ -155,8 +158,8 @@ describe('shrinking', () => {
   });
 });
 
-describe('mutation', () => {
-  test('gives plans that could have been written: times within the run, known targets, few enough entries', () => {
+describe('plan mutation', () => {
+  test('mutatePlan keeps times within the run, uses known targets and limits the number of steps', () => {
     fc.assert(
       fc.property(aPlan, aPlan, fc.nat(), (plan, other, seed) => {
         const scenario = scenarioWith(plan);

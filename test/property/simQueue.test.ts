@@ -1,4 +1,4 @@
-/** The event queue against a sorted list, and streams against what was written into them. */
+/** Tests the event queue against a sorted list as its model. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Micros, micros } from '../../engine/core/units.ts';
@@ -18,7 +18,7 @@ class Plain extends SimEvent {
   }
 }
 
-it('pops in (time, sequence) order whatever is pushed, popped and cancelled in between', () => {
+it('the event queue pops in (time, sequence) order under random pushes, pops and cancellations', () => {
   const operation = fc.oneof(
     { weight: 5, arbitrary: fc.record({ kind: fc.constant('push' as const), value: fc.nat(20) }) },
     { weight: 2, arbitrary: fc.record({ kind: fc.constant('pop' as const), value: fc.nat(0) }) },

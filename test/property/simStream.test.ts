@@ -1,4 +1,7 @@
-/** A connection under random cuts, losses, delays and pauses: what arrives is always a prefix of what was written. */
+/**
+ * Tests a connection under random cuts, packet loss, delays and pauses. The received bytes must always be a prefix of
+ * the written bytes.
+ */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bytes } from '../../engine/core/bytes.ts';
@@ -12,7 +15,7 @@ const step = fc.record({
   waitMs: fc.nat(900),
 });
 
-it('keeps order and bytes, and delivers everything once all faults end', () => {
+it('a connection delivers bytes in order, and delivers all of them once the faults end', () => {
   fc.assert(
     fc.property(fc.nat(1_000_000), fc.array(step, { maxLength: 40, size: 'max' }), (seed, steps) => {
       const world = makeWorld(seed);
