@@ -1,6 +1,6 @@
 /**
- * Korean is complete: every sentence that the sources say has one, with the same values, and no table has what nobody
- * says. And what runs, checks and errors really say leaves no English sentence in a Korean report.
+ * Tests that the Korean translation is complete. Every message in the sources has a translation with the same
+ * placeholders, and no table has unused entries. Korean reports contain no English sentences.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findClaim } from '../../../../scenarios/catalog/claims/index.ts';
@@ -30,7 +30,7 @@ import { RELEASED_ENGLISH, releasedMessage } from '../../../../scenarios/locale/
 const placesOf = (template: string): readonly string[] =>
   [...new Set([...template.matchAll(/\{(\w+),?(?::[가-힣]+)?\}/g)].map(([, name = '']) => name))].sort();
 
-/** Codes whose Korean has other values than the English. */
+/** Returns the codes of messages whose Korean and English templates have different placeholders. */
 const differing = (
   english: Readonly<Record<string, string>>,
   said: Readonly<Record<string, string | undefined>>,
@@ -41,7 +41,7 @@ const differing = (
 
 const sentences = sentencesInSources();
 
-/** What a plan can do says it in its tables. */
+/** The descriptions in the tables of invariants, targets, faults, actions and their parameters. */
 const FAULT_SENTENCES = [
   ...[...CHECKS, ...TARGETS].flatMap(({ says, of }) => [says, of]),
   ...KINDS.flatMap(({ says, isOver, takes }) => [
@@ -51,13 +51,13 @@ const FAULT_SENTENCES = [
   ]),
 ];
 
-describe('the tables', () => {
-  test('have every sentence of the sources', () => {
+describe('the Korean translation tables', () => {
+  test('every message in the sources has a Korean translation', () => {
     expect(sentences.length).toBeGreaterThan(800);
     expect(sentences.filter(({ code }) => korean[code] === undefined)).toEqual([]);
   });
 
-  test('have nothing that nobody says, and nothing twice', () => {
+  test('the Korean tables have no unused or duplicate entries', () => {
     const codes = SENTENCES.flatMap((table) => Object.keys(table));
     expect(codes.filter((code, index) => codes.indexOf(code) !== index)).toEqual([]);
     const said = new Set([
@@ -69,7 +69,7 @@ describe('the tables', () => {
     expect(codes.filter((code) => !said.has(code))).toEqual([]);
   });
 
-  test('still know what the releases stored', () => {
+  test('messages stored by earlier releases still have Korean translations', () => {
     const today = new Set([...sentences.map(({ code }) => code), ...Object.keys(wordsKorean)]);
     const codes = Object.keys(RELEASED_ENGLISH).filter((code) => korean[code] !== undefined || /[a-z]{2}/.test(code));
     expect(codes.filter((code) => !today.has(code))).toEqual([]);
@@ -77,29 +77,29 @@ describe('the tables', () => {
     expect(differing(Object.fromEntries(stored.map((code) => [code, code])), korean)).toEqual([]);
   });
 
-  test('put the same values into each sentence', () => {
+  test('each Korean message has the same placeholders as its English original', () => {
     for (const table of SENTENCES)
       expect(differing(Object.fromEntries(Object.keys(table).map((code) => [code, code])), table)).toEqual([]);
     expect(differing(ENGLISH, korean)).toEqual([]);
     expect(differing(CAUSE_WORDS, causesKorean)).toEqual([]);
   });
 
-  test('have what each scenario teaches, and of no other', () => {
+  test('there is a Korean description for every built-in scenario, and for no other', () => {
     expect(Object.keys(teachesKorean).sort()).toEqual(scenarios.map(({ name }) => name).sort());
   });
 
-  test('have every check, target, fault and action, and every parameter', () => {
+  test('every invariant, target, fault, action and parameter has a Korean description', () => {
     expect(FAULT_SENTENCES.filter((one) => korean[one] === undefined)).toEqual([]);
   });
 
-  test('have every figure and every role of a target', () => {
+  test('every metric and target role has a Korean translation', () => {
     expect(FIGURES.map(({ what }) => what).filter((what) => korean[what] === undefined)).toEqual([]);
     expect(
       TARGETS.map(({ name }) => name).filter((role) => korean[targetPhrase(role)?.code ?? ''] === undefined),
     ).toEqual([]);
   });
 
-  test('choose no particle by hand', () => {
+  test('no Korean message spells out both forms of a particle', () => {
     expect(
       Object.entries(korean).filter(([, said]) =>
         /은\(는\)|이\(가\)|을\(를\)|과\(와\)|\(으\)로|\(이\)/.test(said ?? ''),
@@ -109,8 +109,8 @@ describe('the tables', () => {
 });
 
 /**
- * Four words of English in a row are a sentence; names and Redis's own words are shorter, and commands are typed as
- * they are.
+ * Matches four or more English words in a row, which count as a sentence. Names and Redis terms are shorter.
+ * `englishIn` removes command lines first, because they are not translated.
  */
 const ENGLISH_SENTENCE = /(?:\b[a-z']+,? ){3,}[a-z']+\b/g;
 const englishIn = (text: string): readonly string[] =>
@@ -119,11 +119,11 @@ const englishIn = (text: string): readonly string[] =>
     .replace(/\s+/g, ' ')
     .match(ENGLISH_SENTENCE) ?? [];
 
-describe('a command that speaks Korean', () => {
+describe('CLI output in Korean', () => {
   beforeAll(() => speak('ko'));
   afterAll(() => speak('en'));
 
-  test('says sentences, counts and units', () => {
+  test('messages and fault names are translated into Korean, and plain text is unchanged', () => {
     expect(say`reproduce: ${'npx faultline list'}`).toBe('다시 실행: npx faultline list');
     expect(worded(undefined, 'kill')).toBe('강제 종료');
     expect(worded('OK')).toBe('OK');
@@ -135,7 +135,7 @@ describe('a command that speaks Korean', () => {
     'sentinel/register-not-linearizable',
     'cluster/primary-killed',
     'incidents/redis-4561',
-  ])('reports %s without an English sentence', (name) => {
+  ])('the Korean report of %s contains no English sentence', (name) => {
     const scenario = resolvedScenario(name);
     const text = runReportText(styleFor({ isTTY: false, columns: 400 }), scenario, runScenario(scenario, 1), {
       verbose: true,
@@ -144,13 +144,16 @@ describe('a command that speaks Korean', () => {
     expect(englishIn(text)).toEqual([]);
   });
 
-  test.each([7, 34])('judges claim %i without an English sentence, though its result is in English', (n) => {
-    const claim = findClaim(n);
-    if (claim === undefined) throw new Error(`there is a claim ${n}`);
-    const result = structuredClone(runClaim(claim, readSeed));
-    const text = claimsText(styleFor({}), [result], false);
-    expect(result.statement).toBe(String(claim.statement));
-    expect(text).toMatch(/다시 실행/);
-    expect(englishIn(text)).toEqual([]);
-  });
+  test.each([7, 34])(
+    'the Korean report of claim %i has no English sentence, although its result data is English',
+    (n) => {
+      const claim = findClaim(n);
+      if (claim === undefined) throw new Error(`there is a claim ${n}`);
+      const result = structuredClone(runClaim(claim, readSeed));
+      const text = claimsText(styleFor({}), [result], false);
+      expect(result.statement).toBe(String(claim.statement));
+      expect(text).toMatch(/다시 실행/);
+      expect(englishIn(text)).toEqual([]);
+    },
+  );
 });

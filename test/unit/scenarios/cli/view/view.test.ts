@@ -1,6 +1,6 @@
 /**
- * `faultline view` and `run --html` without a browser: what is opened, what is served, and what a page with a run in it
- * looks like.
+ * Tests `faultline view` and `run --html` without a browser: reading the input file, serving the web UI, and embedding
+ * a run in an HTML report.
  */
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
@@ -35,17 +35,17 @@ const write = (name: string, text: string): string => {
   return path;
 };
 
-describe('a file to open', () => {
+describe('reading a file for faultline view', () => {
   test.each<[string, string]>([
     ['saved.json', JSON.stringify(saved)],
     ['report.json', '{"ledger": {}, "traceHash": "ab"}'],
     ['deployment.yaml', readTextFile(join('scenarios', 'seeds', 'replication.compose.yaml'))],
     ['events.jsonl', '{"trace":"faultline","version":1}\n{}\n'],
-  ])('%s is handed on as it is, by its bare name', (name, text) => {
+  ])('%s is passed to the web UI unchanged, under its base name', (name, text) => {
     expect(readOpened(write(name, text))).toEqual({ name, text });
   });
 
-  test('a deployment brings along what it refers to, as a scenario', () => {
+  test('a deployment that refers to other files is opened as a self-contained scenario', () => {
     write('mine.conf', 'appendonly yes\n');
     const path = write(
       'mounted.yaml',
@@ -61,7 +61,7 @@ describe('a file to open', () => {
     expect(inPage.topology.processes[0]?.directives).toContainEqual(['appendonly', 'yes']);
   });
 
-  test('a scenario brings the deployment along that lies beside it', () => {
+  test('an opened scenario includes the deployment file that it refers to', () => {
     const own = readTextFile(join('scenarios', 'seeds', 'standalone.compose.yaml'));
     write('beside.yaml', own);
     const { topology: _, ...rest } = scenario;
@@ -74,7 +74,7 @@ describe('a file to open', () => {
     );
     const { name, text } = readOpened(path);
     expect(name).toBe('scenario.json');
-    // As the page reads it: without the deployment file.
+    // Resolve the scenario as the web UI does, without access to the deployment file.
     const inPage = resolve(validateScenario(JSON.parse(text), name), () => expect.fail('no file lies beside the page'));
     expect(inPage.topology.processes).toHaveLength(1);
     expect(runScenario(inPage, 1).traceHash).toBe(runScenario(loadInput(path).scenario, 1).traceHash);
@@ -86,29 +86,29 @@ describe('a file to open', () => {
     ['broken.yaml', 'services:\n  db:\n    image: keydb\n', /^broken\.yaml:3: services\.db\.image/],
     ['old.jsonl', '{"trace":"faultline","version":0}\n', /not a version \d+ trace/],
     ['number.json', '7', /number\.json: /],
-  ])('%s is one line', (name, text, message) => {
+  ])('opening the invalid file %s gives a one-line error', (name, text, message) => {
     const path = write(name, text);
     expect(() => readOpened(path)).toThrow(ScenarioError);
     expect(() => readOpened(path)).toThrow(message);
     expect(() => readOpened(path)).not.toThrow(/\n/);
   });
 
-  test('a directory, and nothing, is none', () => {
+  test('opening a directory or a missing file is an error', () => {
     mkdirSync(join(directory, 'folder'));
     expect(() => readOpened(join(directory, 'folder'))).toThrow(/not a file$/);
     expect(() => readOpened(join(directory, 'missing'))).toThrow(/no such file or directory$/);
   });
 });
 
-test('ports', () => {
+test('parsePort accepts only decimal integers from 0 to 65535', () => {
   expect(['0', '80', '65535'].map(parsePort)).toEqual([0, 80, 65_535]);
   for (const text of ['', '-1', '65536', '1.5', '0x1']) expect(() => parsePort(text)).toThrow(ConfigError);
 });
 
-describe('a page with a run in it', () => {
+describe('an HTML report with an embedded run', () => {
   const PAGE = '<head><script type="module">const a = "</body>";</script></head><body></body></html>';
 
-  test('holds the run as it was saved, and no text of it ends the element', () => {
+  test('the HTML report embeds the saved run intact, and its text cannot close the script element', () => {
     const nasty = {
       ...saved,
       scenario: { ...saved.scenario, teaches: '</script><script>alert(1)</script><!-- $& \u2028' },
@@ -121,9 +121,10 @@ describe('a page with a run in it', () => {
     expect(page.startsWith(PAGE.slice(0, PAGE.lastIndexOf('</body>')))).toBe(true);
   });
 
-  test('needs a page', () => expect(() => withRun('', saved)).toThrow(ConfigError));
+  test('embedding a run in an empty HTML template is an error', () =>
+    expect(() => withRun('', saved)).toThrow(ConfigError));
 
-  test('keeps the bugs that were injected', async () => {
+  test('the HTML report keeps the injected bugs of a saved run', async () => {
     const path = write(
       'bugs.json',
       JSON.stringify(saveRun({ ...scenario, plan: [] }, 7, 'ab', { planted: ['votesTwice'] })),
@@ -144,14 +145,14 @@ test('opening a saved run executes no binary or module that it names', () => {
   expect(existsSync(`${trap}.ran`)).toBe(false);
 });
 
-describe('the server', () => {
+describe('the web UI server', () => {
   let server: PageServer;
   beforeAll(async () => {
     server = await servePage(0, { name: 'my run&.json', text: 'é' });
   });
   afterAll(() => server.close());
 
-  /** Node's own client, since `fetch` sends neither another host nor a path that leads upwards. */
+  /** Sends a request with `node:http`, because `fetch` cannot send a custom Host header or a path with `..`. */
   const ask = (
     path: string,
     host?: string,
@@ -172,7 +173,7 @@ describe('the server', () => {
       }).on('error', reject);
     });
 
-  test('has the page, what belongs to it, and the file', async () => {
+  test('the view server serves the web UI, its assets and the opened file', async () => {
     expect(new URL(server.address).searchParams.get('open')).toBe('my run&.json');
     const page = await ask('/?open=x');
     expect(page).toMatchObject({ status: 200, type: 'text/html; charset=utf-8' });
@@ -183,18 +184,18 @@ describe('the server', () => {
   });
 
   test.each(['/../package.json', '/%2e%2e/package.json', '/assets', '/assets/../../../package.json', '/nothing', '//'])(
-    'has no %s',
+    'the view server returns 404 for %s',
     async (path) => {
       expect(await ask(path)).toMatchObject({ status: 404, body: '' });
     },
   );
 
-  test('answers nobody who was led here by another name, and changes nothing', async () => {
+  test('the view server rejects a foreign Host header and POST requests', async () => {
     expect((await ask('/opened', 'evil.example')).status).toBe(403);
     expect((await ask('/opened', undefined, 'POST')).status).toBe(405);
   });
 
-  test('a port that is taken is one line', async () => {
+  test('a port that is already in use gives a one-line error', async () => {
     await expect(servePage(Number(new URL(server.address).port), null)).rejects.toThrow(
       /^--port: \d+ is already in use$/,
     );

@@ -1,4 +1,4 @@
-/** Where an application's connections lead, and those that can lead nowhere. */
+/** Tests how an application's connections are routed, and the errors for unreachable destinations. */
 import { expect, test } from 'vitest';
 import type { AppSpec } from '../../../../../scenarios/node/app/appSpec.ts';
 import { appWorkloads } from '../../../../../scenarios/node/app/js/appWorkload.ts';
@@ -25,11 +25,11 @@ test.each([
   [COMPOSE, '6379'],
   [COMPOSE, '6379, "127.0.0.1"'],
   ['', '6379, "localhost"'],
-])('localhost leads to the server that publishes the port: %s %s', async (name, place) => {
+])('localhost reaches the server that publishes the port: scenario %s, connect(%s)', async (name, place) => {
   expect(await printed(name, role(place))).toEqual(['master']);
 });
 
-test('in a service, localhost is the container', async () => {
+test('for an application run as a Compose service, localhost is its own container', async () => {
   const service = { name: 'app', env: {}, instances: 1, host: null, zone: null };
   await expect(printed(COMPOSE, role('6379'), { service })).rejects.toThrow(
     /^app: connects to localhost:6379, which is its own container; use the address redis-main:6379$/,
@@ -43,11 +43,14 @@ test.each([
   [SENTINELS, role('6379, process.env.REDIS_HOST'), /^app: reads REDIS_HOST, which is not set behind sentinels/],
   [SENTINELS, 'new URL(process.env.REDIS_URL)', /^app: reads REDIS_URL, .*\(TypeError.*Invalid URL\)$/],
   ['', 'require("dns").promises.resolveSrv("a").catch(() => {})', /^dns\.resolveSrv: the simulation has no DNS/],
-])('what can lead nowhere ends the run with the way out: %s %s', async (name, text, message) => {
-  await expect(printed(name, text)).rejects.toThrow(message);
-});
+])(
+  'an unreachable destination ends the run with an explanatory error: scenario %s, code %s',
+  async (name, text, message) => {
+    await expect(printed(name, text)).rejects.toThrow(message);
+  },
+);
 
-test('a password that is taken for the host is not shown', async () => {
+test('a password mistakenly used as a host name is redacted in the error', async () => {
   const env = { DB_PASSWORD: 'Example-4711' };
   await expect(printed('', role('5432, "example-4711"'), { env })).rejects.toThrow(/^app: connects to redacted, /);
 });

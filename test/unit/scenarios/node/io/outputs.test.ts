@@ -1,4 +1,4 @@
-/** Files that the command writes: where they are told to go, whole or not at all. */
+/** Tests that the CLI writes output files to the requested path, either completely or not at all. */
 import { spawn, spawnSync } from 'node:child_process';
 import {
   existsSync,
@@ -30,7 +30,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-test('a file appears whole or not at all, and nothing is left of one that is given up', () => {
+test('an output file appears only when committed, and an abandoned file leaves nothing behind', () => {
   const writer = new FileWriter(at('whole.txt'));
   writer.line('one');
   expect(readdirSync(directory)).toEqual([]);
@@ -43,7 +43,7 @@ test('a file appears whole or not at all, and nothing is left of one that is giv
   expect(readdirSync(directory)).toEqual(['whole.txt']);
 });
 
-test('a link keeps its target, also one that leads nowhere yet; a file keeps its permissions', () => {
+test('writeTextFile follows even a dangling symlink, and keeps the permissions of an existing file', () => {
   mkdirSync(at('there'));
   symlinkSync('there/new.txt', at('link'));
   writeTextFile(at('link'), 'a');
@@ -57,7 +57,7 @@ test('a link keeps its target, also one that leads nowhere yet; a file keeps its
 });
 
 describe.skipIf(!existsSync('/dev/full'))('devices and pipes', () => {
-  test('are written to, not replaced', async () => {
+  test('writeTextFile writes to a device or pipe instead of replacing it', async () => {
     writeTextFile('/dev/null', 'x');
     expect(statSync('/dev/null').isCharacterDevice()).toBe(true);
     const pipe = at('pipe');
@@ -69,7 +69,7 @@ describe.skipIf(!existsSync('/dev/full'))('devices and pipes', () => {
     expect(statSync(pipe).isFIFO()).toBe(true);
   });
 
-  test('a full disk is told in words, and of several files none is written', () => {
+  test('a full disk gives a readable error, and no file of the batch is written', () => {
     expect(() => writeTextFile('/dev/full', 'x')).toThrow(/^\/dev\/full: no space left on device$/);
     expect(() =>
       writeTextFiles([
@@ -81,7 +81,7 @@ describe.skipIf(!existsSync('/dev/full'))('devices and pipes', () => {
   });
 });
 
-test('whether a place can be written is known before', () => {
+test('an output path that cannot be written is detected before writing', () => {
   checkOutput('--save', at('new.json'));
   checkOutput('--save', null);
   expect(() => checkOutput('--save', at('no/such.json'))).toThrow(/^--save: .*such\.json: no such file or directory$/);

@@ -9,7 +9,7 @@ const list = (type: string, ...items: string[]): string =>
 const words = (...texts: string[]): string => list('*', ...texts.map(bulk));
 const ID = 'a'.repeat(40);
 
-/** Every simulated port is 1000 less than its real one. */
+/** Returns a translator that maps each simulated port to the real port that is 1000 higher. */
 const translator = (isSentinel = false): Translator =>
   new Translator(
     { portOf: (_, port) => port + 1000, placeAt: (port) => (port === 7379 ? { host: '10.0.0.2', port: 6379 } : null) },
@@ -21,7 +21,7 @@ const info = (host: string, port: number): string =>
   bulk(`# Replication\r\nmaster_host:${host}\r\nmaster_port:${port}\r\n`);
 const [INSIDE, OUTSIDE] = [info('10.0.0.1', 6379), info('127.0.0.1', 7379)];
 
-/** A request, what the server sends, and what the client must get if that differs. */
+/** A request, the server's reply, and the reply that the client must receive if translation changes it. */
 type Exchange = readonly [request: string | null, reply: string, translated?: string];
 
 const both = (make: (host: string, port: number) => string): [string, string] => [
@@ -111,30 +111,33 @@ const CONVERSATIONS: Readonly<Record<string, readonly Exchange[]>> = {
 };
 
 describe('address translation', () => {
-  test.each(Object.entries(CONVERSATIONS))('handles %s, however the bytes are split', (_, exchanges) => {
-    const split = (text: string, sizes: number[]): string[] => {
-      const chunks: string[] = [];
-      for (let at = 0; at < text.length; at += chunks.at(-1)?.length ?? 0)
-        chunks.push(text.slice(at, at + (sizes[chunks.length % sizes.length] ?? 1)));
-      return chunks;
-    };
-    fc.assert(
-      fc.property(fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 1, maxLength: 5 }), (sizes) => {
-        const one = translator();
-        const requests = exchanges.flatMap(([request]) => (request === null ? [] : [command(request)])).join('');
-        expect(
-          split(requests, sizes)
-            .flatMap((chunk) => one.request(bytes(chunk)))
-            .join(''),
-        ).toBe(requests);
-        const replies = split(exchanges.map(([, reply]) => reply).join(''), sizes);
-        expect(replies.map((chunk) => one.reply(chunk)).join('')).toBe(
-          exchanges.map(([, reply, translated = reply]) => translated).join(''),
-        );
-      }),
-      { seed: 1, numRuns: 60, examples: [[[1]]] },
-    );
-  });
+  test.each(Object.entries(CONVERSATIONS))(
+    'address translation handles %s, however the bytes are split',
+    (_, exchanges) => {
+      const split = (text: string, sizes: number[]): string[] => {
+        const chunks: string[] = [];
+        for (let at = 0; at < text.length; at += chunks.at(-1)?.length ?? 0)
+          chunks.push(text.slice(at, at + (sizes[chunks.length % sizes.length] ?? 1)));
+        return chunks;
+      };
+      fc.assert(
+        fc.property(fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 1, maxLength: 5 }), (sizes) => {
+          const one = translator();
+          const requests = exchanges.flatMap(([request]) => (request === null ? [] : [command(request)])).join('');
+          expect(
+            split(requests, sizes)
+              .flatMap((chunk) => one.request(bytes(chunk)))
+              .join(''),
+          ).toBe(requests);
+          const replies = split(exchanges.map(([, reply]) => reply).join(''), sizes);
+          expect(replies.map((chunk) => one.reply(chunk)).join('')).toBe(
+            exchanges.map(([, reply, translated = reply]) => translated).join(''),
+          );
+        }),
+        { seed: 1, numRuns: 60, examples: [[[1]]] },
+      );
+    },
+  );
 
   test.each([
     ['+switch-master', 'm 10.0.0.1 6379 node-2 6380', 'm 127.0.0.1 7379 127.0.0.1 7380'],
@@ -142,7 +145,7 @@ describe('address translation', () => {
     ['+monitor', 'master m 10.0.0.1 6379 quorum 2', 'master m 127.0.0.1 7379 quorum 2'],
     ['+slave', 'slave h:6379 h 6379 @ 7 10.0.0.1 6380', 'slave 127.0.0.1:7379 127.0.0.1 7379 @ 7 127.0.0.1 7380'],
     ['+vote-for-leader', `${ID} 3`, `${ID} 3`],
-  ])("translates a sentinel's %s", (channel, inside, outside) => {
+  ])("addresses in a sentinel's %s event are translated, and other text is unchanged", (channel, inside, outside) => {
     const one = translator(true);
     one.request(command('SUBSCRIBE x'));
     one.reply(list('*', bulk('subscribe'), bulk('x'), ':1\r\n'));
@@ -154,5 +157,7 @@ describe('address translation', () => {
     ['cluster meet localhost 7379', 'cluster meet 10.0.0.2 6379'],
     ['REPLICAOF 127.0.0.1 7380', 'REPLICAOF 127.0.0.1 7380'],
     ['MSET 127.0.0.1 7379', 'MSET 127.0.0.1 7379'],
-  ])('sends %s as %s', (given, sent) => expect(translator().request(command(given)).join('')).toBe(command(sent)));
+  ])('the client command %s reaches the simulated server as %s', (given, sent) =>
+    expect(translator().request(command(given)).join('')).toBe(command(sent)),
+  );
 });

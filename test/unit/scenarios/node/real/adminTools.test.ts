@@ -10,7 +10,7 @@ import { ms } from '../../../../../engine/core/units.ts';
 const process = (name: string, address: string): RealProcess =>
   ({ name, machine: { address }, spec: { name, port: 6379, directives: [] } }) as unknown as RealProcess;
 
-describe("a plan's redis-cli in the real world", () => {
+describe('redis-cli plan steps on real Redis', () => {
   const tasks: AdminTask[] = [];
   const killed: string[] = [];
   const sent: string[] = [];
@@ -36,7 +36,7 @@ describe("a plan's redis-cli in the real world", () => {
   };
   const at = { atMs: 0 };
 
-  test('moves slots from the place of one node to that of another, over the network', () => {
+  test('moveSlots starts a redis-cli task that contacts the nodes by address and reports its outcome', () => {
     const outcomes: string[] = [];
     const found = inject(
       parts,
@@ -51,7 +51,7 @@ describe("a plan's redis-cli in the real world", () => {
     expect(outcomes).toEqual(['moved']);
   });
 
-  test('has nobody to work for where a name means nobody, and is not done where nobody knows whom a role means', () => {
+  test('a slot step has no target for an unknown name, and is skipped for a role it cannot resolve', () => {
     expect(
       inject(parts, { when: at, do: 'moveSlots', target: 'n1', with: { to: 'n9', slots: 1 } }, () => undefined),
     ).toBe('nobody');
@@ -61,7 +61,7 @@ describe("a plan's redis-cli in the real world", () => {
     );
   });
 
-  test('a command has the node ID of whom it names, and is not sent where there is none', () => {
+  test('a command step replaces idOf with the node ID, and is not sent if the ID is unknown', () => {
     const replicate = (idOf: string): ReturnType<typeof inject> =>
       inject(
         parts,
@@ -74,7 +74,7 @@ describe("a plan's redis-cli in the real world", () => {
     expect(sent).toEqual(['n1: CLUSTER REPLICATE f00d']);
   });
 
-  test('is killed by its name', () => {
+  test('a kill step can target redis-cli by name', () => {
     expect(inject(parts, { when: at, do: 'kill', target: 'redis-cli' }, () => undefined)).toEqual({
       resolved: 'redis-cli',
       outcome: 'killed',
@@ -82,7 +82,7 @@ describe("a plan's redis-cli in the real world", () => {
     expect(killed).toEqual(['redis-cli']);
   });
 
-  test('does nothing any more once it is dead', async () => {
+  test('a killed RealHost fires no more timers', async () => {
     const newHost = (): RealHost =>
       new RealHost({ address: '127.0.0.1', lookUp: () => ({ addresses: [], delayMs: 0 }) });
     const fired: string[] = [];

@@ -1,4 +1,4 @@
-/** Frames, links and names of the real world's network. */
+/** Tests the frames, link rules and resource names of the network used for runs on real Redis. */
 import { describe, expect, test } from 'vitest';
 import {
   addressNumber,
@@ -13,9 +13,7 @@ import { isOf, machineNamespace, ownerOf, runNames } from '../../../../../scenar
 const IP_AT = 22;
 const TCP_AT = 42;
 
-/**
- * A VXLAN datagram around an IPv4 segment of TCP with this payload, from 10.0.0.1 to 10.0.0.2, with a wrong checksum.
- */
+/** Returns a VXLAN datagram with a TCP segment from 10.0.0.1 to 10.0.0.2 that has `payload` and a wrong checksum. */
 const datagram = (payload: string, etherType = 0x0800): Buffer => {
   const made = Buffer.alloc(TCP_AT + 20 + payload.length);
   made.writeUIntBE(7, 4, 3);
@@ -34,7 +32,7 @@ const datagram = (payload: string, etherType = 0x0800): Buffer => {
   return made;
 };
 
-/** RFC 1071: over the pseudo header and the segment, checksum included, the sum of a right one is all ones. */
+/** Returns the RFC 1071 sum of the pseudo header and the TCP segment. It is all ones if the checksum is correct. */
 const sumOf = (frame: Buffer): number => {
   const segment = frame.subarray(TCP_AT);
   const pseudo = Buffer.concat([
@@ -48,24 +46,27 @@ const sumOf = (frame: Buffer): number => {
   return sum;
 };
 
-describe('frames', () => {
-  test('tell whence and whither, and nothing where they are not IPv4 or cut off', () => {
+describe('VXLAN frames', () => {
+  test('frameEnds returns the source and destination, or null for a truncated or non-IPv4 frame', () => {
     expect(frameEnds(datagram('x'))).toEqual({ from: 0x0a000001, to: 0x0a000002 });
     expect(frameEnds(datagram('x', 0x86dd))).toBeNull();
     expect(frameEnds(datagram('x').subarray(0, 30))).toBeNull();
   });
 
-  test.each(['', 'a', 'ab', '*1\r\n$4\r\nPING\r\n'])('leave with a right checksum, %j too', (payload) => {
-    const frame = datagram(payload);
-    expect(sumOf(frame)).not.toBe(0xffff);
-    readdress(frame, 0xabcdef);
-    expect(sumOf(frame)).toBe(0xffff);
-    expect(frame.readUIntBE(4, 3)).toBe(0xabcdef);
-    // The sender's hardware address is no longer the one that all machines have.
-    expect(frame.toString('hex', 14, 20)).toBe('020000000002');
-  });
+  test.each(['', 'a', 'ab', '*1\r\n$4\r\nPING\r\n'])(
+    'readdress writes a correct TCP checksum for the payload %j',
+    (payload) => {
+      const frame = datagram(payload);
+      expect(sumOf(frame)).not.toBe(0xffff);
+      readdress(frame, 0xabcdef);
+      expect(sumOf(frame)).toBe(0xffff);
+      expect(frame.readUIntBE(4, 3)).toBe(0xabcdef);
+      // The source MAC address now differs from the address that all machines share.
+      expect(frame.toString('hex', 14, 20)).toBe('020000000002');
+    },
+  );
 
-  test('with lengths that lie are left as they are', () => {
+  test('readdress leaves an IP packet unchanged if its length field is wrong', () => {
     const frame = datagram('abc');
     frame.writeUInt16BE(60_000, IP_AT + 2);
     const before = frame.toString('hex', IP_AT);
@@ -74,8 +75,8 @@ describe('frames', () => {
   });
 });
 
-describe('the end of a connection by its next segment', () => {
-  /** Ports, sequence, acknowledgement and flags of a segment. */
+describe('resetting a TCP connection from its next segment', () => {
+  /** Returns the addresses, ports, sequence number, acknowledgement number and flags of a TCP segment. */
   const headOf = (frame: Buffer): readonly unknown[] => [
     frameEnds(frame),
     frame.readUInt16BE(TCP_AT),
@@ -99,22 +100,25 @@ describe('the end of a connection by its next segment', () => {
   test.each([
     ['abc', 0x18, 1003],
     ['', 0x11, 1001],
-  ])('%j: a RST to each end, with what it expects next', (payload, flags, next) => {
-    const made = resetsFor(segment(payload, flags));
-    expect(made.map(({ isBack }) => isBack)).toEqual([false, true]);
-    const [forth, answer] = made.map(({ frame }) => frame) as [Buffer, Buffer];
-    expect(headOf(forth)).toEqual([there, 40_000, 6379, 1000, 0xffff_fff0, 0x14]);
-    expect(headOf(answer)).toEqual([back, 6379, 40_000, 0xffff_fff0, next, 0x14]);
-    for (const frame of [forth, answer]) {
-      readdress(frame, 7);
-      expect(sumOf(frame)).toBe(0xffff);
-      let sum = 0;
-      for (let at = IP_AT; at < TCP_AT; at += 2) sum += frame.readUInt16BE(at);
-      expect((sum & 0xffff) + (sum >>> 16)).toBe(0xffff);
-    }
-  });
+  ])(
+    'a segment with the payload %j yields a RST for each end, with the sequence number it expects',
+    (payload, flags, next) => {
+      const made = resetsFor(segment(payload, flags));
+      expect(made.map(({ isBack }) => isBack)).toEqual([false, true]);
+      const [forth, answer] = made.map(({ frame }) => frame) as [Buffer, Buffer];
+      expect(headOf(forth)).toEqual([there, 40_000, 6379, 1000, 0xffff_fff0, 0x14]);
+      expect(headOf(answer)).toEqual([back, 6379, 40_000, 0xffff_fff0, next, 0x14]);
+      for (const frame of [forth, answer]) {
+        readdress(frame, 7);
+        expect(sumOf(frame)).toBe(0xffff);
+        let sum = 0;
+        for (let at = IP_AT; at < TCP_AT; at += 2) sum += frame.readUInt16BE(at);
+        expect((sum & 0xffff) + (sum >>> 16)).toBe(0xffff);
+      }
+    },
+  );
 
-  test('a RST is answered by none; which connection, and whether it opens, a segment tells in both directions', () => {
+  test('a RST yields no resets, and segmentOf detects a SYN and matches both directions of a connection', () => {
     expect(resetsFor(segment('', 0x14))).toEqual([]);
     const [forth, answer] = resetsFor(segment('x', 0x18)).map(({ frame }) => segmentOf(frame));
     expect(forth).toEqual(answer);
@@ -124,10 +128,10 @@ describe('the end of a connection by its next segment', () => {
   });
 });
 
-describe('links', () => {
+describe('link rules', () => {
   const CLEAR = { isCut: false, delayMs: 0, lossPercent: 0, bytesPerSecond: null };
 
-  test('are clear, and cut one way only where that is said', () => {
+  test('a partition rule affects only the given direction of a link, until it is undone', () => {
     const rules = new LinkRules();
     const undo = rules.add(['a'], ['b', 'c'], { isCut: true });
     expect([rules.between('a', 'b'), rules.between('a', 'c')].map((state) => state?.isCut)).toEqual([true, true]);
@@ -136,7 +140,7 @@ describe('links', () => {
     expect(rules.between('a', 'b')).toEqual(CLEAR);
   });
 
-  test('have what overlapping faults add up to, each of which takes back its own once', () => {
+  test('overlapping link faults combine, and undoing a fault twice removes only its own effect', () => {
     const rules = new LinkRules();
     const effect = { delayMs: 10, lossPercent: 60, bytesPerSecond: 1000 };
     const undos = [
@@ -154,7 +158,7 @@ describe('links', () => {
     expect(rules.between('a', 'b')).toEqual(CLEAR);
   });
 
-  test('of a machine without power carry nothing, to itself neither', () => {
+  test('a machine without power has no links, and a partition never cuts a machine off from itself', () => {
     const rules = new LinkRules();
     rules.silence('a');
     expect([rules.between('a', 'b'), rules.between('b', 'a')]).toEqual([null, null]);
@@ -165,8 +169,8 @@ describe('links', () => {
   });
 });
 
-describe('names of a run', () => {
-  test('tell whose they are', () => {
+describe("names of a run's network resources", () => {
+  test('the names of tunnels and namespaces identify the run and the process that own them', () => {
     const names = runNames(4711, 2);
     expect([names.tunnel, names.world, machineNamespace(names, 3)].map(ownerOf)).toEqual([4711, 4711, 4711]);
     expect([names.tunnel, names.world, machineNamespace(names, 3)].every((name) => isOf(names.id, name))).toBe(true);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { runAll } from '../../../../../scenarios/node/io/workerPool.ts';
 import { smallRoundsHere } from '../../../../../scenarios/node/runner/smallRoundsHere.ts';
 
-test('the workers get the first large round and all later ones', async () => {
+test('small rounds run in-process until the first large round, from which on all go to workers', async () => {
   const property = fc.asyncProperty(fc.array(fc.array(fc.nat())), fc.nat(10), async (rounds, jobsMax) => {
     const pool = smallRoundsHere<number, string>(
       { runSome: async (jobs) => jobs.map((job) => `worker ${job}`), close: async () => undefined },

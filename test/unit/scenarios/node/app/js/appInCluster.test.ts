@@ -1,6 +1,6 @@
 /**
- * What an application writes to a cluster is found again where its slot is served, though no client of the scenario
- * knows the key.
+ * Tests that an application's writes to a cluster are read back from the owner of each slot, even though no client of
+ * the scenario knows the keys.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -17,7 +17,7 @@ import { runScenario } from '../../../../../../sim/index.ts';
 const directory = mkdtempSync(join(tmpdir(), 'faultline-cluster-app-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-test('its writes survive a failover by hand', async () => {
+test("an application's writes to a cluster survive a manual failover", async () => {
   const file = join(directory, 'writer.cjs');
   writeFileSync(
     file,

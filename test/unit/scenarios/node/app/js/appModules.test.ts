@@ -1,4 +1,4 @@
-/** ES modules, top-level await, and modules that cannot be loaded. */
+/** Tests ES modules, top-level await and module loading errors in applications. */
 import { describe, expect, test } from 'vitest';
 import { appWorkloads } from '../../../../../../scenarios/node/app/js/appWorkload.ts';
 import { type AppOptions, loadApp } from '../../../../../../scenarios/node/app/js/loadApp.ts';
@@ -8,7 +8,7 @@ import { linesOf, programs, scenario } from '../../../../../support/appRun.ts';
 const { write } = programs();
 let count = 0;
 
-/** Writes the files into a new directory, and runs the first. */
+/** Writes the files to a new directory, runs the first as an application, and returns its output lines. */
 const printed = async (
   files: Readonly<Record<string, string>>,
   options: AppOptions = {},
@@ -22,18 +22,21 @@ const printed = async (
 const SLEEP = 'await new Promise((done) => setTimeout(done, 700));';
 
 describe('top-level await', () => {
-  test.each(['app.mjs', 'app.ts', 'app.js'])('works in %s, its modules and its packages', async (entry) => {
-    expect(
-      await printed({
-        [entry]: `import { own } from './own.mjs'; import slow from 'slow'; ${SLEEP} console.log(own, slow, Math.round(performance.now()));`,
-        'own.mjs': `import 'slow'; ${SLEEP} export const own = 1;`,
-        'node_modules/slow/package.json': '{ "type": "module", "exports": { "import": "./index.js" } }',
-        'node_modules/slow/index.js': `${SLEEP} export default 2`,
-      }),
-    ).toEqual(['1 2 2100']);
-  });
+  test.each(['app.mjs', 'app.ts', 'app.js'])(
+    'top-level await works in %s and in the modules and packages that it imports',
+    async (entry) => {
+      expect(
+        await printed({
+          [entry]: `import { own } from './own.mjs'; import slow from 'slow'; ${SLEEP} console.log(own, slow, Math.round(performance.now()));`,
+          'own.mjs': `import 'slow'; ${SLEEP} export const own = 1;`,
+          'node_modules/slow/package.json': '{ "type": "module", "exports": { "import": "./index.js" } }',
+          'node_modules/slow/index.js': `${SLEEP} export default 2`,
+        }),
+      ).toEqual(['1 2 2100']);
+    },
+  );
 
-  test('that is rejected is an uncaught error at its line in the source', async () => {
+  test('a rejected top-level await is reported as an uncaught error with its source line', async () => {
     const text = `interface A {\n  a: 1;\n}\n${SLEEP}\nawait Promise.reject(new Error('no'));`;
     expect(await printed({ 'app.ts': text })).toEqual([
       'Uncaught Error: no',
@@ -42,7 +45,7 @@ describe('top-level await', () => {
     ]);
   });
 
-  test('works in mocks, unless it waits for time', async () => {
+  test('top-level await works in a mocks file, unless it waits for a timer', async () => {
     const files = { 'app.mjs': 'import pay from "pay"; console.log(await pay);' };
     const standIns = write('mocks.mjs', 'export const modules = { pay: await 5 };');
     expect(await printed(files, { standIns })).toEqual(['5']);
@@ -51,7 +54,7 @@ describe('top-level await', () => {
 });
 
 describe('require of an ES module', () => {
-  test('works inside a package', async () => {
+  test('a CommonJS package can require an ES module', async () => {
     expect(
       await printed({
         'app.mjs': 'import config from "config"; console.log(config.every);',
@@ -63,7 +66,7 @@ describe('require of an ES module', () => {
     ).toEqual(['500']);
   });
 
-  test('gives every form of export, with live bindings and cycles', async () => {
+  test('requiring an ES module supports every form of export, live bindings and import cycles', async () => {
     expect(
       await printed({
         'app.cjs': `const a = require('./a.mjs'); a.bump();
@@ -100,11 +103,11 @@ test.each<readonly [Readonly<Record<string, string>>, RegExp]>([
     },
     /^valkey-glide: a native client cannot use the simulated network; use ioredis/,
   ],
-])('what cannot be loaded is one line with its place: %j', async (files, message) => {
+])('a module that cannot be loaded gives a one-line error with its location: %j', async (files, message) => {
   await expect(printed(files)).rejects.toThrow(message);
 });
 
-test('a program may do without a missing module', async () => {
+test('an application can catch the error for a missing module and continue', async () => {
   const text = 'try { require("none"); } catch (error) { console.log(error.code, error instanceof Error); }';
   expect(await printed({ 'app.js': text })).toEqual(['MODULE_NOT_FOUND true']);
 });

@@ -1,4 +1,4 @@
-/** What a program may do wrong, and what one learns of it. */
+/** Tests how an application's errors and unsupported calls are handled and reported. */
 import { dirname, join } from 'node:path';
 import stream from 'node:stream';
 import { describe, expect, test } from 'vitest';
@@ -9,8 +9,8 @@ import { linesOf, programs } from '../../../../../support/appRun.ts';
 
 const { run, write } = programs();
 
-describe('a program that ends', () => {
-  test('by an error that nobody catches: it is told with its place, and started again', async () => {
+describe('an application that exits', () => {
+  test('an uncaught error is reported with its location, and the application restarts', async () => {
     const report = await run('setTimeout(() => { throw new TypeError("oops"); }, 3000);');
     expect(linesOf(report).slice(0, 3)).toEqual([
       'Uncaught TypeError: oops',
@@ -20,7 +20,7 @@ describe('a program that ends', () => {
     expect(report.apps?.[0]?.starts).toBe(2);
   });
 
-  test('by itself, and nothing behind process.exit runs', async () => {
+  test('process.exit runs the exit handlers and skips the code after the call', async () => {
     const report = await run(
       'process.on("exit", (status) => console.log("bye", status)); process.exit(3); console.log("never");',
       { restart: 'no' },
@@ -28,7 +28,7 @@ describe('a program that ends', () => {
     expect(linesOf(report)).toEqual(['bye 3', '[exited with status 3]']);
   });
 
-  test('by the plan, which knows it by its name', async () => {
+  test('a plan step can kill an application by name, and the application restarts', async () => {
     const report = await run(
       'console.log("up at", Date.now() > 0, process.env.ROLE);',
       { name: 'shop', env: { ROLE: 'cart' } },
@@ -38,7 +38,7 @@ describe('a program that ends', () => {
   });
 });
 
-test("timers, promises and chance are the world's", async () => {
+test("an application's timers, promises and clock run in simulated time", async () => {
   const [line = ''] = linesOf(
     await run(`
     const { once, EventEmitter } = require('events');
@@ -55,7 +55,7 @@ test("timers, promises and chance are the world's", async () => {
   expect(JSON.parse(line)).toEqual([1234, 7, true, 'string', true]);
 });
 
-test('a function of Node handles a promise at once, as one of the program does', async () => {
+test('a built-in Node.js function used as a promise handler runs without simulated delay', async () => {
   const { apps } = await run(
     'const { emit } = process; process.on("told", console.log); Promise.resolve("told").then(emit.bind(process)); Promise.reject(7).catch(console.log);',
   );
@@ -65,7 +65,7 @@ test('a function of Node handles a promise at once, as one of the program does',
   ]);
 });
 
-test('AsyncLocalStorage keeps what was stored, over timers, ticks and promises', async () => {
+test('AsyncLocalStorage keeps its store across timers, ticks and promises', async () => {
   const lines = linesOf(
     await run(`
     const { AsyncLocalStorage } = require('async_hooks');
@@ -83,8 +83,8 @@ test('AsyncLocalStorage keeps what was stored, over timers, ticks and promises',
   expect(lines).toEqual(['a a a a', 'b b b b']);
 });
 
-describe('a rejected promise that nobody handles', () => {
-  test('ends the program there and then', async () => {
+describe('an unhandled promise rejection', () => {
+  test('an unhandled rejection terminates the application immediately', async () => {
     const lines = linesOf(
       await run(
         'setTimeout(async () => { throw new Error("forgotten"); }, 3000); setTimeout(() => console.log("never"), 3001);',
@@ -98,7 +98,7 @@ describe('a rejected promise that nobody handles', () => {
     ]);
   });
 
-  test('is handed to whoever listens, and counts as handled within the same event', async () => {
+  test('unhandledRejection listeners get a rejection unless it is handled within the same event', async () => {
     expect(
       linesOf(
         await run(`
@@ -110,7 +110,7 @@ describe('a rejected promise that nobody handles', () => {
     ).toEqual(['handled late', 'heard early true']);
   });
 
-  test('tells of what the virtual world lacks, as a call does', async () => {
+  test('an unsupported call inside an async function ends the run with the same error as a direct call', async () => {
     await expect(run('(async () => { await fetch("http://x"); })();')).rejects.toThrow(
       /^fetch: the simulation does not support HTTP requests/,
     );
@@ -135,11 +135,11 @@ test.each([
     'require("net").connect({ path: "/tmp/s" })',
     /^net\.connect: the simulation does not support Unix sockets; specify a host and port/,
   ],
-])('what is not there ends the run with one line: %s', async (text, message) => {
+])('an unsupported API ends the run with a one-line error: %s', async (text, message) => {
   await expect(run(text)).rejects.toThrow(message);
 });
 
-test('files that cannot run are refused before anything does', async () => {
+test('loadApp rejects a missing file, a directory, zero instances and a syntax error', async () => {
   await expect(loadApp(join(dirname(write('a.cjs', '')), 'none.js'))).rejects.toThrow(/none\.js: file not found/);
   await expect(loadApp(dirname(write('a.cjs', '')))).rejects.toThrow(
     /not a file; specify the application's entry module/,
@@ -156,11 +156,11 @@ test.each([
   [{ standIns: 'a.ts' }, /--mocks: requires --app/],
   [{ app: ['x.js'], env: ['A'] }, /--env: 'A' is not in NAME=value form/],
   [{ app: ['x.js'], instances: '0' }, /--instances: expected an integer from 1 to 100, got '0'/],
-])('flags: %j', async (flags, message) => {
+])('the application flags %j are rejected', async (flags, message) => {
   await expect(appsOf(flags)).rejects.toThrow(message);
 });
 
-test("an application leaves Node's own modules as they are", async () => {
+test("an application's changes to Node.js modules do not leak into the host process", async () => {
   const before = { ...stream };
   await run(`
     const stream = require('stream');

@@ -1,4 +1,6 @@
-/** The ledger follows whatever an application writes: here a counter, whose values are nowhere unique. */
+/**
+ * Tests that the write ledger tracks any write of an application, even counter increments, which have no unique values.
+ */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { findScenario, resolve } from '../../../../../../scenarios/index.ts';
@@ -7,7 +9,7 @@ import { appWorkloads } from '../../../../../../scenarios/node/app/js/appWorkloa
 import { readerIn } from '../../../../../../scenarios/node/io/files.ts';
 import { type Scenario, runScenario } from '../../../../../../sim/index.ts';
 
-test('increments that an isolated primary acknowledged are lost, each with its reason, and are missing in the counter', async () => {
+test('the ledger counts exactly the increments lost on an isolated primary, all as expected losses', async () => {
   const scenario = resolve(findScenario('sentinel/primary-isolated') as Scenario, readerIn(null));
   const app = await loadApp(fileURLToPath(new URL('../../../../../support/apps/increments.cjs', import.meta.url)));
   const report = runScenario(scenario, 1, { workloads: appWorkloads(app) });
@@ -21,6 +23,6 @@ test('increments that an isolated primary acknowledged are lost, each with its r
   const lost = report.ledger.lostWrites.filter(({ client }) => client === 'increments');
   expect(lost.map(({ permitted }) => permitted)).toEqual(lost.map(() => true));
   expect(lost[0]?.operation).toMatch(/^\d+: incr counter$/);
-  // The scenario's own bounds count its own clients.
+  // The scenario's limits apply only to its built-in clients, not to the application.
   expect(report.failures).toEqual([]);
 });

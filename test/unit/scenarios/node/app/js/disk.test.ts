@@ -1,4 +1,4 @@
-/** The simulated disk, and the loggers that write to it. */
+/** Tests the simulated disk of applications, and logging libraries that write to it. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
@@ -16,7 +16,7 @@ const expectUntouched = (): void => {
   expect(readFileSync(real, 'utf8')).toBe('real');
 };
 
-test('writes are seen by the application, and never reach the real disk', async () => {
+test('an application sees its own file writes, which never reach the real disk', async () => {
   const report = await run(`${HEAD}
     const codeOf = (call) => { try { call(); } catch (error) { return error.code; } };
     (async () => {
@@ -37,12 +37,12 @@ test('writes are seen by the application, and never reach the real disk', async 
   expectUntouched();
 });
 
-test('files survive a restart, and belong to one instance', async () => {
+test("an application's files survive a restart and are private to each instance", async () => {
   const text = `${HEAD} fs.appendFileSync(at('starts'), 'x'); console.log(fs.readFileSync(at('starts'), 'utf8'));`;
   expect(linesOf(await run(text, { instances: 2 }, [kill(at(2000), 'app-1')]))).toEqual(['x', 'xx', 'x']);
 });
 
-test("winston's files and pino's transports work", async () => {
+test("winston's file transport and pino's transports work on the simulated disk", async () => {
   const report = await run(`${HEAD}
     const winston = require(${installed('winston')});
     const file = new winston.transports.File({ filename: at('logs/winston.log') });

@@ -1,6 +1,6 @@
 /**
- * A socket that an application has ended is closed when the server has closed it too, as in Node: one that stands still
- * keeps it open.
+ * Tests half-closed sockets. As in Node.js, a socket that an application has ended closes only when the server closes
+ * its side, so a paused server keeps it open.
  */
 import { expect, test } from 'vitest';
 import { at, pause } from '../../../../../../scenarios/authoring/plan.ts';
@@ -14,11 +14,11 @@ const PROGRAM = `
   setTimeout(() => socket.end('PING\\r\\n', () => console.log('finished')), 1500);
 `;
 
-test('the answer to what was sent before still comes', async () => {
+test('a half-closed socket still receives the reply to an earlier command', async () => {
   expect(linesOf(await run(PROGRAM))).toEqual(['finished', '+PONG', 'closed at 15']);
 });
 
-test('a server that stands still closes it when it goes on', async () => {
+test('a half-closed socket stays open until the paused server resumes', async () => {
   expect(linesOf(await run(PROGRAM, {}, [pause(at(1000), 'redis', 2000)]))).toEqual([
     'finished',
     '+PONG',
@@ -26,7 +26,7 @@ test('a server that stands still closes it when it goes on', async () => {
   ]);
 });
 
-test('whoever does not want to wait destroys it', async () => {
+test('destroySoon closes a half-closed socket without waiting for the paused server', async () => {
   const program = `${PROGRAM} setTimeout(() => socket.destroySoon(), 2000);`;
   expect(linesOf(await run(program, {}, [pause(at(1000), 'redis', 2000)]))).toEqual(['finished', 'closed at 20']);
 });

@@ -1,6 +1,6 @@
 /**
- * What applications print: stacks with the author's places, durations of the virtual world, and nothing of what
- * libraries only try.
+ * Tests application output: stack traces have original source locations, durations are in simulated time, and
+ * unsupported calls that a library catches are not reported.
  */
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -13,7 +13,7 @@ import { linesOf, programs, scenario } from '../../../../../support/appRun.ts';
 
 const { run, write } = programs();
 
-test('errors of a bundled program name the files and lines of its author, and no others', async () => {
+test('stack traces of a bundled application show only the original source files and lines', async () => {
   const failing = write(
     'fail.ts',
     'type Id = number;\n\n\nexport const fail = (id: Id): never => {\n  throw new TypeError(`no job ${id}`);\n};\n',
@@ -51,7 +51,7 @@ setTimeout(() => {
   ]);
 });
 
-test('a bundled program that is not the same twice is told by the line of its author', async () => {
+test('non-determinism in a bundled application is reported with the original source line', async () => {
   const file = write(
     'chance.ts',
     `import { generateKeySync } from 'node:crypto';
@@ -67,7 +67,7 @@ setTimeout(() => tell({ text: generateKeySync('hmac', { length: 64 }).export().t
   );
 });
 
-test('console has its methods, and durations are virtual', async () => {
+test('console methods work in an application, and console.time measures simulated time', async () => {
   expect(
     linesOf(
       await run(`
@@ -93,7 +93,7 @@ test('console has its methods, and durations are virtual', async () => {
   ]);
 });
 
-test('what a library tries and does without is no news; what the program itself asks for is', async () => {
+test('a caught unsupported call is reported if the application made it, but not if a library did', async () => {
   const attempt = "try { require('child_process').execSync('git status'); } catch {}";
   mkdirSync(join(dirname(write('package.json', '{}')), 'node_modules', 'probing'), { recursive: true });
   write('node_modules/probing/index.js', attempt);

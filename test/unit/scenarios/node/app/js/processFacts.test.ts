@@ -3,7 +3,7 @@ import { linesOf, programs } from '../../../../../support/appRun.ts';
 
 const { run } = programs();
 
-test('process reports constant resources, in the shapes of Node', async () => {
+test("an application's process object reports constant resource usage in the format of Node.js", async () => {
   const report = await run(`
     const { cpuUsage, resourceUsage, memoryUsage, getuid, umask } = require('node:process');
     umask('077');

@@ -1,4 +1,7 @@
-/** ioredis sends what had no answer once more, by default: the list then has parcels twice. */
+/**
+ * By default, ioredis resends commands that got no reply. Tests that this duplicates items in the example application's
+ * list of parcels.
+ */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { loadApp } from '../../../../../../scenarios/node/app/js/loadApp.ts';
@@ -9,8 +12,7 @@ import { type PlanEntry, type RunReport, runScenario } from '../../../../../../s
 
 const FILE = fileURLToPath(new URL('../../../../../support/apps/parcels.cjs', import.meta.url));
 /**
- * The way is long, so some answers are always under way; then the connection breaks, as behind a load balancer that
- * restarts.
+ * Delays replies so that some are always in flight, then resets the connection, as a restarting load balancer would.
  */
 const plan: readonly PlanEntry[] = [
   { when: at(1000), do: 'clog', with: { from: 'redis', to: 'parcels', delayMs: 50 } },
@@ -44,7 +46,7 @@ const shop = async (
   };
 };
 
-test('more parcels than orders, and one setting that mends it', async () => {
+test('commands that ioredis resends are executed twice, and disabling resending prevents duplicates', async () => {
   const usual = await shop({});
   expect(usual.told['failed']).toBe(0);
   expect(usual.told['parcels']).toBeGreaterThan(usual.told['orders'] ?? Infinity);
@@ -54,7 +56,7 @@ test('more parcels than orders, and one setting that mends it', async () => {
   const { orders = 0, done = 0, failed = 0, parcels = 0 } = fixed.told;
   expect(fixed.report.apps?.[0]?.sentAgain).toBe(0);
   expect(parcels).toBeLessThanOrEqual(orders);
-  // Calls whose answer was lost never end then, neither well nor badly. The last ones are under way.
+  // Without resending, calls whose reply was lost never settle. The last few calls are also still in flight.
   expect(orders - done - failed).toBeGreaterThan(5);
 
   const timed = await shop({ SEND_AGAIN: 'no', COMMAND_TIMEOUT: '1000' });

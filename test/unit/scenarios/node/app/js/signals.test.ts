@@ -1,4 +1,7 @@
-/** How applications end when they are asked to: by their own handlers, by themselves, at once, or not in time. */
+/**
+ * Tests how applications exit on a signal: through their handlers, when idle, immediately, or by being killed after the
+ * grace period.
+ */
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
 import { at, terminate } from '../../../../../../scenarios/authoring/plan.ts';
@@ -9,7 +12,7 @@ const IOREDIS = JSON.stringify(createRequire(import.meta.url).resolve('ioredis')
 const { run, write } = programs();
 const outcomeOf = ({ strikes }: RunReport): string => strikes.map(({ outcome }) => outcome).join();
 
-test('a worker finishes its job, quits its connection, and ends by itself; the next one starts', async () => {
+test('on SIGTERM, a worker finishes its job, closes its connection, exits and is restarted', async () => {
   const report = await run(
     `
     const Redis = require(${IOREDIS});
@@ -29,7 +32,7 @@ test('a worker finishes its job, quits its connection, and ends by itself; the n
   expect(report.apps?.map(({ starts }) => starts)).toEqual([2]);
 });
 
-test('a program that does not listen ends at once', async () => {
+test('an application without a SIGTERM handler is terminated immediately', async () => {
   const report = await run('process.on("exit", () => console.log("never")); setInterval(() => {}, 100);', {}, [
     terminate(at(2000), 'app'),
   ]);
@@ -45,7 +48,7 @@ test.each([
   ['AbortSignal.timeout(5000);', 'exited with status 0, 0 ms after SIGTERM'],
   ['require("net").connect(6379, process.env.REDIS_HOST);', 'still running 1,500 ms after SIGTERM, so it was killed'],
   ['setTimeout(() => { process.exitCode = 4; }, 2300);', 'exited with status 4, 300 ms after SIGTERM'],
-])('what keeps it running: %s', async (text, outcome) => {
+])('only referenced timers and open sockets delay the exit after a handled SIGTERM: %s', async (text, outcome) => {
   expect(
     outcomeOf(
       await run(`process.on('SIGTERM', () => {}); ${text}`, {}, [terminate(at(2000), 'app', { graceMs: 1500 })]),
@@ -53,7 +56,7 @@ test.each([
   ).toBe(outcome);
 });
 
-test('a web service answers what it has begun; its users do not keep it running', async () => {
+test('on SIGTERM, a web service finishes its requests, and mock users do not keep it running', async () => {
   const standIns = write(
     'users.cjs',
     `exports.users = ({ request }) => {
@@ -75,7 +78,7 @@ test('a web service answers what it has begun; its users do not keep it running'
   expect(linesOf(report).slice(0, 5)).toEqual(['200', '200', 'closed', '200', '[exited with status 0]']);
 });
 
-test('a program can end itself by a signal, and no other', async () => {
+test('an application can send a signal to itself, but not to another process', async () => {
   expect(
     linesOf(
       await run(

@@ -1,4 +1,4 @@
-/** What the user hands over for that which the virtual world lacks. */
+/** Tests the mocks that users provide for features that the simulation does not support. */
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -13,7 +13,7 @@ const { run, write } = programs();
 const support = (file: string): string =>
   fileURLToPath(new URL(`../../../../../support/apps/${file}`, import.meta.url));
 
-test('modules, packages and globals are replaced by name, whoever asks for them', async () => {
+test('mocks replace built-in modules, packages and globals by name', async () => {
   const standIns = write(
     'standIns.mjs',
     `
@@ -42,7 +42,7 @@ test('modules, packages and globals are replaced by name, whoever asks for them'
   ).toEqual(['kept function paid 5 201 http://pay/1']);
 });
 
-test('a package that would be bundled is replaced too', async () => {
+test('a mock also replaces a package that would otherwise be bundled', async () => {
   const file = write('bundled.mjs', 'import { pay } from "esm-only"; console.log(pay());');
   const directory = join(dirname(file), 'node_modules', 'esm-only');
   mkdirSync(directory, { recursive: true });
@@ -63,15 +63,15 @@ test.each([
   ['exports.users = 1;', /bad\.cjs: users must be a function/],
   ['exports.modules = { "./pay.js": {} };', /bad\.cjs: modules\['\.\/pay\.js'\]: only packages and built-in modules/],
   ['\nnone();', /bad\.cjs: ReferenceError: none is not defined, at .*bad\.cjs:2:1/],
-])('a module that hands over nothing is refused before the run: %s', async (text, message) => {
+])('an invalid mocks file is rejected before the run: %s', async (text, message) => {
   await expect(run('', { standIns: write('bad.cjs', text) })).rejects.toThrow(message);
 });
 
-test('a missing module of stand-ins is named', async () => {
+test('the error for a missing mocks file names the file', async () => {
   await expect(run('', { standIns: 'nowhere.js' })).rejects.toThrow(/nowhere\.js: file not found/);
 });
 
-test('what is caught is told all the same, once', async () => {
+test('an unsupported call is reported once, even if the application catches the error', async () => {
   const [told, ...rest] = linesOf(
     await run(`
     const child = require('child_process');
@@ -83,7 +83,7 @@ test('what is caught is told all the same, once', async () => {
   expect(rest).toEqual(['goes on', 'goes on']);
 });
 
-test('a web service answers those who play its users, and fails them while Redis is away', async () => {
+test('a web service serves its mock users, and returns 503 while Redis is paused', async () => {
   const spec = await loadApp(support('shop.ts'), {
     standIns: support('shopUsers.ts'),
     env: { COMMAND_TIMEOUT: '500' },
@@ -96,7 +96,7 @@ test('a web service answers those who play its users, and fails them while Redis
   expect(Object.keys(counts)).toEqual(['201', '503']);
 });
 
-test('the handler finds what Node would give it', async () => {
+test('requests of mock users reach an HTTP handler, time out or are refused as in Node.js', async () => {
   const standIns = write(
     'asks.cjs',
     `

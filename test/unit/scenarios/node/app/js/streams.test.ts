@@ -1,10 +1,10 @@
-/** What Node does by streams and promises goes on in the virtual world, in its time. */
+/** Tests that the stream and promise APIs of Node.js work in the simulation, in simulated time. */
 import { expect, test } from 'vitest';
 import { linesOf, programs } from '../../../../../support/appRun.ts';
 
 const { run } = programs();
 
-/** What the program's function `main` returned, as it printed it. */
+/** Runs `body` as an async function in an application, and returns its result or error text, passed through JSON. */
 const told = async (body: string): Promise<unknown> => {
   const lines = linesOf(
     await run(`
@@ -16,7 +16,7 @@ const told = async (body: string): Promise<unknown> => {
   return JSON.parse(lines[0] ?? 'null');
 };
 
-test('a pipeline of transforms, iterated', async () => {
+test('stream pipelines and async iteration run in simulated time', async () => {
   expect(
     await told(`
     const { Readable, Transform, Writable } = require('node:stream');
@@ -32,7 +32,7 @@ test('a pipeline of transforms, iterated', async () => {
 
 const PING = '*1\\r\\n$4\\r\\nPING\\r\\n';
 
-test('a socket is piped and iterated', async () => {
+test('a simulated socket can be piped and read with for await', async () => {
   expect(
     await told(`
     const { PassThrough } = require('stream');
@@ -47,7 +47,7 @@ test('a socket is piped and iterated', async () => {
   ).toEqual(['+PONG\r\n', ['+PONG', '+PONG\r\n']]);
 });
 
-test('readline cuts lines wherever the chunks end', async () => {
+test('readline splits lines correctly regardless of chunk boundaries', async () => {
   expect(
     await told(`
     const { PassThrough } = require('stream');
@@ -63,7 +63,7 @@ test('readline cuts lines wherever the chunks end', async () => {
   ).toEqual(['Ann', ['bc', 'd']]);
 });
 
-test('events are awaited one by one', async () => {
+test('events.on and events.once deliver events in order and then remove their listeners', async () => {
   expect(
     await told(`
     const { EventEmitter, on, once } = require('events');
@@ -78,7 +78,7 @@ test('events are awaited one by one', async () => {
   ).toEqual([[1, 2, 3], 'broken', 0, 0]);
 });
 
-test('timers as promises, and signals that end them', async () => {
+test('promise-based timers run in simulated time and can be aborted by a signal', async () => {
   expect(
     await told(`
     const timers = require('timers/promises');
@@ -101,7 +101,7 @@ test('timers as promises, and signals that end them', async () => {
   ]);
 });
 
-test('what threads do in Node is done at once', async () => {
+test('zlib and crypto calls that use the thread pool in Node.js take no simulated time', async () => {
   expect(
     await told(`
     const { promisify } = require('util');
@@ -114,7 +114,7 @@ test('what threads do in Node is done at once', async () => {
   ).toEqual(['mail', true, 'Z_DATA_ERROR', 0]);
 });
 
-test('a connection by TLS is a plain one', async () => {
+test('tls.connect opens a plain simulated connection that reports itself as authorised', async () => {
   expect(
     await told(`
     const url = new URL(process.env.REDIS_URL);

@@ -1,6 +1,5 @@
 /**
- * The network without root: pipes of links, addresses of the loopback, whose a socket is, and a few machines of
- * proxies.
+ * Tests the proxy network, which needs no root: link pipes, loopback addresses, socket ownership and proxied machines.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -29,7 +28,7 @@ const WHOLE: LinkState = { isCut: false, delayMs: 0, lossPercent: 0, bytesPerSec
 const CUT: LinkState = { ...WHOLE, isCut: true };
 const data = (text: string): Piece => ({ kind: 'data', chunk: Buffer.from(text) });
 
-describe('a direction of a proxied connection', () => {
+describe('one direction of a proxied connection', () => {
   beforeEach(() => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   });
@@ -59,7 +58,7 @@ describe('a direction of a proxied connection', () => {
     return Object.assign(seen, { pipe });
   };
 
-  test('passes on at once where nothing stands on the link, and late where it is clogged, in order', () => {
+  test('a proxied link delivers data in order, and delays it only while latency is injected', () => {
     const made = pipeOf();
     made.pipe.send(data('a'));
     made.state = { ...WHOLE, delayMs: 50 };
@@ -75,18 +74,21 @@ describe('a direction of a proxied connection', () => {
   test.each([
     [450, ['600 a', '600 b']],
     [650, ['1400 a', '1400 b']],
-  ])('behind a cut tries again as TCP does: healed after %i ms, it comes at the next attempt', (healedMs, expected) => {
-    const made = pipeOf();
-    made.state = CUT;
-    made.pipe.send(data('a'));
-    vi.advanceTimersByTime(healedMs);
-    made.state = WHOLE;
-    made.pipe.send(data('b'));
-    vi.advanceTimersByTime(5000);
-    expect(made.came).toEqual(expected);
-  });
+  ])(
+    'after a partition of %i ms, a proxied link delivers data at the next TCP retransmission',
+    (healedMs, expected) => {
+      const made = pipeOf();
+      made.state = CUT;
+      made.pipe.send(data('a'));
+      vi.advanceTimersByTime(healedMs);
+      made.state = WHOLE;
+      made.pipe.send(data('b'));
+      vi.advanceTimersByTime(5000);
+      expect(made.came).toEqual(expected);
+    },
+  );
 
-  test('opens a connection after 1 s, 3 s, 7 s where there is no way', () => {
+  test('a proxied connection attempt is retried after 1, 3 and 7 s while the peer is unreachable', () => {
     const made = pipeOf();
     made.state = null;
     made.pipe.send({ kind: 'open' });
@@ -96,7 +98,7 @@ describe('a direction of a proxied connection', () => {
     expect(made.came).toEqual(['7000 open']);
   });
 
-  test('loses each piece by itself: one lost twice holds up the next, which was lost once', () => {
+  test('a lossy proxied link drops chunks independently, and a chunk lost twice delays the next', () => {
     const made = pipeOf([0, 0, 1, 0, 1]);
     made.state = { ...WHOLE, lossPercent: 30 };
     made.pipe.send(data('a'));
@@ -105,7 +107,7 @@ describe('a direction of a proxied connection', () => {
     expect(made.came).toEqual(['600 a', '600 b']);
   });
 
-  test('of a narrow link takes the time that its bytes need', () => {
+  test('a bandwidth-limited proxied link delays each chunk according to its size', () => {
     const made = pipeOf();
     made.state = { ...WHOLE, bytesPerSecond: 10 };
     for (const text of ['aaaaa', 'bb', 'c']) made.pipe.send(data(text));
@@ -113,7 +115,7 @@ describe('a direction of a proxied connection', () => {
     expect(made.came).toEqual(['500 aaaaa', '700 bb', '800 c']);
   });
 
-  test('stops a sender that is too far ahead, and one whose receiver takes no more', () => {
+  test('a proxied link pauses the sender when its own buffer or the receiver is full', () => {
     const made = pipeOf();
     made.state = CUT;
     made.pipe.send({ kind: 'data', chunk: Buffer.alloc(HELD_BYTES_MAX) });
@@ -126,7 +128,7 @@ describe('a direction of a proxied connection', () => {
   });
 });
 
-test('every address of a scenario stands for a face, also one that a machine will have, and reports have them back', () => {
+test('every machine address, even one assigned later, maps to a loopback proxy address and back', () => {
   const scenario = {
     topology: {
       machines: [
@@ -155,7 +157,7 @@ test('every address of a scenario stands for a face, also one that a machine wil
   expect(clientAddress(70, 250)).toBe('127.70.201.1');
 });
 
-test('names mean what was set last, lies while they last, and nothing while nobody answers', () => {
+test('DNS lookups return the current addresses, injected wrong ones, or none during a DNS outage', () => {
   const book = new NameBook();
   const told: number[] = [];
   book.changed = () => told.push(1);
@@ -177,14 +179,14 @@ test('names mean what was set last, lies while they last, and nothing while nobo
   expect(told.length).toBe(9);
 });
 
-test('the network is what was asked for, or what this user can have', () => {
+test('--network selects the kind of network, and defaults to namespaces for root, otherwise proxies', () => {
   expect([networkKindOf('namespaces'), networkKindOf('proxies')]).toEqual(['namespaces', 'proxies']);
   expect(networkKindOf(undefined)).toBe(process.getuid?.() === 0 ? 'namespaces' : 'proxies');
   expect(() => networkKindOf('vpn')).toThrow("--network: expected namespaces or proxies, got 'vpn'");
 });
 
 test.runIf(process.platform === 'linux')(
-  'what is left of a run without namespaces is its directory, and whoever works below it',
+  'cleaning up a run without namespaces removes its directory and kills the processes in it',
   async () => {
     const { id, directory } = runNames(process.pid, 4711);
     mkdirSync(join(directory, 'm1.disk'), { recursive: true });
@@ -197,7 +199,7 @@ test.runIf(process.platform === 'linux')(
   },
 );
 
-describe.runIf(process.platform === 'linux')('on the loopback', () => {
+describe.runIf(process.platform === 'linux')('the proxy network on the loopback interface', () => {
   const rules = new LinkRules();
   const servers: Server[] = [];
   const sockets: Socket[] = [];
@@ -208,7 +210,7 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
   let client = '';
   let port = 0;
 
-  /** A server behind the face of a machine, which answers with what it gets and says who called. */
+  /** Starts an echo server behind a machine's proxy. It records each caller's address in `callers`. */
   const serve = async (place: number, callers: string[]): Promise<Server> => {
     const server = createServer((socket) => {
       callers.push(socket.remoteAddress ?? '');
@@ -237,7 +239,7 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
   const [a, b] = [(): RealMachine => machines[0] as RealMachine, (): RealMachine => machines[1] as RealMachine];
 
   beforeEach(async () => {
-    // One that no program has on any address.
+    // Find a port that is free on every address.
     const anywhere = createServer();
     anywhere.listen(0);
     await once(anywhere, 'listening');
@@ -268,7 +270,7 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     await vi.waitUntil(async () => (await errorOf(call(b().address, client))) === 'connected');
   };
 
-  test('a machine refuses until its server listens, and again when that has ended; a server sees the face of whoever calls', async () => {
+  test("a proxy accepts connections only while its server runs, and keeps the caller's public address", async () => {
     expect(await errorOf(call(b().address, client))).toBe('ECONNREFUSED');
     const callers: string[] = [];
     await begin(callers);
@@ -277,7 +279,7 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
       socket.write('hello');
       expect(await answer(socket)).toBe('echo hello');
     }
-    // From nowhere: the kernel knows that the socket is of a process of machine m2's.
+    // 127.0.0.1 belongs to no machine, so the proxy asks the kernel, which attributes the socket to a process of m2.
     const nobodys = call(b().address, '127.0.0.1');
     nobodys.write('x');
     expect(await answer(nobodys)).toBe('echo x');
@@ -286,7 +288,7 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     expect(await errorOf(call(b().address, client))).toBe('ECONNREFUSED');
   });
 
-  test('nobody of the run is let in who calls from nowhere', async () => {
+  test('a proxy closes a connection whose address and process belong to no machine of the run', async () => {
     await begin();
     network.serverIs(b(), spec('b'), 1);
     const stranger = call(b().address, '127.0.0.1');
@@ -298,7 +300,7 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     ).toBe(0);
   });
 
-  test('a cut one way holds up what goes that way, until it is healed and tried again; a reset ends both ends', async () => {
+  test('a one-way partition holds proxied data until it heals, and a reset closes the connection', async () => {
     await begin();
     const socket = call(b().address, client);
     socket.write('one');
@@ -320,7 +322,7 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     expect(await ended).toBe('ECONNRESET');
   });
 
-  test('without power a machine says nothing; when it is back, what a peer sends on is reset', async () => {
+  test('a machine without power is silent, and resets old connections once power returns', async () => {
     await begin();
     const socket = call(b().address, client);
     socket.write('one');
@@ -328,7 +330,7 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     rules.silence('m2');
     network.serverIs(b(), spec('b'), null);
     await network.removeMachine(b());
-    // Let in by the proxy, and unheard.
+    // The proxy accepts the connection, but no server receives it.
     expect(await errorOf(call(b().address, client))).toBe('connected');
     const ended = errorOf(socket);
     socket.write('two');
@@ -338,7 +340,7 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     expect(await errorOf(call(b().address, client))).toBe('ECONNREFUSED');
   });
 
-  test('a machine that loses power takes nothing from a connection between two others', async () => {
+  test("a machine's power loss drops no data from a connection between two other machines", async () => {
     await begin();
     const socket = call(b().address, client);
     socket.write('one');
@@ -354,7 +356,7 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     expect(await answer(socket)).toMatch(/^echo held/);
   });
 
-  test('servers are bound to their machine, announce its face, and get addresses for names', () => {
+  test("proxied servers bind their private address, announce the proxy's, and have host names resolved", () => {
     network.names.add('main', a().address);
     const own = ownAddress(block, 2);
     expect(
@@ -383,13 +385,13 @@ describe.runIf(process.platform === 'linux')('on the loopback', () => {
     ]);
   });
 
-  test('two runs have blocks of their own', async () => {
+  test('two concurrent runs get different blocks of loopback addresses', async () => {
     const other = await takeBlock(process.pid);
     expect(other.block).not.toBe(block);
     other.close();
   });
 
-  test('whose a socket is, the kernel tells', async () => {
+  test('ownerOfSocket finds the process that owns a socket through /proc', async () => {
     await serve(1, []);
     const socket = call(ownAddress(block, 1), '127.0.0.1');
     await once(socket, 'connect');
