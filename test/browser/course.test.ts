@@ -1,6 +1,6 @@
 /**
- * The ways into the web UI: the course by remote, Explore, the quorum grid, and the results of a check. Needs
- * `dist/page` (npm run build) and chromium.
+ * Tests the entry points of the web UI: the course with a presentation remote, Explore, the quorum grid and the results
+ * of a check. Needs `dist/page` (npm run build) and Chromium.
  */
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
@@ -56,7 +56,7 @@ describeInChromium('the ways in', () => {
   };
 
   test(
-    'the first screen loses one write in under 20 seconds, and its choices come first',
+    'the start page shows a lost write within 20 seconds, and its choices come first in tab order',
     { tags: 'nightly' },
     async () => {
       await page.goto(server.address);
@@ -76,7 +76,7 @@ describeInChromium('the ways in', () => {
     },
   );
 
-  test('a pasted file is checked, opens with its answers, and can be edited and run again', async () => {
+  test('a pasted Compose file is checked and summarised, and can be edited and checked again', async () => {
     await page.goto(server.address);
     await page.click('[data-way=test]');
     await page.evaluate(`{
@@ -104,7 +104,7 @@ describeInChromium('the ways in', () => {
     expect(await page.textContent('.answers')).not.toContain(before);
   });
 
-  test('the course starts with one button', async () => {
+  test('pressing Enter on the course page starts the first lesson', async () => {
     await page.goto(server.address);
     await page.click('[data-way=learn]');
     expect(await page.locator('#lessons h3').count()).toBe(5);
@@ -112,7 +112,7 @@ describeInChromium('the ways in', () => {
     await page.waitForURL(/lesson=one-write/);
   });
 
-  test('a remote drives a lesson through its question and into the next, in projector mode', async () => {
+  test('a presentation remote steps through a lesson and into the next in projector mode', async () => {
     await lesson('one-write');
     await page.click('.more summary');
     expect(await page.isVisible('[data-choice=report]')).toBe(false);
@@ -143,28 +143,32 @@ describeInChromium('the ways in', () => {
     expect(await page.textContent('[data-name=n2] .datum')).toBe('x = 5');
   });
 
-  test('answers are shuffled, and the sentinels show their suspicion and its tally', { tags: 'nightly' }, async () => {
-    const orders = new Set<string>();
-    // The same order twelve times has a probability of 1 in 360 million.
-    for (let load = 0; load < 12 && orders.size < 2; load++) {
-      await lesson('quorum-and-majority');
-      await press('PageDown', '.prediction');
-      orders.add((await page.textContent('.prediction fieldset')) ?? '');
-    }
-    expect(orders.size).toBe(2);
-    expect(await page.textContent('.tally text')).toBe('n1 down? 3 of 4 needed (s1, s2, s3)');
-    expect(await page.locator('#picture .eye .name').allTextContents()).toEqual(['s1', 's2', 's3', 's4', 's5']);
-    expect(await page.locator('#picture .eye .sees').allTextContents()).toEqual([
-      'n1 down?',
-      'n1 down?',
-      'n1 down?',
-      'dead',
-      'dead',
-    ]);
-  });
+  test(
+    'a lesson shuffles its answers and shows which sentinels consider the primary down',
+    { tags: 'nightly' },
+    async () => {
+      const orders = new Set<string>();
+      // The same order twelve times has a probability of 1 in 360 million.
+      for (let load = 0; load < 12 && orders.size < 2; load++) {
+        await lesson('quorum-and-majority');
+        await press('PageDown', '.prediction');
+        orders.add((await page.textContent('.prediction fieldset')) ?? '');
+      }
+      expect(orders.size).toBe(2);
+      expect(await page.textContent('.tally text')).toBe('n1 down? 3 of 4 needed (s1, s2, s3)');
+      expect(await page.locator('#picture .eye .name').allTextContents()).toEqual(['s1', 's2', 's3', 's4', 's5']);
+      expect(await page.locator('#picture .eye .sees').allTextContents()).toEqual([
+        'n1 down?',
+        'n1 down?',
+        'n1 down?',
+        'dead',
+        'dead',
+      ]);
+    },
+  );
 
   test(
-    'Explore starts with a few cards, finds Kubernetes, and shows the outcome that the run then has',
+    'Explore finds Kubernetes scenarios, and a card shows the same outcome as its run',
     { tags: 'nightly' },
     async () => {
       await page.goto(server.address);
@@ -186,7 +190,7 @@ describeInChromium('the ways in', () => {
     },
   );
 
-  test('the quorum grid simulates its cells, and a cell opens as a run by keyboard', { tags: 'nightly' }, async () => {
+  test("the quorum grid simulates its cells, and the keyboard opens a cell's run", { tags: 'nightly' }, async () => {
     await page.goto(server.address);
     await page.click('[data-way=quorum]');
     await page.selectOption('[name=quorum]', '1');
@@ -243,7 +247,7 @@ describeInChromium('the ways in', () => {
     },
   );
 
-  test('a file that cannot be opened gets an alert', async () => {
+  test('opening a saved run that needs a custom module shows a dismissible alert', async () => {
     await page.goto(server.address);
     const saved = saveRun(resolvedScenario('lessons/one-write'), 1, 'abc', { own: { workloads: ['mine.mjs'] } });
     await handOver('failure.json', JSON.stringify(saved));

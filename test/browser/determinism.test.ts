@@ -1,6 +1,6 @@
 /**
- * The same bundle run in a real browser comes to the same trace hashes as on Node: no engine's floating point, sorting,
- * hashing or text handling leaks into a run.
+ * Checks that a real browser produces the same trace hashes as Node.js. A run must not depend on the JavaScript
+ * engine's floating point, sorting, hashing or text handling.
  */
 import { expect, test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
@@ -20,8 +20,8 @@ const SOME: readonly string[] = [
   'cluster/resharding',
 ];
 
-// One crash during a slot move per victim is enough: the others differ only in timing. Lessons have their own test,
-// and incidents and claims use the same code as the other scenarios.
+// The scenarios to compare. One resharding crash per crashed node is enough, as the others differ only in timing.
+// Lessons have their own test, and incidents and claims use the same code as the other scenarios.
 const ALL = scenarios
   .map(({ name }) => name)
   .filter((name) => !/resharding-crash-\w+-(?!keys)|^(?:lessons|incidents|claims)\/|hundred-nodes/.test(name));
@@ -41,11 +41,11 @@ describeInChromium('in the browser', () => {
   };
 
   test.each(CASES)('%s with seed %i has the same trace hash as on Node', expectSameHash);
-  test('a hundred nodes have the same trace hash as on Node', { tags: 'nightly' }, () =>
+  test('a cluster of a hundred nodes has the same trace hash in the browser as on Node', { tags: 'nightly' }, () =>
     expectSameHash('cluster/hundred-nodes', 1),
   );
 
-  test('the form runs by keyboard and shows the report, on a phone too', async () => {
+  test('a scenario can be started by keyboard, and its report fits a phone screen', async () => {
     await page().setViewportSize({ width: 375, height: 700 });
     await page().focus('[data-way=explore]');
     await page().keyboard.press('Enter');
@@ -66,7 +66,7 @@ describeInChromium('in the browser', () => {
     expect(errors).toEqual([]);
   });
 
-  test('a Korean page says the report in Korean, from the same run', async () => {
+  test('the Korean web UI shows a translated report with the same trace hash', async () => {
     await page().goto(`${new URL(page().url()).origin}/?scenario=${MAIN_JOB}&seed=1&lang=ko`);
     await page().waitForSelector('#report code', { state: 'attached' });
     const report = await page().textContent('#report');

@@ -1,4 +1,4 @@
-/** Why, advice and two stages, as a user meets them. Needs `dist/page` (npm run build) and chromium. */
+/** Tests the Why panel, the advice and the side-by-side view. Needs `dist/page` (npm run build) and Chromium. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeInChromium, launchChromium } from '../support/inChromium.ts';
@@ -28,7 +28,7 @@ describeInChromium('explanations', () => {
     await page.waitForSelector('body[data-shown=run] #story li');
   };
 
-  test('Why is a short chain, and each step goes to its time', async () => {
+  test('the Why panel lists a short chain of causes, and clicking a cause jumps to its time', async () => {
     await open('sentinel/minority-primary');
     await page
       .getByRole('button', { name: /There are now two primaries/ })
@@ -49,26 +49,30 @@ describeInChromium('explanations', () => {
     expect(await page.textContent('#clock')).toBe('15.0 s');
   });
 
-  test('advice comes with its gain and cost, and plays on two stages with one clock', { tags: 'nightly' }, async () => {
-    await openPanel(page, 'story');
-    await page.waitForSelector('.remedy[data-advice=found]');
-    const [, after] = /from 1,405 to (\d+)/.exec((await page.textContent('.remedy .gain')) ?? '') ?? [];
-    expect(await page.textContent('.remedy .cost')).toMatch(
-      /^Cost: .* For C3, C4, C5, writes fail for 23.0 s instead of 5.5 s/,
-    );
-    await page.getByRole('button', { name: 'Run side by side' }).click();
-    await page.waitForSelector('#stages[open] .one-stage:nth-child(2) .board [data-name=n1]');
-    expect(await page.locator('#stages .pill.loss:first-child').allTextContents()).toEqual([
-      '1,405 acknowledged writes lost',
-      `${after} acknowledged writes lost`,
-    ]);
-    await page.keyboard.press('PageDown');
-    expect(await page.textContent('#stages output')).toBe('15.0 s');
-    expect(await page.locator('#stages .tear').count()).toBe(2);
-    await page.keyboard.press('Escape');
-    expect(await page.textContent('#sentence')).toMatch(/^What if: min-replicas-to-write = 2/);
-    expect(await page.locator('.comparison pre').count()).toBe(0);
-  });
+  test(
+    'advice shows its benefit and cost, and both runs play side by side with a shared clock',
+    { tags: 'nightly' },
+    async () => {
+      await openPanel(page, 'story');
+      await page.waitForSelector('.remedy[data-advice=found]');
+      const [, after] = /from 1,405 to (\d+)/.exec((await page.textContent('.remedy .gain')) ?? '') ?? [];
+      expect(await page.textContent('.remedy .cost')).toMatch(
+        /^Cost: .* For C3, C4, C5, writes fail for 23.0 s instead of 5.5 s/,
+      );
+      await page.getByRole('button', { name: 'Run side by side' }).click();
+      await page.waitForSelector('#stages[open] .one-stage:nth-child(2) .board [data-name=n1]');
+      expect(await page.locator('#stages .pill.loss:first-child').allTextContents()).toEqual([
+        '1,405 acknowledged writes lost',
+        `${after} acknowledged writes lost`,
+      ]);
+      await page.keyboard.press('PageDown');
+      expect(await page.textContent('#stages output')).toBe('15.0 s');
+      expect(await page.locator('#stages .tear').count()).toBe(2);
+      await page.keyboard.press('Escape');
+      expect(await page.textContent('#sentence')).toMatch(/^What if: min-replicas-to-write = 2/);
+      expect(await page.locator('.comparison pre').count()).toBe(0);
+    },
+  );
 
   test('an incident links its source, and advice that does not help is not offered', { tags: 'nightly' }, async () => {
     await open('incidents/redis-7753');

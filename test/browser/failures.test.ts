@@ -1,6 +1,6 @@
 /**
- * The oracle of the timeline: the first view of a failure has the time, the nodes and the evidence of its violation on
- * screen. What is expected comes from a run on Node.js, which `test/simulation/evidence.test.ts` holds against the trace.
+ * Checks that the timeline's initial view of a failure shows the time, the nodes and the evidence of the violation. The
+ * expected values come from a run on Node.js, which `test/simulation/evidence.test.ts` checks against the trace.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -22,7 +22,7 @@ import { MUTANTS } from '../tools/mutants/table.ts';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 
-/** Runs in the page: the texts of the elements that can be seen whole, without scrolling. */
+/** Returns the texts of the elements that are fully visible without scrolling. Runs in the browser. */
 const onScreen = (elements: Element[]) =>
   new Promise<string[]>((resolve) => {
     const observer = new IntersectionObserver((entries) =>
@@ -72,22 +72,25 @@ describeInChromium('the first view of a failure', () => {
     expect([...errors, ...(await labelProblems(page()))]).toEqual([]);
   };
 
-  test.each(fewerInCi(MUTANTS, { every: 11 }))('$bug', async (mutant) => {
-    const { own, bug, caughtBy } = mutant;
-    // A run of the custom workloads takes seconds.
-    const saved = shrunkFailure(mutant, IS_NIGHTLY && own === undefined ? 60 : 6);
-    const trace = new PageTrace(saved.scenario, saved.seed);
-    const report = runScenario(saved.scenario, saved.seed, { ...own, bugs: [bug], sink: trace });
-    const text = own === undefined ? savedRunText(saved) : trace.text(bug, saved, report);
-    await open('?lang=en');
-    writeFileSync(file, text);
-    await page().setInputFiles('input[type=file]', file);
-    await expectViolation(report, caughtBy);
-    if (own !== undefined) return;
-    await page().waitForURL(/evidence=/);
-    await page().reload();
-    await expectViolation(report, caughtBy);
-  });
+  test.each(fewerInCi(MUTANTS, { every: 11 }))(
+    'a failure caused by the injected bug $bug opens with its violation on screen',
+    async (mutant) => {
+      const { own, bug, caughtBy } = mutant;
+      // Shrink less with custom workloads, because each of their runs takes seconds.
+      const saved = shrunkFailure(mutant, IS_NIGHTLY && own === undefined ? 60 : 6);
+      const trace = new PageTrace(saved.scenario, saved.seed);
+      const report = runScenario(saved.scenario, saved.seed, { ...own, bugs: [bug], sink: trace });
+      const text = own === undefined ? savedRunText(saved) : trace.text(bug, saved, report);
+      await open('?lang=en');
+      writeFileSync(file, text);
+      await page().setInputFiles('input[type=file]', file);
+      await expectViolation(report, caughtBy);
+      if (own !== undefined) return;
+      await page().waitForURL(/evidence=/);
+      await page().reload();
+      await expectViolation(report, caughtBy);
+    },
+  );
 
   test('a failed test opens at its assertion, with its steps, their source lines and its last reply', async () => {
     const folder = dirname(file);

@@ -1,8 +1,7 @@
 /**
- * A share of the determinism campaign in Firefox: another engine than Node's and Chromium's, and the same trace hashes.
- * Debian's firefox-esr is no browser that Playwright drives, so the page itself asks what to run and posts the hashes
- * back. In another tab the one page of `run --html` opens from `file://`, and says what it shows. Needs `dist/` (npm
- * run build).
+ * Repeats some determinism tests in Firefox, whose JavaScript engine is not the V8 of Node.js and Chromium. Playwright
+ * cannot drive Debian's firefox-esr, so an injected script runs the scenarios and posts the trace hashes back. A second
+ * tab opens the report of `run --html` from `file://` and posts its content. Needs `dist/` (npm run build).
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -26,7 +25,7 @@ const RUNS: readonly { readonly name: string; readonly seed: number }[] = [
   ...['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'].map((name) => ({ name, seed: 1 })),
 ];
 
-/** Runs in the page: everything that is asked, and the hashes back; an error is told in place of them. */
+/** The script injected into the web UI. It simulates `RUNS` and posts their trace hashes, or an error. */
 const SCRIPT = `<script type="module">
 const tell = (body) => fetch('/hashes', { method: 'POST', body: JSON.stringify(body) });
 try {
@@ -39,7 +38,7 @@ try {
 }
 </script>`;
 
-/** In the page from the disk: it may not read an answer, but it may send. */
+/** Returns the script injected into the HTML report. From `file://` it can post results, but not read responses. */
 const scriptFromDisk = (address: string): string => `<script type="module">
 const tell = (body) => fetch('${address}single', { method: 'POST', mode: 'no-cors', body: JSON.stringify(body) });
 try {
@@ -57,7 +56,7 @@ interface Told {
   readonly error?: string;
 }
 
-/** What keeps a fresh profile from going anywhere by itself. */
+/** Preferences that stop a new Firefox profile from making network requests of its own. */
 const PREFERENCES: readonly string[] = [
   'user_pref("browser.shell.checkDefaultBrowser", false);',
   'user_pref("datareporting.policy.dataSubmissionEnabled", false);',
@@ -71,7 +70,7 @@ const PREFERENCES: readonly string[] = [
   'user_pref("browser.safebrowsing.update.enabled", false);',
 ];
 
-describe('in Firefox', () =>
+describe('determinism in Firefox', () =>
   requireTool('firefox-esr', () => {
     let server: PageServer;
     let browser: ChildProcess;
@@ -120,7 +119,7 @@ describe('in Firefox', () =>
         single,
         readFileSync(single, 'utf8').replace('</body>', `${scriptFromDisk(server.address)}</body>`),
       );
-      // A group of its own: the browser has processes of its own.
+      // Use a separate process group, so that Firefox can be killed together with its child processes.
       browser = spawn(
         FIREFOX,
         ['--headless', '--no-remote', '--profile', profile, server.address, pathToFileURL(single).href],
@@ -142,12 +141,12 @@ describe('in Firefox', () =>
       rmSync(profile, { recursive: true, force: true, maxRetries: 10 });
     });
 
-    test('it was Firefox that ran it', () => {
+    test('the scenarios run without error in a browser that identifies itself as Firefox', () => {
       expect(told.error).toBeUndefined();
       expect(told.agent).toContain('Firefox/');
     });
 
-    test('the one page of a run opens from the disk, and shows the same bytes', () => {
+    test('the HTML report opens from disk in Firefox and has the same trace hash as on Node', () => {
       expect(toldFromDisk.error).toBeUndefined();
       const hash = hashOnNode(SINGLE.name, SINGLE.seed);
       expect(toldFromDisk.hashes?.slice(0, 2)).toEqual(['file:', hash]);

@@ -60,7 +60,7 @@ describeInChromium('labels', () => {
     server.close();
   });
 
-  /** At each step of the remote, until `last` is on the page. */
+  /** Presses PageDown until the selector `last` matches, and returns the label problems of all steps. */
   const problemsUntil = async (last: string): Promise<readonly string[]> => {
     const found = [...(await labelProblemsAtAllSizes(page))];
     for (let steps = 0; (await page.locator(last).count()) === 0; steps++) {
@@ -71,7 +71,7 @@ describeInChromium('labels', () => {
     return [...new Set(found)];
   };
 
-  test('the check finds overlaps, clipping and small text, and accepts what scrolls', async () => {
+  test('labelProblems finds overlapping, clipped and small text, and accepts scrollable text', async () => {
     await page.setContent(`
       <p style="position: absolute; top: 0">first</p><p style="position: absolute; top: 2px">second</p>
       <p style="margin-top: 60px; width: 20px; overflow: hidden; white-space: nowrap">cut off</p>
@@ -86,13 +86,13 @@ describeInChromium('labels', () => {
     ]);
   });
 
-  describe.each(fewerInCi(['ko', 'en']))('in %s', (language) => {
+  describe.each(fewerInCi(['ko', 'en']))('labels in the language %s', (language) => {
     const open = async (query: string, ready: string): Promise<void> => {
       await page.goto(`${server.address}?lang=${language}&${query}`);
       await page.waitForSelector(ready);
     };
 
-    test('the first screen, Explore and the quorum grid', { tags: 'nightly' }, async () => {
+    test('labels are legible on the start page, in Explore and in the quorum grid', { tags: 'nightly' }, async () => {
       await open('', '.board .server');
       expect(await problemsUntil('.moment.after:disabled')).toEqual([]);
       await choose(page, 'explore');
@@ -112,48 +112,59 @@ describeInChromium('labels', () => {
       expect(await labelProblemsAtAllSizes(page)).toEqual([]);
     });
 
-    test('a projector shows the diagram or the timeline, and the quorum table', { tags: 'nightly' }, async () => {
-      await open('scenario=sentinel/minority-primary', 'body[data-shown=run]');
-      await page.setViewportSize({ width: 1280, height: 720 });
-      await page.evaluate(`document.body.toggleAttribute('data-projector', true)`);
-      for (const key of ['n', 'n', 'n', 'n']) await page.keyboard.press(key);
-      expect(await labelProblems(page)).toEqual([]);
-      await page.keyboard.press('t');
-      await page.keyboard.press('+');
-      await page.locator('.labels span', { hasText: '5.5' }).waitFor();
-      expect([await page.isVisible('#whiteboard'), ...(await labelProblems(page))]).toEqual([false]);
-      await choose(page, 'quorum');
-      await page.waitForSelector('.quorum-grid');
-      expect(await labelProblems(page)).toEqual([]);
-    });
+    test(
+      'labels are legible in projector mode in the diagram, the timeline and the quorum grid',
+      { tags: 'nightly' },
+      async () => {
+        await open('scenario=sentinel/minority-primary', 'body[data-shown=run]');
+        await page.setViewportSize({ width: 1280, height: 720 });
+        await page.evaluate(`document.body.toggleAttribute('data-projector', true)`);
+        for (const key of ['n', 'n', 'n', 'n']) await page.keyboard.press(key);
+        expect(await labelProblems(page)).toEqual([]);
+        await page.keyboard.press('t');
+        await page.keyboard.press('+');
+        await page.locator('.labels span', { hasText: '5.5' }).waitFor();
+        expect([await page.isVisible('#whiteboard'), ...(await labelProblems(page))]).toEqual([false]);
+        await choose(page, 'quorum');
+        await page.waitForSelector('.quorum-grid');
+        expect(await labelProblems(page)).toEqual([]);
+      },
+    );
 
-    test.each(SCENARIOS)('%s, at every moment and with a further tab', { tags: 'nightly' }, async (name) => {
-      await open(`scenario=${name}`, 'body[data-shown=run]');
-      expect(await problemsUntil('.moment.after:disabled')).toEqual([]);
-      await choose(page, 'own');
-      expect(await labelProblemsAtAllSizes(page)).toEqual([]);
-    });
+    test.each(SCENARIOS)(
+      'labels of %s are legible at every story step and with the lesson editor open',
+      { tags: 'nightly' },
+      async (name) => {
+        await open(`scenario=${name}`, 'body[data-shown=run]');
+        expect(await problemsUntil('.moment.after:disabled')).toEqual([]);
+        await choose(page, 'own');
+        expect(await labelProblemsAtAllSizes(page)).toEqual([]);
+      },
+    );
 
-    test.each(LESSONS)('lesson %s, at every step, with its answers and buttons in view', async (name) => {
-      await open(`lesson=${name}`, 'body[data-lesson=open]');
-      expect(await problemsUntil('.prediction')).toEqual([]);
-      for (const isProjected of [true, false]) {
-        await page.evaluate(`document.body.toggleAttribute('data-projector', ${isProjected})`);
-        for (const size of isProjected ? VIEWPORTS.slice(0, 2) : VIEWPORTS) {
-          await page.setViewportSize(size);
-          const parts = ['.prediction label >> nth=-1', '.moves .primary', '#dock'];
-          const [answer, submit, dock] = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
-          const bottomOf = (box: typeof dock): number => (box?.y ?? NaN) + (box?.height ?? NaN);
-          expect(bottomOf(answer), `the last answer at ${size.width}`).toBeLessThanOrEqual(submit?.y ?? NaN);
-          expect(bottomOf(submit), `the button at ${size.width}`).toBeLessThanOrEqual(bottomOf(dock));
+    test.each(LESSONS)(
+      'lesson %s has legible labels at every step, and its answers and buttons are in view',
+      async (name) => {
+        await open(`lesson=${name}`, 'body[data-lesson=open]');
+        expect(await problemsUntil('.prediction')).toEqual([]);
+        for (const isProjected of [true, false]) {
+          await page.evaluate(`document.body.toggleAttribute('data-projector', ${isProjected})`);
+          for (const size of isProjected ? VIEWPORTS.slice(0, 2) : VIEWPORTS) {
+            await page.setViewportSize(size);
+            const parts = ['.prediction label >> nth=-1', '.moves .primary', '#dock'];
+            const [answer, submit, dock] = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
+            const bottomOf = (box: typeof dock): number => (box?.y ?? NaN) + (box?.height ?? NaN);
+            expect(bottomOf(answer), `the last answer at ${size.width}`).toBeLessThanOrEqual(submit?.y ?? NaN);
+            expect(bottomOf(submit), `the button at ${size.width}`).toBeLessThanOrEqual(bottomOf(dock));
+          }
         }
-      }
-      expect(await problemsUntil('.places li:nth-last-child(2) [aria-current]')).toEqual([]);
-      await page.waitForSelector('.conclusion');
-      expect(await labelProblemsAtAllSizes(page)).toEqual([]);
-      await page.keyboard.press('PageDown');
-      await page.waitForSelector('[data-grade]');
-      expect(await labelProblemsAtAllSizes(page)).toEqual([]);
-    });
+        expect(await problemsUntil('.places li:nth-last-child(2) [aria-current]')).toEqual([]);
+        await page.waitForSelector('.conclusion');
+        expect(await labelProblemsAtAllSizes(page)).toEqual([]);
+        await page.keyboard.press('PageDown');
+        await page.waitForSelector('[data-grade]');
+        expect(await labelProblemsAtAllSizes(page)).toEqual([]);
+      },
+    );
   });
 });

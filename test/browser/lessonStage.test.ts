@@ -1,6 +1,6 @@
 /**
- * At each step of a lesson, the page prints what the servers report and their disks hold, the nodes that the text names
- * are in view, and no message is drawn on its way after its arrival. Needs `dist/page` (npm run build) and chromium.
+ * Checks each step of each lesson: the displayed values match the servers and their disks, the nodes named in the text
+ * are in view, and no message is drawn in flight after it has arrived. Needs `dist/page` (npm run build) and Chromium.
  */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -36,7 +36,7 @@ describeInChromium('the stage of a lesson', () => {
 
   const texts = (selector: string) => page.locator(`#whiteboard ${selector}`).allTextContents();
 
-  /** The card is inside the stage, and the table does not cover it. */
+  /** Returns whether the node's card is inside the diagram and not covered by the status table. */
   const isInView = (name: string) =>
     page.evaluate(`{
       const [card, room, table] = ['[data-name="${name}"] .body', '', '.status-table'].map((part) =>
@@ -72,41 +72,46 @@ describeInChromium('the stage of a lesson', () => {
     }
   };
 
-  test.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', async (name, lesson) => {
-    const { steps, seed, diagram } = lesson;
-    await page.goto(`${server.address}?lesson=${name}&step=${steps.length + 1}`);
-    const played = finished(play(stagedScenario(lesson) as ResolvedScenario, seed));
-    played.recording.names = new Map(namesOf(played));
-    const anchors = findAnchors(
-      played.recording,
-      steps.map(({ when }) => when),
-    );
-    const shows = diagram?.shows ?? [];
-    const hasValues =
-      played.scenario.topology.cluster !== undefined || shows.includes('files') || shows.includes('offsets');
-    await page.waitForSelector('body[data-lesson=open]');
-    for (const part of ['#verdict', '#source', '#tab-why'])
-      expect(await page.isVisible(part), part).toBe(diagram === undefined);
-    await page.click('.places [data-kind=intro]');
-    expect(await texts('.dead'), 'the setup shows no fault').toEqual([]);
-    for (const [index, { key, when }] of steps.entries()) {
-      const at = anchors[index]?.at ?? NaN;
-      await page.locator('.places [data-kind=step]').nth(index).click();
-      for (const node of new Set((await page.textContent('.narration'))?.match(/\b(?:[nsC]\d(?:-sentinel)?|app)\b/g)))
-        await expect.poll(() => isInView(node), { message: `${key}: ${node} is in view`, timeout: 10_000 }).toBe(true);
-      const arrivals = await page
-        .locator('#whiteboard .message:not(.arrived)')
-        .evaluateAll((dots) => dots.map((dot) => Number(dot.getAttribute('data-message')?.split(' ').at(-1))));
-      expect(
-        arrivals.filter((arrival) => arrival <= at),
-        key,
-      ).toEqual([]);
-      if (when.isInFlight) expect(arrivals, key).not.toEqual([]);
-      for (const truth of hasValues ? truthAt(played.scenario, seed, at) : []) await compare(truth, shows);
-    }
-  });
+  test.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
+    'the diagram of lesson %s matches the state of the servers at every step',
+    async (name, lesson) => {
+      const { steps, seed, diagram } = lesson;
+      await page.goto(`${server.address}?lesson=${name}&step=${steps.length + 1}`);
+      const played = finished(play(stagedScenario(lesson) as ResolvedScenario, seed));
+      played.recording.names = new Map(namesOf(played));
+      const anchors = findAnchors(
+        played.recording,
+        steps.map(({ when }) => when),
+      );
+      const shows = diagram?.shows ?? [];
+      const hasValues =
+        played.scenario.topology.cluster !== undefined || shows.includes('files') || shows.includes('offsets');
+      await page.waitForSelector('body[data-lesson=open]');
+      for (const part of ['#verdict', '#source', '#tab-why'])
+        expect(await page.isVisible(part), part).toBe(diagram === undefined);
+      await page.click('.places [data-kind=intro]');
+      expect(await texts('.dead'), 'the setup shows no fault').toEqual([]);
+      for (const [index, { key, when }] of steps.entries()) {
+        const at = anchors[index]?.at ?? NaN;
+        await page.locator('.places [data-kind=step]').nth(index).click();
+        for (const node of new Set((await page.textContent('.narration'))?.match(/\b(?:[nsC]\d(?:-sentinel)?|app)\b/g)))
+          await expect
+            .poll(() => isInView(node), { message: `${key}: ${node} is in view`, timeout: 10_000 })
+            .toBe(true);
+        const arrivals = await page
+          .locator('#whiteboard .message:not(.arrived)')
+          .evaluateAll((dots) => dots.map((dot) => Number(dot.getAttribute('data-message')?.split(' ').at(-1))));
+        expect(
+          arrivals.filter((arrival) => arrival <= at),
+          key,
+        ).toEqual([]);
+        if (when.isInFlight) expect(arrivals, key).not.toEqual([]);
+        for (const truth of hasValues ? truthAt(played.scenario, seed, at) : []) await compare(truth, shows);
+      }
+    },
+  );
 
-  test('a task is solved in the console, with its grade in view', async () => {
+  test("a lesson's task can be solved in the console, and its grade is visible", async () => {
     await page.goto(`${server.address}?lesson=slots&step=10`);
     await page.waitForSelector('[data-grade=open]');
     await page.press('#whiteboard [data-name=n2]', 'Enter');
@@ -128,7 +133,7 @@ describeInChromium('the stage of a lesson', () => {
     expect(await texts('.slot-range title')).toContain('n4: slots 3300');
   });
 
-  test('in the sandbox, the table stands below the cards', async () => {
+  test('the sandbox shows the status table below the node cards', async () => {
     await page.goto(`${server.address}sandbox.html`);
     await page.click('.status-switches :text("Offsets")');
     await page.waitForSelector('[data-table=offsets]');
@@ -139,7 +144,7 @@ describeInChromium('the stage of a lesson', () => {
     await expect.poll(() => isInView('n1'), { timeout: 10_000 }).toBe(true);
   });
 
-  test('a story opens the table that fits its deployment, and the buttons change it', async () => {
+  test('a run opens with the status table that suits its deployment, and buttons switch or hide it', async () => {
     await page.goto(`${server.address}?scenario=claims/offset-moves`);
     await page.waitForSelector('[data-table=offsets]');
     await page.click('.status-switches :text("Files")');

@@ -1,7 +1,7 @@
 /**
- * Each lesson in a real browser, from its first step to its end: what follows the question is covered until it is
- * answered, B runs, the figures are those that the lesson tells of, and the browser remembers what is done. Needs
- * `dist/page` (npm run build) and chromium.
+ * Plays each lesson from start to end in a real browser. The outcome stays hidden until the question is answered, the
+ * comparison run B is simulated, the metrics match the lesson's claims, and progress is remembered. Needs `dist/page`
+ * (npm run build) and Chromium.
  */
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -13,12 +13,12 @@ import { describeInChromium, launchChromium } from '../support/inChromium.ts';
 import { type PageServer, servePage } from '../support/pageServer.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-/** What the page offers to tests; `viz/main.ts` declares the same for itself. */
+/** The globals that the web UI exposes to tests. `viz/main.ts` has its own declaration of them. */
 interface PageGlobals {
   readonly faultline: { readonly current: { readonly report: { readonly traceHash: string } } };
 }
 
-/** A figure as the table shows it: `1,234`, `4.9 s`, `n2`. */
+/** Returns whether a displayed metric, such as `1,234`, `4.9 s` or `n2`, satisfies the lesson's claim. */
 const holds = (shown: string, { min, max, is }: Omit<LessonClaim, 'figure'>, isMs: boolean): boolean => {
   if (is !== undefined) return shown === is;
   if (shown === 'under 1 ms') return max === 0;
@@ -62,7 +62,7 @@ describeInChromium('lessons in the browser', () => {
     while ((await page.getAttribute('.places [aria-current]', 'data-kind')) !== kind) await goOn();
   };
 
-  /** To the question, through it, and to the comparison; by keyboard alone. */
+  /** Goes to the lesson's question, answers it and continues to the comparison, using only the keyboard. */
   const take = async ({ prediction }: Lesson, answer: string): Promise<void> => {
     await goTo('question');
     expect(await page.getAttribute('body', 'data-covered')).toBe('');
@@ -83,7 +83,7 @@ describeInChromium('lessons in the browser', () => {
   };
 
   test.each(fewerInCi(lessons.map((lesson) => [lesson.name, lesson] as const)))(
-    '%s runs to its end',
+    'lesson %s can be completed, and its comparison shows the claimed metrics',
     async (name, lesson) => {
       await open(`lesson=${name}&lang=en`);
       expect(await page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current.report.traceHash)).toBe(
@@ -108,7 +108,7 @@ describeInChromium('lessons in the browser', () => {
     },
   );
 
-  test('the question shows its own moment, and A and B each their own end', async () => {
+  test('a lesson shows the state at the time of its question, and the final states of runs A and B', async () => {
     await open('lesson=which-replica&lang=en');
     await page.click('.places button:text-is("Question")');
     expect(await page.getAttribute('#whiteboard [data-name=n1]', 'class')).toContain('dead');
@@ -119,7 +119,7 @@ describeInChromium('lessons in the browser', () => {
     expect([await held(0).count(), await held(1).textContent()]).toEqual([0, 'x = 5']);
   });
 
-  test('the student causes the outcome on the same stage, and is graded there', async () => {
+  test("a student can inject a fault in the lesson's diagram and gets a grade for it", async () => {
     await open('lesson=one-write&lang=en');
     await take(lessons[0] as Lesson, 'gone');
     await goOn();
@@ -135,7 +135,7 @@ describeInChromium('lessons in the browser', () => {
     expect(errors).toEqual([]);
   });
 
-  test('the browser remembers them, in Korean too, and a wrong prediction is put right', async () => {
+  test('completed lessons are remembered across languages, and a wrong prediction is corrected', async () => {
     const [lesson] = lessons as [Lesson];
     await open(`lesson=${lesson.name}&lang=ko`);
     expect(await page.getAttribute('html', 'lang')).toBe('ko');

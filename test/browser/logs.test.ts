@@ -1,4 +1,7 @@
-/** Logs in the web UI: pasted, chosen, and as the page of `explain --html`. Needs `dist/` (npm run build) and chromium. */
+/**
+ * Tests log explanations in the web UI, for pasted text, selected files and the report of `explain --html`. Needs
+ * `dist/` (npm run build) and Chromium.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -21,7 +24,7 @@ const newPage = async () => {
 };
 
 describeInChromium('logs', () => {
-  test('pasted and chosen logs are explained, and nothing is sent', async () => {
+  test('pasted logs and log files are explained without being sent to any server', async () => {
     const [server, page] = [await servePage(), await newPage()];
     onTestFinished(() => server.close());
     const requests: string[] = [];
@@ -61,7 +64,7 @@ describeInChromium('logs', () => {
     expect(requests.filter((one) => !one.startsWith(`GET ${server.address}`) || one.includes('mymaster'))).toEqual([]);
   });
 
-  test('the page of --html shows the text of a log as text', async () => {
+  test('the report of explain --html escapes HTML in log lines', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'faultline-test-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));
     const [log, html] = [join(directory, 'a.log'), join(directory, 'a.html')];

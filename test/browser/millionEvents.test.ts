@@ -1,4 +1,4 @@
-/** A run of a million events in a real browser: it can be stopped, and it opens. `test/tools/bench/page.ts` measures its speed. */
+/** Tests that the web UI can stop and open a run of a million events. `test/tools/bench/page.ts` measures the speed. */
 import { expect, test } from 'vitest';
 import { useHashPage } from '../support/hashInPage.ts';
 import { describeInChromium } from '../support/inChromium.ts';
@@ -8,7 +8,7 @@ import { showFullTimeline } from '../support/pagePanels.ts';
 describeInChromium('a million events', () => {
   const { page, errors } = useHashPage();
 
-  test('a run that takes long says how far it is, and can be stopped', { tags: 'nightly' }, async () => {
+  test('a long run shows its progress and can be stopped', { tags: 'nightly' }, async () => {
     await handOverLongRun(page());
     await page().waitForFunction(() => /Simulated \d\d of/.test(document.querySelector('#loading')?.textContent ?? ''));
     await page().getByRole('button', { name: 'Stop', exact: true }).click();
@@ -17,7 +17,7 @@ describeInChromium('a million events', () => {
     expect(await page().getByRole('button', { name: 'Stop', exact: true }).count()).toBe(0);
   });
 
-  test('is opened', { tags: 'nightly' }, async () => {
+  test('a run of a million events opens without errors', { tags: 'nightly' }, async () => {
     expect(await openLongRun(page())).toBeGreaterThanOrEqual(1_000_000);
     await showFullTimeline(page());
     expect(errors).toEqual([]);

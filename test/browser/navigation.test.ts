@@ -1,4 +1,4 @@
-/** The web UI as a web page: its history, what it shows while a run is computed, and the gestures of the timeline. */
+/** Tests browser history, the loading screen and timeline gestures in the web UI. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
@@ -16,7 +16,7 @@ describeInChromium('navigation', () => {
     await sees(ready);
   };
 
-  test('a click shows the deployment before the run, and Back, Forward and reload keep the place', async () => {
+  test('the deployment is shown while a run loads, and Back, Forward and reload restore the view', async () => {
     await open('', '#welcome');
     const loading = await page().evaluate(`new Promise((done) => {
       document.querySelector('[data-way=look]').click();
@@ -79,28 +79,32 @@ describeInChromium('navigation', () => {
     expect([page().url(), await page().textContent('#lesson')]).toEqual([expect.stringContaining('step=1'), step]);
   });
 
-  test('the run behind a check ends with its story, and Back returns to the results', { tags: 'nightly' }, async () => {
-    await open('page=test', '#test');
-    const file = 'services:\n  redis:\n    image: bitnami/redis:7.2\n    environment: [ALLOW_EMPTY_PASSWORD=yes]\n';
-    await page().setInputFiles('#deployment', {
-      name: 'compose.yaml',
-      mimeType: 'text/plain',
-      buffer: Buffer.from(file),
-    });
-    await page().locator('#check button', { hasText: 'crashes' }).first().click();
-    await page().locator('.labels span', { hasText: 'writes fail, 100.0 s' }).waitFor();
-    expect([await page().textContent('.length'), await page().textContent('#story li:last-child .when')]).toEqual([
-      'of 120 s',
-      '120.0 s',
-    ]);
-    await page().goBack();
-    await sees('#check');
-    await page().waitForFunction(`sessionStorage.getItem('faultline.check') !== null`, null, { timeout: 0 });
-    await page().reload();
-    await sees('#check');
-  });
+  test(
+    'a run opened from a check is as long as its story, and Back returns to the results',
+    { tags: 'nightly' },
+    async () => {
+      await open('page=test', '#test');
+      const file = 'services:\n  redis:\n    image: bitnami/redis:7.2\n    environment: [ALLOW_EMPTY_PASSWORD=yes]\n';
+      await page().setInputFiles('#deployment', {
+        name: 'compose.yaml',
+        mimeType: 'text/plain',
+        buffer: Buffer.from(file),
+      });
+      await page().locator('#check button', { hasText: 'crashes' }).first().click();
+      await page().locator('.labels span', { hasText: 'writes fail, 100.0 s' }).waitFor();
+      expect([await page().textContent('.length'), await page().textContent('#story li:last-child .when')]).toEqual([
+        'of 120 s',
+        '120.0 s',
+      ]);
+      await page().goBack();
+      await sees('#check');
+      await page().waitForFunction(`sessionStorage.getItem('faultline.check') !== null`, null, { timeout: 0 });
+      await page().reload();
+      await sees('#check');
+    },
+  );
 
-  test('opened from disk, the page says that it needs a server', async () => {
+  test('the web UI explains that it needs a server when it is opened from disk', async () => {
     const isSaid = () => page().getByText('Faultline needs a server').isVisible();
     expect(await isSaid()).toBe(false);
     await page().goto(pathToFileURL(join(packageRoot(), 'dist/page/index.html')).href);

@@ -1,4 +1,4 @@
-/** The sandbox and the live view in a real browser, by clicks, keys and touch alone. Needs `dist/page` and chromium. */
+/** Tests the sandbox and the live view using only clicks, keys and touch. Needs `dist/page` and Chromium. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -36,7 +36,7 @@ const choose = async (page: Page, name: string, action: string): Promise<void> =
   await node(page, name).locator('.body, .lid').first().click({ force: true });
   await page.getByRole('menuitem', { name: action, exact: true }).click();
 };
-/** The ends of a vertical line that has s1, n1 and cli1 on its left. */
+/** Returns the end points of a vertical line that has s1, n1 and cli1 on its left, for drawing a partition. */
 const cutOf = async (page: Page) => {
   const { x, y, width, height } = await page
     .locator('#whiteboard')
@@ -77,7 +77,7 @@ describeInChromium('the sandbox', () => {
   });
 
   test(
-    'builds a Sentinel deployment, loses a write in a partition, and shares the same run',
+    'a sandbox user can build a Sentinel deployment, lose a write in a partition and share the run',
     { tags: 'nightly' },
     async () => {
       const page = await open('./');
@@ -135,7 +135,7 @@ describeInChromium('the sandbox', () => {
     },
   );
 
-  test('a typed value is followed on the stage from SET to its erasure', { tags: 'nightly' }, async () => {
+  test('the sandbox diagram tracks a typed value from SET until it is lost', { tags: 'nightly' }, async () => {
     const page = await open('sandbox.html');
     const drawn = (state: string) =>
       page
@@ -143,7 +143,7 @@ describeInChromium('the sandbox', () => {
         .evaluateAll((all) => all.map((one) => one.getAttribute('data-name')));
     await choose(page, 'n1', 'Isolate with cli1');
     await sees(page, '.caption', 'There are now two primaries');
-    // A replica that still followed n1 would get the write when the network heals.
+    // Wait for replication from the new primary. A replica of n1 would get the write when the partition heals.
     await page.waitForSelector('#whiteboard .links .copies', { state: 'attached' });
     await press(page, 'Pause');
     await type(page, 'SET x 5');
@@ -160,7 +160,7 @@ describeInChromium('the sandbox', () => {
     expect(await labelProblemsAtAllSizes(page)).toEqual([]);
   });
 
-  test('a message is read while paused and delayed, and FLUSHALL empties the nodes', async () => {
+  test('a message can be inspected and delayed in the paused sandbox, and FLUSHALL empties the nodes', async () => {
     const page = await open('sandbox.html');
     await press(page, 'Pause');
     await press(page, 'SET x 5');
@@ -202,7 +202,7 @@ describeInChromium('the sandbox', () => {
     expect(await missed(failover)).toContainEqual(expect.stringContaining('first key'));
   });
 
-  test('works by keyboard: faults, a partition, history, completion and rewinding', async () => {
+  test('faults, partitions, history, completion and rewinding work by keyboard in the sandbox', async () => {
     const page = await open('sandbox.html');
     await page.keyboard.press('Space');
     const keys = async (...names: string[]) => {
@@ -241,7 +241,7 @@ describeInChromium('the sandbox', () => {
     await page.waitForSelector('[data-name=n2].dead');
   });
 
-  test('works by touch on a phone, in Korean and in the dark', { tags: 'nightly' }, async () => {
+  test('the sandbox works by touch on a phone, in Korean and with the dark theme', { tags: 'nightly' }, async () => {
     const page = await open('sandbox.html?lang=ko', { ...PHONE, colorScheme: 'dark' });
     const touch = await page.context().newCDPSession(page);
     const [from, to] = await cutOf(page);
@@ -261,7 +261,7 @@ describeInChromium('the sandbox', () => {
   });
 
   test.each(fewerInCi(['ko', 'en']))(
-    'has no overlapping or clipped label in %s, with the largest deployments',
+    'the largest sandbox deployments have no overlapping or clipped labels in %s',
     { tags: 'nightly' },
     async (language) => {
       const page = await open(`sandbox.html?lang=${language}`);
@@ -282,7 +282,7 @@ describeInChromium('the sandbox', () => {
     },
   );
 
-  test('grades a challenge of each kind', { tags: 'nightly' }, async () => {
+  test('the sandbox grades both a fault challenge and a configuration challenge', { tags: 'nightly' }, async () => {
     const page = await open('sandbox.html#challenge=wipe');
     expect(await page.getByRole('button', { name: 'Add a replica' }).isDisabled()).toBe(true);
     await type(page, 'SET a 1');
@@ -308,7 +308,7 @@ describeInChromium('the sandbox', () => {
   });
 
   test(
-    'shows a live deployment, injects faults into it, and says when its recording ends',
+    'the live view shows a deployment, injects faults and reports when its recording ends',
     { tags: 'nightly' },
     async () => {
       const words = [COMMAND, 'up', 'sentinel', '--view', '--json', '--max-recording', '100KB'];
@@ -354,26 +354,32 @@ describeInChromium('the sandbox', () => {
     },
   );
 
-  test('says what is wrong with a link, and starts a new session', async () => {
+  test('the sandbox reports a corrupt link and starts a new session', async () => {
     const page = await open('sandbox.html#play=AAAA');
     await sees(page, '#alert', 'the link is corrupt');
   });
 
-  test('a finished run plays on after a kill, and follows a typed write to its loss', { tags: 'nightly' }, async () => {
-    const page = await open('./?scenario=sentinel/minority-primary&seed=1&now=25000000&from=0&to=60000000&lanes=bands');
-    await sees(page, '#clock', '25.0');
-    await choose(page, 'n1', 'Run a command…');
-    await type(page, 'SET mine hello');
-    await sees(page, '#node-console', /SET mine helloOKThis write is lost at \d/);
-    await type(page, 'GET mine');
-    await sees(page, '#node-console pre', '"hello"');
-    await choose(page, 'n5', 'Kill');
-    await page.waitForSelector('[data-name=n5].dead');
-    await sees(page, '#clock', /^2[6-9]|^[3-9]\d/);
-    const hash = await page.evaluate<string>('faultline.current.report.traceHash');
-    await page.click('#share');
-    await sees(page, '#status', /copied/i);
-    const shared = await open(page.url());
-    await shared.waitForFunction(`faultline.current?.report.traceHash === '${hash}'`);
-  });
+  test(
+    'commands and kills can be added to a finished run, and the loss of a typed write is reported',
+    { tags: 'nightly' },
+    async () => {
+      const page = await open(
+        './?scenario=sentinel/minority-primary&seed=1&now=25000000&from=0&to=60000000&lanes=bands',
+      );
+      await sees(page, '#clock', '25.0');
+      await choose(page, 'n1', 'Run a command…');
+      await type(page, 'SET mine hello');
+      await sees(page, '#node-console', /SET mine helloOKThis write is lost at \d/);
+      await type(page, 'GET mine');
+      await sees(page, '#node-console pre', '"hello"');
+      await choose(page, 'n5', 'Kill');
+      await page.waitForSelector('[data-name=n5].dead');
+      await sees(page, '#clock', /^2[6-9]|^[3-9]\d/);
+      const hash = await page.evaluate<string>('faultline.current.report.traceHash');
+      await page.click('#share');
+      await sees(page, '#status', /copied/i);
+      const shared = await open(page.url());
+      await shared.waitForFunction(`faultline.current?.report.traceHash === '${hash}'`);
+    },
+  );
 });

@@ -1,6 +1,6 @@
 /**
- * What teachers do with the page: a link to a moment, a lesson of their own that goes with its run, a projector, and
- * the story as a film. Needs `dist/page` (npm run build) and chromium.
+ * Tests the web UI's features for teachers: custom lessons saved with their run, projector mode and GIF export. Needs
+ * `dist/page` (npm run build) and Chromium.
  */
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
@@ -31,7 +31,7 @@ describeInChromium('a class room', () => {
   });
 
   test(
-    'a lesson is written beside the run, and its file opens it again, covered behind the question',
+    'a custom lesson can be saved and reopened, with the steps after its question hidden',
     { tags: 'nightly' },
     async () => {
       await page.goto(`${server.address}?${RUN}`);
@@ -62,7 +62,7 @@ describeInChromium('a class room', () => {
       await page.waitForSelector('body[data-lesson=open] .places');
       expect(await page.textContent('#lesson h2')).toBe('Who is next?');
       expect(await page.getAttribute('body', 'data-covered')).toBe('');
-      // The question stands behind the first moment: the second one may not be seen yet.
+      // The question comes after the first step, so the second step must still be disabled.
       expect(await page.locator('.places button:disabled').count()).toBe(1);
       await page.click('.moves .primary');
       await page.getByLabel('A failover').check();
@@ -74,7 +74,7 @@ describeInChromium('a class room', () => {
     },
   );
 
-  test('on a projector there is the picture alone, and a remote goes from moment to moment', async () => {
+  test('projector mode hides the panels, and PageDown and PageUp step through the story', async () => {
     await page.goto(`${server.address}?${RUN}`);
     await page.waitForSelector('.story li');
     await page.keyboard.press('b');
@@ -88,7 +88,7 @@ describeInChromium('a class room', () => {
     expect(await page.isVisible('#dock')).toBe(true);
   });
 
-  test('the story is saved as a film that slide programs take', { tags: 'nightly' }, async () => {
+  test('the story is exported as a 960 by 540 GIF of less than 5 MB', { tags: 'nightly' }, async () => {
     await openPanel(page, 'files');
     const [download] = await Promise.all([
       page.waitForEvent('download', { timeout: 170_000 }),

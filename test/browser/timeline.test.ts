@@ -1,7 +1,6 @@
 /**
- * What a person does with the timeline, in a real browser and mostly by keyboard: forks, links, looking at a node,
- * files, search, the list of events. What comes of it is held against the command line and against runs on Node. Needs
- * `dist/` (npm run build) and chromium.
+ * Tests the timeline in a real browser, mostly by keyboard: forks, links, node inspection, files, search and the event
+ * list. Results are compared with the CLI and with runs on Node.js. Needs `dist/` (npm run build) and Chromium.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -23,7 +22,7 @@ import { COMMAND } from '../support/programs.ts';
 const NAME = 'replication/primary-killed';
 const FORK_MICROS = 4_000_000;
 
-/** What the page offers to tests; `viz/main.ts` declares the same for itself. */
+/** The globals that the web UI exposes to tests. `viz/main.ts` has its own declaration of them. */
 interface PageGlobals {
   readonly faultline: { readonly current: { readonly report: RunReport } | null };
 }
@@ -52,7 +51,7 @@ describeInChromium('the timeline in the browser', () => {
   const hashShown = (): Promise<string | undefined> =>
     page.evaluate(() => (globalThis as unknown as PageGlobals).faultline.current?.report.traceHash);
 
-  /** Waits until the page shows another run than `before`. */
+  /** Waits until the displayed run has a trace hash other than `before`, and returns that hash. */
   const another = async (before: string | undefined): Promise<string> => {
     await page.waitForFunction((old) => {
       const { current } = (globalThis as unknown as PageGlobals).faultline ?? { current: null };
@@ -62,7 +61,7 @@ describeInChromium('the timeline in the browser', () => {
   };
 
   const open = async (address: string): Promise<string> => {
-    // An address that differs only in its fragment would not load anew.
+    // Leave the page first, because a URL that differs only in its fragment would not reload it.
     await page.goto('about:blank');
     await page.goto(address);
     return another(undefined);
@@ -86,7 +85,7 @@ describeInChromium('the timeline in the browser', () => {
   let forkHash = '';
   let forkFile = '';
 
-  test('a fork by the menu comes to the hash that the command line comes to with the same plan', async () => {
+  test('a run forked from the menu has the same trace hash as the same plan in the CLI', async () => {
     const root = await open(`${server.address}?scenario=${NAME}&seed=5&now=${FORK_MICROS}&from=0&to=9000000`);
     expect(root).toBe(hashOnNode(NAME, 5));
     await page.locator('.names').getByRole('button', { name: 'redis-replica-1', exact: true }).focus();
@@ -118,7 +117,7 @@ describeInChromium('the timeline in the browser', () => {
     expect((JSON.parse(stdout) as RunReport).traceHash).toBe(forkHash);
   });
 
-  test('the old future is kept, and a click goes back to it', async () => {
+  test('the original run is kept after a fork, and a click returns to it', async () => {
     await openPanel(page, 'forks');
     await page.locator('.fork').first().click();
     expect(await another(forkHash)).toBe(hashOnNode(NAME, 5));
@@ -128,20 +127,24 @@ describeInChromium('the timeline in the browser', () => {
     forkAddress = page.url();
   });
 
-  test('a shared link shows the same bytes, and says when it cannot', { tags: 'nightly' }, async () => {
-    expect(await open(forkAddress)).toBe(hashOnNode(NAME, 5));
-    await another(hashOnNode(NAME, 5));
-    await statusSays('the run is reproduced exactly');
-    expect(await hashShown()).toBe(forkHash);
-    expect(await page.textContent('#source')).toContain('changed: pause');
-    await open(forkAddress.replace(forkHash, '0123456789abcdef'));
-    await statusSays('created by a different version: its hash is 0123456789abcdef');
-    await page.goto('about:blank');
-    await page.goto(`${server.address}?scenario=${NAME}&seed=5#forks=AAAA`);
-    await statusSays('the link is corrupt');
-  });
+  test(
+    'a shared link reproduces a fork exactly, or reports a different hash or a corrupt link',
+    { tags: 'nightly' },
+    async () => {
+      expect(await open(forkAddress)).toBe(hashOnNode(NAME, 5));
+      await another(hashOnNode(NAME, 5));
+      await statusSays('the run is reproduced exactly');
+      expect(await hashShown()).toBe(forkHash);
+      expect(await page.textContent('#source')).toContain('changed: pause');
+      await open(forkAddress.replace(forkHash, '0123456789abcdef'));
+      await statusSays('created by a different version: its hash is 0123456789abcdef');
+      await page.goto('about:blank');
+      await page.goto(`${server.address}?scenario=${NAME}&seed=5#forks=AAAA`);
+      await statusSays('the link is corrupt');
+    },
+  );
 
-  test('a saved run is opened from its file, and is the same bytes', async () => {
+  test('a saved run opened from its file has the same trace hash', async () => {
     await page.goto(server.address);
     await page.setInputFiles('input[type=file]', forkFile);
     await statusSays('the run is reproduced exactly');
@@ -149,7 +152,7 @@ describeInChromium('the timeline in the browser', () => {
   });
 
   test(
-    'a node looked at after scrubbing is in the state that a run up to there is in',
+    'a node inspected after scrubbing has the same state as in a run up to that time',
     { tags: 'nightly' },
     async () => {
       const at = 6_250_000;
@@ -162,10 +165,10 @@ describeInChromium('the timeline in the browser', () => {
       };
       const first = await look();
       const titles = await page.locator('#node h3').allTextContents();
-      // The first began at the start of the run; the next ones begin with worlds that were parked on the way.
+      // The first inspection simulated from the start of the run. Later ones resume cached, partly run simulations.
       expect(await look()).toEqual(first);
       expect(await look()).toEqual(first);
-      // Away and back: the picture's time is all that counts.
+      // Move to other times and return. The result must depend only on the selected time.
       await page.keyboard.press('End');
       await page.keyboard.press('Home');
       await page.locator('#timeline .stage').click({ position: { x: 5, y: 5 } });
@@ -185,7 +188,7 @@ describeInChromium('the timeline in the browser', () => {
     },
   );
 
-  test('events go from one to the next by keys, and the list and the search go with them', async () => {
+  test('keys step through events, and the event list and search stay in sync with the inspector', async () => {
     await open(`${server.address}?scenario=${NAME}&seed=5&now=6250000&from=0&to=9000000`);
     await page.locator('h1').click();
     const rowShown = (): Promise<string | null> =>
@@ -220,12 +223,12 @@ describeInChromium('the timeline in the browser', () => {
   });
 
   test(
-    'a key that is pressed in the list while it is about to follow the time keeps its effect',
+    'a keyboard selection in the event list is not undone by a pending update of the list',
     { tags: 'nightly' },
     async () => {
       await open(`${server.address}?scenario=${NAME}&seed=5&now=6250000&from=0&to=9000000`);
       await page.locator('h1').click();
-      // The list follows 120 ms after the time has changed. Stretch that, so that the keys come first.
+      // The list updates 120 ms after the selected time changes. Lengthen that delay so that the keys come first.
       await page.evaluate(() => {
         const original = window.setTimeout.bind(window);
         Object.assign(window, {
@@ -246,7 +249,7 @@ describeInChromium('the timeline in the browser', () => {
   );
 
   test(
-    'a message, a lane and a time can be acted upon, by key and by the right button; each forks, and the difference is shown',
+    'the context menus of a message, a lane and a time each fork the run and show the difference',
     { tags: 'nightly' },
     async () => {
       const runStore = new RunStore();
@@ -277,7 +280,7 @@ describeInChromium('the timeline in the browser', () => {
 
       await page.locator('.names .lane', { hasText: 'redis-main' }).click({ button: 'right' });
       expect(await title()).toContain('redis-main at');
-      // A script: Lua is loaded for it.
+      // Send a script, so that the Lua interpreter has to be loaded on demand.
       await page.getByRole('menuitem', { name: 'Run a command…' }).click();
       await page.keyboard.type('EVAL "return redis.call(\'SET\', KEYS[1], 1)" 1 from-a-script');
       await page.keyboard.press('Enter');
@@ -295,7 +298,7 @@ describeInChromium('the timeline in the browser', () => {
     },
   );
 
-  test('what is hidden stays hidden in the link', { tags: 'nightly' }, async () => {
+  test('timeline filters are stored in the URL and restored from it', { tags: 'nightly' }, async () => {
     await openPanel(page, 'filters');
     await page.getByLabel('client', { exact: true }).uncheck();
     await page.getByLabel('redis-replica-1', { exact: true }).uncheck();
@@ -310,7 +313,7 @@ describeInChromium('the timeline in the browser', () => {
     expect(await page.getByLabel('redis-replica-2', { exact: true }).isChecked()).toBe(true);
   });
 
-  test('the pictures and logs that it saves are what they say', async () => {
+  test('the SVG, PNG and Perfetto exports have the expected formats', async () => {
     const svg = readFileSync(await save('Save as: image (SVG)'), 'utf8');
     expect(svg.startsWith('<svg xmlns="http://www.w3.org/2000/svg"') && svg.includes('>redis-main</text>')).toBe(true);
     expect(

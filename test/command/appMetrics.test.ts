@@ -1,4 +1,4 @@
-/** What the command reports of an application, compared with the count that the application keeps itself. */
+/** Compares the application metrics that the CLI reports with the application's own counts. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -27,8 +27,8 @@ const csvOf = (...words: readonly string[]): Readonly<Record<string, string | un
   return Object.fromEntries(names.map((name, index) => [name, values[index]]));
 };
 
-describe('an application', () => {
-  test('has a CSV column for each metric that applies to it', () => {
+describe('application metrics', () => {
+  test('--csv has a column for each metric that applies to the application', () => {
     const own = JSON.parse(JSON.parse(run('--json')).apps[0].output.at(-1).text);
     const row = csvOf();
     expect(own.failed).toBeGreaterThan(0);
@@ -41,11 +41,11 @@ describe('an application', () => {
     expect(row).not.toHaveProperty(['app.jobsAdded']);
   });
 
-  test('that sends nothing after the fault has an empty cell for its downtime', () => {
+  test('the downtime cell is empty for an application that sends nothing after the fault', () => {
     expect(csvOf('--env', 'UNTIL_MS=2900')).toMatchObject({ 'app.outageMs': '', 'app.lockConflicts': '0' });
   });
 
-  test('has its lost writes named beside the verdict, apart from the expected metrics', () => {
+  test("an application's lost writes are reported separately from those of the built-in clients", () => {
     write('holder.cjs', LOCKER.replace(/'PX', \d+/, "'PX', 60000"));
     const text = run('--app', 'holder.cjs', '--verbose').replaceAll(/\s+/g, ' ');
     expect(text).toContain('Counts of writes are those of the built-in clients');
