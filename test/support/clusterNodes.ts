@@ -1,7 +1,4 @@
-/**
- * Nodes of a cluster as processes, for tests: real ones and ours. Their ports leave room for the bus, which stands
- * 10000 above.
- */
+/** Starts cluster nodes of real Redis or Faultline for tests. Each also needs its bus port, 10000 above its port. */
 import { machine } from './machine/testMachine.ts';
 import { type ServerProcess, eventually, freePort, isFree, startServerProcess } from './redisServer.ts';
 import type { VersionedKind } from './versionPrograms.ts';
@@ -24,7 +21,7 @@ const DIRECTIVES: readonly string[] = [
   '50',
 ];
 
-/** A free port whose bus port is free too. */
+/** Returns a free port whose cluster bus port is also free. */
 export const freeNodePort = async (): Promise<number> => {
   for (;;) {
     const port = await freePort();
@@ -32,7 +29,10 @@ export const freeNodePort = async (): Promise<number> => {
   }
 };
 
-/** `ownPlace` is where another node was, or will be: its directory is not removed. */
+/**
+ * Starts a cluster node. `ownPlace` sets its directory and port, for reuse across restarts. That directory is not
+ * removed when the node stops.
+ */
 export const startNode = async (
   kind: VersionedKind,
   directives: readonly string[] = [],
@@ -50,14 +50,14 @@ export const startNode = async (
   return { ...server, kind, name: server.cli('CLUSTER', 'MYID') };
 };
 
-/** The other kind of node starts on the files and the port of this one, which saves its data and ends. */
+/** Saves and stops the node, then starts the other implementation (Redis or Faultline) on its files and port. */
 export const changeKind = async (node: ClusterProcess, directives: readonly string[]): Promise<ClusterProcess> => {
   node.cli('SAVE');
   await node.stop('SIGTERM');
   return startNode(node.kind === 'redis' ? 'faultline' : 'redis', directives, node);
 };
 
-/** Starts the nodes, all at once, and stops every one, however `use` ends. */
+/** Starts the nodes in parallel and calls `use`. Stops them all afterwards, even if `use` throws. */
 export const withNodes = async (
   kinds: readonly VersionedKind[],
   use: (nodes: readonly ClusterProcess[]) => Promise<void>,
@@ -73,7 +73,7 @@ export const withNodes = async (
   }
 };
 
-/** Until each of them serves, and knows of so many nodes. */
+/** Waits until each node reports cluster_state:ok and `known` known nodes. */
 export const untilServing = async (nodes: readonly ClusterProcess[], known: number): Promise<void> => {
   for (const node of nodes) {
     await eventually(
@@ -85,7 +85,7 @@ export const untilServing = async (nodes: readonly ClusterProcess[], known: numb
 
 export const SLOTS = 16_384;
 
-/** Primaries that share the slots, made into a cluster command by command; faster than `redis-cli --cluster create`. */
+/** Joins the nodes into a cluster of primaries with equal slot ranges. Faster than `redis-cli --cluster create`. */
 export const makeCluster = async (nodes: readonly ClusterProcess[]): Promise<void> => {
   const share = Math.ceil(SLOTS / nodes.length);
   for (const [index, node] of nodes.entries()) {
@@ -96,7 +96,7 @@ export const makeCluster = async (nodes: readonly ClusterProcess[]): Promise<voi
   await untilServing(nodes, nodes.length);
 };
 
-/** Makes a node follow a primary, and waits until it has the primary's data and the primary knows it. */
+/** Makes a node a replica of `primary`, and waits until it has synced and the primary lists it as its replica. */
 export const follow = async (replica: ClusterProcess, primary: ClusterProcess): Promise<void> => {
   replica.cli('CLUSTER', 'MEET', '127.0.0.1', String(primary.port));
   await eventually(
@@ -113,17 +113,14 @@ export const follow = async (replica: ClusterProcess, primary: ClusterProcess): 
   );
 };
 
-/** What CLUSTER NODES of one node says of another. */
+/** Returns the line about `node` in the CLUSTER NODES reply of `by`. */
 export const lineOf = (by: ClusterProcess, node: ClusterProcess): string =>
   by
     .cli('CLUSTER', 'NODES')
     .split('\n')
     .find((line) => line.startsWith(node.name)) ?? '';
 
-/**
- * A directory that outlives the process, for a node that is started again in it; `use` gets it, and it is gone
- * afterwards.
- */
+/** Calls `use` with a temporary directory that survives restarts of a node, and removes the directory afterwards. */
 export const withDirectory = async (use: (directory: string) => Promise<void>): Promise<void> => {
   const directory = machine().files.temporary('node');
   try {

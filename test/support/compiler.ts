@@ -1,4 +1,4 @@
-/** Vitest's setup file that has V8 compile the simulator as the command does. */
+/** A Vitest setup file that gives V8 the same compiler settings as the `faultline` command does. */
 import { compileLightly } from '../../scenarios/cli/compiling.ts';
 
 compileLightly();

@@ -1,18 +1,18 @@
 /**
- * A conversation of several connections with one server, step by step, and the bytes that each connection was sent. For
- * comparing servers where what one client does reaches others.
+ * Sends a scripted sequence of commands to one server over several connections, and records the bytes that each
+ * receives. Used to compare servers where one client's commands affect other clients.
  *
- * Each step is processed before the next is sent: a question on a connection of its own, asked behind the step, is
- * answered only in a round of the server's loop that had the step too.
+ * Each step is processed before the next is sent. A PING on a separate connection follows the step, and the server
+ * cannot reply to it before the event loop iteration that handles the step.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { encodeCommand } from '../../engine/protocol/encode.ts';
 import { type Wire, machine } from './machine/testMachine.ts';
 
-/** Who says it, and the command's words. The connection is opened at its first step. */
+/** A connection's name and the command that it sends. The connection is opened at its first step. */
 export type Step = readonly [who: string, ...words: readonly string[]];
 
-/** What stands at the end of every connection's bytes once everything before has come. */
+/** The argument of each connection's final PING. Its echo shows that all earlier replies have arrived. */
 const END = 'the end of the conversation';
 const CLOSED = '<closed>';
 
@@ -26,13 +26,13 @@ class Speaker {
     socket.setEncoding('latin1');
     socket.on('data', (chunk: string) => this.take(chunk));
     socket.on('close', () => this.take(CLOSED));
-    // A connection that was killed may be reset: that it is closed is what counts.
+    // A killed connection may be reset. Ignore the error, since only the close matters.
     socket.on('error', () => {});
   }
 
   static open(port: number): Promise<Speaker> {
     return new Promise((resolve, reject) => {
-      // A connection is accepted a round before it is first read: the answer to a PING shows that both lie behind it.
+      // The server first reads a connection one loop iteration after accepting it. A PONG shows that it has done both.
       const socket = machine().connect(port);
       socket.write('PING\r\n');
       socket.once('error', reject);
@@ -67,8 +67,8 @@ class Speaker {
 }
 
 /**
- * What each connection was sent, by its name; `<closed>` at the end where the server closed it. `@name` in a word
- * stands for the address of that connection.
+ * Runs the steps, and returns the bytes that each named connection received, followed by `<closed>` if the server
+ * closed it. `@name` in an argument is replaced with that connection's address.
  */
 export const converse = async (port: number, steps: readonly Step[]): Promise<Record<string, string>> => {
   const speakers = new Map<string, Speaker>();

@@ -1,11 +1,11 @@
-/** Imports deployments from texts by file name. */
+/** Imports deployments from in-memory file contents, keyed by file name. */
 import { ScenarioError } from '../../engine/core/errors.ts';
 import { type DeploymentChoice, importDeployment } from '../../sim/importers/deployment/importDeployment.ts';
 import type { ProcessSpec, Topology } from '../../sim/topology/topology.ts';
 
 export type Texts = Readonly<Record<string, string>>;
 
-/** `given` are the arguments of the command; `others` are files that they may refer to. */
+/** Imports a deployment. `given` has the files named on the command line, and `others` the files they may refer to. */
 export const loadTexts = (given: Texts, others: Texts = {}, choice: DeploymentChoice = {}): Topology =>
   importDeployment(
     Object.entries(given).map(([file, text]) => ({ file, text })),
@@ -18,7 +18,7 @@ export const loadTexts = (given: Texts, others: Texts = {}, choice: DeploymentCh
     choice,
   );
 
-/** What runs, without the places in the files. */
+/** Returns the machines, cluster and processes of a topology, without the processes' source locations. */
 export const whatRuns = ({ machines, processes, cluster }: Topology): unknown => ({
   machines,
   cluster,

@@ -1,6 +1,6 @@
 /**
- * The smallest executor of commands: a keyspace, the rows, and a record of what would go into the replication stream.
- * No server, no clients, no transactions. Tests set its clock and expiry mode as they please.
+ * A minimal command executor: a keyspace, the command table and a record of the replication stream. It has no server,
+ * connections or transactions. Tests set its clock and expiry mode directly.
  */
 import { type Bytes, bytes, lower } from '../../engine/core/bytes.ts';
 import { Random } from '../../engine/core/random.ts';
@@ -17,7 +17,7 @@ import { arityError } from '../../engine/commands/arguments.ts';
 
 export const familyRows: readonly CommandRow[] = dataCommands.flat();
 
-/** The server's own also saves the empty data set. */
+/** A simplified FLUSHALL. The server's version also saves the empty dataset. */
 const flushall: CommandRow = {
   name: 'flushall',
   arity: -1,
@@ -56,25 +56,25 @@ interface Waiting {
 export class DirectCall {
   nowMs = 1_700_000_000_000;
   databaseId = 0;
-  /** What was propagated, in order, since the last `takeStream`. */
+  /** The commands propagated since the last `takeStream`, in order. */
   stream: (readonly Bytes[])[] = [];
-  /** Keys reported as touched since the test last emptied it. */
+  /** The keys reported as touched since the test last cleared this list. */
   touched: Bytes[] = [];
-  /** What was told of keys: database, event and key. */
+  /** The keyspace notifications, each as "database event key". */
   events: string[] = [];
-  /** Elements of work reported by commands. */
+  /** The total work that commands have reported, in elements processed. */
   cost = 0;
-  /** Commands come as from our primary. */
+  /** Whether commands run as if they came from the primary's replication stream. */
   fromStream = false;
-  /** Whether clients wait for keys; else they hear at once that their time is over. */
+  /** Whether blocking commands block. Otherwise they return their timeout reply immediately. */
   waits = false;
-  /** What waiting clients were answered, in order, each with its command. */
+  /** The replies to blocked commands, in order, each with its command. */
   served: { readonly argv: readonly Bytes[]; readonly reply: Reply }[] = [];
   readonly keyspace: Keyspace;
   private readonly random: Random;
   readonly client: Client = new Client(1, deafConnection, 0, () => {});
   private waiting: Waiting[] = [];
-  /** Keys added since clients last tried. */
+  /** The keys that have become ready since blocked commands were last retried. */
   private ready: Set<Bytes> = new Set();
 
   constructor(databaseCount = 16, seed = 'twelve bytes') {
@@ -93,7 +93,7 @@ export class DirectCall {
     this.keyspace.keyEvents = (databaseId, _kind, event, key) => this.events.push(`${databaseId} ${event} ${key}`);
   }
 
-  /** Runs one command given as words. */
+  /** Runs one command, given as separate arguments. */
   run(...words: readonly string[]): Reply {
     return this.execute(words as readonly Bytes[]);
   }
@@ -114,7 +114,9 @@ export class DirectCall {
     return reply;
   }
 
-  /** Key by key, in the order in which they were added: who waits for one tries again, the first that came first. */
+  /**
+   * Retries the commands blocked on each ready key, in the order in which the keys became ready, oldest command first.
+   */
   private serve(): void {
     while (this.ready.size > 0) {
       const keys = this.ready;
@@ -127,7 +129,7 @@ export class DirectCall {
     }
   }
 
-  /** Somebody waits for a stream that is none any more. */
+  /** Returns whether a blocked command needs a stream, and `key` does not hold a stream any more. */
   private hasLostStream(database: Database, key: Bytes): boolean {
     return (
       this.waiting.some(({ blocking }) => blocking.needsStream === true) &&

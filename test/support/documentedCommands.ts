@@ -1,4 +1,4 @@
-/** One call for each command and each option that a server's COMMAND DOCS describes. */
+/** Generates one call for each command and each option that a server's COMMAND DOCS describes. */
 import { type Reply, Status } from '../../engine/protocol/reply.ts';
 
 interface Argument {
@@ -10,10 +10,10 @@ interface Argument {
 }
 
 export interface DocumentedCall {
-  /** Such as `HSCAN NOVALUES` or `CLIENT KILL`. */
+  /** The command and its option, such as `HSCAN NOVALUES` or `CLIENT KILL`. */
   readonly name: string;
   readonly command: string;
-  /** The family, which decides the type of the key `k`. */
+  /** The command's group in COMMAND DOCS, which determines the type of the key `k`. */
   readonly group: string;
   readonly words: readonly string[];
 }
@@ -39,7 +39,7 @@ const argumentsOf = (reply: Reply | undefined): readonly Argument[] =>
     };
   });
 
-/** Values that most commands accept, by the name or else the type of an argument. */
+/** Argument values that most commands accept, looked up by the argument's type and then by its name. */
 const VALUES: Readonly<Record<string, string>> = {
   key: 'k',
   timeout: '1',
@@ -52,7 +52,7 @@ const VALUES: Readonly<Record<string, string>> = {
 const has = (argument: Argument, wanted: Argument | null): boolean =>
   argument === wanted || argument.members.some((member) => has(member, wanted));
 
-/** The required words, and those that lead to `wanted`. */
+/** Returns the tokens and values for `argument`: its required parts, and the optional ones that contain `wanted`. */
 const wordsOf = (argument: Argument, wanted: Argument | null): readonly string[] => {
   const { name, type, token, members } = argument;
   const chosen = type === 'oneof' ? [members.find((one) => has(one, wanted)) ?? members[0]] : needed(members, wanted);
@@ -67,14 +67,14 @@ const wordsOf = (argument: Argument, wanted: Argument | null): readonly string[]
 const needed = (all: readonly Argument[], wanted: Argument | null): readonly Argument[] =>
   all.filter((one) => !one.isOptional || has(one, wanted));
 
-/** Each argument with a token, and the outermost token that leads to it. */
+/** Returns each argument that has a token, paired with the outermost token that encloses it. */
 const optionsIn = (all: readonly Argument[], outer?: string): readonly (readonly [Argument, string])[] =>
   all.flatMap((one) => [
     ...(one.token === undefined ? [] : [[one, outer ?? one.token] as const]),
     ...optionsIn(one.members, outer ?? one.token),
   ]);
 
-/** `docs` is the RESP2 reply of COMMAND DOCS. */
+/** Returns a call for each command and option in `docs`, the RESP2 reply of COMMAND DOCS. */
 export const documentedCalls = (docs: Reply | undefined): readonly DocumentedCall[] =>
   [...fieldsOf(docs)].flatMap(([id, reply]) => {
     const fields = fieldsOf(reply);
@@ -87,6 +87,6 @@ export const documentedCalls = (docs: Reply | undefined): readonly DocumentedCal
       group: textOf(fields.get('group')),
       words: [...command.split(' '), ...needed(all, option).flatMap((one) => wordsOf(one, option))],
     }));
-    // If a command requires one of its options, its plain call is that of the first.
+    // If a command requires one of its options, its plain call duplicates that of the first option, so drop it.
     return calls.filter(({ words }, index) => index > 0 || words.join() !== calls[1]?.words.join());
   });

@@ -1,14 +1,13 @@
 /**
- * A scenario with other settings, drawn from a seed: the directives of data nodes that decide what replicas, files and
- * memory do, those of sentinels, versions, and clients that make these matter. What a checker says of such a run must
- * hold however somebody has configured his servers.
+ * Randomises a scenario's settings from a seed: replication, persistence, memory and sentinel directives, versions, and
+ * clients that exercise them. Invariant verdicts must be right under any configuration.
  */
 import type { ClientSpec, ResolvedScenario } from '../../sim/scenario.ts';
 import { VERSION_NAMES, type VersionName } from '../../engine/versions.ts';
 import { PRIMARY_NAME } from '../../scenarios/authoring/topologies.ts';
 import { Streams } from '../../sim/random/streams.ts';
 
-/** A directive and its values, each with its words. */
+/** A directive and its possible values. The arguments within a value are separated by spaces. */
 type Choice = readonly [directive: string, values: readonly string[]];
 
 const CHOICES: readonly Choice[] = [
@@ -58,9 +57,9 @@ const OF_SENTINELS: readonly Choice[] = [
   ['failover-timeout', ['1000', '10000', '60000']],
   ['down-after-milliseconds', ['500', '2000', '8000']],
 ];
-/** Redis 6.2 does not start with these. */
+/** Directives that prevent Redis 6.2 from starting. */
 const SINCE_REDIS_7: readonly string[] = ['propagation-error-behavior', 'replica-ignore-disk-write-errors'];
-/** One directive in so many is set. */
+/** Each directive is set with a probability of one in this number. */
 const SET_ONE_IN = 4;
 
 export const withDrawnSettings = (scenario: ResolvedScenario, seed: number): ResolvedScenario => {
@@ -76,7 +75,7 @@ export const withDrawnSettings = (scenario: ResolvedScenario, seed: number): Res
     oneIn(SET_ONE_IN) ? [[directive, ...pick(values).split(' ')]] : [],
   );
   const nodes = topology.processes.filter(({ kind }) => kind === 'redis');
-  /** In a third of the deployments one node is configured unlike the others. */
+  /** The only node that gets the random directives, in a third of the deployments. Null if all nodes get them. */
   const only = oneIn(3) ? pick(nodes).name : null;
   const ofSentinels = OF_SENTINELS.flatMap(([option, values]) =>
     oneIn(2) ? [['sentinel', option, PRIMARY_NAME, pick(values)]] : [],
@@ -105,7 +104,7 @@ export const withDrawnSettings = (scenario: ResolvedScenario, seed: number): Res
     };
   });
   const library = topology.cluster === undefined && oneIn(3) ? pick(['ioredis', 'node-redis'] as const) : null;
-  // Where a primary wants replicas that cannot follow it, nobody is ever served.
+  // No client is ever served if the primary requires replicas that cannot replicate from it.
   const expects = { ...scenario.expects, verdicts: { ...scenario.expects.verdicts, 'clients-served': 'any' } } as const;
   return {
     ...scenario,
@@ -116,8 +115,8 @@ export const withDrawnSettings = (scenario: ResolvedScenario, seed: number): Res
 };
 
 /**
- * Larger values, and often clients that fill the memory, whose keys expire, who wait for replicas, or who share a
- * queue.
+ * Returns the clients with larger values, and randomly adds clients that fill the memory, set expiring keys, call WAIT
+ * or share a queue.
  */
 const clientsOf = (
   clients: readonly ClientSpec[],

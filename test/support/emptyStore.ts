@@ -1,7 +1,7 @@
 /**
- * Vitest's global setup: gives the tests a cache folder of their own, in which a file takes the place of the result
- * store. Every command therefore computes its results, and a test that compares two commands compares two computations.
- * A test of the store sets `XDG_CACHE_HOME` itself.
+ * Vitest's global setup: gives the tests a private cache folder, and disables the result store by putting a file at its
+ * path. Every command then computes its results, so comparing two commands compares two computations. Tests of the
+ * store set `XDG_CACHE_HOME` themselves.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,7 @@ export const setup = (): (() => void) => {
   const cache = mkdtempSync(join(tmpdir(), 'faultline-cache-'));
   mkdirSync(join(cache, 'faultline'), { mode: 0o700 });
   writeFileSync(join(cache, 'faultline', 'results'), '');
-  // Go follows the same variable, and would compile its standard library again.
+  // Keep Go's build cache: Go also reads `XDG_CACHE_HOME`, and would recompile its standard library.
   process.env['GOCACHE'] ??= join(dirname(cacheFolder()), 'go-build');
   process.env['XDG_CACHE_HOME'] = cache;
   return () => rmSync(cache, { recursive: true, force: true });

@@ -25,7 +25,7 @@ const PATH = process.env['PATH'] ?? '';
 export const hasToolchain = (example: Example): boolean =>
   (example === PYTEST ? [PYTHON_BIN] : PATH.split(delimiter)).some((bin) => existsSync(join(bin, example.command[0])));
 
-/** Runs a command in a copy of the folder `source`, which so stays free of build output. */
+/** Runs a command in a copy of the folder `source`, to keep build output out of the original. */
 export const runInCopy = async (
   source: string,
   [program, ...words]: Example['command'],
@@ -35,7 +35,7 @@ export const runInCopy = async (
   const cwd = mkdtempSync(join(parent, 'faultline-example-'));
   try {
     cpSync(source, cwd, { recursive: true });
-    // As in a project that has Faultline installed.
+    // Link the `faultline` command, as in a project that has installed the package.
     if (parent === tmpdir()) {
       mkdirSync(join(cwd, 'node_modules/.bin'), { recursive: true });
       symlinkSync(COMMAND, join(cwd, 'node_modules/.bin/faultline'));

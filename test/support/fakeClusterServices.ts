@@ -1,4 +1,4 @@
-/** What a ClusterState asks of its server, for tests of the state alone: what it was asked to do is kept as text. */
+/** A fake of the server services that `ClusterState` uses, for testing it in isolation. Calls are recorded as text. */
 import { type Bytes, EMPTY, bytes } from '../../engine/core/bytes.ts';
 import { Random } from '../../engine/core/random.ts';
 import { ClusterNode } from '../../engine/cluster/clusterNode.ts';
@@ -30,7 +30,7 @@ export class FakeClusterServices implements ClusterServices {
     ['cluster-port', 0],
     ['port', 7000],
   ]);
-  /** In order: `follow 10.0.0.2:7000`, `promote`, `pause`, `resume`, `lost 5`. */
+  /** The recorded calls, in order, such as `follow 10.0.0.2:7000`, `promote`, `pause`, `resume` or `lost 5`. */
   readonly asked: string[] = [];
   place = 0;
   loads = false;
@@ -91,7 +91,7 @@ export class FakeClusterServices implements ClusterServices {
   }
 }
 
-/** A state with further nodes, named by 40 times their letter, at 10.0.0.1, 10.0.0.2, … */
+/** Creates a cluster state with one peer per letter, at 10.0.0.1, 10.0.0.2, … A peer's ID is its letter 40 times. */
 export const fakeCluster = (
   ...letters: readonly string[]
 ): { readonly state: ClusterState; readonly services: FakeClusterServices } => fakeClusterOf('redis-7.0', ...letters);

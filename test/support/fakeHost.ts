@@ -1,6 +1,6 @@
 /**
- * A Host for one program under test: a clock that the test moves, a network of scripted answerers, scripts that end
- * when the test says so; what was logged and noted is kept. Files and children are not there: who asks for them fails.
+ * A fake `Host` for one program under test. The test controls the clock, the peers' replies and when scripts exit. Logs
+ * and instrumentation events are recorded. Using files or child processes throws.
  */
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import type { Note } from '../../engine/core/notes.ts';
@@ -19,7 +19,7 @@ import { encodeReply } from '../../engine/protocol/encode.ts';
 import type { Reply } from '../../engine/protocol/reply.ts';
 import { RequestDecoder } from '../../engine/protocol/requestDecoder.ts';
 
-/** Who answers at an address. Null: it is silent about this command. */
+/** A fake peer: returns the reply to a command, or null to send no reply. */
 export type Answer = (argv: readonly Bytes[], connection: FakeConnection) => Reply | null;
 
 interface Waiting {
@@ -63,7 +63,7 @@ export class FakeConnection implements Connection {
     return true;
   }
 
-  /** Sends something without being asked. */
+  /** Delivers a reply or an unsolicited message to the program under test. */
   deliver(reply: Reply): void {
     const wire = encodeReply(reply, 2);
     this.host.later(0, () => {
@@ -71,7 +71,7 @@ export class FakeConnection implements Connection {
     });
   }
 
-  /** The other end goes away. */
+  /** Closes the connection from the peer's side. */
   drop(error: NetError | null): void {
     if (!this.isOpen) return;
     this.isOpen = false;
@@ -100,11 +100,11 @@ export class FakeHost implements Host {
   readonly logged: string[] = [];
   readonly notes: Note[] = [];
   readonly scriptsStarted: StartedScript[] = [];
-  /** Null: scripts cannot be started. */
+  /** The PID for a started script, or null to make scripts fail to start. */
   scriptPid: number | null = 100;
   exitStatus: number | null = null;
   readonly connections: FakeConnection[] = [];
-  /** By `address:port`; where nobody is, a connection is refused. */
+  /** The fake peers by `address:port`. A connection to any other address is refused. */
   readonly answerers: Map<string, Answer> = new Map();
   readonly names: Map<string, string> = new Map();
   private waiting: Waiting[] = [];
@@ -128,7 +128,7 @@ export class FakeHost implements Host {
     this.waiting = this.waiting.filter((one) => one !== (timer as unknown as Waiting));
   }
 
-  /** Lets time pass, and what falls due happen. */
+  /** Advances the clock, and runs timers as they become due. */
   advance(durationMs: number): void {
     const endMs = this.nowMs + durationMs;
     this.settle();
@@ -138,13 +138,13 @@ export class FakeHost implements Host {
     }
   }
 
-  /** The wall clock jumps; timers that fell due meanwhile come at once. */
+  /** Makes the wall clock jump. Timers that a forward jump skips are due immediately. */
   jump(deltaMs: number): void {
     this.nowMs += deltaMs;
     this.waiting = this.waiting.map((one) => ({ ...one, dueMs: one.dueMs + Math.min(deltaMs, 0) }));
   }
 
-  /** All that is due now. */
+  /** Runs all timers that are due now. */
   settle(): void {
     for (;;) {
       const due = this.waiting

@@ -1,4 +1,4 @@
-/** Takes all steps of something that is made in steps, and gives what comes of them. */
+/** Runs a generator to completion, and returns its return value. */
 export const finished = <Made>(steps: Generator<unknown, Made>): Made => {
   let step = steps.next();
   while (step.done !== true) step = steps.next();

@@ -1,4 +1,4 @@
-/** The flags of the programs beside the tests: a wrong one is one line and status 2. */
+/** Parses the flags of the development tools. An invalid flag prints one line and exits with status 2. */
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 
 export const refuse = (message: string): never => {
@@ -16,7 +16,7 @@ const usageOf = ({ options = {} }: ParseArgsConfig): string =>
     ),
   ].join('\n');
 
-/** As `parseArgs`; does not come back where the command line is wrong, or asks for help. */
+/** Like `parseArgs`, but exits the process on an invalid command line or `--help`. */
 export const flagsOf = <Config extends ParseArgsConfig>(
   config: Config,
   help: string = usageOf(config),
@@ -32,7 +32,7 @@ export const flagsOf = <Config extends ParseArgsConfig>(
   }
 };
 
-/** A whole number from 1. */
+/** Parses a flag's value as a positive integer, or exits with an error. */
 export const countOf = (name: string, text: string): number => {
   const value = Number(text);
   return Number.isSafeInteger(value) && value >= 1
@@ -40,7 +40,7 @@ export const countOf = (name: string, text: string): number => {
     : refuse(`--${name}: '${text}' is not a whole number from 1`);
 };
 
-/** A number above 0. */
+/** Parses a flag's value as a positive number, or exits with an error. */
 export const positiveOf = (name: string, text: string): number => {
   const value = Number(text);
   return Number.isFinite(value) && value > 0 ? value : refuse(`--${name}: '${text}' is not a number above 0`);

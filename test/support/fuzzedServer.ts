@@ -1,14 +1,14 @@
-/** A server of ours for the fuzzer: bounded, so that what it keeps growing is a fault of its own. */
+/** Starts a Faultline server for the fuzzer, with memory and buffer limits, so that unbounded growth is a bug. */
 import { readFileSync } from 'node:fs';
 import { type ServerProcess, startServerProcess } from './redisServer.ts';
 
 export interface FuzzedServer extends ServerProcess {
   readonly commands: readonly string[];
-  /** Its memory in MB. Throws when it has grown beyond what its limits allow, or its log speaks of a crash. */
+  /** Returns the server's resident memory in MB. Throws if it reaches `memoryMbMax`, or if the log reports a crash. */
   check(memoryMbMax?: number): number;
 }
 
-/** Far above what the data, the buffers and the engine need together under these limits. */
+/** The maximum resident memory, far above what the data, buffers and engine need under `LIMITS`. */
 const MEMORY_MB_MAX = 1500;
 const LIMITS: readonly string[] = [
   '--maxmemory',

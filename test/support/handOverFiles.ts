@@ -5,8 +5,8 @@ import type { VersionedKind } from './versionPrograms.ts';
 type OfKey = (server: ServerProcess, key: string) => void;
 
 /**
- * Starts `reader` on the files that `writer` leaves, and checks two keys there: one that was in the last rewrite, and
- * one that came after it. `appendonly no`: both are in the snapshot.
+ * Starts `reader` on the data files that `writer` leaves, and checks one key from before the last AOF rewrite and one
+ * from after it. With `appendonly no`, both are in the snapshot.
  */
 export const handOverFiles = async (
   writer: VersionedKind,

@@ -1,11 +1,11 @@
-/** Trace hashes of the page's own engine, held against Node's: both run at the same time. */
+/** Runs a scenario in the web UI and in Node.js simultaneously, so that tests can compare the trace hashes. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll } from 'vitest';
 import { hashOnNode } from './hashOnNode.ts';
 import { launchChromium } from './inChromium.ts';
 import { type PageServer, servePage } from './pageServer.ts';
 
-/** What the page offers to tests; `viz/main.ts` declares the same for itself. */
+/** The globals that the web UI exposes to tests. `viz/main.ts` has its own declaration of them. */
 interface PageGlobals {
   readonly faultline: { run(scenario: string, seed: number): Promise<{ readonly traceHash: string }> };
 }
@@ -13,11 +13,11 @@ interface PageGlobals {
 export interface HashPage {
   readonly page: () => Page;
   readonly errors: readonly string[];
-  /** The hash in the page, and that on Node. */
+  /** Runs a scenario in the browser and in Node.js, and returns both trace hashes. */
   readonly hashes: (scenario: string, seed: number) => Promise<{ readonly inPage: string; readonly onNode: string }>;
 }
 
-/** Opens the page before the tests of the file, and closes it behind them. Call inside `describe`. */
+/** Registers hooks that open the web UI before a suite's tests and close it afterwards. Call inside `describe`. */
 export const useHashPage = (): HashPage => {
   let server: PageServer;
   let browser: Browser;

@@ -1,4 +1,4 @@
-/** What a browser must come to: the trace hash of a scenario of ours, run here. */
+/** Computes the trace hash of a built-in scenario in Node.js, as the reference for browser runs. */
 import { readerIn } from '../../scenarios/node/io/files.ts';
 import { findScenario, resolve } from '../../scenarios/index.ts';
 import { runScenario } from '../../sim/index.ts';

@@ -1,4 +1,4 @@
-/** Tests in Debian's Chromium. */
+/** Helpers for running tests in Debian's Chromium. */
 import { type Browser, chromium } from 'playwright-core';
 import { describe } from 'vitest';
 import { requireTool } from './requireTool.ts';

@@ -1,7 +1,7 @@
 /**
- * The command and `checkDeployment` on the test's own thread. A new process or worker spends three quarters of a short
- * check on compiling the simulator, which this thread has done already. What depends on a process or on threads, such
- * as the user's modules, a budget or `--workers 2`, still gets them.
+ * Runs the CLI and `checkDeployment` on the test's thread. A new process or worker spends three quarters of a short
+ * check on compiling the simulator, which this thread has already done. Options that need a process or threads, such as
+ * user modules, a budget or `--workers 2`, still get them.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -19,19 +19,19 @@ import { COMMAND, type Said } from './programs.ts';
 
 export interface Place {
   readonly cwd?: string;
-  /** Beside the variables of this process. */
+  /** Environment variables to add to those of this process. */
   readonly env?: Readonly<Record<string, string>>;
   readonly input?: string;
 }
 
 const NEEDS_PROCESS =
   /^(?:up|view|worker|server)\b|(?:^| )(?:-|--(?:app|module|property|budget|world|workers [2-9]))(?: |$)/;
-/** The command and its arguments, without a pipe, a redirection or a second command. */
+/** Matches a single `faultline` command line, without a pipe, a redirection or a second command. */
 const PLAIN_LINE = /^(?:npx (?:--no -- )?)?faultline ((?:'[^']*'|[^'|&;<>`\n])*)$/;
 
 const outcomes = new Map<string, unknown>();
 
-/** Runs are deterministic, so tests that check the same deployment share them, unless they include custom code. */
+/** Runs a job. Runs are deterministic, so the results of `check` jobs without custom code are cached across tests. */
 const runShared = async (setup: SeedSetup, job: SeedTask['job']): Promise<unknown> => {
   const run = async (): Promise<unknown> => runSeedJob(setup, await loadOwn(setup.own), structuredClone(job));
   if (job.kind !== 'check' || Object.values(setup.own).flat().some(Boolean)) return run();
@@ -42,7 +42,7 @@ const runShared = async (setup: SeedSetup, job: SeedTask['job']): Promise<unknow
   return outcomes.get(key);
 };
 
-/** Stands in for a thread of `seedWorker.ts`. Jobs and results are copied, as messages are. */
+/** An in-thread replacement for a `seedWorker.ts` worker. Jobs and results are cloned, as worker messages are. */
 class SameThread extends EventEmitter {
   private readonly setup: SeedSetup;
 
@@ -72,7 +72,10 @@ interface Pool {
 
 let last: Promise<unknown> = Promise.resolve();
 
-/** Calls take turns, because they share the process's directory, variables and output. */
+/**
+ * Calls `use` with the seed workers replaced by this thread. Calls run one at a time, because they share the process's
+ * directory, environment and output.
+ */
 const onThisThread = <Result>(use: () => Promise<Result>): Promise<Result> => {
   const result = last.then(async () => {
     const pool = WorkerPool.prototype as unknown as Pool;
@@ -107,7 +110,7 @@ const captured = async (words: readonly string[], { cwd = '.', env = {} }: Place
   process.chdir(cwd);
   process.env = { ...variables, ...env };
   try {
-    // Not awaited directly: the command would find this file in the stack of an error, and print it as the user's code.
+    // With a direct await, the CLI would find this file in an error's stack, and report it as the user's code.
     const status = await new Promise<number>((resolve) => {
       void Promise.resolve(words)
         .then(runCommandLine)
@@ -129,11 +132,11 @@ export const faultlineAt = async (place: Place, ...words: readonly string[]): Pr
 
 export const faultline = (...words: readonly string[]): Promise<Said> => faultlineAt({}, ...words);
 
-/** The document that it prints. */
+/** Runs the `faultline` command, and parses its output as JSON. */
 export const faultlineJson = async (...words: readonly string[]): Promise<Record<string, unknown>> =>
   JSON.parse((await faultline(...words)).out) as Record<string, unknown>;
 
-/** Runs a line as it is printed. A real shell reads it, so its quoting is tested too. */
+/** Runs a command line exactly as printed. A real shell parses it, so its quoting is tested too. */
 export const typeLine = async (line: string, place: Place = {}): Promise<Said> => {
   const [, rest] = PLAIN_LINE.exec(line) ?? [];
   if (rest === undefined)

@@ -8,9 +8,9 @@ import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 export interface Inspected {
   readonly version?: VersionName;
   readonly hasReplica?: boolean;
-  /** Commands for n1, 10 ms apart, from 1 s on. An underscore stands for a space within an argument. */
+  /** Commands for n1, sent 10 ms apart from 1 s on. An underscore represents a space within an argument. */
   readonly steps: readonly string[];
-  /** What a client without a timeout sends from 1.5 s on, and commands for n1 from 2 s on. */
+  /** A command that a client without a timeout sends from 1.5 s on. `later` has commands for n1 from 2 s on. */
   readonly waits?: string;
   readonly later?: readonly string[];
 }
@@ -61,7 +61,7 @@ export const inspectedScenario = ({
     settlingMs: 4000,
     expects: { verdicts: { 'aof-data-matches': 'holds', 'no-stuck-clients': 'holds' } },
   };
-  // The code of a library has a line break, which the plan of a file cannot have.
+  // Add the plan after validation: a function library's code has a line break, which a file's plan may not contain.
   return { ...readScenario(file, file.name, noOtherFiles), plan: [...planOf(steps, 1000), ...planOf(later, 2000)] };
 };
 

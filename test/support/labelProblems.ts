@@ -1,7 +1,7 @@
 /** Finds text that overlaps other text, is cut off or is too small, in a page as the browser has laid it out. */
 import type { Page } from 'playwright-core';
 
-/** A desktop, a laptop or projector, and a phone. */
+/** The viewport sizes of a desktop, a laptop or projector, and a phone. */
 export const VIEWPORTS: readonly { readonly width: number; readonly height: number }[] = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },
@@ -9,8 +9,9 @@ export const VIEWPORTS: readonly { readonly width: number; readonly height: numb
 ];
 
 /**
- * Runs in the page. Text is clipped if an ancestor that the user cannot scroll, or the window, cuts it. An ellipsis or a
- * line clamp is allowed only where a `title` has the whole text. While a modal dialog is open, only it is examined.
+ * The source of the browser function that finds label problems. Text is clipped if the window or a non-scrollable
+ * ancestor cuts it. An ellipsis or a line clamp is allowed only if a `title` has the whole text. If a modal dialog is
+ * open, only the dialog is examined.
  */
 const FIND = `(selector) => {
   const SLACK = 1.5;
@@ -91,13 +92,16 @@ const FIND = `(selector) => {
   return [...problems];
 }`;
 
-/** One line for each label inside `selector` that overlaps another, is clipped or is too small; empty if there is none. */
+/** Returns one line for each label inside `selector` that overlaps another, is clipped or is too small. */
 export const labelProblems = (page: Page, selector: string = 'body'): Promise<readonly string[]> =>
   page.evaluate<string[]>(`(${FIND})(${JSON.stringify(selector)})`);
 
 const FRAME_WAIT_MS = 10_000;
 
-/** `evaluate` has no timeout of its own. A screenshot forces a frame, and fails if the browser cannot make one. */
+/**
+ * Waits for two animation frames, with a timer because `evaluate` has no timeout. If they do not come, a screenshot
+ * forces a frame, or fails if the browser cannot render.
+ */
 const awaitFrames = async (page: Page): Promise<void> => {
   const hasDrawn = await page.evaluate<boolean>(`new Promise((done) => {
     requestAnimationFrame(() => requestAnimationFrame(() => done(true)));
@@ -106,7 +110,7 @@ const awaitFrames = async (page: Page): Promise<void> => {
   if (!hasDrawn) await page.screenshot();
 };
 
-/** The same at each of `VIEWPORTS`, each line prefixed with the size. The page keeps its size. */
+/** Runs `labelProblems` at each of `VIEWPORTS`, and prefixes each line with the size. Restores the original size. */
 export const labelProblemsAtAllSizes = async (page: Page, selector: string = 'body'): Promise<readonly string[]> => {
   const before = page.viewportSize();
   const found: string[] = [];

@@ -1,6 +1,6 @@
 /**
- * A run that can be stopped at any instant, with a look inside its servers and sentinels. It reads their own fields and
- * their logs, and none of the instrumentation events that reports are made from.
+ * A run that can be paused at any instant to inspect its servers and sentinels. It reads their private fields and logs,
+ * and is independent of the instrumentation events that reports are built from.
  */
 import type { ClusterState } from '../../engine/cluster/clusterState.ts';
 import type { Keyspace } from '../../engine/keyspace/keyspace.ts';
@@ -43,7 +43,7 @@ export class LiveNodes {
   private readonly sentinels: Map<SimProcess, { readonly sentinel: Sentinel; readonly start: number }> = new Map();
   /** The sentinel that is logging an event. */
   private readonly announcing: Sentinel[] = [];
-  /** By node: every address that it has had at a stop. */
+  /** Every address that each node has had when the run was paused, by node name. */
   private readonly addresses: Map<string, Set<string>> = new Map();
 
   constructor(scenario: ResolvedScenario, seed: number) {
@@ -67,7 +67,7 @@ export class LiveNodes {
   advance(atMicros: number): void {
     for (const { name, process } of this.world.views)
       this.addresses.set(name, (this.addresses.get(name) ?? new Set<string>()).add(process.machine.address));
-    // Nothing refers to a sentinel from outside, but each one logs what it monitors.
+    // `Sentinel` objects are not exposed, so capture them when they log an event. Each logs what it monitors.
     const { prototype } = Sentinel;
     const original = Object.getOwnPropertyDescriptor(prototype, 'event') as { value: Sentinel['event'] };
     const { announcing } = this;
@@ -107,7 +107,9 @@ export class LiveNodes {
     return process.state !== 'dead' && known?.start === process.starts ? known.sentinel : null;
   }
 
-  /** Whether an address is that of a node, or was. A name that is no node's stands for its own address. */
+  /**
+   * Returns whether `host:port` is or was the address of the node `name`. An unknown name is compared as an address.
+   */
   isAt(name: string, host: string, port: number): boolean {
     const view = this.world.views.find((one) => one.name === name);
     if (view === undefined) return name === `${host}:${port}`;
@@ -116,7 +118,9 @@ export class LiveNodes {
     return view.port === port && (isOwnName || [host, ...resolved].some((one) => this.addresses.get(name)?.has(one)));
   }
 
-  /** What a sentinel knows of the primary that it monitors at the address of `other`, or of any. */
+  /**
+   * Returns a sentinel's state for the primary at the address of `other`, or for its first primary if that is omitted.
+   */
   watched(name: string, other?: string): WatchedPrimary | undefined {
     return [...(this.sentinel(name)?.primaries.values() ?? [])].find(
       ({ address: { ip, hostname, port } }) =>
@@ -124,7 +128,7 @@ export class LiveNodes {
     );
   }
 
-  /** Whether a node has logged such a line at this very instant. */
+  /** Returns whether a node has logged a line that matches `pattern` at the current instant. */
   hasLogged(name: string, pattern: RegExp): boolean {
     return this.log.some(({ node, at, text }) => node === name && at === this.now && pattern.test(text));
   }

@@ -1,6 +1,6 @@
 /**
- * Random writes to one server from several connections, until they are stopped. What is sent follows
- * from the seed; how the connections interleave does not.
+ * Sends random writes to one server over several connections until stopped. The seed determines the commands, but not
+ * how the connections interleave.
  */
 import fc from 'fast-check';
 import { ErrorReply } from '../../engine/protocol/reply.ts';
@@ -8,11 +8,11 @@ import { sleep } from './machine/testMachine.ts';
 import { RawClient } from './rawClient.ts';
 import { type Words, anySelect, anyShortLived, anyTransaction, anyWrite } from './randomCommands.ts';
 
-/** Each has a seed of its own: the load's, and the next ones. */
+/** The number of connections. They use consecutive seeds, starting with the load's seed. */
 export const CONNECTIONS = 3;
-/** Commands that a connection repeats, in ever the same order. */
+/** The number of random command groups that each connection cycles through. */
 const COMMANDS = 2000;
-/** Sent at once, before the first answer. */
+/** The number of commands that are pipelined before waiting for replies. */
 const BATCH = 20;
 
 const anyBatch: fc.Arbitrary<readonly Words[]> = fc.oneof(
@@ -28,26 +28,26 @@ const anyBatch: fc.Arbitrary<readonly Words[]> = fc.oneof(
 export class Load {
   private isOver = false;
   private readonly ends: Promise<void>[] = [];
-  /** Commands that were answered, and those of them that were refused. */
+  /** The number of replies received. `refused` counts the errors among them. */
   answered = 0;
   refused = 0;
 
   private readonly pauseMs: number;
 
-  /** `pauseMs`: how long a connection waits between batches. */
+  /** Starts the load. Each connection waits `pauseMs` between batches. */
   constructor(port: number, seed: number, pauseMs = 0) {
     this.pauseMs = pauseMs;
     for (let index = 0; index < CONNECTIONS; index++) {
       const commands = fc
         .sample(anyBatch, { seed: seed + index, numRuns: COMMANDS })
         .flat()
-        // FLUSHDB takes a third of the data often enough.
+        // Skip FLUSHALL: FLUSHDB already removes a third of the data often enough.
         .filter(([name]) => name !== 'FLUSHALL');
       this.ends.push(this.send(port, index, commands));
     }
   }
 
-  /** Resolves when everything sent was answered. */
+  /** Stops the load, and resolves when every command sent has a reply. */
   async stop(): Promise<void> {
     this.isOver = true;
     await Promise.all(this.ends);
@@ -61,7 +61,7 @@ export class Load {
       this.refused += replies.filter((reply) => reply instanceof ErrorReply).length;
       if (this.pauseMs > 0) await sleep(this.pauseMs);
     }
-    // A transaction that was left open is not to be found in the data of either.
+    // Discard any open transaction, so that its commands appear in neither server's data.
     await client.run('DISCARD');
     await client.run('SET', `last:${index}`, String(this.answered));
     client.close();

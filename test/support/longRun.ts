@@ -5,7 +5,7 @@ import { readerIn } from '../../scenarios/node/io/files.ts';
 import type { Scenario } from '../../sim/index.ts';
 import type { RunView } from '../../viz/model/runStore.ts';
 
-/** What the page offers to tests; `viz/main.ts` declares the same for itself. */
+/** The globals that the web UI exposes to tests. `viz/main.ts` has its own declaration of them. */
 export interface PageGlobals {
   readonly faultline: { readonly current: RunView | null };
 }
@@ -14,7 +14,9 @@ const OPENING_MS_MAX = 240_000;
 const CLIENTS = 12;
 const SECONDS = 260;
 
-/** A long day of three nodes and three sentinels: a primary fails again and again while a dozen clients write. */
+/**
+ * Returns a scenario file with three nodes and three sentinels, whose primary hangs repeatedly while 12 clients write.
+ */
 const longScenario = (): string => {
   const base = resolve(findScenario('sentinel/primary-killed') as Scenario, readerIn(null));
   const { clients } = base.workload;
@@ -41,7 +43,7 @@ const longScenario = (): string => {
   });
 };
 
-/** Gives it to the page, which begins to run it. */
+/** Uploads the long scenario to the web UI, which starts running it. */
 export const handOverLongRun = (page: Page): Promise<void> =>
   page.setInputFiles('input[type=file]', {
     name: 'long.json',
@@ -49,7 +51,7 @@ export const handOverLongRun = (page: Page): Promise<void> =>
     buffer: Buffer.from(longScenario()),
   });
 
-/** Resolves with the number of its events, once the page shows it. */
+/** Opens the long run, and resolves with its number of events once the web UI shows it. */
 export const openLongRun = async (page: Page): Promise<number> => {
   await handOverLongRun(page);
   await page.waitForFunction(() => (globalThis as unknown as PageGlobals).faultline.current !== null, null, {

@@ -11,7 +11,7 @@ const SECONDS = new Map(
   [...RECORD.matchAll(/^([\d.]+) s (.+)$/gm)].map(([, seconds, file]) => [file, Number(seconds)]),
 );
 
-/** A file that the record lacks may be long, so it starts early. */
+/** Returns a test file's recorded duration. An unrecorded file may be slow, so it gets the maximum and starts early. */
 const secondsOf = ({ project, moduleId }: TestSpecification): number =>
   SECONDS.get(relative(project.config.root, moduleId).replaceAll('\\', '/')) ?? Number.MAX_SAFE_INTEGER;
 

@@ -2,9 +2,10 @@
  * The code blocks of the README and the guides, as steps that a reader takes:
  *
  * - A block after `<!-- example: NAME -->` is saved as that file.
- * - Each line of an `sh` block is typed into a shell. A comment may give its exit status, or say that it runs until Ctrl-C.
- * - A `text` block is a part of what the last `sh` block printed. `…` stands for any text.
- * - A block after `<!-- not run: REASON -->` is left out.
+ * - Each line of an `sh` block is run in a shell. A comment may give its exit status, or state that it runs until
+ *   Ctrl-C.
+ * - A `text` block is a part of the last `sh` block's output. `…` matches any text.
+ * - A block after `<!-- not run: REASON -->` is skipped.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +14,7 @@ import { ROOT } from './sources.ts';
 export interface Block {
   readonly language: string;
   readonly text: string;
-  /** The comment before it, such as `example: compose.yaml`. */
+  /** The HTML comment before the block, such as `example: compose.yaml`. */
   readonly mark: string;
 }
 
@@ -32,7 +33,7 @@ export const blocksOf = (path: string): readonly Block[] =>
 
 const spaced = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
-/** The first piece of `shown` that `printed` lacks, in their order and whatever the line breaks; null if there is none. */
+/** Splits `shown` at `…`, and returns the first piece not found in order in `printed`, or null. Ignores line breaks. */
 export const missingPiece = (shown: string, printed: string): string | null => {
   let rest = spaced(printed);
   for (const piece of shown.split('…').map(spaced)) {

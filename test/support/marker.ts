@@ -1,10 +1,10 @@
 /**
- * A password that tests plant, and a search for it that shares no code with the redaction: it decodes the output
- * instead of encoding the secret.
+ * A recognisable test password, and a search for leaks of it. The search shares no code with the redaction: it decodes
+ * the output instead of encoding the secret.
  */
 import { inflateRawSync } from 'node:zlib';
 
-/** Every planted secret contains this. */
+/** The text that every test secret contains. */
 export const MARKER = 'Zq7marker4711';
 
 const inflated = (data: Buffer): string => {
@@ -32,7 +32,7 @@ const decodings = (text: string): readonly string[] => [
     .join('\n'),
 ];
 
-/** The text around the marker, in the output or in up to two decodings of it; null: it is not there. */
+/** Searches the output for `MARKER` through up to `depth` layers of encoding. Returns the surrounding text, or null. */
 export const leakIn = (output: string, depth: number = 2): string | null => {
   const at = output.indexOf(MARKER);
   if (at >= 0) return output.slice(Math.max(0, at - 80), at + 80);

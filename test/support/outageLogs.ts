@@ -2,10 +2,10 @@
  * The logs of four outages of redis-server 7.0.15 on one machine, with quorum 2, down-after-milliseconds 5000 and no
  * persistence. redis-a is the first primary.
  *
- * - `killed`: it gets SIGKILL, and is started again 30 s later.
- * - `paused`: it gets SIGSTOP for 20 s, and one writer keeps its connection.
+ * - `killed`: redis-a gets SIGKILL, and restarts 30 s later.
+ * - `paused`: redis-a gets SIGSTOP for 20 s, and one writer keeps its connection.
  * - `buffer`: each full sync of redis-b overflows a limit of 4 MB.
- * - `forgotten`: three of six sentinels are gone when it is killed. It comes back empty after 60 s.
+ * - `forgotten`: three of six sentinels are gone when redis-a is killed. It restarts empty after 60 s.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,9 @@ import { ROOT } from './sources.ts';
 
 export const outageFolder = (name: string): string => join(ROOT, 'test/unit/sim/logs/outages', name);
 
-/** Short logs in which one line decides, written by hand after outages of real servers. */
+/**
+ * Returns the folder of a case: short synthetic logs, modelled on real outages, in which one line decides the result.
+ */
 export const caseFolder = (name: string): string => join(ROOT, 'test/unit/sim/logs/cases', name);
 
 export const filesIn = (folder: string): Files =>
@@ -22,7 +24,7 @@ export const filesIn = (folder: string): Files =>
 
 export const outageFiles = (name: string): Files => filesIn(outageFolder(name));
 
-/** Of all servers, sorted by time. */
+/** Returns the log lines of all servers in an outage, sorted by time. */
 export const outageLines = (name: string): Line[] =>
   Object.entries(outageFiles(name))
     .flatMap(([file, all]) => {
@@ -37,5 +39,5 @@ export const outageLines = (name: string): Line[] =>
     })
     .sort((left, right) => left.ms - right.ms);
 
-/** A time of their day. */
+/** Converts a time of day on the date of the recorded outages to Unix milliseconds. */
 export const timeOf = (clock: string): number => Date.parse(`2026-12-23T${clock}Z`);

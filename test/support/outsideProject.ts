@@ -1,6 +1,6 @@
 /**
- * An empty project outside the checkout that has the package installed, as a link to this one: commands are typed into
- * a shell there as they are printed.
+ * Creates an empty project outside the checkout, with this package installed as a symlink. Tests run printed command
+ * lines there in a shell.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ export interface Said {
 
 export interface OutsideProject {
   readonly directory: string;
-  /** Runs a line as a shell does. */
+  /** Runs a command line in a shell, in the project's directory. */
   type(line: string): Said;
 }
 

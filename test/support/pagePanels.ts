@@ -1,4 +1,4 @@
-/** Panels of the page, as people open them: by their tab, or by their name behind "More". */
+/** Opens the web UI's panels as a user does: through their tab, or through the "More" menu. */
 import type { Page } from 'playwright-core';
 
 export const openPanel = async (page: Page, name: string): Promise<void> => {
@@ -8,7 +8,7 @@ export const openPanel = async (page: Page, name: string): Promise<void> => {
   else await choose(page, name);
 };
 
-/** A page in the header, or a choice behind "More". */
+/** Clicks a page link in the header, or an item of the "More" menu. */
 export const choose = async (page: Page, name: string): Promise<void> => {
   if ((await page.locator(`#pages [data-choice="${name}"]`).count()) === 0) await page.locator('.more summary').click();
   await page.locator(`#top [data-choice="${name}"]`).click();

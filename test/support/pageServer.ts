@@ -1,4 +1,4 @@
-/** Serves the built page (`dist/page`, npm run build) on 127.0.0.1, for tests in real browsers. */
+/** Serves the built web UI (`dist/page`, from `npm run build`) on 127.0.0.1, for tests in real browsers. */
 import { existsSync, readFileSync } from 'node:fs';
 import { type IncomingMessage, type Server, type ServerResponse, createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -18,7 +18,9 @@ export interface PageServer {
   close(): void;
 }
 
-/** `more` is asked first; true: it has answered. `change` may put something into the page itself. */
+/**
+ * Starts the server. `more` sees each request first, and returns true if it handled it. `change` may edit index.html.
+ */
 export const servePage = async (
   more: (request: IncomingMessage, response: ServerResponse) => boolean = () => false,
   change: (html: string) => string = (html) => html,

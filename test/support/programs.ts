@@ -1,6 +1,6 @@
 /**
- * The programs as users start them, for tests that run them in processes of their own: from what is built here
- * (`builtParts.ts` sees to it), or from an installed package (`test/installed/install.ts`).
+ * The executables that users run, for tests that start them as processes. They come from the local build (see
+ * `builtParts.ts`) or from an installed package (`test/installed/install.ts`).
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -8,9 +8,9 @@ import { packageRoot } from '../../engine/node/packageRoot.ts';
 
 const ROOT: string = process.env['FAULTLINE_INSTALLED'] ?? packageRoot();
 
-/** The `faultline` command, for Node. */
+/** The path of the `faultline` command, a script for Node.js. */
 export const COMMAND: string = join(ROOT, 'bin/faultline');
-/** The launchers in the place of redis-server and redis-sentinel. */
+/** The paths of Faultline's drop-in replacements for redis-server and redis-sentinel. */
 export const SERVER: string = join(ROOT, 'bin/redis-server');
 export const SENTINEL: string = join(ROOT, 'bin/redis-sentinel');
 
@@ -20,7 +20,7 @@ export interface Said {
   readonly errors: string;
 }
 
-/** Runs the command to its end. */
+/** Runs the `faultline` command, and waits for it to exit. */
 export const faultline = (...words: readonly string[]): Said => {
   const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...words], {
     encoding: 'utf8',
@@ -29,6 +29,6 @@ export const faultline = (...words: readonly string[]): Said => {
   return { status, out: stdout, errors: stderr };
 };
 
-/** The document that it prints. */
+/** Runs the `faultline` command, and parses its output as JSON. */
 export const faultlineJson = (...words: readonly string[]): Record<string, unknown> =>
   JSON.parse(faultline(...words).out) as Record<string, unknown>;

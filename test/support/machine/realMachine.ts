@@ -1,4 +1,4 @@
-/** This machine: real processes, which are ended by their pids, on real ports of 127.0.0.1. */
+/** The real `TestMachine`: it runs real processes on ports of 127.0.0.1, and stops them by PID. */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -13,18 +13,18 @@ const HOST = '127.0.0.1';
 const STOP_MS_MAX = 10_000;
 
 /**
- * Below those that systems give to outgoing connections, as are the bus ports, and above the numbers of slots, so that
- * a test can tell them apart.
+ * The first port for test servers. These ports and their bus ports are below the ephemeral range, and above the slot
+ * numbers so that a test can distinguish ports from slots.
  */
 export const PORT_FIRST = 17_000;
 const PORTS = 5000;
-/** A process that has taken a port listens this far above it until it exits, so that no other takes the same. */
+/** The offset of a port's lock. A test process reserves a port by listening this far above it until it exits. */
 const CLAIM_ABOVE = PORTS;
-/** Processes begin at different places: what one of them has left may still be closing. */
+/** The factor that derives a process's first port from its PID. Another process's ports may still be closing. */
 const PORT_STEP = 61;
 const given = { count: (process.pid * PORT_STEP) % PORTS };
 
-/** False if another process has claimed it. */
+/** Reserves a port. Resolves with false if another process has already reserved it. */
 const claim = (port: number): Promise<boolean> =>
   new Promise((resolve) => {
     const listener = createServer();

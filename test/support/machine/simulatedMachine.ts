@@ -19,7 +19,7 @@ import { serverProgram } from './simulatedServer.ts';
 import { type Owner, SimulatedWire } from './simulatedWire.ts';
 import type { Program, Started, TestMachine, Wire } from './testMachine.ts';
 
-/** A test that has waited this long waits for something that will not happen. */
+/** The limit on a test's simulated time. A test that exceeds it is assumed to hang. */
 const TEST_MICROS_MAX = 1_200_000_000;
 /** How long redis-cli takes to start. */
 const CLI_START_MS = 3;
@@ -158,7 +158,9 @@ export class SimulatedMachine implements TestMachine, Owner {
     return { pid: started.pid ?? 0, how, signal, stop };
   }
 
-  /** Sends the commands on a connection of their own, and runs the simulation until their replies or its end. */
+  /**
+   * Sends the commands on a new connection, and runs the simulation until all replies arrive or the connection closes.
+   */
   private exchange(port: number, commands: readonly (readonly string[])[]): { replies: Reply[]; end: string | null } {
     const { host } = this;
     const decoder = new ReplyDecoder();
@@ -184,7 +186,7 @@ export class SimulatedMachine implements TestMachine, Owner {
     return seen;
   }
 
-  /** Calls `begin` in a turn of the test's process, and resolves when that calls `done`. */
+  /** Calls `begin` inside the test's simulated process, and resolves when `begin` calls `done`. */
   private until<Value = void>(begin: (done: (value: Value) => void) => void): Promise<Value> {
     return new Promise((resolve) => {
       this.submit(() =>

@@ -1,4 +1,7 @@
-/** A server of the simulated machine: the engine, or a real binary as `--binary` runs it, from the same arguments. */
+/**
+ * Starts a server on the simulated machine: the engine, or a real binary as with `--binary`. Both take the same
+ * arguments.
+ */
 import {
   type Directive,
   type Host,
@@ -25,7 +28,7 @@ interface Start {
   readonly host: Host;
   readonly process: SimProcess;
   readonly version: VersionName;
-  /** Its configuration file is named relative to the data directory. */
+  /** The server's arguments. The path of its configuration file is relative to the data directory. */
   readonly words: readonly string[];
   log(line: string): void;
 }
@@ -81,7 +84,7 @@ const startEngine = ({ host, process, version, words, log }: Start): void => {
   process.onTerminate(() => server.shutdown('SIGTERM'));
 };
 
-/** What `process` runs. Its log goes to the program's log file. */
+/** Returns the entry point that starts a server in `process`. The server logs to `logFile`. */
 export const serverProgram =
   ({ kind, directory, logFile, words }: Program, files: SimulatedFiles, process: () => SimProcess) =>
   (host: Host): void => {

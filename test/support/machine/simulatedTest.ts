@@ -1,4 +1,4 @@
-/** `test` for servers on a simulated machine. Each test gets a new machine, with the seed of random tests. */
+/** A variant of `test` that runs servers on a simulated machine. Each test gets a new machine, seeded with `SEED`. */
 import { type TestAPI, aroundEach, test } from 'vitest';
 import { SEED } from '../seed.ts';
 import { SimulatedMachine } from './simulatedMachine.ts';
@@ -23,10 +23,16 @@ export const simulatedTest = Object.assign((name: string, body: () => unknown): 
     test.each(rows)(name, simulated(body))) as unknown as TestAPI['each'],
 });
 
-/** The same for every test of a file or suite, with its `beforeEach` and `afterEach` hooks. None may be concurrent. */
+/**
+ * Runs every test of a file or suite on a simulated machine, including its `beforeEach` and `afterEach` hooks. The
+ * tests must not be concurrent.
+ */
 export const simulateEachTest = (): void => aroundEach((runTest) => simulated(runTest)());
 
-/** What `body` returns on new machines with `count` seeds, for an outcome that a race decides. */
+/**
+ * Runs `body` on `count` new machines with different seeds, and returns the results. Use it when a race decides the
+ * outcome.
+ */
 export const onMachines = async <Value>(count: number, body: () => Promise<Value>): Promise<readonly Value[]> => {
   const values: Value[] = [];
   for (let index = 0; index < count; index++) await simulated(async () => values.push(await body()), SEED + index)();

@@ -3,9 +3,9 @@ import { Duplex } from 'node:stream';
 import { type Bytes, type Connection, type ConnectionHandlers, type NetError, bytes } from '../../../engine/index.ts';
 import type { Wire } from './testMachine.ts';
 
-/** How a wire reaches the simulated process that owns it. */
+/** The simulated process that owns a connection. */
 export interface Owner {
-  /** Runs `call` in a turn of that process. */
+  /** Runs `call` in an event loop turn of the owning process. */
   submit(call: () => void): void;
   /** Lets the test react before the simulation continues. */
   wake(): void;
@@ -16,7 +16,7 @@ type Done = (error?: Error | null) => void;
 export class SimulatedWire extends Duplex implements Wire, ConnectionHandlers {
   private readonly owner: Owner;
   private connection: Connection | null = null;
-  /** What to do once the connection is open, or has room again. */
+  /** The callback to run once the connection is open or writable again. */
   private waiting: (() => void) | null = null;
   private isReset = false;
 
