@@ -1,4 +1,4 @@
-/** `init`, and `check` as a CI job runs it. */
+/** Tests `init`, and `check` as it runs in a CI job. */
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -31,7 +31,7 @@ const write = (name: string, text: string): void => {
 };
 const read = (name: string): string => readFileSync(join(root, name), 'utf8');
 
-/** Runs a line as it is printed, in a shell. */
+/** Runs a command line in a shell, with the environment variables of GitHub Actions. */
 const typed = (line: string, folder: string = '.', input: string = ''): Promise<Said> =>
   typeLine(line, {
     cwd: join(root, folder),
@@ -44,11 +44,11 @@ interface Step {
   readonly 'working-directory'?: string;
 }
 
-test('the workflow of init fails on a finding, and passes once that is accepted', async () => {
+test('the workflow that init writes fails on a finding, and passes once the finding is accepted', async () => {
   write('deploy/compose.yaml', DURABLE.replace('always', "'no'"));
   expect((await typed('npx faultline init', 'deploy')).status).toBe(0);
   const { jobs } = parse(read('.github/workflows/faultline.yml')) as { jobs: { check: { steps: readonly Step[] } } };
-  // init.test.ts runs the step that installs it.
+  // Link the command instead of installing it. init.test.ts covers the workflow's install step.
   mkdirSync(join(root, 'temp/faultline/node_modules/.bin'), { recursive: true });
   symlinkSync(COMMAND, join(root, 'temp/faultline/node_modules/.bin/faultline'));
   const check = jobs.check.steps.findLast(({ run }) => run !== undefined);
@@ -82,7 +82,7 @@ test('init writes all files or none, and replaces them only with --force', async
   expect(read('.github/workflows/faultline.yml')).toContain('upload-sarif');
 });
 
-test('a regression fails, and its replay command reproduces the run with the settings of the file', async () => {
+test('a regression fails check, and its replay command uses the settings of the configuration file', async () => {
   write('app/compose.yaml', DURABLE);
   const settings = "files: [../app]\nbaseline: base.json\nseeds: 1\nwithin: 10s\nenv: {AOF: 'no'}\n";
   write('ci/check.yaml', `${settings}placement: {machines: {m1: [cache]}}\n`);
@@ -105,7 +105,7 @@ test('a regression fails, and its replay command reproduces the run with the set
   expect(JSON.parse((await typed(`${faults[0].replay} --json`)).out).outcome.data).toEqual(faults[0].outcome.data);
 });
 
-test('reads standard input', async () => {
+test('check reads a deployment from standard input', async () => {
   const check = `npx faultline check - ${QUICK} --seeds 1 --no-findings --json`;
   const { topology, faults } = JSON.parse((await typed(check, '.', DURABLE)).out);
   expect(topology).toBe('<stdin>');
@@ -121,13 +121,13 @@ test.each([
   ['compose.yaml --sarif missing/a.sarif', /--sarif: missing\/a\.sarif: no such file/],
   ['compose.yaml --markdown compose.yaml', /--markdown: compose\.yaml is also an input/],
   ['--config missing.yaml', /missing\.yaml: no such file/],
-])('check %s is one line and status 2', async (words, message) => {
+])('check %s exits with status 2 and a one-line error', async (words, message) => {
   write('compose.yaml', DURABLE);
   const { status, errors } = await typed(`npx faultline check ${words}`);
   expect([status, errors.trimEnd().split('\n')]).toEqual([2, [expect.stringMatching(message)]]);
 });
 
-test('the finding about slow DNS fails a check only on request', { tags: 'nightly' }, async () => {
+test('the finding about slow DNS fails a check only if slowDns is set', { tags: 'nightly' }, async () => {
   write('compose.yaml', readFileSync(new URL('../../scenarios/seeds/sentinel.compose.yaml', import.meta.url), 'utf8'));
   const accepted = ['no-volume', 'min-replicas-unset', 'no-restart-policy']
     .map((id) => `{id: ${id}, reason: known}`)

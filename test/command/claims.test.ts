@@ -1,4 +1,4 @@
-/** `faultline claims` as it is called: `dist/` in a process of its own. */
+/** Tests `faultline claims` by running the built command in a child process. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,13 +12,13 @@ describe('faultline claims', () => {
   });
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  test('the page of the manual has the verdicts of today', { tags: 'nightly' }, async () =>
+  test('docs/reference/claims.md matches the current verdicts', { tags: 'nightly' }, async () =>
     expect(await faultline('claims', '--check', 'docs/reference/claims.md', '--workers', '1', '--quiet')).toMatchObject(
       { status: 0 },
     ),
   );
 
-  test('--json is one document, of the claims that are asked for, in the order of their numbers', async () => {
+  test('claims --json prints the selected claims as one document, sorted by number', async () => {
     const { status, out } = await faultline('claims', '--only', '31,7', '--json');
     const results = JSON.parse(out) as readonly Record<string, unknown>[];
     expect(status).toBe(0);
@@ -31,7 +31,7 @@ describe('faultline claims', () => {
     expect(results[0]?.['evidence']).toMatch(/one SET advanced it from \d+ to \d+/);
   });
 
-  test('a page is written of all claims or not at all', async () => {
+  test('claims rejects --page together with --only, and writes no file', async () => {
     const page = join(directory, 'claims.md');
     const { status, errors } = await faultline('claims', '--only', '7', '--page', page);
     expect(status).toBe(2);
@@ -42,7 +42,7 @@ describe('faultline claims', () => {
   test.each<[readonly string[], RegExp]>([
     [['--only', '36'], /--only: expected a claim number from 1 to 35, got '36'/],
     [['--check', 'missing.md'], /missing\.md: file not found; create it with --page/],
-  ])('%j is one line and status 2', async (words, message) => {
+  ])('claims %j exits with status 2 and a one-line error', async (words, message) => {
     const { status, out, errors } = await faultline('claims', ...words);
     expect(status).toBe(2);
     expect(errors).toMatch(message);

@@ -1,4 +1,4 @@
-/** A URL that is given in place of a file is refused without its password. */
+/** A URL that is given instead of a file is rejected, and its password appears in no output. */
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,7 +25,7 @@ test.each([
   'check URL --json --junit report.xml --sarif report.sarif',
   'run sentinel/primary-killed --info URL',
   'run sentinel/primary-killed --seed URL',
-])('faultline %s', async (line) => {
+])('faultline %s fails without revealing the password in the URL', async (line) => {
   const cwd = mkdtempSync(join(tmpdir(), 'faultline-credentials-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   for (const url of URLS) {
@@ -40,6 +40,6 @@ test.each([
   }
 });
 
-test.each(URLS)('checkDeployment(%j)', (url) =>
+test.each(URLS)('checkDeployment rejects the URL %j without revealing its password', (url) =>
   expect(checkDeployment([url])).rejects.toThrow(/^\w+:\/\/127\S*: expected the path of a file, not a URL$/),
 );

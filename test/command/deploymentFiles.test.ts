@@ -1,4 +1,4 @@
-/** `run` and `check` on deployment files as they lie in somebody's folders. */
+/** Tests `run` and `check` on deployment files in realistic folder layouts. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -22,7 +22,7 @@ const write = (files: Readonly<Record<string, string>>): void => {
 const faultline = (from: string, ...words: readonly string[]) => faultlineAt({ cwd: join(directory, from) }, ...words);
 
 describe('check', () => {
-  test('a requirement is not judged where the sentinels were left out', async () => {
+  test('check refuses to evaluate requirements if an unmodelled service may be a sentinel', async () => {
     write({
       'built.yaml':
         'services:\n  main: { image: redis }\n  copy: { image: redis, command: redis-server --replicaof main 6379 }\n  watch: { build: ./sentinel }\n',
@@ -34,7 +34,7 @@ describe('check', () => {
     );
   });
 
-  test('what serves nobody with nothing broken is not checked, and meets no requirement', async () => {
+  test('a deployment that does not work even without faults is NOT CHECKED and fails', async () => {
     write({
       'closed.yaml': `services:\n${[1, 2, 3].map((node) => `  n${node}: { image: redis, command: redis-server --cluster-enabled yes --bind 127.0.0.1 }\n`).join('')}`,
     });
@@ -45,7 +45,7 @@ describe('check', () => {
     expect(status).toBe(1);
   });
 
-  test('what a file refers to lies beside it, wherever the command is typed', async () => {
+  test('paths in a Compose file are resolved relative to the file, not to the working directory', async () => {
     write({
       'deploy/.env': 'DOWN_AFTER=12345\n',
       'deploy/compose.yaml': `
@@ -85,7 +85,7 @@ secrets: { password: { file: ./conf/password } }
       return JSON.parse(out) as CheckReport;
     };
     const { withinMs, faults, warnings } = await check('.', 'deploy/compose.yaml');
-    // 45 s more than what sentinels wait, which `.env` says.
+    // The time limit is 45 s plus the down-after-milliseconds that `.env` sets.
     expect(withinMs).toBe(57_345);
     expect(warnings).toEqual([]);
     expect(await check('deploy', 'compose.yaml')).toMatchObject({
@@ -99,7 +99,7 @@ describe('a Compose file', () => {
   const check = (file: string) =>
     faultline('compose', 'check', file, '--only', 'main/kill', '--seeds', '1', '--no-findings');
 
-  test('has no warning about DNS options, or about a web server on a network named after Redis', async () => {
+  test('check does not warn about dns_opt, or about a web server on a network named redis', async () => {
     write({
       'compose/web.yaml':
         'services:\n  main: { image: redis, dns_opt: ["ndots:1"], networks: [redis] }\n  web: { image: nginx, networks: [redis] }\nnetworks: { redis: {} }\n',
@@ -108,7 +108,7 @@ describe('a Compose file', () => {
     expect([status, out]).toEqual([0, expect.not.stringMatching(/dns_opt|Not modelled/)]);
   });
 
-  test('whose primary has a build that is not understood says so', async () => {
+  test('check reports a primary whose Dockerfile it cannot interpret', async () => {
     write({
       'compose/built.yaml':
         'services:\n  main: { build: . }\n  copy: { image: redis, command: redis-server --replicaof main 6379 }\n',
@@ -120,7 +120,7 @@ describe('a Compose file', () => {
   });
 });
 
-describe('a declared size', () => {
+describe('the declared data size and write rate', () => {
   const GIB = 1024 ** 3;
   const ONE_FAULT = ['--only', 'main/kill', '--seeds', '1', '--workers', '1', '--no-findings', '--json'];
   const sizeOf = async (...words: readonly string[]): Promise<unknown> =>
@@ -134,27 +134,27 @@ describe('a declared size', () => {
     }),
   );
 
-  test('comes from faultline.yaml, and a flag overrides one field', async () => {
+  test('the size is read from faultline.yaml, and --data overrides only its own field', async () => {
     expect(await sizeOf()).toMatchObject({ data: GIB, writeRate: GIB / 1024 });
     expect(await sizeOf('--data', '2GB')).toMatchObject({ data: 2 * GIB, writeRate: GIB / 1024 });
   });
 
-  test('applies to a manifest in flow style', async () => {
+  test('the declared size applies to a Kubernetes manifest in YAML flow style', async () => {
     expect(await sizeOf('flow.yaml')).toMatchObject({ data: GIB });
   });
 
-  test('reads Mb/s as bits', async () => {
+  test('--write-rate reads Mb/s as megabits per second', async () => {
     expect(await sizeOf('--write-rate', '80Mb/s')).toMatchObject({ writeRate: 10_000_000 });
   });
 
-  test('takes the rate of a server without replicas from what it received, and --info overrides the file', async () => {
+  test("--info overrides the file's size, and uses network input as the write rate without replicas", async () => {
     const info = (seconds: number): string =>
       `redis_version:7.2.0\nrun_id:a\nserver_time_usec:${seconds * 1e6}\nused_memory:${GIB / 2}\nmaster_repl_offset:0\ntotal_net_input_bytes:${seconds * 2e6}\n`;
     write({ 'sized/info.txt': info(10) + info(12.5) });
     expect(await sizeOf('--info', 'info.txt')).toMatchObject({ data: GIB / 2, writeRate: 2e6 });
   });
 
-  test('a primary that is OOM-killed at every full sync never recovers, wherever the run ends', async () => {
+  test('a primary that is OOM-killed at every full sync is reported as never recovering', async () => {
     const limit = '{ limits: { memory: 3584Mi } }';
     write({
       'sized/values.yaml': `architecture: replication\nmaster: { resources: ${limit} }\nreplica: { replicaCount: 1, resources: ${limit} }\n`,
@@ -174,7 +174,7 @@ describe('a declared size', () => {
     expect([status, out]).toEqual([1, expect.stringContaining('to the end of the run')]);
   });
 
-  test('is reported by run', async () => {
+  test('run reports the size given with --data', async () => {
     expect((await faultline('sized', 'run', 'sentinel/primary-power-loss', '--data', '1GB')).out).toContain(
       '1 GB of data',
     );
@@ -184,7 +184,7 @@ describe('a declared size', () => {
     [['check', '--data', 'much'], /--data: .*expected a size/],
     [['check', '--write-rate', '100GB/s'], /100 GB\/s/],
     [['run', 'replication/primary-power-loss', '--data', '1GB', '--world', 'real'], /size/],
-  ])('%j is refused', async (words, message) => {
+  ])('the invalid or unsupported size in %j is rejected', async (words, message) => {
     expect(await faultline('sized', ...words)).toMatchObject({ status: 2, errors: expect.stringMatching(message) });
   });
 });

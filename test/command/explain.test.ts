@@ -17,12 +17,12 @@ const saved = (name: string, content: string | Buffer): string => {
   writeFileSync(join(directory, name), content);
   return join(directory, name);
 };
-/** The headline, without its citation. */
+/** Returns the first paragraph of the report, without its references to log lines. */
 const answer = (out: string) => out.split('\n\n')[0]?.replace(/\s\[\S+\]/g, '');
 const composed = Object.values(COLLECTORS['compose']?.(outageLines('paused')) ?? {}).join('');
 const expected = answer((await faultline('explain', outageFolder('paused'))).out);
 
-test('the answer comes first, and the report fits a screen', async () => {
+test('the report of explain starts with its conclusion and fits on one screen', async () => {
   const lines = (await faultline('explain', outageFolder('killed'))).out.trimEnd().split('\n');
   expect(lines[0]).toBe(
     'The primary redis-a went down at 10:08:31, and redis-c replaced it. Writes failed for 5 to 8 s.',
@@ -33,7 +33,7 @@ test('the answer comes first, and the report fits a screen', async () => {
   expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(100);
 });
 
-test('only --verbose has the timeline of each server', async () => {
+test('explain prints the timeline of each server only with --verbose', async () => {
   expect((await faultline('explain', outageFolder('killed'))).out).not.toContain('ODOWN');
   expect((await faultline('explain', outageFolder('killed'), '--verbose')).out).toContain('ODOWN redis-a');
 });
@@ -43,7 +43,7 @@ test.each([
   ['gzip', gzipSync(composed)],
   ['after copytruncate', Buffer.concat([Buffer.alloc(200_000), Buffer.from(composed)])],
   ['UTF-16', Buffer.from(`\uFEFF${composed.replaceAll('\n', '\r\n')}`, 'utf16le')],
-])('standard input gives the same answer as files: %s', (_, input) => {
+])('explain gives the same result for standard input as for files: %s', (_, input) => {
   const { stdout, status } = spawnSync(process.execPath, [COMMAND, 'explain', '-'], { input, encoding: 'buffer' });
   expect([status, answer(stdout.toString())]).toEqual([0, expected]);
 });
@@ -65,7 +65,7 @@ test('--since and --until narrow the incidents and the timeline', async () => {
   ).toMatchObject([{ node: 'redis-a', outage: { ended: null } }]);
 });
 
-test('in a folder, what is not text is skipped, and a cut gzip is read in part', async () => {
+test('explain skips binary files in a folder, and reads what it can of a truncated gzip file', async () => {
   mkdirSync(join(directory, 'folder'));
   saved('folder/dump.rdb', Buffer.alloc(2000, 1));
   saved('folder/all.log.gz', gzipSync(`${composed}\n`.repeat(20)).subarray(0, -100));
@@ -90,12 +90,12 @@ test.each([
   ],
   [[outageFolder('killed'), '--why'], /--why: requires --scenario/],
   [[saved('all.json', composed), '--scenario', join(directory, 'all.json')], /is one of the logs/],
-])('%j is refused in one line', async (words, message) => {
+])('explain %j exits with status 2 and a one-line error', async (words, message) => {
   const { status, errors, out } = await faultline('explain', ...words);
   expect([status, out, errors.trimEnd().split('\n')]).toEqual([2, '', [expect.stringMatching(message)]]);
 });
 
-test('a terminal does not obey the text of a log', async () => {
+test('explain does not pass control characters from a log to the terminal', async () => {
   const text = '1:M 23 Dec 2026 10:00:00.000 # Error writing to the AOF file: \u009d0;title\u0007 \u202e\n';
   const { out } = await faultline('explain', saved('control.log', text));
   expect(out).toContain('Error writing to the AOF file');
@@ -108,7 +108,7 @@ test.each(
     ['buffer', ['overflowed', 'overflowedAgain'], /client-output-buffer-limit/],
     ['forgotten', ['suspected', 'agreed', 'notElected', 'emptied'], /appendonly yes/],
   ]),
-)('the scenario of %s reproduces its logs, and the experiments find a cure', async (name, logged, cure) => {
+)('the scenario derived from the %s logs reproduces them, and --why finds a fix', async (name, logged, cure) => {
   const path = join(directory, `${name}.json`);
   const { scenario } = await faultlineJson(
     'explain',
@@ -125,7 +125,7 @@ test.each(
   expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({ name });
 });
 
-test('the experiments do not undo the save point that the scenario made up', async () => {
+test('--why does not suggest changing a save point that the derived scenario invented', async () => {
   const log = ['Write error saving DB on disk: No space left on device', 'Background saving error'];
   const path = saved('full.log', log.map((text) => `7:M 03 Mar 2025 02:11:01.000 # ${text}\n`).join(''));
   const { out } = await faultline('explain', path, '--scenario', join(directory, 'full.json'), '--why');
@@ -133,12 +133,12 @@ test('the experiments do not undo the save point that the scenario made up', asy
   expect(out).not.toContain('save 3600');
 });
 
-test('a scenario says which incidents it leaves out', async () => {
+test('explain --scenario lists the incidents that the scenario omits', async () => {
   const { out } = await faultline('explain', outageFolder('killed'), '--scenario', join(directory, 'killed.json'));
   expect(out.replaceAll(/\s+/g, ' ')).toMatch(/It leaves out 2 incidents: \S+ 10:09:23\.4: replica redis-a, /);
 });
 
-test('a scenario that departs from the logs says where, and gets no experiments', async () => {
+test('explain reports where a derived scenario diverges from the logs, and skips --why', async () => {
   const log = outageFiles('killed')['sentinel-2.log']?.replace(
     /\+selected-slave[^]*/,
     '-failover-abort-no-good-slave master mymaster 127.0.0.1 21900',

@@ -1,4 +1,4 @@
-/** `faultline explore`, `shrink` and `replay` of failures, as they are called: `dist/` in a process of its own. */
+/** Tests `faultline explore`, `shrink` and `replay` by running the built command in a child process. */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -23,7 +23,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(directory, { recursive: true }));
 
-/** Three seconds of a primary and its replicas, so that a round takes a moment. */
+/** A three-second scenario with a primary and its replicas, which keeps each search round fast. */
 const small = {
   ...resolvedScenario('replication/primary-power-loss'),
   name: 'test/small',
@@ -47,7 +47,7 @@ const filesIn = (name: string): Readonly<Record<string, string>> =>
   );
 
 test(
-  'the objective outage ranks by the downtime that run prints, with that of the minority beside it',
+  "--objective outage ranks by the downtime that run prints, and also shows the minority's",
   { tags: 'nightly' },
   async () => {
     const words = 'explore sentinel/minority-primary --objective outage --seeds 2 --no-mutate --workers 1'.split(' ');
@@ -68,7 +68,7 @@ test(
   },
 );
 
-test('a loss that was not measured is not shown as none', async () => {
+test('explore does not show unmeasured data loss as zero', async () => {
   const plan = [{ when: { atMs: 500 }, do: 'stop', target: 'the primary' }];
   writeFileSync(join(directory, 'stopped.json'), JSON.stringify({ ...small, settlingMs: 3000, plan }));
   const { out } = await faultline(...'explore stopped.json --seeds 2 --no-mutate --no-shrink --workers 1'.split(' '));
@@ -82,10 +82,10 @@ describe('the flags of explore', () => {
     ['60s', 60_000],
     ['5m', 300_000],
     ['1h', 3_600_000],
-  ])('%s is a budget', (text, ms) => {
+  ])('parseBudget converts %s to milliseconds', (text, ms) => {
     expect(parseBudget(text)).toBe(ms);
   });
-  test.each(['', '60', '-1s', '1.5s', '0s', 's', '1d', '9999h', '1s ', '1e3s'])('%j is none', (text) => {
+  test.each(['', '60', '-1s', '1.5s', '0s', 's', '1d', '9999h', '1s ', '1e3s'])('parseBudget rejects %j', (text) => {
     expect(() => parseBudget(text)).toThrow(ConfigError);
   });
   test.each([
@@ -101,15 +101,15 @@ describe('the flags of explore', () => {
     { budget: 'soon' },
     { seed: '-1' },
     { seed: '9007199254740990', seeds: '5' },
-  ])('%j is refused', (flags) => expect(() => parseExploreFlags(flags)).toThrow(ConfigError));
-  test('without seeds, a budget takes as many as it can', () => {
+  ])('parseExploreFlags rejects %j', (flags) => expect(() => parseExploreFlags(flags)).toThrow(ConfigError));
+  test('--budget without --seeds lifts the default limit of 200 seeds', () => {
     expect(parseExploreFlags({}).seeds).toBe(200);
     expect(parseExploreFlags({ budget: '1m' }).seeds).toBeGreaterThan(1_000_000);
   });
 });
 
 describe('explore', () => {
-  test('says the same with one, two and three workers, and writes the same files', async () => {
+  test('explore gives the same output and files with one, two and three workers', async () => {
     const said = await Promise.all(
       [1, 2, 3].map((workers) =>
         faultline(
@@ -149,7 +149,7 @@ describe('explore', () => {
     expect(Object.keys(report.worst)).toEqual(['loss', 'outage', 'rare']);
   });
 
-  test('what it found replays bit for bit, fails in the same way, and shrinks no further', async () => {
+  test('a failure saved by explore replays exactly and cannot be shrunk further', async () => {
     expect(existsSync(join(directory, 'out1'))).toBe(true);
     const file = join(
       'out1',
@@ -162,7 +162,7 @@ describe('explore', () => {
     const shrunk = await faultline('shrink', file, '--json', '--out', 'again');
     expect(shrunk.status).toBe(1);
     expect(JSON.parse(shrunk.out)).toMatchObject({ check: 'ledger-no-bugs', entries: 0 });
-    // Without the bug it is as it should be: that is what the regression test waits for.
+    // Without the injected bug the run passes, which is what the generated regression test expects.
     const { planted, ...fixed } = JSON.parse(readFileSync(join(directory, file), 'utf8')) as Record<string, unknown>;
     expect(planted).toEqual([BUG]);
     writeFileSync(join(directory, 'mended.json'), JSON.stringify(fixed));
@@ -180,41 +180,45 @@ describe('explore', () => {
     expect(source).toContain(`npx --no -- faultline replay ${file}`);
   });
 
-  test('goes on from its state as if it had not stopped, and from no other', { tags: 'nightly' }, async () => {
-    const words = ['explore', 'small.json', '--workers', '2', '--json', '--out', 'none'];
-    const whole = await faultline(...words, '--seeds', '72', '--resume', 'whole.state');
-    expect(whole.status).toBe(0);
-    expect((await faultline(...words, '--seeds', '64', '--resume', 'parts.state')).status).toBe(0);
-    const rest = await faultline(...words, '--seeds', '72', '--resume', 'parts.state');
-    expect(rest.out).toBe(whole.out);
-    expect(readFileSync(join(directory, 'parts.state'), 'utf8')).toBe(
-      readFileSync(join(directory, 'whole.state'), 'utf8'),
-    );
-    const path = join(directory, 'small.json');
-    const state = join(directory, 'parts.state');
-    await expect(exploreCommand([path], { seed: '2', resume: state })).rejects.toThrow(
-      /parts\.state was saved by a different search of test\/small: /,
-    );
-    await expect(exploreCommand(['replication/link-cut'], { resume: state })).rejects.toThrow(
-      /was saved for test\/small, not for replication\/link-cut$/,
-    );
-    await expect(exploreCommand([path], { resume: path })).rejects.toThrow(
-      /small\.json: not a state file written by explore --resume$/,
-    );
-    await expect(exploreCommand([path], { resume: join(directory, 'no', 'such') })).rejects.toThrow(
-      /no such file or directory$/,
-    );
-    await expect(exploreCommand([path], { junit: join(directory, 'no', 'such') })).rejects.toThrow(
-      /^--junit: .*: no such file or directory$/,
-    );
-    await expect(exploreCommand([path], { module: [join(directory, 'missing.mjs')] })).rejects.toThrow(
-      /missing\.mjs: cannot be loaded/,
-    );
-    await expect(exploreCommand([path, path], {})).rejects.toThrow(/is specified twice$/);
-  });
+  test(
+    'a resumed search equals an uninterrupted one, and rejects the state of another search',
+    { tags: 'nightly' },
+    async () => {
+      const words = ['explore', 'small.json', '--workers', '2', '--json', '--out', 'none'];
+      const whole = await faultline(...words, '--seeds', '72', '--resume', 'whole.state');
+      expect(whole.status).toBe(0);
+      expect((await faultline(...words, '--seeds', '64', '--resume', 'parts.state')).status).toBe(0);
+      const rest = await faultline(...words, '--seeds', '72', '--resume', 'parts.state');
+      expect(rest.out).toBe(whole.out);
+      expect(readFileSync(join(directory, 'parts.state'), 'utf8')).toBe(
+        readFileSync(join(directory, 'whole.state'), 'utf8'),
+      );
+      const path = join(directory, 'small.json');
+      const state = join(directory, 'parts.state');
+      await expect(exploreCommand([path], { seed: '2', resume: state })).rejects.toThrow(
+        /parts\.state was saved by a different search of test\/small: /,
+      );
+      await expect(exploreCommand(['replication/link-cut'], { resume: state })).rejects.toThrow(
+        /was saved for test\/small, not for replication\/link-cut$/,
+      );
+      await expect(exploreCommand([path], { resume: path })).rejects.toThrow(
+        /small\.json: not a state file written by explore --resume$/,
+      );
+      await expect(exploreCommand([path], { resume: join(directory, 'no', 'such') })).rejects.toThrow(
+        /no such file or directory$/,
+      );
+      await expect(exploreCommand([path], { junit: join(directory, 'no', 'such') })).rejects.toThrow(
+        /^--junit: .*: no such file or directory$/,
+      );
+      await expect(exploreCommand([path], { module: [join(directory, 'missing.mjs')] })).rejects.toThrow(
+        /missing\.mjs: cannot be loaded/,
+      );
+      await expect(exploreCommand([path, path], {})).rejects.toThrow(/is specified twice$/);
+    },
+  );
 
   test(
-    '--stop-at-first ends with the first failure, whatever the workers; who goes on loses and repeats nothing',
+    '--stop-at-first stops at the same run with any number of workers, and can be resumed',
     { tags: 'nightly' },
     async () => {
       const words = ['explore', 'small.json', '--inject-bug', BUG, '--no-shrink', '--json', '--out', 'first'];
@@ -239,8 +243,8 @@ describe('explore', () => {
     },
   );
 
-  // Without an end it would go on for ten million seeds.
-  test('a budget ends the search, in the middle of a round if need be, and at least one run is made', async () => {
+  // If the budget were ignored, this search would run ten million seeds.
+  test('--budget stops the search, even in the middle of a round, after at least one run', async () => {
     const said = await faultline(
       'explore',
       'small.json',
@@ -259,7 +263,7 @@ describe('explore', () => {
     expect(failed).toHaveLength(1);
   });
 
-  test('interrupted: one line, status 130, and a state to go on from', async () => {
+  test('an interrupted search prints one line, exits with status 130 and can be resumed', async () => {
     const child = spawn(
       process.execPath,
       [COMMAND, 'explore', 'small.json', '--seeds', '100000', '--workers', '2', '--resume', 'cut.state'],
@@ -296,7 +300,7 @@ describe('explore', () => {
     expect(more).toMatchObject({ status: 0, out: `ok  test/small  ${rounds * 64} runs\n` });
   });
 
-  test('text for people, a JUnit file, annotations', async () => {
+  test('explore reports a failure as text, as a JUnit file and as GitHub annotations', async () => {
     const said = await faultline(
       'explore',
       'small.json',
@@ -314,7 +318,7 @@ describe('explore', () => {
     );
     expect(said.status).toBe(1);
     expect(said.out).toMatch(/^ {2}shrink: npx --no -- faultline shrink ci\/\S+\.json$/m);
-    // Whole, however long: people paste it.
+    // The command must not be wrapped, however long it is, because users paste it.
     expect(said.out).toMatch(/^ {2}worst loss, reproduce: npx --no -- faultline replay \S+-loss\.json$/m);
     for (const words of [
       'ledger-no-bugs',
@@ -334,7 +338,7 @@ describe('explore', () => {
     );
   });
 
-  test('own checks come from modules that each worker loads', async () => {
+  test('each worker loads custom checks from --module', async () => {
     writeFileSync(
       join(directory, 'own.mjs'),
       `export const check = () => ({
@@ -383,19 +387,19 @@ describe('reports for continuous integration', () => {
   };
   const report = { scenario: 's/t', runs: 5, failed: [failed] } as unknown as ExploreReport;
 
-  test('annotations are one line each, whatever is in them', () => {
+  test('GitHub annotations escape special characters and stay on one line', () => {
     expect(githubLines([report])).toEqual([
       '::error title=s/t%3A a%2Cb::seed 7: <x> 100%25 & "y"%0Az (2 runs)%0Areproduce: npx x',
     ]);
   });
 
-  test('both tell what was never true in any run', () => {
+  test('GitHub and JUnit output report a sometimes assertion that was never true', () => {
     const untested = { ...report, failed: [], neverTrue: ['a write: lost'] };
     expect(githubLines([untested])).toEqual(['::error title=s/t%3A a write%3A lost::never true in 5 runs']);
     expect(junitText([untested])).toContain('<testsuites tests="1" failures="1"');
   });
 
-  test('JUnit: a case for each failure, one that passed where there is none', () => {
+  test('JUnit output has a test case per failure, and a passing case for a scenario without failures', () => {
     const text = junitText([report, { ...report, scenario: 'u/v', failed: [] }]);
     expect(text).toContain('<testsuites tests="2" failures="1"');
     expect(text).toContain('&lt;x> 100% &amp;');

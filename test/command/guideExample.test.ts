@@ -1,6 +1,6 @@
 /**
- * The worker of docs/guides/applications.md in a user's project: its test fails as the page says, and passes with the setting that it
- * names.
+ * Runs the example worker of docs/guides/applications.md in a user's project. Its test must fail as the guide
+ * describes, and pass with the recommended setting.
  *
  * @module-tag nightly
  */
@@ -19,7 +19,7 @@ const example = (name: string): string => {
   return text;
 };
 
-test('an order is shipped twice, until ioredis looks for failovers', () => {
+test('the example worker ships an order twice unless ioredis has failover detection enabled', () => {
   const project = outsideProject();
   for (const name of ['ioredis', 'vite'])
     symlinkSync(join(ROOT, 'node_modules', name), join(project.directory, 'node_modules', name), 'dir');

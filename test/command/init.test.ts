@@ -1,6 +1,6 @@
 /**
- * How Faultline gets onto another machine: the workflow of `init` for each kind of project, and printed commands where
- * it is not installed. Real npm installs a small package in its place.
+ * Tests how Faultline is installed on other machines: the workflow that `init` writes for each kind of project, and
+ * printed commands where it is not installed. The real npm installs a small mock package instead of Faultline.
  */
 import { exec, execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -35,7 +35,7 @@ const write = (name: string, text: string): void => {
 const declaring = (spec: string): string => JSON.stringify({ devDependencies: { faultline: spec } });
 const locking = (resolved: string): string => JSON.stringify({ packages: { 'node_modules/faultline': { resolved } } });
 
-describe('the source of a project', () => {
+describe('installSource', () => {
   test.each([
     [`git+${URL}#${COMMIT}`, 'https'],
     [`git+ssh://git@github.com/team/faultline.git#${COMMIT}`, 'https'],
@@ -47,7 +47,7 @@ describe('the source of a project', () => {
     [`git+http://localhost:3000/faultline.git#${COMMIT}`, 'local'],
     ['../faultline', 'local'],
     ['https://registry.npmjs.org/faultline/-/faultline-0.1.0.tgz', 'registry'],
-  ])('in package-lock.json: %s is %s', (spec, kind) => {
+  ])('the source %s in package-lock.json is classified as %s', (spec, kind) => {
     write('package-lock.json', locking(spec));
     expect(installSource([root])).toEqual({ kind, spec, npmFolder: '' });
   });
@@ -70,7 +70,7 @@ describe('the source of a project', () => {
     ['vendor/faultline.tgz', 'tarball', './app/vendor/faultline.tgz'],
     ['git+https://me:hunter2@git.example/team/faultline.git', 'https', `git+${URL}`],
     ['https://files.example/faultline.tgz?token=hunter2', 'https', 'https://files.example/faultline.tgz'],
-  ])('in package.json: %s is %s', (declared, kind, spec) => {
+  ])('the source %s in package.json is classified as %s', (declared, kind, spec) => {
     write('app/package.json', declaring(declared));
     expect(installSource([join(root, 'app'), root])).toEqual({ kind, spec, npmFolder: null });
   });
@@ -83,14 +83,14 @@ describe('the source of a project', () => {
       'yarn.lock',
       `"faultline@${URL}#main":\n  version: 0.1.0\n  resolution: "faultline@${URL}#commit=${COMMIT}"\n`,
     ],
-  ])('has the commit that %s locked', (_, lock, text) => {
+  ])('the install source includes the commit from the lock file of %s', (_, lock, text) => {
     write('app/package.json', declaring(`${URL}#main`));
     write(lock, `"not-faultline@${URL}#${'0'.repeat(40)}":\n\n${text}`);
     expect(installSource([join(root, 'app'), root])?.spec).toBe(`git+${URL}#${COMMIT}`);
   });
 });
 
-/** Without what npm told this process about our own project, and with a cache of its own. */
+/** Returns an environment without the inherited `npm_*` variables, and with a separate npm cache. */
 const environment = (): NodeJS.ProcessEnv => ({
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name))),
   npm_config_cache: join(scratch, 'cache'),
@@ -98,7 +98,7 @@ const environment = (): NodeJS.ProcessEnv => ({
   RUNNER_TEMP: join(scratch, 'temp'),
 });
 
-/** A package named like ours, whose command prints `mock`. Returns the path of its tarball. */
+/** Packs a mock `faultline` package whose command prints `mock`. Returns the path of the tarball. */
 const packMock = (folder: string): string => {
   write('../package/package.json', '{"name":"faultline","version":"0.1.0","bin":{"faultline":"bin.js"}}');
   write('../package/bin.js', "#!/usr/bin/env node\nconsole.log('mock');\n");
@@ -113,7 +113,7 @@ interface Step {
   readonly 'working-directory'?: string;
 }
 
-describe('the workflow', () => {
+describe('the workflow that init writes', () => {
   const WORKFLOW = '.github/workflows/faultline.yml';
 
   const init = (): string => {
@@ -121,7 +121,7 @@ describe('the workflow', () => {
     return execFileSync(process.execPath, [COMMAND, 'init'], { cwd: join(root, 'app'), encoding: 'utf8' });
   };
 
-  /** The last line that its `run` steps print, up to the first that fails. */
+  /** Runs the workflow's `run` steps. Returns the last step's stdout, or the stderr of the first that fails. */
   const job = (): string => {
     const { jobs } = parse(readFileSync(join(root, WORKFLOW), 'utf8')) as { jobs: { check: { steps: Step[] } } };
     let printed = '';
@@ -138,10 +138,10 @@ describe('the workflow', () => {
     return printed;
   };
 
-  /** Installing this would fail. */
+  /** A dependency that cannot be installed, which proves that the workflow installs only Faultline. */
   const OTHERS = { dependencies: { absent: 'file:absent.tgz' } };
 
-  test('of an npm project installs what the lock file has now, and nothing else', () => {
+  test('the workflow of an npm project installs only Faultline, from the current lock file', () => {
     packMock(join(root, 'app/vendor'));
     write('app/package.json', JSON.stringify(OTHERS));
     write('app/package-lock.json', locking('file:../../faultline.tgz'));
@@ -152,15 +152,18 @@ describe('the workflow', () => {
     expect(job()).toBe('mock\n');
   });
 
-  test.each(['pnpm@10.0.0', 'yarn@4.0.0'])('of a project with %s needs only npm', (packageManager) => {
-    packMock(join(root, 'my vendor'));
-    const devDependencies = { faultline: 'file:my vendor/faultline.tgz' };
-    write('package.json', JSON.stringify({ ...OTHERS, packageManager, devDependencies }));
-    expect(init()).toContain('installs Faultline from ./my vendor/faultline.tgz. Commit that file too.');
-    expect(job()).toBe('mock\n');
-  });
+  test.each(['pnpm@10.0.0', 'yarn@4.0.0'])(
+    'the workflow of a project that uses %s needs only npm',
+    (packageManager) => {
+      packMock(join(root, 'my vendor'));
+      const devDependencies = { faultline: 'file:my vendor/faultline.tgz' };
+      write('package.json', JSON.stringify({ ...OTHERS, packageManager, devDependencies }));
+      expect(init()).toContain('installs Faultline from ./my vendor/faultline.tgz. Commit that file too.');
+      expect(job()).toBe('mock\n');
+    },
+  );
 
-  test('of a project without Node.js says what to set, and then works', () => {
+  test('the workflow of a project without Node.js works once FAULTLINE_SOURCE is set', () => {
     expect(init()).toContain(`Set FAULTLINE_SOURCE in ../${WORKFLOW}`);
     expect(job()).toContain('FAULTLINE_SOURCE: is not set in the workflow');
     packMock(join(root, 'vendor'));
@@ -169,14 +172,14 @@ describe('the workflow', () => {
     expect(job()).toBe('mock\n');
   });
 
-  test('never installs a version from the registry', () => {
+  test('the workflow never installs Faultline from the npm registry', () => {
     write('package.json', declaring('^0.1.0'));
     expect(init()).toContain("^0.1.0 may be someone else's package");
     expect(job()).toContain('FAULTLINE_SOURCE: is not set');
   });
 });
 
-test('a printed command does not run the package that a registry has under our name', async () => {
+test('a printed npx command does not download a package named faultline from the registry', async () => {
   const tarball = readFileSync(packMock(scratch));
   const registry = createServer(({ url, headers: { host } }, response) => {
     const dist = { tarball: `http://${host}/faultline.tgz` };

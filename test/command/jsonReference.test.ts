@@ -19,7 +19,7 @@ describe('the JSON reference', () => {
   const shapesOf = (...names: readonly string[]): readonly Shape[] =>
     documents.filter(({ name }) => names.includes(name)).map(({ shape }) => shape());
 
-  /** The paths of the keys that are not in the types at their place, or not in a table of the page. */
+  /** Returns the paths of the keys in `value` that are missing from their type or from the reference's tables. */
   const undocumented = (value: unknown, shapes: readonly Shape[], page: string, path = ''): readonly string[] => {
     if (typeof value !== 'object' || value === null) return [];
     const all = shapes.flatMap(alternativesOf);
@@ -39,14 +39,14 @@ describe('the JSON reference', () => {
   const missing = (value: unknown, ...names: readonly string[]): readonly string[] =>
     undocumented(value, shapesOf(...names), read('docs/reference/json.md'));
 
-  test('has a document for every command with --json', () => {
+  test('the JSON reference covers every command that has --json', () => {
     const commands = buildProgram(() => undefined, []).commands.filter(({ options }) =>
       options.some(({ long }) => long === '--json'),
     );
     expect(documents.map(({ name }) => name)).toEqual(expect.arrayContaining(commands.map((one) => one.name())));
   });
 
-  test('has every key of a run, its saved file and its replay', async () => {
+  test('the JSON reference has every key of a run, its saved file and its replay', async () => {
     const file = join(directory, 'run.json');
     const report = await faultlineJson('run', 'sentinel/primary-power-loss', '--save', file, '--json');
     expect(report).toHaveProperty('outcome.data.value.extent');
@@ -79,7 +79,7 @@ describe('the JSON reference', () => {
     ['quorum', ['quorum', '--only', 'sentinel', '--sentinels', '1', ...FEW]],
     ['list', ['list']],
     ['list --faults', ['list', '--faults']],
-  ])('has every key of %s', async (name, words) => {
+  ])('the JSON reference has every key that %s prints', async (name, words) => {
     const document = await faultlineJson(...words, '--json');
     expect(Object.keys(document).length).toBeGreaterThan(3);
     expect(missing(document, name)).toEqual([]);

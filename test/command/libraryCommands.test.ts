@@ -1,4 +1,4 @@
-/** Properties, matchers and application logs in a project, with the commands that they print. */
+/** Tests properties, matchers and application logs in a user's project, and the commands that they print. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -45,7 +45,7 @@ test('an async assertion fails a run and a campaign, and is shrunk and replayed'
   );
 });
 
-test('the command of a failed matcher reproduces the run', { tags: 'nightly' }, () => {
+test('the command printed by a failed matcher reproduces the run', { tags: 'nightly' }, () => {
   write(
     'matchers.mjs',
     `import { app, checkDeployment, explore, runScenario } from 'faultline';
@@ -73,14 +73,14 @@ console.log(JSON.stringify(results.map((result) => matchers.toLoseNoWrites.call(
   }
 });
 
-test('the report shows the lines around the fault and the last ones', () => {
+test("the report shows the application's log lines around the fault and at the end of the run", () => {
   const { out } = faultline('run short.json --app logger.cjs --env EVERY_MS=2');
   expect(out).toMatch(/logger: INFO visit 14\d\d\n.*\[kill redis\]\n {2}3\.00\d s {2}logger: INFO visit/);
   expect(out).toMatch(/10\.04\d s {2}logger: INFO visit/);
   expect(out).toContain('--app-log FILE writes all lines');
   expect(out).not.toContain('[32m');
   const skipped = [...out.matchAll(/… ([\d,]+) lines/g)].map(([, count = '']) => Number(count.replace(',', '')));
-  // The summary is one more line.
+  // The application prints a summary after its last visit, which adds one line.
   const last = Number([...out.matchAll(/visit (\d+)/g)].at(-1)?.[1]);
   expect(skipped.reduce((sum, count) => sum + count, out.split('INFO visit').length - 1)).toBe(last + 1);
 });

@@ -1,4 +1,4 @@
-/** What the built command loads, and from where. */
+/** Tests which modules the built command loads, and its code cache. */
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -27,7 +27,7 @@ test('a worker starts without the YAML parser and the importers that use it', ()
 });
 
 describe.runIf(process.version.startsWith('v20.'))('the code cache', () => {
-  test('is written once, and changes no result', () => {
+  test('the code cache is written once and does not change the output', () => {
     const cache = join(directory, 'usual');
     const folder = join(cache, 'faultline/code');
     const run = (): readonly [string, readonly number[]] => [
@@ -39,13 +39,16 @@ describe.runIf(process.version.startsWith('v20.'))('the code cache', () => {
     expect(run()).toEqual(first);
   });
 
-  test.skipIf(process.platform === 'win32')('is used neither by the library nor where other users can write', () => {
-    const cache = join(directory, 'shared');
-    const folder = join(cache, 'faultline/code');
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
-    node(cache, builtProgram('index'));
-    chmodSync(folder, 0o777);
-    node(cache, COMMAND, '--version');
-    expect(readdirSync(folder)).toEqual([]);
-  });
+  test.skipIf(process.platform === 'win32')(
+    'the code cache is not used by the library, or in a folder that other users can write to',
+    () => {
+      const cache = join(directory, 'shared');
+      const folder = join(cache, 'faultline/code');
+      mkdirSync(folder, { recursive: true, mode: 0o700 });
+      node(cache, builtProgram('index'));
+      chmodSync(folder, 0o777);
+      node(cache, COMMAND, '--version');
+      expect(readdirSync(folder)).toEqual([]);
+    },
+  );
 });

@@ -1,11 +1,11 @@
-/** Runs of the command that take a while: whole tables and campaigns. */
+/** Tests slow CLI invocations: complete checks and campaigns. */
 import { expect, test } from 'vitest';
 import { faultline, faultlineJson as json } from '../support/inProcess.ts';
 
 const SCENARIO = 'replication/primary-power-loss';
 const COMPOSE = 'scenarios/seeds/sentinel.compose.yaml';
 
-test('check answers with the table, and a requirement sets the status', async () => {
+test('check reports its fault cases, and --require determines the exit status', async () => {
   const words = ['check', COMPOSE, '--only', 'redis-main/power', '--seeds', '2', '--no-findings', '--require'];
   const met = await faultline(...words, 'survives=1machine,outage<=60s', '--json');
   expect(met.status).toBe(0);
@@ -33,12 +33,8 @@ test('a campaign does not depend on the number of workers', { tags: 'nightly' },
   expect(shards).toEqual([3, 3]);
 });
 
-test(
-  'a search with mutated plans finds no violation in the chaos of Sentinel and Cluster',
-  { tags: 'nightly' },
-  async () => {
-    const seeds = ['--seed', '65', '--seeds', '16'];
-    const said = await faultline('explore', 'sentinel/chaos', 'cluster/chaos', ...seeds, '--no-shrink', '--quiet');
-    expect(said.status, said.out).toBe(0);
-  },
-);
+test('a search finds no violation in sentinel/chaos and cluster/chaos', { tags: 'nightly' }, async () => {
+  const seeds = ['--seed', '65', '--seeds', '16'];
+  const said = await faultline('explore', 'sentinel/chaos', 'cluster/chaos', ...seeds, '--no-shrink', '--quiet');
+  expect(said.status, said.out).toBe(0);
+});

@@ -1,5 +1,5 @@
 /**
- * `faultline merge`, as it is called: what comes of the reports of shards is what one machine prints, to the byte.
+ * Tests `faultline merge`. Merging the reports of shards must give exactly the output of an unsharded search.
  *
  * @module-tag nightly
  */
@@ -13,7 +13,7 @@ import { resolvedScenario } from '../simulation/resolved.ts';
 import { faultlineAt } from '../support/inProcess.ts';
 import { type Said } from '../support/programs.ts';
 
-/** Two seconds with a plan that each seed draws anew: some are smaller than others. */
+/** A two-second scenario whose plan is generated from the seed, so that plans differ in size. */
 const small = {
   ...resolvedScenario('replication/chaos'),
   name: 'test/small',
@@ -27,8 +27,8 @@ const small = {
 };
 
 /**
- * The first shard of three finds thirteen ways of failing before the one that all together find second, and has the
- * smallest run of that; so it has not shrunk it. And only one shard knows that a statement was true.
+ * A custom property with two hard cases for `merge`. The second failure class overall is only the fourteenth in shard 1
+ * of 3, which has its smallest run but does not shrink it. And a `sometimes` assertion is true in one shard only.
  */
 const OWN = `export const property = ({ seed }, { sometimes }) => {
   sometimes('seed eight', seed === 8);
@@ -48,7 +48,7 @@ afterAll(() => rmSync(directory, { recursive: true }));
 
 const faultline = (...words: readonly string[]): Promise<Said> => faultlineAt({ cwd: directory }, ...words);
 
-/** The files that a search has written, which go with it. */
+/** Returns the files that a search has written, and deletes them. */
 const takeFiles = (): Readonly<Record<string, string>> => {
   const out = join(directory, 'faultline-failures');
   const files = Object.fromEntries(readdirSync(out).map((name) => [name, readFileSync(join(out, name), 'utf8')]));
@@ -72,7 +72,7 @@ describe('merge', () => {
     takeFiles();
   });
 
-  test('says what one machine says, to the byte, and writes the same files', async () => {
+  test('merge gives exactly the same output and files as an unsharded search', async () => {
     const report = JSON.parse(whole.out) as ExploreReport;
     expect(report).toMatchObject({
       runs: 60,
@@ -114,7 +114,7 @@ describe('merge', () => {
   });
 
   test(
-    'as text too, but for the time that it took; whatever encoding a shell gave the reports',
+    'merge prints the same text as an unsharded search, even from a UTF-16 report',
     { tags: 'nightly' },
     async () => {
       const bytes = readFileSync(join(directory, '2.json'), 'utf8');
@@ -134,7 +134,7 @@ describe('merge', () => {
     },
   );
 
-  test('shards that made new plans of their own runs count together', { tags: 'nightly' }, async () => {
+  test('merge adds up the runs of shards that mutated their plans', { tags: 'nightly' }, async () => {
     const parts = await Promise.all(
       [1, 2].map(async (shard) => {
         const { out } = await faultline(
@@ -157,7 +157,7 @@ describe('merge', () => {
     expect(merged).toMatchObject({ runs: 140, events: parts.reduce((sum, { events }) => sum + events, 0), ok: true });
   });
 
-  test('shards of run --seeds come to one campaign, too', { tags: 'nightly' }, async () => {
+  test('merge combines the shards of run --seeds into one campaign report', { tags: 'nightly' }, async () => {
     const words = ['run', 'small.json', '--seeds', '11', '--property', 'own.mjs'];
     const untimed = ({ out, ...rest }: Said): Said => ({
       ...rest,

@@ -1,4 +1,4 @@
-/** `check` answers ordinary files, also those that cannot start, in every format. */
+/** Tests the output of `check` in every format for typical files, including deployments that cannot start. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ describe('a deployment that cannot start', () => {
   const FIX = 'sentinel resolve-hostnames yes';
 
   test.each(['--no-config', '--quiet', '--verbose', '--fix', '--require=rpo<=1s', '--only=kill'])(
-    'is a result with %s',
+    'check %s explains why a deployment cannot start, and exits with status 1',
     async (flag) => {
       const { status, out } = await check('cannot-start', flag);
       expect(unwrapped(out).split('\n').slice(0, 3)).toEqual([
@@ -29,7 +29,7 @@ describe('a deployment that cannot start', () => {
     },
   );
 
-  test('has its place and its fix in the formats for CI', async () => {
+  test('the CI formats give the location and the fix of a start-up error', async () => {
     const formats = ['junit', 'sarif', 'markdown'];
     const flags = formats.flatMap((name) => [`--${name}`, join(directory, name)]);
     const { out, errors } = await check('cannot-start', '--json', '--github', ...flags);
@@ -42,7 +42,7 @@ describe('a deployment that cannot start', () => {
     for (const name of formats) expect(readFileSync(join(directory, name), 'utf8')).toContain(FIX);
   });
 
-  test('can be a baseline, which does not excuse it', async () => {
+  test('a deployment that cannot start fails even against its own baseline', async () => {
     const baseline = join(directory, 'baseline.json');
     writeFileSync(baseline, (await check('cannot-start', '--json')).out);
     expect((await check('cannot-start', '--baseline', baseline)).status).toBe(1);
@@ -53,20 +53,20 @@ describe('a deployment that cannot start', () => {
   });
 });
 
-test('a web server does not fail a requirement, which may be in hours', async () => {
+test('a deployment that includes a web server passes a requirement given in hours', async () => {
   const { status, out } = await check('web-server', '--require', 'rpo<=1h', ...QUICK);
   expect(out).toMatch(/^PASSED/);
   expect(status).toBe(0);
 });
 
-test('a missing password is assumed, and a missing env_file is an omission', async () => {
+test('check assumes a value for an unset password variable, and reports a missing env_file', async () => {
   const { status, out } = await check('missing-secret', ...QUICK);
   expect(unwrapped(out)).toContain('variable STORE_PASSWORD is not set; assuming that it holds a password');
   expect(unwrapped(out)).toContain('production.env cannot be read, so its variables are not set');
   expect(status).toBe(0);
 });
 
-test('other services are named only with --verbose', async () => {
+test('check lists services other than Redis only with --verbose', async () => {
   expect((await check('other-services', ...QUICK)).out).not.toMatch(/services\.(?:site|api)/);
   expect((await check('other-services', ...QUICK, '--verbose')).out).toMatch(/services\.site/);
 });

@@ -1,4 +1,4 @@
-/** What the command reports for deployments of the kinds that people publish. */
+/** Tests the CLI's reports for the kinds of deployment file that are commonly published. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ const QUICK = ['--seeds', '1', '--workers', '1', '--no-findings', '--within', '2
 const summary = async (files: Texts, only: string, ...words: readonly string[]): Promise<string> =>
   (await faultline(files, 'check', ...words, ...QUICK, only)).out.replace(/\s+/g, ' ');
 
-/** The verdict and the longest downtime of each fault. */
+/** Runs `check` and returns the verdict and the longest downtime of each fault case. */
 const rows = async (
   files: Texts,
   only: string,
@@ -46,12 +46,12 @@ const rows = async (
 const between = (min: number, max: number): unknown =>
   expect.toSatisfy((value: number) => value >= min && value <= max);
 
-describe('charts', () => {
+describe('Helm charts', () => {
   const AMBIGUOUS = {
     'v.yaml': 'architecture: replication\nsentinel: { enabled: true }\npersistence: { enabled: false }\n',
   };
 
-  test('the summary names the chart and version, and what is assumed', async () => {
+  test('the summary names the chart and its version, and whether they were assumed', async () => {
     expect(await summary(AMBIGUOUS, '1/kill', 'v.yaml')).toContain(
       'chart bitnami/redis 23.1.1 (assumed; --chart selects another)',
     );
@@ -86,7 +86,7 @@ describe('charts', () => {
   });
 
   test(
-    "CloudPirates' chart fails over after its own 1.5 s, and a restarted primary without a volume empties its replicas",
+    'the CloudPirates chart fails over after 1.5 s, and a restart without a volume loses data',
     { tags: 'nightly' },
     async () => {
       const found = await rows(AMBIGUOUS, 'redis-0/', '--chart', 'cloudpirates/redis');
@@ -127,7 +127,7 @@ describe('charts', () => {
   });
 });
 
-test('two Compose files on one network fail over as they do with -f', async () => {
+test('two Compose files that share a network give the same failover with and without -f', async () => {
   const watch = `{ image: "redis:7.0", networks: [shop], command: [sh, -c, "printf 'sentinel monitor shop 172.30.0.10 6379 2\\\\nsentinel down-after-milliseconds shop 3000' > /tmp/s; redis-sentinel /tmp/s"], scale: 3 }`;
   const files = {
     'servers.yaml': `services:
@@ -144,7 +144,7 @@ networks: { shop: { name: shop } }
   );
 });
 
-describe('servers on the loopback', () => {
+describe('servers bound to the loopback address', () => {
   const PORTS = [7101, 7102, 7103];
   const confs = Object.fromEntries(
     PORTS.map((port) => [
@@ -169,14 +169,14 @@ describe('servers on the loopback', () => {
         'b.conf': 'bind 127.0.0.1\nprotected-mode yes\nport 6380\nreplicaof 127.0.0.1 6379\n',
       },
     ],
-  ])('serve clients as %s on one machine', async (_what, files) => {
+  ])('servers bound to 127.0.0.1 serve clients as %s on one machine', async (_what, files) => {
     expect(await summary(files, '7101/pause', ...Object.keys(files), '--verbose')).toMatch(
       /Writes continue or recover in \d of 1 fault.* 1 machine in 1 zone/,
     );
   });
 });
 
-test('a scenario may have an extension in upper case', async () => {
+test('a scenario file may have an upper-case extension', async () => {
   const scenario = { name: 'small kill', topology: { processes: [{ name: 'n1' }] }, durationMs: 3000, plan: [] };
   expect(await faultline({ 'mine.JSON': JSON.stringify(scenario) }, 'run', 'mine.JSON', '--quiet')).toEqual({
     status: 0,

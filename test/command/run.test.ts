@@ -1,4 +1,4 @@
-/** The command as it is called: `dist/` in a process of its own. Exit status, one clear line, nothing half-written. */
+/** Runs the built command in a child process, and checks its exit status, error messages and output files. */
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -52,7 +52,7 @@ describe('faultline', () => {
     ],
     [['check', COMPOSE, '--save', 'run.json'], /--save: requires --show, because it saves a single run/],
     [['check'], /no deployment found in the current folder, and subfolders are not searched; specify files such as /],
-  ])('%j is one line and status 2', async (words, message) => {
+  ])('faultline %j exits with status 2 and a one-line error', async (words, message) => {
     const said = await faultline(...words);
     expect(said.status).toBe(2);
     expect(said.errors).toMatch(message);
@@ -60,7 +60,7 @@ describe('faultline', () => {
     expect(said.out).toBe('');
   });
 
-  test('a broken compose file names file, line and key', async () => {
+  test('the error for an invalid Compose file names the file, the line and the key', async () => {
     const path = join(directory, 'broken.yaml');
     writeFileSync(path, 'services:\n  db:\n    image: keydb\n');
     const said = await faultline('run', path);
@@ -68,7 +68,7 @@ describe('faultline', () => {
     expect(said.errors).toMatch(/^faultline: broken\.yaml:3: services\.db\.image: /);
   });
 
-  test('lists, helps and tells its version', async () => {
+  test('list, --help and --version print the scenarios, the help and the version', async () => {
     expect((await faultline('list')).out).toContain(SCENARIO);
     expect(await json('list', '--json')).toContainEqual(expect.objectContaining({ name: SCENARIO }));
     const help = await faultline('--help');
@@ -77,7 +77,7 @@ describe('faultline', () => {
     expect((await faultline('--version')).out).toMatch(/^\d+\.\d+\.\d+\n$/);
   });
 
-  test('runs the main job, the same for the same seed', async () => {
+  test('run gives the same trace hash for the same seed, and its ledger counts add up', async () => {
     const first = await json('run', SCENARIO, '--seed', '7', '--json');
     const second = await json('run', SCENARIO, '--seed', '7', '--json');
     expect(first['traceHash']).toBe(second['traceHash']);
@@ -95,7 +95,7 @@ describe('faultline', () => {
     expect(ledger['lost']).toBe(sum('permitted', 'bugs'));
   });
 
-  test('prints a report for people', async () => {
+  test('run prints a short text report, and the details only with --verbose', async () => {
     const said = await faultline('run', SCENARIO);
     expect(said.status).toBe(0);
     const [lead, setup, events] = said.out.split('\n\n');
@@ -116,7 +116,7 @@ describe('faultline', () => {
     expect(said.out).not.toContain('\u001b');
   });
 
-  test('verifies', async () => {
+  test('run --verify confirms that the run is deterministic', async () => {
     const said = await faultline('run', SCENARIO, '--verify', '--quiet');
     expect(said).toMatchObject({ status: 0, errors: '' });
     expect(said.out).toContain('verified');
@@ -134,7 +134,7 @@ describe('faultline', () => {
     }
   });
 
-  test('writes a trace and a saved run, and replays it', async () => {
+  test('run writes a trace and a saved run that replay accepts', async () => {
     const trace = join(directory, 'trace.jsonl');
     const saved = join(directory, 'saved.json');
     expect((await faultline('run', SCENARIO, '--seed', '3', '--trace', trace, '--save', saved, '--quiet')).status).toBe(
@@ -146,7 +146,7 @@ describe('faultline', () => {
     const replayed = await json('replay', saved, '--json');
     expect(replayed).toMatchObject({ seed: 3, ok: true });
     const other = JSON.parse(readFileSync(saved, 'utf8')) as Record<string, unknown>;
-    // As another build would have saved it.
+    // Change the trace hash, as if another build had saved the run.
     writeFileSync(saved, JSON.stringify({ ...other, traceHash: '0'.repeat(16) }));
     const elsewhere = await faultline('replay', saved, '--quiet');
     expect(elsewhere.status).toBe(0);

@@ -1,4 +1,4 @@
-/** Runs with an application that are saved, found by a search, made smaller, and told not to be the same twice. */
+/** Tests runs with an application: saving, searching, shrinking and the detection of non-determinism. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -7,7 +7,7 @@ import type { RunReport } from '../../sim/index.ts';
 import { type OutsideProject, type Said, outsideProject } from '../support/outsideProject.ts';
 import { scenario } from '../support/appRun.ts';
 
-/** Says PING to redis by hand, and what it is told. */
+/** An application that sends INCR over a raw socket every 500 ms and prints the replies. */
 const APP = `
 const socket = require('net').connect({ host: 'redis', port: 6379 });
 socket.on('data', (data) => console.log(String(data).trim()));
@@ -32,7 +32,7 @@ afterAll(() => rmSync(project.directory, { recursive: true }));
 const write = (name: string, text: string): void => writeFileSync(join(project.directory, name), text);
 const faultline = (words: string): Said => project.type(`node_modules/.bin/faultline ${words}`);
 
-test('a saved run is played without the program, event for event', () => {
+test("a saved run replays exactly without the application's source file", () => {
   const report = JSON.parse(faultline('run small.json --app app.cjs --save saved.json --json').out) as RunReport;
   expect(report.apps?.[0]?.output.map(({ text }) => text)).toContain(':9');
   rmSync(join(project.directory, 'app.cjs'));
@@ -44,7 +44,7 @@ test('a saved run is played without the program, event for event', () => {
   expect(again.apps).toEqual(report.apps);
 });
 
-test('a search runs the program, and what it finds is made smaller with it', () => {
+test('explore runs the application, and shrinking its failure requires --app', () => {
   const found = JSON.parse(
     faultline('explore small.json --seeds 1 --no-mutate --no-shrink --app app.cjs --property few.mjs --json').out,
   ) as ExploreReport;
@@ -65,7 +65,7 @@ test('a search runs the program, and what it finds is made smaller with it', () 
   );
 });
 
-test('a program that is not the same twice is told by the line that did something else', () => {
+test('--verify names the source line at which a non-deterministic application diverged', () => {
   write(
     'chance.cjs',
     `const { generateKeySync } = require('crypto');\n${APP}\nfunction secret() {\n  socket.write('SET key ' + generateKeySync('hmac', { length: 64 }).export().toString('hex') + '\\r\\n');\n}\nsetTimeout(secret, 700);`,
