@@ -1,7 +1,6 @@
 /**
- * The snapshot without fork: whatever happens to the data while the walk goes on, in slices of any size, what it gives
- * is the instant at which it was opened. Every command of every family takes part, FLUSHALL, SWAPDB, expiry and
- * deletion included.
+ * Tests snapshots without fork. A snapshot that is read in slices of any size must return the data as of its opening,
+ * whatever changes meanwhile: writes to any data type, FLUSHALL, SWAPDB, expiry or deletion.
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -19,7 +18,7 @@ const words = (...parts: readonly (string | fc.Arbitrary<string>)[]): fc.Arbitra
   fc.tuple(...parts.map((part) => (typeof part === 'string' ? fc.constant(part) : part)));
 const prefixed = (prefix: string): fc.Arbitrary<string> => key.map((name) => prefix + name);
 
-/** One family of keys for each type, so that most commands find what they want. */
+/** Generates a write command. Each data type has its own key prefix, so that most commands avoid WRONGTYPE. */
 const write: fc.Arbitrary<readonly string[]> = fc.oneof(
   words('SET', key, text),
   words('SET', key, text, 'PX', fc.constantFrom('5', '1000')),
@@ -71,7 +70,7 @@ type Step =
   | { readonly do: 'read'; readonly items: number }
   | { readonly do: 'pass'; readonly ms: number }
   | { readonly do: 'swap'; readonly first: number; readonly second: number }
-  /** One database, or all (-1). */
+  /** Flushes one database, or all databases if `database` is -1. */
   | { readonly do: 'flush'; readonly database: number };
 
 const database = fc.nat({ max: DATABASES - 1 });
@@ -81,7 +80,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ do: fc.constant('pass' as const), ms: fc.constantFrom(1, 10, 2000) }) },
   { weight: 1, arbitrary: fc.record({ do: fc.constant('swap' as const), first: database, second: database }) },
 );
-/** Emptying is rare enough that there is something to empty. */
+/** Generates any step. Flushes are rare, so that data can accumulate. */
 const anyStep: fc.Arbitrary<Step> = fc.oneof(
   { weight: 60, arbitrary: step },
   {
@@ -104,7 +103,7 @@ const act = (direct: DirectCall, what: Exclude<Step, { do: 'read' }>): void => {
 
 type Contents = ReadonlyMap<Bytes, Pick<SnapshotItem, 'value' | 'expireAtMs'>>;
 
-/** Everything that is there now, copied out. */
+/** Returns a deep copy of the current contents of each database. */
 const contents = (keyspace: Keyspace): Contents[] =>
   keyspace.databases.map(
     (one) =>
@@ -115,12 +114,12 @@ const contents = (keyspace: Keyspace): Contents[] =>
       ),
   );
 
-/** All that an open snapshot gives, database after database. */
+/** Yields every item of an open snapshot with its database number. */
 function* walk(snapshot: ReturnType<Keyspace['openSnapshot']>): Generator<readonly [number, SnapshotItem]> {
   for (const { database: id } of snapshot.sizes) for (const item of snapshot.items(id)) yield [id, item];
 }
 
-/** Opens a snapshot, does `steps` while it is walked, and compares what it gave with the instant. */
+/** Reads a new snapshot while running the steps in `during`, and asserts that it has the data as of its opening. */
 const check = (direct: DirectCall, during: readonly Step[]): number => {
   const instant = contents(direct.keyspace);
   const snapshot = direct.keyspace.openSnapshot();
@@ -132,7 +131,7 @@ const check = (direct: DirectCall, during: readonly Step[]): number => {
     if (next.done === true) return false;
     const [id, { key: name, value, expireAtMs }] = next.value;
     expect(found[id]?.has(name)).toBe(false);
-    // What a child has written is written: a later change of a value handed out must not reach back.
+    // Copy the value, as a real child would have written it by now. Later changes to it must not affect the result.
     found[id]?.set(name, { value: copyValue(value as Value), expireAtMs });
     return true;
   };
@@ -146,7 +145,7 @@ const check = (direct: DirectCall, during: readonly Step[]): number => {
   return direct.keyspace.size;
 };
 
-test('a snapshot is the instant at which it was opened, and so is the next one', () => {
+test('two successive snapshots each return the data as of their opening, despite concurrent writes', () => {
   let held = 0;
   fc.assert(
     fc.property(steps(60), steps(60), steps(30), (before, during, later) => {
@@ -160,7 +159,7 @@ test('a snapshot is the instant at which it was opened, and so is the next one',
   expect(held).toBeGreaterThan(RUNS);
 });
 
-test('an abandoned snapshot leaves nothing behind that the next one would see', () => {
+test('an abandoned snapshot does not affect the next snapshot', () => {
   fc.assert(
     fc.property(steps(40), steps(40), (before, during) => {
       const direct = new DirectCall(DATABASES);
@@ -175,7 +174,7 @@ test('an abandoned snapshot leaves nothing behind that the next one would see', 
   );
 });
 
-test('the digest of the data set is the same however it came about', () => {
+test('the keyspace digest depends only on the data, not on the commands that produced it', () => {
   fc.assert(
     fc.property(steps(60), (before) => {
       const direct = new DirectCall(DATABASES);

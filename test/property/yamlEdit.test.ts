@@ -1,6 +1,6 @@
 /**
- * An edit of YAML gives the wanted value, keeps all other values and comments, and changes only the lines that it must,
- * however the text is laid out.
+ * Checks that a YAML edit sets the requested value, keeps all other values and comments, and changes as few lines as
+ * possible, whatever the layout.
  */
 import { diffArrays } from 'diff';
 import fc from 'fast-check';
@@ -8,12 +8,12 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { YamlEdit, type YamlPath } from '../../sim/importers/fix/yamlEdit.ts';
 
-/** A number below the bound. */
+/** Returns a random integer from 0 up to, but not including, `bound`. */
 type Pick = (bound: number) => number;
 
 const oneOf = <Item>(pick: Pick, items: readonly Item[]): Item => items[pick(items.length)] as Item;
 
-/** Writes a document in a mixture of all layouts. Every word and comment in it is unique. */
+/** Generates a random YAML document that mixes all layouts. Every word and comment in it is unique. */
 class Writer {
   private readonly pick: Pick;
   private count: number = 0;
@@ -130,7 +130,10 @@ const VALUES: readonly unknown[] = [
   { one: { two: [{ three: 3, four: 'a\nb\n' }] } },
 ];
 
-/** A change of both the text and the model. Returns the number of old lines that may differ; null if there is none to make. */
+/**
+ * Applies a change to both the YAML text and its parsed model. Returns the number of original lines that may change, or
+ * null if the change does not apply at this path.
+ */
 type Change = (edit: YamlEdit, model: unknown, path: YamlPath, pick: Pick) => number | null;
 
 const put = (edit: YamlEdit, model: unknown, path: YamlPath, value: unknown): void => {
@@ -167,14 +170,14 @@ const CHANGES: Readonly<Record<string, Change>> = {
     expect(edit.remove(path)).toBe(true);
     if (Array.isArray(parent)) parent.splice(Number(path.at(-1)), 1);
     else Reflect.deleteProperty(parent as Tree, path.at(-1) ?? '');
-    // Its neighbour may get its dash, or lose a comma.
+    // A neighbouring line may also change: it may take over the list dash, or lose a comma.
     return 2;
   },
 };
 
 const commentsIn = (text: string): readonly string[] => text.match(/# w\d+/g) ?? [];
 
-test.each(Object.entries(CHANGES))('%s', (name, change) => {
+test.each(Object.entries(CHANGES))('in a YAML edit, %s', (name, change) => {
   let made = 0;
   fc.assert(
     fc.property(fc.infiniteStream(fc.noBias(fc.nat())), (numbers) => {

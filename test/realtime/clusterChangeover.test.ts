@@ -1,7 +1,7 @@
 /**
- * A node changes over to the other kind, and back, on its own nodes.conf and data, in a running cluster of both kinds:
- * it is the same node afterwards, to itself, to the others and to redis-cli. And a nodes.conf that cannot be used is
- * refused, and left as it is.
+ * Switches a node of a running mixed cluster between the engine and redis-server and back, keeping its nodes.conf and
+ * data. It must remain the same node to the cluster and to redis-cli. Also tests that an invalid nodes.conf is rejected
+ * and left unchanged.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -13,7 +13,7 @@ import { type ServerKind, eventually, freePort, runOurServer } from '../support/
 import { requireRedis } from '../support/requireRedis.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-/** Nobody takes over while a node changes. */
+/** A long node timeout, so that no failover happens while a node is being switched. */
 const SLOW: readonly string[] = ['--cluster-node-timeout', '20000'];
 const KINDS: readonly ServerKind[] = ['faultline', 'redis', 'faultline', 'redis', 'faultline', 'redis'];
 const PRIMARIES = 3;
@@ -30,10 +30,7 @@ const onCluster = (port: number, ...words: readonly string[]): string =>
     stdio: 'pipe',
   });
 
-/**
- * What must stay: who, what it is and whom it follows, its epoch, its slots; by node. Times, links and gossip's flags
- * may differ.
- */
+/** Returns the stable fields of CLUSTER NODES for each node: ID, address, flags, primary, epoch and slots. */
 const view = (node: ClusterProcess): readonly string[] =>
   node
     .cli('CLUSTER', 'NODES')
@@ -90,9 +87,9 @@ const untilFollowing = async (nodes: readonly ClusterProcess[]): Promise<void> =
 };
 
 requireRedis(() =>
-  describe('a node changes over', () => {
+  describe('switching a cluster node between the engine and redis-server', () => {
     it(
-      'to the other kind and back, a primary and a replica of each kind: the same name, slots, epochs and data',
+      'a node keeps its ID, slots, epochs and data when switched between the engine and Redis',
       { tags: 'nightly' },
       async () => {
         const directories = KINDS.map(() => mkdtempSync(join(tmpdir(), 'faultline-node-')));
@@ -107,7 +104,7 @@ requireRedis(() =>
               stdio: 'pipe',
             });
           }
-          // A primary and a replica of either kind, one after the other, there and back.
+          // Switch a primary and a replica of each implementation in turn, and switch each back.
           for (const index of [0, 1, PRIMARIES, PRIMARIES + 1]) {
             for (const way of ['there', 'back']) {
               const node = nodes[index] as ClusterProcess;
@@ -148,7 +145,7 @@ requireRedis(() =>
   }),
 );
 
-describe('a nodes.conf that cannot be used', () => {
+describe('an invalid nodes.conf', () => {
   const A = 'a'.repeat(40);
   const B = 'b'.repeat(40);
   const GOOD =
@@ -167,35 +164,38 @@ describe('a nodes.conf that cannot be used', () => {
       ],
       2,
     ),
-  )('%s: status 1, with line and reason, and the file stays', async (_what, text, line, reason) => {
-    const directory = mkdtempSync(join(tmpdir(), 'faultline-conf-'));
-    try {
-      const file = join(directory, 'nodes.conf');
-      writeFileSync(file, text);
-      const ended = runOurServer([
-        '--port',
-        String(await freePort()),
-        '--cluster-port',
-        String(await freePort()),
-        '--bind',
-        '127.0.0.1',
-        '--dir',
-        directory,
-        '--cluster-enabled',
-        'yes',
-      ]);
-      expect(ended.status).toBe(1);
-      expect(ended.stderr).toContain(`${line === null ? 'all' : `line ${line}`} of nodes.conf`);
-      expect(ended.stderr).toContain(reason);
-      expect(ended.stderr).not.toMatch(/^ +at /m);
-      expect(readFileSync(file, 'utf8')).toBe(text);
-      expect(readdirSync(directory)).toEqual(['nodes.conf']);
-    } finally {
-      rmSync(directory, { recursive: true, force: true });
-    }
-  });
+  )(
+    'the server exits with the line and reason, and leaves an invalid nodes.conf unchanged: %s',
+    async (_what, text, line, reason) => {
+      const directory = mkdtempSync(join(tmpdir(), 'faultline-conf-'));
+      try {
+        const file = join(directory, 'nodes.conf');
+        writeFileSync(file, text);
+        const ended = runOurServer([
+          '--port',
+          String(await freePort()),
+          '--cluster-port',
+          String(await freePort()),
+          '--bind',
+          '127.0.0.1',
+          '--dir',
+          directory,
+          '--cluster-enabled',
+          'yes',
+        ]);
+        expect(ended.status).toBe(1);
+        expect(ended.stderr).toContain(`${line === null ? 'all' : `line ${line}`} of nodes.conf`);
+        expect(ended.stderr).toContain(reason);
+        expect(ended.stderr).not.toMatch(/^ +at /m);
+        expect(readFileSync(file, 'utf8')).toBe(text);
+        expect(readdirSync(directory)).toEqual(['nodes.conf']);
+      } finally {
+        rmSync(directory, { recursive: true, force: true });
+      }
+    },
+  );
 
-  it('cannot even be read: status 1, and the reason', async () => {
+  it('the server exits with status 1 and a reason if nodes.conf is unreadable', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'faultline-conf-'));
     try {
       mkdirSync(join(directory, 'nodes.conf'));

@@ -1,7 +1,6 @@
 /**
- * redis-cli's cluster manager on our nodes, and on real ones and ours together: create, check, info, reshard, add-node,
- * rebalance and del-node, while a client counts. No key is lost, and every INCR that was answered is there at the end,
- * once.
+ * Runs `redis-cli --cluster` create, check, info, reshard, add-node, rebalance and del-node on engine and mixed
+ * clusters, while a client increments counters. No key may be lost, and each acknowledged INCR must apply exactly once.
  *
  * @module-tag nightly
  */
@@ -23,7 +22,7 @@ const RETRY_MS = 20;
 const NODES = 6;
 const OURS: ServerKind = 'faultline';
 
-/** What the manager says; throws with its output when it fails. */
+/** Runs `redis-cli --cluster` and returns its output. Rejects with the output if the command fails. */
 const manage = (...words: readonly string[]): Promise<string> =>
   new Promise((resolve, reject) => {
     execFile('redis-cli', ['--cluster', ...words], { maxBuffer: 1 << 26 }, (failure, said, complaints) => {
@@ -32,7 +31,7 @@ const manage = (...words: readonly string[]): Promise<string> =>
     });
   });
 
-/** A client that goes where it is sent. */
+/** A minimal cluster client that follows MOVED and ASK redirections. */
 class Wanderer {
   private readonly clients: Map<number, RawClient> = new Map();
   private readonly owners: Map<number, number> = new Map();
@@ -57,8 +56,7 @@ class Wanderer {
       if (sent === null && !/^(?:TRYAGAIN|CLUSTERDOWN)/.test(reply.text))
         throw new Error(`${words.join(' ')}: ${reply.text}`);
       if (sent === null) {
-        // Who was the owner may have left the cluster: as clients do, this one asks the first node again a little
-        // later.
+        // The slot's owner may have left the cluster. Like real clients, retry on the first node after a delay.
         if (reply.text.startsWith('CLUSTERDOWN')) {
           this.owners.delete(slot);
           port = this.first;
@@ -86,7 +84,7 @@ class Wanderer {
   }
 }
 
-/** Counts, one key after the other, until told to stop. */
+/** Increments the counter keys in turn until `stop` is called. */
 class Counting {
   readonly counts: number[] = Array.from({ length: COUNTERS }, () => 0);
   private isStopped = false;
@@ -113,7 +111,9 @@ const listItems = (index: number): readonly string[] => Array.from({ length: ind
 
 const at = (node: ClusterProcess): string => `127.0.0.1:${node.port}`;
 
-/** Until all nodes are of one mind and none has an open slot. */
+/**
+ * Waits until `redis-cli --cluster check` reports that all nodes agree, and that all slots are covered and none open.
+ */
 const untilSound = async (entry: ClusterProcess): Promise<void> => {
   for (let attempt = 0; ; attempt++) {
     const said = await manage('check', at(entry)).catch((failure: unknown) => String(failure));
@@ -143,8 +143,7 @@ const slotsOf = (entry: ClusterProcess, node: ClusterProcess): number => {
 };
 
 /**
- * The manager's commands, one after the other, on a cluster of three primaries and their replicas; `extra` comes and
- * goes.
+ * Runs the `redis-cli --cluster` commands on three primaries with replicas. The node `extra` is added, then removed.
  */
 const takeThrough = async (nodes: readonly ClusterProcess[], extra: ClusterProcess): Promise<void> => {
   const [entry, second] = nodes as readonly [ClusterProcess, ClusterProcess, ...ClusterProcess[]];
@@ -219,7 +218,7 @@ const CLUSTERS: readonly {
 describe("redis-cli's cluster manager", () =>
   requireRedis(() => {
     for (const { name, kinds, extra } of fewerInCi(CLUSTERS)) {
-      it(`creates, reshards and rebalances a cluster of ${name}`, async () => {
+      it(`redis-cli creates, reshards and rebalances a cluster of ${name}`, async () => {
         await withNodes(kinds, async (nodes) => {
           const added = await startNode(extra);
           try {

@@ -1,6 +1,6 @@
 /**
- * What redis-cli's cluster manager can do beside what clusterCli.test.ts takes it through: call, set-timeout, import,
- * backup, and fix of slots that nobody has and of slots that were left open; on nodes of ours.
+ * Runs on engine nodes the `redis-cli --cluster` commands that clusterCli.test.ts omits: call, set-timeout, import,
+ * backup, and fix for unassigned and open slots.
  */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
@@ -14,7 +14,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 const MANAGE_MS_MAX = 30_000;
 const KEYS = 100;
 
-/** What the manager says, however it ends; it is answered yes to whatever it asks. */
+/** Runs `redis-cli --cluster`, answers its prompt with yes, and returns its output even if it fails. */
 const manage = (...words: readonly string[]): Promise<string> =>
   new Promise((resolve, reject) => {
     const child = execFile(
@@ -55,7 +55,7 @@ describe("redis-cli's cluster manager", () =>
       await Promise.all(nodes.map((node) => node.stop()));
     });
 
-    it('call asks every node, set-timeout sets it on every node', async () => {
+    it('redis-cli --cluster call and set-timeout reach every node', async () => {
       const said = await manage('call', entry, 'CONFIG', 'GET', 'cluster-node-timeout');
       for (const node of nodes) expect(said).toContain(`127.0.0.1:${node.port}: cluster-node-timeout`);
       await manage('set-timeout', entry, '7000');
@@ -63,7 +63,7 @@ describe("redis-cli's cluster manager", () =>
         expect(node.cli('CONFIG', 'GET', 'cluster-node-timeout')).toBe('cluster-node-timeout\n7000');
     });
 
-    it('import takes the keys of a server that is no cluster; backup fetches a snapshot of every primary', async () => {
+    it("redis-cli --cluster import copies a standalone server's keys, and backup saves every primary", async () => {
       const source: ServerProcess = await startServerProcess('faultline');
       const directory = mkdtempSync(join(tmpdir(), 'faultline-backup-'));
       try {
@@ -89,7 +89,7 @@ describe("redis-cli's cluster manager", () =>
       }
     });
 
-    it('fix gives away what nobody has, and closes what was left open', async () => {
+    it('redis-cli --cluster fix assigns uncovered slots and closes open slots', async () => {
       const [first, second] = nodes as readonly [ClusterProcess, ClusterProcess, ...ClusterProcess[]];
       for (const node of nodes) node.cli('CLUSTER', 'DELSLOTS', '1', '2', '3');
       expect(await manage('check', entry)).toContain(`[ERR] Not all ${SLOTS} slots are covered by nodes.`);

@@ -1,7 +1,6 @@
 /**
- * Two client libraries on a cluster of our nodes, both writing all the time, while a primary is killed: what was
- * acknowledged after its replica took over can be read, by the library that wrote it and by the other one. What got no
- * answer may be gone.
+ * ioredis and node-redis write continuously to an engine cluster while a primary is killed. Both must be able to read
+ * every write that was sent after the failover and acknowledged. Unacknowledged writes may be lost.
  *
  * @module-tag nightly
  */
@@ -17,16 +16,16 @@ import { requireRedis } from '../support/requireRedis.ts';
 
 const TEST_MS = 120_000;
 const TIMEOUT: readonly string[] = ['--cluster-node-timeout', '1500'];
-/** `redis-cli --cluster create` gives the first of three primaries these. */
+/** The number of slots that `redis-cli --cluster create` gives to the first of three primaries. */
 const FIRST_RANGE_SLOTS = 5461;
-/** Each library writes over so many lines at once, each write when the one before has its answer. */
+/** The number of concurrent write loops per library. Each loop waits for a reply before its next write. */
 const WRITERS = 8;
 const PAUSE_MS = 5;
-/** A write without an answer for so long is given up: its line goes on. */
+/** The time after which a write loop stops waiting for a reply and sends its next write. */
 const ANSWER_MS_MAX = 1000;
 const WRITES_ENOUGH = 50;
 
-/** What a library is used for here. */
+/** The operations of a client library that this test uses. */
 interface Library {
   readonly name: string;
   set(key: string, value: string): Promise<unknown>;
@@ -39,7 +38,7 @@ const ioredis = (nodes: readonly ClusterProcess[]): Library => {
     nodes.map(({ port }) => ({ host: '127.0.0.1', port })),
     { clusterRetryStrategy: () => 100 },
   );
-  // Without a listener the loss of a connection ends the process.
+  // Without an error listener, a lost connection would end the process.
   client.on('error', () => {});
   return {
     name: 'ioredis',
@@ -52,7 +51,7 @@ const ioredis = (nodes: readonly ClusterProcess[]): Library => {
 const nodeRedis = async (nodes: readonly ClusterProcess[]): Promise<Library> => {
   const client = createCluster({
     rootNodes: nodes.map(({ port }) => ({ url: `redis://127.0.0.1:${port}` })),
-    // It waits five seconds otherwise before it asks who has the slots of a node that it cannot reach.
+    // By default node-redis waits five seconds before it refreshes the slot map after losing a node.
     topologyRefreshOnReconnectionAttemptStrategy: 500,
   });
   client.on('error', () => {});
@@ -70,7 +69,7 @@ interface Write {
   readonly invokedMs: number;
 }
 
-/** Writes of unique keys, all the time; those that were acknowledged. */
+/** Writes unique keys continuously, and records the acknowledged writes. */
 class Load {
   readonly library: Library;
   readonly acknowledged: Write[] = [];
@@ -83,7 +82,7 @@ class Load {
     this.writers = Array.from({ length: WRITERS }, () => this.write());
   }
 
-  /** How many writes to the first range, and how many to others, were sent after `sinceMs` and acknowledged. */
+  /** Counts the acknowledged writes sent since `sinceMs`, for the first primary's slots and for all other slots. */
   acknowledgedSince(sinceMs: number): { readonly first: number; readonly others: number } {
     const writes = this.acknowledged.filter(({ invokedMs }) => invokedMs >= sinceMs);
     const first = writes.filter(({ key }) => keySlot(bytes(key)) < FIRST_RANGE_SLOTS).length;
@@ -115,7 +114,9 @@ const after = (durationMs: number): Promise<false> =>
 const hasEnough = ({ first, others }: { readonly first: number; readonly others: number }): boolean =>
   first >= WRITES_ENOUGH && others >= WRITES_ENOUGH;
 
-/** As `eventually`, for what the test's own process does meanwhile: redis-cli would hold it up. */
+/**
+ * Waits until every load has enough acknowledged writes. Avoids redis-cli, which would block this process's writers.
+ */
 const untilEnough = async (loads: readonly Load[], sinceMs: number): Promise<void> => {
   const until = Date.now() + TEST_MS / 3;
   while (!loads.every((load) => hasEnough(load.acknowledgedSince(sinceMs)))) {
@@ -129,7 +130,7 @@ const untilEnough = async (loads: readonly Load[], sinceMs: number): Promise<voi
 };
 
 requireRedis(() =>
-  it('ioredis and node-redis go on writing through a failover of our nodes', async () => {
+  it('ioredis and node-redis keep writing through a failover of an engine cluster', async () => {
     await withNodes(
       Array.from({ length: 6 }, () => 'faultline' as const),
       async (nodes) => {
@@ -150,7 +151,7 @@ requireRedis(() =>
         try {
           await untilEnough(loads, 0);
           await first.stop('SIGKILL');
-          // Six nodes were given the epochs 1 to 6: the election has the next.
+          // The six nodes start with epochs 1 to 6, so an epoch of 7 or more means that an election has been held.
           const isTaken = (text: string): boolean =>
             text.includes('cluster_state:ok') &&
             text.includes('cluster_slots_ok:16384\r') &&

@@ -1,6 +1,6 @@
 /**
- * FUNCTION beside redis-server 7.0 as far as there are no functions, and what it is there for: `redis-cli --cluster
- * add-node` copies the functions of the entry node to the new one, of either kind to the other.
+ * Compares FUNCTION with redis-server 7.0 when no library is loaded. Also tests `redis-cli --cluster add-node`, which
+ * copies functions to the new node, between the engine and Redis.
  *
  * @module-tag nightly
  */
@@ -73,30 +73,33 @@ const addNode = (added: number, entry: number): Promise<string> =>
     );
   });
 
-describe('FUNCTION without functions', () =>
+describe('FUNCTION with no libraries loaded', () =>
   requireRedis(() => {
-    it('answers as redis-server does, byte by byte', async () => {
+    it('FUNCTION replies match redis-server byte for byte when no library is loaded', async () => {
       expect(await answers('faultline')).toEqual(await answers('redis'));
     });
 
     it.each([
       ['redis', 'faultline'],
       ['faultline', 'redis'],
-    ] as const)('an entry node of %s gives its functions to a new one of %s', async (kind, other) => {
-      await withNodes([kind], async ([entry]) => {
-        if (entry === undefined) throw new Error('no node');
-        entry.cli('CLUSTER', 'ADDSLOTSRANGE', '0', '16383');
-        await untilServing([entry], 1);
-        const added = await startNode(other);
-        try {
-          const said = await addNode(added.port, entry.port);
-          expect(said).toContain('Send FUNCTION RESTORE');
-          expect(said).toContain('[OK] New node added correctly.');
-          expect(said).not.toMatch(/\[ERR\]|ERR /);
-          await untilServing([entry, added], 2);
-        } finally {
-          await added.stop();
-        }
-      });
-    });
+    ] as const)(
+      'redis-cli --cluster add-node copies functions from a %s node to a new %s node',
+      async (kind, other) => {
+        await withNodes([kind], async ([entry]) => {
+          if (entry === undefined) throw new Error('no node');
+          entry.cli('CLUSTER', 'ADDSLOTSRANGE', '0', '16383');
+          await untilServing([entry], 1);
+          const added = await startNode(other);
+          try {
+            const said = await addNode(added.port, entry.port);
+            expect(said).toContain('Send FUNCTION RESTORE');
+            expect(said).toContain('[OK] New node added correctly.');
+            expect(said).not.toMatch(/\[ERR\]|ERR /);
+            await untilServing([entry, added], 2);
+          } finally {
+            await added.stop();
+          }
+        });
+      },
+    );
   }));

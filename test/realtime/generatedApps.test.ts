@@ -1,4 +1,7 @@
-/** The oracle of `test/gate/apps` under `up`: the same programs, as ordinary processes in real time. */
+/**
+ * Runs the generated applications of `test/gate/apps` under `faultline up`, as ordinary processes in real time, and
+ * checks the reports in the same way.
+ */
 import { execFile } from 'node:child_process';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -19,7 +22,7 @@ const tryProgram = async (program: Program) => {
   try {
     const env = { ...process.env, ...redis.env, PROGRAM: JSON.stringify(program) };
     const child = promisify(execFile)(process.execPath, [FILE], { env });
-    // On a busy machine, loading a client library can take longer than the time until the fault.
+    // Wait for the first successful call: on a busy machine, loading the library can outlast the fault's delay.
     const served = new Promise<void>((resolve) =>
       child.child.stdout?.on('data', (text: string) => /^ok /m.test(text) && resolve()),
     );
@@ -40,7 +43,7 @@ const tryProgram = async (program: Program) => {
 const judge = async (name: string, all: readonly Program[]) => {
   const runs: GeneratedRun[] = [];
   for (let first = 0; first < all.length; first += AT_ONCE) {
-    // Reports are made once all have ended, because making one holds up the others.
+    // Build the reports only after the whole batch has ended, because building one would stall the other runs.
     for (const { redis, ...run } of await Promise.all(all.slice(first, first + AT_ONCE).map(tryProgram))) {
       const { report, saved } = await redis.stop();
       runs.push({ ...run, report, saved: saved ?? expect.fail('no recording') });
@@ -50,8 +53,8 @@ const judge = async (name: string, all: readonly Program[]) => {
   return judgeGenerated(runs);
 };
 
-test('generated programs', LIVE, async () => {
-  // Nothing restarts a process here.
+test('faultline up reports the downtime of generated applications correctly', LIVE, async () => {
+  // Applications are not restarted under `up`, so the reaction `crashes` is replaced with `ends`.
   const all = fc
     .sample(programs, { numRuns: fewerInCi(40, 2 * AT_ONCE), unbiased: true })
     .map((program): Program => ({
@@ -68,13 +71,18 @@ test('generated programs', LIVE, async () => {
   expect(withheld.length).toBeLessThanOrEqual(Math.ceil(healthy.length / 10));
 });
 
-test('a program that has stopped does not pass when its library delivers its last calls', LIVE, async () => {
-  const outlasting = programs.filter(
-    ({ place: { fault } }) => fault.do === 'kill' && fault.target === 'n1' && !('forMs' in fault && fault.forMs < 2000),
-  );
-  const all = fc.sample(outlasting, { numRuns: fewerInCi(16, AT_ONCE), unbiased: true }).map((one): Program => {
-    const work = { ...one.work, everyMs: Math.min(one.work.everyMs, 250), isPlain: false, keepsCalls: true };
-    return { ...one, ...alone, work, library: 'ioredis', reaction: 'ends', faultAtMs: 3000, exitsAtMs: 30_000 };
-  });
-  expect(await judge('stopped', all)).toMatchObject({ wrong: [], stopped: all.length });
-});
+test(
+  'an application that stopped working is not reported as recovered when its queued calls succeed',
+  LIVE,
+  async () => {
+    const outlasting = programs.filter(
+      ({ place: { fault } }) =>
+        fault.do === 'kill' && fault.target === 'n1' && !('forMs' in fault && fault.forMs < 2000),
+    );
+    const all = fc.sample(outlasting, { numRuns: fewerInCi(16, AT_ONCE), unbiased: true }).map((one): Program => {
+      const work = { ...one.work, everyMs: Math.min(one.work.everyMs, 250), isPlain: false, keepsCalls: true };
+      return { ...one, ...alone, work, library: 'ioredis', reaction: 'ends', faultAtMs: 3000, exitsAtMs: 30_000 };
+    });
+    expect(await judge('stopped', all)).toMatchObject({ wrong: [], stopped: all.length });
+  },
+);

@@ -1,4 +1,7 @@
-/** Debian's haproxy and the simulated one read the same file, and run at the same time in front of the same real servers. */
+/**
+ * Compares Debian's haproxy with the simulated HAProxy. Both use the same configuration, and run simultaneously in
+ * front of the same real servers.
+ */
 import { spawn } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
@@ -28,19 +31,19 @@ const ROLE = String.raw`option tcp-check
   tcp-check send QUIT\r\n
   tcp-check expect string +OK`;
 const FAST = 'check inter 200ms fall 1 rise 1';
-/** Long enough for a wrong check or timeout to show. Nothing has to happen within it. */
+/** A delay long enough for a wrong health check or timeout to take effect. No test treats it as a deadline. */
 const SETTLED_MS = 1500;
 
 const PATIENTLY = { timeout: 60_000, interval: 100 };
 
 interface Proxy {
   readonly port: number;
-  /** When it last logged each change, such as `a DOWN`. */
+  /** The time at which the proxy last logged each server state change, such as `a DOWN`. */
   readonly changes: Map<string, number>;
   stop(): Promise<void>;
 }
 
-/** `resolves`: whether names exist. The real proxy asks the name server in its file instead. */
+/** Starts a proxy. `resolves` returns whether host names exist; the real proxy queries its name server instead. */
 type Start = (text: (port: number) => string, directory: string, resolves: () => boolean) => Promise<Proxy>;
 
 const record = (changes: Proxy['changes'], line: string): void => {
@@ -82,7 +85,7 @@ const ours: Start = async (text, _directory, resolves) => {
   return { port, changes, stop };
 };
 
-/** A connection that tells which server it leads to. */
+/** A connection through a proxy that can report which backend server it reached. */
 class Client {
   private readonly socket: Socket;
   readonly closed: Promise<string>;
@@ -103,7 +106,7 @@ class Client {
   }
 }
 
-/** The servers that four connections reach, one after the other. */
+/** Opens four connections in turn, and returns the sorted names of the servers that they reach. */
 const reached = async (proxy: Proxy): Promise<string> => {
   const servers: string[] = [];
   for (let count = 0; count < 4; count++) {
@@ -123,14 +126,17 @@ const logged = (proxies: readonly Proxy[], change: string): Promise<unknown> =>
 interface Bench {
   readonly a: ServerProcess;
   readonly b: ServerProcess;
-  /** The real one, and ours. */
+  /** The real HAProxy, then the simulated one. */
   readonly proxies: readonly Proxy[];
 }
 
 const follow = (replica: ServerProcess, primary: ServerProcess): string =>
   replica.cli('REPLICAOF', LOCAL, String(primary.port));
 
-/** `b` starts as a replica of `a`. In `lines`, `@a` and `@b` are their addresses, and `@name` is `b` by name. */
+/**
+ * Runs `use` with both proxies in front of a primary `a` and its replica `b`. In the configuration `lines`, `@a` and
+ * `@b` stand for their addresses, and `@name` for the host name and port of `b`.
+ */
 const onBench = (
   lines: string,
   use: (bench: Bench) => Promise<void>,
@@ -217,36 +223,40 @@ const SESSIONS: readonly (readonly [string, string, (bench: Bench) => unknown, s
 describe('HAProxy', () =>
   requireTool('haproxy', () =>
     requireTool('redis-server', () => {
-      test.concurrent.each(ROUTES)('%s', (_, lines, change, servers) =>
-        onBench(lines, async (bench) => {
-          await change(bench);
-          await sleep(SETTLED_MS);
-          // On a busy machine a check can time out, which takes a server out until its next one.
-          await vi.waitFor(
-            async () => expect(await Promise.all(bench.proxies.map(reached))).toEqual([servers, servers]),
-            PATIENTLY,
-          );
-        }),
+      test.concurrent.each(ROUTES)(
+        'the simulated HAProxy routes connections like the real one: %s',
+        (_, lines, change, servers) =>
+          onBench(lines, async (bench) => {
+            await change(bench);
+            await sleep(SETTLED_MS);
+            // Retry, because on a busy machine a health check can time out and remove a server until the next check.
+            await vi.waitFor(
+              async () => expect(await Promise.all(bench.proxies.map(reached))).toEqual([servers, servers]),
+              PATIENTLY,
+            );
+          }),
       );
 
-      test.concurrent.each(SESSIONS)('an established connection %s', (_, lines, change, server) =>
-        onBench(lines, async (bench) => {
-          await logged(bench.proxies, 'b DOWN');
-          const clients = await vi.waitFor(async () => {
-            const opened = bench.proxies.map((proxy) => new Client(proxy));
-            expect(await Promise.all(opened.map((client) => client.server()))).toEqual(['a', 'a']);
-            return opened;
-          }, PATIENTLY);
-          await change(bench);
-          if (change === swap) for (const state of ['b UP', 'a DOWN']) await logged(bench.proxies, state);
-          await (server === 'closed' ? Promise.all(clients.map(({ closed }) => closed)) : sleep(SETTLED_MS));
-          expect(await Promise.all(clients.map((client) => client.server()))).toEqual([server, server]);
-          for (const client of clients) client.close();
-        }),
+      test.concurrent.each(SESSIONS)(
+        'in both the real and the simulated HAProxy, an established connection %s',
+        (_, lines, change, server) =>
+          onBench(lines, async (bench) => {
+            await logged(bench.proxies, 'b DOWN');
+            const clients = await vi.waitFor(async () => {
+              const opened = bench.proxies.map((proxy) => new Client(proxy));
+              expect(await Promise.all(opened.map((client) => client.server()))).toEqual(['a', 'a']);
+              return opened;
+            }, PATIENTLY);
+            await change(bench);
+            if (change === swap) for (const state of ['b UP', 'a DOWN']) await logged(bench.proxies, state);
+            await (server === 'closed' ? Promise.all(clients.map(({ closed }) => closed)) : sleep(SETTLED_MS));
+            expect(await Promise.all(clients.map((client) => client.server()))).toEqual([server, server]);
+            for (const client of clients) client.close();
+          }),
       );
 
       test(
-        'a server whose name returns gets connections until its first failed check',
+        'a server whose name resolves again gets connections until its first failed health check',
         { tags: 'nightly' },
         async () => {
           let exists = false;
@@ -262,7 +272,7 @@ describe('HAProxy', () =>
                 timeout: 8000,
                 interval: 50,
               });
-            // `b` is a replica, so it never passes a check. In the second round, it was DOWN when its name went away.
+            // `b` is a replica, so it never passes a check. In round two, it was DOWN when its name stopped resolving.
             for (let round = 0; round < 2; round++) {
               exists = true;
               await reach('b b b b');
@@ -277,14 +287,14 @@ describe('HAProxy', () =>
         },
       );
 
-      // A replica fails each check by timeout, a dead server at once. The windows follow from where in its cycle a check is.
-      // These run one at a time, because the blocking calls of other tests would delay our proxy in this process.
+      // A replica fails each check by timeout, and a dead server immediately. The time ranges allow for any phase of
+      // the check cycle. The cases run one at a time, because blocking calls would delay the simulated proxy.
       test.each([
         ['inter 1s fall 1 rise 1', 2000, { promoted: [0, 3000], demoted: [2000, 3000], killed: [0, 1000] }],
         ['', 2000, { promoted: [2000, 6000], demoted: [10_000, 12_000], killed: [4000, 6000] }],
         ['inter 1s', 0, { promoted: [1000, 3000], demoted: [5000, 6000], killed: [2000, 3000] }],
       ])(
-        'notices changes in the same time with "%s" and timeout check %d',
+        'both proxies detect server changes in the expected time with "%s" and timeout check %d',
         { tags: 'nightly', repeats: 2 },
         (options, checkMs, windows) =>
           onBench(
@@ -304,7 +314,7 @@ describe('HAProxy', () =>
                   expect(time, change).toBeLessThan(max + SLACK_MS);
                 }
               };
-              // At startup, one failed check suffices.
+              // At startup, one failed health check marks a server DOWN.
               await noticed('b DOWN', nothing, [0, 4500]);
               await noticed('b UP', () => promote(bench), windows.promoted);
               await noticed('a DOWN', () => follow(bench.a, bench.b), windows.demoted);

@@ -1,7 +1,6 @@
 /**
- * ioredis and node-redis in a cluster and behind sentinels of ours: what each needs of them beyond single commands. How
- * they get through a failover of a cluster and of sentinels is in clusterClients.test.ts and
- * sentinelLibraries.test.ts.
+ * Tests the Cluster and Sentinel features of ioredis and node-redis against engine nodes. For failovers under load, see
+ * clusterClients.test.ts and sentinelLibraries.test.ts.
  */
 import { Cluster, Redis } from 'ioredis';
 import { createCluster } from 'redis';
@@ -16,7 +15,7 @@ import { Deployment, NAME } from '../support/sentinelDeployment.ts';
 const TEST_MS = 60_000;
 const KEYS = 60;
 
-/** The first slot of the first node moves to the last one while nobody tells the clients. */
+/** Moves a slot from the first node to the last one, which makes the clients' slot maps stale. */
 const moveSlot = (nodes: readonly ClusterProcess[], slot: number): void => {
   const [from, to] = [nodes[0] as ClusterProcess, nodes.at(-1) as ClusterProcess];
   to.cli('CLUSTER', 'SETSLOT', String(slot), 'IMPORTING', from.name);
@@ -111,9 +110,9 @@ const useNodeRedis = async (nodes: readonly ClusterProcess[], key: string): Prom
   }
 };
 
-describe('libraries in deployments of ours', () =>
+describe('client libraries on Cluster and Sentinel deployments of the engine', () =>
   requireRedis(() => {
-    it('a cluster: pipelines, transactions, scripts, slots that have moved, sharded channels', async () => {
+    it('cluster clients handle pipelines, transactions, scripts, moved slots and sharded channels', async () => {
       await withNodes(['faultline', 'faultline', 'faultline'], async (nodes) => {
         await makeCluster(nodes);
         const key = keyOfFirst();
@@ -123,7 +122,7 @@ describe('libraries in deployments of ours', () =>
     });
 
     it(
-      'ioredis behind sentinels: the primary, a replica for reading, and the promoted one after SENTINEL FAILOVER',
+      'ioredis finds the primary, a replica, and the new primary after SENTINEL FAILOVER',
       { tags: 'nightly' },
       async () => {
         await Deployment.with(

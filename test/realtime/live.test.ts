@@ -1,4 +1,4 @@
-/** A live deployment as clients on real sockets see it. */
+/** Tests a live simulated deployment (`up`) with clients on real sockets. */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -48,7 +48,7 @@ const file = (name: string, text: string): string => {
 const places = (text: string | undefined) =>
   (text ?? '').split(',').map((place) => ({ host: '127.0.0.1', port: portIn(place) }));
 
-/** What a new connection that sends PING sees within this time. */
+/** Sends PING on a new connection. Returns the reply, the error code, or `no connection` or `no reply` on timeout. */
 const knock = async (port: number, withinMs = 10_000): Promise<string> => {
   const socket = connect(port, '127.0.0.1');
   let seen = 'no connection';
@@ -62,7 +62,7 @@ const knock = async (port: number, withinMs = 10_000): Promise<string> => {
 };
 
 describe('a live deployment', () => {
-  test('refuses when killed, is silent without power or behind a partition, and hangs when paused', async () => {
+  test('a server refuses when killed, is unreachable when off or partitioned, and hangs when paused', async () => {
     const live = await started('replication');
     const seen = [];
     for (const step of [
@@ -79,7 +79,7 @@ describe('a live deployment', () => {
     expect(seen).toEqual(['ECONNREFUSED', silent, 'no reply', silent].flatMap((during) => [during, '+PONG']));
   });
 
-  test('reports the losses that a client on the minority side counts itself, and replays without it', async () => {
+  test('the report counts the lost writes of a minority-side client, and the run replays without it', async () => {
     const live = await started('sentinel', { clients: ['minority', 'majority'] });
     const cutOff = await RawClient.open(portOf(live, 'n1'));
     const sentinels = places(live.clients[1]?.env['REDIS_SENTINELS']);
@@ -102,7 +102,7 @@ describe('a live deployment', () => {
   });
 
   test(
-    'measures the downtime of a cluster client as it does itself, although its refused attempts are not seen',
+    "the reported downtime matches a cluster client's own, although its refused connects are unseen",
     { tags: 'nightly', repeats: 2 },
     async () => {
       const live = await started('cluster');
@@ -125,7 +125,7 @@ describe('a live deployment', () => {
     },
   );
 
-  test('has clocks that show the real time, and the same ports and no data after a reset', async () => {
+  test('after a reset, a live deployment has the same ports, no data and clocks at the real time', async () => {
     const live = await started('standalone', { require: 'lost<=0%' });
     const port = portOf(live, 'n1');
     const first = await RawClient.open(port);
@@ -145,7 +145,7 @@ describe('a live deployment', () => {
     expect(await Promise.all([port, portIn(new URL(live.url).host)].map(isFree))).toEqual([true, true]);
   });
 
-  test('keeps what clients send from the real network and disk', async () => {
+  test('commands sent to a live deployment cannot reach the real network or disk', async () => {
     let visits = 0;
     const bystander = createServer((socket) => socket.end(() => visits++)).listen(0, '127.0.0.1');
     await once(bystander, 'listening');
@@ -167,7 +167,7 @@ describe('a live deployment', () => {
   test.each([
     ['a paused server', 'pause', `*3\r\n$3\r\nSET\r\n$1\r\na\r\n$60000\r\n${'x'.repeat(60_000)}\r\n`],
     ['replies that are never read', 'heal', 'GET big\r\nPING '.padEnd(1000, 'x') + '\r\n'],
-  ])('stops reading from a client that floods %s, and serves the others', async (_, fault, line) => {
+  ])('a live deployment throttles a flooding client and still serves others, given %s', async (_, fault, line) => {
     const live = await started('replication');
     await (await RawClient.open(portOf(live, 'n1'))).run('SET', 'big', 'x'.repeat(20_000));
     const socket = connect(portOf(live, 'n1'), '127.0.0.1')
@@ -183,7 +183,7 @@ describe('a live deployment', () => {
     socket.destroy();
   });
 
-  test('serves through HAProxy, and saves a run that can be read again', async () => {
+  test('a live deployment serves clients through HAProxy, and its saved run replays identically', async () => {
     file('haproxy.cfg', haproxyCfg(['main:6379', 'copy:6379']));
     const live = await started(file('proxied.yaml', composeWith()));
     const client = await RawClient.open(portIn(live.env['REDIS_PORT']));
@@ -203,7 +203,7 @@ describe('the control API', () => {
       sent.on('error', reject).end(body);
     });
 
-  test('answers every request as its OpenAPI file describes', async () => {
+  test('the control API responds to every request as its OpenAPI file describes', async () => {
     const { url } = await started('sentinel');
     const api = JSON.parse(readFileSync('openapi.json', 'utf8'));
     const ajv = new Ajv2020({ strict: false }).addSchema(api, 'api');
@@ -232,7 +232,7 @@ describe('the control API', () => {
     expect((await ask(`${url}/openapi.json`))[1]).toEqual(api);
   });
 
-  test('refuses wrong requests, which change nothing', async () => {
+  test('the control API rejects invalid or unauthorised requests without changing the deployment', async () => {
     const live = await started('sentinel');
     const { url } = live;
     const kill = '{"do":"kill","target":"primary"}';
@@ -264,13 +264,13 @@ requireRedis(() =>
     const masked = (text: string): string => text.replaceAll(/127\.0\.0\.1:\d+/g, 'ADDRESS');
     const namesIn = (text: string): string[] => text.split('\n').map((line) => line.replace(/:.*/, ''));
 
-    test.each(['standalone', 'replication'])('writes to the %s seed', async (name) => {
+    test.each(['standalone', 'replication'])('redis-cli can write to the %s example deployment', async (name) => {
       const { env } = await started(`scenarios/seeds/${name}.compose.yaml`);
       const port = portIn(env['REDIS_PORT']);
       expect([await cli(port, 'SET', 'a', '1'), await cli(port, 'KEYS', '*')]).toEqual(['OK', 'a']);
     });
 
-    test('gets from the sentinel seed what it gets from real sentinels', async () => {
+    test('the Sentinel example deployment gives redis-cli the same INFO as real sentinels', async () => {
       const live = await started('scenarios/seeds/sentinel.compose.yaml');
       const port = portOf(live, 'redis-sentinel-1');
       const plan = { servers: ['redis', 'redis', 'redis'], sentinels: ['redis', 'redis', 'redis'], quorum: 2 } as const;
@@ -283,7 +283,7 @@ requireRedis(() =>
       expect(await cli(Number(primary), 'SET', 'a', '1')).toBe('OK');
     });
 
-    test('follows redirections in the cluster seed, and checks and reshards it', async () => {
+    test('redis-cli follows redirections in the cluster example deployment, and checks and reshards it', async () => {
       const live = await started('scenarios/seeds/cluster.compose.yaml');
       const port = portOf(live, 'redis-node-0');
       await withServers([startServerProcess('redis', ['--cluster-enabled', 'yes'])], async (real) => {
@@ -307,7 +307,7 @@ requireRedis(() =>
       expect((await live.stop()).report.ledger).toMatchObject({ acknowledged: 3, survived: 1, superseded: 2 });
     });
 
-    test('speaks TLS with the given certificate, and is refused without one', async () => {
+    test('a live TLS deployment needs a server certificate, and refuses clients without a certificate', async () => {
       const { authority, certificate, key } = makeCertificates(directory);
       const conf = file(
         'tls.conf',
@@ -325,7 +325,7 @@ requireRedis(() =>
   }),
 );
 
-test('it has the fault methods of simulate, and a misspelt step does not compile', async () => {
+test('a live deployment has the same fault methods as simulate, and a misspelt fault does not compile', async () => {
   const live = await started('standalone');
   expect(await live.clog('primary', { delayMs: 5, forMs: 100 })).toMatchObject({
     resolved: 'n1',

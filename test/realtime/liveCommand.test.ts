@@ -1,4 +1,4 @@
-/** `faultline up` and `faultline inject` as commands. */
+/** Tests the commands `faultline up` and `faultline inject` as child processes. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -37,7 +37,7 @@ const SET = 'redis-cli -u "$REDIS_URL" SET a 1';
 
 requireRedis(() =>
   describe('faultline up', () => {
-    test('reports and saves the first run that fails a requirement', async () => {
+    test('faultline up reports and saves the first run that fails a requirement', async () => {
       const post = (path: string, body = '{}') =>
         `"${process.execPath}" -e 'fetch(process.env.FAULTLINE_URL + "${path}", { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(${body}) })'`;
       const lose = post('/inject', '{ do: "kill", target: "n1", forMs: 100 }');
@@ -52,8 +52,8 @@ requireRedis(() =>
       expect((await run('replay failed.json')).out).toContain('Redis lost 1 acknowledged write');
     });
 
-    test('ends its command when it is killed', async () => {
-      // `up` starts its guard just after the command, and answers only after that.
+    test('killing faultline up also ends the command that it runs', async () => {
+      // Run SET first: `up` serves it only after starting the guard process that cleans up the command.
       const up = start(['up', 'standalone', '--', 'sh', '-c', `${SET}; sleep 100 & echo "pid $! runs"; wait`]);
       await up.until(' runs');
       const pid = Number(/pid (\d+)/.exec(up.seen.out)?.[1]);
@@ -62,7 +62,7 @@ requireRedis(() =>
       await vi.waitFor(() => expect(isAlive(pid)).toBe(false), { timeout: 10_000 });
     });
 
-    test('with --stop-on-eof, stops when its input ends', async () => {
+    test('faultline up --stop-on-eof stops when its standard input closes', async () => {
       const up = start(['up', 'standalone', '--json', '--stop-on-eof']);
       await up.until('"ready"');
       up.child.stdin.end();
@@ -70,7 +70,7 @@ requireRedis(() =>
     });
 
     test(
-      'shows roles and events, is found by inject, and on Ctrl-C reports and saves',
+      'faultline up shows roles and events, accepts faultline inject, and reports and saves on Ctrl-C',
       { tags: 'nightly' },
       async () => {
         const up = start(['up', 'sentinel', '--save', 'run.json', '--html', 'run.html', '--verbose']);
@@ -127,12 +127,12 @@ requireRedis(() =>
         'not tracked',
       ],
       ['up replication/primary-power-loss --require lost<=9%', SET, 1, "steps of the scenario's plan"],
-    ])('%s -- %s exits with %i', async (line, script, status, text) => {
+    ])('faultline %s -- %s exits with status %i', async (line, script, status, text) => {
       expect(await run(line, script)).toMatchObject({ status, out: expect.stringContaining(text) });
     });
 
     test(
-      "plays a scenario's plan once the command has connected, and keeps standard output for JSON",
+      'faultline up --json starts the plan once the command connects, and prints only JSON to stdout',
       { tags: 'nightly' },
       async () => {
         const plan = [{ when: { atMs: 1500 }, do: 'pause', target: 'the primary', forMs: 100 }];
@@ -151,7 +151,7 @@ requireRedis(() =>
       },
     );
 
-    test('accepts the real password, prints and saves none, and hides the Redis of the shell', async () => {
+    test('faultline up accepts the real password, never outputs it, and clears an inherited REDIS_NODES', async () => {
       writeFileSync(join(directory, 'secret.conf'), 'requirepass correct-horse-battery\n');
       const script =
         'test -z "$REDIS_NODES" && redis-cli -p $REDIS_PORT -a "$REAL" SET a "$REAL" && redis-cli -u "redis://default$(echo $REDIS_URL | cut -c9-)" GET a | grep -q horse';
@@ -163,7 +163,7 @@ requireRedis(() =>
       expect(out + errors + readFileSync(join(directory, 'secret.json'), 'utf8')).not.toContain('horse');
     });
 
-    test('leaves no process of the command behind, whether that exits or is interrupted', async () => {
+    test('faultline up leaves no child process behind when its command exits or is interrupted', async () => {
       const left = await run('up standalone --quiet', `sleep 60 >&- 2>&- & echo pid $!; ${SET}`);
       const waiting = start(['up', 'standalone', '--', 'sh', '-c', 'sleep 60 & echo pid $!; wait']);
       await waiting.until('pid');
@@ -187,7 +187,7 @@ requireRedis(() =>
       ['up sentinel --tls-cert a.pem', /both --tls-cert and --tls-key/],
       ['up sentinel --port 65534', /port 65536/],
       ['inject kill primary --url http://example.test:1/x', /expected http:\/\/127.0.0.1/],
-    ])('refuses %s', async (line, message) => {
+    ])('faultline %s is rejected with status 2 and an explanation', async (line, message) => {
       expect(await run(line)).toEqual({ status: 2, out: '', errors: expect.stringMatching(message) });
     });
   }),

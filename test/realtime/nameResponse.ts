@@ -1,8 +1,8 @@
-/** What a mock name server replies. */
+/** Builds the responses of a mock DNS server. */
 const TYPE_A = 1;
 const NO_SUCH_NAME = 3;
 
-/** The response to a query with one question: 127.0.0.1, or that the name does not exist. */
+/** Returns the response to a DNS query with one question: 127.0.0.1 if `exists`, and otherwise NXDOMAIN. */
 export const responseTo = (query: Buffer, exists: boolean): Buffer => {
   const end = query.indexOf(0, 12) + 5;
   const hasRecord = exists && query.readUInt16BE(end - 4) === TYPE_A;

@@ -1,6 +1,6 @@
 /**
- * The world's own redis-cli beside the real one: both meet the same situation, each on a cluster of its own, and what
- * came of it must be the same. The nodes are real.
+ * Compares the simulator's model of `redis-cli --cluster` with the real tool. Each runs in the same situation on its
+ * own cluster of real nodes, and the results must be equal.
  */
 import { execFile } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
@@ -25,12 +25,12 @@ import { requireRedis } from '../support/requireRedis.ts';
 const QUICK: readonly string[] = ['--cluster-node-timeout', '2000', '--cluster-require-full-coverage', 'no'];
 const OPTIONS = { pauseMs: 0, perMigrate: 10, replaces: false, password: undefined };
 const MOVED = 10;
-/** Slots of the shard that dies. */
+/** The number of slots owned by the shard that is stopped. */
 const DEAD = 100;
 
 const placeOf = ({ port }: ClusterProcess): Bytes => bytes(`127.0.0.1:${port}`);
 
-/** Each resolves with whether it was done; false: it was refused, or gave up. */
+/** The operations of `redis-cli --cluster`. Each resolves to true on success, or false if it refused or gave up. */
 interface Operator {
   fix(entry: ClusterProcess, withUnreachable: boolean): Promise<boolean>;
   reshard(from: ClusterProcess, to: ClusterProcess): Promise<boolean>;
@@ -42,7 +42,7 @@ const manage = (command: string, ...words: readonly string[]): Promise<boolean> 
     const child = execFile('redis-cli', ['--cluster', command, ...words], { timeout: 60_000 }, (error) =>
       resolve(error === null),
     );
-    // `--cluster-yes` does not answer all of its questions.
+    // `--cluster-yes` does not answer all of redis-cli's prompts.
     child.stdin?.on('error', () => {});
     child.stdin?.end('yes\n'.repeat(3));
   });
@@ -83,7 +83,7 @@ const ours: Operator = {
   add: (node, member) => play(() => addNode({ node: placeOf(node), member: placeOf(member), follows: null })),
 };
 
-/** How many slots a node says are its own, and those that it has open. */
+/** Returns how many slots the node reports as its own, and how many as migrating or importing. */
 const slotsOf = (node: ClusterProcess): { readonly count: number; readonly open: number } => {
   const own =
     node
@@ -105,7 +105,7 @@ const slotsOf = (node: ClusterProcess): { readonly count: number; readonly open:
 const knownBy = (node: ClusterProcess): string =>
   /cluster_known_nodes:(\d+)/.exec(node.cli('CLUSTER', 'INFO'))?.[1] ?? '';
 
-/** Starts nodes, has an operator meet them, and stops them all. */
+/** Starts a real node for each list of directives, calls `use` with the operator and the nodes, and stops them. */
 const meet = async <Result>(
   operator: Operator,
   directives: readonly (readonly string[])[],
@@ -121,10 +121,10 @@ const meet = async <Result>(
 
 type Nodes = readonly [ClusterProcess, ClusterProcess, ClusterProcess, ClusterProcess];
 
-/** The slots of a shard that is dead altogether, first without and then with leave to give them to others. */
+/** Stops a whole shard, then runs `fix` without and with `--cluster-fix-with-unreachable-masters`. */
 const deadShard = async (operator: Operator, nodes: readonly ClusterProcess[]): Promise<unknown> => {
   const [first, second, third, replica] = nodes as Nodes;
-  // redis-cli gives slots away one by one, which takes its time.
+  // Keep the third shard small, because redis-cli reassigns slots one at a time, which is slow.
   for (const [index, [node, from, to]] of (
     [
       [first, 0, 8191],
@@ -148,7 +148,7 @@ const deadShard = async (operator: Operator, nodes: readonly ClusterProcess[]): 
   return [before, await operator.fix(first, true), alone()];
 };
 
-/** Neither are slots moved nor nodes added while some slots have no owner. */
+/** Tries to reshard and to add a node while some slots have no owner. Both should be refused. */
 const holes = async (operator: Operator, nodes: readonly ClusterProcess[]): Promise<unknown> => {
   const [first, second, newcomer] = nodes as Nodes;
   await makeCluster([first, second]);
@@ -161,7 +161,7 @@ const holes = async (operator: Operator, nodes: readonly ClusterProcess[]): Prom
   ];
 };
 
-/** An open slot that nobody owns, or has keys of. */
+/** Runs `fix` on an importing slot that has no owner and no keys. */
 const orphan = async (operator: Operator, nodes: readonly ClusterProcess[]): Promise<unknown> => {
   const [first, second] = nodes as Nodes;
   await makeCluster([first, second]);
@@ -181,27 +181,31 @@ const ownBusPort = async (operator: Operator, nodes: readonly ClusterProcess[]):
   return [isDone, knownBy(newcomer)];
 };
 
-describe('two operators', () =>
+describe('the simulated and the real redis-cli --cluster', () =>
   requireRedis(() => {
-    it('cover the slots of a dead shard, if they may', { tags: 'nightly' }, async () => {
-      const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], [], [], []], deadShard)));
-      expect(found[0]).toEqual([[false, SLOTS - DEAD], true, SLOTS]);
-      expect(found[1]).toEqual(found[0]);
-    });
+    it(
+      "cluster fix reassigns a dead shard's slots only with --cluster-fix-with-unreachable-masters",
+      { tags: 'nightly' },
+      async () => {
+        const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], [], [], []], deadShard)));
+        expect(found[0]).toEqual([[false, SLOTS - DEAD], true, SLOTS]);
+        expect(found[1]).toEqual(found[0]);
+      },
+    );
 
-    it('refuse to move slots and to add nodes while slots have no owner', async () => {
+    it('reshard and add-node are refused while some slots have no owner', async () => {
       const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], [], []], holes)));
       expect(found[0]).toEqual([false, { count: SLOTS / 2, open: 0 }, false, '1']);
       expect(found[1]).toEqual(found[0]);
     });
 
-    it('give an open slot without owner and keys to the first primary', async () => {
+    it('cluster fix assigns an open slot with no owner and no keys to the first primary', async () => {
       const found = await Promise.all([theirs, ours].map((operator) => meet(operator, [[], []], orphan)));
       expect(found[0]).toEqual([true, { count: SLOTS / 2, open: 0 }, { count: SLOTS / 2, open: 0 }]);
       expect(found[1]).toEqual(found[0]);
     });
 
-    it('add nodes to one whose bus has a port of its own', async () => {
+    it('add-node works when the existing node has a custom cluster-port', async () => {
       const found = await Promise.all(
         [theirs, ours].map(async (operator) =>
           meet(operator, [['--cluster-port', String(await freeNodePort())], []], ownBusPort),

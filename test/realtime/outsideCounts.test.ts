@@ -1,4 +1,4 @@
-/** `appCounts.test.ts` under `up`: the same program, as an ordinary process in real time. */
+/** Runs the application of `appCounts.test.ts` under `faultline up`, as an ordinary process in real time. */
 import { execFile } from 'node:child_process';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -12,11 +12,13 @@ import { COUNTED, type CountedRun, LIVE, expectOwnCounts, record } from '../gate
 const FAULTS: readonly Step[] = [
   { do: 'reset', with: { from: 'outside', to: 'n1' } },
   { do: 'pause', target: 'n1', forMs: 2500 },
-  // The server comes back empty.
+  // The server restarts with no data.
   { do: 'kill', target: 'n1', forMs: 1500 },
 ];
 
-/** On a busy machine a library takes seconds to load, so the program's clock and the fault's start after that. */
+/**
+ * Loads the library before the application and the fault timer start, as loading can take seconds on a busy machine.
+ */
 const LOADER = `require(process.env.LIBRARY); console.error('loaded'); require('./test/support/apps/ownCount.cjs')`;
 
 const cases = fc.record({
@@ -48,15 +50,19 @@ const run = async (library: string, pattern: string, fault: Step, { payload, aft
   }
 };
 
-test('the acknowledged writes are those that the program counted', async () => {
+test('faultline up reports as many acknowledged writes as the application counted', async () => {
   const reset = FAULTS[0] as Step;
   expectOwnCounts('command', await run('ioredis', 'command', reset, { payload: 'unique', afterMs: 1000 }));
 });
 
-test.concurrent.each(COUNTED)('%s %s', LIVE, async (library, pattern) => {
-  const runs: CountedRun[] = [];
-  for (const [index, one] of fc.sample(cases, fewerInCi(3, 1) * FAULTS.length).entries())
-    runs.push(await run(library, pattern, FAULTS[index % FAULTS.length] as Step, one));
-  record(`${library} ${pattern}`, runs);
-  for (const one of runs) expectOwnCounts(pattern, one);
-});
+test.concurrent.each(COUNTED)(
+  "the report matches the application's own counts under faults, with %s and the %s pattern",
+  LIVE,
+  async (library, pattern) => {
+    const runs: CountedRun[] = [];
+    for (const [index, one] of fc.sample(cases, fewerInCi(3, 1) * FAULTS.length).entries())
+      runs.push(await run(library, pattern, FAULTS[index % FAULTS.length] as Step, one));
+    record(`${library} ${pattern}`, runs);
+    for (const one of runs) expectOwnCounts(pattern, one);
+  },
+);

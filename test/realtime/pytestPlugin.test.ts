@@ -1,4 +1,4 @@
-/** The pytest plugin, from its wheel, in a folder without Node.js packages. */
+/** Tests the pytest plugin, installed from its wheel, in a folder without Node.js packages. */
 import { join } from 'node:path';
 import { tmpdir } from 'node:os';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -14,7 +14,7 @@ afterAll(() => rmSync(parent, { recursive: true }));
 const run = (line: string, variables = {}) =>
   runInCopy('test/support/python', ['/bin/sh', '-c', line], variables, parent);
 
-/** A folder with the files of the guide, which names each in its first line. */
+/** Creates a folder with the files in the pytest guide. Each code block names its file in its first line. */
 const guideFolder = (): string => {
   const folder = mkdtempSync(join(parent, 'guide-'));
   for (const { text } of blocksOf('docs/guides/pytest.md')) {
@@ -28,44 +28,54 @@ const guideFolder = (): string => {
 const TIMED = 'skipped_time or gap_between_successes';
 
 if (hasToolchain(PYTEST)) {
-  test('the guide works, and its failing test shows its report and saves its run', { tags: 'nightly' }, async () => {
-    const line = 'pytest -n 2; echo REPLAY; faultline replay faultline-failures/*';
-    const { output } = await runInCopy(guideFolder(), ['/bin/sh', '-c', line], {}, parent);
-    const [report, replay] = output.split('REPLAY');
-    expect(report).toContain('1 failed, 2 passed');
-    expect(report).toMatch(
-      /-+ Faultline -+\n.*Redis lost 1 acknowledged write .*was lost because .*faultline view faultline-failures/s,
-    );
-    expect(replay).toContain('Redis lost 1 acknowledged write');
-    expect(output).not.toContain('npx');
-  });
+  test(
+    "the pytest guide's examples run, and its failing test prints a report and saves its run",
+    { tags: 'nightly' },
+    async () => {
+      const line = 'pytest -n 2; echo REPLAY; faultline replay faultline-failures/*';
+      const { output } = await runInCopy(guideFolder(), ['/bin/sh', '-c', line], {}, parent);
+      const [report, replay] = output.split('REPLAY');
+      expect(report).toContain('1 failed, 2 passed');
+      expect(report).toMatch(
+        /-+ Faultline -+\n.*Redis lost 1 acknowledged write .*was lost because .*faultline view faultline-failures/s,
+      );
+      expect(replay).toContain('Redis lost 1 acknowledged write');
+      expect(output).not.toContain('npx');
+    },
+  );
 
-  test('tests pass and fail as they say, and each failure has its own saved run', async () => {
+  test("the plugin's Python tests pass or fail as expected, and each failure saves its own run", async () => {
     const { output } = await run(`pytest -n 2 -k 'not (${TIMED})'; echo SAVED; ls faultline-failures`);
     const [report, saved = ''] = output.split('SAVED');
     expect(report).toContain('2 failed, 9 passed');
     expect(saved.match(/test_fails_with_an_assertion/g)).toHaveLength(2);
   });
 
-  test('the downtime agrees with the real clock', { tags: 'nightly', repeats: 2 }, async () =>
-    expect(await run(`pytest -k '${TIMED}'`)).toMatchObject({ status: 0, output: expect.stringContaining('2 passed') }),
+  test(
+    'the downtime that the pytest plugin reports agrees with the real clock',
+    { tags: 'nightly', repeats: 2 },
+    async () =>
+      expect(await run(`pytest -k '${TIMED}'`)).toMatchObject({
+        status: 0,
+        output: expect.stringContaining('2 passed'),
+      }),
   );
 
   test.each(GENERATIONS.filter((name) => existsSync(join(CORPUS, name, 'python'))))(
-    'the tests of %s pass',
+    'the Python tests of the compatibility corpus %s still pass',
     async (name) => {
       const result = await runInCopy(join(CORPUS, name, 'python'), ['pytest', '-q'], {}, parent);
       expect(result).toMatchObject({ status: 0, output: expect.stringMatching(/\d+ passed/) });
     },
   );
 
-  test('without Node.js it says so', async () => {
+  test('the pytest plugin explains that Node.js is missing from the PATH', async () => {
     const { status, output } = await run('pytest -q -k mistakes', { PATH: PYTHON_BIN });
     expect(status).toBe(1);
     expect(output).toMatch(/_\nFaultline needs Node.js 20.19 or newer on the PATH, and found none\n=/);
   });
 
-  test('a wrong target is an error of the test', async () => {
+  test('the pytest plugin reports a misspelt deployment name with a suggestion', async () => {
     expect((await run('pytest -q -k mistakes -o faultline=sentinal')).output).toMatch(/did you mean sentinel/);
   });
 } else reportMissing('the plugin: see install_python in .ci/install');

@@ -1,4 +1,4 @@
-/** Under `up`, the jobs of Celery and RQ are counted as their programs count them. */
+/** Checks that `faultline up` counts the jobs of Celery and RQ as the applications themselves do. */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -18,16 +18,19 @@ const CASES = [
 ] as const;
 
 if (hasToolchain(PYTEST))
-  test.each(fewerInCi(CASES, { every: 3 }))('%s: %s', async (library, event, expected) => {
-    const program = [join(PYTHON_BIN, 'python'), 'test/support/python/own_count.py', library, event];
-    const { stdout, stderr } = await promisify(execFile)(
-      process.execPath,
-      [COMMAND, 'up', 'standalone', '--json', '--', ...program],
-      { maxBuffer: 2 ** 26 },
-    );
-    const own = JSON.parse(/count: (.*)/.exec(stderr)?.[1] ?? '');
-    expect(own).toMatchObject(expected);
-    const { result } = JSON.parse(stdout.trim().split('\n').at(-1) ?? '');
-    expect(result.report.apps[0].jobs).toEqual({ ...own, neverRun: own.lost });
-  });
+  test.each(fewerInCi(CASES, { every: 3 }))(
+    "the reported %s job counts match the application's own after a %s",
+    async (library, event, expected) => {
+      const program = [join(PYTHON_BIN, 'python'), 'test/support/python/own_count.py', library, event];
+      const { stdout, stderr } = await promisify(execFile)(
+        process.execPath,
+        [COMMAND, 'up', 'standalone', '--json', '--', ...program],
+        { maxBuffer: 2 ** 26 },
+      );
+      const own = JSON.parse(/count: (.*)/.exec(stderr)?.[1] ?? '');
+      expect(own).toMatchObject(expected);
+      const { result } = JSON.parse(stdout.trim().split('\n').at(-1) ?? '');
+      expect(result.report.apps[0].jobs).toEqual({ ...own, neverRun: own.lost });
+    },
+  );
 else reportMissing('Celery and RQ: see .ci/install');
