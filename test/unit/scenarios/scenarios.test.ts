@@ -1,4 +1,4 @@
-/** The scenarios that come with the project, and a stranger's compose file as a scenario. */
+/** Tests the built-in scenarios, the default scenario for a user's Compose file, and saved runs. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { findScenario, readSavedRun, resolve, saveRun, scenarioFor, scenarios } from '../../../scenarios/index.ts';
@@ -11,13 +11,13 @@ import { allProcesses } from '../../../sim/topology/proxies.ts';
 const readSeed: ReadText = (file) => readFileSync(new URL(`../../../scenarios/seeds/${file}`, import.meta.url), 'utf8');
 
 describe('scenarios', () => {
-  test('names are unique, and found', () => {
+  test('every built-in scenario has a unique name by which findScenario finds it', () => {
     expect(new Set(scenarios.map(({ name }) => name)).size).toBe(scenarios.length);
     for (const scenario of scenarios) expect(findScenario(scenario.name)).toBe(scenario);
     expect(findScenario('replication/nothing')).toBeNull();
   });
 
-  test('one whose deployment was not read says what reads it', () => {
+  test('expanding a scenario whose topology is still a file name fails with a hint to call resolve', () => {
     const scenario = findScenario('sentinel/primary-killed') as unknown as ResolvedScenario;
     expect(() => expandScenario(scenario, 1)).toThrow(
       'the topology of sentinel/primary-killed is a file name; call resolve(scenario, readText)',
@@ -25,7 +25,7 @@ describe('scenarios', () => {
   });
 
   test.each(scenarios.map((scenario) => [scenario.name, scenario]))(
-    '%s resolves, and every name in its plan exists',
+    'the scenario %s resolves, and every name in its plan exists',
     (_name, scenario) => {
       const resolved = expandScenario(resolve(scenario, readSeed), 1);
       const names = new Set([
@@ -33,7 +33,7 @@ describe('scenarios', () => {
         ...resolved.workload.clients.map((client) => client.name),
         ...resolved.workload.probes.map((probe) => probe.name),
         ...(resolved.workload.outside ?? []).map((client) => client.name),
-        // What actions start.
+        // Some plan actions start a process named redis-cli.
         'redis-cli',
         resolved.topology.managed?.endpoint,
       ]);
@@ -59,7 +59,7 @@ describe('scenarios', () => {
     },
   );
 
-  test('a compose file gets the plan of the main job', () => {
+  test('a Compose file gets the plan of the default scenario', () => {
     const scenario = scenarioFor(
       importDeployment([{ file: 'mine.yaml', text: readSeed('replication.compose.yaml') }], noOtherFiles),
     );
@@ -67,7 +67,7 @@ describe('scenarios', () => {
     expect(scenario.plan).toEqual(findScenario('replication/primary-power-loss')?.plan);
   });
 
-  test('a saved run comes back, and is validated', () => {
+  test('a saved run survives a JSON round trip, and invalid fields are rejected', () => {
     const [first] = scenarios;
     if (first === undefined) throw new Error('no scenario');
     const saved = saveRun(resolve(first, readSeed), 7, '0123456789abcdef');
@@ -85,7 +85,7 @@ describe('scenarios', () => {
     );
   });
 
-  test('a saved run of a time when a plan might say more than was heard still opens, and is the same run', () => {
+  test('an older saved run still loads, dropping plan fields that were ignored when it was saved', () => {
     const scenario = resolve(findScenario('replication/link-cut') ?? expect.fail('no scenario'), readSeed);
     const plan = [
       { when: { atMs: 500 }, do: 'kill', target: 'a replica' },

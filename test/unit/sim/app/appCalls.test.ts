@@ -1,10 +1,10 @@
-/** What an application's code got of its calls: answers, errors, or nothing. */
+/** Tests the recording of an application's client library calls, which get a reply, fail or never settle. */
 import { expect, test } from 'vitest';
 import { AppCalls } from '../../../../sim/app/appCalls.ts';
 
 const SECOND = 1_000_000;
 
-test('errors are counted by their text, and the longest call is known, whatever its end', () => {
+test('call errors are counted by message, and failed calls count towards the longest duration', () => {
   let now = 0;
   const calls = new AppCalls(() => now);
   const [first, second, third] = [calls.begin('SET'), calls.begin('get'), calls.begin('incr')];
@@ -17,7 +17,7 @@ test('errors are counted by their text, and the longest call is known, whatever 
   expect(calls.report()).toEqual({ asked: 3, errors: { 'Command timed out': 2 }, neverSettled: 0, longestMs: 3000 });
 });
 
-test('a call that is open for ten seconds at the end never settles; one of a process that has ended waits for nothing', () => {
+test('a call pending for over 10 s at the end counts as never settled, unless its process exited', () => {
   let now = 0;
   const calls = new AppCalls(() => now);
   calls.begin('set');
@@ -29,13 +29,13 @@ test('a call that is open for ten seconds at the end never settles; one of a pro
   expect(calls.report()).toMatchObject({ asked: 3, neverSettled: 1 });
 });
 
-test('what a library asks for itself is no call', () => {
+test('housekeeping commands such as INFO and SUBSCRIBE do not count as application calls', () => {
   const calls = new AppCalls(() => 0);
   for (const name of ['INFO', 'subscribe']) calls.begin(name)('failed');
   expect(calls.report()).toBeNull();
 });
 
-test('calls that fail in a row or wait for long are downtime; ordinary errors and blocking calls are not', () => {
+test('slow or repeatedly failing calls count as downtime, but command errors and blocking calls do not', () => {
   let now = 0;
   const calls = new AppCalls(() => now);
   const [slow, blocking, routed] = [calls.begin('get'), calls.begin('blpop'), calls.begin('')];
@@ -52,7 +52,7 @@ test('calls that fail in a row or wait for long are downtime; ordinary errors an
   ]);
 });
 
-test('a connection that is in use does not claim the call that waits for another one', () => {
+test('a connection in use is not matched with an older call that waits for another connection', () => {
   let now = 1;
   const calls = new AppCalls(() => now);
   calls.begin('evalsha');

@@ -1,10 +1,10 @@
-/** The lines of an application that are kept, and the removal of their escape sequences. */
+/** Tests which output lines of an application are kept, and the removal of their escape sequences. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { AppOutput } from '../../../../sim/app/appOutput.ts';
 import { withoutAnsi } from '../../../../sim/text/withoutAnsi.ts';
 
-/** One line per ms; the plan changes something at each of `changes`. */
+/** Adds `count` lines, one per ms, and returns the lines that are kept. `changes` holds the times of plan steps. */
 const kept = (count: number, changes: readonly number[]): ReturnType<AppOutput['report']> => {
   const output = new AppOutput();
   const times = new Set(changes);
@@ -16,7 +16,7 @@ const kept = (count: number, changes: readonly number[]): ReturnType<AppOutput['
   return output.report();
 };
 
-test('keeps the first lines, those around each change and the last ones, and counts the others', () => {
+test('AppOutput keeps the first and last lines and those around each plan step, and counts the rest', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 6000 }), fc.array(fc.nat(6000), { maxLength: 8 }), (count, changes) => {
       const { output, linesLeftOut } = kept(count, changes);
@@ -37,12 +37,12 @@ test('keeps the first lines, those around each change and the last ones, and cou
   );
 });
 
-test('keeps a bounded number of lines', () => {
+test('AppOutput keeps a bounded number of lines, however many plan steps there are', () => {
   const changes = Array.from({ length: 1000 }, (_, index) => index * 100);
   expect(kept(100_000, changes).output.length).toBeLessThanOrEqual(8200);
 });
 
-test('removes colours, cursor movements and links, and nothing else', () => {
+test('withoutAnsi removes colours, cursor movements and links, and nothing else', () => {
   expect(withoutAnsi('\x1b[1;38;5;2mINFO\x1b[0m \x1b[2K\x1b]8;;file:///a\x07[a]\x1b]8;;\x1b\\ 1m\x1b(B')).toBe(
     'INFO [a] 1m',
   );

@@ -1,4 +1,4 @@
-/** What connections of an application show: answers, errors, what had none, and what was sent again. */
+/** Tests the analysis of an application's connections: replies, errors, unanswered commands and retries. */
 import { expect, test } from 'vitest';
 import { NO_CAUSE, bytes, encodeCommand } from '../../../../engine/index.ts';
 import { AppCalls } from '../../../../sim/app/appCalls.ts';
@@ -33,7 +33,7 @@ const traffic = () => {
 };
 const command = (...words: readonly string[]) => encodeCommand(words.map(bytes));
 
-test('commands are paired with their answers; a library that introduces itself is not counted', () => {
+test("commands are paired with their replies, and a library's handshake is not counted", () => {
   const { log, open } = traffic();
   const connection = open();
   connection.wrote(bytes(command('CLIENT', 'SETNAME', 'a') + command('SET', 'a', '1') + command('INCR', 'b')));
@@ -47,7 +47,7 @@ test('commands are paired with their answers; a library that introduces itself i
   });
 });
 
-test('an outage lasts from the first command without an answer to the next answer; what is sent again is seen', () => {
+test('an outage lasts from the first unanswered command to the next reply, and retries are counted', () => {
   const { log, open, at, outageMs } = traffic();
   const old = open();
   at(100);
@@ -65,7 +65,7 @@ test('an outage lasts from the first command without an answer to the next answe
   expect(outageMs()).toBe(4000);
 });
 
-test('an answer that comes after more than a second ends an outage, however many waited for it', () => {
+test('replies delayed by over a second count as one outage, however many commands were waiting', () => {
   const { open, at, outageMs } = traffic();
   const connection = open();
   for (const ms of [100, 200, 300]) {
@@ -82,7 +82,7 @@ test('an answer that comes after more than a second ends an outage, however many
   expect(outageMs()).toBe(5000);
 });
 
-test('what the application says again and again is not taken for being sent again', () => {
+test('a command that the application routinely repeats is not counted as a retry', () => {
   const { log, open } = traffic();
   const old = open();
   for (let times = 0; times < 3; times++) old.wrote(command('INCR', 'visits'));
@@ -91,7 +91,7 @@ test('what the application says again and again is not taken for being sent agai
   expect(log.report()).toMatchObject({ unanswered: 3, sentAgain: 0 });
 });
 
-test('a library that finds a data node again ends an outage, although nobody wants anything', () => {
+test('an outage ends when the library reconnects to a data node, even if the application is idle', () => {
   const { open, at, outageMs } = traffic();
   open().ended(true);
   at(500);
@@ -107,7 +107,7 @@ test('a library that finds a data node again ends an outage, although nobody wan
   expect(outageMs()).toBe(2000);
 });
 
-test('whoever waits for others, or listens, has no outage', () => {
+test('waiting in a blocking command or a subscription does not count as an outage', () => {
   const { log, open, at, outageMs } = traffic();
   const waiting = open();
   waiting.wrote(command('BLPOP', 'jobs', '0'));
@@ -121,7 +121,7 @@ test('whoever waits for others, or listens, has no outage', () => {
   expect(outageMs()).toBe(0);
 });
 
-test('what is no RESP is left alone', () => {
+test('traffic that is not RESP is not counted', () => {
   const { log, open } = traffic();
   const connection = open();
   connection.wrote(command('PING'));
@@ -130,7 +130,7 @@ test('what is no RESP is left alone', () => {
   expect(log.report()).toMatchObject({ commands: 0, answered: 0 });
 });
 
-test('a redirection is no error, and in a cluster only the application knows whether it is served', () => {
+test('MOVED is not counted as an error, and only an application command ends a cluster outage', () => {
   const { log, open, at, outageMs } = traffic();
   const connection = open();
   connection.wrote(bytes(command('CLUSTER', 'SLOTS') + command('SET', 'a', '1')));

@@ -5,4 +5,6 @@ test.each([
   ['order:17', 'SET order:*'],
   ['sess:QwErTyUiOpAsDfGh-jKlZxCvBnM', 'SET sess:*'],
   ['queue:outgoingEmailNotifications', 'SET queue:outgoingEmailNotifications'],
-])('the pattern for %s is %s', (key, pattern) => expect(patternLike('set', key)).toBe(pattern));
+])('the command pattern for a SET of the key %s is %s', (key, pattern) =>
+  expect(patternLike('set', key)).toBe(pattern),
+);

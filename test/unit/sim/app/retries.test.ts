@@ -3,7 +3,7 @@ import type { AppCalls } from '../../../../sim/app/appCalls.ts';
 import type { Intent } from '../../../../sim/app/command.ts';
 import { Retries } from '../../../../sim/app/retries.ts';
 
-test('equal commands of several connections are each counted as retried, in whatever order they were lost', () => {
+test('identical commands of several connections each count as retried, in whatever order they were lost', () => {
   const announced = new Set([10, 20].map((sinceAt) => ({ name: 'blpop', sinceAt })));
   const retries = new Retries({ announces: () => true, retries: announced } as unknown as AppCalls);
   for (const sentAt of [20, 10]) retries.orphaned('blpop q 3', { intent: {} as Intent, sentAt });

@@ -1,4 +1,4 @@
-/** Small servers by hand for the tests of clients: one that answers what it is told to, a data node, and a sentinel. */
+/** Fake servers for client tests: a server with scripted replies, a data node and a sentinel. */
 import { type Bytes, type Connection, type Reply, bytes, encodeReply, error } from '../../../../engine/index.ts';
 import { RequestDecoder } from '../../../../engine/protocol/requestDecoder.ts';
 import { OK } from '../../../../engine/protocol/reply.ts';
@@ -10,17 +10,17 @@ export type Respond = (argv: readonly Bytes[], connection: Connection) => Reply 
 
 export interface FakeServer {
   readonly process: SimProcess;
-  /** `name:port` */
+  /** The server's address, as `name:port`. */
   readonly place: string;
-  /** The commands that it got. */
+  /** The commands that the server has received. */
   readonly got: string[];
   /** Connections that are open now. */
   readonly connections: Set<Connection>;
-  /** Closes them all from its side. */
+  /** Closes all open connections from the server's side. */
   drop(): void;
 }
 
-/** A server that answers what `respond` says, or nothing. */
+/** Starts a server that replies with the result of `respond`, or sends nothing if the result is undefined. */
 export const serve = (world: World, name: string, respond: Respond): FakeServer => {
   const got: string[] = [];
   const connections = new Set<Connection>();
@@ -61,7 +61,10 @@ export const serve = (world: World, name: string, respond: Respond): FakeServer 
   return { process, place: `${name}:${PORT}`, got, connections, drop };
 };
 
-/** Refuses all but AUTH until that came with the password; null: whatever the server answers. */
+/**
+ * Returns a filter that handles AUTH and rejects other commands until AUTH succeeds. The filter returns null to let the
+ * server handle a command.
+ */
 const guard = (password: string | undefined): ((argv: readonly Bytes[], connection: Connection) => Reply | null) => {
   const known = new Set<Connection>();
   return (argv, connection) => {
@@ -79,7 +82,7 @@ export interface FakeNode extends FakeServer {
   readonly address: string;
 }
 
-/** A data node: ROLE, writes that a replica refuses, and reads that say who answered. */
+/** Starts a fake data node. It supports ROLE, refuses SET as a replica, and replies to other commands with its name. */
 export const fakeNode = (world: World, name: string, role: 'primary' | 'replica', password?: string): FakeNode => {
   const check = guard(password);
   const server = serve(world, name, (argv, connection) => {
@@ -99,19 +102,19 @@ export const fakeNode = (world: World, name: string, role: 'primary' | 'replica'
 };
 
 export interface FakeSentinel extends FakeServer {
-  /** The primary that it names; null: it knows none of that name. */
+  /** The primary that the sentinel reports, or null if it does not know the service name. */
   primary: FakeNode | null;
   replicas: readonly FakeNode[];
-  /** Flags of replicas, by name, where they are not plain. */
+  /** The flags that the sentinel reports for replicas, by name, where they differ from the default. */
   readonly flags: Map<string, string>;
   readonly subscribers: Set<Connection>;
-  /** Tells its subscribers that `primary` is now the one, and says so itself from now on. */
+  /** Publishes `+switch-master` to the subscribers, and reports `primary` as the primary from then on. */
   announce(primary: FakeNode): void;
 }
 
 export const SERVICE = 'mymain';
 
-/** A sentinel, as far as clients talk to it. */
+/** Starts a fake sentinel that supports only the commands that clients use. */
 export const fakeSentinel = (world: World, name: string, primary: FakeNode | null, password?: string): FakeSentinel => {
   const check = guard(password);
   const subscribers = new Set<Connection>();

@@ -1,9 +1,9 @@
-/** What the operator's client tells of an answer. */
+/** Tests how the client that sends an operator's commands formats replies as text. */
 import { describe, expect, test } from 'vitest';
 import { ErrorReply, type Reply, Status, bytes } from '../../../../engine/index.ts';
 import { describeReply } from '../../../../sim/client/operator.ts';
 
-describe('an answer in words', () => {
+describe('describeReply', () => {
   test.each<[string, Reply, string]>([
     ['a status', new Status('OK'), 'OK'],
     ['an error', new ErrorReply('MOVED 12182 10.0.0.3:6379'), 'MOVED 12182 10.0.0.3:6379'],
@@ -13,7 +13,7 @@ describe('an answer in words', () => {
     ['a list', [bytes('10.0.0.1'), bytes('6379')], '10.0.0.1 6379'],
     ['a list in a list', [bytes('master'), 64, [[bytes('a'), null]]], 'master 64 a nil'],
     ['an empty list', [], ''],
-  ])('%s', (_what, reply, told) => {
+  ])('describeReply formats a reply as text: %s', (_what, reply, told) => {
     expect(describeReply(reply)).toBe(told);
   });
 });

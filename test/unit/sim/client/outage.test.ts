@@ -1,16 +1,19 @@
-/** From the invocation of the first failed probe to the completion of the next success. */
+/**
+ * Tests `Outage`. An outage lasts from the invocation of the first failed probe to the completion of the next
+ * successful probe.
+ */
 import { describe, expect, test } from 'vitest';
 import { Outage } from '../../../../sim/client/probe.ts';
 
 describe('Outage', () => {
-  test('nothing failed', () => {
+  test('there is no outage if no probe failed', () => {
     const outage = new Outage();
     outage.succeeded(0, 5);
     expect(outage).toMatchObject({ isOpen: false, count: 0, successes: 1, failures: 0 });
     expect(outage.totalMicros(1000)).toBe(0);
   });
 
-  test('runs from invocation to completion, whenever the failures became known', () => {
+  test("an outage lasts from the first failed probe's start to the next successful probe's end", () => {
     const outage = new Outage();
     outage.succeeded(0, 5);
     outage.failed(100);
@@ -22,7 +25,7 @@ describe('Outage', () => {
     expect(outage.totalMicros(9999)).toBe(320);
   });
 
-  test('failures that become known out of order: the earliest invocation counts', () => {
+  test('an outage starts at the earliest failed probe, even if failures are reported out of order', () => {
     const outage = new Outage();
     outage.failed(200);
     outage.failed(100);
@@ -30,14 +33,14 @@ describe('Outage', () => {
     expect(outage.closedMicros).toBe(210);
   });
 
-  test('a probe that was invoked before the last success and failed later opens nothing', () => {
+  test('a failed probe that started before the last successful probe opens no outage', () => {
     const outage = new Outage();
     outage.succeeded(300, 310);
     outage.failed(200);
     expect(outage).toMatchObject({ isOpen: false, count: 0, failures: 1 });
   });
 
-  test('a success that was invoked before the outage does not end it', () => {
+  test('a successful probe that started before an outage does not end it', () => {
     const outage = new Outage();
     outage.failed(200);
     outage.succeeded(100, 400);
@@ -46,7 +49,7 @@ describe('Outage', () => {
     expect(outage.closedMicros).toBe(310);
   });
 
-  test('several outages add up', () => {
+  test('the durations of several outages are summed', () => {
     const outage = new Outage();
     outage.failed(100);
     outage.succeeded(200, 210);

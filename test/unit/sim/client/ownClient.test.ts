@@ -1,6 +1,4 @@
-/**
- * What a workload of the user's own gets to speak to a deployment with: through failovers, whatever the deployment is.
- */
+/** Tests the client API of custom workloads, through failovers and on each kind of deployment. */
 import { describe, expect, test } from 'vitest';
 import { ErrorReply } from '../../../../engine/index.ts';
 import { threeAndThree } from '../../../../scenarios/catalog/cluster/deployment.ts';
@@ -19,7 +17,7 @@ import {
 } from '../../../../sim/index.ts';
 
 interface Heard extends OwnAnswer {
-  /** Virtual ms. */
+  /** The time of the request, in simulated ms. */
   readonly askedAt: number;
   readonly heardAt: number;
 }
@@ -29,7 +27,7 @@ interface Outcome {
   readonly heard: readonly Heard[];
 }
 
-/** One workload, and nobody else, asks every 100 ms for 20 s. */
+/** Runs a scenario whose only client is a custom workload that calls `ask` every 100 ms for 20 s. */
 const run = (
   topology: Topology,
   plan: readonly PlanEntry[],
@@ -71,8 +69,8 @@ const adds = (client: OwnClient, count: number, heard: (answer: OwnAnswer) => vo
   client.add(`set:${count % 8}`, `mine:${count}`, heard);
 const outcomes = (heard: readonly Heard[]): ReadonlySet<string> => new Set(heard.map(({ outcome }) => outcome));
 
-describe("a client of the deployment's own way", () => {
-  test('follows sentinels to the new primary, and the ledger follows its writes', () => {
+describe("a custom workload's client with the deployment's default discovery", () => {
+  test('a custom client finds the new primary through sentinels, and the ledger tracks its writes', () => {
     const topology = watched({
       replicas: 2,
       sentinels: 3,
@@ -93,7 +91,7 @@ describe("a client of the deployment's own way", () => {
     expect(outcomes(heard.filter(({ askedAt }) => askedAt > 15_000))).toEqual(new Set(['ok']));
   });
 
-  test('knows the slots of a cluster, and whom they go to', () => {
+  test('a custom client routes commands by slot, and follows a cluster failover', () => {
     const topology = threeAndThree({ nodeTimeoutMs: 1000 });
     const { report, heard } = run(topology, [power({ atMs: 10_000 }, 'the primary of slot 0')], adds);
     expect(report).toMatchObject({ ok: true, failures: [] });
@@ -101,19 +99,19 @@ describe("a client of the deployment's own way", () => {
     expect(outcomes(heard.filter(({ askedAt }) => askedAt > 17_000))).toEqual(new Set(['ok']));
   });
 
-  test('has one answer for each request, the same in every run', () => {
+  test("a custom client's requests to a paused server time out as unknown, identically in every run", () => {
     const topology = primaryWithReplicas(appendOnly('everysec'));
     const plan = [pause({ atMs: 5000 }, 'redis-main', 4000)];
     const first = run(topology, plan, adds, { timeoutMs: 300 });
     expect(run(topology, plan, adds, { timeoutMs: 300 })).toEqual(first);
     const during = first.heard.filter(({ askedAt }) => askedAt >= 5000 && askedAt < 8500);
-    // The kernel of a process that stands still takes requests: nobody can say what becomes of them.
+    // The kernel still accepts requests for a paused process, so their outcome is unknown.
     expect(outcomes(during)).toEqual(new Set(['unknown']));
     expect(Math.max(...during.map(({ askedAt, heardAt }) => Math.floor(heardAt - askedAt)))).toBeLessThanOrEqual(300);
   });
 });
 
-test('any command, with what the server says as plain values', () => {
+test('a custom client can send any command, and gets replies as plain values', () => {
   const said: OwnAnswer[] = [];
   run(primaryWithReplicas([]), [], (client, count) => {
     if (count !== 20) return;
@@ -143,7 +141,7 @@ test('any command, with what the server says as plain values', () => {
   expect(said[7]?.reply).toEqual([6, expect.any(ErrorReply)]);
 });
 
-test("another way than the deployment's is said by the workload; who closed his client is not answered any more", () => {
+test('a custom client can connect to a chosen server, and its requests fail after close', () => {
   const { heard } = run(
     primaryWithReplicas([]),
     [],

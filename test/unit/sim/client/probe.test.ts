@@ -1,10 +1,10 @@
-/** What a zone is said to miss is what its clients miss, however far away they are. */
+/** Tests that a zone's reported downtime matches what its clients experience, whatever their latency. */
 import { expect, test } from 'vitest';
 import { at } from '../../../../scenarios/authoring/plan.ts';
 import { runScenario } from '../../../../sim/index.ts';
 import { listedScenario } from '../../../simulation/resolved.ts';
 
-test('sixty milliseconds each way: a failover costs them the same seconds', () => {
+test('60 ms of latency each way adds little to the downtime that a probe measures in a failover', () => {
   const scenario = listedScenario('sentinel/primary-killed');
   const [probe] = scenario.workload.probes;
   const far = { when: at(10), do: 'clog', target: probe?.name ?? '', with: { delayMs: 60 } };

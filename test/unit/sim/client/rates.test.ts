@@ -1,4 +1,4 @@
-/** A client's rate over a run: what it works out to, what the run then shows, and what is refused. */
+/** Tests changes of a client's request rate: the calculation, the effect in a run, and validation. */
 import { describe, expect, test } from 'vitest';
 import { readerIn } from '../../../../scenarios/node/io/files.ts';
 import { type ScenarioFile, readScenario, runScenario } from '../../../../scenarios/api/library.ts';
@@ -14,18 +14,18 @@ const RAMP = {
   ],
 };
 
-test('a ramp goes evenly from one rate to the next, and a burst is there at once', () => {
+test('a rate change with overMs is a linear ramp, and a change without it is immediate', () => {
   expect([0, 999, 1000, 1500, 2000, 4999, 5000, 9000].map((atMs) => rateAt(RAMP, atMs))).toEqual([
     10, 10, 10, 60, 110, 110, 20, 20,
   ]);
 });
 
-test('nobody sleeps over a change of his rate', () => {
+test("a client's wait between operations is cut short by its next rate change", () => {
   const slow = { operationsPerSecond: 1, rates: [{ atMs: 1500, operationsPerSecond: 100 }] };
   expect([0, 1000, 1499.5, 1500].map((atMs) => periodMs(slow, atMs))).toEqual([1000, 500, 1, 10]);
 });
 
-test('what a client asks for is the sum of its parts', () => {
+test('operationsIn sums the operations of each period of a changing rate', () => {
   expect(operationsIn(RAMP, 10_000)).toBe(10 + 60 + 3 * 110 + 5 * 20);
   expect(operationsIn({ operationsPerSecond: 7 }, 3000)).toBe(21);
 });
@@ -43,7 +43,7 @@ const scenario = (clients: Clients): ReturnType<typeof readScenario> =>
     readerIn(null),
   );
 
-/** How often each client asked in each second of the run. */
+/** Runs the clients, and returns the number of requests that each made in each second. */
 const perSecond = (clients: Clients, seed: number): Readonly<Record<string, readonly number[]>> => {
   const counts: Record<string, number[]> = Object.fromEntries(
     clients.map(({ name }) => [name, Array.from({ length: 9 }, () => 0)]),
@@ -60,7 +60,7 @@ const perSecond = (clients: Clients, seed: number): Readonly<Record<string, read
   return counts;
 };
 
-test.each([1, 2])('a run has them, whatever the client does: seed %i', (seed) => {
+test.each([1, 2])('writers, readers and closed-loop clients all follow their rate changes (seed %i)', (seed) => {
   const rates = [
     { atMs: 3000, operationsPerSecond: 100 },
     { atMs: 4000, operationsPerSecond: 10 },
@@ -88,7 +88,7 @@ test.each([1, 2])('a run has them, whatever the client does: seed %i', (seed) =>
   }
 });
 
-describe('refused, with its place:', () => {
+describe('validation of rate changes', () => {
   test.each<readonly [string, Clients[number], string]>([
     [
       'changes in the wrong order',
@@ -133,5 +133,7 @@ describe('refused, with its place:', () => {
       { name: 'C1', rates: [{ atMs: 5000, operationsPerSecond: 0 }] },
       'rates[0].operationsPerSecond: must be an integer from 1 to 1000 (operations per second), not 0',
     ],
-  ])('%s', (_, client, message) => expect(() => scenario([client])).toThrow(`workload.clients[0].${message}`));
+  ])('invalid rates are rejected with the path of the field: %s', (_, client, message) =>
+    expect(() => scenario([client])).toThrow(`workload.clients[0].${message}`),
+  );
 });

@@ -1,4 +1,4 @@
-/** The simulated client: answers in order, what becomes of open requests, and its attempts to connect. */
+/** Tests the simulated client: the order of replies, the outcome of pending requests, and connection attempts. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Connection, type Host, type Reply, bytes } from '../../../../engine/index.ts';
 import { type Greeting, RedisClient, parseServerName } from '../../../../sim/client/redisClient.ts';
@@ -14,7 +14,7 @@ interface Setup {
   act(what: (client: RedisClient) => void): void;
 }
 
-/** A server that answers by `respond`, and a client of it. */
+/** Starts a server that passes incoming data to `respond`, and creates a client that is not yet connected. */
 const setUp = (
   respond: (connection: Connection, chunk: Bytes) => void,
   connectTimeoutMs = 1000,
@@ -68,12 +68,12 @@ const REDIS = parseServerName(`redis:${PORT}`);
 const PING = [bytes('PING')];
 
 describe('RedisClient', () => {
-  test('a server name', () => {
+  test('parseServerName splits the host from the port, including for IPv6', () => {
     expect(parseServerName('redis-main:6379')).toEqual({ host: 'redis-main', port: 6379 });
     expect(parseServerName('::1:6379')).toEqual({ host: '::1', port: 6379 });
   });
 
-  test('answers come in the order of requests, however they are cut; nil is an answer', () => {
+  test('the client reassembles a split reply, and disconnects on a reply without a request', () => {
     const { act, answers, log } = setUp((connection) => {
       for (const part of ['+ON', 'E\r\n$-1\r', '\n:3\r\n']) connection.write(bytes(part));
     });
@@ -82,11 +82,11 @@ describe('RedisClient', () => {
     expect(
       answers.map((reply) => (reply !== null && typeof reply === 'object' && 'text' in reply ? reply.text : reply)),
     ).toEqual(['ONE']);
-    // Two more answers came than were asked for: the connection is out of step and goes.
+    // Two more replies arrived than were requested, so the connection is out of step and is closed.
     expect(log).toEqual(['opened', 'an answer to nothing']);
   });
 
-  test('several requests at once', () => {
+  test('pipelined requests get their replies in order', () => {
     const { act, answers } = setUp((connection, chunk) => {
       for (let index = 0; index < chunk.split('PING').length - 1; index++) connection.write(bytes(`:${index}\r\n`));
     });
@@ -107,7 +107,7 @@ describe('RedisClient', () => {
       },
       'closed by the server',
     ],
-  ] as const)('open requests end without an answer when %s', (_name, end, reason) => {
+  ] as const)('pending requests end without a reply when %s', (_name, end, reason) => {
     const setup = setUp(() => {});
     setup.act((client) => client.open(REDIS));
     setup.act((client) => client.send(PING, (reply) => setup.answers.push(reply)));
@@ -118,7 +118,7 @@ describe('RedisClient', () => {
     expect(setup.log).toEqual(['opened', reason]);
   });
 
-  test('an answer that closes the connection ends the ones behind it', () => {
+  test('closing the client in a reply callback ends the later requests without a reply', () => {
     const { act, answers, client } = setUp((connection) => void connection.write(bytes(':1\r\n:2\r\n')));
     act((one) => one.open(REDIS));
     act((one) => {
@@ -132,7 +132,7 @@ describe('RedisClient', () => {
     expect(client.isOpen).toBe(false);
   });
 
-  test('garbage closes it', () => {
+  test('the client closes the connection on a reply that is not valid RESP', () => {
     const { act, answers, log } = setUp((connection) => void connection.write(bytes('what?\r\n')));
     act((client) => client.open(REDIS));
     act((client) => client.send(PING, (reply) => answers.push(reply)));
@@ -140,13 +140,13 @@ describe('RedisClient', () => {
     expect(log.length).toBe(2);
   });
 
-  test('an unknown name, a closed port, a silent machine; then it connects', () => {
+  test('the client reports an unknown host, a closed port and a timeout, and can then still connect', () => {
     const { act, log, server, world, client } = setUp(() => {}, 300);
     act((one) => one.open({ host: bytes('nobody'), port: PORT }));
     act((one) => one.open({ host: server.machine.address, port: PORT + 1 }));
     act((one) => one.open({ host: bytes('10.99.99.99'), port: PORT }));
     expect(client.isOpening).toBe(true);
-    // A second attempt beside the first is none.
+    // A call to `open` is ignored while another attempt is in progress.
     act((one) => one.open(REDIS));
     world.run(1);
     expect(log).toEqual(['name not found', 'refused', 'connect timeout']);
@@ -155,7 +155,7 @@ describe('RedisClient', () => {
     expect(client.remoteAddress).toBe(server.machine.address);
   });
 
-  test('an attempt that was given up never opens', () => {
+  test('a connection attempt that was cancelled never opens', () => {
     const { act, log, world } = setUp(() => {});
     act((client) => {
       client.open(REDIS);
@@ -166,7 +166,7 @@ describe('RedisClient', () => {
   });
 });
 
-describe('greetings', () => {
+describe('handshake commands', () => {
   const greeting = (word: string): Greeting => ({
     argv: [bytes(word)],
     refusal: (reply) => (reply === 'fine' ? null : `${word} was answered otherwise`),
@@ -174,7 +174,7 @@ describe('greetings', () => {
   const GREETINGS = [greeting('ONE'), greeting('TWO')];
   const fine = '$4\r\nfine\r\n';
 
-  test('go out together, and the connection is open when all are accepted', () => {
+  test('handshake commands are pipelined, and the connection opens once all are accepted', () => {
     const chunks: Bytes[] = [];
     const setup = setUp((_connection, chunk) => void chunks.push(chunk), 1000, GREETINGS);
     setup.act((client) => client.open(REDIS));
@@ -190,7 +190,7 @@ describe('greetings', () => {
   test.each([
     ['ONE', '+OK\r\n'],
     ['TWO', `${fine}-ERR no\r\n`],
-  ])('%s refused: it never opens', (word, answer) => {
+  ])('the connection never opens if the handshake command %s is refused', (word, answer) => {
     const setup = setUp((connection) => void connection.write(bytes(answer)), 1000, GREETINGS);
     setup.act((client) => client.open(REDIS));
     setup.world.run(2);
@@ -198,7 +198,7 @@ describe('greetings', () => {
     expect(setup.log).toEqual([`${word} was answered otherwise`]);
   });
 
-  test('unanswered for too long, the connection is dropped, and another attempt can begin', () => {
+  test('a handshake that times out drops the connection, and the client can connect again', () => {
     let isOver = 0;
     const first: Connection[] = [];
     const setup = setUp(
@@ -216,14 +216,14 @@ describe('greetings', () => {
     setup.act((client) => client.open(REDIS));
     setup.world.run(1);
     expect(setup.log).toEqual(['connect timeout', 'opened']);
-    // An answer that comes after all finds nobody.
+    // A late reply on the dropped connection is ignored.
     setup.server.submit(() => first[0]?.write(bytes(fine + fine)));
     setup.world.run(1);
     expect(setup.log.length).toBe(2);
     expect(setup.client.isOpen).toBe(true);
   });
 
-  test('a server that goes in the midst of it', () => {
+  test('the client reports a server that closes the connection during the handshake', () => {
     const setup = setUp((connection) => connection.close(), 1000, GREETINGS);
     setup.act((client) => client.open(REDIS));
     setup.world.run(2);
@@ -231,8 +231,8 @@ describe('greetings', () => {
   });
 });
 
-describe('messages', () => {
-  test('come between answers and are none', () => {
+describe('Pub/Sub messages', () => {
+  test('Pub/Sub messages between replies are not mistaken for replies', () => {
     const message = '*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$2\r\nhi\r\n';
     const setup = setUp((connection) => void connection.write(bytes(`${message}:1\r\n${message}`)));
     setup.act((client) => client.open(REDIS));

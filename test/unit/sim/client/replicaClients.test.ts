@@ -1,5 +1,5 @@
 /**
- * Readers that read from replicas: whom they find through the sentinels, in turn, and what they do when that changes.
+ * Tests clients that read from replicas: discovery through sentinels, round-robin reads, and changes to the replicas.
  */
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../../../engine/index.ts';
@@ -15,13 +15,15 @@ interface Setup {
   readonly nodes: readonly FakeNode[];
   readonly primary: FakeNode;
   readonly sentinels: readonly FakeSentinel[];
-  /** Who answered the reads of the next `ms`, in order; null: nobody. */
+  /** Runs for `forMs`, and returns the name of the node that served each read, or null for a failed read. */
   reads(forMs: number): readonly (string | null)[];
 }
 
 const PERIOD_MS = 50;
 
-/** A primary and three replicas of which the sentinels list the first two; a reader for a minute. */
+/**
+ * Starts a primary, three replicas and a reader that runs for a minute. The sentinels list only the first two replicas.
+ */
 const setUp = (listens = false, nodePassword?: string): Setup => {
   const world = makeWorld(1);
   const primary = fakeNode(world, 'main', 'primary', nodePassword);
@@ -67,8 +69,8 @@ const list = ({ sentinels }: Setup, nodes: readonly (FakeNode | undefined)[]): v
   for (const sentinel of sentinels) sentinel.replicas = nodes.map((node) => must(node));
 };
 
-describe('a reader of replicas', () => {
-  test('reads from each in turn, each for every key, and never from the primary', () => {
+describe('a client that reads from replicas', () => {
+  test('a replica reader reads every key from each replica in turn, and never from the primary', () => {
     const setup = setUp();
     expect(setup.reads(450).slice(0, 6)).toEqual(['r1', 'r2', 'r1', 'r2', 'r1', 'r2']);
     expect(setup.nodes[0]?.got.slice(0, 5)).toEqual(['ROLE', 'GET a', 'GET b', 'GET a', 'GET b']);
@@ -76,7 +78,7 @@ describe('a reader of replicas', () => {
     expect(lists(setup)).toBe(1);
   });
 
-  test('one that dies: the others go on, it is asked for again, and used when it is back', () => {
+  test('a replica reader skips a killed replica, and uses it again after its restart', () => {
     const setup = setUp();
     setup.reads(300);
     setup.nodes[0]?.process.kill();
@@ -88,7 +90,7 @@ describe('a reader of replicas', () => {
     expect(setup.reads(200)).toContain('r1');
   });
 
-  test('one that says it is a primary is not read from', () => {
+  test('a replica reader does not read from a node whose ROLE is primary', () => {
     const setup = setUp();
     must(setup.nodes[0]).role = 'primary';
     expect(new Set(setup.reads(2000))).toEqual(new Set(['r2']));
@@ -97,7 +99,7 @@ describe('a reader of replicas', () => {
     expect(new Set(setup.reads(500))).toEqual(new Set(['r1', 'r2']));
   });
 
-  test('one that is listed no more is left, one that is new is found, without any loss', () => {
+  test('a replica reader drops unlisted replicas and adds new ones at its periodic refresh', () => {
     const setup = setUp();
     setup.reads(500);
     list(setup, [setup.nodes[1], setup.nodes[2]]);
@@ -105,11 +107,11 @@ describe('a reader of replicas', () => {
     setup.reads(REPLICAS_REFRESH_MS);
     expect(new Set(setup.reads(500))).toEqual(new Set(['r2', 'r3']));
     expect(setup.nodes[0]?.connections.size).toBe(0);
-    // The one that was left is no reason to ask again.
+    // Disconnecting from the unlisted replica does not trigger another query of the sentinels.
     expect(lists(setup)).toBe(2);
   });
 
-  test('none: reads fail until there is one', () => {
+  test("a replica reader's reads fail until the sentinels list a replica", () => {
     const setup = setUp();
     list(setup, []);
     expect(new Set(setup.reads(1000))).toEqual(new Set([null]));
@@ -118,7 +120,7 @@ describe('a reader of replicas', () => {
     expect(new Set(setup.reads(500))).toEqual(new Set(['r3']));
   });
 
-  test('a silent one costs its reads and is left', () => {
+  test('a replica reader loses a few reads to a paused replica, then stops using it', () => {
     const setup = setUp();
     setup.reads(300);
     setup.nodes[0]?.process.pause();
@@ -128,7 +130,7 @@ describe('a reader of replicas', () => {
     expect(found.slice(-10)).toEqual(Array.from({ length: 10 }, () => 'r2'));
   });
 
-  test('listening, it asks anew at the news of another primary', () => {
+  test('a subscribed replica reader refreshes its list of replicas on +switch-master', () => {
     const setup = setUp(true);
     setup.reads(500);
     expect(lists(setup)).toBe(1);
@@ -140,13 +142,13 @@ describe('a reader of replicas', () => {
     expect(new Set(setup.reads(500))).toEqual(new Set(['r2', 'r3']));
   });
 
-  test('with a password', () => {
+  test('a replica reader with a password sends AUTH before ROLE', () => {
     const setup = setUp(false, 'secret');
     expect(new Set(setup.reads(500))).toEqual(new Set(['r1', 'r2']));
     expect(setup.nodes[0]?.got.slice(0, 2)).toEqual(['AUTH secret', 'ROLE']);
   });
 
-  test('when its time is over it leaves everybody', () => {
+  test('a replica reader closes all its connections when its workload ends', () => {
     const setup = setUp(true);
     setup.world.run(61);
     expect([...setup.nodes, ...setup.sentinels].map(({ connections }) => connections.size)).toEqual([0, 0, 0, 0, 0]);
@@ -155,12 +157,12 @@ describe('a reader of replicas', () => {
     expect(lists(setup)).toBe(asked);
   });
 
-  test('when its time is over in the midst of a question, nothing follows', () => {
+  test('a replica reader whose workload ends during a sentinel query contacts no other server', () => {
     const setup = setUp();
     setup.world.run(59.65);
     setup.sentinels[0]?.process.pause();
     setup.nodes[0]?.drop();
-    // It asks the silent one until it is 60.25 s; the other one would be next.
+    // The reader waits for the paused sentinel until 60.25 s, and would then query the second sentinel.
     setup.world.run(5);
     expect(setup.sentinels[1]?.got).toEqual([]);
     expect(setup.nodes.map(({ connections }) => connections.size)).toEqual([0, 0, 0]);

@@ -1,4 +1,7 @@
-/** Clients that find their primary through sentinels, rightly and wrongly, through failovers of a small world. */
+/**
+ * Tests clients that find the primary through sentinels, correctly or with a stale address, in failovers of fake
+ * servers.
+ */
 import { describe, expect, test } from 'vitest';
 import { type Host, bytes } from '../../../../engine/index.ts';
 import { freshLocator, locatedClient } from '../../../../sim/client/locate.ts';
@@ -19,7 +22,7 @@ interface Setup {
   readonly sentinels: readonly [FakeSentinel, FakeSentinel, FakeSentinel];
   readonly process: SimProcess;
   readonly client: ServerClient;
-  /** What it heard, each with its time in ms. */
+  /** The client's connection events, each with its time in ms. */
   readonly log: { readonly what: string; readonly atMs: number }[];
   act(what: (client: ServerClient) => void): void;
 }
@@ -39,7 +42,7 @@ const locatorOf = (kind: Kind, sentinels: readonly string[], password: string | 
   return password === undefined ? choice : { ...choice, password };
 };
 
-/** Node a is the primary, b its replica, and three sentinels say so. The client is opened. */
+/** Starts primary a, replica b and three sentinels that report a as the primary, then opens the client. */
 const setUp = (kind: Kind, options: Options = {}): Setup => {
   const world = makeWorld(1);
   const a = fakeNode(world, 'a', 'primary', options.nodePassword);
@@ -68,7 +71,7 @@ const setUp = (kind: Kind, options: Options = {}): Setup => {
   return { world, a, b, sentinels, process, client, log, act: (what) => process.submit(() => what(client)) };
 };
 
-/** b is the primary now, and a its replica; the sentinels know. */
+/** Makes b the primary and a its replica, and updates the sentinels. */
 const failOver = ({ a, b, sentinels }: Setup): void => {
   a.role = 'replica';
   b.role = 'primary';
@@ -80,8 +83,8 @@ const opened = ({ address }: FakeNode): string => `opened ${address}:${PORT}`;
 const questions = ({ sentinels }: Setup): readonly number[] =>
   sentinels.map(({ got }) => got.filter((line) => line.startsWith('SENTINEL ')).length);
 
-describe('a client that asks the sentinels', () => {
-  test('connects to whom they name, once that says it is a primary', () => {
+describe('a client that queries the sentinels', () => {
+  test('a sentinel client connects to the reported primary, and verifies it with ROLE', () => {
     const setup = setUp('sentinel');
     expect(whats(setup)).toEqual([opened(setup.a)]);
     expect(setup.client).toMatchObject({ isOpen: true, remote: `${setup.a.address}:${PORT}` });
@@ -90,7 +93,7 @@ describe('a client that asks the sentinels', () => {
     expect(setup.sentinels[0].subscribers.size).toBe(0);
   });
 
-  test('a lost connection: asks again at once', () => {
+  test('a sentinel client queries the sentinels again immediately after losing its connection', () => {
     const setup = setUp('sentinel');
     failOver(setup);
     setup.a.drop();
@@ -99,7 +102,7 @@ describe('a client that asks the sentinels', () => {
     expect(questions(setup)).toEqual([2, 0, 0]);
   });
 
-  test('a sentinel with old news: ROLE tells, and it waits a little and begins again', () => {
+  test('a sentinel client detects a stale primary address with ROLE, and retries after a delay', () => {
     const setup = setUp('sentinel');
     const stale = setup.sentinels[0];
     failOver(setup);
@@ -116,7 +119,7 @@ describe('a client that asks the sentinels', () => {
     expect(setup.client.remote).toBe(`${setup.b.address}:${PORT}`);
   });
 
-  test('a dead primary that they still name: each attempt has its time, and begins with a question', () => {
+  test('a sentinel client times out on a paused primary, and queries a sentinel before each retry', () => {
     const setup = setUp('sentinel');
     setup.a.process.pause();
     setup.act((client) => client.close('no answer in time'));
@@ -130,7 +133,7 @@ describe('a client that asks the sentinels', () => {
     expect(setup.client.remote).toBe(`${setup.b.address}:${PORT}`);
   });
 
-  test('no sentinel knows it, or none is there: it goes on asking', () => {
+  test('a sentinel client keeps querying while no sentinel knows the primary', () => {
     const setup = setUp('sentinel', { primary: 'none' });
     setup.world.run(1);
     expect(new Set(whats(setup))).toEqual(new Set(['no sentinel knows the primary']));
@@ -140,7 +143,7 @@ describe('a client that asks the sentinels', () => {
     expect(setup.client.isOpen).toBe(true);
   });
 
-  test('closed, it stays closed, at whatever step it was', () => {
+  test('a sentinel client stays closed, at whichever step of connecting it was closed', () => {
     for (const delayMicros of [0, 300, 700, 1500, 3000, 400_000]) {
       const setup = setUp('sentinel', delayMicros === 400_000 ? { primary: 'none' } : {});
       setup.act((client) => client.close('first'));
@@ -157,7 +160,7 @@ describe('a client that asks the sentinels', () => {
     }
   });
 
-  test('the password of the nodes goes before ROLE', () => {
+  test('a sentinel client sends AUTH before ROLE, and does not open without the right password', () => {
     const setup = setUp('sentinel', { nodePassword: 'secret', password: 'secret' });
     expect(setup.a.got).toEqual(['AUTH secret', 'ROLE']);
     expect(setup.client.isOpen).toBe(true);
@@ -168,13 +171,13 @@ describe('a client that asks the sentinels', () => {
   });
 });
 
-describe('a client that listens as well', () => {
-  test('leaves the old primary at the news, and asks the one who told', () => {
+describe('a sentinel client that subscribes to +switch-master', () => {
+  test('on +switch-master, a subscribed client leaves the old primary and queries the sender', () => {
     const setup = setUp('listening');
     const teller = setup.sentinels[0];
     expect(teller.subscribers.size).toBe(1);
     setup.b.role = 'primary';
-    // The old primary lives on as one, and the other sentinels know nothing yet.
+    // The old primary still acts as a primary, and the other sentinels do not know of the failover yet.
     const from = setup.world.kernel.now / 1000;
     teller.announce(setup.b);
     setup.world.run(0.1);
@@ -183,7 +186,7 @@ describe('a client that listens as well', () => {
     expect(questions(setup)).toEqual([2, 0, 0]);
   });
 
-  test('without listening it stays where it is', () => {
+  test('a client that does not subscribe to +switch-master stays on the old primary', () => {
     const setup = setUp('sentinel');
     failOver(setup);
     setup.a.role = 'primary';
@@ -192,7 +195,7 @@ describe('a client that listens as well', () => {
     expect(whats(setup)).toEqual([opened(setup.a)]);
   });
 
-  test('news of another name, or of the primary it has, is no news', () => {
+  test('a subscribed client ignores +switch-master for another service or for its current primary', () => {
     const setup = setUp('listening');
     setup.sentinels[0].announce(setup.a);
     setup.world.run(0.1);
@@ -212,7 +215,7 @@ describe('a client that listens as well', () => {
       (sentinel: FakeSentinel) => sentinel.process.pause(),
       2 * LISTENER_PING_PERIOD_MS + SENTINEL_RETRY_MS,
     ],
-  ] as const)('its sentinel %s: it listens to the next', (_what, step, withinMs) => {
+  ] as const)('a subscribed client subscribes to the next sentinel when its sentinel %s', (_what, step, withinMs) => {
     const setup = setUp('listening');
     const [first, second, third] = setup.sentinels;
     step(first);
@@ -223,11 +226,11 @@ describe('a client that listens as well', () => {
     second.announce(setup.b);
     setup.world.run(0.1);
     expect(setup.client.remote).toBe(`${setup.b.address}:${PORT}`);
-    // It asked the one who told, though the other stood first.
+    // The client queried the sentinel that announced the switch, although another is first in its list.
     expect(questions(setup)).toEqual([1, 1, 0]);
   });
 
-  test('a living sentinel is never left, however long nothing happens', () => {
+  test('a subscribed client keeps pinging a healthy sentinel and never switches to another', () => {
     const setup = setUp('listening');
     setup.world.run(60);
     expect(setup.sentinels.map(({ got }) => got.filter((line) => line.startsWith('SUBSCRIBE')).length)).toEqual([
@@ -236,7 +239,7 @@ describe('a client that listens as well', () => {
     expect(setup.sentinels[0].got.filter((line) => line === 'PING').length).toBeGreaterThan(10);
   });
 
-  test('closed it goes on listening, ended it does not', () => {
+  test("a client's sentinel subscription survives close() but not end()", () => {
     const setup = setUp('listening');
     setup.act((client) => client.close('writes refused'));
     setup.world.run(5);
@@ -250,11 +253,11 @@ describe('a client that listens as well', () => {
   });
 });
 
-describe('a client that asks once', () => {
-  test('keeps the address through a failover, whatever is there', () => {
+describe('a client that queries the sentinels only once', () => {
+  test("a sentinelOnce client reconnects to the old primary's address after a failover", () => {
     const setup = setUp('once');
     expect(whats(setup)).toEqual([opened(setup.a)]);
-    // It does not even ask what it is connected to.
+    // The client does not even send ROLE.
     expect(setup.a.got).toEqual([]);
     failOver(setup);
     setup.a.drop();
@@ -266,7 +269,7 @@ describe('a client that asks once', () => {
     expect(questions(setup)).toEqual([1, 0, 0]);
   });
 
-  test('asks again only as long as it was never told', () => {
+  test('a sentinelOnce client queries the sentinels again only if it never got an address', () => {
     const setup = setUp('once', { primary: 'none' });
     setup.world.run(2);
     expect(questions(setup)).toEqual([1, 1, 1]);
@@ -277,7 +280,7 @@ describe('a client that asks once', () => {
     expect(questions(setup)).toEqual([2, 1, 1]);
   });
 
-  test('closed while it asks, it can be opened again', () => {
+  test('a sentinelOnce client that is closed during its query can be opened again', () => {
     const setup = setUp('once', { primary: 'none' });
     for (const sentinel of setup.sentinels) sentinel.primary = setup.a;
     setup.act((client) => {
@@ -292,10 +295,10 @@ describe('a client that asks once', () => {
   });
 });
 
-describe('locators', () => {
+describe('locators for finding the primary', () => {
   const service = { name: SERVICE, sentinels: ['s1:1'] };
 
-  test('whoever comes fresh asks, and needs no news', () => {
+  test('freshLocator keeps a fixed server, and otherwise queries the sentinels without subscribing', () => {
     expect(freshLocator({ server: 'redis:1', password: 'x' })).toEqual({ server: 'redis:1', password: 'x' });
     for (const choice of [{ sentinelOnce: service }, { sentinel: { ...service, listens: true } }]) {
       expect(freshLocator(choice)).toEqual({ sentinel: { ...service, listens: false } });

@@ -1,4 +1,4 @@
-/** The result store, around a pool that returns each job as its result. */
+/** Tests the result store, wrapped around a pool that returns each job as its own result. */
 import {
   chmodSync,
   mkdtempSync,
@@ -44,7 +44,7 @@ const echo: JobPool<unknown, unknown> = {
   close: async () => {},
 };
 
-/** Checks the results, and returns the jobs that were computed. */
+/** Runs the jobs, checks their results, and returns the jobs that were computed rather than read from the store. */
 const missesOf = async (jobs: readonly unknown[], pool = storedPool(echo, null)): Promise<readonly unknown[]> => {
   computed = [];
   expect(await runAll(pool, jobs)).toEqual(jobs);
@@ -54,7 +54,7 @@ const paths = (): readonly string[] =>
   readdirSync(cache, { recursive: true, encoding: 'utf8' }).map((name) => join(cache, name));
 const files = (): readonly string[] => paths().filter((path) => statSync(path).isFile());
 
-test('any value is computed once, and is read back exactly', async () => {
+test('the result store computes any value only once per setup, and reads it back exactly', async () => {
   const pool = storedPool(echo, null);
   const anything = fc.anything({ withMap: true, withSet: true, withBigInt: true, withTypedArray: true });
   const jobs = fc.sample(anything, 200).map((value) => [value]);
@@ -63,7 +63,7 @@ test('any value is computed once, and is read back exactly', async () => {
   expect(await missesOf(jobs, storedPool(echo, 'another setup'))).toEqual(jobs);
 });
 
-test('values that JSON confuses have different keys', () => {
+test('values that JSON cannot distinguish get different store keys', () => {
   const values = [
     [null, undefined, Infinity, NaN, 0, -0, 0n, '0', 'null', '\ud800', '\ud801', Uint8Array.of(1), { 0: 1 }],
     [{}, [], [undefined], { a: undefined }, new Map(), new Set(), new Map([['a', 1]]), { a: 1 }, [['a', 1]]],
@@ -71,7 +71,7 @@ test('values that JSON confuses have different keys', () => {
   expect(new Set(values.map(keyOf)).size).toBe(values.length);
 });
 
-test('a file that is cut, changed or swapped is computed again and replaced', async () => {
+test('a truncated, corrupt or swapped result file is recomputed and replaced', async () => {
   const [pool, jobs] = [storedPool(echo, null), ['first', 'other']];
   await missesOf(jobs, pool);
   const [path = '', other = ''] = files();
@@ -84,7 +84,7 @@ test('a file that is cut, changed or swapped is computed again and replaced', as
   }
 });
 
-test('finished jobs outlast an error, and count when the time is over', async () => {
+test("stored results survive another job's error, and are returned even after the time is up", async () => {
   const pool = storedPool(echo, null);
   await expect(runAll(pool, [null, 'throws', 'late'])).rejects.toThrow('the job failed');
   const onResult = vi.fn<() => void>();
@@ -92,34 +92,37 @@ test('finished jobs outlast an error, and count when the time is over', async ()
   expect(onResult.mock.calls).toEqual([[null, 1]]);
 });
 
-test('results keep their places in a long list of which a part is stored', async () => {
+test('results keep their order in a long list of jobs of which only some are stored', async () => {
   const jobs = Array.from({ length: 1100 }, (_, index) => index);
   await missesOf(jobs.filter((job) => job % 3 === 0));
   expect(await missesOf(jobs)).toEqual(jobs.filter((job) => job % 3 !== 0));
 });
 
-test('a store that cannot be written to only costs time', async () => {
+test('jobs are computed normally when the result store cannot be written to', async () => {
   const opened = storedPool(echo, null);
   rmSync(join(cache, 'faultline'), { recursive: true });
   writeFileSync(join(cache, 'faultline'), '');
   for (const pool of [opened, opened, storedPool(echo, null)]) expect(await missesOf([1], pool)).toEqual([1]);
 });
 
-test.runIf(hasModes)('the store is private, and is not used if another user could have written to it', async () => {
-  await missesOf([1]);
-  expect(paths().map((path) => statSync(path).mode & 0o777)).toEqual([0o700, 0o700, 0o700, 0o600]);
-  for (const folder of ['faultline', 'faultline/results']) {
-    chmodSync(join(cache, folder), 0o770);
+test.runIf(hasModes)(
+  'the result store is private, and is not used if another user could have written to it',
+  async () => {
+    await missesOf([1]);
+    expect(paths().map((path) => statSync(path).mode & 0o777)).toEqual([0o700, 0o700, 0o700, 0o600]);
+    for (const folder of ['faultline', 'faultline/results']) {
+      chmodSync(join(cache, folder), 0o770);
+      expect(await missesOf([1])).toEqual([1]);
+      chmodSync(join(cache, folder), 0o755);
+      expect(await missesOf([1])).toEqual([]);
+    }
+    expect(statSync(join(cache, 'faultline/results')).mode & 0o777).toBe(0o700);
+    vi.spyOn(process as { getuid(): number }, 'getuid').mockReturnValue(statSync(cache).uid + 1);
     expect(await missesOf([1])).toEqual([1]);
-    chmodSync(join(cache, folder), 0o755);
-    expect(await missesOf([1])).toEqual([]);
-  }
-  expect(statSync(join(cache, 'faultline/results')).mode & 0o777).toBe(0o700);
-  vi.spyOn(process as { getuid(): number }, 'getuid').mockReturnValue(statSync(cache).uid + 1);
-  expect(await missesOf([1])).toEqual([1]);
-});
+  },
+);
 
-test('a full subfolder drops the results that were used least recently', () => {
+test('a full subfolder of the result store evicts the least recently used results', () => {
   const store = ResultStore.open();
   const keys = Array.from({ length: 8 }, (_, index) => String(index).padStart(64, '0'));
   const [used = ''] = keys;

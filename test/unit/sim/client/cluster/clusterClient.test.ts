@@ -1,7 +1,4 @@
-/**
- * The client of a cluster against small servers that answer what they are told to: redirections, retries, connections
- * that go.
- */
+/** Tests the cluster client against fake servers with scripted replies: redirections, retries and lost connections. */
 import { describe, expect, test } from 'vitest';
 import {
   type Bytes,
@@ -29,9 +26,9 @@ interface Setup {
   readonly a: FakeServer;
   readonly b: FakeServer;
   readonly process: SimProcess;
-  /** What each node says to a command that is not about the cluster; undefined: nothing. */
+  /** The reply function of each node for commands other than CLUSTER. It returns undefined to send no reply. */
   readonly says: Map<string, (argv: readonly Bytes[]) => Reply | undefined>;
-  /** Who owns all slots, by the word of both; null: nobody does. */
+  /** The server that both nodes report as the owner of all slots, or null if no slots are assigned. */
   owner: FakeServer | null;
   send(word?: string): (string | undefined)[];
   act(what: (client: ClusterClient) => void): void;
@@ -82,15 +79,15 @@ const setUp = (): Setup => {
 
 const writes = ({ got }: FakeServer): string[] => got.filter((line) => !line.startsWith('CLUSTER'));
 
-describe('a client of a cluster', () => {
-  test('sends to the owner of the slot', () => {
+describe('the cluster client', () => {
+  test('the cluster client sends a command to the owner of its slot', () => {
     const { world, a, b, send } = setUp();
     const answers = send();
     world.run(0.1);
     expect([answers, writes(a), writes(b)]).toEqual([['OK'], ['SET k v'], []]);
   });
 
-  test('follows MOVED, and goes there at once the next time', () => {
+  test('the cluster client follows MOVED, and sends later commands directly to the new owner', () => {
     const setup = setUp();
     const { world, a, b, says, send } = setup;
     says.set('a', () => error(`MOVED ${SLOT} ${address(b)}`));
@@ -102,7 +99,7 @@ describe('a client of a cluster', () => {
     expect([answers, writes(a), writes(b)]).toEqual([[['OK'], ['OK']], ['SET k v'], ['SET k v', 'SET k v']]);
   });
 
-  test('follows ASK with ASKING, for this once', () => {
+  test('the cluster client follows ASK with ASKING, for one command only', () => {
     const { world, a, b, says, send } = setUp();
     says.set('a', () => error(`ASK ${SLOT} ${address(b)}`));
     const answers = [send()];
@@ -116,7 +113,7 @@ describe('a client of a cluster', () => {
     ]);
   });
 
-  test('tries again what is refused for the moment, so often and no more', () => {
+  test('the cluster client retries after CLUSTERDOWN, up to a limited number of attempts', () => {
     const { world, a, says, send } = setUp();
     says.set('a', () => error('CLUSTERDOWN The cluster is down'));
     const answers = send();
@@ -125,7 +122,7 @@ describe('a client of a cluster', () => {
     expect(writes(a)).toHaveLength(CLUSTER_TRIES_MAX);
   });
 
-  test('passes other errors on at once', () => {
+  test('the cluster client returns an OOM error without retrying', () => {
     const { world, a, says, send } = setUp();
     says.set('a', () => error('OOM command not allowed'));
     const answers = send();
@@ -133,7 +130,7 @@ describe('a client of a cluster', () => {
     expect([answers, writes(a)]).toEqual([['OOM command not allowed'], ['SET k v']]);
   });
 
-  test('never sends again what may have been executed', () => {
+  test('the cluster client never retries a command that may have been executed', () => {
     const setup = setUp();
     const { world, a, b, says, send } = setup;
     says.set('a', () => undefined);
@@ -143,13 +140,13 @@ describe('a client of a cluster', () => {
     a.drop();
     world.run(1);
     expect([answers, writes(b)]).toEqual([[undefined], []]);
-    // It has learnt of the other owner meanwhile.
+    // By now the client has discovered the new owner.
     const later = send();
     world.run(0.1);
     expect([later, writes(b)]).toEqual([['OK'], ['SET k v']]);
   });
 
-  test('what waits for a connection goes to another owner', () => {
+  test("a command that is still waiting for a connection is rerouted to the slot's new owner", () => {
     const setup = setUp();
     const { world, a, b, send } = setup;
     a.process.kill();
@@ -159,7 +156,7 @@ describe('a client of a cluster', () => {
     expect([answers, writes(b)]).toEqual([['OK'], ['SET k v']]);
   });
 
-  test('gives up what is about one key, and stays open', () => {
+  test('the cluster client can abandon the request for one key and stay open', () => {
     const { world, says, send, act } = setUp();
     says.set('a', () => undefined);
     const answers = send();
@@ -174,7 +171,7 @@ describe('a client of a cluster', () => {
     expect([answers, isOpen]).toEqual([[undefined], true]);
   });
 
-  test('without slots it asks on until somebody has some', () => {
+  test('the cluster client keeps polling, and opens only once slots are assigned', () => {
     const setup = setUp();
     const { world, act } = setup;
     let isOpen: boolean | null = null;
@@ -199,8 +196,8 @@ describe('a client of a cluster', () => {
   });
 });
 
-describe('what is sent behind a request', () => {
-  /** A write and WAIT behind it; what each was answered. */
+describe('a follow-up command sent with sendBehind', () => {
+  /** Sends SET followed by WAIT, and returns the array that collects their results. */
   const sendBoth = ({ act }: Setup): unknown[] => {
     const answers: unknown[] = [];
     act((client) => {
@@ -216,7 +213,7 @@ describe('what is sent behind a request', () => {
     (argv: readonly Bytes[]): Reply =>
       argv[0] === 'WAIT' ? count : other;
 
-  test('goes to the node that takes the request, over the same connection, and its answer there alone is told', () => {
+  test("WAIT follows a redirected write, and only the final node's reply is returned", () => {
     const setup = setUp();
     const { world, a, b, says } = setup;
     says.set('a', waitSays(7, error(`MOVED ${SLOT} ${address(b)}`)));
@@ -230,7 +227,7 @@ describe('what is sent behind a request', () => {
     ]);
   });
 
-  test('waits with its request for a connection that is not open yet', () => {
+  test('a write and the WAIT after it both wait for their connection to open', () => {
     const setup = setUp();
     setup.says.set('a', waitSays(1, OK));
     const answers = sendBoth(setup);
@@ -241,7 +238,7 @@ describe('what is sent behind a request', () => {
     ]);
   });
 
-  test('says nothing for a request that was refused', () => {
+  test('the reply to WAIT is discarded if the preceding write was refused', () => {
     const setup = setUp();
     setup.says.set('a', waitSays(1, error('MISCONF no disk')));
     const answers = sendBoth(setup);
@@ -249,7 +246,7 @@ describe('what is sent behind a request', () => {
     expect(answers).toEqual(['MISCONF no disk']);
   });
 
-  test('has nothing to follow where there is no request', () => {
+  test('sendBehind sends nothing and returns no reply if there is no preceding request', () => {
     const setup = setUp();
     const answers: unknown[] = [];
     setup.act((client) => client.sendBehind([bytes('WAIT')], (reply) => answers.push(reply)));

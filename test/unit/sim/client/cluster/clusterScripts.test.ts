@@ -1,4 +1,4 @@
-/** What redis-cli does to a cluster, step by step, against nodes that answer what a table says. */
+/** Tests each step of the simulated `redis-cli --cluster` commands against nodes with scripted replies. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Reply, bytes, error } from '../../../../../engine/index.ts';
 import { OK } from '../../../../../engine/protocol/reply.ts';
@@ -18,14 +18,14 @@ const place = (name: string): Bytes => bytes(`10.0.0.${'abcdef'.indexOf(name) + 
 const nameAt = (node: Bytes): string => 'abcdef'[Number(node.split(/[.:]/)[3]) - 1] ?? '?';
 
 interface Node {
-  /** Words of CLUSTER NODES behind the link's state. */
+  /** The slot fields of the node's CLUSTER NODES line, which follow the link state. */
   slots: string;
   keys?: string[];
   follows?: string;
   isDead?: boolean;
 }
 
-/** Says CLUSTER NODES as `asked` would: every node tells its open slots only of itself. */
+/** Returns the CLUSTER NODES reply of the node `asked`. Migrating and importing slots appear only in its own line. */
 const nodesText = (nodes: Readonly<Record<string, Node>>, asked: string): string =>
   Object.entries(nodes)
     .map(([name, node]) => {
@@ -42,8 +42,8 @@ const nodesText = (nodes: Readonly<Record<string, Node>>, asked: string): string
 type Says = (name: string, words: readonly string[]) => Reply | undefined | 'as usual';
 
 /**
- * Plays a script to its end. Returns what was asked of whom, CLUSTER NODES left out, the steps that were told, and its
- * last line.
+ * Runs a script to completion. Returns the commands sent to each node (except CLUSTER NODES), the progress steps
+ * reported, and the final message.
  */
 const play = (
   script: Script<Wording | AdminFailure>,
@@ -88,7 +88,7 @@ const three = (): Record<string, Node> => ({
 });
 
 describe('CLUSTER NODES', () => {
-  test('members, their slots, and those that are open', () => {
+  test("readMembers parses a node's role and its owned, migrating and importing slots", () => {
     const [, own] = readMembers(
       nodesText({ a: { slots: '' }, b: { slots: '5 10-12 [7->-c0] [9-<-a0]', follows: 'a' } }, 'b'),
       bytes('known:1'),
@@ -108,7 +108,7 @@ describe('CLUSTER NODES', () => {
     ]);
   });
 
-  test('a node that has failed, or is not connected', () => {
+  test('readMembers marks a failed, disconnected node as failing', () => {
     const text = nodesText({ a: { slots: '' }, b: { slots: '1', isDead: true }, c: { slots: '' } }, 'a').replace(
       'connected 1',
       'disconnected 1',
@@ -129,7 +129,7 @@ describe('reshard', () => {
       says,
     );
 
-  test('the steps of one slot, in their order', () => {
+  test('reshard sends the commands that move one slot in the correct order', () => {
     const { asked, told, outcome } = move(three());
     expect(asked).toEqual([
       'b: CLUSTER SETSLOT 7 IMPORTING a0',
@@ -149,7 +149,7 @@ describe('reshard', () => {
     expect(outcome).toBe('1 slot and 3 keys moved');
   });
 
-  test('a count takes the first slots of the source', () => {
+  test('reshard with a slot count moves the first slots of the source', () => {
     const { told } = play(reshard({ from: place('a'), to: place('b'), slots: 3, options: OPTIONS }), {
       ...three(),
       a: { slots: '4 9-20' },
@@ -158,7 +158,7 @@ describe('reshard', () => {
     expect(told.filter((step) => step.startsWith('importing'))).toEqual(['importing 4', 'importing 9', 'importing 10']);
   });
 
-  test('a password goes along', () => {
+  test('reshard passes the password to MIGRATE', () => {
     expect(move(three(), undefined, { password: 'secret' }).asked).toContain(
       'a: MIGRATE 10.0.0.2 6379  0 60000 AUTH secret KEYS x y',
     );
@@ -190,12 +190,12 @@ describe('reshard', () => {
       { ...three(), c: { slots: '', isDead: true } },
       'failed: 16,184 slots have no owner',
     ],
-  ])('refused: %s', (_, nodes, text) => {
+  ])('reshard refuses to start: %s', (_, nodes, text) => {
     const { asked, outcome } = move(nodes);
     expect([asked, outcome.startsWith(text)]).toEqual([[], true]);
   });
 
-  test('refused: the nodes do not agree who has which slots', () => {
+  test('reshard refuses to start if the nodes disagree about slot ownership', () => {
     const other = bytes(nodesText({ ...three(), a: { slots: '0-98' }, b: { slots: '99-199' } }, 'b'));
     expect(move(three(), (name, words) => (name === 'b' && words[1] === 'NODES' ? other : 'as usual'))).toMatchObject({
       asked: [],
@@ -203,7 +203,7 @@ describe('reshard', () => {
     });
   });
 
-  test('a node that does not answer ends it where it stands', () => {
+  test('reshard stops at the step where a node does not reply', () => {
     const { asked, outcome } = move(three(), (name, words) =>
       name === 'b' && words[3] === 'NODE' ? undefined : 'as usual',
     );
@@ -213,14 +213,14 @@ describe('reshard', () => {
     ]);
   });
 
-  test('a source that gave its last slot away is a replica by then, which is fine', () => {
+  test('reshard succeeds even if the source became a replica after giving away its last slot', () => {
     const { outcome } = move(three(), (name, words) =>
       name === 'a' && words[3] === 'NODE' ? error(`ERR Please use SETSLOT only with ${PRIMARY}s.`) : 'as usual',
     );
     expect(outcome).toBe('1 slot and 3 keys moved');
   });
 
-  describe('a target that has the keys already', () => {
+  describe('resharding to a target that already has the keys', () => {
     const busy =
       (digest: (name: string) => Reply): Says =>
       (name, words) => {
@@ -230,7 +230,7 @@ describe('reshard', () => {
           : 'as usual';
       };
 
-    test('equal values are overwritten', () => {
+    test('reshard overwrites keys on the target if their values are equal', () => {
       const { asked, outcome } = move(
         { ...three(), a: { slots: '0-99', keys: ['x'] } },
         busy(() => [bytes('same')]),
@@ -244,7 +244,7 @@ describe('reshard', () => {
       expect(outcome).toBe('1 slot and 1 key moved');
     });
 
-    test('other values stop it', () => {
+    test('reshard fails if the target has the same keys with different values', () => {
       expect(
         move(
           three(),
@@ -253,7 +253,7 @@ describe('reshard', () => {
       ).toContain('with different values');
     });
 
-    test('where DEBUG is refused nobody knows', () => {
+    test('reshard fails on duplicate keys if DEBUG is not allowed to compare their values', () => {
       expect(
         move(
           three(),
@@ -262,7 +262,7 @@ describe('reshard', () => {
       ).toContain('cannot be compared: ERR DEBUG');
     });
 
-    test('whoever asks for it has them overwritten', () => {
+    test('reshard with the replaces option overwrites keys on the target', () => {
       expect(
         move(
           three(),
@@ -274,15 +274,16 @@ describe('reshard', () => {
   });
 });
 
-describe('fix', () => {
+describe('redis-cli --cluster fix', () => {
   const fix = (nodes: Record<string, Node>, withUnreachable = false): ReturnType<typeof play> =>
     play(fixSlots({ first: place('c'), options: OPTIONS, withUnreachable }), nodes);
   const changes = ({ asked }: ReturnType<typeof play>): readonly string[] =>
     asked.filter((line) => !/KEYSINSLOT/.test(line));
 
-  test('nothing is open', () => expect(fix(three())).toMatchObject({ asked: [], outcome: '0 open slots fixed' }));
+  test('fixSlots changes nothing if no slot is open', () =>
+    expect(fix(three())).toMatchObject({ asked: [], outcome: '0 open slots fixed' }));
 
-  test('one migrates and one imports: the move is made to its end', () => {
+  test('fixSlots completes the move of a slot that one node is migrating and another is importing', () => {
     const played = fix({ ...three(), a: { slots: '0-99 [7->-b0]', keys: ['x'] }, b: { slots: '100-199 [7-<-a0]' } });
     expect(changes(played)).toEqual([
       'b: CLUSTER SETSLOT 7 IMPORTING a0',
@@ -294,7 +295,7 @@ describe('fix', () => {
     ]);
   });
 
-  test('both have keys: who has most becomes the owner and gets the others', () => {
+  test('if two nodes have keys of an open slot, fixSlots gives it and all keys to the node with most', () => {
     const played = fix({
       ...three(),
       a: { slots: '0-99 [7->-b0]', keys: ['x'] },
@@ -318,7 +319,7 @@ describe('fix', () => {
     expect(played.outcome).toBe('1 open slot fixed');
   });
 
-  test('one imports without keys, nobody migrates: closed', () => {
+  test('fixSlots closes a slot that a node without keys is importing and no node is migrating', () => {
     expect(changes(fix({ ...three(), b: { slots: '100-199 [7-<-a0]' } }))).toEqual([
       'b: CLUSTER SETSLOT 7 STABLE',
       'c: CLUSTER SETSLOT 7 NODE a0',
@@ -326,13 +327,13 @@ describe('fix', () => {
     ]);
   });
 
-  test('the owner migrates, nobody imports: closed', () => {
+  test('fixSlots closes a slot that its owner is migrating and no node is importing', () => {
     expect(changes(fix({ ...three(), a: { slots: '0-99 [7->-b0]', keys: ['x'] } }))).toEqual([
       'a: CLUSTER SETSLOT 7 STABLE',
     ]);
   });
 
-  test('several import without keys: to the one that was meant', () => {
+  test('if several nodes without keys import a slot, fixSlots moves it to the intended target', () => {
     const played = fix({
       ...three(),
       a: { slots: '0-99 [7->-b0]', keys: ['x'] },
@@ -343,7 +344,7 @@ describe('fix', () => {
     expect(played.outcome).toBe('1 open slot fixed');
   });
 
-  test('not while a primary does not answer, unless told to', () => {
+  test('fixSlots refuses to run while a primary is unreachable, unless withUnreachable is set', () => {
     const nodes = {
       ...three(),
       a: { slots: '0-99 [7->-b0]' },
@@ -357,7 +358,7 @@ describe('fix', () => {
     expect(fix(nodes, true).outcome).toBe('3 unowned slots assigned');
   });
 
-  test('an open slot that nobody owns or has keys of gets the first primary for its owner', () => {
+  test('fixSlots assigns an open slot without an owner or keys to the first primary', () => {
     const played = fix({ ...three(), a: { slots: '0-6 8-99 [7-<-b0]' } });
     expect(changes(played)).toEqual([
       'c: CLUSTER SETSLOT 7 STABLE',
@@ -373,7 +374,7 @@ describe('fix', () => {
     expect(played.outcome).toBe('1 open slot fixed');
   });
 
-  test('slots without an owner: to anybody, to who has keys, to who has most and gets the others', () => {
+  test('fixSlots assigns an unowned slot to the node with most of its keys, or else to any primary', () => {
     const nodes = (holders: string): Record<string, Node> => ({
       a: { slots: '0-6 8-99', keys: holders.includes('a') ? ['x'] : [] },
       b: { slots: '100-199', keys: holders.includes('b') ? ['y', 'z'] : [] },
@@ -395,8 +396,8 @@ describe('fix', () => {
   });
 });
 
-describe('members', () => {
-  test('a new node meets a member, and waits until it knows its primary', () => {
+describe('adding and removing cluster nodes', () => {
+  test('a new replica meets a cluster member, and replicates only once it knows its primary', () => {
     let [isMet, rounds] = [false, 0];
     const alone = bytes(nodesText({ d: { slots: '' } }, 'd'));
     const played = play(
@@ -413,7 +414,7 @@ describe('members', () => {
     expect(played.told).toEqual(['met', 'joined', 'follows']);
   });
 
-  /** A member that answers at a bus port of its own, and a new node. */
+  /** Runs `addNode` for a new node that has `functions`, against a member with a non-default bus port. */
   const joining = (functions: readonly string[], slots = '0-16383'): ReturnType<typeof play> => {
     const member = `a0 ${place('a')}@7777 myself,${PRIMARY} - 0 0 1 connected ${slots}`;
     const added = `d0 ${place('d')}@16379 myself,${PRIMARY} - 0 0 0 connected`;
@@ -431,7 +432,7 @@ describe('members', () => {
     );
   };
 
-  test('a new primary gets the functions of the cluster, and meets a member at the bus port that it has', () => {
+  test("a new primary gets the cluster's functions, and meets a member at its actual bus port", () => {
     expect(joining([])).toMatchObject({
       asked: [
         'a: FUNCTION DUMP',
@@ -444,21 +445,21 @@ describe('members', () => {
     expect(joining(['own']).outcome).toBe('failed: the node already has functions');
   });
 
-  test('nobody is added to a cluster that is not in order', () => {
+  test('addNode refuses to add a node to a cluster with an unowned slot', () => {
     expect(joining([], '0-16382')).toMatchObject({
       asked: [],
       outcome: 'failed: 1 slot has no owner, which must be fixed first',
     });
   });
 
-  test('a node that has slots is not added', () => {
+  test('addNode refuses a node that owns slots', () => {
     expect(play(addNode({ node: place('a'), member: place('c'), follows: null }), three())).toMatchObject({
       asked: [],
       outcome: 'failed: the node is not empty: it knows other nodes or owns slots',
     });
   });
 
-  test('a node that has slots is not removed', () => {
+  test('removeNode refuses a node that owns slots', () => {
     const played = play(removeNode({ node: place('a'), to: null, options: OPTIONS }), three());
     expect([played.asked, played.outcome]).toEqual([
       [],
@@ -466,7 +467,7 @@ describe('members', () => {
     ]);
   });
 
-  test('all others forget it, its replica gets another primary first, and it is reset', () => {
+  test("removeNode reassigns the node's replica, makes all other nodes forget it, and resets it", () => {
     const nodes = { ...three(), c: { slots: '' }, d: { slots: '', follows: 'c' }, e: { slots: '', follows: 'a' } };
     const played = play(removeNode({ node: place('c'), to: null, options: OPTIONS }), nodes);
     expect(played.asked).toEqual([
