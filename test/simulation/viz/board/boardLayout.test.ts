@@ -52,7 +52,7 @@ test.each([...runs])('the cards of %s fit on the board without overlap at any si
   fc.assert(holds, { seed: 74, numRuns: 60 });
 });
 
-test('shortNames removes a common prefix or suffix unless too little of a name would remain', () => {
+test('shortNames removes a common prefix or suffix if the rest of each name starts with a letter', () => {
   expect([...shortNames(['redis-main', 'redis-replica-1']).values()]).toEqual(['main', 'replica-1']);
   expect([...shortNames(['n1-sentinel', 'n2-sentinel']).values()]).toEqual(['n1', 'n2']);
   expect([...shortNames(['redis-1', 'redis-2']).values()]).toEqual(['redis-1', 'redis-2']);
