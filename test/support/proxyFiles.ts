@@ -7,7 +7,7 @@ export const ROLE_CHECK: string = String.raw`option tcp-check
   tcp-check send info\ replication\r\n
   tcp-check expect string role:master`;
 
-/** The usual configuration for the servers at these addresses. */
+/** Returns a typical haproxy.cfg for the servers at these addresses. */
 export const haproxyCfg = (
   servers: readonly string[],
   check: string = ROLE_CHECK,
@@ -22,7 +22,7 @@ ${servers.map((place, index) => `  server s${index} ${place} check inter 1s fall
 
 export const MOUNTED = 'image: "haproxy:2.8", volumes: ["./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg"]';
 
-/** `main`, its replica `copy`, and the service `lb` with these keys. */
+/** Returns a Compose file with `main`, its replica `copy`, and a service `lb` that has the given YAML keys. */
 export const composeWith = (lb: string = MOUNTED, options: string = ''): string => `services:
   main: {image: "redis:7.0", command: "redis-server --appendonly yes ${options}", ports: ["7001:6379"]}
   copy: {image: "redis:7.0", command: "redis-server --replicaof main 6379 ${options}"}

@@ -1,16 +1,16 @@
 /**
- * Random writes over a few keys of every type, for tests that hold two servers against each other: what a command does
- * depends on the data and the wall clock's order alone, never on the server's own chance.
+ * Generates random writes on a few keys of every type, for tests that compare two servers. A command's effect depends
+ * only on the data and on the order of wall-clock times, never on the server's randomness.
  */
 import fc from 'fast-check';
 
 export type Words = readonly string[];
-/** The databases that commands use: 0 and the next ones. */
+/** The number of databases that the commands use, starting at database 0. */
 export const DATABASES = 3;
 
 type Part = string | fc.Arbitrary<string> | fc.Arbitrary<Words>;
 
-/** How often something is tried: so many times, or by the environment so many times more often. */
+/** Returns the number of runs of a property test: `usual` multiplied by FAULTLINE_INTEROP_RUNS. */
 export const runsOf = (usual: number): number => usual * Number(process.env['FAULTLINE_INTEROP_RUNS'] ?? 1);
 
 const command = (...parts: readonly Part[]): fc.Arbitrary<Words> =>
@@ -22,7 +22,7 @@ const command = (...parts: readonly Part[]): fc.Arbitrary<Words> =>
 const maybe = (...words: readonly string[]): fc.Arbitrary<Words> =>
   fc.constantFrom<Words[]>([], ...words.map((word) => [word]));
 
-/** Each type has keys of its own, and now and then a command meets a key of another one. */
+/** Generates a key of the type with this prefix letter, or occasionally a key of another type. */
 const keyOf = (letter: string): fc.Arbitrary<string> =>
   fc.oneof(
     { weight: 12, arbitrary: fc.constantFrom(`${letter}1`, `${letter}2`, `${letter}3`, `${letter}4`) },
@@ -58,7 +58,7 @@ const side = fc.constantFrom('LEFT', 'right');
 const end = fc.constantFrom('MIN', 'max');
 const database = fc.nat({ max: DATABASES - 1 }).map(String);
 
-/** Long from now, or past: never between. */
+/** An expiry option that is far in the future or already past, so that no key expires during a test. */
 const longAfter = fc.oneof(
   { weight: 4, arbitrary: command(fc.constantFrom('EX', 'ex'), fc.constantFrom('1000', '2000')) },
   { weight: 4, arbitrary: command('PX', fc.constantFrom('1000000', '2000000')) },
@@ -154,7 +154,9 @@ const sortedSets: readonly fc.Arbitrary<Words>[] = [
 const entryId = fc
   .tuple(fc.integer({ min: 1, max: 6 }), fc.integer({ min: 0, max: 3 }))
   .map(([ms, seq]) => `${ms}-${seq}`);
-/** The sequence is found by the server, from what the stream holds; an ID of the server's own clock would differ. */
+/**
+ * A stream ID whose sequence number the server chooses. A plain `*` would use the clock, and differ between servers.
+ */
 const openId = fc.integer({ min: 1, max: 9 }).map((ms) => `${ms}-*`);
 const group = fc.constantFrom('g', 'g', 'h');
 const consumer = fc.constantFrom('c', 'd');
@@ -223,7 +225,7 @@ const rare: readonly fc.Arbitrary<Words>[] = [
   command('FLUSHALL'),
 ];
 
-/** One write, or a look that may delete what has expired. `SELECT` apart. */
+/** Generates one write, or a read that may delete an expired key. Never generates `SELECT`. */
 export const anyWrite: fc.Arbitrary<Words> = fc.oneof(
   ...[strings, lists, sets, hashes, sortedSets, streams].map((family) => ({
     weight: 5,
@@ -235,7 +237,7 @@ export const anyWrite: fc.Arbitrary<Words> = fc.oneof(
 
 export const anyKey: fc.Arbitrary<string> = any;
 
-/** Looks at every key, so that all go whose time has come, in the order of the server's own table. */
+/** A SCAN of all keys, which deletes the expired ones in the order of the server's hash table. */
 export const anyScan: fc.Arbitrary<Words> = command('SCAN', '0', 'COUNT', '1000');
 
 export const anyWatch: fc.Arbitrary<Words> = fc.oneof(
@@ -245,7 +247,7 @@ export const anyWatch: fc.Arbitrary<Words> = fc.oneof(
 
 export const anySelect: fc.Arbitrary<Words> = command('SELECT', database);
 
-/** Several writes between MULTI and EXEC, and transactions that come to nothing. */
+/** Generates a transaction of several commands. Some transactions are empty, aborted or discarded. */
 export const anyTransaction: fc.Arbitrary<readonly Words[]> = fc
   .tuple(
     fc.array(
@@ -253,7 +255,7 @@ export const anyTransaction: fc.Arbitrary<readonly Words[]> = fc
         { weight: 8, arbitrary: anyWrite },
         anySelect,
         command('GET', text),
-        // Goes to replicas and into no file, but counts for the MULTI and EXEC of both.
+        // PUBLISH is replicated but not written to the AOF. It still affects whether both get MULTI and EXEC.
         command('PUBLISH', fc.constantFrom('news', ''), member),
         command('SET', text),
       ),
@@ -268,7 +270,7 @@ const awaitedSorted = fc.constantFrom('z1', 'z2', 'z3', 'l1');
 
 const awaitedStream = fc.constantFrom('x1', 'x2', 'x3');
 
-/** A client that comes to wait for a key: never for one of those that get a short life together with their value. */
+/** Generates a blocking command. It never waits for a key that is created together with a short TTL. */
 export const anyWait: fc.Arbitrary<Words> = fc.oneof(
   command('BLPOP', awaitedList, awaitedList, '0'),
   command('BRPOP', awaitedList, '0'),
@@ -301,14 +303,14 @@ export const SHORT_LIFE_MS = 10;
 const SHORT_LIFE = String(SHORT_LIFE_MS);
 
 /**
- * A key with a value, which expires within `SHORT_LIFE_MS`: a server may take some of it between two looks at its
- * clock.
+ * Generates commands that make a key expire within `SHORT_LIFE_MS`. Part of that time may pass between two of the
+ * server's clock reads.
  */
 export const anyShortLived: fc.Arbitrary<readonly Words[]> = fc.oneof(
   command('SET', text, value, 'PX', SHORT_LIFE).map((one) => [one]),
   command('GETEX', text, 'PX', SHORT_LIFE).map((one) => [one]),
   any.map((key) => [['PEXPIRE', key, SHORT_LIFE]]),
-  // In one transaction, so that none is gone before the last is made; nobody waits for these keys.
+  // One transaction, so that no key expires before the last is created. No blocking command waits for these keys.
   fc
     .tuple(set, hash)
     .map(([two, four]) => [

@@ -1,4 +1,4 @@
-/** Random data sets as commands that make them: every type, every encoding, and sizes on both sides of each limit. */
+/** Generates commands that build random datasets: every type, every encoding, and sizes on both sides of each limit. */
 import fc from 'fast-check';
 
 type Words = readonly string[];
@@ -55,7 +55,7 @@ const score = fc
   )
   .map((value) => (value === Infinity ? 'inf' : value === -Infinity ? '-inf' : String(value)));
 
-/** Few elements mostly, sometimes more than a small encoding holds. */
+/** Generates an array that is usually short, and sometimes too long for a compact encoding. */
 const many = <Item>(item: fc.Arbitrary<Item>, unique: boolean): fc.Arbitrary<Item[]> =>
   fc.oneof(
     { weight: 6, arbitrary: fc.array(item, { minLength: 1, maxLength: 8 }) },
@@ -89,7 +89,7 @@ const entries = (key: string): fc.Arbitrary<readonly Words[]> =>
   );
 const id = fc.tuple(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 0, max: 5 })).map(([ms, seq]) => `${ms}-${seq}`);
 
-/** Entries, some of them deleted, and groups that have read some. */
+/** Generates commands that build a stream, with some deleted entries and, optionally, consumer groups. */
 const stream = (key: string): fc.Arbitrary<readonly Words[]> =>
   fc.tuple(entries(key), fc.array(id, { maxLength: 3 }), fc.boolean()).map(([adds, deleted, hasGroup]) => [
     ...adds,

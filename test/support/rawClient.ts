@@ -1,4 +1,6 @@
-/** Raw sockets to a server, for tests that compare with it: a client, and a replica that only listens to the stream. */
+/**
+ * Raw socket connections for tests that compare servers: a client, a keyspace event subscriber and a passive replica.
+ */
 import { once } from 'node:events';
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { encodeCommand } from '../../engine/protocol/encode.ts';
@@ -15,7 +17,7 @@ export const openWire = async (port: number): Promise<Wire> => {
   return socket.on('error', () => {});
 };
 
-/** A client connection: commands go out at once, replies come back in order. */
+/** A pipelining client: commands are sent immediately, and replies arrive in order. */
 export class RawClient {
   private readonly socket: Wire;
   private readonly decoder = new ReplyDecoder();
@@ -48,8 +50,7 @@ export class RawClient {
 }
 
 /**
- * What subscribers hear of keys: the server is to have `notify-keyspace-events` with E and the classes that are asked
- * about.
+ * A subscriber to keyspace notifications. The server's `notify-keyspace-events` must include E and the tested classes.
  */
 export class RawEvents {
   private readonly socket: Wire;
@@ -77,7 +78,7 @@ export class RawEvents {
     return events;
   }
 
-  /** What has happened up to before `last`, which is dropped: database, event and key each. */
+  /** Waits for the event `last`, drops it, and returns the events before it, each as "database event key". */
   async takeUntil(last: string): Promise<string[]> {
     for (;;) {
       const end = this.events.indexOf(last);
@@ -95,7 +96,7 @@ export class RawEvents {
 
 const SUBSCRIBED = 'subscribed';
 
-/** What a replica is sent after its snapshot, command by command. */
+/** A passive replica that collects the commands of the replication stream after the snapshot. */
 export class RawStream {
   private readonly socket: Wire;
   private readonly decoder = new RequestDecoder();
@@ -110,14 +111,14 @@ export class RawStream {
     socket.write('PSYNC ? -1\r\n');
   }
 
-  /** Resolves once the snapshot is through. The server is to have `repl-diskless-sync no`. */
+  /** Connects, and resolves once the snapshot has arrived. The server must have `repl-diskless-sync no`. */
   static async open(port: number): Promise<RawStream> {
     const stream = new RawStream(await openWire(port));
     while (!stream.online) await stream.nextArrival();
     return stream;
   }
 
-  /** The stream up to before the command whose words are `last`, which is dropped. */
+  /** Waits for the command `last` in the stream, drops it, and returns the commands before it. */
   async takeUntil(...last: readonly string[]): Promise<(readonly Bytes[])[]> {
     for (;;) {
       const end = this.commands.findIndex((argv) => argv.join(' ') === last.join(' '));

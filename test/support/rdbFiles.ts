@@ -1,4 +1,4 @@
-/** RDB files made and read by our writer and reader, in memory. */
+/** Writes and reads RDB files in memory, with the engine's writer and reader. */
 import { WHOLE } from '../../engine/persistence/rdbFormat.ts';
 import { type Bytes, bytes, join } from '../../engine/core/bytes.ts';
 import type { Keyspace } from '../../engine/keyspace/keyspace.ts';
@@ -30,7 +30,7 @@ const sourceOf = (file: Bytes): RdbSource => ({
   read: (from, length) => bytes(file.slice(from, from + length)),
 });
 
-/** Reads it all. Throws `RdbError`. */
+/** Loads a whole RDB file into `keyspace`. Throws `RdbError` if the file is invalid. */
 export const loadRdb = (file: Bytes, keyspace: Keyspace, checksum = true): RdbContents => {
   const slices = readRdb(sourceOf(file), keyspace, { version: OWN_VERSION, skipExpiredBeforeMs: null, checksum });
   for (;;) {

@@ -1,6 +1,6 @@
 /**
- * Real redis-server processes in the shapes and with the timeouts of `faultline up sentinel` and `faultline up cluster`,
- * behind a mock of the control API that can only kill or pause the first primary.
+ * Starts real redis-server processes with the topology and timeouts of `faultline up sentinel` or `faultline up
+ * cluster`. A mock of the control API can only kill or pause the first primary.
  */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -12,7 +12,7 @@ import { Deployment, NAME } from './sentinelDeployment.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 
-/** `injected` lists the faults so far. */
+/** A test body. It gets the environment variables, and the list of faults injected so far. */
 type Use = (variables: Variables, injected: readonly string[]) => Promise<void>;
 
 const DETECTION_MS = 2000;
@@ -51,7 +51,7 @@ const withControl = async ([primary]: readonly ServerProcess[], variables: Varia
   }
 };
 
-/** After a diskless sync, a replica gets the stream only from its first acknowledgement on. */
+/** Waits until the replica receives the stream, which after a diskless sync starts only at its first ACK. */
 const untilStreaming = (primary: ServerProcess, replica: ServerProcess): Promise<unknown> => {
   const offsetOf = (server: ServerProcess): number =>
     Number(/master_repl_offset:(\d+)/.exec(server.cli('INFO', 'replication'))?.[1]);

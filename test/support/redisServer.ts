@@ -1,6 +1,6 @@
 /**
- * Servers on the test's machine: a real redis-server, or ours. Each gets a free port of 127.0.0.1 and a directory of its
- * own, and is awaited until it answers PING.
+ * Starts real Redis or Faultline servers on the test's machine. Each gets a free port of 127.0.0.1 and its own
+ * directory, and is ready when it replies to PING.
  */
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ const START_MS_MAX = 15_000;
 export interface ServerProcess extends Started {
   readonly port: number;
   readonly directory: string;
-  /** What redis-cli prints for a command, without the last line feed. */
+  /** Returns the output of redis-cli for a command, without the final line feed. */
   cli(...words: readonly string[]): string;
   log(): string;
 }
@@ -24,9 +24,9 @@ export type { ServerKind };
 export const hasRedis: boolean = !missingTools.includes('redis-server');
 
 /**
- * Starts a server with these directives (`--name value …`) and waits until it answers. `nodeOptions` go to the process
- * of ours (a profiler, say); `files` is a configuration file or none; `fixedPort` and `ownDirectory` are for one that
- * takes another's place: that directory stays when the process is gone.
+ * Starts a server with these directives (`--name value …`), and waits until it replies. `nodeOptions` (such as a
+ * profiler) apply to a Faultline server. `files` holds at most one configuration file. `fixedPort` and `ownDirectory`
+ * let a server replace another; that directory is kept when the process exits.
  */
 export const startServerProcess = async (
   kind: VersionedKind,
@@ -59,11 +59,11 @@ export const startServerProcess = async (
   return { ...started, port, directory, cli: (...command) => on.cli(port, command), log, stop };
 };
 
-/** Runs `faultline server` to its end, for command lines that do not serve. */
+/** Runs `faultline server` until it exits. Use it for command lines that do not start serving. */
 export const runOurServer = (words: readonly string[]): SpawnSyncReturns<string> =>
   spawnSync(process.execPath, [COMMAND, 'server', ...words], { encoding: 'utf8', timeout: START_MS_MAX });
 
-/** Runs `servers` and stops every one of them, however `use` ends. */
+/** Waits for `servers` to start and calls `use`. Stops them all afterwards, even if `use` throws. */
 export const withServers = async (
   servers: readonly Promise<ServerProcess>[],
   use: (...started: readonly ServerProcess[]) => Promise<void>,
@@ -86,7 +86,7 @@ const attempt = <Value>(ask: () => Value): { readonly value: Value } | { readonl
   }
 };
 
-/** Asks again until the answer is right; the last answer is in the error when it never is. */
+/** Polls `ask` until `isRight` accepts its result. On timeout, throws an error that includes the last result. */
 export const eventually = async <Value>(
   ask: () => Value,
   isRight: (value: Value) => boolean,
@@ -94,7 +94,7 @@ export const eventually = async <Value>(
 ): Promise<Value> => {
   const until = machine().nowMs() + withinMs;
   for (;;) {
-    // Who is asked may be cutting off its clients just now, or not be there yet.
+    // Tolerate errors: the server may be disconnecting its clients, or may not be listening yet.
     const answer = attempt(ask);
     if ('value' in answer && isRight(answer.value)) return answer.value;
     if (machine().nowMs() > until) {
@@ -107,7 +107,7 @@ export const eventually = async <Value>(
 
 export const freePort = (): Promise<number> => machine().freePort();
 
-/** Nobody listens on it. */
+/** Returns whether no process listens on the port. */
 export const isFree = (port: number): Promise<boolean> => machine().isFree(port);
 
 const waitUntilReady = async (started: Started, port: number): Promise<void> => {

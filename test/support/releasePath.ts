@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
-/** The server of a release such as `redis-7.2.4`. It is installed from conda-forge at its first use. */
+/** Returns the server binary of a release such as `redis-7.2.4`, and installs it from conda-forge on first use. */
 export const releasePath = (release: string): string => {
   const [product, number] = release.split('-');
   const home = resolve('build/recall/servers', release);

@@ -1,6 +1,6 @@
 /**
- * Random and mutated requests for a server to survive: well-formed commands, commands with bytes changed, lengths that
- * lie, inline lines, rubbish; cut into chunks anywhere. Everything is drawn from a seed, so a crash can be had again.
+ * Fuzzes a server with valid commands, mutated commands, false lengths, inline commands and random bytes, split into
+ * chunks at random. Everything derives from a seed, so a crash can be reproduced.
  */
 import { type Socket, connect } from 'node:net';
 import { Streams } from '../../sim/random/streams.ts';
@@ -9,15 +9,15 @@ export interface FuzzReport {
   readonly requests: number;
   readonly bytes: number;
   readonly connections: number;
-  /** The longest that a PING beside the noise took. */
+  /** The longest latency of the PING that follows each round of fuzzing. */
   readonly slowestPingMs: number;
 }
 
-/** How the fuzzing talks to its server. */
+/** The options of a fuzzing run. */
 export interface FuzzOptions {
   readonly port: number;
   readonly seed: number;
-  /** Called before each round, with the number of those that are done. */
+  /** Returns whether to stop. Called before each round, with the number of completed rounds. */
   readonly isOver: (rounds: number) => boolean;
   /** Names of the server's commands. */
   readonly commands: readonly string[];
@@ -27,9 +27,9 @@ type Draw = (below: number) => number;
 
 const CONNECTIONS = 8;
 const REQUESTS_PER_CONNECTION = 60;
-/** A connection that owes answers for this long is given up. */
+/** How long to wait for outstanding replies before closing a connection. */
 const DRAIN_MS = 300;
-/** Commands that end, hold or hush the server by design. */
+/** Commands that the fuzzer skips, because they stop, block or silence the server by design. */
 const LEFT_OUT: readonly string[] = [
   'shutdown',
   'debug',
@@ -106,7 +106,7 @@ const request = (commands: readonly string[], draw: Draw): string => {
   return `*${list.length}\r\n${list.map(bulk).join('')}`;
 };
 
-/** Some bytes changed, dropped or doubled. */
+/** Returns the text with some bytes changed, dropped, inserted or repeated. */
 const mutated = (text: string, draw: Draw): string => {
   let result = text;
   for (let count = 1 + draw(4); count > 0; count--) {
@@ -140,7 +140,7 @@ const LIES: readonly string[] = [
   '\r\n\r\n',
 ];
 
-/** One thing to send. */
+/** Generates one random request, valid or not. */
 const noise = (commands: readonly string[], draw: Draw): string => {
   const kind = draw(20);
   if (kind < 11) return request(commands, draw);
@@ -162,7 +162,7 @@ const open = (port: number): Promise<Socket> =>
     socket.once('error', reject);
   });
 
-/** Sends the noise of one connection, cut anywhere; whatever is answered is thrown away. */
+/** Sends the requests on one connection, split at random points, and discards the replies. */
 const shout = async (port: number, texts: readonly string[], draw: Draw): Promise<void> => {
   const socket = await open(port);
   socket.on('error', () => undefined);
@@ -184,7 +184,7 @@ const shout = async (port: number, texts: readonly string[], draw: Draw): Promis
   }
 };
 
-/** How long a PING takes. Throws when it is not answered at all. */
+/** Measures the latency of a PING. Throws if there is no reply. */
 const pingMs = async (port: number): Promise<number> => {
   const socket = await open(port);
   const started = performance.now();
@@ -201,7 +201,7 @@ const pingMs = async (port: number): Promise<number> => {
   return performance.now() - started;
 };
 
-/** Throws, with the seed, when the server does not answer any more. */
+/** Fuzzes the server until `isOver`. Throws an error with the seed if the server stops replying. */
 export const fuzz = async ({ port, seed, isOver, commands }: FuzzOptions): Promise<FuzzReport> => {
   const used = commands.filter((name) => !LEFT_OUT.includes(name) && !LEFT_OUT.includes(name.split('|')[0] as string));
   const streams = new Streams(seed);

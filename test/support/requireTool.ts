@@ -1,4 +1,4 @@
-/** The gate in front of tests that need a program which is not the project's own. */
+/** Registers tests that need an external program, or reports that the program is missing. */
 import { expect, it } from 'vitest';
 import { type Tool, missingTools, toInstall } from './tools.ts';
 

@@ -1,8 +1,8 @@
 /**
- * Appends the results of each test file to the file `FAULTLINE_RESULTS`, as soon as it has ended. A line is a kind, a tab
- * and a subject: `passed`, `failed`, `skipped` or `nightly` (left to the nightly run) for a test, `took` with the seconds
- * of a file, `slow` with those of a slow test, and `done` for a file without a failure. At the end, it prints what the
- * skipped tests need.
+ * A Vitest reporter that appends each finished test file's results to the file `FAULTLINE_RESULTS`. A line has a kind,
+ * a tab and a subject. The kinds are `passed`, `failed`, `skipped` or `nightly` (left to the nightly run) for a test,
+ * `took` for a file's duration, `slow` for a slow test's duration, and `done` for a file without a failure. At the end,
+ * it prints the missing tools that caused skips.
  */
 import { appendFileSync } from 'node:fs';
 import type { Reporter, TestModule } from 'vitest/node';

@@ -1,7 +1,6 @@
 /**
- * Random scripts and libraries of functions for a server to survive: values of any kind and depth, metatables,
- * coroutines, and calls of every library with whatever comes. Everything is drawn from a seed, so a crash can be had
- * again.
+ * Fuzzes a server with random Lua scripts and function libraries: values of any type and depth, metatables, coroutines,
+ * and library calls with arbitrary arguments. Everything derives from a seed, so a crash can be reproduced.
  */
 import { Streams } from '../../sim/random/streams.ts';
 import { RawClient } from './rawClient.ts';
@@ -208,7 +207,7 @@ const statement = (depth: number, draw: Draw): string => {
 const body = (draw: Draw): string =>
   `local t, u, f = {}, {}, function(...) return ... end ${Array.from({ length: draw(4) }, () => statement(3, draw)).join(' ')} return ${value(3, draw)}`;
 
-/** What one round sends: a script, or a library and a call of its function. */
+/** Generates the commands of one round: an EVAL, or a FUNCTION LOAD and an FCALL. */
 const conversation = (draw: Draw): readonly (readonly string[])[] => {
   if (draw(5) > 0) return [['EVAL', body(draw), '1', 'key', 'argument']];
   const before = draw(3) === 0 ? `local t, u, f = {}, {}, type ${statement(3, draw)}` : '';
@@ -223,7 +222,7 @@ const conversation = (draw: Draw): readonly (readonly string[])[] => {
   ];
 };
 
-/** Ends a script that takes long, as an operator would. */
+/** How long a script may run before the fuzzer sends SCRIPT KILL and FUNCTION KILL. */
 const PATIENCE_MS = 400;
 const ANSWER_MS_MAX = 60_000;
 
@@ -245,7 +244,7 @@ const ended = async (port: number, answer: Promise<string>): Promise<void> => {
   }
 };
 
-/** Throws, with the seed and the script, when one was not answered. */
+/** Runs random scripts. Throws an error with the seed and the script if a script gets no reply. */
 export const fuzzScripts = async ({ port, seed, scripts }: ScriptFuzzOptions): Promise<void> => {
   const streams = new Streams(seed);
   for (let count = 0; count < scripts; count++) {

@@ -1,7 +1,7 @@
 /** Manifests of three data nodes and three sentinels, whose start scripts a test supplies. */
 import { stringify } from 'yaml';
 
-/** Each new pod asks Sentinel for the primary. Only a first installation falls back to store-0. */
+/** A start script that asks Sentinel for the primary. Only a first installation falls back to store-0. */
 export const ASKS_SENTINEL = `leader=$(redis-cli -h watch -p 26379 sentinel get-master-addr-by-name main | head -n 1)
 if [ -n "$leader" ]; then
   exec redis-server --appendonly yes --replicaof "$leader" 6379
@@ -22,7 +22,7 @@ export interface ScriptedSet {
   /** The script of an init container. */
   readonly init?: string;
   readonly env?: readonly object[];
-  /** The spec of its Service. Default: it is headless. */
+  /** The spec of the StatefulSet's Service. The default is a headless Service. */
   readonly service?: object;
   /** Whether /data is lost with the pod. */
   readonly isEphemeral?: boolean;
@@ -65,7 +65,9 @@ const documents = (
   ];
 };
 
-/** The sets `store` and `watch`. `more`: further objects. */
+/**
+ * Returns the manifests of the StatefulSets `store` (data nodes) and `watch` (sentinels), and of the objects in `more`.
+ */
 export const scriptedPods = (
   store: ScriptedSet,
   watch: Partial<ScriptedSet> = {},

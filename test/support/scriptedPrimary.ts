@@ -1,33 +1,36 @@
 /**
- * A primary that does as it is told: it answers the handshake of a replica, then treats the snapshot as the script
- * says, one step for each PSYNC. Behind the last step PSYNC is not answered any more, so that what an attempt has left
- * can be looked at.
+ * A fake primary that replies to a replica's handshake, then handles each PSYNC as the next step of a script specifies.
+ * After the last step it ignores PSYNC, so that a test can inspect the state that an attempt left.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { RequestDecoder } from '../../engine/protocol/requestDecoder.ts';
 import { type Wire, machine, sleep } from './machine/testMachine.ts';
 
 /**
- * `whole`: the snapshot, as it should be. `half`: half of it, then the connection goes. `damaged`: a byte in its middle
- * is another one. `wrongMark`: other bytes than the mark stand behind it. `stands`: nothing follows its first half.
- * `refuses`: PSYNC is a command that it does not know; SYNC is the next step.
+ * How the primary handles one sync request:
+ * - `whole`: sends a valid snapshot.
+ * - `half`: sends half of the snapshot, then closes the connection.
+ * - `damaged`: changes a byte in the middle of the snapshot.
+ * - `wrongMark`: ends the snapshot with a wrong EOF marker.
+ * - `stands`: sends half of the snapshot, then stalls.
+ * - `refuses`: rejects PSYNC as an unknown command. The next step handles SYNC.
  */
 export type ScriptedStep = 'whole' | 'half' | 'stands' | 'refuses' | 'damaged' | 'wrongMark';
 
 export interface ScriptedPrimary {
   readonly port: number;
-  /** What was asked by PSYNC, or just SYNC, in order. */
+  /** The sync requests received, in order: the arguments of a PSYNC, or `SYNC`. */
   readonly requests: readonly string[];
-  /** Steps whose bytes are out. */
+  /** The number of steps whose bytes have been sent. */
   readonly stepsDone: number;
   close(): void;
 }
 
 const MARK = 'f0e1'.repeat(10);
-/** How replicas ask a primary that does not know PSYNC. */
+/** The command that a replica falls back to if its primary does not support PSYNC. */
 const OLD = 'SYNC';
 
-/** `id`: its replication ID, asked for at each PSYNC; its stream stands at 1000. */
+/** Starts the fake primary. `id` supplies its replication ID at each PSYNC. Its replication offset is 1000. */
 export const startScriptedPrimary = async (
   snapshot: Buffer,
   id: () => string,

@@ -1,6 +1,7 @@
 /**
- * The seed of random tests, as Vitest's setup file. It is fixed, so that luck cannot decide whether a commit passes.
- * FAULTLINE_INTEROP_SEED sets another one, or `new`; the nightly run derives it from the date. Each run prints its seed.
+ * A Vitest setup file that sets the seed of random tests. The seed is fixed, so that luck cannot decide whether a
+ * commit passes. FAULTLINE_INTEROP_SEED overrides it with a number or `new`; the nightly run derives it from the date.
+ * Each run prints its seed.
  */
 import fc from 'fast-check';
 import { IS_NIGHTLY } from './tiers.ts';

@@ -1,6 +1,6 @@
 /**
- * Every sentence that the sources say to people, as the tables of other languages have it: the templates of said`…` and
- * say`…`, the nouns that are counted, and the heads of tables.
+ * Extracts the translatable messages from the sources, as keys of the translation tables: tagged message templates,
+ * pluralised nouns and table headings.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -41,7 +41,9 @@ const textsIn = (node: Node): readonly string[] =>
 
 const nameOf = (node: unknown): unknown => (isNode(node) ? node['name'] : undefined);
 
-/** `isCommand`: a file of the command line, whose tables and counted nouns are translated too. */
+/**
+ * Returns the message codes in a syntax tree. In CLI files (`isCommand`), table headings and plural nouns count too.
+ */
 const codesIn = (node: Node, isCommand: boolean): readonly string[] => {
   const {
     tag,
@@ -69,7 +71,7 @@ const codesIn = (node: Node, isCommand: boolean): readonly string[] => {
   return [...own, ...childrenOf(node).flatMap((child) => codesIn(child, isCommand))];
 };
 
-/** Each once, with the first file that says it. What is all values and signs is the same everywhere. */
+/** Returns each message once, with the first file that uses it. Skips messages of only placeholders and punctuation. */
 export const sentencesInSources = (): readonly Sentence[] => {
   const found = new Map<string, string>();
   const files = ROOMS.flatMap((room) =>

@@ -1,6 +1,6 @@
 /**
- * One sentinel on a fake host, with fake Redis nodes and fake other sentinels around it: what it says to them is kept,
- * what they answer is the test's to choose.
+ * A test bench of one sentinel on a fake host, with fake Redis nodes and fake peer sentinels. The sentinel's commands
+ * are recorded, and the test chooses the replies.
  */
 import { type Bytes, bytes, lower } from '../../engine/core/bytes.ts';
 import { Random } from '../../engine/core/random.ts';
@@ -23,14 +23,14 @@ export class FakeNode {
   readonly said: string[] = [];
   role: 'primary' | 'replica';
   runId: string;
-  /** It takes commands and answers nothing. */
+  /** Whether the node receives commands without replying. */
   isSilent = false;
   ping: Reply = PONG;
-  /** Of a primary: `ip:port` of those that it lists. */
+  /** The `ip:port` of each replica that the node lists in INFO. */
   replicas: readonly string[] = [];
   follows: string | null = null;
   linkDownSeconds: number | null = null;
-  /** As nodes say from Redis 6.2 on; null: nothing. */
+  /** The `master_failover_state` that INFO reports since Redis 6.2, or null to omit the field. */
   failoverState: string | null = null;
   priority = 100;
   offset = 1000;
@@ -61,7 +61,7 @@ export class FakeNode {
     }
   }
 
-  /** What others say on the hello channel. */
+  /** Delivers a message to the subscribers of `__sentinel__:hello`. */
   hello(text: string): void {
     for (const connection of this.hearers)
       connection.deliver([bytes('message'), bytes('__sentinel__:hello'), bytes(text)]);
@@ -93,12 +93,12 @@ export class FakeNode {
   }
 }
 
-/** Another sentinel: says whether it holds the primary to be down, and whom it voted for. */
+/** A fake peer sentinel, which reports whether it sees the primary as down, and its vote. */
 export class FakePeer {
   readonly id: string;
   readonly asked: string[] = [];
   isDown = false;
-  /** Null: it votes for nobody. `'asker'`: for whoever asks. */
+  /** The ID that the peer votes for, `'asker'` to vote for the requesting sentinel, or null for no vote. */
   votesFor: string | null = null;
   isSilent = false;
 
@@ -129,7 +129,7 @@ export class SentinelBench {
   readonly host: FakeHost = new FakeHost();
   readonly sentinel: Sentinel;
   readonly published: string[] = [];
-  /** Answers that came later than the command. */
+  /** The sentinel's deferred replies, which it sent after the command had returned. */
   readonly answered: Reply[] = [];
   readonly nodes: Map<string, FakeNode> = new Map();
   saves = 0;
@@ -176,7 +176,7 @@ export class SentinelBench {
     );
   }
 
-  /** Starts the timer and lets connections be made. */
+  /** Starts the sentinel's timer, and advances the clock so that it can connect. */
   start(): void {
     prepareSentinel(this.sentinel);
     startTicking(this.sentinel);
@@ -190,7 +190,7 @@ export class SentinelBench {
     return node;
   }
 
-  /** A primary with `count` replicas, 10.0.1.2 and following. */
+  /** Adds a fake primary and `count` replicas, at addresses from 10.0.1.2 up. */
   group(count: number): { readonly primary: FakeNode; readonly replicas: readonly FakeNode[] } {
     const primary = this.node(PRIMARY, null);
     const places = Array.from({ length: count }, (_, index) => `10.0.1.${index + 2}:6379`);
@@ -198,7 +198,7 @@ export class SentinelBench {
     return { primary, replicas: places.map((at) => this.node(at, PRIMARY)) };
   }
 
-  /** Another sentinel, known from the configuration. */
+  /** Adds a fake peer sentinel, and a `known-sentinel` directive for it. */
   peer(digit: string): FakePeer {
     const id = digit.repeat(40);
     const at = `10.0.2.${Number.parseInt(digit, 16)}`;
@@ -208,7 +208,7 @@ export class SentinelBench {
     return peer;
   }
 
-  /** Nobody can reach the node, and those who are connected hear nothing more. */
+  /** Makes the node at this address stop replying, on new and existing connections. */
   silence(at: string): void {
     const node = this.nodes.get(at);
     if (node !== undefined) node.isSilent = true;
@@ -229,7 +229,7 @@ export class SentinelBench {
     return this.primary.sentinels.get(bytes(digit.repeat(40))) as PeerSentinel;
   }
 
-  /** The events since the last call, by name and text. */
+  /** Returns the sentinel's events since the last call, each as its name and detail. */
   events(): readonly string[] {
     return this.host.notes
       .splice(0)

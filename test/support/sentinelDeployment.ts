@@ -1,17 +1,16 @@
 /**
- * One primary, its replicas and the sentinels that watch it, as processes of either kind. Everything is stopped at the
- * end.
+ * Starts a primary, its replicas and their sentinels as real Redis or Faultline processes, and stops them afterwards.
  */
 import { type ServerProcess, eventually, startServerProcess } from './redisServer.ts';
 import { type SentinelProcess, startSentinelProcess } from './sentinelProcess.ts';
 import type { VersionedKind } from './versionPrograms.ts';
 
 export const NAME = 'mymain';
-/** With less, a loaded machine makes sentinels of either kind find a living node to be down. */
+/** The default down-after-milliseconds. With less, sentinels on a loaded machine mark healthy nodes as down. */
 const DOWN_AFTER_MS = 2000;
 
 export interface DeploymentPlan {
-  /** The first is the primary. */
+  /** The implementation of each data node. The first is the primary. */
   readonly servers: readonly VersionedKind[];
   readonly sentinels: readonly VersionedKind[];
   readonly quorum: number;
@@ -23,7 +22,7 @@ export interface DeploymentPlan {
 
 export class Deployment {
   readonly servers: ServerProcess[];
-  /** Replaced in place when one is swapped. */
+  /** The sentinel processes. A test that swaps a sentinel replaces its element of this array. */
   readonly sentinels: SentinelProcess[];
 
   private constructor(servers: ServerProcess[], sentinels: SentinelProcess[]) {
@@ -31,7 +30,7 @@ export class Deployment {
     this.sentinels = sentinels;
   }
 
-  /** Starts all, waits until every sentinel knows everybody, runs `use`, and stops all. */
+  /** Starts all processes, waits until the sentinels have discovered them, calls `use`, and stops them. */
   static async with(plan: DeploymentPlan, use: (deployment: Deployment) => Promise<void>): Promise<void> {
     const deployment = new Deployment([], []);
     try {
@@ -72,7 +71,7 @@ export class Deployment {
     await this.everybodyKnown(plan.servers.length - 1);
   }
 
-  /** Until every sentinel has seen all others and `replicas` replicas, whose INFO it has. */
+  /** Waits until every sentinel knows all other sentinels, and has the INFO of `replicas` replicas. */
   async everybodyKnown(replicas: number): Promise<void> {
     for (const sentinel of this.sentinels) {
       await eventually(
@@ -90,12 +89,12 @@ export class Deployment {
     }
   }
 
-  /** The port that a sentinel takes for the primary's. */
+  /** Returns the port that a sentinel reports for the primary. */
   primaryPort(sentinel: SentinelProcess): number {
     return Number(sentinel.cli('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', NAME).split('\n')[1]);
   }
 
-  /** Until every running sentinel agrees on a primary other than `old`; its port. */
+  /** Waits until all running sentinels agree on a primary port other than `old`, and returns it. */
   async switched(old: number, withinMs = 30_000): Promise<number> {
     const running = this.sentinels.filter((sentinel) => sentinel.isRunning());
     const ports = await eventually(
@@ -113,14 +112,16 @@ export class Deployment {
   }
 }
 
-/** Those that start join `started`, to be stopped in the end, even where another one fails. */
+/**
+ * Waits for processes to start. Adds the successful ones to `started` even if another fails, so that they get stopped.
+ */
 const startAll = async <Process>(started: Process[], starting: readonly Promise<Process>[]): Promise<void> => {
   const results = await Promise.allSettled(starting);
   for (const result of results) if (result.status === 'fulfilled') started.push(result.value);
   for (const result of results) if (result.status === 'rejected') throw result.reason;
 };
 
-/** A flat reply of names and values, one a line. */
+/** Parses redis-cli output whose lines alternate between field names and values. */
 export const fields = (text: string): ReadonlyMap<string, string> => {
   const lines = text.split('\n');
   const found = new Map<string, string>();

@@ -1,4 +1,4 @@
-/** A node that answers a sentinel as the test says, and keeps what it was asked. */
+/** A fake node on a socket, which gives a sentinel the replies that the test sets, and records its commands. */
 import { type Bytes, bytes } from '../../engine/core/bytes.ts';
 import { encodeReply } from '../../engine/protocol/encode.ts';
 import { OK, PONG, type Reply } from '../../engine/protocol/reply.ts';
@@ -6,9 +6,9 @@ import { RequestDecoder } from '../../engine/protocol/requestDecoder.ts';
 import { type Wire, machine } from './machine/testMachine.ts';
 
 export class SentinelFakeNode {
-  /** Null: it does not answer PING at all. */
+  /** The reply to PING, or null for no reply. */
   ping: Reply | null = PONG;
-  /** The lines of INFO behind the run ID. */
+  /** The lines of the INFO reply that follow `run_id`. */
   info: readonly string[] = ['role:master', 'connected_slaves:0'];
   readonly asked: string[] = [];
   private readonly sockets: Set<Wire> = new Set();
@@ -40,7 +40,7 @@ export class SentinelFakeNode {
     });
   }
 
-  /** Undefined: nothing. */
+  /** Returns the reply to a command, or undefined for no reply. */
   private answer(argv: readonly Bytes[]): Reply | undefined {
     const words = argv.join(' ').toUpperCase();
     this.asked.push(words);

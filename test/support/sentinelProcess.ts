@@ -1,6 +1,6 @@
 /**
- * Sentinels on the test's machine: a real redis-sentinel, or ours, each with a configuration file of its
- * own that it rewrites, and everything that it publishes recorded with the time of its arrival.
+ * Starts real Redis or Faultline sentinels on the test's machine. Each has its own configuration file to rewrite, and
+ * its published events are recorded with their arrival times.
  */
 import { join } from 'node:path';
 import type { Bytes } from '../../engine/core/bytes.ts';
@@ -11,7 +11,7 @@ import { type VersionedKind } from './versionPrograms.ts';
 
 const LOG_FILE = 'sentinel.log';
 
-/** One message on the channel of an event. */
+/** An event that a sentinel published. */
 export interface RecordedEvent {
   readonly atMs: number;
   readonly event: string;
@@ -27,18 +27,18 @@ export interface SentinelProcess {
   cli(...words: readonly string[]): string;
   configuration(): string;
   log(): string;
-  /** Whether the process is still there. */
+  /** Returns whether the process is still running. */
   isRunning(): boolean;
-  /** Ends it, by SIGKILL unless told otherwise; its files stay until `remove`. */
+  /** Stops the sentinel, with SIGKILL by default. Its files are kept until `remove` is called. */
   stop(signal?: NodeJS.Signals): Promise<void>;
-  /** Starts a program of either kind on the same file, port and log. */
+  /** Starts a sentinel of the given implementation with the same configuration file, port and log. */
   restart(kind: VersionedKind): Promise<SentinelProcess>;
   remove(): void;
 }
 
 /**
- * Starts one on a free port. `lines` follow the port in its configuration file. `password`: what its clients must say;
- * redis-cli takes it from REDISCLI_AUTH.
+ * Starts a sentinel on a free port, with `lines` appended to its configuration file. `password` is the password that
+ * its clients need; redis-cli reads it from REDISCLI_AUTH.
  */
 export const startSentinelProcess = async (
   kind: VersionedKind,

@@ -1,19 +1,19 @@
-/** Sentinels run to their end, or for a moment: what a configuration file makes of them. */
+/** Starts a sentinel briefly, to see whether it accepts a configuration file. */
 import { spawn } from 'node:child_process';
 import { SENTINEL } from './programs.ts';
 import type { ServerKind } from './redisServer.ts';
 
-/** One that has not ended by then serves. */
+/** The time after which a sentinel that has not exited is assumed to be serving. */
 const RUN_MS_MAX = 10_000;
 
 export interface SentinelRun {
-  /** Null: it started, and was ended. */
+  /** The exit status, or null if the sentinel started successfully and was killed. */
   readonly status: number | null;
-  /** Both outputs. */
+  /** The combined stdout and stderr. */
   readonly said: string;
 }
 
-/** Runs until it ends, or says that it monitors something, or has an identity. */
+/** Runs a sentinel until it exits, or until it logs its ID and is killed. */
 export const runSentinel = (kind: ServerKind, file: string, directory: string): Promise<SentinelRun> =>
   new Promise((resolve) => {
     const child =

@@ -1,6 +1,6 @@
 /**
- * What a platform would start, read without Faultline's importers: from configuration files, or from the output of
- * `docker-compose config`, which needs no daemon. Of the images, only what the tests use is modelled.
+ * Reads the servers that a platform would start, without Faultline's importers: from configuration files, or from the
+ * output of `docker-compose config`, which needs no daemon. Images are modelled only as far as the tests need.
  */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -11,19 +11,20 @@ import type { Texts } from '../deploymentTexts.ts';
 export interface Definition {
   readonly name: string;
   readonly isSentinel: boolean;
-  /** Changes when the platform would replace the server. */
+  /** A hash of the definition. The platform replaces the server when it changes. */
   readonly hash: string;
   /** The options of `redis-server`. */
   readonly options: readonly string[];
-  /** Its configuration file. `isWrittenOnce`: one that the volume already has is used instead. */
+  /** The server's configuration file. With `isWrittenOnce`, an existing file on the volume is kept. */
   readonly file: { readonly text: string; readonly isWrittenOnce: boolean } | null;
-  /** The name of the storage that outlives the process; null if a new one starts empty. */
+  /** The name of the storage that outlives the process, or null if each new process starts empty. */
   readonly volume: string | null;
 }
 
 /**
- * A sentinel keeps its own copy of its file, as the steps say. Overwriting it would give the sentinel a new ID, and a
- * replica that replays the old hello messages can then make it count itself twice.
+ * Returns one server per configuration file. A sentinel keeps its own copy of its file, as the rollout steps require.
+ * Overwriting it would give the sentinel a new ID, and a replica that replays old hello messages could then make it
+ * count itself twice.
  */
 export const definedByFiles = (files: Texts): readonly Definition[] =>
   Object.entries(files).map(([file, text]) => {
@@ -35,13 +36,16 @@ export const definedByFiles = (files: Texts): readonly Definition[] =>
 const COMPOSE = resolve('build/tools/bin/docker-compose');
 export const hasCompose: boolean = existsSync(COMPOSE);
 
-/** A shell in a folder. */
+/** The working directory and environment for shell commands. */
 export interface Shell {
   readonly folder: string;
   readonly environment: Texts;
 }
 
-/** `invocation`: a line of the shell up to the subcommand, such as `TAG=7 docker compose -f a.yaml`. */
+/**
+ * Returns the servers of a Compose project. `invocation` is the command line before the subcommand, such as `TAG=7
+ * docker compose -f a.yaml`.
+ */
 export const definedByCompose = async (
   invocation: string,
   { folder, environment }: Shell,

@@ -1,8 +1,8 @@
 /**
- * An operator who follows the printed steps of a rollout on real servers.
+ * Executes the printed steps of a rollout on real servers, as an operator would.
  *
- * Always holds: it knows only the text. It does what a sentence says and no more, so it waits for nothing that is not
- * named and repeats no command that was refused. An error reply, or a sentence that it does not understand, fails the rollout.
+ * Invariant: the operator knows only the printed text. It adds no waits of its own, and does not retry a rejected
+ * command. An error reply or an unrecognised sentence fails the rollout.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
@@ -14,12 +14,12 @@ import type { Writer } from './writer.ts';
 export interface Site {
   readonly servers: Servers;
   readonly writer: Writer;
-  /** The changed files, and a shell in the folder that has them. */
+  /** The changed files. `shell` runs in the folder that contains them. */
   readonly changed: Texts;
   readonly shell: Shell;
 }
 
-/** `last`: the servers that the previous sentence acted on, which "it" and "another address" refer to. */
+/** The state of a rollout. `last` has the servers of the previous sentence, to resolve "it" and "another address". */
 type Context = Site & { last: readonly string[] };
 type Reading = readonly [RegExp, (context: Context, ...parts: string[]) => unknown];
 
@@ -50,8 +50,8 @@ const called = async ({ servers }: Context, words: string): Promise<readonly str
 };
 
 /**
- * All commands on one server, then on the next. A sentinel that reconfigures a replica disconnects its clients, the
- * operator too, who then sends the command again.
+ * Sends all commands to each target server in turn. Retries a command that gets no reply, because a sentinel that
+ * reconfigures a replica disconnects its clients.
  */
 const send = async (context: Context, commands: readonly string[], whom: string): Promise<void> => {
   context.last = await called(context, whom);
@@ -162,7 +162,7 @@ const READINGS: readonly Reading[] = [
       writer.start();
     },
   ],
-  // These ask for nothing now, or for what `send` and `Servers` do anyway.
+  // The following sentences need no action now, or describe what `send` and `Servers` already do.
   [/^Writes now wait until the end of the next step, so use a script\.$/, () => undefined],
   [/^Repeat a command if a sentinel disconnects you\.$/, () => undefined],
   [/^Edit a sentinel's file instead of overwriting it, since it holds the sentinel's ID\.$/, () => undefined],

@@ -2,7 +2,7 @@
  * The servers and sentinels of a deployment as real processes, which can be replaced. Nothing here blocks the thread, so
  * a client in the same process can measure its downtime.
  *
- * Always holds: each name has its own port of 127.0.0.1, and no address of the files reaches a process.
+ * Invariant: each server has its own port of 127.0.0.1, and no process is given an address from the deployment files.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -62,7 +62,7 @@ export class Servers {
     this.version = version;
   }
 
-  /** What is running, by name. */
+  /** The definitions of the running servers, sorted by name. */
   get definitions(): readonly Definition[] {
     return [...this.running.values()]
       .map(({ definition }) => definition)
@@ -83,14 +83,14 @@ export class Servers {
     return port;
   }
 
-  /** The configuration file as the server has left it. */
+  /** Returns the current text of a server's configuration file, including the server's rewrites. */
   fileOf(name: string): string {
     return readFileSync(this.running.get(name)?.file ?? '', 'utf8');
   }
 
   /**
-   * Stops all of them at the same time, then starts them, and waits until they accept connections. A replica that
-   * returned sooner than a container can, within 100 ms, would delay the shutdown of its primary by a full sync.
+   * Stops the servers simultaneously, starts them, and waits until they accept connections. Otherwise a replica could
+   * return within 100 ms, faster than a container can, and delay its primary's shutdown by a full sync.
    */
   async replace(definitions: readonly Definition[]): Promise<void> {
     for (const { name } of definitions) if (!this.ports.has(name)) this.ports.set(name, await freePort());
@@ -104,7 +104,7 @@ export class Servers {
     await Promise.all([...this.running.keys()].map((name) => this.stop(name, 'SIGKILL')));
   }
 
-  /** Sends a line as it is typed: Redis splits it into words as redis-cli does. An error reply rejects. */
+  /** Sends a line as an inline command, which Redis splits as redis-cli does. Rejects on an error reply. */
   run(name: string, line: string): Promise<readonly string[]> {
     return new Promise((resolve, reject) => {
       const decoder = new ReplyDecoder();
@@ -153,7 +153,7 @@ export class Servers {
     this.running.set(name, { definition, child, file });
   }
 
-  /** With the real address of each primary that the lines or options name. */
+  /** Replaces each primary's address in directives or options with its real local address. */
   private local(text: string): string {
     return text.replace(
       /\b((?:replicaof|slaveof|monitor \S+)([ \0]))([^\s\0]+)\2\d+/g,

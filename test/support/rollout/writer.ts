@@ -1,4 +1,4 @@
-/** An application that adds numbers to a set with ioredis as it comes: no timeout, and its own ways to reconnect. */
+/** An application that adds numbers to a set, with the defaults of ioredis: no timeout, and automatic reconnection. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis, type RedisOptions } from 'ioredis';
 import { until } from './servers.ts';
@@ -9,7 +9,7 @@ const GAP_MS_MIN = 250;
 
 export class Writer {
   readonly acknowledged: string[] = [];
-  /** The long times between two acknowledgements. The time for which it was stopped does not count. */
+  /** The gaps of at least `GAP_MS_MIN` between acknowledgements, excluding time in which the writer was stopped. */
   readonly gapsMs: number[] = [];
   private readonly options: RedisOptions;
   private client: Redis | null = null;
@@ -30,7 +30,7 @@ export class Writer {
     this.client = null;
   }
 
-  /** Waits for so many further acknowledgements. */
+  /** Waits until `count` more writes are acknowledged. */
   progress(count: number): Promise<void> {
     const wanted = this.acknowledged.length + count;
     return until('writes are acknowledged', () => this.acknowledged.length >= wanted);
