@@ -1,7 +1,4 @@
-/**
- * A marker is planted as the password, and everything that the commands and the library write is decoded and searched
- * for it.
- */
+/** Uses a marker as the password, then decodes all output of the CLI and the library and searches it for the marker. */
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -30,7 +27,7 @@ const compose = (password: string): string => `services:
       REDIS_PASSWORD: '${password}'
       PAYMENT_KEY: pay-${MARKER}
 `;
-/** It always fails: no failover can happen. */
+/** A scenario that always fails, because it expects lost writes from a harmless pause. */
 const FAILING = {
   name: 'short',
   plan: [{ when: { atMs: 1000 }, do: 'pause', target: 'redis', forMs: 100 }],
@@ -54,7 +51,7 @@ beforeEach(() => {
   for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
 });
 
-/** Runs a command line in a shell, as it is printed. */
+/** Runs a command line in a shell, and keeps its output for `expectNoLeak`. */
 const typed = async (line: string, env: Readonly<Record<string, string>> = {}): Promise<Said> => {
   const said = await typeLine(line, { cwd: directory, env });
   printed.push(said.out, said.errors);
@@ -68,7 +65,7 @@ const reportOf = async (line: string, env: Readonly<Record<string, string>> = {}
 const linesOf = ({ apps = [] }: RunReport): readonly string[] =>
   apps.flatMap(({ output }) => output.map(({ text }) => text));
 
-/** Returns the names of the files that were searched. */
+/** Asserts that no printed text and no file in `out` contains the marker. Returns the names of the files. */
 const expectNoLeak = (): readonly string[] => {
   const files = readdirSync(join(directory, 'out'), { recursive: true, withFileTypes: true }).filter((entry) =>
     entry.isFile(),
@@ -79,7 +76,7 @@ const expectNoLeak = (): readonly string[] => {
   return files.map(({ name }) => name);
 };
 
-test('run: a password from --env is in no output, and both the again line and the saved run give the same hash', async () => {
+test('run hides a password from --env, and its replay command and saved run give the same hash', async () => {
   const report = await reportOf(
     `npx faultline run variable.yaml --app worker=${APP} --env 'REDIS_PASSWORD=${PASSWORD}' --save out/run.json --html out/run.html`,
   );
@@ -105,14 +102,14 @@ test.each([
     `npx faultline run short.json --app ${APP} --env ${variable} --trace out/trace.jsonl --save out/run.json`,
   );
   expect(linesOf(report)).toContain('redis returned what was stored');
-  // The saved run does not have the real password any more.
+  // The application must also connect in the saved run, which no longer contains the real password.
   expect(
     linesOf(await reportOf(`npx faultline run out/run.json --app ${APP} --env LOGIN_FILE=$PWD/login.txt`)),
   ).toContain('redis returned what was stored');
   expect(expectNoLeak()).toHaveLength(2);
 });
 
-test('a wrong password fails, and is as secret as the right one', async () => {
+test('a wrong password fails to authenticate and is also redacted', async () => {
   const report = await reportOf(
     `npx faultline run short.json --app ${APP} --env 'REDIS_URL=redis://:wrong${MARKER}@redis' --trace out/trace.jsonl --save out/run.json`,
   );
@@ -132,7 +129,7 @@ test('--vary does not show passwords', async () => {
   expectNoLeak();
 });
 
-test('a password that is also a host name changes nothing else', async () => {
+test('redacting a password that equals a host name leaves the host name intact', async () => {
   writeFileSync(join(directory, 'compose.yaml'), compose('redis'));
   const lines = linesOf(await reportOf(`npx faultline run short.json --app ${APP} --env LOGIN=redis`));
   expect(lines[0]).toBe('password=[redacted] {"password":"[redacted]"} redis://:redacted-1@redis:6379 none');
@@ -155,7 +152,7 @@ test('explore, merge, shrink and new write no password', async () => {
   );
 });
 
-test('check: only the fixed file has the password', async () => {
+test('check writes the password only to the file that --fix creates', async () => {
   const check = 'npx faultline check compose.yaml --only redis/kill --seeds 1 --within 5s --workers 1';
   writeFileSync(join(directory, 'compose.yaml'), compose(PASSWORD).replace('--appendonly yes', '--save ""'));
   expect((await typed(`${check} --verbose --fix --html out/check.html --junit out/junit.xml`)).out).toContain(
@@ -166,7 +163,7 @@ test('check: only the fixed file has the password', async () => {
   expect(expectNoLeak()).toHaveLength(2);
 });
 
-test('check: a password from --env is only named, and the application connects with it', async () => {
+test('check prints only the variable name of a password from --env, and the application can log in', async () => {
   writeFileSync(join(directory, 'word.yaml'), compose('${WORD}'));
   const check = `npx faultline check word.yaml --env 'WORD=${PASSWORD}' --only redis/kill --seeds 1 --within 5s --workers 1 --no-findings --json`;
   expect((await typed(check)).out).toContain('--env WORD ');
@@ -179,7 +176,7 @@ test('check: a password from --env is only named, and the application connects w
   expect(expectNoLeak()).toHaveLength(1);
 });
 
-test('the library saves and throws no password, and a custom workload logs in with the real one', async () => {
+test('the library leaks no password in files or errors, and a custom workload can still log in', async () => {
   const scenario = readScenario(
     { ...FAILING, topology: JSON.parse(JSON.stringify(deployment(join(directory, 'compose.yaml')))) as unknown },
     'short',

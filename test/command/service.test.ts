@@ -1,6 +1,6 @@
 /**
- * A user's program as a service of a deployment file: `run` and `check` give it what the file says, and say what became
- * of it.
+ * Tests `--app SERVICE=FILE`: `run` and `check` configure the application from its service in the deployment file, and
+ * report how faults affect it.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -27,7 +27,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(directory, { recursive: true }));
 
-test('run: its environment and replicas are those of the file, and nothing else', () => {
+test('run gives an application exactly the environment and replica count of its Compose service', () => {
   const { apps, replay, ok } = json('run', compose, '--app', `worker=${WORKER}`, '--json') as {
     readonly apps: readonly Record<string, unknown>[];
     readonly replay: string;
@@ -43,7 +43,7 @@ test('run: its environment and replicas are those of the file, and nothing else'
   expect(replay).toMatch(/--app worker=test\/support\/apps\/worker\.cjs$/);
 });
 
-test('check: the table says what a failure does to it', { tags: 'nightly' }, () => {
+test('check reports the downtime of an application for each fault case', { tags: 'nightly' }, () => {
   const words = ['check', compose, '--app', `worker=${WORKER}`, '--instances', '1'];
   const {
     faults: [row],
@@ -58,7 +58,7 @@ test('check: the table says what a failure does to it', { tags: 'nightly' }, () 
   expect(row?.replay).toContain(
     "--app worker=test/support/apps/worker.cjs --instances 1 --show 'redis-main/kill' --seed 1",
   );
-  // Nobody tells ioredis that the connection leads nowhere: it waits until the failure is over.
+  // ioredis gets no error from a partitioned connection, so it waits until the fault ends.
   const {
     apps: [app],
   } = json(...words, '--show', 'redis-main/partition', '--json') as {
@@ -67,7 +67,7 @@ test('check: the table says what a failure does to it', { tags: 'nightly' }, () 
   expect(app?.outageMs).toBeGreaterThan(40_000);
 });
 
-test('what nobody answers is told before anything is broken', () => {
+test('check stops with an error if no command of the application succeeds even without faults', () => {
   const { status, errors } = faultline(
     'check',
     compose,
@@ -94,7 +94,7 @@ test.each<[readonly string[], RegExp]>([
     ['check', 'COMPOSE', '--app', `worker=${WORKER}`, '--app', `worker=${WORKER}`],
     /--app: service worker is specified twice/,
   ],
-])('%j is one line and status 2', (words, message) => {
+])('faultline %j exits with status 2 and a one-line error', (words, message) => {
   const { status, errors } = faultline(...words.map((word) => (word === 'COMPOSE' ? compose : word)));
   expect(status).toBe(2);
   expect(errors).toMatch(message);

@@ -1,6 +1,6 @@
 /**
- * The oracle of the result store. It changes each input and option of a command whose results are stored, and compares
- * the output with that of `--fresh`, whose runs get the whole scenario.
+ * Tests the result store. Each input and option of a command with stored results is changed, and the output is compared
+ * with that of `--fresh`, which simulates the complete scenario.
  */
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -59,7 +59,10 @@ const SCENARIO = JSON.stringify({
 });
 const WITH_FINDINGS = 'check compose.yaml --only main/kill --within 2s --seeds 1';
 const CHECK = `${WITH_FINDINGS} --no-findings`;
-/** Only the jobs of workers are counted, and so small a search would otherwise start none. */
+/**
+ * A `--why` command. It sets `--workers` because only worker jobs are counted, and a search this small would otherwise
+ * run on the main thread.
+ */
 const WHY = 'run short.json --why --workers 1';
 const QUORUM = 'quorum --only sentinel --sentinels 1 --seeds 1';
 
@@ -82,7 +85,7 @@ const stored = (): readonly string[] =>
     .filter(({ name }) => name.length === 64)
     .map(({ parentPath, name }) => join(parentPath, name));
 
-/** The output without real times, followed by the files of `--fix`, and the number of jobs that went to workers. */
+/** Runs a command. Returns its output (without wall-clock times, plus any `--fix` files) and its worker job count. */
 const typed = async (line: string): Promise<{ readonly out: string; readonly jobs: number }> => {
   const spy = vi.spyOn(WorkerPool.prototype, 'runSome');
   const { status, out, errors } = await faultlineAt({ cwd }, ...line.split(' '));
@@ -95,7 +98,7 @@ const typed = async (line: string): Promise<{ readonly out: string; readonly job
   return { out: out.replace(/"wallMs": [\d.]+/g, '') + written, jobs };
 };
 
-/** Compares the command and its repetition with `--fresh`. Returns the share of its runs that it had to compute. */
+/** Runs the command twice and compares both outputs with `--fresh`. Returns the fraction of runs not yet stored. */
 const computedShare = async (line: string): Promise<number> => {
   const [first, again, fresh] = [await typed(line), await typed(line), await typed(`${line} --fresh`)];
   expect(first.out).toBe(fresh.out);
@@ -125,7 +128,7 @@ test.each([
   ...fewerInCi(['--fix', '--cache', '--fix --migrate'], 0).map((flags) => [WITH_FINDINGS, flags]),
   ...fewerInCi(['--seed 2', '--as valkey-8'], 1).map((flags) => [WHY, flags]),
   ...fewerInCi(['--seed 2', '--sentinels 2'], 0).map((flags) => [QUORUM, flags]),
-])('after %s, adding %s prints what --fresh does', async (line, flags) => {
+])('with stored results of %s, adding %s prints the same as --fresh', async (line, flags) => {
   await typed(line);
   expect(await computedShare(`${line} ${flags} --json`)).toBeLessThanOrEqual(1);
 });
@@ -135,7 +138,7 @@ test.each([
   ['a restart policy', 'restart: always', 'restart: "no"'],
   ['an image', 'redis:7.0', 'redis:6.2'],
   ['a start script', 'touch /tmp/seen', 'touch /data/seen'],
-])('an edit to %s is simulated again', async (_, from, to) => {
+])('an edit to %s invalidates the stored results', async (_, from, to) => {
   await typed(CHECK);
   write('compose.yaml', COMPOSE.replace(from, to));
   expect(await computedShare(`${CHECK} --json`)).toBe(1);
@@ -174,7 +177,7 @@ test('quorum computes only the seeds that are new', { tags: 'nightly' }, async (
 });
 
 test.for(['--upgrade-to redis-7.2 --seeds 1', '--within 2s --show main/kill --why --workers 1'])(
-  'check %s is computed once',
+  'repeating check %s reuses all stored runs',
   { tags: 'nightly' },
   async (flags) => {
     expect(await computedShare(`check compose.yaml ${flags} --json`)).toBeGreaterThan(0);
@@ -211,25 +214,29 @@ test("--fresh, --verify, replay, the user's code and the library bypass the stor
   expect(stored()).toEqual([]);
 });
 
-test('a check that was killed resumes, also in two commands at the same time', { tags: 'nightly' }, async () => {
-  const child = spawn(process.execPath, [COMMAND, ...CHECK.split(' '), '--seeds', '1000'], { cwd, stdio: 'ignore' });
-  const exited = once(child, 'exit');
-  try {
-    await expect.poll(() => stored().length).toBeGreaterThan(0);
-  } finally {
-    child.kill('SIGKILL');
-    await exited;
-  }
-  expect(await computedShare(CHECK)).toBeLessThan(1);
-  const line = `${CHECK} --within 3s --json`;
-  const both = await Promise.all(
-    [1, 2].map(() => promisify(execFile)(process.execPath, [COMMAND, ...line.split(' ')], { cwd })),
-  );
-  expect(await computedShare(line)).toBe(0);
-  for (const { stdout } of both) expect(stdout).toBe((await typed(line)).out);
-});
+test(
+  'a killed check resumes from its stored runs, and two checks can share the store concurrently',
+  { tags: 'nightly' },
+  async () => {
+    const child = spawn(process.execPath, [COMMAND, ...CHECK.split(' '), '--seeds', '1000'], { cwd, stdio: 'ignore' });
+    const exited = once(child, 'exit');
+    try {
+      await expect.poll(() => stored().length).toBeGreaterThan(0);
+    } finally {
+      child.kill('SIGKILL');
+      await exited;
+    }
+    expect(await computedShare(CHECK)).toBeLessThan(1);
+    const line = `${CHECK} --within 3s --json`;
+    const both = await Promise.all(
+      [1, 2].map(() => promisify(execFile)(process.execPath, [COMMAND, ...line.split(' ')], { cwd })),
+    );
+    expect(await computedShare(line)).toBe(0);
+    for (const { stdout } of both) expect(stdout).toBe((await typed(line)).out);
+  },
+);
 
-test('another build does not use the results of this one', async () => {
+test('a different build does not reuse stored results', async () => {
   const { jobs } = await typed(QUORUM);
   for (const part of ['bin', 'dist/lib', 'package.json']) cpSync(part, join(cwd, part), { recursive: true });
   const counts = ['', '\n// Changed.\n'].map((text) => {

@@ -1,6 +1,6 @@
 /**
- * A failure is taken up again where it was found, in somebody's own project: by the line that was printed, with the
- * modules that found it, and by the test that was written.
+ * Tests reproducing a failure in a user's project: with the printed command, with the modules that found it, and with
+ * the generated regression test.
  */
 import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,14 +22,14 @@ const read = (name: string): string => readFileSync(join(project.directory, name
 const savedIn = (name: string): SavedRun => JSON.parse(read(name)) as SavedRun;
 const faultline = (words: string): Said => project.type(`node_modules/.bin/faultline ${words}`);
 
-describe('planted bugs are found, saved, shrunk, and replayed by the printed line', () => {
+describe('failures caused by injected bugs', () => {
   test.each(
     fewerInCi([
       ['offsetNotAdvanced', 'replication/chaos', 'history-prefix'],
       ['electsWithoutMajority', 'sentinel/chaos', 'failover-needs-quorum-and-majority'],
       ['electsWithOneVote', 'cluster/chaos', 'elected-by-majority'],
     ]),
-  )('%s', (bug, scenario, check) => {
+  )('the injected bug %s is found, shrunk and replayed with the printed command', (bug, scenario, check) => {
     write(
       `${bug}.json`,
       JSON.stringify({ ...resolvedScenario(scenario), name: bug, durationMs: 30_000, settlingMs: 15_000 }),
@@ -49,7 +49,7 @@ describe('planted bugs are found, saved, shrunk, and replayed by the printed lin
   });
 });
 
-/** A second and a half of a primary with its replicas. */
+/** A 1.5-second scenario with a primary and its replicas. */
 const small = {
   ...resolvedScenario('replication/link-cut'),
   name: 'small',
@@ -74,7 +74,7 @@ describe('a failure that a property found', () => {
     ({ replay = '', file = '' } = failed[0] ?? {});
   });
 
-  test('is named in the saved run and in the printed line, which plays it again', () => {
+  test("the saved run and the printed replay command both name the property's module", () => {
     expect(replay).toBe(`npx --no -- faultline replay ${file} --property few.mjs`);
     expect(savedIn(file).own).toEqual({ property: '../few.mjs' });
     const again = project.type(replay);
@@ -82,7 +82,7 @@ describe('a failure that a property found', () => {
     expect(again.out).toContain('\nreproduces the saved failure: property (* writes)');
   });
 
-  test('without the module nothing is judged: the line says which flags to give', () => {
+  test('replay, run and shrink refuse a saved run without its module, and print the flags to add', () => {
     for (const command of ['replay', 'run', 'shrink']) {
       expect(faultline(`${command} ${file}`)).toMatchObject({
         status: 2,
@@ -94,7 +94,7 @@ describe('a failure that a property found', () => {
     }
   });
 
-  test('a file from another build is judged by its verdicts; that its events were others is said', () => {
+  test('a run saved by another build is compared by its verdicts, with a notice about the trace hash', () => {
     write(
       'other.json',
       JSON.stringify({ ...savedIn(file), own: { property: 'few.mjs' }, traceHash: '0123456789abcdef' }),
@@ -112,7 +112,7 @@ describe('a failure that a property found', () => {
     });
   });
 
-  test('the written test needs the module, fails while the property does, and passes once it is mended', () => {
+  test("the generated test imports the property's module, and passes only once the property holds", () => {
     const written = file.replace('.json', '.test.ts');
     const vitest = (): Said => project.type(`node node_modules/vitest/vitest.mjs run --root . ${written}`);
     expect(read(written)).toContain("import * as own from '../few.mjs';");
@@ -124,7 +124,7 @@ describe('a failure that a property found', () => {
   });
 });
 
-test('the examples of docs/reference/own-code.md run as they stand there', { tags: 'nightly' }, () => {
+test('the examples in docs/reference/own-code.md run unmodified', { tags: 'nightly' }, () => {
   const page = readFileSync(new URL('../../docs/reference/own-code.md', import.meta.url), 'utf8');
   const examples = [...page.matchAll(/```js\n\/\/ (\S+)\n([\s\S]*?)```/g)].map(([, name = '', text = '']) => ({
     name,
@@ -143,8 +143,8 @@ test('the examples of docs/reference/own-code.md run as they stand there', { tag
   }
 });
 
-describe("in somebody's own test", () => {
-  test('a property that is a function is in no file: a replay does not say OK', () => {
+describe('failures found through the library', () => {
+  test('replaying a failure of an inline property reports it as not evaluated instead of passing', () => {
     write(
       'own.js',
       [
@@ -175,7 +175,7 @@ describe("in somebody's own test", () => {
     );
   });
 
-  test('an error in own code keeps the part of its stack that is its own', { tags: 'nightly' }, () => {
+  test("the stack trace of an error in a custom workload keeps only the user's frames", { tags: 'nightly' }, () => {
     write(
       'work.mjs',
       [
@@ -207,7 +207,7 @@ describe("in somebody's own test", () => {
     expect(readdirSync(join(project.directory, 'thrown')).some((name) => name.endsWith('.test.ts'))).toBe(true);
   });
 
-  test('where a test runner keeps modules to itself, the line says what to do', () => {
+  test('the error explains what to do when a test runner such as Jest blocks dynamic imports', () => {
     write(
       'kept.cjs',
       [
@@ -251,7 +251,7 @@ describe("in somebody's own test", () => {
     ],
     ['empty.mjs', '', /empty\.mjs: does not export a check or a workload/],
     ['property.mjs', 'export const property = () => null;', /to use its property, pass --property property\.mjs/],
-  ])('%s is told with the way out', (name, text, message) => {
+  ])('the unusable module %s gets an error that helps to fix it', (name, text, message) => {
     write(name, text);
     const { status, errors } = faultline(`explore small.json --module ${name}`);
     expect(status).toBe(2);

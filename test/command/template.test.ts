@@ -1,11 +1,11 @@
-/** The expectations of the scenario that `new` writes. */
+/** Tests the expectations in the scenario template that `new` writes. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { faultlineAt } from '../support/inProcess.ts';
 
-test('it passes as written, and fails for a split brain in which writes are accepted and discarded', async () => {
+test('the scenario template passes as written, and fails on the downtime of a split brain', async () => {
   const cwd = mkdtempSync(join(tmpdir(), 'faultline-template-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   const run = async () => JSON.parse((await faultlineAt({ cwd }, 'run', 'mine.json', '--json')).out);

@@ -1,4 +1,4 @@
-/** `--why` and `--change` as users call them, and `findCauses`. */
+/** Tests `--why` and `--change` on the command line, and `findCauses` in the library. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ const write = (name: string, lines: readonly string[]): string => {
 const causesOf = async (...words: readonly string[]): Promise<Causes> =>
   (await faultlineJson(...words, '--why', '--json'))['causes'] as Causes;
 
-/** Runs the command of each experiment. */
+/** Asserts that the printed command of each experiment reproduces its trace hash. */
 const expectRepeatable = async ({ experiments }: Causes): Promise<void> => {
   expect(experiments.length).toBeGreaterThan(0);
   for (const { replay, result } of experiments) {
@@ -30,14 +30,14 @@ const expectRepeatable = async ({ experiments }: Causes): Promise<void> => {
   }
 };
 
-test('small rounds have the same results on the main thread as on workers', async () => {
+test('--why finds the same causes on the main thread as with workers', async () => {
   const causes = await causesOf('run', 'replication/primary-power-loss');
   expect(causes.runs).toBeGreaterThan(0);
   expect(await causesOf('run', 'replication/primary-power-loss', '--workers', '2')).toEqual(causes);
 });
 
 test(
-  'the commands repeat the experiments, which depend neither on --workers nor on the caller',
+  'the experiments of --why are reproducible, and equal for any --workers and in findCauses',
   { tags: 'nightly' },
   async () => {
     const causes = await causesOf('run', STUCK, '--workers', '1');
@@ -49,7 +49,7 @@ test(
   },
 );
 
-test('a saved run has the same causes', { tags: 'nightly' }, async () => {
+test('replay --why finds the same causes for a saved run', { tags: 'nightly' }, async () => {
   const saved = join(directory, 'run.json');
   expect((await faultline('run', STUCK, '--save', saved)).status).toBe(1);
   const causes = await causesOf('replay', saved);
@@ -57,7 +57,7 @@ test('a saved run has the same causes', { tags: 'nightly' }, async () => {
   await expectRepeatable(causes);
 });
 
-/** With `HARMLESS`, 60 settings that differ from their defaults. */
+/** Non-default settings. Together with `HARMLESS` there are 60. */
 const TUNING = `
   active-defrag-cycle-max 30, active-defrag-cycle-min 2, active-defrag-threshold-lower 20, active-defrag-threshold-upper 90,
   active-expire-effort 2, aof-rewrite-incremental-fsync no, aof-timestamp-enabled yes, aof-use-rdb-preamble no, appendonly yes,
@@ -72,7 +72,7 @@ const TUNING = `
   .split(/,\s+/);
 
 test(
-  'among the 60 settings of imported files, the one that matters is located, and its secret is kept',
+  '--why locates the one relevant setting among 60 without revealing its secret value',
   { tags: 'nightly' },
   async () => {
     const settings = [...HARMLESS, ...TUNING];
@@ -102,6 +102,6 @@ test.each([
   [['--why', '--world', 'real'], /only for simulated runs/],
   [['--change', 'nope'], /no change named 'nope'; available: no-step-1, no-rename-command-config/],
   [['--why', '--change', 'no-step-1'], /--why: cannot be used with --change/],
-])('%j is rejected', async (flags, message) =>
+])('run rejects the flags %j', async (flags, message) =>
   expect(await faultline('run', STUCK, ...flags)).toMatchObject({ status: 2, errors: expect.stringMatching(message) }),
 );

@@ -1,4 +1,4 @@
-/** The control API of `up` as its OpenAPI description promised it, and whether this build keeps that promise. */
+/** Records the OpenAPI description of the control API of `up`, and checks that this build is compatible with it. */
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { up } from '../../scenarios/api/up.ts';
 import { openApi } from '../../scenarios/node/live/openApi.ts';
@@ -20,9 +20,9 @@ interface Operation {
 }
 
 export interface KeptRoutes {
-  /** A line for each operation's id, each field that it takes, and each of its statuses. */
+  /** The API's guarantees, one line for each operation ID, accepted field and response status. */
   readonly promises: readonly string[];
-  /** In order. `returns`: the schema of the reply, in `components`. */
+  /** The requests to send, in order. `returns` refers to the schema of the reply in `components`. */
   readonly requests: readonly { readonly request: string; readonly returns: string }[];
   readonly components: object;
 }
@@ -64,7 +64,7 @@ export const makeRoutes = (): KeptRoutes => {
   return { promises: promisesOf(api), requests, components: api.components };
 };
 
-/** A line for each promise that the description has dropped, and for each reply that does not fit its earlier schema. */
+/** Returns a line for each recorded guarantee that is gone, and for each reply that violates its recorded schema. */
 export const brokenRoutes = async ({ promises, requests, components }: KeptRoutes): Promise<readonly string[]> => {
   const now = promisesOf(apiNow());
   const broken = promises.filter((promise) => !now.includes(promise));

@@ -1,24 +1,24 @@
-/** Gives a server a list of commands, and keeps its answers as redis-cli prints them. */
+/** Sends lists of commands to a server, and returns the replies as redis-cli prints them. */
 import { execFileSync } from 'node:child_process';
 import { type ServerProcess, eventually } from '../support/redisServer.ts';
 
-/** `commands`: one a line, with redis-cli's quotes, all over one connection. */
+/** Sends `commands`, one per line with redis-cli quoting, over one connection. Returns the printed replies. */
 export const answersOf = (port: number, commands: string): string => {
   const printed = execFileSync('redis-cli', ['-p', String(port), '--no-raw'], {
     input: Buffer.from(commands, 'latin1'),
     encoding: 'latin1',
   });
-  // It tells how long an answer took where that is more than half a second.
+  // Remove the duration that redis-cli prints after any reply that takes more than half a second.
   return printed.replace(/^\(\d+\.\d+s\)\n/gm, '');
 };
 
-/** As `answersOf`, of commands that change something: throws where one was refused. */
+/** Sends write commands as `answersOf` does, and throws if any of them gets an error reply. */
 export const giveTo = (port: number, commands: string): void => {
   const refused = /^.*\(error\).*$/m.exec(answersOf(port, commands))?.[0];
   if (refused !== undefined) throw new Error(refused);
 };
 
-/** Resolves when the append-only file has been written anew. */
+/** Starts an AOF rewrite and resolves when it has finished. */
 export const rewriteLog = async (server: ServerProcess): Promise<void> => {
   server.cli('BGREWRITEAOF');
   await eventually(

@@ -1,4 +1,4 @@
-/** What importers make of the corpus's deployment files: who runs where, and with which directives. */
+/** Summarises the imported deployment files of the compatibility corpus: each process, its location and directives. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readerBeside } from '../../scenarios/node/io/files.ts';
@@ -7,13 +7,13 @@ import { type ClusterSetup, type ProcessSpec, importDeployment } from '../../sim
 export interface Deployed {
   readonly processes: readonly (Pick<ProcessSpec, 'name' | 'kind' | 'machine' | 'port' | 'restart'> & {
     readonly zone: string;
-    /** A line each. */
+    /** The configuration directives, each as one line of text. */
     readonly directives: readonly string[];
   })[];
   readonly cluster: ClusterSetup | null;
 }
 
-/** Files that are one deployment, from the folder of a generation. */
+/** The groups of files that each form one deployment, relative to a generation's folder. */
 const TOGETHER: readonly (readonly string[])[] = [
   ['deployments/shop.compose.yaml'],
   ['deployments/shop.values.yaml'],
@@ -27,7 +27,7 @@ const TOGETHER: readonly (readonly string[])[] = [
 const presentIn = (directory: string): typeof TOGETHER =>
   TOGETHER.filter((paths) => paths.every((path) => existsSync(join(directory, path))));
 
-/** By the names of the files. */
+/** Imports the deployments in `directory`. Returns their summaries, keyed by their file names. */
 export const deployedIn = (directory: string): Readonly<Record<string, Deployed>> =>
   Object.fromEntries(
     presentIn(directory).map((paths) => {

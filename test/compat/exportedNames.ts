@@ -1,7 +1,7 @@
 /**
- * A TypeScript program that names all that an entry of the package exports: every value, every type, and the fields of
- * each interface and class. It compiles, and runs, for as long as none of them is gone. Read from the declarations, as
- * they are laid out by tsc.
+ * Generates a TypeScript program that refers to everything an entry point of the package exports: values, types, and
+ * the fields of interfaces and classes. The program stops compiling or running if any is removed. The names are parsed
+ * from declaration files, relying on tsc's formatting.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -9,13 +9,13 @@ import { dirname, join } from 'node:path';
 interface Exported {
   readonly isValue: boolean;
   readonly isGeneric: boolean;
-  /** Of an interface or a class without type parameters; of others none. */
+  /** The field names of a non-generic interface or class. Empty for any other export. */
   readonly fields: readonly string[];
 }
 
 type Names = ReadonlyMap<string, Exported>;
 
-/** `declarations`: a `.d.ts` file. */
+/** Returns the source of a program that refers to every export in the `.d.ts` file `declarations`. */
 export const namesProgram = (specifier: string, declarations: string): string => {
   const names = [...exportsOf(declarations)].sort(([left], [right]) => (left < right ? -1 : 1));
   const imported = names.map(([name, { isValue }]) => `${isValue ? '' : 'type '}${name}`);
@@ -97,7 +97,7 @@ const exportsOf = (file: string): Names => {
   return exported;
 };
 
-/** A name that the file imports, and exports again. */
+/** Looks up the declaration of a name that the file imports and re-exports. */
 const importedIn = (file: string, text: string, name: string): Exported | undefined => {
   const source = new RegExp(`^import [^;]*\\b${name}\\b[^;]* from '([^']+)';`, 'm').exec(text)?.[1];
   return source === undefined ? undefined : exportsOf(declarationsOf(join(dirname(file), source))).get(name);

@@ -1,6 +1,4 @@
-/**
- * Files of earlier builds, opened by this one: they mean what they meant, and runs of them come to the same verdicts.
- */
+/** Checks that files from earlier builds keep their meaning in this build, and that their runs keep their verdicts. */
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -28,10 +26,7 @@ import { CORPUS, GENERATIONS } from './generations.ts';
 import { type Flags, flagsOf, namesNow, printedBy } from './names.ts';
 import type { Line } from './shape.ts';
 
-/**
- * For `JSON.parse`. Chaos once drew kills with a duration: there was nothing that could end, so it meant nothing, and
- * may go.
- */
+/** A `JSON.parse` reviver that removes `forMs` from kill steps. Older chaos plans set it, but it had no effect. */
 const withoutLastingKills = (_name: string, value: unknown): unknown => {
   if (typeof value !== 'object' || value === null || !('do' in value) || value.do !== 'kill') return value;
   return Object.fromEntries(Object.entries(value).filter(([name]) => name !== 'forMs'));
@@ -47,7 +42,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
       .filter((name) => name.endsWith('.json'))
       .map((name) => `${folder}/${name}`);
 
-  test.each(filesIn('scenarios'))('%s says what it said', (file) => {
+  test.each(filesIn('scenarios'))('the scenario %s is still read with the same content', (file) => {
     const { topology, ...rest } = read<{ topology: { machines?: unknown } }>(file);
     // A topology without machines is the short form, which is expanded.
     expect(validateScenario(read(file), file)).toMatchObject(
@@ -55,9 +50,9 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     );
   });
 
-  // Those of `failures/own` need modules, which a file alone never loads: lines.test.ts.
+  // The runs in `failures/own` need custom modules, which a saved run never loads itself. lines.test.ts covers them.
   test.each([...filesIn('runs'), ...filesIn('failures'), ...filesIn('failures/planted')])(
-    '%s is judged as it was',
+    'the saved run %s still passes or fails as it did',
     (file) => {
       const saved = readSavedRun(read(file), file);
       expect(saved).toMatchObject(JSON.parse(textOf(file), withoutLastingKills) as object);
@@ -70,20 +65,20 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
       // A search saves its notable runs without their failures, and every run of `compat/mistaken` fails.
       else if (planted.length === 0)
         expect(report.ok, report.failures.join('\n')).toBe(scenario.name !== 'compat/mistaken');
-      // Recordings play to their end: the applications are not there.
+      // The applications do not run here, so their recordings must play to the end.
       if (file === 'runs/application.json')
         expect(
           report.apps?.map(({ writes, silentFromMs }) => (writes?.acknowledged ?? 0) > 0 && silentFromMs === undefined),
         ).toEqual([true, true]);
-      // The writes of `apps/outside.mjs`.
+      // These runs contain the 20 writes of `apps/outside.mjs`.
       if (file === 'runs/up.json' || file === 'runs/managed.json')
         expect(report.apps?.map(({ writes }) => writes?.acknowledged)).toEqual([20]);
     },
   );
 
-  // The web UI has never run binaries.
+  // Skip runs of real binaries, which the web UI has never supported.
   test.each([...filesIn('reports'), ...filesIn('runs')].filter((file) => !file.startsWith('runs/binary')))(
-    'the page opens %s',
+    'the web UI still opens %s',
     (file) => {
       const { scenario, seed } = readSource(textOf(file), file, 99, readerIn(null));
       const { plan, seed: saved } = read<{ readonly plan?: unknown; readonly seed: number }>(file);
@@ -103,7 +98,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     });
 
   if (has('explained/report.json'))
-    test('explain finds the incidents that it found, and its scenario still fails over', async () => {
+    test('explain still finds the same incidents, and its saved scenario still fails over', async () => {
       const incidentsIn = (json: string): readonly object[] =>
         (JSON.parse(json) as LogReport).incidents.map(({ kind, node, successor }) => ({ kind, node, successor }));
       const printed = await printedBy(() => runProgram(['explain', join(directory, 'logs'), '--json']));
@@ -114,15 +109,16 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     });
 
   for (const file of filesIn('checks')) {
-    test(`the page opens ${file}`, () => expect(readCheckDocument(textOf(file))).toMatchObject(read<object>(file)));
+    test(`the web UI still opens ${file}`, () =>
+      expect(readCheckDocument(textOf(file))).toMatchObject(read<object>(file)));
   }
 
   for (const file of ['project/faultline.yaml', 'project/helm/faultline.yaml'].filter(has)) {
-    test(`${file} says what it said`, () =>
+    test(`the configuration file ${file} is still read with the same values`, () =>
       expect(readConfig(join(directory, file)).values).toEqual(parse(textOf(file))));
   }
 
-  // lines.test.ts compares checks with them.
+  // These tests only read the baselines. lines.test.ts runs checks against them.
   for (const file of filesIn('baselines')) {
     test(`${file} opens as a baseline`, () => {
       const { faults, findings, inputs } = read<{ faults: CheckRow[]; findings: Finding[]; inputs: object }>(file);
@@ -141,7 +137,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     });
   }
 
-  // No further runs: lines.test.ts makes those. Another digest stands for an importer that has changed since.
+  // These tests add no runs; lines.test.ts does that. A different digest simulates an importer that has changed.
   test.each(
     read<readonly Line[]>('lines.json')
       .filter(({ line }) => line.includes('--resume'))
@@ -149,7 +145,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
         { line, digest: 'its own' },
         { line, digest: 'another' },
       ]),
-  )('the state of $line resumes with all that it had, with $digest digest', async ({ line, digest }) => {
+  )('the saved state of $line is fully restored with $digest digest', async ({ line, digest }) => {
     const scratch = mkdtempSync(join(tmpdir(), 'faultline-compat-'));
     onTestFinished(() => rmSync(scratch, { recursive: true }));
     const words = line.split(' ').map((word) => (has(word) ? join(directory, word) : word));
@@ -159,7 +155,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     const text = readFileSync(kept, 'utf8');
     writeFileSync(copy, digest === 'another' ? text.replace(/"digest":"\w+"/, '"digest":"0"') : text);
     const { state, begun } = savedIn(kept)[0] ?? expect.unreachable();
-    // The last value of a flag counts. One seed is left where a round was begun, and its result is known.
+    // Later flags override earlier ones. If a round was in progress, one seed remains, and its result is stored.
     const more = ['--resume', copy, '--seeds', line.includes('--shard') ? '2' : '1', '--no-shrink', '--out', scratch];
     const silenced = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true));
     const status = await runProgram([...words, ...more]).finally(() => silenced.forEach((one) => one.mockRestore()));
@@ -171,10 +167,10 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   });
 
   if (has('routes.json'))
-    test('the control API answers as it did', async () =>
+    test('the control API is compatible with its recorded OpenAPI description', async () =>
       expect(await brokenRoutes(read<KeptRoutes>('routes.json'))).toEqual([]));
 
-  test('the page opens traces, to the last record', () => {
+  test('the web UI still reads every record of an older trace', () => {
     const file = 'traces/short.jsonl';
     const view = finished(new RunStore().openSource(readSource(textOf(file), file, 1, readerIn(null))));
     expect(view).toMatchObject({
@@ -185,10 +181,10 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   });
 
   test.each(Object.entries(read<Readonly<Record<string, Deployed>>>('deployments.json')))(
-    '%s is the same deployment',
+    '%s still imports as the same deployment',
     (files, before) => {
       const now = deployedIn(directory)[files];
-      // An importer may come to know more of an image; what it knew stays.
+      // An importer may add directives for an image, but must keep those that it produced before.
       expect(now).toMatchObject({
         ...before,
         processes: before.processes.map((process) => ({
@@ -199,7 +195,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
     },
   );
 
-  test('names that files use are still there', () => {
+  test('every recorded name of a scenario, lesson, fault or coverage point still exists', () => {
     const now = namesNow();
     for (const [sort, names] of Object.entries(read<ReturnType<typeof namesNow>>('names.json'))) {
       expect(now[sort], sort).toEqual(expect.arrayContaining([...names]));
@@ -207,7 +203,7 @@ describe.each(GENERATIONS)('files of %s', (generation) => {
   });
 
   test.each(Object.entries(read<Readonly<Record<string, Flags>>>('flags.json')))(
-    '%s takes the flags that it took',
+    'the command %s still accepts all its recorded flags',
     async (command, before) => {
       // The earlier name of a renamed flag is accepted, but hidden from the help that `flagsOf` reads.
       const hiding = vi.spyOn(Option.prototype, 'hideHelp').mockReturnThis();

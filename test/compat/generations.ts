@@ -1,4 +1,4 @@
-/** Where the corpus lies: `v1`, `v2`, … are a folder each, as README.md says. */
+/** Locates the compatibility corpus. Each generation (`v1`, `v2`, …) is a folder, as README.md describes. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageRoot } from '../../engine/node/packageRoot.ts';

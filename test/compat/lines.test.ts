@@ -1,4 +1,7 @@
-/** Command lines of earlier builds end as they did, and print and write what they did. Each runs in a copy of its folder. */
+/**
+ * Checks that command lines recorded with earlier builds keep their exit status, output structure and output files.
+ * Each runs in a copy of its generation's folder.
+ */
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -16,7 +19,7 @@ interface Sharded {
 /** Fields of a merged report that hold prose or wall-clock time. */
 const WORDED: ReadonlySet<string> = new Set(['detail', 'cause', 'detailPhrase', 'means', 'wallMs']);
 
-/** What a command says on standard error without anything being wrong. */
+/** Matches the harmless notices and progress lines that commands print on standard error. */
 const NOTICES =
   /^faultline: (?:checking |--resume: an earlier release made |--resume: this build reads \w+\/random differently).*\n|^\d+ (?:of \d+ )?[a-z ]+\n/gm;
 
@@ -27,30 +30,33 @@ afterAll(() => rmSync(project, { recursive: true }));
 const faultline = (generation: string, line: string): Promise<Said> =>
   faultlineAt({ cwd: join(project, generation), env: { NO_COLOR: '1' } }, ...argumentsOf(line));
 
-describe.each(GENERATIONS)('for %s', (generation) => {
+describe.each(GENERATIONS)('command lines of %s', (generation) => {
   const folder = join(CORPUS, generation);
   const lines = JSON.parse(readFileSync(join(folder, 'lines.json'), 'utf8')) as readonly Line[];
 
-  test.each(lines)('$line', async ({ line, status, shape, judged, files }) => {
-    const said = await faultline(generation, line);
-    expect(said.errors.replace(NOTICES, '')).toEqual(status === 2 ? expect.stringMatching(/^faultline: .+\n$/) : '');
-    expect(said.status).toBe(status);
-    const document: unknown = shape === null ? null : JSON.parse(said.out);
-    if (shape !== null) expect(brokenIn(shapeOf(document), shape)).toEqual([]);
-    expect(judgedIn(document)).toEqual(
-      judged.map((one) => ({ ...one, checks: expect.arrayContaining([...one.checks]) as unknown })),
-    );
-    if (line.startsWith('replay failures/') && shape !== null)
-      expect(document).toMatchObject({ replayed: { failsAsSaved: true } });
-    // It went on with the rounds that the state has, and did not begin anew.
-    if (line.includes('--resume') && shape !== null)
-      expect((document as { readonly rounds: number }).rounds).toBeGreaterThan(1);
-    if (shape?.['baseline'] !== undefined)
-      expect(document).toMatchObject({ baseline: { compared: 1, regressions: [] } });
-    expect(files.filter((name) => !existsSync(join(project, generation, name)))).toEqual([]);
-  });
+  test.each(lines)(
+    '$line keeps its exit status, output structure and files',
+    async ({ line, status, shape, judged, files }) => {
+      const said = await faultline(generation, line);
+      expect(said.errors.replace(NOTICES, '')).toEqual(status === 2 ? expect.stringMatching(/^faultline: .+\n$/) : '');
+      expect(said.status).toBe(status);
+      const document: unknown = shape === null ? null : JSON.parse(said.out);
+      if (shape !== null) expect(brokenIn(shapeOf(document), shape)).toEqual([]);
+      expect(judgedIn(document)).toEqual(
+        judged.map((one) => ({ ...one, checks: expect.arrayContaining([...one.checks]) as unknown })),
+      );
+      if (line.startsWith('replay failures/') && shape !== null)
+        expect(document).toMatchObject({ replayed: { failsAsSaved: true } });
+      // More than one round shows that the search resumed from its state instead of starting again.
+      if (line.includes('--resume') && shape !== null)
+        expect((document as { readonly rounds: number }).rounds).toBeGreaterThan(1);
+      if (shape?.['baseline'] !== undefined)
+        expect(document).toMatchObject({ baseline: { compared: 1, regressions: [] } });
+      expect(files.filter((name) => !existsSync(join(project, generation, name)))).toEqual([]);
+    },
+  );
 
-  // `merge` refuses the shards of another build, whose seeds may be other runs. So they get the name of this build.
+  // `merge` rejects shards of another build, whose seeds may give other runs, so relabel them with this build's ID.
   for (const command of existsSync(join(folder, 'shards')) ? ['run', 'explore'] : []) {
     test(`shards of ${command} merge to the same report`, async () => {
       const read = (name: string): Sharded =>

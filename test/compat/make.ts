@@ -1,5 +1,6 @@
 /**
- * Makes the newest generation of the corpus with this build, from what is written by hand in its folder (README.md):
+ * Generates the newest generation of the compatibility corpus with this build, from the input files in its folder (see
+ * README.md):
  *
  *     npm run build && npx tsc -b test && node build/test/compat/make.js v6
  */
@@ -38,7 +39,7 @@ const COMMANDS = [
   'inject',
   'explain',
 ];
-/** What is made anew; everything else in a generation's folder is written by hand. */
+/** The subfolders that are regenerated. The other subfolders of a generation hold its input files. */
 const MADE = [
   'runs',
   'failures',
@@ -56,12 +57,15 @@ const BINARY = '--binary redis-server';
 const PROGRESS = "run scenarios/crash.json --app apps/orders.mjs --progress 'SET order:*'";
 const FAMILIES = ['replication', 'persistence', 'sentinel', 'cluster'];
 
-/** By the names of their states in `campaigns`. Each runs twice, so that its second round has a mutated plan. */
+/**
+ * Search commands, keyed by the name of their state file in `campaigns`. Each runs twice, so that its second round has
+ * a mutated plan.
+ */
 const SEARCHES: Readonly<Record<string, string>> = {
   random: 'explore replication/random --objective outage --no-shrink',
 };
 
-/** Each writes the files that it names. */
+/** Command lines that write files of the corpus. */
 const MAKERS: readonly string[] = [
   ...FAMILIES.flatMap((family) => [
     `run ${family}/random --save runs/random-${family}.json --quiet`,
@@ -77,20 +81,20 @@ const MAKERS: readonly string[] = [
   ),
 ];
 
-/** By the names of the files that keep what they print. */
+/** Command lines whose standard output is saved, keyed by the output file. */
 const PRINTED: Readonly<Record<string, string>> = { 'reports/random.json': 'run replication/random --seed 3 --json' };
 
-/** By the names of their files in `baselines`, to which their configuration files refer. */
+/** Check commands whose reports become baselines, keyed by the name in `baselines` that their configuration uses. */
 const GATES: Readonly<Record<string, string>> = {
   project: 'check --config project/faultline.yaml --only primary/kill --workers 1',
 };
 
-/** By the names of their documents in `checks`. */
+/** Check commands whose embedded report documents are saved, keyed by their name in `checks`. */
 const CHECKS: Readonly<Record<string, string>> = {
   cache: 'check project/compose.yaml --cache --only primary/kill --within 10s --seeds 1',
 };
 
-/** What they print and write is recorded, and so is how they end. */
+/** Command lines whose exit status, output structure and written files are recorded. */
 const LINES: readonly string[] = [
   ...FAMILIES.map((family) => `replay runs/binary-${family}.json ${BINARY} --json`),
   'replay runs/progress.json --json',
@@ -102,7 +106,7 @@ const LINES: readonly string[] = [
   ...Object.values(GATES).map((line) => `${line} --json`),
 ];
 
-/** The worst runs of a search, which it saves only if their plans were mutated. */
+/** Matches the files of a search's worst runs, which are saved only if their plans were mutated. */
 const NOTABLE = /-(?:loss|outage|rare)\.json$/;
 
 /** Calls `use` with a temporary copy of `directory`. */
@@ -117,11 +121,11 @@ const inCopyOf = <Result>(directory: string, use: (copy: string) => Result): Res
   }
 };
 
-/** The numbered values of an inline message change when it is reworded. */
+/** Removes the numbered values of inline messages from a shape, because rewording a message changes them. */
 const withoutInlineValues = (shape: Shape): Shape =>
   Object.fromEntries(Object.entries(shape).filter(([path]) => !/\.values\.\d|(?:^|\.)phrases\./.test(path)));
 
-/** What the lines come to in `directory`, which is as before when they are over. */
+/** Runs the command lines in a temporary copy of `directory`, and returns a record of each. */
 const recorded = (directory: string, lines: readonly string[]): readonly Line[] =>
   inCopyOf(directory, (copy) => {
     const listed = (): readonly string[] => readdirSync(copy, { recursive: true, encoding: 'utf8' });
@@ -142,7 +146,7 @@ const recorded = (directory: string, lines: readonly string[]): readonly Line[] 
     });
   });
 
-/** The document that `check --html` embeds in its page. */
+/** Runs the check with `--html`, and returns the JSON document that is embedded in the report. */
 const checkDocumentOf = (directory: string, line: string): string =>
   inCopyOf(directory, (copy) => {
     spawnSync(process.execPath, [COMMAND, ...argumentsOf(line), '--html', 'check.html'], { cwd: copy });

@@ -1,9 +1,8 @@
 /**
- * The data directories of a generation, as servers and a sentinel of this build leave them behind. What was written is
- * in `data/written.redis`, what is asked in `data/asked.redis`, each a command a line; the answers are kept beside
- * them.
+ * Generates the data directories of a corpus generation with this build's servers and sentinel. `data/written.redis`
+ * has the write commands and `data/asked.redis` the queries, one per line. The replies are saved alongside them.
  *
- * Ports and directories of this machine are replaced: servers stand on 7001 and on, in `.`.
+ * Local ports are replaced with 7001 and up, and local directories with `.`.
  */
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,12 +13,10 @@ import { Deployment } from '../support/sentinelDeployment.ts';
 import { answersOf, giveTo, rewriteLog } from './dataSet.ts';
 
 const FIRST_PORT = 7001;
-/**
- * Before this command the append-only file of one directory is rewritten: it holds a snapshot, and commands behind it.
- */
+/** The command before which one AOF is rewritten, so that it has an RDB preamble followed by commands. */
 const MIDDLE = 'XACK';
 
-/** Writes into `directory`, which holds the two lists of commands. */
+/** Generates the data files in `directory`, which must contain `written.redis` and `asked.redis`. */
 export const makeData = async (directory: string): Promise<void> => {
   const written = readFileSync(join(directory, 'written.redis'), 'latin1');
   const middle = written.indexOf(`\n${MIDDLE} `) + 1;
@@ -57,7 +54,7 @@ export const makeData = async (directory: string): Promise<void> => {
   await makeNodes(place('nodes.conf'));
 };
 
-/** Starts a server, and keeps these of its files when it has ended. */
+/** Starts a server, calls `use`, stops the server and copies its `files` to the directory `place`. */
 const leftBy = async (
   directives: readonly string[],
   place: string,
@@ -77,7 +74,10 @@ const leftBy = async (
   rmSync(directory, { recursive: true });
 };
 
-/** `place` holds `written.conf`; what CONFIG REWRITE and ACL SAVE make of it and of some changes stands beside it. */
+/**
+ * Starts a server from `written.conf` in `place`, applies changes, and saves the files of CONFIG REWRITE and ACL SAVE
+ * there.
+ */
 const makeConfiguration = async (place: string): Promise<void> => {
   const directory = mkdtempSync(join(tmpdir(), 'faultline-corpus-'));
   const file = join(directory, 'redis.conf');
@@ -95,7 +95,7 @@ const makeConfiguration = async (place: string): Promise<void> => {
   rmSync(directory, { recursive: true });
 };
 
-/** A primary, two replicas and two sentinels, after a failover. */
+/** Saves a sentinel's configuration after a failover among a primary, two replicas and two sentinels. */
 const makeSentinel = (file: string): Promise<void> =>
   Deployment.with(
     {
@@ -123,7 +123,7 @@ const makeSentinel = (file: string): Promise<void> =>
     },
   );
 
-/** Three primaries, one of which has begun to give a slot away, and a replica. */
+/** Saves the nodes.conf of a cluster of three primaries, one of which is migrating a slot. */
 const makeNodes = (file: string): Promise<void> =>
   withNodes(['faultline', 'faultline', 'faultline'], async (nodes) => {
     await makeCluster(nodes);

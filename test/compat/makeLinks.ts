@@ -1,4 +1,4 @@
-/** Addresses of the page, by the function that writes them into its address bar. */
+/** Generates web UI links for the compatibility corpus, using the web UI's own functions. */
 import { readFileSync } from 'node:fs';
 import { createServer } from 'vite';
 import { packageRoot } from '../../engine/node/packageRoot.ts';
@@ -6,7 +6,7 @@ import { CHALLENGES } from '../../viz/model/sandbox/challenges.ts';
 import { STARTS } from '../../viz/model/sandbox/setup.ts';
 import { HEAL, isolate, kill, played } from '../unit/viz/model/sandbox/playing.ts';
 
-/** Where the page stands is no part of what a link promises. */
+/** An arbitrary base URL. The compatibility of a link does not depend on where the web UI is hosted. */
 const PAGE = 'https://page.example/faultline/index.html';
 
 const VIEW = {
@@ -25,7 +25,7 @@ const VIEW = {
 
 export interface KeptLink {
   readonly address: string;
-  /** What the page reads in it; sets as lists. */
+  /** The link as the web UI parses it, with sets converted to arrays. */
   readonly link: unknown;
 }
 
@@ -81,7 +81,7 @@ const linkTo = (file: string): object => ({
   view: null,
 });
 
-/** Of the saved run in `file`, with a view. */
+/** Returns a link to the saved run in `file`, including timeline view settings. */
 export const makeLinks = (file: string): Promise<readonly KeptLink[]> =>
   withPage(async ({ addressOf, linkIn }) => {
     const address = await addressOf({ ...linkTo(file), view: VIEW }, PAGE);
@@ -91,7 +91,7 @@ export const makeLinks = (file: string): Promise<readonly KeptLink[]> =>
     return [{ address, link }];
   });
 
-/** Sandbox sessions, each with its script and the replies that its consoles show. */
+/** Returns links to sandbox sessions, each with its script and the replies that its consoles show. */
 export const makeSandboxLinks = (): Promise<readonly object[]> =>
   withPage(({ sandboxAddress }) => {
     const custom = { ...STARTS.replication, replicas: 1, minReplicas: 1, persistence: 'always' } as const;
@@ -117,7 +117,7 @@ export const makeSandboxLinks = (): Promise<readonly object[]> =>
     );
   });
 
-/** A custom lesson about the saved run in `run`, as a file and as a link. */
+/** Returns a custom lesson about the saved run in the file `run`, both as file content and as a link. */
 export const makeLesson = (run: string): Promise<{ readonly file: string; readonly address: string }> =>
   withPage(async ({ addressOf, withLesson, ownLessonText }) => {
     const address = await addressOf(linkTo(run), PAGE);

@@ -1,6 +1,4 @@
-/**
- * The names that files, links and command lines use, and the flags of each command: what later builds are held against.
- */
+/** Collects the public names and the flags of each command, which later builds must continue to support. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { MARKS } from '../../engine/index.ts';
@@ -11,7 +9,7 @@ import { lessons, scenarios } from '../../scenarios/index.ts';
 import { CHAOS_KINDS, PLAN_KINDS } from '../../sim/index.ts';
 import { NO_ENGINE_BUGS } from '../../sim/machine/serverProgram.ts';
 
-/** Names that files, links and command lines use. */
+/** Returns the names that files, links and command lines can refer to in this build, by category. */
 export const namesNow = (): Readonly<Record<string, readonly string[]>> => ({
   scenarios: scenarios.map(({ name }) => name),
   'deployment files': readdirSync(join(packageRoot(), 'scenarios/seeds')).filter((name) => name.endsWith('.yaml')),
@@ -26,10 +24,10 @@ export const namesNow = (): Readonly<Record<string, readonly string[]>> => ({
   marks: Object.keys(MARKS),
 });
 
-/** What follows each flag of a command: nothing, a value, or several. */
+/** The flags of a command, each with whether it takes no value, one value or several. */
 export type Flags = Readonly<Record<string, 'nothing' | 'value' | 'values'>>;
 
-/** As `faultline COMMAND --help` tells them. */
+/** Returns the flags that `faultline COMMAND --help` lists. */
 export const flagsOf = async (command: string): Promise<Flags> => {
   const help = await printedBy(() => runProgram([command, '--help']));
   const rows = [...help.matchAll(/^ {2}(?:-\w, )?(--[\w-]+)(?: <[^>]*?(\.\.\.)?(>))?(?: |$)/gm)];
@@ -41,7 +39,7 @@ export const flagsOf = async (command: string): Promise<Flags> => {
   );
 };
 
-/** What `run` writes to standard output; that it then throws, as commander does behind a help text, is no matter. */
+/** Returns what `run` writes to standard output. Errors are ignored, because commander throws after printing help. */
 export const printedBy = async (run: () => Promise<unknown>): Promise<string> => {
   const { write } = process.stdout;
   const printed: string[] = [];

@@ -1,7 +1,4 @@
-/**
- * What people have of the page of earlier builds: links that they sent each other, and lessons that their browsers keep
- * as done.
- */
+/** Checks that shared links and stored lesson progress from earlier builds of the web UI still work. */
 import { describe, expect, test, vi } from 'vitest';
 import { LessonProgress } from '../../viz/lessons/lessonProgress.ts';
 import { lessonIn, linkIn } from '../../viz/app/link.ts';
@@ -15,7 +12,7 @@ import { finished } from '../support/finished.ts';
 
 interface KeptLink {
   readonly address: string;
-  /** What the page read in it; sets as lists. */
+  /** The link as the earlier web UI parsed it, with sets converted to arrays. */
   readonly link: object;
 }
 
@@ -23,7 +20,7 @@ interface KeptSession {
   readonly address: string;
   readonly challenge: string | null;
   readonly script: object;
-  /** What its consoles showed. */
+  /** The replies that the session's consoles showed. */
   readonly replies: readonly string[];
 }
 
@@ -37,14 +34,14 @@ const cases = Object.entries(generations).flatMap(([file, links]) =>
   links.map((kept, index) => [`${file} ${index + 1}`, kept] as const),
 );
 
-/** `isDetailed` chose between two timelines. */
+/** Removes the obsolete `isDetailed` field, which selected one of two timeline layouts. */
 const withoutLayout = (link: object) =>
   JSON.parse(JSON.stringify(link, (name, value: unknown) => (name === 'isDetailed' ? undefined : value))) as object;
 
-describe('the page of earlier builds', () => {
-  test('there are links', () => expect(cases.length).toBeGreaterThan(0));
+describe('links and lessons from earlier builds of the web UI', () => {
+  test('the compatibility corpus contains links', () => expect(cases.length).toBeGreaterThan(0));
 
-  test.each(cases)('%s opens what it opened', async (_name, { address, link }) => {
+  test.each(cases)('the link %s still opens the same run and view', async (_name, { address, link }) => {
     const opened = await linkIn(address);
     if (opened === null) throw new Error('the link opens nothing');
     expect(
@@ -92,7 +89,7 @@ describe('the page of earlier builds', () => {
     }
   });
 
-  test('lessons stay done', () => {
+  test('lesson progress stored by an earlier build is still read', () => {
     vi.stubGlobal('localStorage', {
       getItem: (key: string) => (key === 'faultline.lessons' ? '["two-sentinels","split-brain"]' : null),
     });

@@ -4,7 +4,7 @@ import { launchChromium } from '../support/inChromium.ts';
 import { servePage } from '../support/pageServer.ts';
 
 export interface PageLink {
-  /** The query of the address. */
+  /** The query string of the URL. */
   readonly search: string;
   /** CSS selectors that match once the link is open. */
   readonly shows: readonly string[];

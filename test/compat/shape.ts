@@ -1,12 +1,12 @@
-/** What a command printed and wrote, whatever the values were: what later builds are held against. */
+/** Describes the structure of a command's output without its values, for comparison with later builds. */
 
-/** Kinds of values by the path at which they stand: `ledger.lostWrites[].client`: `string`. */
+/** The JSON types found at each path of a document, such as `string` at `ledger.lostWrites[].client`. */
 export type Shape = Readonly<Record<string, readonly string[]>>;
 
-/** Fields whose names are data: how often each fault took effect, say. */
+/** Fields that are maps, whose keys are data rather than structure, such as the count of each fault. */
 const MAPS: readonly string[] = ['eventsByKind', 'fired', 'marks', 'with', 'fields'];
 
-/** A search counts its runs by what happened in them, so these keys change with every correction of the engine. */
+/** Matches the counters in a search's state. Their keys describe what happened in runs, so engine fixes change them. */
 const COUNTED = /^.*state\.(?:features|signatures)\./;
 
 export const shapeOf = (document: unknown): Shape => {
@@ -27,10 +27,7 @@ export const shapeOf = (document: unknown): Shape => {
   );
 };
 
-/**
- * What readers of the older document would miss, or be surprised by, in the newer one: a line each. What is new there
- * is none of it.
- */
+/** Returns a line for each path of the older shape that is missing or has a new type. Added paths are allowed. */
 export const brokenIn = (newer: Shape, older: Shape): readonly string[] =>
   Object.entries(older).flatMap(([path, kinds]) => {
     // The keys of `phrases` are sentences, and the values of a `phrase` are parts of one. Both may be reworded.
@@ -39,18 +36,18 @@ export const brokenIn = (newer: Shape, older: Shape): readonly string[] =>
     const now =
       counted === undefined ? newer[path] : Object.entries(newer).find(([one]) => one.startsWith(counted))?.[1];
     if (now === undefined) return [`${path} is gone`];
-    // Where it never was anything but null, nobody knows what it would have been.
+    // If the older value was always null, its real type is unknown, so accept any type.
     const strange = kinds.join() === 'null' ? [] : now.filter((kind) => !kinds.includes(kind));
     return strange.length === 0 ? [] : [`${path} is ${strange.join(' or ')}, and was ${kinds.join(' or ')}`];
   });
 
-/** A run as its reader understood it. */
+/** The parts of a run's report that must stay the same across builds. */
 export interface Judged {
   readonly scenario: string;
   readonly ok: boolean;
-  /** What each entry of the plan did to whom. */
+  /** The action and the resolved target of each executed plan step. */
   readonly struck: readonly string[];
-  /** Checks that had their say. */
+  /** The names of the invariants that have a verdict. */
   readonly checks: readonly string[];
 }
 
@@ -59,7 +56,7 @@ interface Report extends Pick<Judged, 'scenario' | 'ok'> {
   readonly verdicts: readonly { readonly name: string }[];
 }
 
-/** The runs that a document reports, one or a list of them. */
+/** Returns a summary of each run in a document, which may be one report or an array of reports. */
 export const judgedIn = (document: unknown): readonly Judged[] =>
   [document]
     .flat()
@@ -71,14 +68,14 @@ export const judgedIn = (document: unknown): readonly Judged[] =>
       checks: verdicts.map(({ name }) => name),
     }));
 
-/** A command line, and what came of it. */
+/** A command line and its recorded result. */
 export interface Line {
   readonly line: string;
   readonly status: number | null;
-  /** What the document was like that it printed; null: it printed none. */
+  /** The shape of the JSON document that the command printed, or null if it printed none. */
   readonly shape: Shape | null;
   readonly judged: readonly Judged[];
-  /** Names of the files that it wrote. */
+  /** The names of the files that the command wrote. */
   readonly files: readonly string[];
 }
 
