@@ -1,6 +1,6 @@
 /**
- * An application as an ordinary process beside real Redis, in both networks: what it prints, and what a plan does to
- * it.
+ * Runs an application as an ordinary process against real Redis, in both network modes. Checks its output and the
+ * effects of injected faults.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -57,7 +57,7 @@ const run = (network: string): Promise<RealReport> =>
     );
   });
 
-/** Namespaces need root, and one that may have them. */
+/** The network modes to test. Namespaces need root with permission to create them. */
 const networks =
   process.getuid?.() === 0 && spawnSync('unshare', ['--net', 'true']).status === 0
     ? ['proxies', 'namespaces']
@@ -66,7 +66,7 @@ const networks =
 requireRedis(() =>
   describe.concurrent('an application on real Redis', () => {
     it.each(networks)(
-      'is killed, starts again, stands still, and goes on: %s',
+      'a real application restarts after a kill and resumes after a pause, with --network %s',
       { tags: 'nightly' },
       async (network) => {
         const { applications: [app] = [], notDone } = await run(network);
@@ -80,7 +80,7 @@ requireRedis(() =>
       },
     );
 
-    it('has no use for stand-ins', () => {
+    it('--mocks is rejected with --world real', () => {
       expect(faultline('run', file, '--world', 'real', '--app', APP, '--mocks', APP)).toMatchObject({
         status: 2,
         errors: 'faultline: --mocks: supported only in the simulation; a real process uses the real modules\n',

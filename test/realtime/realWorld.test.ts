@@ -1,7 +1,7 @@
 /**
- * Scenarios on real processes, in namespaces of their own and behind proxies on the loopback, held against the virtual
- * world; and that nothing of a run is left, not even of one that was interrupted. Needs Linux and redis-server; for
- * namespaces root (or sudo without a password). What needs no root is run without it.
+ * Runs scenarios on real processes, in network namespaces and behind loopback proxies, and compares them with the
+ * simulation. Also checks that runs clean up, even when interrupted. Needs Linux and redis-server. Only the namespace
+ * tests use root (or sudo without a password).
  */
 import { spawn, spawnSync } from 'node:child_process';
 import {
@@ -47,7 +47,7 @@ import { hasRedis } from '../support/redisServer.ts';
 import { reportMissing } from '../support/requireTool.ts';
 
 const isRoot: boolean = process.getuid?.() === 0;
-/** Root of a container may not be allowed namespaces either. */
+/** Whether the test can create network namespaces as root. In a container even root may lack the permission. */
 const canBeRoot: boolean =
   process.platform === 'linux' &&
   spawnSync(isRoot ? 'unshare' : 'sudo', [...(isRoot ? [] : ['-n', 'unshare']), '--net', 'true'], { stdio: 'ignore' })
@@ -67,14 +67,14 @@ interface Ended {
   readonly complaint: string;
 }
 
-/** Starts the command, as root; `interruptAfterMs`: so long after its run has begun it gets SIGINT. */
+/** Runs faultline as root. If `interruptAfterMs` is set, sends SIGINT that long after the run has begun. */
 const faultline = (words: readonly string[], interruptAfterMs: number | null = null): Promise<Ended> =>
   start(
     isRoot ? [process.execPath, COMMAND, ...words] : ['sudo', '-n', process.execPath, COMMAND, ...words],
     interruptAfterMs,
   );
 
-/** The same as anybody. */
+/** Runs faultline as an unprivileged user, and optionally interrupts it with SIGINT. */
 const faultlineWithoutRoot = (words: readonly string[], interruptAfterMs: number | null = null): Promise<Ended> =>
   start(
     [
@@ -101,7 +101,7 @@ const start = ([program = '', ...rest]: readonly string[], interruptAfterMs: num
       interruptAfterMs === null
         ? null
         : setInterval(() => {
-            // Through sudo the run has another process's name.
+            // Wait for the run's directory, except under sudo, where the directory is named after another process ID.
             if (program !== 'sudo' && !existsSync(join(tmpdir(), runNames(child.pid ?? 0, 1).id))) return;
             clearInterval(timer ?? undefined);
             setTimeout(() => child.kill('SIGINT'), interruptAfterMs);
@@ -131,14 +131,14 @@ const sentinels = watched({
   placement: 'apart',
   downAfterMs: 1000,
   failoverTimeoutMs: 6000,
-  // Three candidates can split the vote, and the next election would come after the run. This one only votes.
+  // Keep s3 from being a candidate: three could split the vote, and the next election would be after the run.
   directivesOf: { s3: [['sentinel', 'down-after-milliseconds', PRIMARY_NAME, '60000']] },
 });
 const cluster = threeAndThree({ nodeTimeoutMs: 2000 });
 const server = 'redis-main:6379';
 
 const scenarios: readonly Scenario[] = [
-  // Replicas are known by the second INFO, ten seconds after the first.
+  // Sentinels discover the replicas with their second INFO, ten seconds after the first.
   scenario('sentinel', [kill(at(13_000), 'the primary')], {
     topology: sentinels,
     workload: clientsOf(sentinels),
@@ -169,14 +169,14 @@ const scenarios: readonly Scenario[] = [
   ),
 ];
 
-/** No sync waits for other replicas, so each ends seconds before the next step or the end of the run. */
+/** A topology without `repl-diskless-sync-delay`, so that each sync ends well before the next step or the run's end. */
 const withoutSyncDelay = topologyOf('links', [
   { name: 'redis-main', directives: [['repl-diskless-sync-delay', '0']] },
   { name: 'redis-replica-1', follows: 'redis-main' },
   { name: 'redis-replica-2', follows: 'redis-main' },
 ]);
 
-/** What links and names can suffer besides, of which nothing may be left undone in either network. */
+/** A scenario with further link, DNS and address faults. Both network modes must be able to inject all of them. */
 const links: Scenario = scenario(
   'links',
   [
@@ -189,14 +189,14 @@ const links: Scenario = scenario(
     },
     { when: at(3500), do: 'wrongName', with: { name: 'redis-main' }, forMs: 1000 },
     { when: at(4000), do: 'silentNames', forMs: 500 },
-    // The narrow link still holds writes for the other replica.
+    // Move replica 2, because writes for replica 1 are still queued on its bandwidth-limited link.
     newAddress(at(4500), 'redis-replica-2', '10.0.0.77', 1000),
     startProcess(at(6500), 'redis-replica-2'),
   ],
   { topology: withoutSyncDelay, workload: threeClients(server), durationMs: 7500, settlingMs: 4500 },
 );
 
-/** What real runs have left whose process is gone; what others are at just now is theirs. */
+/** Returns the namespaces and files left by real runs whose process has exited. Runs in progress are ignored. */
 const leftovers = (): readonly string[] =>
   ['/run/netns', '/etc/netns', tmpdir()]
     .flatMap((directory) => (existsSync(directory) ? readdirSync(directory) : []))
@@ -205,7 +205,7 @@ const leftovers = (): readonly string[] =>
       return owner !== null && !existsSync(`/proc/${owner}`);
     });
 
-/** Processes that work where a run had its disks, though the run's process is gone. */
+/** Returns the PIDs of processes whose working directory belongs to a run that has exited. */
 const strays = (): readonly string[] =>
   readdirSync('/proc').filter((pid) => {
     try {
@@ -216,7 +216,7 @@ const strays = (): readonly string[] =>
     }
   });
 
-/** One server, at this port. */
+/** Returns a scenario with a single server on the given port. */
 const single = (
   name: string,
   port: number,
@@ -264,39 +264,45 @@ beforeAll(() => {
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const showsLinks = (network: NetworkKind): void =>
-  it('resets, narrows and renames', { tags: 'nightly' }, async ({ expect: expectHere }) => {
-    const trace = join(directory, 'kept', `${network}.jsonl`);
-    const { status, output, complaint } = await (network === 'proxies' ? faultlineWithoutRoot : faultline)([
-      'run',
-      fileOf('links'),
-      '--world',
-      'real',
-      '--network',
-      network,
-      '--json',
-      '--trace',
-      trace,
-    ]);
-    expectHere({ status, complaint }).toEqual({
-      status: 0,
-      complaint: `--trace: real processes do not emit events, so ${trace} is not written; server logs are written to ${trace}.logs\n`,
-    });
-    const report = JSON.parse(output) as RealReport;
-    expectHere([report.logs, existsSync(trace)]).toEqual([`${trace}.logs`, false]);
-    expectHere(readFileSync(join(`${trace}.logs`, 'redis-main.log'), 'utf8')).toContain('Ready to accept connections');
-    expectHere(report.network).toBe(network);
-    expectHere(report.limits.length > 0).toBe(network === 'proxies');
-    expectHere(report.notDone).toEqual([]);
-    expectHere(report.strikes.filter(({ resolved }) => resolved === null)).toEqual([]);
-    // The link that was reset resumes; the machine that is elsewhere follows with what it has, or anew.
-    expectHere(report.syncs.full + report.syncs.partialOk).toBeGreaterThanOrEqual(2);
-    expectHere(report.verdicts.find(({ name }) => name === 'convergence')?.detail).toBe('3 nodes agree');
-  });
+  it(
+    'a real run injects connection resets, bandwidth limits, DNS faults and address changes',
+    { tags: 'nightly' },
+    async ({ expect: expectHere }) => {
+      const trace = join(directory, 'kept', `${network}.jsonl`);
+      const { status, output, complaint } = await (network === 'proxies' ? faultlineWithoutRoot : faultline)([
+        'run',
+        fileOf('links'),
+        '--world',
+        'real',
+        '--network',
+        network,
+        '--json',
+        '--trace',
+        trace,
+      ]);
+      expectHere({ status, complaint }).toEqual({
+        status: 0,
+        complaint: `--trace: real processes do not emit events, so ${trace} is not written; server logs are written to ${trace}.logs\n`,
+      });
+      const report = JSON.parse(output) as RealReport;
+      expectHere([report.logs, existsSync(trace)]).toEqual([`${trace}.logs`, false]);
+      expectHere(readFileSync(join(`${trace}.logs`, 'redis-main.log'), 'utf8')).toContain(
+        'Ready to accept connections',
+      );
+      expectHere(report.network).toBe(network);
+      expectHere(report.limits.length > 0).toBe(network === 'proxies');
+      expectHere(report.notDone).toEqual([]);
+      expectHere(report.strikes.filter(({ resolved }) => resolved === null)).toEqual([]);
+      // Both replicas resync: one after its connection reset, the other after its address change.
+      expectHere(report.syncs.full + report.syncs.partialOk).toBeGreaterThanOrEqual(2);
+      expectHere(report.verdicts.find(({ name }) => name === 'convergence')?.detail).toBe('3 nodes agree');
+    },
+  );
 
 const namespaceTests = (): unknown =>
-  describe.concurrent('the real world', () => {
+  describe.concurrent('real runs in network namespaces', () => {
     it(
-      'has the verdicts and the kinds of events that the simulation has',
+      'real runs have the same verdicts and kinds of events as the simulation',
       { tags: 'nightly' },
       async ({ expect: expectHere }) => {
         const { status, output, complaint } = await faultline([
@@ -324,7 +330,7 @@ const namespaceTests = (): unknown =>
           const shown = verdicts.filter(({ counts }) => counts['real']?.['holds'] === 1).map((row) => row.name);
           expectHere(shown, name).toEqual(expectHere.arrayContaining(['convergence', 'service-restored']));
           for (const { name: figure, spreads } of figures) {
-            // Only whether it happened is compared here. `npm run fidelity` compares the times.
+            // Compare only whether each metric has a value. `npm run fidelity` compares the times.
             expectHere(spreads['real'] === null, `${name}: ${figure}`).toBe(spreads['virtual'] === null);
           }
         }
@@ -333,20 +339,24 @@ const namespaceTests = (): unknown =>
 
     showsLinks('namespaces');
 
-    it('asks a server to end, as the virtual one does', { tags: 'nightly' }, async ({ expect: expectHere }) => {
-      const asked = save(single('asked', 7641, [['appendonly', 'yes']], [terminate(at(1500), 'n1', { forMs: 500 })]));
-      for (const world of ['real', 'virtual']) {
-        const { strikes, ledger } = JSON.parse(
-          (await faultline(['run', asked, '--world', world, '--json'])).output,
-        ) as RealReport;
-        expectHere(strikes.map(({ outcome }) => outcome)).toEqual([
-          expectHere.stringMatching(/^exited with status 0, \d+ ms after SIGTERM$/),
-        ]);
-        expectHere([ledger.lost, ledger.acknowledged > 20]).toEqual([0, true]);
-      }
-    });
+    it(
+      'terminate stops a server cleanly with SIGTERM, in a real run as in the simulation',
+      { tags: 'nightly' },
+      async ({ expect: expectHere }) => {
+        const asked = save(single('asked', 7641, [['appendonly', 'yes']], [terminate(at(1500), 'n1', { forMs: 500 })]));
+        for (const world of ['real', 'virtual']) {
+          const { strikes, ledger } = JSON.parse(
+            (await faultline(['run', asked, '--world', world, '--json'])).output,
+          ) as RealReport;
+          expectHere(strikes.map(({ outcome }) => outcome)).toEqual([
+            expectHere.stringMatching(/^exited with status 0, \d+ ms after SIGTERM$/),
+          ]);
+          expectHere([ledger.lost, ledger.acknowledged > 20]).toEqual([0, true]);
+        }
+      },
+    );
 
-    it('is cleared away when it is interrupted', async ({ expect: expectHere }) => {
+    it('a real run cleans up when it is interrupted', async ({ expect: expectHere }) => {
       const { status, output, complaint } = await faultline(
         ['run', fileOf('sentinel'), '--world', 'real', '--json'],
         5000,
@@ -355,9 +365,7 @@ const namespaceTests = (): unknown =>
       expectHere(complaint).toMatch(/^faultline: interrupted by SIGINT; cleanup complete\n$/);
     });
 
-    it('says in one line that a server cannot be started, or that what is said is not one', async ({
-      expect: expectHere,
-    }) => {
+    it('an unusable --server and an unknown --world each give a one-line error', async ({ expect: expectHere }) => {
       const none = await faultline(['run', fileOf('sentinel'), '--world', 'real', '--server', '/nowhere/redis-server']);
       expectHere(none).toMatchObject({
         status: 2,
@@ -375,11 +383,11 @@ const namespaceTests = (): unknown =>
   });
 
 const proxyTests = (): unknown =>
-  describe.concurrent('the real world without root', () => {
+  describe.concurrent('real runs behind proxies, without root', () => {
     showsLinks('proxies');
 
     it(
-      'has the verdicts and the events of a simulated failover',
+      'a real failover without root has the same verdicts and events as a simulated one',
       { tags: 'nightly' },
       async ({ expect: expectHere }) => {
         const { output, complaint } = await faultlineWithoutRoot([
@@ -405,7 +413,9 @@ const proxyTests = (): unknown =>
       },
     );
 
-    it('is cleared away when it is interrupted, and has no namespaces', async ({ expect: expectHere }) => {
+    it('without root, an interrupted run cleans up and --network namespaces is refused', async ({
+      expect: expectHere,
+    }) => {
       const { status, output, complaint } = await faultlineWithoutRoot(
         ['run', fileOf('sentinel'), '--world', 'real', '--json'],
         2000,
@@ -430,7 +440,7 @@ const proxyTests = (): unknown =>
       });
     });
 
-    it('says in one line that a server ended as soon as it was started, or that its port is taken', async ({
+    it('a real run gives a one-line error if a server exits at startup or its port is in use', async ({
       expect: expectHere,
     }) => {
       const other = createServer();
@@ -462,7 +472,7 @@ const proxyTests = (): unknown =>
     });
   });
 
-/** Where something is missing: a skip that names it, or a failure where it has to be there. */
+/** Registers the tests, or reports the missing prerequisite: as a skipped test, or as a failure if it is required. */
 const withAll = (missing: string | null, tests: () => unknown): void => {
   if (missing === null) tests();
   else reportMissing(missing);
@@ -470,7 +480,8 @@ const withAll = (missing: string | null, tests: () => unknown): void => {
 
 withAll(MISSING_FOR_NAMESPACES, namespaceTests);
 withAll(MISSING, proxyTests);
-// Behind the concurrent ones; the first of them has cleared away what was there before.
+// This suite runs after the concurrent ones, whose first run has removed any older leftovers.
 if (MISSING === null)
-  describe('afterwards', () =>
-    it('no namespace, no file and no process is left', () => expect([...leftovers(), ...strays()]).toEqual([])));
+  describe('cleanup after real runs', () =>
+    it('real runs leave no namespace, file or process behind', () =>
+      expect([...leftovers(), ...strays()]).toEqual([])));

@@ -1,6 +1,6 @@
 /**
- * The rollouts that `check` prints, followed sentence by sentence on real servers while ioredis writes. Containers are
- * processes; `docker-compose config` decides which of them a printed command replaces, and with what.
+ * Executes the rollout steps that `check` prints on real servers while ioredis writes. Processes stand in for
+ * containers; `docker-compose config` decides which of them a printed command replaces, and with what.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -34,13 +34,13 @@ import { reportMissing } from '../support/requireTool.ts';
 import { IS_NIGHTLY, fewerInCi } from '../support/tiers.ts';
 import { withFixes } from '../../sim/importers/fix/withFix.ts';
 
-/** Its primary is `main`, which sentinels monitor as `shop`. */
+/** A deployment under test. Its primary is `main`, which sentinels monitor as `shop`. */
 interface Given {
   readonly files: Texts;
   readonly options: CheckDeploymentOptions;
-  /** Default: Redis 7.0. */
+  /** The server version. The default is Redis 7.0. */
   readonly version?: VersionName;
-  /** How its owner calls Compose, and what that shell has exported. Absent for configuration files. */
+  /** The Compose command that the user runs, and its environment. Absent for plain configuration files. */
   readonly compose?: { readonly invocation: string; readonly environment?: Texts };
 }
 
@@ -51,7 +51,7 @@ const SENTINELS = ['s1', 's2', 's3'];
 const confFiles = (nodes: readonly string[], lines: string, sentinels: readonly string[] = []): Texts => {
   const ofNode = (name: string): string =>
     `protected-mode no\n${lines}\n${name === 'main' ? '' : 'replicaof main 6379\n'}`;
-  // down-after-milliseconds keeps its default, which is a finding.
+  // down-after-milliseconds keeps its default, so that `check` reports a finding for it.
   const ofSentinel = `sentinel resolve-hostnames yes\nsentinel monitor shop main 6379 2\nsentinel failover-timeout shop 20000\n`;
   return Object.fromEntries([
     ...nodes.map((name) => [`${name}.conf`, ofNode(name)]),
@@ -59,7 +59,7 @@ const confFiles = (nodes: readonly string[], lines: string, sentinels: readonly 
   ]);
 };
 
-/** Data nodes have no volume but that of their image. */
+/** Builds a Compose deployment whose data nodes have only the anonymous volume of their image. */
 const composeFile = (
   image: string,
   nodes: readonly string[],
@@ -90,7 +90,7 @@ const composeFile = (
 const SIZED: CheckDeploymentOptions = { size: { data: '200MB', writeRate: '1MB/s' }, cache: true };
 
 const COMPOSE = {
-  /** Without any one of its files, profiles and variables, Compose would deploy something else. */
+  /** A Compose project in which every file, profile and variable affects what is deployed. */
   layered: {
     files: {
       'deploy/base.yaml': `services:
@@ -178,7 +178,10 @@ const ofAllFixes: Adviser = (_given, { fixed }) => {
   return { ...fixed.rollout, changed: textsOf(fixed.deployment.files) };
 };
 
-/** The last resort, which no small deployment needs. A writer that runs has no downtime. */
+/**
+ * Builds the rollout that stops all writers, a last resort that `check` never chooses for these small deployments. Its
+ * downtime is zero, because only running writers count.
+ */
 const withWritersStopped: Adviser = (given, { topology }) => {
   const [files, fixes] = [filesOf(given), [{ kind: 'appendOnly' }] satisfies Fix[]];
   const fixed =
@@ -192,7 +195,7 @@ const withWritersStopped: Adviser = (given, { topology }) => {
   return { steps, hazard: null, evidence: '0.0 s of downtime', changed: textsOf(fixed.deployment.files) };
 };
 
-/** The form of each procedure's steps, so that a case cannot turn into another unnoticed. */
+/** A pattern for the steps of each procedure, so that a test notices if `check` chooses another procedure. */
 const PROCEDURES = {
   direct: /^(?:Run .*docker compose|Restart|Stop \S+,) .*$/,
   'settings at run time': /^Run CONFIG SET .*\nDeploy the changed files at the next planned restart.*$/,
@@ -206,7 +209,7 @@ interface Case {
   readonly procedure: keyof typeof PROCEDURES;
   readonly given: Given;
   readonly advice: Adviser;
-  /** What the change sets: in CONFIG GET of each data node, and in SENTINEL MASTER of each sentinel. */
+  /** The expected settings after the rollout: in CONFIG GET of each data node, and SENTINEL MASTER of each sentinel. */
   readonly nodes?: Readonly<Record<string, RegExp>>;
   readonly sentinels?: Readonly<Record<string, RegExp>>;
 }
@@ -216,7 +219,7 @@ const FENCED = { 'min-replicas-to-write': /^1$/ };
 const BACKLOG = { 'repl-backlog-size': new RegExp(`^${60 * 1024 * 1024}$`) };
 const DOWN_AFTER = { 'down-after-milliseconds': /^5000$/ };
 
-/** The longest come first. */
+/** All rollout cases, slowest first. */
 const ALL_CASES: readonly Case[] = [
   ...fewerInCi([...new Set(['redis-7.0', ...REAL_VERSIONS] as const)]).map((version): Case => ({
     procedure: 'in stages, with a failback',
@@ -272,7 +275,10 @@ const nameOf = ({ compose, version = 'redis-7.0' }: Given): string =>
 const root = mkdtempSync(join(tmpdir(), 'faultline-rollout-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-/** Compose names the project after the folder, so the old and the changed files share one. */
+/**
+ * Writes the files and returns a shell for their folder. Old and changed files must share a folder, because Compose
+ * names the project after it.
+ */
 const shellWith = (given: Given, files: Texts, folder = mkdtempSync(join(root, 'files-'))): Site['shell'] => {
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
@@ -281,13 +287,13 @@ const shellWith = (given: Given, files: Texts, folder = mkdtempSync(join(root, '
   return { folder, environment: given.compose?.environment ?? {} };
 };
 
-/** What the owner's own invocation deploys. */
+/** Returns the server definitions from the user's Compose command, or from the configuration files. */
 const definedBy = async ({ compose }: Given, files: Texts, shell: Site['shell']): Promise<readonly Definition[]> =>
   compose === undefined ? definedByFiles(files) : definedByCompose(compose.invocation, shell);
 
 const fieldOf = (reply: readonly string[], name: string): string => reply[reply.indexOf(name) + 1] ?? '';
 
-/** Waits until all replicas follow one primary, and all sentinels know them and each other. Returns that primary. */
+/** Waits until all replicas replicate from one primary and all sentinels know every node. Returns the primary. */
 const settled = async (servers: Servers): Promise<string> => {
   let primary = '';
   await until('the servers have settled', async () => {
@@ -316,7 +322,7 @@ const replicated = async ({ servers, writer }: Site): Promise<void> => {
   );
 };
 
-/** How much of the servers' logs a failure prints. */
+/** The number of server log lines that a failing test prints. */
 const LOG_LINES = 80;
 
 /** Starts the old deployment and its writer, and puts the changed files in place. */
@@ -326,13 +332,13 @@ const withSite = async (given: Given, changed: Texts, use: (site: Site) => Promi
   let writer: Writer | undefined;
   try {
     const definitions = await definedBy(given, given.files, shell);
-    // Sentinels that start later learn of the replicas immediately.
+    // Start the sentinels after the data nodes, so that they discover the replicas immediately.
     for (const areSentinels of [false, true]) {
       await servers.replace(definitions.filter(({ isSentinel }) => isSentinel === areSentinels));
       await settled(servers);
     }
     const addressOf = (name: string) => ({ host: '127.0.0.1', port: servers.portOf(name) });
-    // The sentinel that the steps talk to is the first to know of a failover, so the client asks it last.
+    // Reverse the order: the sentinel used by the rollout learns of a failover first, so the client asks it last.
     const sentinels = servers.sentinels.map(addressOf).reverse();
     writer = new Writer(sentinels.length === 0 ? addressOf('main') : { name: 'shop', sentinels });
     writer.start();
@@ -349,13 +355,13 @@ const withSite = async (given: Given, changed: Texts, use: (site: Site) => Promi
   }
 };
 
-/** The acknowledged writes that a data node lacks. */
+/** Returns the acknowledged writes that the data node lacks. */
 const lostOn = async (name: string, { servers }: Site, acknowledged: readonly string[]): Promise<readonly string[]> => {
   const members = new Set(await servers.run(name, `SMEMBERS ${WRITTEN_KEY}`));
   return acknowledged.filter((member) => !members.has(member));
 };
 
-/** For each setting of the case on each server, whether it is in effect. */
+/** Returns, for each expected setting on each server, whether the setting is in effect. */
 const inEffect = ({ nodes = {}, sentinels = {} }: Case, servers: Servers): Promise<readonly boolean[]> => {
   const ask = (names: readonly string[], wanted: typeof nodes, question: (setting: string) => string) =>
     names.flatMap((name) =>
@@ -369,7 +375,7 @@ const inEffect = ({ nodes = {}, sentinels = {} }: Case, servers: Servers): Promi
   ]);
 };
 
-/** The longest downtime that the evidence states, for any client. */
+/** Returns the longest downtime that the rollout's evidence text states for any client. */
 const statedMs = (evidence: string): number => {
   const times = [...evidence.matchAll(/([\d.]+) (m?s) /g)].map(
     ([, time, unit]) => Number(time) * (unit === 's' ? 1000 : 1),
@@ -378,14 +384,15 @@ const statedMs = (evidence: string): number => {
   return Math.max(...times);
 };
 
-/** For the periods of sentinels and replicas, the backoff of ioredis, and a busy machine. */
+/** The tolerance on downtime, which allows for sentinel and replica timers, ioredis's backoff and a busy machine. */
 const TOLERANCE_MS = 3000;
 /**
- * The evidence is that of the worst run. A paused primary still pings its replicas every 10 s. If it does so after the
- * promotion, they need a full sync, which waits for `repl-diskless-sync-delay`, and so does `min-replicas-to-write`.
+ * How much shorter than the simulated worst case the downtime may be. A paused primary still pings its replicas every
+ * 10 s. A ping after the promotion forces a full sync, which waits for `repl-diskless-sync-delay` while
+ * `min-replicas-to-write` blocks writes.
  */
 const SYNC_DELAY_MS = 5000;
-/** A primary that stays paused until it is replaced holds its clients for 20 s or more. */
+/** The longest allowed gap between writes. A primary left paused until its replacement would cause 20 s or more. */
 const GAP_MS_MAX = 12_000;
 
 const expectDowntime = (gapsMs: readonly number[], evidence: string, waitsForSync: boolean): void => {
@@ -423,7 +430,7 @@ const rehearse = (one: Case, { steps, evidence, changed }: Advice): Promise<void
     const after = await definedBy(one.given, changed, shell);
     expect(hashes(after)).not.toEqual(hashes(before));
     expect(hashes(servers.definitions)).toEqual(hashes(one.procedure === 'settings at run time' ? before : after));
-    // The gaps depend on the load of the machine.
+    // Check downtime only in the nightly run, because the gaps between writes depend on the machine's load.
     if (IS_NIGHTLY)
       expectDowntime(writer.gapsMs, evidence, one.procedure === 'in stages, with a failback' && one.nodes === FENCED);
     // Sentinels make data nodes rewrite their files, which decide the roles after the next restart.
@@ -442,8 +449,8 @@ describe('rollouts on real servers', () =>
     const adviceOf = ({ given, advice }: Pick<Case, 'given' | 'advice'>): Advice =>
       advice(given, checks.get(given) ?? expect.fail('the deployment was not checked'));
 
-    // A check blocks the thread, so all come before the first writer. The rows for a restart and a replacement of the
-    // primary are enough for these rollouts.
+    // `checkDeployment` blocks the thread, so run all checks before any writer starts. The fault cases that restart and
+    // replace the primary are enough for these rollouts.
     beforeAll(async () => {
       for (const given of new Set(
         [...CASES, ...WARNINGS, ...[{ given: COMPOSE.layered }].filter(canRun)].map((one) => one.given),
@@ -455,7 +462,7 @@ describe('rollouts on real servers', () =>
     if (!hasCompose) reportMissing('docker-compose: .ci/install gets it');
 
     for (const one of CASES) {
-      test.concurrent(`${nameOf(one.given)}: ${one.procedure}`, () => {
+      test.concurrent(`the printed rollout works on real servers (${nameOf(one.given)}): ${one.procedure}`, () => {
         const advice = adviceOf(one);
         expect(advice.steps.join('\n')).toMatch(PROCEDURES[one.procedure]);
         return rehearse(one, advice);
@@ -463,7 +470,7 @@ describe('rollouts on real servers', () =>
     }
 
     for (const warning of WARNINGS) {
-      test.concurrent(`${nameOf(warning.given)}: deploying directly against the warning loses the dataset`, () => {
+      test.concurrent(`${nameOf(warning.given)}: ignoring the warning and deploying directly loses the dataset`, () => {
         const { hazard, changed } = adviceOf(warning);
         return withSite(warning.given, changed, async (site) => {
           const earlier = [...site.writer.acknowledged];
@@ -476,22 +483,25 @@ describe('rollouts on real servers', () =>
       });
     }
 
-    test.runIf(hasCompose)('the printed command selects what was checked, and needs each of its words', async () => {
-      const given = COMPOSE.layered;
-      const { steps, changed } = adviceOf({ given, advice: ofFinding('no-restart-policy') });
-      const [, printed = ''] = /^Run (.*) up -d\.$/.exec(steps.join('\n')) ?? [];
-      const shell = shellWith(given, changed);
-      const checked = await definedBy(given, changed, shell);
-      expect(checked.map(({ name }) => name)).toEqual(['copy1', 'main']);
-      expect(await definedByCompose(printed, shell)).toEqual(checked);
-      for (const part of [/SAVE='[^']*'/, /DISK=\S+/, /-f '[^']*'/, /--profile \S+/])
-        expect(await definedByCompose(printed.replace(part, ''), shell), part.source).not.toEqual(checked);
-      expect(printed).not.toContain(given.options.variables.API_TOKEN);
-      for (const name of Object.keys(shell.environment)) {
-        const { [name]: _unset, ...environment } = shell.environment;
-        await expect(definedByCompose(printed, { ...shell, environment })).rejects.toThrow(`${name}: parameter`);
-      }
-    });
+    test.runIf(hasCompose)(
+      'the printed Compose command deploys what was checked, and needs every option and variable',
+      async () => {
+        const given = COMPOSE.layered;
+        const { steps, changed } = adviceOf({ given, advice: ofFinding('no-restart-policy') });
+        const [, printed = ''] = /^Run (.*) up -d\.$/.exec(steps.join('\n')) ?? [];
+        const shell = shellWith(given, changed);
+        const checked = await definedBy(given, changed, shell);
+        expect(checked.map(({ name }) => name)).toEqual(['copy1', 'main']);
+        expect(await definedByCompose(printed, shell)).toEqual(checked);
+        for (const part of [/SAVE='[^']*'/, /DISK=\S+/, /-f '[^']*'/, /--profile \S+/])
+          expect(await definedByCompose(printed.replace(part, ''), shell), part.source).not.toEqual(checked);
+        expect(printed).not.toContain(given.options.variables.API_TOKEN);
+        for (const name of Object.keys(shell.environment)) {
+          const { [name]: _unset, ...environment } = shell.environment;
+          await expect(definedByCompose(printed, { ...shell, environment })).rejects.toThrow(`${name}: parameter`);
+        }
+      },
+    );
 
     test('a server without a password accepts a login as the default user', () =>
       withServers([startServerProcess('redis')], (server) => {

@@ -1,6 +1,6 @@
 /**
- * The simulated clients over real sockets, against real servers and real sentinels: who follows a failover, who does
- * not, and what replicas are read from.
+ * Runs the simulator's clients on real sockets against real servers and sentinels. Checks which clients follow a
+ * failover, and which replicas are read.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,7 +19,7 @@ import { Deployment, NAME } from '../support/sentinelDeployment.ts';
 
 const PERIOD_MS = 50;
 
-/** Clients in this process, each with a host of its own, and what they noted. */
+/** A set of simulator clients that run in this process, each on its own `NodeHost`, and their recorded history. */
 class Clients {
   readonly history: History = new History();
   private readonly directory = mkdtempSync(join(tmpdir(), 'faultline-clients-'));
@@ -66,7 +66,7 @@ class Clients {
     )(new NodeHost());
   }
 
-  /** Whom it believed to be the primary, in order. */
+  /** Returns the addresses that the client has seen as the primary, in order. */
   beliefs(name: string): readonly (string | null)[] {
     return readFileSync(this.notes(name), 'utf8')
       .trim()
@@ -93,13 +93,13 @@ const pause = (durationMs: number): Promise<void> => new Promise((resolve) => se
 
 const LAST = 20;
 
-/** Calls of GET that a server counts. */
+/** Returns the number of GET calls in the output of INFO commandstats. */
 const callsOfGet = (stats: string): number => Number(/cmdstat_get:calls=(\d+)/.exec(stats)?.[1] ?? 0);
 
 requireRedis(() =>
   describe('simulated clients of a real Redis with sentinels', () => {
     it(
-      'follow a failover, unless they asked only once; readers read from the replica that is left',
+      'writers follow a failover unless they ask Sentinel only once, and readers use the other replica',
       { tags: 'nightly' },
       async () => {
         const kinds = ['redis', 'redis', 'redis'] as const;
@@ -133,7 +133,7 @@ requireRedis(() =>
             );
             const replica = deployment.servers.find(({ port }) => port !== old && port !== promoted);
             expect(callsOfGet(replica?.cli('INFO', 'commandstats') ?? '')).toBeGreaterThan(0);
-            // What was acknowledged since is there.
+            // The latest acknowledged writes must be on the promoted server.
             const kept = new Set(deployment.server(promoted).cli('SMEMBERS', 'set:plain').split('\n'));
             const latest = clients.history.operations
               .filter(({ client, outcome }) => client === 'plain' && outcome === 'ok')
@@ -146,7 +146,7 @@ requireRedis(() =>
       },
     );
 
-    it('say both passwords; with one of them wrong nothing is written', async () => {
+    it('a client can write only if both its server password and its sentinel password are correct', async () => {
       await Deployment.with(
         { servers: ['redis'], sentinels: ['redis'], quorum: 1 },
         async ({ servers, sentinels: [sentinel] }) => {

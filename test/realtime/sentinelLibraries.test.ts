@@ -1,4 +1,4 @@
-/** node-redis and ioredis on servers and sentinels of ours: after a failover both write to the promoted server. */
+/** Checks that node-redis and ioredis write to the promoted server after a Sentinel failover of engine nodes. */
 import { createSentinel } from 'redis';
 import { expect, it } from 'vitest';
 import { Redis } from 'ioredis';
@@ -34,7 +34,7 @@ requireRedis(() =>
         }
         for (let key = 0; key < KEYS; key++) expect(await client.set(`after:${key}`, 'value')).toBe('OK');
         expect(await other.set('after:ioredis', 'value')).toBe('OK');
-        // Asked of the node itself: that is where they went.
+        // Query the promoted node directly, to confirm that the writes reached it.
         expect(deployment.server(promoted).cli('KEYS', 'after:*').split('\n')).toHaveLength(KEYS + 1);
       } finally {
         client.destroy();

@@ -1,6 +1,6 @@
 /**
- * The programs that a sentinel runs, beside redis-sentinel 7.0: what they are told in a failover, how often they are
- * tried again, what becomes of one that does not end, and what SENTINEL PENDING-SCRIPTS shows meanwhile.
+ * Compares notification and client-reconfig scripts with redis-sentinel 7.0: their arguments in a failover, retries,
+ * timeouts and SENTINEL PENDING-SCRIPTS.
  *
  * @module-tag nightly
  */
@@ -13,7 +13,7 @@ import { requireRedis } from '../support/requireRedis.ts';
 import { NAME } from '../support/sentinelDeployment.ts';
 import { type Side, WireClient, withSides } from '../support/sentinelSides.ts';
 
-/** Each side's programs note their calls beside themselves. */
+/** A shell line with which each script appends its name and arguments to the file `calls` in its directory. */
 const NOTE = 'echo "$(basename "$0") $# $*" >> "$(dirname "$0")/calls"';
 const PROGRAMS: Readonly<Record<string, string>> = {
   good: NOTE,
@@ -24,11 +24,11 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   third: `${NOTE}\ntest "$(grep -c third "$(dirname "$0")/calls")" = 3`,
 };
 
-describe('the scripts of a sentinel beside redis-sentinel 7.0', () =>
+describe('sentinel scripts compared with redis-sentinel 7.0', () =>
   requireRedis(() => {
     const directories = new Map<ServerKind, string>();
 
-    /** `{scripts}` is a directory of each side's own. */
+    /** Writes the scripts to a new directory for this sentinel, and returns it as the value of `{scripts}`. */
     const words = (kind: ServerKind): Readonly<Record<string, string>> => {
       const directory = mkdtempSync(join(tmpdir(), `faultline-scripts-${kind}-`));
       directories.set(kind, directory);
@@ -44,7 +44,7 @@ describe('the scripts of a sentinel beside redis-sentinel 7.0', () =>
       directories.clear();
     });
 
-    /** Up to 16 run at once: in which order they note their calls is the system's. */
+    /** Returns the recorded script calls. They are sorted, because up to 16 scripts run concurrently. */
     const calls = (side: Side): readonly string[] => {
       const file = join(directories.get(side.kind) ?? '', 'calls');
       return existsSync(file) ? side.plain(readFileSync(file, 'latin1')).trim().split('\n').sort() : [];
@@ -62,7 +62,7 @@ describe('the scripts of a sentinel beside redis-sentinel 7.0', () =>
       expect(ours).toEqual(real);
     };
 
-    test('are told of every step of a failover, once each', () =>
+    test('sentinel scripts are called once for each event of a failover, as in Redis', () =>
       withSides(
         {
           replicas: 2,
@@ -76,7 +76,7 @@ describe('the scripts of a sentinel beside redis-sentinel 7.0', () =>
         async (sides) => {
           await Promise.all(
             sides.map(async (side) => {
-              // Which one is promoted is thus the same on both sides.
+              // Set a priority, so that the real sentinel and the engine promote the same replica.
               side.replica.cli('CONFIG', 'SET', 'replica-priority', '10');
               side.sentinel.cli('SENTINEL', 'DEBUG', 'info-period', '1000');
               await eventually(
@@ -98,7 +98,7 @@ describe('the scripts of a sentinel beside redis-sentinel 7.0', () =>
         },
       ));
 
-    test("an observer's client-reconfig-script hears of a switch that others made", () =>
+    test('client-reconfig-script is called with the role observer when another sentinel leads a failover', () =>
       withSides({ words, lines: [`sentinel client-reconfig-script ${NAME} {scripts}/good`] }, (sides) =>
         compare(async (side) => {
           await run(side, `PUBLISH __sentinel__:hello 127.0.0.1,1,${'b'.repeat(40)},7,${NAME},127.0.0.1,{replica},7`);
@@ -111,17 +111,17 @@ describe('the scripts of a sentinel beside redis-sentinel 7.0', () =>
         }, sides),
       ));
 
-    /** One call of `program`, for the event of a setting; what came of it. */
+    /** Triggers `program` once as the notification script, and returns its calls and the published script events. */
     const outcomeOf = async (side: Side, program: string, isOver: (side: Side) => boolean): Promise<unknown> => {
       await run(side, 'SENTINEL DEBUG script-retry-delay 1 script-max-runtime 300');
       const from = side.sentinel.events.length;
-      // The setting that names the script is told to it, too.
+      // Setting the notification script is itself an event, so it triggers the script.
       await run(side, `SENTINEL SET ${NAME} notification-script {scripts}/${program}`);
       await eventually(
         () => isOver(side),
         (over) => over,
       );
-      // What it published until then was sent before these answers.
+      // After these replies, all events that the sentinel published earlier have been sent.
       for (let round = 0; round < 2; round++) await run(side, 'PING');
       const published = side.published(from).map((event) => event.replace(/(-script-timeout \S+ )[0-9]+/, '$1PID'));
       return {
@@ -138,7 +138,7 @@ describe('the scripts of a sentinel beside redis-sentinel 7.0', () =>
       ['fails', 1],
       ['killed', 10],
       ['third', 3],
-    ] as const)('one that %s is called %i times', (program, times) =>
+    ] as const)('the sentinel calls the notification script "%s" %i times, including retries', (program, times) =>
       withSides({ words, lines: LINES }, (sides) =>
         compare(async (side) => {
           const outcome = await outcomeOf(
@@ -152,7 +152,7 @@ describe('the scripts of a sentinel beside redis-sentinel 7.0', () =>
       ),
     );
 
-    test('one that hangs is killed after script-max-runtime, and tried again', () =>
+    test('a sentinel script that hangs is shown as running, and times out after script-max-runtime', () =>
       withSides({ words, lines: LINES }, (sides) =>
         compare(async (side) => {
           await run(side, 'SENTINEL DEBUG script-retry-delay 700 script-max-runtime 600');
@@ -163,7 +163,7 @@ describe('the scripts of a sentinel beside redis-sentinel 7.0', () =>
             await eventually(() => side.sentinel.cli('SENTINEL', 'PENDING-SCRIPTS'), isSeen);
             shown.push(await run(side, 'SENTINEL PENDING-SCRIPTS'));
           };
-          // The notice of the timeout itself calls the script again; only the first call counts here.
+          // The timeout event calls the script again, but only the first call matters here.
           await look((text) => text.includes('running') && text.includes('retry-num\n1'));
           await side.hasPublished(['-script-timeout {scripts}/hangs'], from);
           const timeout = side
@@ -174,7 +174,7 @@ describe('the scripts of a sentinel beside redis-sentinel 7.0', () =>
         }, sides),
       ));
 
-    test('one that is there no more', () =>
+    test('a deleted notification script causes the same -script-error event as in Redis', () =>
       withSides({ words, lines: LINES }, (sides) =>
         compare(async (side) => {
           await run(side, `SENTINEL SET ${NAME} notification-script {scripts}/good`);

@@ -1,6 +1,6 @@
 /**
- * Replication between our server and a real one, in both directions and in a chain, under writes: the data must be
- * equal, and a broken link must be fixed by a partial resynchronisation.
+ * Tests replication under writes between the engine and a real server, in both directions and in a chain. The data must
+ * be equal, and a broken link must recover with a partial resync.
  */
 import { spawn } from 'node:child_process';
 import { Redis } from 'ioredis';
@@ -15,7 +15,7 @@ import {
 import { requireRedis } from '../support/requireRedis.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-/** Diskless without the delay, so that a test does not wait five seconds for each synchronisation. */
+/** Options that remove the diskless sync delay, so that a test does not wait five seconds for each full sync. */
 const PRIMARY: readonly string[] = ['--repl-diskless-sync-delay', '0'];
 const replicaOf = (primary: ServerProcess): readonly string[] => [
   ...PRIMARY,
@@ -24,7 +24,7 @@ const replicaOf = (primary: ServerProcess): readonly string[] => [
   String(primary.port),
 ];
 
-/** Strings and sets in their encodings, expiry, two databases, and values short and long. */
+/** Writes test data: short and long strings, sets in both encodings, keys with a TTL, and a second database. */
 const fill = (server: ServerProcess): void => {
   const words: readonly (readonly string[])[] = [
     ['SET', 'text', 'value'],
@@ -41,7 +41,7 @@ const fill = (server: ServerProcess): void => {
   for (let index = 0; index < 30; index++) server.cli('SET', `long:${index}`, 'x'.repeat(index * index * 20));
 };
 
-/** Writes at full speed until `stop`, which resolves when the writer is gone. */
+/** Writes at full speed with redis-benchmark until `stop`, which resolves when the process has exited. */
 const writing = (server: ServerProcess): { stop(): Promise<void> } => {
   const writer = spawn(
     'redis-benchmark',
@@ -66,7 +66,7 @@ const waitForLink = (replica: ServerProcess): Promise<string> =>
     (status) => status === 'up',
   );
 
-/** Waits until the replica stands where the primary does, then compares the data sets. */
+/** Waits until each replica has reached the primary's offset, then compares their data. */
 const expectEqual = async (primary: ServerProcess, ...replicas: readonly ServerProcess[]): Promise<void> => {
   for (const replica of replicas) {
     await waitForLink(replica);
@@ -78,7 +78,7 @@ const expectEqual = async (primary: ServerProcess, ...replicas: readonly ServerP
   }
 };
 
-/** Every key with its value, those of unordered types sorted: comparable between servers of either kind. */
+/** Returns every key with its value. Unordered types are sorted, so that the engine and Redis can be compared. */
 const contents = async (server: ServerProcess): Promise<readonly string[]> => {
   const client = new Redis(server.port, '127.0.0.1');
   try {
@@ -119,7 +119,7 @@ const pairs: readonly (readonly [ServerKind, ServerKind])[] = [
 describe('replication', () =>
   requireRedis(() => {
     for (const [primaryKind, replicaKind] of fewerInCi(pairs, 2)) {
-      it(`${replicaKind} follows ${primaryKind} under writes, and resumes after its link was cut`, async () => {
+      it(`${replicaKind} replicates from ${primaryKind} under writes, with a partial resync after each cut`, async () => {
         await withServers([startServerProcess(primaryKind, PRIMARY)], async (primary) => {
           if (primary === undefined) return;
           fill(primary);
@@ -148,7 +148,7 @@ describe('replication', () =>
       });
     }
 
-    it('passes through a chain of ours between two real ones', { tags: 'nightly' }, async () => {
+    it('chained replication works through an engine node between two real servers', { tags: 'nightly' }, async () => {
       await withServers([startServerProcess('redis', PRIMARY)], async (top) => {
         if (top === undefined) return;
         fill(top);
@@ -167,9 +167,9 @@ describe('replication', () =>
     });
 
     it.runIf(process.platform === 'linux').each(['redis', 'faultline'] as const)(
-      '%s calls its primary from bind-source-addr',
+      'a %s replica connects to its primary from bind-source-addr',
       async (kind) => {
-        // Any other address of the loopback is a stranger's to a server in protected mode.
+        // Disable protected mode, which treats loopback addresses other than 127.0.0.1 as remote.
         await withServers([startServerProcess('redis', [...PRIMARY, '--protected-mode', 'no'])], async (primary) => {
           if (primary === undefined) return;
           await withServers(
@@ -184,7 +184,7 @@ describe('replication', () =>
       },
     );
 
-    it('goes on by a partial resynchronisation when a replica of ours is promoted', async () => {
+    it('a real replica partially resyncs from a promoted engine replica', async () => {
       await withServers([startServerProcess('redis', PRIMARY)], async (old) => {
         if (old === undefined) return;
         fill(old);

@@ -1,5 +1,5 @@
 /**
- * `explore --queue --binary`, with worker processes and a real redis-server between them.
+ * Tests `explore --queue --binary` with worker processes and a real redis-server as the queue.
  *
  * @module-tag nightly
  */
@@ -57,7 +57,7 @@ const sharedSearch = async (): Promise<void> => {
   const alone = await start(...words, '--workers', '1').ended;
   const search = start(...words, '--queue', address);
   await eventually(search.errors, (errors) => errors.includes('waiting for workers'), 60_000);
-  // No worker may run the file that the search names.
+  // Delete the search's binary, to prove that workers run their own copy.
   rmSync(searchers);
   const wanted = 'but the search has --binary \\S+/search/redis-server \\(SHA-256 \\w{16}\\)\n$';
   expect(await start('worker', address, '--quiet', '--binary', changed).ended).toMatchObject({
@@ -70,5 +70,7 @@ const sharedSearch = async (): Promise<void> => {
 };
 
 requireTool('gcc', () =>
-  requireRedis(() => test('each worker runs its own binary, unless that has another SHA-256', sharedSearch)),
+  requireRedis(() =>
+    test("a worker runs its own --binary, and is rejected if the SHA-256 differs from the search's", sharedSearch),
+  ),
 );

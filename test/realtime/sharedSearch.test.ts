@@ -1,6 +1,6 @@
 /**
- * A search whose runs are made by worker processes, with a real redis-server between them: whatever dies on the way,
- * the report is the one that a single process prints.
+ * Tests `explore --queue` with worker processes and a real redis-server as the queue. Whichever process dies, the
+ * report must equal that of a single-process search.
  */
 import { pathToFileURL } from 'node:url';
 import { type ChildProcess, spawn } from 'node:child_process';
@@ -84,7 +84,7 @@ describe('a search on several machines', () =>
     const SEARCH = ['explore', 'small.json', '--json', '--out', 'failures'];
 
     test(
-      'the report is the same to the byte, though a worker is killed again and again in the middle of a run',
+      'a distributed search prints an identical report although workers are repeatedly killed',
       { tags: 'nightly' },
       async () => {
         const words = [...SEARCH, '--seeds', '150', '--machines', '2', '--property', 'own.mjs'];
@@ -114,7 +114,7 @@ describe('a search on several machines', () =>
     );
 
     test(
-      'a search that is killed goes on from its last round; rounds for several machines are a search of their own, wherever it runs',
+      'a killed distributed search resumes from its last round, and matches a local --machines search',
       { tags: 'nightly' },
       async () => {
         const words = [...SEARCH, '--seeds', '260', '--machines', '2'];
@@ -139,29 +139,33 @@ describe('a search on several machines', () =>
       },
     );
 
-    test('Redis may go away and come back without anything that it knew', { tags: 'nightly' }, async () => {
-      const words = [...SEARCH, '--seeds', '130'];
-      const alone = start(...words);
-      const server = await startServerProcess('redis');
-      const target = `redis://127.0.0.1:${server.port}`;
-      start('worker', target, '--workers', '1');
-      const shared = start(...words, '--queue', target);
-      await eventually(
-        () => Number(server.cli('XLEN', `${PREFIX}:${queueName(ableWith(NOTHING_OWN))}:events`)),
-        (length) => length > 60,
-        60_000,
-      );
-      await server.stop();
-      const again = await startServerProcess('redis', [], [], [], server.port);
-      try {
-        expect([(await shared.ended).status, (await shared.ended).out]).toEqual([0, (await alone.ended).out]);
-      } finally {
-        await again.stop();
-      }
-    });
+    test(
+      'a distributed search survives a restart of the queue server that loses all its data',
+      { tags: 'nightly' },
+      async () => {
+        const words = [...SEARCH, '--seeds', '130'];
+        const alone = start(...words);
+        const server = await startServerProcess('redis');
+        const target = `redis://127.0.0.1:${server.port}`;
+        start('worker', target, '--workers', '1');
+        const shared = start(...words, '--queue', target);
+        await eventually(
+          () => Number(server.cli('XLEN', `${PREFIX}:${queueName(ableWith(NOTHING_OWN))}:events`)),
+          (length) => length > 60,
+          60_000,
+        );
+        await server.stop();
+        const again = await startServerProcess('redis', [], [], [], server.port);
+        try {
+          expect([(await shared.ended).status, (await shared.ended).out]).toEqual([0, (await alone.ended).out]);
+        } finally {
+          await again.stop();
+        }
+      },
+    );
 
     test(
-      'a user without administrative commands can search, and one without scripts gets one line',
+      'the queue works without @admin, and other missing ACL permissions give a one-line error',
       { tags: 'nightly' },
       async () => {
         const words = [...SEARCH, '--seeds', '8'];
@@ -182,7 +186,7 @@ describe('a search on several machines', () =>
     );
 
     test(
-      'a server that is demoted is reported, and the search continues once it is a primary again',
+      'a search reports that its queue server was demoted, and continues once it is a primary again',
       { tags: 'nightly' },
       async () => {
         const words = [...SEARCH, '--seeds', '8', '--queue', address];
@@ -206,7 +210,7 @@ describe('a search on several machines', () =>
       },
     );
 
-    test('a TLS connection sends the name of its server', async () => {
+    test('a TLS connection to the queue server sends the host name with SNI', async () => {
       const names: string[] = [];
       const endpoint = createServer({
         SNICallback: (name, done) => {
@@ -221,7 +225,7 @@ describe('a search on several machines', () =>
       expect(names).toEqual(['localhost']);
     });
 
-    test('a cluster is refused in one line, with or without its slots', async () => {
+    test('a cluster node is rejected as the queue server, with or without assigned slots', async () => {
       const node = await startServerProcess('redis', ['--cluster-enabled', 'yes']);
       onTestFinished(async () => void (await node.stop()));
       const connect = () => connectTo(parseRedisAddress(`redis://127.0.0.1:${node.port}`, '--queue'));
@@ -234,7 +238,7 @@ describe('a search on several machines', () =>
       await expect(connect()).rejects.toThrow('cannot run on Redis Cluster');
     });
 
-    test('refused workers are told once, although the server is demoted while they are read', async () => {
+    test('rejected workers are reported exactly once, even if the queue server is demoted meanwhile', async () => {
       const client = await connectTo(parseRedisAddress(address, '--queue'));
       onTestFinished(() => client.disconnect());
       await refuse(client, 'queue', 'a worker');
@@ -243,7 +247,7 @@ describe('a search on several machines', () =>
       expect([await refusedBy(client, 'queue'), await refusedBy(client, 'queue')]).toEqual([['a worker'], []]);
     });
 
-    test('a worker of another build, or with other code, is refused by name, and the search says so', async () => {
+    test('a worker with another build or custom code is rejected, and the search reports the reason', async () => {
       const search = start(...SEARCH, '--seeds', '64', '--property', 'own.mjs', '--queue', address);
       await eventually(
         () => search.errors(),
@@ -277,31 +281,35 @@ describe('a search on several machines', () =>
       );
     });
 
-    test('what cannot be used is one line, and shows no password', { tags: 'nightly' }, async () => {
-      redis.cli('CONFIG', 'SET', 'requirepass', 'secret');
-      try {
-        const { port } = redis;
-        for (const command of [['worker'], [...SEARCH, '--queue']]) {
-          expect(await start(...command, address).ended).toEqual({
-            status: 2,
-            out: '',
-            errors: `faultline: ${address}: password required: redis://:PASSWORD@host:6379\n`,
-          });
-          expect(await start(...command, `redis://:wrong@127.0.0.1:${port}`).ended).toEqual({
-            status: 2,
-            out: '',
-            errors: `faultline: ${address}: invalid username or password\n`,
-          });
+    test(
+      'a failed login or connection to the queue server gives a one-line error without the password',
+      { tags: 'nightly' },
+      async () => {
+        redis.cli('CONFIG', 'SET', 'requirepass', 'secret');
+        try {
+          const { port } = redis;
+          for (const command of [['worker'], [...SEARCH, '--queue']]) {
+            expect(await start(...command, address).ended).toEqual({
+              status: 2,
+              out: '',
+              errors: `faultline: ${address}: password required: redis://:PASSWORD@host:6379\n`,
+            });
+            expect(await start(...command, `redis://:wrong@127.0.0.1:${port}`).ended).toEqual({
+              status: 2,
+              out: '',
+              errors: `faultline: ${address}: invalid username or password\n`,
+            });
+          }
+        } finally {
+          redis.cli('-a', 'secret', 'CONFIG', 'SET', 'requirepass', '');
         }
-      } finally {
-        redis.cli('-a', 'secret', 'CONFIG', 'SET', 'requirepass', '');
-      }
-      const gone = await startServerProcess('redis');
-      await gone.stop();
-      expect(await start('worker', `redis://127.0.0.1:${gone.port}`).ended).toEqual({
-        status: 2,
-        out: '',
-        errors: `faultline: redis://127.0.0.1:${gone.port}: connection refused\n`,
-      });
-    });
+        const gone = await startServerProcess('redis');
+        await gone.stop();
+        expect(await start('worker', `redis://127.0.0.1:${gone.port}`).ended).toEqual({
+          status: 2,
+          out: '',
+          errors: `faultline: redis://127.0.0.1:${gone.port}: connection refused\n`,
+        });
+      },
+    );
   }));

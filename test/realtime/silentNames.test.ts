@@ -1,7 +1,7 @@
 /**
- * Servers and sentinels whose name server is silent: they stand still while they look a name up, and a
- * sentinel does not fail over while the name of its primary is denied slowly. Each is started with a
- * `resolv.conf` of its own, in a mount namespace, which takes root on Linux.
+ * Tests an unresponsive DNS server. Servers and sentinels block during a lookup, and a sentinel does not fail over
+ * while NXDOMAIN for its primary is slow. Each process gets its own `resolv.conf` in a mount namespace, which needs
+ * root on Linux.
  *
  * @module-tag nightly
  */
@@ -20,10 +20,10 @@ import { field, until } from '../support/serverState.ts';
 const KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 const DNS_PORT = 53;
 const NAME = 'primary.test';
-/** glibc asks twice, and waits a second each time. */
+/** A `resolv.conf` with which glibc makes two attempts, and waits one second for each. */
 const RESOLVER = 'nameserver 127.0.0.1\noptions timeout:1 attempts:2\n';
 const STILL_MS = 1500;
-/** Many times what the failover takes with a quick denial. */
+/** How long to wait for a failover: many times its duration when NXDOMAIN is returned quickly. */
 const FAILOVER_MS = 15_000;
 
 const canMount =
@@ -35,7 +35,7 @@ const directory = mkdtempSync(join(tmpdir(), 'faultline-names-'));
 const programs: ChildProcess[] = [];
 let names: Socket;
 
-/** Starts a program that sees `file` in the place of `target`. */
+/** Starts a program in a mount namespace in which `file` is mounted over `target`. */
 const launchSeeing = (file: string, target: string, words: readonly string[]): ChildProcess => {
   const program = spawn(
     'unshare',
@@ -60,12 +60,12 @@ const connected = (port: number): Promise<RawClient> =>
     (client) => client !== null,
   ) as Promise<RawClient>;
 
-/** How long PING waits on one connection while another one asks for this. */
+/** Returns how long a PING waits, in milliseconds, while another connection runs `command`. */
 const standstill = async (port: number, ...command: readonly string[]): Promise<number> => {
   const [asking, other] = [await connected(port), await connected(port)];
   await other.run('PING');
   const answered = asking.run(...command);
-  // So that the command is there first.
+  // Let the command reach the server before the PING.
   await new Promise((resolve) => setTimeout(resolve, 100));
   const from = performance.now();
   await other.run('PING');
@@ -75,7 +75,7 @@ const standstill = async (port: number, ...command: readonly string[]): Promise<
   return waited;
 };
 
-describe.skipIf(!canMount || !hasRedis)('a silent name server (needs redis-server, and root on Linux)', () => {
+describe.skipIf(!canMount || !hasRedis)('an unresponsive DNS server (needs redis-server, and root on Linux)', () => {
   beforeAll(async () => {
     names = createSocket('udp4');
     await new Promise<void>((resolve, reject) => {
@@ -90,14 +90,14 @@ describe.skipIf(!canMount || !hasRedis)('a silent name server (needs redis-serve
     rmSync(directory, { recursive: true });
   });
 
-  it.each(KINDS)('stops a server that is told to follow a name: %s', async (kind) => {
+  it.each(KINDS)('REPLICAOF with a host name blocks a %s server while DNS does not respond', async (kind) => {
     const port = await freePort();
     const options = ['--port', String(port), '--bind', '127.0.0.1', '--dir', directory, '--save', ''];
     launch(...(kind === 'redis' ? ['redis-server'] : [process.execPath, SERVER]), ...options);
     expect(await standstill(port, 'REPLICAOF', NAME, '7001')).toBeGreaterThan(STILL_MS);
   });
 
-  it.each(KINDS)('stops a sentinel that is told to watch a name: %s', async (kind) => {
+  it.each(KINDS)('SENTINEL MONITOR with a host name blocks a %s sentinel while DNS does not respond', async (kind) => {
     const port = await freePort();
     const file = join(directory, `${kind}.conf`);
     writeFileSync(file, `port ${port}\nbind 127.0.0.1\nsentinel resolve-hostnames yes\n`);
@@ -106,7 +106,7 @@ describe.skipIf(!canMount || !hasRedis)('a silent name server (needs redis-serve
   });
 
   it.each(KINDS)(
-    'a sentinel votes on its primary by name, after the name has got another address: %s',
+    "a %s sentinel still votes on its primary by host name after the name's address changes",
     async (kind) => {
       const [primary, port] = [await freePort(), await freePort()];
       const [hosts, file] = [join(directory, `hosts-${port}`), join(directory, `${port}.conf`)];
@@ -125,14 +125,14 @@ describe.skipIf(!canMount || !hasRedis)('a silent name server (needs redis-serve
         async () => String(await sentinel.run('SENTINEL', 'MASTER', 'm')),
         (text) => text.includes('flags,master,'),
       );
-      // Its links stay up, so it only resolves this address and never connects to it.
+      // The sentinel's links stay up, so it only resolves the new address and never connects to it.
       writeFileSync(hosts, `127.0.0.2 ${NAME}\n`);
       const candidate = 'a'.repeat(40);
       const ask = async (name: string, epoch: number): Promise<string> =>
         String(
           await sentinel.run('SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', name, String(primary), String(epoch), candidate),
         );
-      // Ours resolves the name in the background, for the next question.
+      // Ask several times: the engine resolves the name in the background, and uses the result for the next request.
       for (const epoch of [1, 2, 3]) {
         expect(await ask(NAME, epoch)).toBe(`0,${candidate},${epoch}`);
         await new Promise((resolve) => setTimeout(resolve, 200));
@@ -143,9 +143,9 @@ describe.skipIf(!canMount || !hasRedis)('a silent name server (needs redis-serve
   );
 
   it.concurrent.for(KINDS.flatMap((kind) => [[kind, 0, 'master', '0'] as const, [kind, 3000, 'slave', '1'] as const]))(
-    'a sentinel (%s) whose primary is denied after %i ms leaves its replica a %s',
+    'with a %s sentinel and NXDOMAIN for the dead primary after %i ms, the replica ends as %s',
     async ([kind, denialMs, role, tilt], context) => {
-      // The name server knows this container until it stops.
+      // The mock DNS server resolves the primary's name only while the primary runs, as for a container.
       const host = `${kind}-${role}`;
       let exists = true;
       let isServing = true;

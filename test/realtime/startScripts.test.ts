@@ -26,7 +26,7 @@ interface Printed {
   readonly status: number | null;
 }
 
-/** The interpreter, with real time and connections to the loopback. */
+/** Runs the script in the interpreter, with real time and real loopback connections. */
 const interpreted = async (script: string, version: VersionName = 'redis-7.0'): Promise<Printed> => {
   const network = hostNetwork(
     new NodeHost(),
@@ -101,10 +101,10 @@ test.each([
   `${INFO} | sed -n 's/^master_host:\\(.*\\)\\r$/\\1/p'; ${FIELDS} | sed '2,/flags/d'; ${FIELDS} | sed -e 1d -e '3q'; ${FIELDS} | sed '/a/!d'`,
   `echo a.b.c | cut -d. -f2-; echo abcd | cut -c1,3-; echo 'a  b' | tr -s ' ' | wc -w; echo a1-2 | tr -cd 0-9; echo abc | rev`,
   `printf '10\\n9\\n10\\n' | sort -n | uniq -c | sort -rn; printf 'a\\nb\\n' | paste -sd, -; seq 3 -1 2 | xargs; echo a | sha1sum | head -c 40`,
-])('as in Bash: %s', async (script) => {
+])('the interpreter gives the same output and status as Bash for: %s', async (script) => {
   const [ours, real] = [await interpreted(script), inBash(script)];
   expect(ours.output).toBe(real.output);
-  // Shells differ in the status of an unset variable.
+  // Shells differ in their exit status after an unset-variable error.
   expect(ours.status).toBe(real.status === 127 ? 1 : real.status);
 });
 
@@ -113,60 +113,65 @@ const CLI_VERSIONS = REAL_VERSIONS.filter((version) => dirname(cliOf(version)) =
 
 describe('redis-cli', () =>
   requireVersions(() => {
-    test.each(fewerInCi(CLI_VERSIONS, 2))('of %s prints the same and has the same status', (version) =>
-      withServers([startServerProcess('redis'), startServerProcess('redis')], async (open, locked) => {
-        const sentinel = await startSentinelProcess('redis', [`sentinel monitor main 127.0.0.1 ${open.port} 1`]);
-        const [at, withPassword, watching, closed] = [open.port, locked.port, sentinel.port, await freePort()].map(
-          (port) => `@cli -h 127.0.0.1 -p ${port}`,
-        );
-        locked.cli('CONFIG', 'SET', 'requirepass', 'word');
-        open.cli('RPUSH', 'list', ...'a b "c" d e f g h i j'.split(' '));
-        const commands = [
-          'ping',
-          'role',
-          'get none',
-          'keys none',
-          'llen list',
-          'lrange list 0 -1',
-          'nonsense',
-          'info cluster',
-          'config get port',
-        ];
-        const calls = [
-          ...['', '--raw', '--csv', '--no-raw', '-e'].flatMap((format) => [
-            ...commands.map((command) => `${at} ${format} ${command}`),
-            ...['main', 'other'].map((name) => `${watching} ${format} sentinel get-master-addr-by-name ${name}`),
-            `${watching} ${format} sentinel master other`,
-            `${withPassword} ${format} ping`,
-          ]),
-          ...['-a word', '-a wrong', '--user default --pass word --no-auth-warning', '-a ""'].map(
-            (login) => `${withPassword} ${login} ping`,
-          ),
-          `${withPassword} info replication`,
-          `REDISCLI_AUTH=word ${withPassword} ping`,
-          `@cli -u redis://default:word@127.0.0.1:${locked.port}/1 ping`,
-          ...['-a word ping', '-n 1 llen list', '-n 99 ping', '-t 1 ping', '-a'].map((rest) => `${at} ${rest}`),
-          `printf 'ping\\nllen "list"\\n' | ${at}`,
-          `${closed} ping`,
-          `${closed} -a word ping`,
-          `timeout 0.3 ${at} blpop none 0`,
-        ];
-        try {
-          for (const call of calls)
-            expect(await interpreted(call.replace('@cli', 'redis-cli'), version), call).toEqual(
-              inBash(call.replace('@cli', cliOf(version))),
-            );
-        } finally {
-          await sentinel.stop();
-          sentinel.remove();
-        }
-      }),
+    test.each(fewerInCi(CLI_VERSIONS, 2))(
+      'the simulated redis-cli has the same output and exit status as that of %s',
+      (version) =>
+        withServers([startServerProcess('redis'), startServerProcess('redis')], async (open, locked) => {
+          const sentinel = await startSentinelProcess('redis', [`sentinel monitor main 127.0.0.1 ${open.port} 1`]);
+          const [at, withPassword, watching, closed] = [open.port, locked.port, sentinel.port, await freePort()].map(
+            (port) => `@cli -h 127.0.0.1 -p ${port}`,
+          );
+          locked.cli('CONFIG', 'SET', 'requirepass', 'word');
+          open.cli('RPUSH', 'list', ...'a b "c" d e f g h i j'.split(' '));
+          const commands = [
+            'ping',
+            'role',
+            'get none',
+            'keys none',
+            'llen list',
+            'lrange list 0 -1',
+            'nonsense',
+            'info cluster',
+            'config get port',
+          ];
+          const calls = [
+            ...['', '--raw', '--csv', '--no-raw', '-e'].flatMap((format) => [
+              ...commands.map((command) => `${at} ${format} ${command}`),
+              ...['main', 'other'].map((name) => `${watching} ${format} sentinel get-master-addr-by-name ${name}`),
+              `${watching} ${format} sentinel master other`,
+              `${withPassword} ${format} ping`,
+            ]),
+            ...['-a word', '-a wrong', '--user default --pass word --no-auth-warning', '-a ""'].map(
+              (login) => `${withPassword} ${login} ping`,
+            ),
+            `${withPassword} info replication`,
+            `REDISCLI_AUTH=word ${withPassword} ping`,
+            `@cli -u redis://default:word@127.0.0.1:${locked.port}/1 ping`,
+            ...['-a word ping', '-n 1 llen list', '-n 99 ping', '-t 1 ping', '-a'].map((rest) => `${at} ${rest}`),
+            `printf 'ping\\nllen "list"\\n' | ${at}`,
+            `${closed} ping`,
+            `${closed} -a word ping`,
+            `timeout 0.3 ${at} blpop none 0`,
+          ];
+          try {
+            for (const call of calls)
+              expect(await interpreted(call.replace('@cli', 'redis-cli'), version), call).toEqual(
+                inBash(call.replace('@cli', cliOf(version))),
+              );
+          } finally {
+            await sentinel.stop();
+            sentinel.remove();
+          }
+        }),
     );
   }));
 
 const KEYS = 100;
 
-/** Kills the primary and runs its script again, in an empty directory. Returns the time until the failover, and the keys. */
+/**
+ * Kills the real primary and reruns its start script in an empty directory. Returns the time until the failover, and
+ * the new primary's key count.
+ */
 const realFailover = async (): Promise<{ readonly downtimeMs: number; readonly keys: number }> => {
   const root = mkdtempSync(join(tmpdir(), 'faultline-script-'));
   const ports = [await freePort(), await freePort(), await freePort()];
@@ -223,10 +228,10 @@ const realFailover = async (): Promise<{ readonly downtimeMs: number; readonly k
   }
 };
 
-describe('a script that asks Sentinel', () =>
+describe('a start script that asks Sentinel for the primary', () =>
   requireRedis(() => {
     test(
-      'makes a restarted primary its own replica, which delays the failover and keeps the data',
+      'a restarted primary that replicates from itself delays the failover, but no data is lost',
       { tags: 'nightly' },
       async () => {
         const text = scriptedPods({ script: ASKS_SENTINEL, isEphemeral: true });
@@ -234,7 +239,7 @@ describe('a script that asks Sentinel', () =>
         const simulated = runFaultCase(caseScenario(topology, faultCaseNamed(topology, 'store-0/kill'), 50_000), 1);
         const real = await realFailover();
         expect([real.keys, simulated.lost]).toEqual([KEYS, 0]);
-        // Down-after and two INFO periods, counted from the first INFO that shows the role; that may take another period.
+        // Expect down-after plus two INFO periods from the first INFO that shows the role, which may take one more.
         for (const downtimeMs of [real.downtimeMs, simulated.writeOutageMs]) {
           expect(downtimeMs).toBeGreaterThan(25_000);
           expect(downtimeMs).toBeLessThan(38_000);

@@ -1,8 +1,7 @@
 /**
- * A running deployment, real and ours mixed, is changed over one process at a time: each is stopped with SIGTERM, and
- * one of the other kind starts on the same directory, port and configuration file. Meanwhile clients write without a
- * pause. Replication IDs and data carry over, synchronisations stay partial where Redis keeps them, and no write that
- * was acknowledged is missing anywhere at the end.
+ * Switches each process of a running deployment between the engine and redis-server while clients write. A process gets
+ * SIGTERM, and its replacement uses the same directory, port and configuration file. Replication IDs and data must
+ * carry over, resyncs must be partial wherever they are in Redis, and no acknowledged write may be lost.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,12 +15,12 @@ import { SEED } from '../support/seed.ts';
 import { type Words, anyWrite, runsOf } from '../support/randomCommands.ts';
 import { digest, fields, until, untilInStep, untilLinked } from '../support/serverState.ts';
 
-/** How often every process is changed over. */
+/** How many times each process is switched between the engine and redis-server. */
 const ROUNDS = runsOf(2);
 const WRITERS = 3;
-/** Between two changes so many more writes are acknowledged. */
+/** The number of writes that must be acknowledged between two switches. */
 const WRITES_BETWEEN = 150;
-/** Random writes that a writer repeats. */
+/** The number of random write commands that each writer cycles through. */
 const OTHER_WRITES = 1000;
 
 const CONFIGURATION = `# One file for both.
@@ -34,7 +33,7 @@ appendfsync everysec
 loglevel notice
 `;
 
-/** A place in the deployment: who runs there changes, where it listens and what it keeps does not. */
+/** A node with a fixed port and data directory, run alternately by the engine and by redis-server. */
 class Place {
   readonly port: number;
   readonly directory: string;
@@ -59,7 +58,7 @@ class Place {
   }
 
   async changeOver(): Promise<void> {
-    // After a full synchronisation the file is written anew, and until then a server refuses to end.
+    // After a full sync the AOF is rewritten, and the server refuses to shut down until that has finished.
     await until(
       () => fields(this, 'aof_rewrite_in_progress', 'aof_rewrite_scheduled'),
       (states) => states.join() === '0,0',
@@ -74,12 +73,12 @@ class Place {
   }
 }
 
-/** What would take the members away, or move them. */
+/** Commands that writers must not send, because they would delete or move the tracked set. */
 const SWEEPING: ReadonlySet<string> = new Set(['FLUSHALL', 'FLUSHDB', 'SWAPDB']);
 
 /**
- * Writes unique members, one after the other, and keeps those that were acknowledged; what was not is not sent again.
- * Between them come random writes to keys of every type.
+ * Adds unique set members one at a time, without retries, and records the acknowledged ones. Sends random writes to
+ * keys of every type in between.
  */
 class Writer {
   readonly acknowledged: string[] = [];
@@ -158,7 +157,7 @@ const withDeployment = async (
 const total = (writers: readonly Writer[]): number =>
   writers.reduce((sum, writer) => sum + writer.acknowledged.length, 0);
 
-/** The service is there: every writer gets on, and both replicas follow. */
+/** Waits until every writer has made progress and both replicas are connected. */
 const untilWriting = async ({ writers, replicas }: Deployment): Promise<void> => {
   const before = writers.map((writer) => writer.acknowledged.length);
   await until(
@@ -173,7 +172,7 @@ const syncs = async (place: Place): Promise<{ readonly full: number; readonly pa
   return { full: Number(full), partial: Number(partial) };
 };
 
-/** No acknowledged write is missing on any node, and all have the same data. */
+/** Asserts that every node has all acknowledged writes and the primary's digest. */
 const expectNothingLost = async ({ primary, replicas, writers }: Deployment): Promise<void> => {
   await Promise.all(writers.map((writer) => writer.stop()));
   await untilInStep(primary, replicas);
@@ -187,60 +186,63 @@ const expectNothingLost = async ({ primary, replicas, writers }: Deployment): Pr
   }
 };
 
-describe('a running deployment is changed over in place', () =>
+describe('switching a running deployment between the engine and redis-server', () =>
   requireRedis(() => {
-    it('with snapshots: histories go on, every synchronisation is partial, nothing is lost', { tags: 'nightly' }, () =>
-      withDeployment([], async (deployment) => {
-        const { primary, replicas, writers } = deployment;
-        await untilWriting(deployment);
-        for (let round = 0; round < ROUNDS; round++) {
-          for (const replica of replicas) {
-            const before = await syncs(primary);
-            const [id] = await fields(primary, 'master_replid');
-            await replica.changeOver();
-            await untilWriting(deployment);
-            expect(await syncs(primary), `${replica.name} is ${replica.kind}`).toEqual({
-              full: before.full,
-              partial: before.partial + 1,
-            });
-            expect(await fields(replica, 'master_replid')).toEqual([id]);
-          }
-          const [id] = await fields(primary, 'master_replid');
-          await primary.changeOver();
-          await untilWriting(deployment);
-          expect(await syncs(primary), `the primary is ${primary.kind}`).toEqual({ full: 0, partial: replicas.length });
-          const [fresh, second] = await fields(primary, 'master_replid', 'master_replid2');
-          expect(second).toBe(id);
-          for (const replica of replicas)
-            expect(await fields(replica, 'master_replid', 'master_replid2')).toEqual([fresh, id]);
-        }
-        expect(total(writers)).toBeGreaterThan(ROUNDS * WRITES_BETWEEN);
-        await expectNothingLost(deployment);
-      }),
-    );
-
     it(
-      'with the append-only file: data carry over, synchronisations are full, nothing is lost',
+      'swapping Redis and the engine with RDB files needs only partial resyncs, and loses no write',
       { tags: 'nightly' },
       () =>
-        withDeployment(['--appendonly', 'yes'], async (deployment) => {
-          const { primary, replicas } = deployment;
+        withDeployment([], async (deployment) => {
+          const { primary, replicas, writers } = deployment;
           await untilWriting(deployment);
           for (let round = 0; round < ROUNDS; round++) {
             for (const replica of replicas) {
               const before = await syncs(primary);
+              const [id] = await fields(primary, 'master_replid');
               await replica.changeOver();
               await untilWriting(deployment);
               expect(await syncs(primary), `${replica.name} is ${replica.kind}`).toEqual({
-                full: before.full + 1,
-                partial: before.partial,
+                full: before.full,
+                partial: before.partial + 1,
               });
+              expect(await fields(replica, 'master_replid')).toEqual([id]);
             }
+            const [id] = await fields(primary, 'master_replid');
             await primary.changeOver();
             await untilWriting(deployment);
-            expect((await syncs(primary)).partial, `the primary is ${primary.kind}`).toBe(0);
+            expect(await syncs(primary), `the primary is ${primary.kind}`).toEqual({
+              full: 0,
+              partial: replicas.length,
+            });
+            const [fresh, second] = await fields(primary, 'master_replid', 'master_replid2');
+            expect(second).toBe(id);
+            for (const replica of replicas)
+              expect(await fields(replica, 'master_replid', 'master_replid2')).toEqual([fresh, id]);
           }
+          expect(total(writers)).toBeGreaterThan(ROUNDS * WRITES_BETWEEN);
           await expectNothingLost(deployment);
         }),
+    );
+
+    it('swapping Redis and the engine with an AOF causes full syncs, and loses no write', { tags: 'nightly' }, () =>
+      withDeployment(['--appendonly', 'yes'], async (deployment) => {
+        const { primary, replicas } = deployment;
+        await untilWriting(deployment);
+        for (let round = 0; round < ROUNDS; round++) {
+          for (const replica of replicas) {
+            const before = await syncs(primary);
+            await replica.changeOver();
+            await untilWriting(deployment);
+            expect(await syncs(primary), `${replica.name} is ${replica.kind}`).toEqual({
+              full: before.full + 1,
+              partial: before.partial,
+            });
+          }
+          await primary.changeOver();
+          await untilWriting(deployment);
+          expect((await syncs(primary)).partial, `the primary is ${primary.kind}`).toBe(0);
+        }
+        await expectNothingLost(deployment);
+      }),
     );
   }));

@@ -1,5 +1,6 @@
 /**
- * Debian's Valkey 8.1 starts through a script, which the simulation cannot run. `test/binary` has the other versions.
+ * Tests open slots with Valkey 8.1 in real time, because Debian starts it through a script that the simulation cannot
+ * run. `test/binary` covers the other versions.
  *
  * @module-tag nightly
  */
