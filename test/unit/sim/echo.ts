@@ -1,4 +1,4 @@
-/** Two small programs against Host, and a world to run them in: what the tests of the simulator share. */
+/** Shared fixtures for simulator tests: an echo server and client that use `Host`, and a world to run them in. */
 import { type Bytes, bytes } from '../../../engine/core/bytes.ts';
 import { micros, ms } from '../../../engine/core/units.ts';
 import type { Connection, Host, NetError } from '../../../engine/host.ts';
@@ -10,7 +10,7 @@ import { Kernel } from '../../../sim/time/kernel.ts';
 export const PORT = 7000;
 export const SECOND = 1_000_000;
 
-/** Echoes what it gets. */
+/** A server that sends back all the data that it receives. */
 export const echoServer: Program = (host) => {
   host.listen(
     bytes(''),
@@ -35,7 +35,9 @@ export interface EchoLog {
 
 export const echoLog = (): EchoLog => ({ sent: [], received: [], errors: [] });
 
-/** Sends one line every `everyMs` to each address, counts what comes back, and connects again after a loss. */
+/**
+ * Returns a client that sends a line to each address every `everyMs`, logs the replies, and reconnects after errors.
+ */
 export const echoClient =
   (addresses: readonly Bytes[], everyMs: number, log: EchoLog): Program =>
   (host) => {
@@ -87,7 +89,7 @@ export interface World {
   readonly network: Network;
   readonly machines: Machine[];
   machine(name: string, zone?: string): Machine;
-  /** A process on a machine of its own. */
+  /** Creates a process on a new machine. */
   process(name: string, program: Program): SimProcess;
   run(seconds: number): void;
 }
@@ -111,7 +113,7 @@ export const makeWorld = (seed: number): World => {
   };
 };
 
-/** What a test knows to be there. */
+/** Returns `value`, or throws if it is null or undefined. */
 export const must = <Value>(value: Value | null | undefined): Value => {
   if (value === null || value === undefined) throw new Error('a test expected something that is not there');
   return value;

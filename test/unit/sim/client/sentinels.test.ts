@@ -1,4 +1,4 @@
-/** Questions to sentinels: who is asked, in which order, for how long, and what counts as an answer. */
+/** Tests how a client queries sentinels: in which order, with which timeout, and which replies are valid. */
 import { describe, expect, test } from 'vitest';
 import { type Host, bytes } from '../../../../engine/index.ts';
 import type { ServerName } from '../../../../sim/client/redisClient.ts';
@@ -10,7 +10,7 @@ interface Setup {
   readonly world: World;
   readonly node: FakeNode;
   readonly sentinels: readonly FakeSentinel[];
-  /** Asks once; the answer and how long it took, in ms; undefined: none came in 5 s. */
+  /** Runs one query. Returns its result and duration in ms, or undefined if there is no result within 5 s. */
   ask<Value>(
     question: (sentinels: Sentinels, done: (value: Value) => void) => void,
   ): { value: Value; tookMs: number } | undefined;
@@ -56,18 +56,18 @@ const askPrimary = (sentinels: Sentinels, done: (server: ServerName | null) => v
 const asked = ({ sentinels }: Setup): readonly number[] => sentinels.map(({ got }) => got.length);
 
 describe('Sentinels', () => {
-  test('the first is asked, and its answer taken', () => {
+  test('askPrimary queries the first sentinel and returns the address in its reply', () => {
     const setup = setUp();
     const answer = setup.ask(askPrimary);
     expect(answer?.value).toEqual({ host: setup.node.address, port: PORT });
     expect(answer?.tookMs).toBeLessThan(10);
     expect(setup.sentinels[0]?.got).toEqual([`SENTINEL get-master-addr-by-name ${SERVICE}`]);
     expect(asked(setup)).toEqual([1, 0, 0]);
-    // The connection was for one question.
+    // The connection is closed after a single query.
     expect(setup.sentinels[0]?.connections.size).toBe(0);
   });
 
-  test('a silent one costs its time; the one that answered is asked first from then on', () => {
+  test('a paused sentinel costs one timeout, and the sentinel that replied is queried first afterwards', () => {
     const setup = setUp();
     setup.sentinels[0]?.process.pause();
     const answer = setup.ask(askPrimary);
@@ -78,7 +78,7 @@ describe('Sentinels', () => {
     expect(asked(setup)).toEqual([0, 2, 0]);
   });
 
-  test('one that is not there, one that has no such name: the next', () => {
+  test('askPrimary skips a dead sentinel and a sentinel that does not know the service', () => {
     const setup = setUp();
     setup.sentinels[0]?.process.kill();
     must(setup.sentinels[1]).primary = null;
@@ -88,7 +88,7 @@ describe('Sentinels', () => {
     expect(asked(setup)).toEqual([0, 1, 2]);
   });
 
-  test('nobody knows: null, once all were asked', () => {
+  test('askPrimary returns null after trying all sentinels if none knows the primary', () => {
     const setup = setUp({ name: 'another' });
     expect(setup.ask(askPrimary)?.value).toBeNull();
     expect(asked(setup)).toEqual([1, 1, 1]);
@@ -99,7 +99,7 @@ describe('Sentinels', () => {
     ['an address without a port', [bytes('10.0.0.1')]],
     ['no list', bytes('10.0.0.1:6379')],
     ['port 0', [bytes('10.0.0.1'), bytes('0')]],
-  ] as const)('%s is no answer', (_what, reply) => {
+  ] as const)('askPrimary rejects a malformed sentinel reply: %s', (_what, reply) => {
     const world = makeWorld(1);
     const { got, place } = serve(world, 'odd', () => reply);
     const answers: unknown[] = [];
@@ -113,7 +113,7 @@ describe('Sentinels', () => {
     expect(answers).toEqual([null]);
   });
 
-  test('given up: no answer comes, and it can be asked again', () => {
+  test('a cancelled sentinel query delivers no result, and a later query works', () => {
     const setup = setUp();
     const heard: unknown[] = [];
     setup.act((sentinels) => {
@@ -125,7 +125,7 @@ describe('Sentinels', () => {
     expect(setup.ask(askPrimary)?.value).not.toBeNull();
   });
 
-  test('replicas: as listed, without those that are down', () => {
+  test('askReplicas returns the listed replicas, except those that are down or disconnected', () => {
     const setup = setUp();
     const nodes = ['r1', 'r2', 'r3', 'r4'].map((name) => fakeNode(setup.world, name, 'replica'));
     const sentinel = must(setup.sentinels[0]);
@@ -139,7 +139,7 @@ describe('Sentinels', () => {
     expect(asked(setup)).toEqual([2, 0, 0]);
   });
 
-  test('the password goes first; without it, or with another, nobody answers', () => {
+  test('a sentinel query sends AUTH first, and fails if the password is missing or wrong', () => {
     const setup = setUp({ wanted: 'open sesame', password: 'open sesame' });
     expect(setup.ask(askPrimary)?.value).not.toBeNull();
     expect(setup.sentinels[0]?.got[0]).toBe('AUTH open sesame');

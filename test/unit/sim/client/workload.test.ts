@@ -1,4 +1,4 @@
-/** Workload clients against a small server by hand: WAIT behind each write, padded values; and readers. */
+/** Tests workload clients against a fake server: WAIT after each write, padded values, and readers. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, bytes, error } from '../../../../engine/index.ts';
 import { History, type Operation, describeOperation, isWaited, shownToken } from '../../../../sim/client/history.ts';
@@ -23,7 +23,7 @@ interface Run {
   readonly got: readonly string[];
 }
 
-/** One client for a second and a half against one server; it asks for one second. */
+/** Runs one client against one server for 1.5 s. The client sends requests during the first second. */
 const run = (fields: Partial<ClientWork>, respond: Respond): Run => {
   const world = makeWorld(1);
   const history = new History();
@@ -44,7 +44,7 @@ const waits = (operations: readonly Operation[]): readonly (number | null)[] =>
   operations.map((one) => one.acknowledgedBy);
 
 describe('a writer', () => {
-  test('without WAIT no operation knows of replicas', () => {
+  test('a writer without WAIT records no replica acknowledgements', () => {
     const { history, got } = run({}, () => 1);
     expect(outcomes(history)).toEqual(['ok']);
     expect(new Set(waits(history.operations))).toEqual(new Set([null]));
@@ -52,14 +52,14 @@ describe('a writer', () => {
     expect(got.every((line) => line.startsWith('SET '))).toBe(true);
   });
 
-  test('its outage begins with its first operation, even if that has no answer', () => {
+  test("a writer's outage starts with its first operation if that operation gets no reply", () => {
     let asked = 0;
     const { history } = run({ timeoutMs: 800 }, () => (++asked > 8 ? 1 : undefined));
     expect(outcomes(history)).toContain('ok');
     expect(history.clients.get('C1')?.outageMs(SECOND)).toBeGreaterThan(800);
   });
 
-  test('WAIT goes out behind every write, and its answer stands beside it', () => {
+  test('a writer sends WAIT after every write, and records the replica count with the write', () => {
     let answers = 0;
     const heard: string[] = [];
     const { history, got } = run({ wait: { replicas: 1, timeoutMs: 20 } }, (argv) =>
@@ -72,18 +72,18 @@ describe('a writer', () => {
     expect(history.operations.slice(0, 4).map(isWaited)).toEqual([false, true, true, false]);
   });
 
-  test('a write is acknowledged by its own answer: WAIT may stay without one', () => {
+  test('a write is acknowledged by its own reply, even if the following WAIT gets none', () => {
     let waiting = false;
     const { history } = run({ wait: { replicas: 1, timeoutMs: 0 } }, (argv) => {
       waiting ||= word(argv) === 'WAIT';
       return waiting ? undefined : 1;
     });
-    // The first is answered; behind its WAIT nothing is, and the connection goes with the second.
+    // The first write gets a reply. Its WAIT blocks the rest, so the second write's outcome is unknown.
     expect(history.operations.slice(0, 2).map((one) => one.outcome)).toEqual(['ok', 'unknown']);
     expect(waits(history.operations).every((one) => one === null)).toBe(true);
   });
 
-  test('an error to WAIT is no number of replicas', () => {
+  test('an error reply to WAIT does not count as confirmation by replicas', () => {
     const { history } = run({ wait: { replicas: 1, timeoutMs: 5 } }, (argv) =>
       word(argv) === 'WAIT' ? error('ERR no') : 1,
     );
@@ -91,7 +91,7 @@ describe('a writer', () => {
     expect(history.operations.some(isWaited)).toBe(false);
   });
 
-  test('padded values have their length, stay unique, and are shown without the padding', () => {
+  test('padded values have the requested length, stay unique, and are shown without the padding', () => {
     const { history } = run({ valueBytes: 1000, kind: 'setAdd' }, () => 1);
     const tokens = history.operations.map((one) => one.token);
     expect(tokens.every((token) => token.length === 1000)).toBe(true);
@@ -100,15 +100,15 @@ describe('a writer', () => {
     expect(shownToken(bytes('C.1:42'))).toBe('C.1:42');
   });
 
-  test('a value that is longer than asked for is not cut', () => {
+  test('a value that is longer than valueBytes is not truncated', () => {
     expect(run({ valueBytes: 1 }, () => 1).history.operations[0]?.token).toBe('C1:0');
   });
 });
 
 describe('a writer with sentinels', () => {
   /**
-   * Three seconds, with a failover from a to b after the first; who was believed to be the primary, and what became of
-   * writes.
+   * Runs a writer for 3 s, with a failover from a to b after 1 s. Returns the addresses that the writer saw as the
+   * primary, and the outcomes of its writes.
    */
   const failOver = (
     kind: 'sentinel' | 'sentinelOnce',
@@ -139,15 +139,15 @@ describe('a writer with sentinels', () => {
     return { beliefs, outcomes: all, atEnd: all.slice(-10) };
   };
 
-  test('asks again when its writes are refused, and says whom it believes in', () => {
+  test('a writer queries the sentinels again after READONLY, and reports each primary that it uses', () => {
     const { beliefs, outcomes: all, atEnd } = failOver('sentinel');
     expect(beliefs).toEqual([`10.0.0.1:${PORT}`, `10.0.0.2:${PORT}`]);
     expect(new Set(atEnd)).toEqual(new Set(['ok']));
-    // One was refused, one found no connection.
+    // One write was refused, and one was made while there was no connection.
     expect(all.filter((outcome) => outcome !== 'ok')).toEqual(['failed', 'failed']);
   });
 
-  test('asked once, it goes back to the old primary for ever', () => {
+  test('a writer that queries the sentinels only once keeps reconnecting to the old primary', () => {
     const { beliefs, atEnd } = failOver('sentinelOnce');
     expect(new Set(beliefs)).toEqual(new Set([`10.0.0.1:${PORT}`]));
     expect(beliefs.length).toBeGreaterThan(2);
@@ -156,7 +156,7 @@ describe('a writer with sentinels', () => {
 });
 
 describe('a reader', () => {
-  test('writes nothing and owns no keys', () => {
+  test('a reader is not a writer, owns no keys, and gets one locator for each server', () => {
     const reader = spec({ name: 'R1', kind: 'reader' });
     expect(isWriter(reader)).toBe(false);
     expect(workloadKeys(reader)).toEqual([]);
@@ -167,7 +167,7 @@ describe('a reader', () => {
     ]);
   });
 
-  test('asks for the keys in turn and keeps what it found', () => {
+  test('a reader reads its keys in turn and records their values', () => {
     const { history, got } = run({ kind: 'reader' }, (argv) => (argv[1] === 'register:C1:0' ? bytes('v') : null));
     expect(history.operations).toEqual([]);
     expect(got.slice(0, 3)).toEqual(['GET register:C1:0', 'GET register:C1:1', 'GET register:C1:0']);
@@ -179,14 +179,14 @@ describe('a reader', () => {
     expect(history.reads.every((one) => one.invokedAt < SECOND)).toBe(true);
   });
 
-  test('errors fail, silence is unknown, and it goes on', () => {
+  test('a reader records an error as failed and a timeout as unknown, and keeps reading', () => {
     expect(run({ kind: 'reader' }, () => error('LOADING')).history.reads.map((one) => one.outcome)).toContain('failed');
     const { history, got } = run({ kind: 'reader', timeoutMs: 200 }, () => undefined);
     expect(new Set(history.reads.map((one) => one.outcome))).toEqual(new Set(['unknown', 'failed']));
     expect(got.length).toBeGreaterThan(3);
   });
 
-  test('several servers are asked in turn, each for every key; one that is not there fails alone', () => {
+  test('a reader reads every key from each server in turn, and a missing server affects no other', () => {
     const world = makeWorld(1);
     const history = new History();
     const recorder: Recorder = { history, now: () => world.kernel.now, stopAtMicros: SECOND };
@@ -201,7 +201,7 @@ describe('a reader', () => {
     expect(new Set(second)).toEqual(new Set(['GET a', 'GET b']));
   });
 
-  test('without keys it does not even connect', () => {
+  test('a reader without keys sends no commands', () => {
     const world = makeWorld(1);
     const history = new History();
     const { got } = serve(world, 'redis', () => 1);

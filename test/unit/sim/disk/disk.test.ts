@@ -1,4 +1,4 @@
-/** Written, synced and named: what a power loss keeps, and what each fault does. */
+/** Tests the simulated disk: which writes, fsyncs and renames survive a power loss, and what each disk fault does. */
 import { describe, expect, it } from 'vitest';
 import { type Bytes, bytes } from '../../../../engine/core/bytes.ts';
 import { ms } from '../../../../engine/core/units.ts';
@@ -9,7 +9,7 @@ import { makeWorld, type World, must } from '../echo.ts';
 const A = bytes('a.aof');
 const B = bytes('b.aof');
 
-/** A process whose host the test uses directly, between events. */
+/** Starts a process and returns its `Host`, which the test calls directly between simulation events. */
 const open = (seed = 1): { world: World; process: SimProcess; host: Host } => {
   const world = makeWorld(seed);
   let host: Host | null = null;
@@ -48,7 +48,7 @@ const make = (host: Host, path: Bytes, text: string): File => {
 };
 
 describe('files', () => {
-  it('are listed, read, truncated, renamed and removed', () => {
+  it('simulated files can be listed, read, truncated, renamed and removed', () => {
     const { host } = open();
     host.files.makeDirectory(bytes('dir'));
     const file = make(host, bytes('dir/x'), 'hello world');
@@ -66,7 +66,7 @@ describe('files', () => {
     expect(failure(() => host.files.open(bytes('dir'), 'append'))).toBe('isDirectory');
   });
 
-  it('survive a kill as they were written', () => {
+  it('written data survives a kill of the process without an fsync', () => {
     const { process, host } = open();
     make(host, A, 'written');
     process.kill();
@@ -75,7 +75,7 @@ describe('files', () => {
 });
 
 describe('a power loss', () => {
-  it('keeps what was synced and a prefix of the rest, cut at a sector', () => {
+  it('a power loss keeps synced data and a prefix of the rest, cut at a sector boundary', () => {
     const lengths = new Set<number>();
     for (let seed = 1; seed <= 30; seed++) {
       const { process, host } = open(seed);
@@ -92,7 +92,7 @@ describe('a power loss', () => {
     expect(lengths.size).toBeGreaterThan(4);
   });
 
-  it('may leave single sectors, as a fault', () => {
+  it('with losesOutOfOrder, a power loss can keep later sectors and zero earlier ones', () => {
     const { process, host } = open(3);
     process.machine.disk.losesOutOfOrder = true;
     make(host, A, '').syncNow();
@@ -101,7 +101,7 @@ describe('a power loss', () => {
     expect(contents(process, A)).toMatch(/\0u/);
   });
 
-  it('may undo a rename whose directory was not synced, and none that was', () => {
+  it('a power loss can undo a rename only if its directory was not synced', () => {
     let undone = 0;
     for (let seed = 1; seed <= 20; seed++) {
       const { process, host } = open(seed);
@@ -122,7 +122,7 @@ describe('a power loss', () => {
     expect([contents(process, A), contents(process, B)]).toEqual(['new', null]);
   });
 
-  it('leaves the old file or the new one, whole, where an unsynced file was renamed over it', () => {
+  it('after renaming an unsynced file over another, a power loss leaves one of the two intact', () => {
     const found = new Set<string | null>();
     for (let seed = 1; seed <= 20; seed++) {
       const { process, host } = open(seed);
@@ -135,7 +135,7 @@ describe('a power loss', () => {
     expect([...found].sort()).toEqual(['n'.repeat(5000), 'old']);
   });
 
-  it('takes nothing that the kernel wrote back, within 35 s', () => {
+  it('unsynced data survives a power loss after 35 s, because the kernel has written it back', () => {
     const { world, process, host } = open();
     make(host, A, 'u'.repeat(5000));
     world.run(35);
@@ -143,7 +143,7 @@ describe('a power loss', () => {
     expect(contents(process, A)).toHaveLength(5000);
   });
 
-  it('can take each file until 30 s after it became dirty', () => {
+  it('the kernel writes a file back between 30 and 35 s after it became dirty', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const { world, process, host } = open(seed);
       const durable = (): readonly (number | undefined)[] => [A, B].map((one) => process.directory.find(one)?.durable);
@@ -159,7 +159,7 @@ describe('a power loss', () => {
     }
   });
 
-  it('ends a sync that was under way without a word', () => {
+  it('a power loss cancels an fsync in progress without calling its callback', () => {
     const { world, process, host } = open();
     const results: (FileError | null)[] = [];
     make(host, A, 'x').sync((error) => results.push(error));
@@ -169,8 +169,8 @@ describe('a power loss', () => {
   });
 });
 
-describe('syncs', () => {
-  it('run beside the process and cover what was written before', () => {
+describe('fsync', () => {
+  it('a background fsync covers only the data written before it started', () => {
     const { world, process, host } = open();
     const results: (FileError | null)[] = [];
     const file = make(host, A, 's'.repeat(600));
@@ -182,7 +182,7 @@ describe('syncs', () => {
     expect(must(process.directory.find(A)).durable).toBe(600);
   });
 
-  it('take longer when slow, and hold the process when it waits', () => {
+  it('a slow synchronous fsync blocks the process, including its timers', () => {
     const { world, process, host } = open();
     process.machine.disk.syncDelays.add({ micros: 300_000 });
     const file = make(host, A, 'x');
@@ -198,7 +198,7 @@ describe('syncs', () => {
     expect(times[1]).toBeGreaterThan(300_000);
   });
 
-  it('end only when a stuck disk comes unstuck; a process that waits is held', () => {
+  it('on a stuck disk, fsyncs and a process that waits for one hang until the disk recovers', () => {
     const { world, process, host } = open();
     const { disk } = process.machine;
     const seen: string[] = [];
@@ -219,7 +219,7 @@ describe('syncs', () => {
     expect(must(disk.directory('p').find(A)).durable).toBe(1);
   });
 
-  it('that fail report once, and leave pages clean but not durable', () => {
+  it('a failed fsync reports its error once, and leaves the pages clean but not durable', () => {
     const { world, process, host } = open();
     process.machine.disk.failingSyncs = 1;
     const file = make(host, A, 'lost');
@@ -233,7 +233,7 @@ describe('syncs', () => {
     expect(contents(process, A)).toBe('\0\0\0\0kept');
   });
 
-  it('that lie say yes, and leave the bytes at risk', () => {
+  it('an ignored fsync reports success without making the data durable', () => {
     const { process, host } = open();
     process.machine.disk.isLying = true;
     make(host, A, 'x').syncNow();
@@ -241,8 +241,8 @@ describe('syncs', () => {
   });
 });
 
-describe('other faults', () => {
-  it('full, failing and small disks refuse writes; reads fail by themselves', () => {
+describe('other disk faults', () => {
+  it('a full, failing or too small disk refuses writes, and read errors are a separate fault', () => {
     const { process, host } = open();
     const { disk } = process.machine;
     const file = make(host, A, '12345');
@@ -259,7 +259,7 @@ describe('other faults', () => {
     expect(file.size()).toBe(6);
   });
 
-  it('bit rot flips one bit', () => {
+  it('bit rot corrupts exactly one byte of a file', () => {
     const { process, host } = open();
     make(host, A, 'x'.repeat(100));
     expect(process.machine.disk.rot('p', A)).toBe(true);

@@ -1,4 +1,7 @@
-/** Violations that the class of a failure does not describe. `test/binary/against.test.ts` has whole searches. */
+/**
+ * Tests how violations that a failure class does not capture are compared with a run of the base version.
+ * `test/binary/against.test.ts` tests whole searches.
+ */
 import { expect, test } from 'vitest';
 import { compareWithBase } from '../../../../scenarios/node/runner/againstBase.ts';
 import { failureClasses } from '../../../../sim/explore/failureClass.ts';
@@ -7,7 +10,7 @@ import { EXCUSE_CHECK, judge } from '../../../../sim/run/judge.ts';
 import { inWords } from '../../../../sim/text/phrase.ts';
 import { violated } from '../../../../sim/verify/check.ts';
 
-/** A run with this number of violations for each invariant. Only the first invariant fails it. */
+/** Returns a run with the given number of violations of each invariant. Only the first invariant fails the run. */
 const runWith = (counts: Readonly<Record<string, number>>): RunReport => {
   const verdicts = Object.entries(counts).map(([name, count], index) => ({
     name,
@@ -25,7 +28,7 @@ test.each<[Record<string, number>, Record<string, number>, string | undefined]>(
   [{ own: 2 }, { own: 1 }, 'not compared'],
   [{ 'no-crash': 9 }, { 'no-crash': 8 }, undefined],
   [{ [EXCUSE_CHECK]: 1, convergence: 1 }, { [EXCUSE_CHECK]: 1 }, 'new'],
-])('the violations %j against %j in the base', async (own, base, result) => {
+])('compareWithBase classifies the violations %j correctly when the base run has %j', async (own, base, result) => {
   const run = runWith(own);
   const seeds: number[] = [];
   const { failures, comparison } = await compareWithBase(run, failureClasses(run), async (seed) => {

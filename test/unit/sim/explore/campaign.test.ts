@@ -1,7 +1,4 @@
-/**
- * The course of a search follows from the results in the order of the candidates: not from workers, not from
- * interruptions.
- */
+/** Tests that a search depends only on its results in candidate order, not on workers or interruptions. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
@@ -38,7 +35,7 @@ const setupOf = (more: Partial<CampaignSetup> = {}): CampaignSetup => ({
   ...more,
 });
 
-/** A result that follows from the candidate alone, as a run's does. */
+/** Returns a fake result that depends only on the candidate, as the result of a real run does. */
 const outcomeOf = ({ seed, plan }: Candidate): RunSummary => {
   const size = plan?.length ?? PLAN.length;
   const lost = (seed * 7 + size * 3) % 11;
@@ -64,13 +61,13 @@ const play = (campaign: Campaign, runsMax: number, rounds = Number.POSITIVE_INFI
 };
 
 describe('a campaign', () => {
-  test('is the same each time, and goes on from its state as if it had not stopped', () => {
+  test('a campaign resumed from its saved state continues exactly like an uninterrupted campaign', () => {
     const whole = new Campaign(setupOf());
     const candidates = play(whole, 300);
     expect(candidates).toHaveLength(300);
     const begun = new Campaign(setupOf());
     const first = play(begun, 300, 2);
-    // An interrupted round leaves nothing behind.
+    // A round that is started but not finished does not affect the saved state.
     const saved = JSON.stringify(begun.state);
     begun.nextRound(300);
     const continued = new Campaign(setupOf(), JSON.parse(saved) as CampaignState);
@@ -78,7 +75,7 @@ describe('a campaign', () => {
     expect(JSON.stringify(continued.state)).toBe(JSON.stringify(whole.state));
   });
 
-  test('begins with fresh seeds, then gives half of each round to new plans for seeds that it has seen', () => {
+  test('a campaign starts with fresh seeds, then spends half of each round on mutated plans', () => {
     const candidates = play(new Campaign(setupOf()), ROUND_RUNS * 3);
     expect(candidates.slice(0, ROUND_RUNS)).toEqual(
       Array.from({ length: ROUND_RUNS }, (_, index) => ({ seed: 100 + index })),
@@ -92,7 +89,7 @@ describe('a campaign', () => {
     expect(new Set(mutants.map(({ plan }) => JSON.stringify(plan))).size).toBeGreaterThan(ROUND_RUNS / 2);
   });
 
-  test('another seed takes another course, and without mutation all seeds are fresh', () => {
+  test("a campaign's plans depend on its first seed, and without mutation it runs only fresh seeds", () => {
     const plans = (firstSeed: number): string =>
       JSON.stringify(play(new Campaign(setupOf({ firstSeed })), 200).map(({ plan }) => plan));
     expect(plans(100)).not.toBe(plans(101));
@@ -101,14 +98,14 @@ describe('a campaign', () => {
     );
   });
 
-  test('shards share out the fresh seeds', () => {
+  test('each fresh seed of a campaign is run by exactly one shard', () => {
     const seeds = [0, 1, 2].flatMap((shard) =>
       play(new Campaign(setupOf({ shard, shards: 3, mutates: false })), 40).map(({ seed }) => seed),
     );
     expect(seeds.sort((left, right) => left - right)).toEqual(Array.from({ length: 120 }, (_, index) => 100 + index));
   });
 
-  test('shards come to the state of the whole, as far as reports go', () => {
+  test('merging the states of shards gives the state of an unsharded campaign, except for rare runs', () => {
     const whole = new Campaign(setupOf({ mutates: false }));
     play(whole, 1000);
     const shards = [0, 1, 2, 3, 4, 5, 6].map((shard) => {
@@ -120,7 +117,7 @@ describe('a campaign', () => {
     expect(mergeCampaigns(shards)).toEqual({ ...state, best: { ...state.best, rare: [] } });
   });
 
-  test('groups failures, counts all of them and keeps the first ones', () => {
+  test('a campaign groups and counts all failures, and keeps the first runs of each group', () => {
     const campaign = new Campaign(setupOf({ mutates: false }));
     play(campaign, 1000);
     const { groups, failedRuns, tallies, runs } = campaign.state;
@@ -135,7 +132,7 @@ describe('a campaign', () => {
     expect(Object.values(tallies.lost).reduce((sum, count) => sum + count, 0)).toBe(runs);
   });
 
-  test('counts what was forgiven by its reason, with the seeds', () => {
+  test('a campaign counts expected unavailability by cause, and lists the seeds', () => {
     const campaign = new Campaign(setupOf({ mutates: false }));
     const excuse = (why: string, node: string): Excuse => ({
       check: 'service-restored',
@@ -155,7 +152,7 @@ describe('a campaign', () => {
     ]);
   });
 
-  test('remembers the worst, the earliest of equal ones', () => {
+  test('a campaign keeps its worst runs, preferring the earliest in a tie', () => {
     const campaign = new Campaign(setupOf({ mutates: false }));
     const candidates = play(campaign, 100);
     const worst = Math.max(...candidates.map((candidate) => outcomeOf(candidate).lost));
@@ -170,12 +167,12 @@ describe('a campaign', () => {
   });
 });
 
-describe('a state file', () => {
+describe('a campaign state file', () => {
   const played = new Campaign(setupOf());
   play(played, 130);
   const file = { explore: 1, campaigns: [{ scenario: 's', digest: 'd', state: played.state }] };
 
-  test('comes back as it was', () => {
+  test('a campaign state file is read back unchanged', () => {
     expect(readCampaignFile(JSON.parse(JSON.stringify(file)), 'f')).toEqual(JSON.parse(JSON.stringify(file)));
   });
 
@@ -210,12 +207,12 @@ describe('a state file', () => {
         ],
       },
     ],
-  ])('%s is refused by name', (_, value) => {
+  ])('an invalid state file is rejected with its file name: %s', (_, value) => {
     expect(() => readCampaignFile(value, 'state.json')).toThrow(ScenarioError);
     expect(() => readCampaignFile(value, 'state.json')).toThrow(/^state\.json: /);
   });
 
-  test('belongs to one search', () => {
+  test('the digest in a state file changes with the seed, shard, objective, scenario or injected bugs', () => {
     const digest = setupDigest(setupOf(), []);
     expect(setupDigest(setupOf(), [])).toBe(digest);
     for (const other of [
@@ -229,7 +226,7 @@ describe('a state file', () => {
     expect(setupDigest(setupOf(), ['bug'])).not.toBe(digest);
   });
 
-  // What release 7248f32 wrote for `explore FILE --seeds 1`.
+  // The digests that release 7248f32 wrote for `explore FILE --seeds 1`.
   test.each([
     ['environment', '475c35df7b8876b4'],
     ['isolated', 'e19896a873bb05ca'],
@@ -237,7 +234,7 @@ describe('a state file', () => {
     ['saving', '9f0ca8d720156fc4'],
     ['short', '0f68ce0f24f6e9e0'],
     ['slots', '092e67d78626c43c'],
-  ])('one of version 1 still belongs to its search: %s', (name, digest) => {
+  ])('the digest of a version 1 state file still matches its search: %s', (name, digest) => {
     const text = readFileSync(new URL(`../../../compat/v1/scenarios/${name}.json`, import.meta.url), 'utf8');
     const scenario = resolve(validateScenario(JSON.parse(text), name), noOtherFiles);
     const setup: CampaignSetup = { scenario, firstSeed: 1, shard: 0, shards: 1, objective: null, mutates: true };

@@ -1,4 +1,4 @@
-/** What an entry of a plan led to first: by what nodes say with it and without it. */
+/** Tests finding the first effect of a plan step by comparing the nodes' logs with and without the step. */
 import { expect, test } from 'vitest';
 import { type Said, consequencesOf } from '../../../../sim/explore/consequences.ts';
 import { expandScenario } from '../../../../sim/fault/expandPlan.ts';
@@ -13,7 +13,7 @@ const [kill, clog, pause] = ['kill', 'clog', 'pause'].map((kind) => ({
 })) as [never, never, never];
 const said = (atMs: number, node: string, message: string): Said => ({ atMs, node, message });
 
-/** A kill is noticed by n2, a pause makes n3 say something later; a clog is heard of nowhere. */
+/** A fake run in which a kill adds a log line on n2, a pause delays a log line on n3, and `clog` changes no log. */
 const run = ({ plan }: ExpandedScenario, sink: TraceSink): void => {
   const kinds = plan.map((entry) => entry.do);
   const log = [
@@ -29,7 +29,7 @@ const run = ({ plan }: ExpandedScenario, sink: TraceSink): void => {
   if (kinds.includes('pause')) throw new Error('which is the failure');
 };
 
-test('each entry has the first thing that is said otherwise without it', () => {
+test('consequencesOf gives, for each plan step, the first log line that differs without the step', () => {
   expect(consequencesOf(expandScenario(scenarioWith([kill, clog, pause]), 1), run)).toEqual([
     { entry: kill, first: said(1001, 'n2', 'lost n1'), instead: said(2500, 'n3', 'synced') },
     { entry: clog, first: null, instead: null },
@@ -37,7 +37,7 @@ test('each entry has the first thing that is said otherwise without it', () => {
   ]);
 });
 
-test('no run begins when the time is over, and none without a plan, or for a long one', () => {
+test('consequencesOf starts no run if the time is up, or the plan is empty or too long', () => {
   const five = [kill, clog, pause, kill, clog];
   expect(consequencesOf(expandScenario(scenarioWith(five), 1), () => expect.fail('a run'))).toEqual([]);
   expect(

@@ -1,4 +1,4 @@
-/** Coverage: what a campaign reached, what it could have reached and did not, in whatever order its runs are added. */
+/** Tests coverage: the points that a campaign reached or missed, regardless of the order in which runs are added. */
 import { describe, expect, test } from 'vitest';
 import { MARKS } from '../../../../engine/index.ts';
 import { findScenario, resolve } from '../../../../scenarios/index.ts';
@@ -30,7 +30,7 @@ const some = (runs: number, mark: string): Coverage => ({
 });
 
 describe('coverage', () => {
-  test('adding up does not mind the order, nor how it is grouped', () => {
+  test('mergeCoverage is commutative and associative', () => {
     const [one, two, three] = [some(1, 'sentinelTilt'), some(2, 'aofTailCut'), some(3, 'sentinelTilt')] as const;
     const left = mergeCoverage(mergeCoverage(one, two), three);
     expect(mergeCoverage(three, mergeCoverage(two, one))).toEqual(left);
@@ -39,7 +39,7 @@ describe('coverage', () => {
     expect(mergeCoverage(NO_COVERAGE, one)).toEqual(one);
   });
 
-  test('a deployment is asked only for what it can reach', () => {
+  test('only coverage points that apply to a deployment count as reachable', () => {
     const alone = reachableMarks(named('persistence/power-loss-always'));
     expect(alone).toContain('aofSyncFatal');
     for (const name of alone) expect(['server', 'persistence']).toContain(MARKS[name].room);
@@ -52,7 +52,7 @@ describe('coverage', () => {
     expect(clustered).not.toContain('sentinelTilt');
   });
 
-  test('what never struck, never compared and was never reached is named', () => {
+  test('neverExercised lists faults never injected, invariants never checked and points never reached', () => {
     const scenario = { ...named('sentinel/chaos'), plan: { generate: 'chaos', kinds: ['kill', 'pause'] } } as const;
     const coverage: Coverage = {
       runs: 3,
@@ -70,7 +70,7 @@ describe('coverage', () => {
     );
   });
 
-  test('a run counts what it did', () => {
+  test("a run's coverage counts its injected faults and invariant comparisons", () => {
     const scenario = named('persistence/power-loss-always');
     const report = runScenario(scenario, 1);
     const coverage = addCoverage(NO_COVERAGE, report);

@@ -1,4 +1,7 @@
-/** Two runs fail in the same way when check and cause are equal, whatever the names, places and numbers. */
+/**
+ * Tests failure classes. Two runs fail in the same way if their invariant and cause match, ignoring names, positions
+ * and numbers.
+ */
 import { describe, expect, test } from 'vitest';
 import { type FailureClass, failureClasses, sameFailure } from '../../../../sim/explore/failureClass.ts';
 import { type Phrase, inWords, phrase } from '../../../../sim/text/phrase.ts';
@@ -25,7 +28,7 @@ const classesOf = (
   );
 
 describe('failureClasses', () => {
-  test('names, places, identifiers and how many more do not count', () => {
+  test('a failure class ignores node names, offsets, IDs and the count of further violations', () => {
     const first = classesOf([
       violated('history-prefix', 'n1 applied 80f0b629:4348, which its primary never produced', 7),
     ]);
@@ -36,14 +39,14 @@ describe('failureClasses', () => {
     expect(second).toEqual(first);
   });
 
-  test('lists of names are as long as they are', () => {
+  test('a failure class ignores the length of a list of node names', () => {
     const cause = (detail: string): string | undefined => classesOf([violated('convergence', detail)])[0]?.cause;
     expect(cause('n1, n2 and n3 differ; n1 is dead')).toBe('* differ');
     expect(cause('n1 differ')).toBe('* differ');
     expect(cause('redis-main and nobody differ')).not.toBe('* differ');
   });
 
-  test('what was violated first comes first, what can be blamed on the plan last', () => {
+  test('failure classes are ordered by first violation, with problems of the plan last', () => {
     const report = reportWith(
       [
         "plan entry 'kill' was not exercised: its time never came",
@@ -56,7 +59,7 @@ describe('failureClasses', () => {
     expect(failureClasses(report).map(({ check }) => check)).toEqual(['early', 'late', 'convergence', 'plan']);
   });
 
-  test('a bug of the ledger by its cause, one class for each', () => {
+  test('lost writes that the ledger counts as bugs get one failure class per cause', () => {
     const lost = (cause: string, permitted: boolean): LostWrite => ({
       client: 'C1',
       operation: 'x',
@@ -84,7 +87,7 @@ describe('failureClasses', () => {
     expect(bound).toEqual([{ check: 'lost writes', cause: 'more than expected: mostly c, permitted' }]);
   });
 
-  test('bounds say on which side', () => {
+  test('the failure class of a missed bound states whether the value was too low or too high', () => {
     expect(
       failureClasses(reportWith(['unavailable ms: 9, expected 10 to any', 'failovers: 3, expected 0 to 1'])),
     ).toEqual([
@@ -94,13 +97,13 @@ describe('failureClasses', () => {
   });
 });
 
-describe('codes', () => {
+describe('codes of failure classes', () => {
   const classOf = (message: Phrase): FailureClass =>
     classesOf([{ ...violated('some-check', inWords(message)), phrase: message }])[0] as FailureClass;
   const voted = (node: string, name: string): Phrase =>
     phrase('election.votedForTwoOf', { node, epoch: 3, name, first: 'a1', second: 'b2' });
 
-  test('keep the values that are the same in every run', () => {
+  test('a failure code keeps run-independent values such as the service name, but not node names', () => {
     expect(classOf(voted('n1', 'cart'))).toEqual({
       check: 'some-check',
       cause: '* voted in epoch * of cart for * and for *',
@@ -111,7 +114,7 @@ describe('codes', () => {
     expect(sameFailure(classOf(voted('n1', 'cart')), classOf(voted('n1', 'shop')))).toBe(false);
   });
 
-  test('only the first statement counts', () => {
+  test('only the first statement of a compound message determines the failure class', () => {
     const first = voted('n1', 'cart');
     expect(classOf(phrase('found.more', { first, count: 2 }))).toEqual(classOf(first));
     expect(classOf(phrase('both', { first, second: phrase('primary.none') }))).toEqual(classOf(first));
@@ -120,13 +123,13 @@ describe('codes', () => {
     );
   });
 
-  test('a message that no release had is identified by its code alone', () => {
+  test('a failure whose message is in no earlier release is matched by its code alone', () => {
     const saved = { check: 'some-check', cause: 'an earlier wording', code: 'strike.podsReplaced' };
     expect(sameFailure(classOf(phrase('strike.podsReplaced', { count: 2, seconds: 9 })), saved)).toBe(true);
     expect(sameFailure(classOf(phrase('strike.reset', { count: 2 })), saved)).toBe(false);
   });
 
-  test('a class without a code is compared by its cause', () => {
+  test('a failure class without a code is compared by its cause', () => {
     const found = classOf(voted('n1', 'cart'));
     expect(sameFailure(found, { check: found.check, cause: found.cause })).toBe(true);
     expect(sameFailure({ check: found.check, cause: 'another' }, found)).toBe(false);

@@ -1,16 +1,16 @@
-/** Percentiles and histograms of tallies. */
+/** Tests the percentiles and histograms that are computed from value counts. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { distribution, histogram, tallyOf } from '../../../../sim/explore/histogram.ts';
 
-test('percentiles are values that occurred', () => {
+test('percentiles are observed values, never interpolated', () => {
   expect(distribution(tallyOf([5, 1, 3, 2, 4]))).toEqual({ median: 3, p90: 5, max: 5 });
   expect(distribution(tallyOf([7]))).toEqual({ median: 7, p90: 7, max: 7 });
   expect(distribution(tallyOf([0, 0, 0, 9]))).toEqual({ median: 0, p90: 9, max: 9 });
   expect(distribution(tallyOf([]))).toEqual({ median: 0, p90: 0, max: 0 });
 });
 
-test('percentiles are those of the sorted values', () => {
+test('percentiles match the nearest-rank values of the sorted input', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(50), { minLength: 1, maxLength: 60 }), (values) => {
       const sorted = [...values].sort((left, right) => left - right);
@@ -20,7 +20,7 @@ test('percentiles are those of the sorted values', () => {
   );
 });
 
-test('a histogram counts every value, in a few lines', () => {
+test('a histogram counts every value, in at most nine lines', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(100_000), { minLength: 1, maxLength: 100 }), (values) => {
       const lines = histogram(tallyOf(values));

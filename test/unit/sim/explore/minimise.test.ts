@@ -1,17 +1,17 @@
-/** Delta debugging over lists: what is left fails, and needs every item. */
+/** Tests delta debugging of lists: the reduced list still fails, and each of its items is needed. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { minimise as search } from '../../../../sim/explore/minimise.ts';
 import type { Attempts } from '../../../../sim/explore/shrink.ts';
 
-/** With a test that needs no runs, the search ends at its first step. */
+/** Minimises `items` synchronously. The predicate needs no runs, so the generator finishes on its first step. */
 const minimise = (items: readonly number[], fails: (left: readonly number[]) => boolean): readonly number[] =>
   search(items, function* (left): Attempts<boolean> {
     yield* [];
     return fails(left);
   }).next().value as readonly number[];
 
-test('finds exactly the items that are needed together', () => {
+test('minimise finds exactly the items that together cause the failure', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 40 }), fc.array(fc.nat(39), { maxLength: 4 }), (length, wanted) => {
       const items = Array.from({ length }, (_, index) => index);
@@ -27,7 +27,7 @@ test('finds exactly the items that are needed together', () => {
   );
 });
 
-test('never grows, and keeps what was given where nothing can go', () => {
+test('minimise returns either a shorter list that still fails or the original list', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(), { maxLength: 20 }), fc.func(fc.boolean()), (items, fails) => {
       const found = minimise(items, (left) => fails([...left]));

@@ -1,4 +1,4 @@
-/** Reports and summaries that tests make up: only what the search looks at. */
+/** Builds fake scenarios, reports and summaries for tests, with only the fields that the search reads. */
 import type { FailureClass } from '../../../../sim/explore/failureClass.ts';
 import { NO_COVERAGE } from '../../../../sim/explore/coverage.ts';
 import type { RunSummary } from '../../../../sim/explore/runSummary.ts';
@@ -54,7 +54,7 @@ export const scenarioWith = (
   ...more,
 });
 
-/** A report of a run that had these failures. */
+/** Returns a fake run report with the given failures. */
 export const reportWith = (failures: readonly string[], more: Partial<RunReport> = {}): RunReport =>
   ({
     scenario: 'test/made-up',

@@ -1,9 +1,9 @@
-/** Signatures tell courses apart, not times and names. */
+/** Tests that signatures distinguish runs by their behaviour, not by exact times or names. */
 import { expect, test } from 'vitest';
 import { featuresOf, signatureOf } from '../../../../sim/explore/signature.ts';
 import { reportWith } from './reports.ts';
 
-test('counts matter by their magnitude, and nodes by what they became', () => {
+test("a run's signature depends on the magnitude of counts and on final node states, in any order", () => {
   const base = { marks: { tiltEntered: 5 }, fired: { kill: 2 }, unavailableMs: 4100 };
   const same = { marks: { tiltEntered: 7 }, fired: { kill: 3 }, unavailableMs: 5900 };
   const other = { marks: { tiltEntered: 8 }, fired: { kill: 2 }, unavailableMs: 4100 };
@@ -15,7 +15,7 @@ test('counts matter by their magnitude, and nodes by what they became', () => {
   expect(signature({ ...base, nodes: turned.slice(1) })).not.toBe(signature(base));
 });
 
-test('features are sorted, each once', () => {
+test('the features of a run are sorted and unique', () => {
   const features = featuresOf(reportWith([], { marks: { a: 1, b: 40 }, fired: { kill: 1 } }));
   expect(features).toEqual([...new Set(features)].sort());
   expect(features).toEqual(

@@ -1,4 +1,7 @@
-/** What plans may ask of redis-cli: wrong parameters are refused before anything runs, and a step can be waited for. */
+/**
+ * Tests plan steps that run `redis-cli --cluster`: invalid parameters are rejected before the run, and the tool's
+ * progress can trigger faults.
+ */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/index.ts';
 import { clusterClients, threeAndThree } from '../../../../scenarios/catalog/cluster/deployment.ts';
@@ -33,7 +36,7 @@ const refused = (entry: PlanEntry): string => {
   }
 };
 
-describe('parameters', () => {
+describe('parameters of cluster plan steps', () => {
   test.each<readonly [string, PlanEntry, RegExp]>([
     ['no target', { when: at(1), do: 'moveSlots', with: { to: 'n2', slots: 1 } }, /requires a target/],
     [
@@ -56,7 +59,9 @@ describe('parameters', () => {
       /true or false/,
     ],
     ['whom to meet is missing', { when: at(1), do: 'addNode', target: 'n1' }, /with.member: is required/],
-  ])('refused: %s', (_, entry, message) => expect(refused(entry)).toMatch(message));
+  ])('an invalid cluster plan step is rejected before the run: %s', (_, entry, message) =>
+    expect(refused(entry)).toMatch(message),
+  );
 
   test.each([
     moveSlots(at(1), 'n1', 'n2', '5'),
@@ -65,10 +70,10 @@ describe('parameters', () => {
     addNode(at(1), 'n1', 'n2', 'n3'),
     removeNode(at(1), 'n1', 'n2'),
     kill(at(1), 'redis-cli'),
-  ])('taken: %o', (entry) => expect(refused(entry)).toBe('taken'));
+  ])('the cluster plan step %o is accepted', (entry) => expect(refused(entry)).toBe('taken'));
 });
 
-test('a plan strikes behind the third step, and the program that died does no fourth', () => {
+test('redis-cli can be killed after a chosen step of a slot move, and performs no further steps', () => {
   const steps: string[] = [];
   const report = runScenario(
     scenario(

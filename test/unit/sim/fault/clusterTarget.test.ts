@@ -1,4 +1,4 @@
-/** Roles in a cluster: who owns a slot by the newest claim, and who follows that. */
+/** Tests fault targets in a cluster: the owner of a slot according to the newest claim, and its replicas. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Note, SLOTS, bytes, keySlot } from '../../../../engine/index.ts';
 import { ClusterView } from '../../../../sim/verify/views/clusterView.ts';
@@ -51,7 +51,7 @@ class Clustered {
     return this.views.find((view) => view.name === name) as ClusterView;
   }
 
-  /** `name` says that `owner` has the slots. */
+  /** Records that the node `name` reports `owner` as the owner of `slots`. */
   hear(name: string, slots: readonly number[], owner: string | null, configEpoch: number, byCommand = false): void {
     const note: Note = {
       kind: 'slots',
@@ -79,7 +79,7 @@ class Clustered {
   }
 }
 
-/** n1 and n2 have half of the slots each; n3 and n4 follow n1, n5 follows n2. */
+/** Returns a cluster in which n1 and n2 each own half of the slots. n3 and n4 replicate n1, and n5 replicates n2. */
 const five = (): Clustered => {
   const made = new Clustered(['n1', 'n2', 'n3', 'n4', 'n5']);
   made.hear('n1', range(0, HALF), 'n1', 1);
@@ -90,7 +90,7 @@ const five = (): Clustered => {
   return made;
 };
 
-describe('slots', () => {
+describe('targets by slot or key', () => {
   test.each([
     ['the primary of slot 0', ['n1']],
     [`the primary of slot ${SLOTS - 1}`, ['n2']],
@@ -99,9 +99,11 @@ describe('slots', () => {
     [`a replica of slot ${HALF}`, ['n5']],
     ['the primary of key {x}:1', [keySlot(bytes('x')) < HALF ? 'n1' : 'n2']],
     ['the primary of key a key', [keySlot(bytes('a key')) < HALF ? 'n1' : 'n2']],
-  ])('%s', (target, names) => expect(five().names(target)).toEqual(names));
+  ])('the target "%s" resolves to the matching cluster nodes', (target, names) =>
+    expect(five().names(target)).toEqual(names),
+  );
 
-  test('the newest claim counts, whatever others hold, and an older one that comes later does not', () => {
+  test('a slot belongs to the node that claims it with the highest epoch, whatever other nodes report', () => {
     const made = five();
     made.hear('n4', [0], 'n3', 7);
     expect(made.names('the primary of slot 0')).toEqual(['n1']);
@@ -111,7 +113,7 @@ describe('slots', () => {
     expect(made.names('the primaries')).toEqual(['n2', 'n3']);
   });
 
-  test('a dead primary is nobody, and its replicas still are', () => {
+  test('slot targets skip dead nodes, but still match the live replicas of a dead primary', () => {
     const made = five();
     made.set('n1', 'dead');
     expect(made.names('the primary of slot 0')).toEqual([]);
@@ -120,7 +122,7 @@ describe('slots', () => {
     expect(made.names('a replica of slot 0')).toEqual(['n4']);
   });
 
-  test('a slot that an operator took away has nobody', () => {
+  test('a slot that an operator has unassigned has neither a primary nor replicas', () => {
     const made = five();
     made.hear('n1', [3], null, 0, true);
     expect([made.names('the primary of slot 3'), made.names('the replicas of slot 3')]).toEqual([[], []]);
@@ -128,8 +130,8 @@ describe('slots', () => {
   });
 });
 
-describe('primaries', () => {
-  test('a minority and a majority of those that own slots, which never overlap, counted dead or alive', () => {
+describe('targets for groups of primaries', () => {
+  test('the minority and majority of primaries are disjoint, and are chosen before dropping dead nodes', () => {
     const made = new Clustered(['n1', 'n2', 'n3', 'n4', 'n5']);
     for (const [index, { name }] of made.views.entries()) made.hear(name, [index], name, index + 1);
     expect(made.names('a minority of the primaries')).toEqual(['n1', 'n2']);
@@ -145,7 +147,7 @@ describe('primaries', () => {
     ]);
   });
 
-  test('before anybody owns anything: nobody', () => {
+  test('targets for primaries match no node before any slot is assigned', () => {
     const made = new Clustered(['n1', 'n2']);
     for (const target of [
       'the primaries',
@@ -158,17 +160,17 @@ describe('primaries', () => {
   });
 });
 
-describe('what can be nobody ever', () => {
+describe('cluster targets that can never match', () => {
   test.each([
     ['the primary of slot 16384', 'slot 16384 does not exist; the last slot is 16383'],
     ['a replica of slot 999999999', 'slot 999999999 does not exist'],
     ['the primary of key \u20ac', 'the key must contain only single-byte characters'],
-  ])('%s is refused', (target, why) => {
+  ])('the target "%s" is rejected as invalid', (target, why) => {
     expect(() => checkTarget(five().parts, target)).toThrow(why);
     expect(() => five().names(target)).toThrow(why);
   });
 
-  test('outside a cluster all of them are', () => {
+  test('cluster targets are rejected if the deployment is not a cluster', () => {
     const { parts } = new Clustered([]);
     for (const target of [
       'the primary of slot 1',

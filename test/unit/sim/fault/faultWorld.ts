@@ -1,11 +1,11 @@
-/** Worlds for the tests of single faults: a primary with two replicas and three clients, and what their traces show. */
+/** Helpers for tests of single faults. They run a primary with two replicas and three clients, and query the trace. */
 import { threeClients } from '../../../../scenarios/authoring/plan.ts';
 import { appendOnly, primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import type { PlanEntry, ResolvedScenario, Topology, TraceRecord } from '../../../../sim/index.ts';
 import type { RunReport, StrikeReport } from '../../../../sim/report.ts';
 import { runScenario } from '../../../../sim/run/run.ts';
 
-/** Replicas have their first snapshot by then. */
+/** The default time of the fault. The replicas have finished their first full sync by then. */
 export const FAULT_MS = 7000;
 export const END_MS = 14_000;
 
@@ -13,7 +13,7 @@ export interface FaultRun {
   readonly report: RunReport;
   readonly records: readonly TraceRecord[];
   readonly strike: StrikeReport;
-  /** Those of a kind between two times. */
+  /** Returns the trace records of the given kind between two times. */
   between(fromMs: number, toMs: number, kind: string): readonly TraceRecord[];
 }
 
@@ -31,7 +31,7 @@ const faultScenario = (
   expects: { verdicts: {} },
 });
 
-/** Injects at `FAULT_MS` unless the entries say when. */
+/** Runs a scenario with one plan step at `FAULT_MS`, or with a list of steps that have their own times. */
 export const runFault = (
   entry: Omit<PlanEntry, 'when'> | readonly PlanEntry[],
   topology?: Topology,
@@ -55,7 +55,7 @@ export const runFault = (
   };
 };
 
-/** How many operations of a client were answered with `ok` between two times. */
+/** Returns the number of a client's operations that completed with `ok` between two times. */
 export const completed = ({ between }: FaultRun, client: string, fromMs: number, toMs: number): number =>
   between(fromMs, toMs, 'complete').filter(({ node, detail }) => node === client && detail?.['outcome'] === 'ok')
     .length;

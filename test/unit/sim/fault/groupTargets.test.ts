@@ -1,4 +1,4 @@
-/** Groups of machines by place and by state, as faults and partitions mean them. */
+/** Tests the targets of faults and partitions that select groups of machines by location or state. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/index.ts';
 import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
@@ -41,7 +41,7 @@ const world = (specs: readonly Spec[], leader: string | null = null): WorldParts
   } as unknown as WorldParts;
 };
 
-/** A sentinel beside each of three nodes, one sentinel alone, and clients in two zones. */
+/** Three data nodes that each share a machine with a sentinel, a separate sentinel, and clients in two zones. */
 const specs: readonly Spec[] = [
   { name: 'n1', kind: 'redis', machine: 'm1', zone: 'east' },
   { name: 's1', kind: 'sentinel', machine: 'm1', zone: 'east' },
@@ -60,7 +60,7 @@ const processes = (target: string, parts: WorldParts = world(specs)): readonly s
 
 describe('groups of machines', () => {
   test.each([
-    // Clients are no part of the deployment, whatever their zone.
+    // A zone target excludes the zone's clients, because they are not part of the deployment.
     ['zone east', ['m1', 'm4']],
     ['zone west', ['m2', 'm3']],
     ['zone north', []],
@@ -69,11 +69,13 @@ describe('groups of machines', () => {
     ['the clients of zone north', []],
     ['a minority of the machines', ['m1']],
     ['a majority of the machines', ['m2', 'm3', 'm4']],
-    // By the names of the processes: n3, s2.
+    // The machines are ordered by the names of their dead processes: n3, s2.
     ['the dead nodes', ['m3', 'm2']],
-  ])('%s', (target, expected) => expect(machines(target)).toEqual(expected));
+  ])('the target "%s" resolves to the matching machines', (target, expected) =>
+    expect(machines(target)).toEqual(expected),
+  );
 
-  test('processes: all that run there, or should', () => {
+  test('a group target resolves to all its processes, whether running or dead', () => {
     expect(processes('zone west')).toEqual(['n2', 's2', 'n3', 's3']);
     expect(processes('the dead nodes')).toEqual(['n3', 's2']);
     expect(processes('the clients')).toEqual(['C1', 'P1']);
@@ -85,7 +87,7 @@ describe('groups of machines', () => {
     [3, 1],
     [4, 1],
     [5, 2],
-  ])('of %i machines the minority has %i, and nobody is in both', (count, expected) => {
+  ])('with %i machines the minority has %i, and does not overlap the majority', (count, expected) => {
     const parts = world(
       Array.from({ length: count }, (_, index): Spec => ({
         name: `n${index}`,
@@ -101,18 +103,18 @@ describe('groups of machines', () => {
     expect(majority).toHaveLength(count - expected);
   });
 
-  test('nobody is dead: nobody', () => {
+  test('the target "the dead nodes" matches nothing while all nodes are running', () => {
     const alive = world(specs.map((spec) => ({ ...spec, state: 'running' })));
     expect([machines('the dead nodes', alive), processes('the dead nodes', alive)]).toEqual([[], []]);
   });
 
-  test('a machine of that name is meant before the group', () => {
+  test('a machine or process name takes precedence over a group target with the same name', () => {
     const named = world([...specs, { name: 'the clients', kind: 'redis', machine: 'zone west', zone: 'east' }]);
     expect(machines('zone west', named)).toEqual(['zone west']);
     expect(processes('the clients', named)).toEqual(['the clients']);
   });
 
-  test('what is no group is refused by name', () => {
+  test('an unknown group target is rejected', () => {
     for (const target of ['the client', 'all machines', 'a majority of the clients']) {
       expect(() => machines(target)).toThrow(ScenarioError);
     }
@@ -120,14 +122,14 @@ describe('groups of machines', () => {
   });
 });
 
-describe('a voter', () => {
-  test('is the first living sentinel that does not lead', () => {
+describe('the target "a voter"', () => {
+  test('the target "a voter" is the first live sentinel that is not the leader', () => {
     expect(processes('a voter', world(specs, 's1'))).toEqual(['s3']);
     expect(processes('a voter', world(specs, 's3'))).toEqual(['s1']);
     expect(processes('a voter', world(specs))).toEqual(['s1']);
   });
 
-  test('is nobody where only the leader lives', () => {
+  test('the target "a voter" matches nothing if the leader is the only live sentinel', () => {
     expect(
       processes(
         'a voter',
@@ -140,11 +142,11 @@ describe('a voter', () => {
   });
 });
 
-describe('the others: whoever stands in no other group of a partition', () => {
+describe('the partition group "the others"', () => {
   const groups = (...lists: readonly (readonly string[])[]): ReturnType<typeof runFault> =>
     runFault({ do: 'partition', with: { groups: lists }, forMs: 3000 });
 
-  test('the clients are cut from all of the deployment, and nobody else from anybody', () => {
+  test('partitioning "the clients" from "the others" stops client traffic but not replication', () => {
     const run = groups(['the clients'], ['the others']);
     const [clients, others] = (run.strike.resolved ?? '').split(' | ').map((side) => side.split(' '));
     expect(clients).toEqual(expect.arrayContaining(['C1', 'C2', 'C3']));
@@ -155,14 +157,14 @@ describe('the others: whoever stands in no other group of a partition', () => {
     expect(run.report.syncs).toMatchObject({ full: 2, partialOk: 0 });
   });
 
-  test('may come first, and is taken behind the rest', () => {
+  test('"the others" excludes the members of later groups, even when it is listed first', () => {
     const run = groups(['the others'], ['redis-replica-2']);
     expect(run.strike.resolved?.endsWith(' | redis-replica-2')).toBe(true);
     expect(run.strike.resolved).not.toMatch(/redis-replica-2.* \|/);
     expect(completed(run, 'C1', FAULT_MS + 100, FAULT_MS + 3000)).toBeGreaterThan(0);
   });
 
-  test('nobody is left: the entry is not exercised', () => {
+  test('a partition is not injected if "the others" is empty', () => {
     const run = groups(['the clients', 'zone zone-a', 'operator'], ['the others']);
     expect(run.strike).toMatchObject({ resolved: null, outcome: 'not exercised: the target matched nothing' });
   });

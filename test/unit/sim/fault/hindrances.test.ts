@@ -1,4 +1,4 @@
-/** What may have swallowed a word between two processes: by time, by place, and by whether it still stands. */
+/** Tests which faults can explain why one process receives nothing from another, by their time, reach and duration. */
 import { describe, expect, test } from 'vitest';
 import { causeId } from '../../../../engine/index.ts';
 import { Hindrances, type Reach } from '../../../../sim/fault/hindrances.ts';
@@ -10,7 +10,10 @@ const there = process('there');
 const aside = process('aside');
 const stack = ({ machine }: SimProcess): SimProcess['machine']['stack'] => machine.stack;
 
-/** One entry at event 10, and what silenced `there` for `here` since an event. */
+/**
+ * Adds a fault at event 10, and returns whether it explains why `here` has had no message from `there` since the event
+ * `since`.
+ */
 const silenced = (reach: Reach, since: number, isLasting = false, endedBy?: number): boolean => {
   const hindrances = new Hindrances();
   const entry = hindrances.add(causeId(10), 1000, 'it', reach, isLasting);
@@ -18,7 +21,7 @@ const silenced = (reach: Reach, since: number, isLasting = false, endedBy?: numb
   return hindrances.whySilent(here, there, causeId(since)).length === 1;
 };
 
-describe('where it struck', () => {
+describe('the reach of a fault', () => {
   test.each([
     ['the one that is not heard', { processes: [there] }, true],
     ['its machine', { machines: [there.machine] }, true],
@@ -37,34 +40,35 @@ describe('where it struck', () => {
       false,
     ],
     ['nobody', {}, false],
-  ] as readonly (readonly [string, Reach, boolean])[])('%s', (_, reach, expected) =>
-    expect(silenced(reach, 5)).toBe(expected),
+  ] as readonly (readonly [string, Reach, boolean])[])(
+    'whySilent blames a fault only if it affects either peer or their link: %s',
+    (_, reach, expected) => expect(silenced(reach, 5)).toBe(expected),
   );
 });
 
-describe('when it struck', () => {
+describe('the time of a fault', () => {
   const reach: Reach = { processes: [there] };
-  test('after the last word, or before it', () => {
+  test("an instantaneous fault explains a peer's silence only if it came after the last message", () => {
     expect(silenced(reach, 9)).toBe(true);
     expect(silenced(reach, 11)).toBe(false);
   });
 
-  test('what lasts counts while it lasts, and if it ended after the last word', () => {
+  test("a lasting fault explains a peer's silence while active, or if it ended after the last message", () => {
     expect(silenced(reach, 11, true)).toBe(true);
     expect(silenced(reach, 11, true, 15)).toBe(true);
     expect(silenced(reach, 20, true, 15)).toBe(false);
   });
 
-  test('a kill counts until the process runs again, though its last word came later', () => {
+  test("a kill explains a peer's silence until it restarts, even if a message arrived after the kill", () => {
     expect(silenced({ ...reach, stands: () => true }, 11)).toBe(true);
     expect(silenced({ ...reach, stands: () => false }, 11)).toBe(false);
-    // A power loss that a boot has ended, and its plan has not.
+    // A power loss that a boot has already ended, although its plan step is still active.
     expect(silenced({ ...reach, stands: () => false }, 11, true)).toBe(false);
   });
 });
 
-describe('looking things up', () => {
-  test('the last before a time, the last on a process, the last that stood in its way', () => {
+describe('lookups of recorded faults', () => {
+  test('recorded faults can be looked up by time, by ID and by the process that they affected', () => {
     const hindrances = new Hindrances();
     expect(hindrances.lastBefore(5000)).toBe(0);
     expect(hindrances.lastAt(here, 9000)).toBeNull();

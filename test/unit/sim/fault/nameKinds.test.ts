@@ -1,4 +1,4 @@
-/** Faults of the name service: replicas that lost their link must look up whom they follow. */
+/** Tests DNS faults, using a replica that must resolve its primary's name after losing its link. */
 import { describe, expect, test } from 'vitest';
 import type { PlanEntry } from '../../../../sim/index.ts';
 import { END_MS, FAULT_MS, type FaultRun, runFault } from './faultWorld.ts';
@@ -6,7 +6,7 @@ import { END_MS, FAULT_MS, type FaultRun, runFault } from './faultWorld.ts';
 const RESET_AT_MS = FAULT_MS + 100;
 const RESET: PlanEntry = { when: { atMs: RESET_AT_MS }, do: 'reset', target: 'redis-replica-1' };
 
-/** Milliseconds from the reset until the replica is connected again; null: it never is. */
+/** Returns the time in ms from the connection reset until the replica has reconnected, or null if it never does. */
 const reconnected = ({ records }: FaultRun): number | null => {
   const note = records.find(({ at, kind, node, detail }) => {
     const said = detail?.['note'] as { readonly kind?: string; readonly state?: string } | undefined;
@@ -23,28 +23,29 @@ const reconnected = ({ records }: FaultRun): number | null => {
 
 const during = (entry: Omit<PlanEntry, 'when'>): FaultRun => runFault([{ when: { atMs: FAULT_MS }, ...entry }, RESET]);
 
-test('without a fault a second is enough', () => expect(reconnected(runFault([RESET]))).toBeLessThan(1500));
+test('without a DNS fault, a replica reconnects within 1.5 s of a reset', () =>
+  expect(reconnected(runFault([RESET]))).toBeLessThan(1500));
 
-test('silentNames: nobody is found until it ends', () => {
+test('silentNames prevents a replica from reconnecting until the fault ends', () => {
   expect(reconnected(during({ do: 'silentNames', forMs: 6000 }))).toBeGreaterThan(5800);
   expect(reconnected(during({ do: 'silentNames' }))).toBeGreaterThan(END_MS - RESET_AT_MS - 1);
 });
 
-test('slowNames: each lookup takes so much longer', () => {
+test("slowNames delays a replica's reconnection by the added DNS latency", () => {
   const waited = reconnected(during({ do: 'slowNames', forMs: 6000, with: { delayMs: 2000 } }));
   expect(waited).toBeGreaterThan(2000);
   expect(waited).toBeLessThan(4000);
 });
 
 describe('wrongName', () => {
-  test('does not resolve', () => {
+  test('wrongName without a destination makes the name unresolvable until the fault ends', () => {
     const run = during({ do: 'wrongName', forMs: 4000, with: { name: 'redis-main' } });
     expect(run.strike.outcome).toBe('redis-main does not resolve');
     expect(reconnected(run)).toBeGreaterThan(3800);
     expect(run.report.failures).toEqual([]);
   });
 
-  test('resolves to another machine: the replica follows the other replica until it ends', () => {
+  test('wrongName with a destination makes a replica connect to that machine instead of its primary', () => {
     const run = during({ do: 'wrongName', forMs: 4000, with: { name: 'redis-main', to: 'redis-replica-2' } });
     expect(run.strike.outcome).toBe('redis-main resolves to redis-replica-2 (10.0.0.12)');
     const asked = run

@@ -1,6 +1,4 @@
-/**
- * A command of a plan may name a node of a cluster by the ID that it has by then, which nobody knows before the run.
- */
+/** Tests `idOf`, with which a command in a plan refers to a cluster node's ID, which is unknown before the run. */
 import { describe, expect, test } from 'vitest';
 import { type ScenarioFile, readScenario, runScenario } from '../../../../scenarios/api/library.ts';
 import { readerIn } from '../../../../scenarios/node/io/files.ts';
@@ -40,7 +38,7 @@ const refusal = (topology: ScenarioFile['topology'], word: unknown): string => {
   }
 };
 
-test.each(['n2', 'the primary of slot 16383'])('a replica follows %s by its ID', (idOf) => {
+test.each(['n2', 'the primary of slot 16383'])('CLUSTER REPLICATE with idOf moves a replica to %s', (idOf) => {
   const report = runScenario(read(cluster, { idOf }), 1);
   expect(report.strikes[0]).toMatchObject({
     outcome: 'OK',
@@ -54,7 +52,7 @@ test.each(['n2', 'the primary of slot 16383'])('a replica follows %s by its ID',
   ).toHaveLength(2);
 });
 
-describe('refused, with its place:', () => {
+describe('validation of idOf', () => {
   test.each<readonly [string, ScenarioFile['topology'], unknown, RegExp]>([
     ['a process that does not exist', cluster, { idOf: 'n9' }, /plan\[0\]\.with\.argv\[2\]\.idOf: .*'n9'.*n1/],
     [
@@ -66,5 +64,7 @@ describe('refused, with its place:', () => {
     ['no name', cluster, { idOf: 7 }, /plan\[0\]\.with\.argv\[2\]\.idOf: must be text/],
     ['a further field', cluster, { idOf: 'n1', of: 'n2' }, /plan\[0\]\.with\.argv\[2\].*of/],
     ['a number', cluster, 7, /plan\[0\]\.with\.argv\[2\]: must be text/],
-  ])('%s', (_, topology, word, message) => expect(refusal(topology, word)).toMatch(message));
+  ])('an invalid idOf argument is rejected with its path in the plan: %s', (_, topology, word, message) =>
+    expect(refusal(topology, word)).toMatch(message),
+  );
 });

@@ -1,4 +1,4 @@
-/** Commands of an operator on a deployment that wants a password. */
+/** Tests an operator's commands on a deployment that requires a password. */
 import { describe, expect, test } from 'vitest';
 import { primaryWithReplicas } from '../../../../scenarios/catalog/persistence/deployment.ts';
 import { runFault } from './faultWorld.ts';
@@ -9,21 +9,21 @@ const GUARDED = primaryWithReplicas([
 ]);
 
 describe('an operator', () => {
-  test('says the password first', () => {
+  test('an operator authenticates before sending a command', () => {
     expect(runFault({ do: 'promote', target: 'a replica' }, GUARDED).strike.outcome).toBe('OK');
     expect(runFault({ do: 'command', target: 'redis-main', with: { argv: ['PING'] } }, GUARDED).strike.outcome).toBe(
       'PONG',
     );
   });
 
-  test('makes a primary follow itself only where somebody wrote so', () => {
+  test('a follow step that would make a primary replicate itself is skipped only if mayMiss is set', () => {
     const entry = { do: 'follow', target: 'redis-main', with: { primary: 'the primary' } };
     expect(runFault({ ...entry, mayMiss: true }).strike.resolved).toBeNull();
     expect(runFault(entry).strike.outcome).toBe('OK');
     expect(runFault({ ...entry, target: 'redis-replica-1', mayMiss: true }).strike.outcome).toMatch(/^OK/);
   });
 
-  test('a stranger does not', () => {
+  test('a command sent as an unauthenticated client gets NOAUTH', () => {
     expect(
       runFault({ do: 'command', target: 'redis-main', with: { argv: ['PING'], stranger: true } }, GUARDED).strike
         .outcome,

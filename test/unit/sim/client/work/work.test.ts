@@ -1,4 +1,4 @@
-/** Each kind of workload against a small server by hand: what it sends, and what it makes of every kind of answer. */
+/** Tests each kind of workload against a fake server: the commands it sends, and how it records each kind of reply. */
 import { describe, expect, test } from 'vitest';
 import { type Bytes, type Connection, type Reply, bytes, error, keySlot } from '../../../../../engine/index.ts';
 import { Status } from '../../../../../engine/protocol/reply.ts';
@@ -24,7 +24,7 @@ const spec = (fields: Partial<WriterSpec>): WriterSpec =>
     ...fields,
   }) as WriterSpec;
 
-/** One client for two seconds. */
+/** Runs one client for two seconds. Returns its recorded calls and the commands that the server received. */
 const run = (
   fields: Partial<WriterSpec>,
   respond: Respond,
@@ -42,10 +42,12 @@ const run = (
   return { calls: history.calls, got };
 };
 
-/** Answers of a server that takes everything, but for those that `other` gives; `undefined`: none at all. */
+/**
+ * Returns a reply function that accepts every command. `other` can override a reply, or return undefined to send none.
+ */
 const server = (other: (word: string, argv: readonly Bytes[]) => Reply | undefined | 'as usual'): Respond => {
   let isQueuing = false;
-  // Who does not answer once does not answer what stands behind it either.
+  // Connections on which a reply was withheld. They get no later replies either.
   const silent = new Set<Connection>();
   return (argv, connection) => {
     const word = String(argv[0]);
@@ -66,7 +68,7 @@ const outcomesOf = (calls: readonly Call[], what: Call['what']): readonly string
 ];
 
 describe('a compare-and-set', () => {
-  test('goes by WATCH, GET, MULTI, SET, EXEC, and keeps what it replaced', () => {
+  test('a compare-and-set sends WATCH, GET, MULTI, SET and EXEC, and records the replaced value', () => {
     const { calls, got } = run(
       {},
       server((word) => (word === 'GET' ? bytes('old') : 'as usual')),
@@ -95,15 +97,15 @@ describe('a compare-and-set', () => {
       'failed',
     ],
     ['it cannot even be watched', (word) => (word === 'WATCH' ? error('LOADING data') : 'as usual'), 'failed'],
-  ])('%s', (_name, other, outcome) => {
-    // Between two connections they fail unsent.
+  ])('an unsuccessful compare-and-set is correctly recorded as failed or unknown: %s', (_name, other, outcome) => {
+    // Calls made while the client is reconnecting fail without being sent.
     const outcomes = outcomesOf(run({}, server(other)).calls, 'cas');
     expect(outcomes).toContain(outcome);
     expect(outcomes.filter((one) => one !== 'failed')).toEqual(outcome === 'failed' ? [] : [outcome]);
   });
 });
 
-test('a write is failed where Redis says that it was not executed, and unknown otherwise', () => {
+test('an unacknowledged write is failed if its error proves it was not executed, otherwise unknown', () => {
   const written = (reply: Reply | undefined): readonly string[] =>
     outcomesOf(
       run(
@@ -120,7 +122,7 @@ test('a write is failed where Redis says that it was not executed, and unknown o
   expect(written(error('STRANGE thing'))).toEqual(['unknown']);
 });
 
-test('a closed loop asks when it was answered, an open one at its rate', () => {
+test('a closed-loop client waits for each call to end, while an open-loop client keeps its rate', () => {
   const silent = server((word) => (word === 'INCRBY' || word === 'GET' ? undefined : 'as usual'));
   expect(run({ kind: 'counter' }, silent).calls.length).toBe(40);
   const closed = run({ kind: 'counter', loop: 'closed', thinkMs: 50, timeoutMs: 500 }, silent).calls;
@@ -129,7 +131,7 @@ test('a closed loop asks when it was answered, an open one at its rate', () => {
     expect(call.invokedAt).toBeGreaterThanOrEqual(closed[index - 1]?.completedAt ?? 0);
 });
 
-test('a lock is released with its own token only', () => {
+test('a client releases a lock only if the lock still holds its token', () => {
   const lock = { leaseMs: 1000, holdMs: 100 };
   let held: Bytes | null = null;
   const { calls, got } = run(
@@ -156,13 +158,13 @@ test('a lock is released with its own token only', () => {
   ).toBe(true);
 });
 
-describe('a queue', () => {
+describe('the queue workload', () => {
   const consumer = (takesBy: 'LPOP' | 'BLPOP' | 'LMOVE'): Partial<WriterSpec> => ({
     kind: 'queue',
     queue: { side: 'consumer', takesBy },
   });
 
-  test('a producer pushes, consumers take', () => {
+  test('a queue producer sends RPUSH, and consumers send LPOP or BLPOP', () => {
     expect(
       run(
         { kind: 'queue' },
@@ -183,7 +185,7 @@ describe('a queue', () => {
     expect(calls[0]).toMatchObject({ what: 'pop', result: 'e' });
   });
 
-  test('what LMOVE took is removed when it is delivered, and delivered again when its answer was lost', () => {
+  test('an item whose LMOVE reply was lost is redelivered, then removed from the processing list', () => {
     let isLost = true;
     const { calls, got } = run(
       consumer('LMOVE'),
@@ -212,7 +214,7 @@ describe('a queue', () => {
   });
 });
 
-test('keys of several are in one slot, and half a write is a value that nobody wrote', () => {
+test('the keys of a multi-key write share a slot, and a partial write reads as a value never written', () => {
   for (const fields of [{}, { hashTag: 't' }]) {
     const [group] = workloadKeys(spec({ kind: 'multiKey', ...fields }));
     expect(
@@ -224,7 +226,7 @@ test('keys of several are in one slot, and half a write is a value that nobody w
   expect(oneValue([bytes('a'), null])).toBe('a + nothing');
 });
 
-test('what several clients leave behind is read back once', () => {
+test('keptKeys lists a key that several clients share only once for the final read', () => {
   const clients = [
     spec({ kind: 'queue' }),
     spec({ name: 'C2', kind: 'queue', queue: { side: 'consumer', takesBy: 'LMOVE' } }),
