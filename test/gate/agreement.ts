@@ -1,15 +1,18 @@
-/** Compares what Faultline reports with the oracle's truth. Each function returns the disagreements, as sentences. */
+/**
+ * Compares Faultline's reports with what the independent test oracle observed. Each exported comparison returns the
+ * disagreements as sentences.
+ */
 import type { RowOutcome } from '../../scenarios/check/caseRun.ts';
 import type { DataLoss, Downtime, Measurement, Redundancy, RunOutcome } from '../../sim/outcome/outcome.ts';
 import type { ObservedCheck } from './observedRuns.ts';
 import { POLL_MS, TIMEOUT_MS, WRITE_MS } from './observers.ts';
 import type { Loss, Replicas, Service, Truth } from './oracle.ts';
 
-/** The oracle sees a change of a replica at the next poll but one, and may have to connect first. */
+/** The tolerance for sync times. The oracle may need two polls and a new connection to see a replica change. */
 const SYNC_TOLERANCE_MS = 2 * POLL_MS + TIMEOUT_MS;
 /**
- * Two clients see each end of a loss up to a write apart. A built-in client of a cluster writes to a shard only every
- * few times.
+ * The tolerance for the time span of lost writes. Two clients can see each end of it one write apart, and a built-in
+ * cluster client sends only every few writes to a given shard.
  */
 export const LOSS_TOLERANCE_MS = 6 * WRITE_MS;
 /** Summaries round to tenths of a second. */
@@ -31,7 +34,7 @@ const unless = (agrees: boolean, what: string, reported: unknown, truth: unknown
 
 const isNear = (left: number, right: number, toleranceMs: number): boolean => Math.abs(left - right) <= toleranceMs;
 
-/** Less than one write interval of data can be lost without every client losing a write. */
+/** Returns whether the loss spans less than one write interval, so that some clients may have lost no write. */
 export const isSlight = ({ kind, spanMs }: Loss): boolean =>
   kind === 'none' || ((kind === 'tail' || kind === 'discarded') && spanMs < WRITE_MS);
 
@@ -42,7 +45,7 @@ const agreesOnLoss = (data: Measurement<DataLoss>, loss: Loss | null): boolean =
   if (isSlight(loss) && rpoMs !== null && rpoMs < 2 * WRITE_MS) return true;
   if (!EXTENTS[loss.kind].includes(extent)) return false;
   if (loss.kind === 'dataset' || loss.kind === 'shard' || loss.isOngoing) return rpoMs === null;
-  // The RPO of snapshots is their period, of which one run shows only a part.
+  // With RDB snapshots, the RPO is the save interval, which can be longer than the loss in a single run.
   return (
     isNear(spanMs, loss.spanMs, LOSS_TOLERANCE_MS) &&
     rpoMs !== null &&
@@ -71,7 +74,7 @@ const agreesOnRedundancy = (redundancy: Measurement<Redundancy>, replicas: Repli
     : replicas.state === 'kept' && value.afterMs <= SYNC_TOLERANCE_MS;
 };
 
-/** For a row of `check` that has one run. */
+/** Returns the disagreements between the oracle and a row of `check` that is based on a single run. */
 const rowDisagreements = (
   { data, downtime, redundancy, restarted }: Omit<RowOutcome, 'application' | 'stranded'>,
   truth: Truth,
@@ -82,7 +85,7 @@ const rowDisagreements = (
   ...unless(restarted.length === 0 || truth.needsRestart, 'restarted', restarted, 'all keys without a restart'),
 ];
 
-/** For a run: the same, and each group of clients that is cut off. */
+/** Returns the disagreements between the oracle and a run's outcome, including each partitioned client group. */
 export const runDisagreements = (outcome: RunOutcome, truth: Truth): readonly string[] => [
   ...rowDisagreements({ ...outcome, downtime: outcome.availability.downtime }, truth),
   ...truth.writers
@@ -96,7 +99,10 @@ export const runDisagreements = (outcome: RunOutcome, truth: Truth): readonly st
     }),
 ];
 
-/** The milliseconds of the first group of `pattern`, in the unit of the second or in seconds; NaN without a match. */
+/**
+ * Returns the duration that `pattern` matches in milliseconds, or NaN. Group 1 is the amount, and the optional group 2
+ * the unit (default: seconds).
+ */
 const msIn = (text: string, pattern: RegExp): number => {
   const [, amount, unit] = pattern.exec(text) ?? [];
   return Number(amount) * (unit === 'ms' ? 1 : 1000);
@@ -116,7 +122,7 @@ const describesLoss = (text: string, loss: Loss): boolean => {
   );
 };
 
-/** For the English summary of a run, as the terminal shows it. */
+/** Returns the disagreements between the oracle and the printed English summary of a run. */
 export const runTextDisagreements = (text: string, { loss, service, writers, replicas }: Truth): readonly string[] => {
   const [data = '', downtime = '', redundancy = ''] = ['Data loss', 'Downtime', 'Redundancy'].map((topic) =>
     new RegExp(`^${topic}: (.*(?:\\n  \\S.*)*)`, 'm').exec(text)?.[1]?.replaceAll('\n ', ''),
@@ -125,7 +131,7 @@ export const runTextDisagreements = (text: string, { loss, service, writers, rep
     loss === null
       ? data.includes('not measured')
       : (isSlight(loss) && data.startsWith('none of')) || describesLoss(data, loss);
-  // With several groups of clients, the line has a part for each.
+  // The downtime line has one part for each group of clients.
   const describesDowntime = downtime
     .split('; ')
     .filter((part) => !writers.some(({ isCutOff, twins }) => isCutOff && part.endsWith(`(${twins.join(', ')})`)))
@@ -154,7 +160,7 @@ export const runTextDisagreements = (text: string, { loss, service, writers, rep
   ];
 };
 
-/** For the English summary of a check. `truths`: by the name of each fault. */
+/** Returns the disagreements between the oracle and a check's English summary. `truths` is keyed by fault case. */
 const checkTextDisagreements = (printed: string, truths: ReadonlyMap<string, Truth>): readonly string[] => {
   const text = printed.replaceAll(/\s+/g, ' ');
   const all = [...truths.values()];
@@ -185,7 +191,7 @@ const checkTextDisagreements = (printed: string, truths: ReadonlyMap<string, Tru
       text.includes('Writes do not recover') === survived.length < all.length,
       all.length - survived.length,
     ],
-    // A loss that is shorter than the write interval is a matter of chance.
+    // A loss shorter than the write interval may or may not affect a write, so it need not be counted.
     [
       'faults that lose writes',
       losing >= losses.filter((loss) => !isSlight(loss)).length && losing > 0 === examples.length > 0,
@@ -222,7 +228,7 @@ const checkTextDisagreements = (printed: string, truths: ReadonlyMap<string, Tru
 export const textOf = ({ summary }: { readonly summary: readonly { readonly text: string }[] }): string =>
   summary.map(({ text }) => text).join('\n');
 
-/** For a check: its rows and its summary. */
+/** Returns the disagreements between the oracle and the rows and summary of a check. */
 export const checkDisagreements = ({ report, truths }: ObservedCheck): readonly string[] => [
   ...report.faults.flatMap(({ cell, outcome }) =>
     rowDisagreements(outcome, truths.get(cell) as Truth).map((sentence) => `${cell}: ${sentence}`),

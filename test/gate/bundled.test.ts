@@ -1,4 +1,4 @@
-/** The oracle confirms `check` on the deployment files of `scenarios/seeds`. */
+/** Compares `check` with the independent test oracle on the deployment files in `scenarios/seeds`. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkDisagreements } from './agreement.ts';

@@ -18,7 +18,7 @@ const LONG_MS = 3_600_000;
 /** Outside the nightly run, the larger deployments get one seed and only the faults that replace a server. */
 const NARROWED: NodeCheckOptions = IS_NIGHTLY ? {} : { only: '/replace', seeds: 1 };
 
-/** The findings whose fix replaces the primary. */
+/** The IDs of the findings whose fix requires replacing the primary. */
 const OF_PRIMARY = ['restarts-empty', 'no-volume', 'no-restart-policy', 'min-replicas-unset', 'memory-limit-kills'];
 
 const expectHeadlineAgrees = (headline: string, faults: DeploymentCheck['report']['faults']): void => {
@@ -59,7 +59,7 @@ const expectFindingsAgree = ({ report: { faults }, findings, topology }: Deploym
   const primary = topology.processes[0]?.name;
   const replacing = faults.filter(({ cell, fault }) => cell === `${primary}/replace` || fault === 'rolling update');
   for (const { id, proof, harm, marginal, mend } of findings) {
-    // A finding at half the speeds is about another deployment.
+    // Skip a finding that appears only at half the assumed speeds, because the table does not use those speeds.
     const row = marginal === 'slower' ? undefined : faults.find(({ cell }) => cell === proof.failure);
     if (row !== undefined && harm?.losesData === true) expect(row.verdict, id).toBe('loses data');
     if (row !== undefined && harm?.losesAll === true) expect(isEmptying(row), id).toBe(true);
@@ -72,7 +72,10 @@ const expectFindingsAgree = ({ report: { faults }, findings, topology }: Deploym
   }
 };
 
-/** `mayFailAlone`: its servers may run out of memory without any fault. */
+/**
+ * Checks the deployment and asserts that its report is consistent. `mayFailAlone` allows its servers to run out of
+ * memory without any fault.
+ */
 const expectConsistent = async (
   file: DeploymentFile,
   options: NodeCheckOptions = {},
@@ -87,7 +90,7 @@ const expectConsistent = async (
   }
   expect(report.unserved).toBeUndefined();
   expect(report.faults.flatMap(({ problems }) => problems)).toEqual([]);
-  // The runs of findings and rollouts must hold the simulator's invariants too.
+  // The runs for findings and rollouts must also satisfy the simulator's invariants.
   expect(report.outcome.coverage.unfinishedFindings).toEqual([]);
   expect(JSON.stringify(result.findings)).not.toContain('unmeasured.unsound');
   expectOpeningAgrees(result);
@@ -96,7 +99,7 @@ const expectConsistent = async (
   return result;
 };
 
-/** Known without a simulation: an AOF on a volume survives every single fault. */
+/** Asserts that no single fault wipes a deployment that keeps an AOF on a volume. */
 const expectKept = ({ hasVolumes, persistence }: Settings, { report }: DeploymentCheck): void => {
   if (hasVolumes && ['everysec', 'always'].includes(persistence)) expect(report.faults.filter(isEmptying)).toEqual([]);
 };
@@ -106,9 +109,9 @@ const limited = ({ file, text }: DeploymentFile, limit: string): DeploymentFile 
   text: text.replace(/^( +)command: redis-server/gm, `$1mem_limit: ${limit}\n$&`),
 });
 
-describe('all parts of a report agree', () => {
+describe('the consistency of check reports', () => {
   test.each(fewerInCi(['replication', 'sentinel', 'standalone', 'cluster'] as const))(
-    'generated %s deployments',
+    'the reports of generated %s deployments are consistent',
     (kind) =>
       fc.assert(
         fc.asyncProperty(anySettings(kind), async (settings) =>
@@ -120,7 +123,7 @@ describe('all parts of a report agree', () => {
   );
 
   test.each(fewerInCi(['replication', 'standalone', 'sentinel'] as const))(
-    'generated %s deployments with a size',
+    'the reports of generated %s deployments with a declared size are consistent',
     { tags: 'nightly' },
     (kind) =>
       fc.assert(
@@ -131,7 +134,7 @@ describe('all parts of a report agree', () => {
           async (settings, limit, writeRate) => {
             const file = limited(composeFile({ ...settings, needsReplica: false }), limit);
             const options = { size: { data: '2GB', writeRate }, seeds: 1, ...NARROWED };
-            // A fork can double the memory.
+            // A fork can double the memory use, so only the 8 GB limit is always enough.
             expectKept(settings, await expectConsistent(file, options, limit !== '8g'));
           },
         ),
@@ -140,7 +143,7 @@ describe('all parts of a report agree', () => {
   );
 
   test.each(fewerInCi([4, 0, 2, 6, 8, 10]))(
-    'generated Kubernetes deployment %i',
+    'the report of generated Kubernetes deployment %i is consistent',
     { tags: 'nightly' },
     async (number) => void (await expectConsistent(deploymentNumber(number).file, { seeds: 2, ...NARROWED })),
   );

@@ -1,4 +1,4 @@
-/** The first recommendation of a check, applied to generated deployments and compared with their whole table. */
+/** Applies the first recommended fix to generated deployments, and compares all fault cases before and after. */
 import { applyPatch } from 'diff';
 import { parse, stringify } from 'yaml';
 import fc from 'fast-check';
@@ -20,7 +20,7 @@ import { fewerInCi } from '../support/tiers.ts';
 const tableOf = async (file: DeploymentFile, options: NodeCheckOptions = {}) =>
   (await checkDeployment([file], { findings: false, variables: { REDIS_PASSWORD: 'example' }, ...options })).report;
 
-/** Lost and unavailable seconds; a large number for what has no bound. */
+/** Returns a row's data loss and downtime in milliseconds. Unbounded values become large numbers. */
 const harmsOf = ({ outcome: { data, downtime } }: CheckRow): number[] => {
   if (!data.measured || !downtime.measured) return [Number.NaN, Number.NaN];
   const unbounded = { dataset: 4e6, shard: 3e6 }[data.value.extent as string] ?? 2e6;
@@ -33,7 +33,10 @@ const harmsOf = ({ outcome: { data, downtime } }: CheckRow): number[] => {
 const isWorse = (before: CheckRow, after: CheckRow): boolean =>
   harmsOf(after).some((harm, index) => harm > 1.2 * (harmsOf(before)[index] ?? 0) + 2500);
 
-/** The defects that the settings have, and what to do about each. A Compose service of this image cannot be copied. */
+/**
+ * Returns the finding ID and the expected fix for each defect in the settings. Adding a replica is a manual fix,
+ * because a Compose service of this image cannot be copied.
+ */
 const plantedIn = ({
   kind,
   persistence,
@@ -83,7 +86,7 @@ const holds = async (settings: Settings): Promise<void> => {
   for (const row of after.faults.filter(({ sameAs, cell }) => sameAs === undefined && !sentence.includes(cell))) {
     const before = report.faults.find(({ cell }) => cell === row.cell);
     if (before === undefined || !isWorse(before, row)) continue;
-    // The row may only have had more seeds.
+    // The row may look worse only because it ran more seeds, so compare again with the same number.
     const same = await tableOf(file, { only: row.cell, seeds: Math.max(row.runs, before.runs) });
     const matched = same.faults.find(({ cell }) => cell === row.cell) ?? before;
     expect(isWorse(matched, row), `${row.cell}: ${harmsOf(matched)} to ${harmsOf(row)}, but: ${sentence}`).toBe(false);
@@ -91,7 +94,7 @@ const holds = async (settings: Settings): Promise<void> => {
 };
 
 test.each(['standalone', ...fewerInCi(['replication', 'sentinel', 'cluster'] as const)] as const)(
-  'each planted defect gets a recommendation, and the first makes nothing worse without saying so: %s',
+  'each defect of a %s deployment gets a fix, and the first fix has no unreported drawback',
   (kind) =>
     fc.assert(fc.asyncProperty(anySettings(kind), holds), {
       ...sampled(`decisions ${kind}`, kind === 'cluster' ? 3 : 8, 1),
@@ -102,17 +105,21 @@ test.each(['standalone', ...fewerInCi(['replication', 'sentinel', 'cluster'] as 
 
 const SOUND = { kind: 'sentinel', persistence: 'everysec', hasVolumes: true, restart: 'always', replicas: 1 } as const;
 
-test('sentinels alone without a restart policy are a finding, with its fix', { timeout: 900_000 }, async () => {
-  const compose = parse(composeFile(SOUND).text);
-  for (const service of Object.values<{ restart?: string }>(compose.services))
-    if (JSON.stringify(service).includes('sentinel')) delete service.restart;
-  const file = { file: 'compose.yaml', text: stringify(compose) };
-  const { findings } = await checkDeployment([file], { only: 'docker-host' });
-  const finding = findings.find(({ id }) => id === 'no-restart-policy') ?? expect.fail('no finding');
-  expect(inWords(briefFixWords(finding))).toMatch(/^Fix: set restart: unless-stopped/);
-});
+test(
+  'no-restart-policy is reported with its fix when only the sentinels lack a restart policy',
+  { timeout: 900_000 },
+  async () => {
+    const compose = parse(composeFile(SOUND).text);
+    for (const service of Object.values<{ restart?: string }>(compose.services))
+      if (JSON.stringify(service).includes('sentinel')) delete service.restart;
+    const file = { file: 'compose.yaml', text: stringify(compose) };
+    const { findings } = await checkDeployment([file], { only: 'docker-host' });
+    const finding = findings.find(({ id }) => id === 'no-restart-policy') ?? expect.fail('no finding');
+    expect(inWords(briefFixWords(finding))).toMatch(/^Fix: set restart: unless-stopped/);
+  },
+);
 
-test('when time runs out, no untested change comes first, and none is suggested that needs a second replica', async () => {
+test('an unfinished check ranks no untested fix first, and a suggestion names the replica it needs', async () => {
   const { topology, report } = await checkDeployment([composeFile(SOUND)], {
     only: 'with-clients',
     seeds: 1,

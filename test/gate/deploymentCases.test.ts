@@ -1,4 +1,4 @@
-/** Small deployments on which a check once printed something false, each with what it must say. */
+/** Regression tests for `check`: small deployments, each with the text that its report must contain. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -83,14 +83,14 @@ test.each([
     0,
     /Change first: remove the nodeSelector.*all 3 pods can run only on node-1.*tried: set a disruption budget.*rejected/,
   ],
-])('%s: %s', async (folder, line, status, says) => {
+])('in the folder %s, check %s gives the expected report and exit status', async (folder, line, status, says) => {
   const printed = await check(folder, line);
   expect(printed.text).toMatch(says);
   expect(printed.text).not.toMatch(/pause: manual recovery|permanent|from-a-secret|has no volume/);
   expect(printed.status).toBe(status);
 });
 
-test('a fix that would defeat the failover alone comes with its partner, and --fix writes no half of it', async () => {
+test('min-replicas-to-write is recommended with a second replica, and --fix does not apply it alone', async () => {
   const { text } = await check(
     'first-change-defeats-failover',
     'compose.yaml --only one/partition-with-clients --seeds 1 --fix',
@@ -101,7 +101,7 @@ test('a fix that would defeat the failover alone comes with its partner, and --f
   expect(text).not.toMatch(/no fix was found|no safe rollout/);
 });
 
-test('a check that runs out of time claims no absence of loss, and has begun with the faults that lose data', async () => {
+test('a check that runs out of time tries lossy faults first, and does not claim that no data is lost', async () => {
   const values = readFileSync(new URL('deployments/unfinished-run-says-no-loss/values.yaml', import.meta.url), 'utf8');
   const result = await new Runs().check({ file: 'values.yaml', text: values }, {}, 6);
   const text = openingOf(result)
@@ -135,7 +135,7 @@ test('COMPOSE_FILE and COMPOSE_PROFILES in .env choose what is checked', async (
   );
 });
 
-test("a swarm's command requires the variables of .env, which docker stack deploy does not read", async () => {
+test('the printed docker stack deploy command requires the variables of .env, which it does not read', async () => {
   const stack = server('    deploy: { mode: replicated }\n    command: redis-server --requirepass "${PW}"\n');
   const { text } = await checkFiles(
     { '.env': 'PW=hunter2hunter2\n', 'stack.yaml': stack },
@@ -145,7 +145,7 @@ test("a swarm's command requires the variables of .env, which docker stack deplo
   expect(text).not.toContain('hunter2');
 });
 
-test('a deployment with an omission is not called sound', async () => {
+test('check does not report "Nothing to change" if part of the deployment is not modelled', async () => {
   const compose = `services:
   db:
     image: redis:7.4
@@ -194,7 +194,7 @@ test.each(
   expect(lines.join('\n')).toMatch(new RegExp(`^If .*--> scenarios/seeds/${file}:\\d+`, 's'));
 });
 
-test('two primaries that remain meet no bound on loss', async () => {
+test('an RPO requirement fails if two primaries remain at the end of the run', async () => {
   const line = `store.yaml --only store-0/replace ${QUICK} --accept storage --require rpo<=1s`;
   const { status, text } = await check('sentinels-pin-an-address', line);
   expect([status, text]).toEqual([1, expect.stringContaining('data loss is not measured: two primaries remain')]);

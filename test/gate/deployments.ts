@@ -9,16 +9,16 @@ export interface Settings {
   readonly kind: 'standalone' | 'replication' | 'sentinel' | 'cluster';
   readonly persistence: keyof typeof PERSISTENCE;
   /**
-   * Otherwise the files are in /tmp: the image has an anonymous volume at /data, which Compose keeps when it replaces a
-   * container.
+   * Whether the data is on named volumes. If not, it is in /tmp, because Compose keeps the image's anonymous volume at
+   * /data when it replaces a container.
    */
   readonly hasVolumes: boolean;
   readonly restart: 'no' | 'always';
-  /** Of the primary; a cluster has one for each of its three primaries. Default: 1. */
+  /** The number of replicas (default: 1). A cluster always has one for each of its three primaries. */
   readonly replicas?: number;
-  /** Sets `min-replicas-to-write 1` with a lag of 2 s. */
+  /** Whether to set `min-replicas-to-write 1` with a maximum lag of 2 s. */
   readonly needsReplica?: boolean;
-  /** Default: 3, with a quorum of 2. */
+  /** The number of sentinels. The default is 3, with a quorum of 2. */
   readonly sentinels?: number;
   readonly downAfterMs?: number;
 }
@@ -46,8 +46,8 @@ export const anySettings = (kind: Settings['kind']): fc.Arbitrary<Settings> =>
   );
 
 /**
- * The parameters of a property that is tried on `all` cases, and on the `first` of them outside the nightly run. Properties with
- * different names get different cases. A run takes too long for shrinking.
+ * Returns fast-check parameters for `all` cases in the nightly run, and `first` cases otherwise. The seed depends on
+ * `name`. Shrinking is disabled because each case is slow.
  */
 export const sampled = <Case>(name: string, all: number, first: number): fc.Parameters<Case> => ({
   seed: SEED ^ fc.hash(name),
@@ -57,8 +57,8 @@ export const sampled = <Case>(name: string, all: number, first: number): fc.Para
 });
 
 /**
- * The services are `main`, `copy1`… and `watch1`…, or `node1` to `node6`. `rename` gives them other names, and
- * `reorder` another order.
+ * Builds a Compose file with the services `main`, `copy1`… and `watch1`…, or `node1` to `node6` for a cluster. `rename`
+ * and `reorder` change their names and order.
  */
 export const composeFile = (
   settings: Settings,

@@ -1,4 +1,4 @@
-/** Small programs whose downtime is known, through the command. Each says in its first line what it does. */
+/** Runs small applications with known downtime through the CLI. The first line of each describes what it does. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,14 +19,14 @@ const run = (scenario: string, program: string, ...words: readonly string[]) =>
   command('run', `${scenario}.json`, '--app', `${program}.cjs`, ...words);
 const ORDERS = ['--progress', 'SET order:*'];
 
-test.each(['hung-calls', 'closed-client'])('%s has never recovered', async (program) => {
+test.each(['hung-calls', 'closed-client'])('the application %s is reported as never recovered', async (program) => {
   const { status, text } = await run('failover', program, '--require', 'rto<=15s');
   expect(text).toContain('downtime from 10.1 s onwards, never recovered');
   expect(text).not.toContain('no failed calls');
   expect(status).toBe(1);
 });
 
-test('subscribers who leave during the outage have recovered', async () => {
+test('an application counts as recovered even if some subscribers left during the outage', async () => {
   const { status, text } = await run('failover', 'visitors', '--require', 'rto<=6s,disconnected-subscribers<=0');
   expect(text).toMatch(/FAULT n1 is killed.*downtime 5\.[1-4] s.*does not prove that all work resumed.* met: rto/);
   expect(status).toBe(0);
@@ -42,7 +42,7 @@ test('a failed assertion fails the run, and its crash is in the summary', async 
   );
 });
 
-test('--vary prints never as never, and judges each value', async () => {
+test('--vary shows "never recovered" and evaluates --require for each value', async () => {
   const { status, text } = await run(
     'failover',
     'vary-never',
@@ -55,13 +55,13 @@ test('--vary prints never as never, and judges each value', async () => {
   expect(status).toBe(1);
 });
 
-test('a cache that has become warm is measured once its reads are named', async () => {
+test('the downtime of a warm cache is measured only once --progress names its reads', async () => {
   expect((await run('failover', 'warm-cache')).text).toMatch(/was not measured: .* --progress 'GET product:\*'/);
   const { text } = await run('failover', 'warm-cache', '--progress', 'GET product:*');
   expect(text).toContain('GET product:* of warm-cache made no progress for 5.3 s after n1 was killed.');
 });
 
-test('a heartbeat does not hide a dead loop', async () => {
+test('a working heartbeat does not hide that the main loop has stopped', async () => {
   const { text } = await run('heartbeat', 'heartbeat');
   expect(text).toMatch(/Downtime was not measured: .* add --progress 'SET order:\*'/);
   expect(text).not.toContain('again for heartbeat');
@@ -76,14 +76,14 @@ test.each([
   ['SETT order:*', 'SETT is not a Redis command'],
   ['PING', 'client libraries send PING themselves'],
   ['SET a b', 'expected a command and at most one key pattern'],
-])('the pattern %s is an error', async (pattern, error) => {
+])('the --progress pattern %s is rejected', async (pattern, error) => {
   expect(await run('heartbeat', 'heartbeat', '--progress', pattern)).toMatchObject({
     status: 2,
     text: expect.stringContaining(error),
   });
 });
 
-test('--require judges each seed, and explore takes the pattern', async () => {
+test('--require is evaluated for each seed, and explore accepts --progress', async () => {
   const { status, text } = await run('heartbeat', 'heartbeat', ...ORDERS, '--seeds', '2', '--require', 'rto<=9s');
   expect(text).toMatch(/NOT OK: 2 of 2 runs.*--progress 'SET order:\*' --require 'rto<=9s'/);
   expect(status).toBe(1);
@@ -91,7 +91,7 @@ test('--require judges each seed, and explore takes the pattern', async () => {
   expect(explored.text).toContain('never recovered in 2 runs');
 });
 
-test('check takes the pattern from faultline.yaml', { tags: 'nightly' }, async () => {
+test('check reads the progress pattern from faultline.yaml', { tags: 'nightly' }, async () => {
   const [compose, config] = [join(scratch, 'compose.yaml'), join(scratch, 'faultline.yaml')];
   const service = { image: 'redis:7.0', restart: 'always', command: 'redis-server --appendonly yes' };
   writeFileSync(compose, JSON.stringify({ services: { redis: service } }));
@@ -106,7 +106,7 @@ test('check takes the pattern from faultline.yaml', { tags: 'nightly' }, async (
   expect(await check('a b c')).toMatchObject({ status: 2, text: expect.stringContaining('faultline.yaml:1') });
 });
 
-test('the matchers judge declared work', async () => {
+test('toRecoverWithin measures the commands that match the progress pattern', async () => {
   const scenario = JSON.parse(readFileSync(join(cwd, 'heartbeat.json'), 'utf8'));
   const passes = async (progress: string) => {
     const report = await runScenario(scenario, 1, { workloads: [app(join(cwd, 'heartbeat.cjs'), { progress })] });
@@ -115,25 +115,29 @@ test('the matchers judge declared work', async () => {
   expect([await passes('SET order:*'), await passes('SET heartbeat')]).toEqual([false, true]);
 });
 
-test('under up, a shard that the client may be failing to reach is not measured', async () => {
+test('under up, downtime is not measured if the client sends nothing to one shard', async () => {
   const { status, text } = await command('up', 'cluster', '--require', 'rto<=10s', '--', 'node', 'unreached-shard.cjs');
   expect(text).toMatch(/ok 0, failed 15.*not met: rto<=10s.*no command on the slots of n2/);
   expect(status).toBe(1);
 });
 
-test('work that another instance takes over has recovered', async () => {
+test('work counts as recovered when another instance takes it over', async () => {
   const { text } = await run('restart', 'leader', ...ORDERS, '--instances', '2');
   expect(text).toMatch(/downtime (?:none [1-4]\.\d s|[1-4]\.\d s none) SET order/);
 });
 
-test('work that stops while nothing is wrong is not measured', async () => {
+test('work that stops before any fault is not measured as downtime', async () => {
   const { text } = await run('failover', 'warm-cache', '--progress', 'SET product:?');
   expect(text).toContain('SET product:? of warm-cache stopped at 2.0 s while nothing was wrong');
 });
 
-test("the pattern that is suggested for a dead worker is not its producer's", { tags: 'nightly' }, async () => {
-  const [, suggested = ''] = /add --progress '([^']+)'/.exec((await run('failover', 'dead-worker')).text) ?? [];
-  expect((await run('failover', 'dead-worker', '--progress', suggested)).text).toContain('never recovered');
-  const { text } = await run('failover', 'dead-worker', '--progress', 'EVAL bull:mail:wait');
-  expect(text).toContain('Other work may not have recovered');
-});
+test(
+  'the suggested --progress pattern detects a dead worker even though its producer continues',
+  { tags: 'nightly' },
+  async () => {
+    const [, suggested = ''] = /add --progress '([^']+)'/.exec((await run('failover', 'dead-worker')).text) ?? [];
+    expect((await run('failover', 'dead-worker', '--progress', suggested)).text).toContain('never recovered');
+    const { text } = await run('failover', 'dead-worker', '--progress', 'EVAL bull:mail:wait');
+    expect(text).toContain('Other work may not have recovered');
+  },
+);

@@ -6,7 +6,7 @@ import { run, tryProgram } from './simulated.ts';
 import { HAS_FIXED_CASES } from '../../support/seed.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 
-test('generated programs', { timeout: 3_600_000 }, async () => {
+test('the reported downtime of generated applications matches their own counts', { timeout: 3_600_000 }, async () => {
   const wrong: string[] = [];
   const healthy: string[] = [];
   let broken = 0;
@@ -24,7 +24,7 @@ test('generated programs', { timeout: 3_600_000 }, async () => {
   expect(figures / healthy.length).toBeGreaterThanOrEqual(0.9);
 });
 
-test('a program that abandons one shard does not pass', { timeout: 3_600_000 }, async () => {
+test('an application that stops using one shard is not reported as recovered', { timeout: 3_600_000 }, async () => {
   const inCluster = programs.filter(({ place }) => place.shape === 'cluster');
   for (const one of fc.sample(inCluster, { numRuns: fewerInCi(20, 3), unbiased: true })) {
     const { problems, observed } = await tryProgram({ ...one, ...alone, reaction: 'abandons' });
@@ -32,22 +32,26 @@ test('a program that abandons one shard does not pass', { timeout: 3_600_000 }, 
   }
 });
 
-test('a pause of work that comes at random is no outage', { timeout: 3_600_000 }, async () => {
-  const killed = programs.filter(({ place }) => place.shape === 'managed' && place.fault.do === 'kill');
-  const kinds: string[] = [];
-  for (const one of fc.sample(killed, { numRuns: fewerInCi(150, 30), unbiased: true })) {
-    const work = { ...one.work, everyMs: 1000, waits: true, isRandom: true };
-    const { lines, result } = await run({ ...one, ...alone, work, reaction: 'resumes' }, [patternOf(one)]);
-    kinds.push(kindOf(result));
-    if (kindOf(result) !== 'figure') continue;
-    // The old primary is back as a replica ten seconds after the kill.
-    const times = lines.flatMap(({ what, atMs }) => (what === 'ok' ? [atMs] : []));
-    const [fromMs = 0, toMs = 35_000] = [
-      times.findLast((atMs) => atMs <= one.faultAtMs),
-      times.find((atMs) => atMs > one.faultAtMs + 10_000),
-    ];
-    expect(result.app.outageMs, JSON.stringify(one)).toBeLessThanOrEqual(toMs - fromMs + 10);
-  }
-  expect(kinds).not.toContain('never');
-  expect(kinds.filter((kind) => kind === 'figure').length).toBeGreaterThan(kinds.length / 4);
-});
+test(
+  "random pauses between an application's commands are not counted as downtime",
+  { timeout: 3_600_000 },
+  async () => {
+    const killed = programs.filter(({ place }) => place.shape === 'managed' && place.fault.do === 'kill');
+    const kinds: string[] = [];
+    for (const one of fc.sample(killed, { numRuns: fewerInCi(150, 30), unbiased: true })) {
+      const work = { ...one.work, everyMs: 1000, waits: true, isRandom: true };
+      const { lines, result } = await run({ ...one, ...alone, work, reaction: 'resumes' }, [patternOf(one)]);
+      kinds.push(kindOf(result));
+      if (kindOf(result) !== 'figure') continue;
+      // The old primary is back as a replica ten seconds after the kill.
+      const times = lines.flatMap(({ what, atMs }) => (what === 'ok' ? [atMs] : []));
+      const [fromMs = 0, toMs = 35_000] = [
+        times.findLast((atMs) => atMs <= one.faultAtMs),
+        times.find((atMs) => atMs > one.faultAtMs + 10_000),
+      ];
+      expect(result.app.outageMs, JSON.stringify(one)).toBeLessThanOrEqual(toMs - fromMs + 10);
+    }
+    expect(kinds).not.toContain('never');
+    expect(kinds.filter((kind) => kind === 'figure').length).toBeGreaterThan(kinds.length / 4);
+  },
+);

@@ -1,4 +1,4 @@
-/** Generates programs and their faults, and judges a report by what the program itself has printed. */
+/** Generates applications and faults, and checks a run's report against the application's own output. */
 import assert from 'node:assert';
 import fc from 'fast-check';
 import type { AppReport, Downtime, Measurement, RunReport } from '../../../sim/index.ts';
@@ -23,13 +23,13 @@ export const programs = fc
   .record({
     place: fc.constantFrom(...PLACES),
     faultAtMs: fc.integer({ min: 9000, max: 11_000 }),
-    // The server of a standalone deployment fails again this much later.
+    // The delay before the fault is repeated. It applies only to standalone deployments.
     againMs: optional(1500, 8000),
     library: fc.constantFrom('ioredis', 'redis'),
     work: fc.record({
       command: fc.constantFrom('set', 'get', 'transaction', 'script'),
       everyMs: fc.constantFrom(50, 100, 250, 1000, 2500),
-      // Whether it awaits each call, and whether its library fails calls instead of queueing them.
+      // `waits` makes the application await each call. `fails` makes its library reject calls instead of queueing them.
       waits: fc.boolean(),
       fails: fc.boolean(),
       isPlain: fc.constantFrom(false, false, false, true),
@@ -57,14 +57,15 @@ export const programs = fc
     if (shape === 'managed') return { ...program, againMs: null };
     const found = { ...program, againMs: null, library: 'ioredis', work: { ...program.work, isPlain: false } };
     if (shape === 'sentinel') return found;
-    // Each shard needs some successes before the fault, and a blocking command would hold up a cluster client's others.
+    // Each shard needs successful calls before the fault. A worker's blocking command would delay the client's other
+    // calls.
     const work = { ...found.work, everyMs: Math.min(program.work.everyMs, 250) };
     return { ...found, work, worker: null, subscriber: found.subscriber === 'dies' ? null : found.subscriber };
   });
 
 export type Program = typeof programs extends fc.Arbitrary<infer One> ? One : never;
 
-/** Leaves a program only its work, and one fault. */
+/** Overrides that reduce a generated application to its main work and a single fault. */
 export const alone = { heartbeat: null, subscriber: null, worker: null, againMs: null, exitsAtMs: null };
 
 export const patternOf = ({ work }: Program) =>
@@ -76,7 +77,10 @@ export interface Line {
   readonly atMs: number;
 }
 
-/** The program's own count: a gap is half an interval too long, within 0.1 to 1 s. `endMs`: when it was last seen running. */
+/**
+ * Derives what really happened from the application's output. A gap is a pause that exceeds the work interval by half,
+ * clamped to 0.1 to 1 s. `endMs` is when the application was last seen running.
+ */
 export const truthOf = ({ work, place, subscriber }: Program, all: readonly Line[], endMs: number) => {
   const of = (what: string) => all.filter((line) => line.what === what);
   const shards = place.shape === 'cluster' ? 3 : 1;
@@ -108,7 +112,7 @@ export const truthOf = ({ work, place, subscriber }: Program, all: readonly Line
     isStopped,
     isOpen,
     isFailing: lastResult('failed') > lastResult('ok') && of('ended').length === 0,
-    // A restart brings its other parts back.
+    // Only the last start counts, because a restart revives the application's worker and subscriber.
     hasLostOther:
       lastStart.some(({ what }) => what === 'died') ||
       (subscriber === 'dies' && hasKilled && of('started').length === 1),
@@ -131,12 +135,15 @@ type Result = { readonly app: AppReport; readonly downtime: Measurement<Downtime
 export const kindOf = ({ downtime }: Result) =>
   downtime.measured ? (downtime.value.recovery === 'never' ? 'never' : 'figure') : 'unknown';
 
-/** With `--progress`. `slackMs`: by how much the program's clock may differ from the simulated one. */
+/**
+ * Returns what is wrong with a result obtained with `--progress`, or null. `slackMs` is the allowed difference between
+ * the application's clock and the simulated clock.
+ */
 export const declaredProblem = (truth: Truth, result: Result, slackMs = 10): string | null => {
   const kind = kindOf(result);
   if (truth.isStopped) return kind === 'never' ? null : `the work has stopped, but the downtime is ${kind}`;
   if (kind !== 'figure') return truth.isOpen ? null : `the work goes on, but the downtime is ${kind}`;
-  // The program cannot know which of its writes are discarded later, and `outageMs` leaves those out.
+  // Compare with `outageMs`, which ignores writes that are discarded later, as the application cannot know of them.
   const allowedMs = Math.max(1, truth.gaps.length) * (truth.intervalMs + slackMs);
   const isNear = Math.abs(result.app.outageMs - sum(truth.gaps)) <= allowedMs;
   return isNear ? null : `${result.app.outageMs} ms, but its gaps were ${truth.gaps.join(', ')} ms`;
@@ -145,16 +152,19 @@ export const declaredProblem = (truth: Truth, result: Result, slackMs = 10): str
 export const isBroken = ({ isStopped, isOpen, isFailing, hasLostOther }: Truth): boolean =>
   isStopped || isOpen || isFailing || hasLostOther;
 
-/** Other clients than that of the work have no timeout, so they hang on a silent server and stay on a replica. */
+/**
+ * Returns whether the whole application should recover. Its heartbeat, subscriber and worker have no timeout, so they
+ * hang on an unresponsive server and stay connected to a demoted primary.
+ */
 export const isHealthy = ({ place, heartbeat, subscriber, worker }: Program, truth: Truth): boolean =>
   !isBroken(truth) &&
   subscriber !== 'dies' &&
   (place.fault.do === 'kill' || place.fault.do === 'pause' || !(heartbeat || subscriber || worker));
 
-/** Without `--progress`. */
+/** Returns what is wrong with a result obtained without `--progress`, or null. */
 export const observedProblem = (program: Program, truth: Truth, result: Result): string | null => {
   const kind = kindOf(result);
-  // One that recovers only once the faults are ended meets no bound.
+  // An application that recovers only after the faults have ended has no `totalMs`, so it cannot meet any limit.
   const mayPass = result.downtime.measured && 'totalMs' in result.downtime.value;
   if (mayPass && isBroken(truth)) return 'a broken program passes';
   return kind === 'never' && isHealthy(program, truth) ? 'a healthy program is said not to have recovered' : null;

@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { COUNTED, type CountedRun, expectOwnCounts, judgeGenerated, replay } from './recordings.ts';
 
-test('generated programs get their true downtime', () =>
+test('recorded runs of generated applications report their true downtime', () =>
   expect(judgeGenerated(replay('generated'))).toEqual({ wrong: [], healthy: Array(4).fill('figure'), stopped: 2 }));
 
-test('a program that has stopped does not pass when its library delivers its last calls', () =>
+test('a stopped application does not count as recovered when its library sends its queued calls', () =>
   expect(judgeGenerated(replay('stopped'))).toMatchObject({ wrong: [], stopped: 4 }));
 
-test.each(COUNTED)('the counts of %s %s are those of the program', (library, pattern) => {
+test.each(COUNTED)("the reported counts for %s %s match the application's own counts", (library, pattern) => {
   const runs = replay<CountedRun>(`${library} ${pattern}`);
   expect(runs.map(({ fault }) => fault.do)).toEqual(['reset', 'pause', 'kill']);
   for (const run of runs) expectOwnCounts(pattern, run);

@@ -1,6 +1,6 @@
 /**
- * Runs of programs under `up`, each with what the program counted itself. The nightly run makes new ones in real time,
- * and CI replays those in `recordings/`. To replace those, on an idle machine:
+ * Records runs of applications under `up`, each with the application's own counts. The nightly run makes new runs in
+ * real time, and CI replays the files in `recordings/`. To regenerate them, run this on an idle machine:
  *
  *     FAULTLINE_GOLDEN=write npx vitest run test/realtime/generatedApps test/realtime/outsideCounts
  */
@@ -23,13 +23,15 @@ import {
 interface RecordedRun {
   readonly saved: SavedRun;
   readonly report: RunReport;
-  /** While `up` stalls, the program waits in real time, and the simulated clock does not advance. */
+  /**
+   * The real time for which `up` stalled. The application waits meanwhile, but the simulated clock does not advance.
+   */
   readonly stallMs: number;
 }
 
 const IS_RECORDING = process.env['FAULTLINE_GOLDEN'] === 'write';
 
-/** The options of a test that makes such runs. */
+/** Vitest options for tests that run applications in real time: nightly only, unless they are being recorded. */
 export const LIVE = IS_RECORDING ? {} : { tags: 'nightly' };
 
 const fileOf = (name: string): URL => new URL(`recordings/${name.trim().replace(' ', '-')}.json.br`, import.meta.url);
@@ -39,7 +41,7 @@ export const record = (name: string, runs: readonly RecordedRun[]): void => {
     writeFileSync(fileOf(name), brotliCompressSync(JSON.stringify(runs.map((run) => ({ ...run, report: null })))));
 };
 
-/** The stored runs, with the reports of this build. */
+/** Replays the recorded runs with this build, and returns them with their new reports. */
 export const replay = <Run extends RecordedRun>(name: string): readonly Run[] =>
   (JSON.parse(String(brotliDecompressSync(readFileSync(fileOf(name))))) as readonly Run[]).map((run) => {
     const saved = readSavedRun(run.saved, name);
@@ -51,7 +53,10 @@ export interface GeneratedRun extends RecordedRun {
   readonly output: string;
 }
 
-/** `healthy`: for each healthy program, `figure` or the reason why it got none. */
+/**
+ * Checks the reports of generated applications. For each healthy application, `healthy` has `figure` if its downtime
+ * was measured, or else the reason why not.
+ */
 export const judgeGenerated = (runs: readonly GeneratedRun[]) => {
   let stopped = 0;
   const wrong: string[] = [];
@@ -71,7 +76,7 @@ export const judgeGenerated = (runs: readonly GeneratedRun[]) => {
     ];
     wrong.push(...problems.flatMap((problem) => (problem === null ? [] : [`${problem}: ${JSON.stringify(program)}`])));
     stopped += Number(truth.isStopped);
-    // From outside, nothing shows that a subscriber has left, or that a client waits before it reconnects.
+    // `up` cannot observe that a subscriber left deliberately, or that a client is waiting before it reconnects.
     if (isHealthy(program, truth) && program.subscriber !== 'leaves' && program.reaction !== 'slowly')
       healthy.push(observed.downtime.measured ? kindOf(observed) : observed.downtime.reason.text);
   }
@@ -84,7 +89,7 @@ export interface CountedRun extends RecordedRun {
   readonly fault: Step;
 }
 
-/** Libraries and their patterns of use. */
+/** The pairs of client library and usage pattern whose counts are compared. */
 export const COUNTED = [
   ['ioredis', 'command'],
   ['ioredis', 'list'],

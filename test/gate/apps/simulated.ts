@@ -48,7 +48,7 @@ export const tryProgram = async (program: Program) => {
     declared.truth.hasLostOther && isSilent(declared.result) ? 'nothing warns of its other work' : null,
     declaredProblem(declared.truth, declared.result),
     observedProblem(program, truth, result),
-    // The last crash may be too late for a restart.
+    // The application counts crashes by its restarts, and the last crash may come too late for a restart.
     crashes - truth.crashes === 0 || (crashes - truth.crashes === 1 && truth.isStopped) ? null : `${crashes} crashes`,
   ].filter((problem) => problem !== null);
   return { declared, observed, problems };

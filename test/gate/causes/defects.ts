@@ -1,4 +1,4 @@
-/** Known mistakes in deployments. `laterDefects.ts` has more. */
+/** Known configuration mistakes that `--why` must find. `laterDefects.ts` has more. */
 import { type Defect, type ScenarioFile, dataNodes, replicas, sentinels, set } from './healthy.ts';
 
 const step = (seconds: number, what: string, target: string, rest: object = {}) => ({

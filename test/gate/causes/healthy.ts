@@ -1,4 +1,7 @@
-/** Healthy deployments of random size, timing and version, with harmless settings, as scenario files without a plan. */
+/**
+ * Generates scenario files without a plan for healthy deployments with random size, timing, version and harmless
+ * settings.
+ */
 import seedrandom from 'seedrandom';
 
 export type Shape = 'single' | 'replicated' | 'sentinel' | 'cluster' | 'proxy';
@@ -22,15 +25,15 @@ export interface ScenarioFile {
 export interface Defect {
   readonly name: string;
   readonly shape: Shape;
-  /** Changes the healthy deployment into one that survives `plan`, but has what the defect needs, such as passwords. */
+  /** Adds the defect's preconditions, such as passwords. The deployment must still survive `plan` afterwards. */
   readonly prepare?: (scenario: ScenarioFile) => void;
   readonly plant: (scenario: ScenarioFile) => void;
   readonly plan: readonly object[];
-  /** Matches a sentence that names the defect, or its direct repair. */
+  /** Matches a sentence that names the defect or its direct fix. */
   readonly named: RegExp;
 }
 
-/** None of them has to do with a defect. Many are simulated, and some shift the timing of a run. */
+/** Settings that are unrelated to any defect. Many are simulated, and some change the timing of a run. */
 export const HARMLESS: readonly string[] = [
   'hz 20',
   'tcp-keepalive 60',
@@ -60,11 +63,11 @@ export const dataNodes = ({ topology }: ScenarioFile): Process[] =>
   topology.processes.filter(({ kind }) => kind !== 'sentinel');
 export const sentinels = ({ topology }: ScenarioFile): Process[] =>
   topology.processes.filter(({ kind }) => kind === 'sentinel');
-/** In a cluster, the second half of the nodes. */
+/** Returns the replicas: all data nodes except the first, or except the first three in a cluster. */
 export const replicas = (scenario: ScenarioFile): Process[] =>
   dataNodes(scenario).slice(scenario.topology['cluster'] === undefined ? 1 : 3);
 
-/** Adds a line to each process, in place of those that begin with the same `keyWords` words. */
+/** Sets a directive on each process, replacing a directive whose first `keyWords` words are the same. */
 export const set = (processes: readonly Process[], line: string | string[], keyWords = 1): void => {
   const words = typeof line === 'string' ? line.split(' ') : line;
   const key = words.slice(0, keyWords).join(' ');
@@ -75,7 +78,7 @@ export const set = (processes: readonly Process[], line: string | string[], keyW
   }
 };
 
-/** The primary is n1 at 10.0.0.1, which sentinels monitor as `main`. The first node of a cluster is a primary too. */
+/** Generates a healthy deployment. n1 at 10.0.0.1 is always a primary, and sentinels monitor it as `main`. */
 export const healthy = (shape: Shape, seed: number, harmless = 4): ScenarioFile => {
   const random = seedrandom(`${shape} ${seed}`);
   const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(random() * items.length)] as Item;
@@ -129,7 +132,7 @@ export const healthy = (shape: Shape, seed: number, harmless = 4): ScenarioFile 
   };
 };
 
-/** The deployment with the defect's plan; with the defect too, unless `isPlanted` is false. */
+/** Returns a scenario with the defect's plan. It also has the defect itself unless `isPlanted` is false. */
 export const withDefect = ({ shape, prepare, plant, plan }: Defect, seed: number, isPlanted = true): ScenarioFile => {
   const scenario = structuredClone(healthy(shape, seed));
   scenario.plan = structuredClone([...plan]);

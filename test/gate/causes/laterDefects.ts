@@ -1,4 +1,4 @@
-/** More mistakes in deployments, held out from the development of the cause finder. */
+/** More configuration mistakes, which were held out as a test set during the development of `--why`. */
 import { type Defect, type ScenarioFile, dataNodes, replicas, sentinels, set } from './healthy.ts';
 
 const step = (seconds: number, what: string, target: string, rest: object = {}) => ({

@@ -1,4 +1,4 @@
-/** The oracle of `--why`: it names a defect that was planted among harmless settings, and none of those. */
+/** Checks that `--why` names a defect injected among harmless settings, and blames none of the harmless settings. */
 import { expect, test } from 'vitest';
 import { runScenario } from '../../../sim/index.ts';
 import { amountOf, harmsIn, isClearlyLess, observe } from '../../../sim/why/observation.ts';
@@ -10,14 +10,15 @@ import { LATER_DEFECTS } from './laterDefects.ts';
 import { loaded, searched } from './search.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 
-/** Outside the nightly run, every tenth defect with one seed. */
+/** The defects and seeds to test. Outside the nightly run, only every twelfth defect is tested, with one seed. */
 const CASES = fewerInCi([...DEFECTS, ...LATER_DEFECTS], { every: 12 }).flatMap((defect) =>
   fewerInCi([1, 2, 3]).map((seed) => [defect.name, seed, defect] as const),
 );
 
-test('there are at least 30 defects', () => expect(DEFECTS.length + LATER_DEFECTS.length).toBeGreaterThanOrEqual(30));
+test('the test set for --why has at least 30 defects', () =>
+  expect(DEFECTS.length + LATER_DEFECTS.length).toBeGreaterThanOrEqual(30));
 
-test.each(CASES)('%s, seed %i', (_, seed, defect) => {
+test.each(CASES)('--why finds the cause when %s (seed %i)', (_, seed, defect) => {
   const scenario = loaded(withDefect(defect, seed), seed);
   const { report, causes } = searched(scenario, seed);
   expect(readingProblems(scenario, { ...report, causes })).toEqual([]);

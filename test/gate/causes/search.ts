@@ -1,4 +1,4 @@
-/** The search for causes on this thread, for scenario files as objects. */
+/** Runs the cause search of `--why` on the current thread, for scenarios given as plain objects. */
 import { readScenario } from '../../../scenarios/index.ts';
 import { type ExpandedScenario, expandScenario, redactSecrets, runScenario } from '../../../sim/index.ts';
 import { type CauseOptions, searchCauses } from '../../../sim/why/causes.ts';

@@ -1,4 +1,4 @@
-/** A write is lost only if its key still existed. The server itself says which keys do, just before the fault. */
+/** A write counts as lost only if its key had not expired. The server lists its keys just before the fault. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { topologyOf } from '../../../scenarios/authoring/topologies.ts';
@@ -9,7 +9,7 @@ import { step } from '../../unit/sim/operators/operatedRun.ts';
 
 const apps = programs();
 
-/** `K` is the key, and `T` a time to live in seconds. */
+/** Command sequences that create a key and may change its expiry. `K` is the key, and `T` a TTL in seconds. */
 const LIVES = [
   'SET K v',
   'SET K v EX T',
@@ -31,7 +31,7 @@ const LIVES = [
 
 const LIFE = fc.tuple(fc.constantFrom(...LIVES), fc.constantFrom('1', '2', '4', '60'));
 
-test("a crash loses the writes of exactly those of an application's keys that exist", async () => {
+test("a crash counts an application's writes as lost only for the keys that still existed", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(LIFE, { minLength: 40, maxLength: 40 }), async (lives) => {
       const commands = lives.flatMap(([life, seconds], index) =>
@@ -53,7 +53,7 @@ test("a crash loses the writes of exactly those of an application's keys that ex
   );
 });
 
-/** Ten writes a second until 12 s, each to a new key. */
+/** Runs a client that writes ten new keys per second with this TTL until 12 s, and returns the report. */
 const registers = (ttlMs: number, plan: readonly PlanEntry[]): RunReport => {
   const topology = topologyOf('a pair', [{ name: 'a' }, { name: 'b', follows: 'a' }]);
   const pace = { operationsPerSecond: 10, timeoutMs: 1000, untilMs: 12_000 };
@@ -66,7 +66,7 @@ const registers = (ttlMs: number, plan: readonly PlanEntry[]): RunReport => {
 test.each([
   ['a crash', [step(13, 'kill', 'a', { forMs: 100 })]],
   ["a crash after the replica's", [step(9, 'kill', 'b'), step(13, 'kill', 'a', { forMs: 100 })]],
-])('%s loses the registers that had not expired, which are the whole dataset', (_, plan) => {
+])('%s loses only the unexpired keys, and is reported as losing the whole dataset', (_, plan) => {
   fc.assert(
     fc.property(fc.integer({ min: 100, max: 12_000 }), (ttlMs) => {
       const { ledger, outcome } = registers(ttlMs, plan);
@@ -77,7 +77,7 @@ test.each([
   );
 });
 
-test('what a replaced primary accepts is lost, even if it expires before that primary steps down', () => {
+test('writes to a replaced primary count as lost even if they expire before it is demoted', () => {
   const { ledger } = registers(500, [
     step(8, 'promote', 'b'),
     step(15, 'follow', 'a', { with: { primary: 'b' } }),

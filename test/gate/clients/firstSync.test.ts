@@ -1,4 +1,4 @@
-/** A client that uses WAIT has no downtime while the deployment starts, but it has when it loses its replica. */
+/** A client that uses WAIT has no downtime during the initial sync, but has downtime when the replica is lost. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { topologyOf } from '../../../scenarios/authoring/topologies.ts';
@@ -57,11 +57,11 @@ const forAll = (check: (setup: Setup) => Promise<void>): Promise<void> =>
 test('an application with WAIT has no outage without a fault', () =>
   forAll(async (setup) => expect(await outagesOf('an application', setup, [])).toEqual([])));
 
-describe.each(['a client', 'an application with WAITAOF'])('%s', (who) => {
-  test('has no outage without a fault', () =>
+describe.each(['a client', 'an application with WAITAOF'])('the downtime of %s', (who) => {
+  test('waiting for the initial sync is not counted as an outage', () =>
     forAll(async (setup) => expect(await outagesOf(who, setup, [])).toEqual([])));
 
-  test('has an outage only while its replica is paused', () =>
+  test('a client that waits for its replica has an outage only while the replica is paused', () =>
     forAll(async (setup) => {
       const outages = await outagesOf(who, setup, [step(20, 'pause', 'b', { forMs: 8000 })]);
       expect(outages[0]?.fromMs).toBeGreaterThan(19_000);
@@ -69,6 +69,6 @@ describe.each(['a client', 'an application with WAITAOF'])('%s', (who) => {
       expect(outages.at(-1)?.toMs).toBeGreaterThan(25_000);
     }));
 
-  test('has an outage from the start if it waits for more replicas than there are', () =>
+  test('a client that waits for more replicas than exist has an outage from the start', () =>
     forAll(async (setup) => expect((await outagesOf(who, setup, [], 2))[0]?.fromMs).toBeLessThan(15_000)));
 });

@@ -1,4 +1,4 @@
-/** Small deployments whose findings once disagreed with their tables. The baselines were written by release 0.10.0. */
+/** Regression tests for findings that must agree with the fault table. The baselines are from release 0.10.0. */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { checkDeployment, faultlineAt } from '../../support/inProcess.ts';
@@ -51,7 +51,7 @@ test.each<[folder: string, line: string, status: number, says: RegExp, omits?: R
   ],
   ['shell-is-process-1', `compose.yaml --only replace ${OLD}`, 0, /this release models more of it/],
 ])(
-  '%s: %s',
+  'in the folder %s, check %s gives the expected findings and exit status',
   async (folder, line, status, says, omits = /rejected|unexplained/) => {
     const cwd = fileURLToPath(new URL(`../deployments/${folder}`, import.meta.url));
     const printed = await faultlineAt({ cwd }, 'check', ...line.split(' '));
@@ -63,7 +63,7 @@ test.each<[folder: string, line: string, status: number, says: RegExp, omits?: R
   600_000,
 );
 
-test('a loss for which no rule has a cause is a finding, except in a cache', async () => {
+test('data loss that no rule explains is a critical finding, unless the deployment is a cache', async () => {
   const { files } = planted('standalone', []);
   const wiping = files.map((one) => ({ ...one, text: one.text.replace('exec ', 'rm -rf /data/appendonlydir; exec ') }));
   const criticalIn = async (cache: boolean) =>
@@ -74,7 +74,7 @@ test('a loss for which no rule has a cause is a finding, except in a cache', asy
   expect(await criticalIn(true)).toEqual([]);
 });
 
-test('a fix that no edit can express is decided and described, but is not written', async () => {
+test('a fix that cannot be made by editing the files is recommended as manual and not written', async () => {
   const { files, ...others } = planted('standalone', ['noAof'], 'build');
   const { findings, fixed } = await checkDeployment(files, { ...others, fix: true, migrate: true });
   expect(findings[0]?.mend).toMatchObject({ isManual: true, edits: [], decision: { kind: 'recommended' } });
@@ -86,7 +86,7 @@ test.each([
   ['sentinel', 'longLag', 'main/partition-with-clients', 'max-lag-too-long', 'low'],
   ['cluster', 'slowDetection', 'node1/power', 'node-timeout-too-long', 'medium'],
 ] as const)(
-  '%s with %s: the harm of %s proves %s',
+  'in a %s deployment with %s, the fault case %s leads to the finding %s',
   async (kind, defect, only, id, severity) => {
     const { findings } = await checkDeployment(planted(kind, [defect]).files, { only });
     expect(findings.find(({ first }) => first !== undefined)).toMatchObject({ id, severity, first: { helps: only } });
@@ -97,7 +97,7 @@ test.each([
 test.each([
   ['ReadWriteOnce', 'when repaired'],
   ['ReadWriteMany', 'recovers'],
-])('after the loss of its node, a Deployment with a %s claim: %s', async (mode, availability) => {
+])('after its node fails, a Deployment with a %s claim has the availability "%s"', async (mode, availability) => {
   const claim = {
     file: 'claim.yaml',
     text: `apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: data }\nspec: { accessModes: [${mode}] }\n`,

@@ -1,4 +1,4 @@
-/** Findings against the tables of generated deployments, with and without each planted defect. */
+/** Compares findings with the fault tables of generated deployments, with and without each injected defect. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { DeploymentCheck } from '../../../scenarios/check/checkDeployment.ts';
@@ -14,7 +14,7 @@ const check = (kind: Kind, defects: readonly Defect[], options = {}, spelling?: 
   return checkDeployment(files, { ...others, ...options });
 };
 
-/** Lost and unavailable milliseconds; a large number for what has no bound. */
+/** Returns a row's data loss and downtime in milliseconds. Unbounded or unmeasured values become large numbers. */
 const amountsOf = ({ outcome: { data, downtime } }: CheckRow): [number, number] => [
   !data.measured ? 1e7 : (data.value.rpoMs ?? (['dataset', 'shard'].includes(data.value.extent) ? 4e7 : 2e7)),
   !downtime.measured
@@ -24,7 +24,7 @@ const amountsOf = ({ outcome: { data, downtime } }: CheckRow): [number, number] 
       : { never: 4e7, afterRepair: 2e7 }[downtime.value.recovery],
 ];
 
-/** Whether some fault does clearly more harm in `left`. */
+/** Returns whether some fault case has clearly more data loss or downtime in `left` than in `right`. */
 const exceeds = (left: readonly CheckRow[], right: readonly CheckRow[], quantities: (0 | 1)[] = [0, 1]) =>
   left.some((one) =>
     right.some(
@@ -33,7 +33,7 @@ const exceeds = (left: readonly CheckRow[], right: readonly CheckRow[], quantiti
     ),
   );
 
-/** The number of levels of `--fail-on` at which the check fails. */
+/** Returns the highest severity among the non-advisory findings, from 0 (none) to 4 (critical). */
 const gravityOf = (findings: DeploymentCheck['findings']) =>
   Math.max(
     0,
@@ -51,7 +51,7 @@ const drawn = (kind: Kind, all: number, first: number): [Kind, Defect[]][] =>
     })
     .map((defects) => [kind, defects]);
 
-/** In each of these, the last defect makes some fault worse and none better, and a fix helps. */
+/** Cases in which the last defect is known to make some fault worse and none better, and a fix is known to help. */
 const KNOWN: [Kind, Defect[]][] = [
   ['standalone', ['noAof', 'noRestart']],
   ['standalone', ['noFsync']],
@@ -71,10 +71,10 @@ const CASES = [
   ...drawn('cluster', 1, 0),
 ];
 
-describe.each(CASES)('%s with %j', { timeout: 1_800_000 }, (kind, defects) => {
+describe.each(CASES)('a %s deployment with the defects %j', { timeout: 1_800_000 }, (kind, defects) => {
   const isKnown = KNOWN.some(([, known]) => known === defects);
 
-  test('a defect that only does harm lets no failing gate pass', async () => {
+  test('adding a purely harmful defect never lowers the highest severity of the findings', async () => {
     const [before, after] = [await check(kind, defects.slice(0, -1)), await check(kind, defects)];
     const isBetter = exceeds(before.report.faults, after.report.faults);
     const isWorse = exceeds(after.report.faults, before.report.faults) && !isBetter;
@@ -82,7 +82,7 @@ describe.each(CASES)('%s with %j', { timeout: 1_800_000 }, (kind, defects) => {
     expect(gravityOf(after.findings)).toBeGreaterThanOrEqual(isWorse ? gravityOf(before.findings) : 0);
   });
 
-  test('each harmful fault has a finding or is inherent, and a planted defect is never unexplained', async () => {
+  test('each harmful fault has a finding or is unavoidable, and no injected defect is unexplained', async () => {
     const { report, findings } = await check(kind, defects);
     expect(report.faults.length).toBeGreaterThan(4);
     for (const row of report.faults) {
@@ -96,7 +96,7 @@ describe.each(CASES)('%s with %j', { timeout: 1_800_000 }, (kind, defects) => {
     expect(findings.filter(({ id }) => id.startsWith('unexplained')).map(({ says }) => says)).toEqual([]);
   });
 
-  test('the first change lessens the harm of the first sentence if removing the defects does', async () => {
+  test('the first recommended fix improves the worst fault case if removing all defects would', async () => {
     const { report, findings } = await check(kind, defects);
     const lead = rankedRows(report)[0] ?? expect.fail('no fault does harm');
     const [lostMs, downMs] = amountsOf(lead);
@@ -110,14 +110,14 @@ describe.each(CASES)('%s with %j', { timeout: 1_800_000 }, (kind, defects) => {
     expect(!canHelp || (await helps(left)), `${lead.cell}: ${change}`).toBe(true);
   });
 
-  test('a run that ends early hides no harm of a replacement', async () => {
+  test('ending runs early hides no data loss or downtime of a replace fault', async () => {
     const whole = await check(kind, defects, { only: 'replace', seeds: 1, findings: false });
     expect(exceeds(whole.report.faults, (await check(kind, defects)).report.faults)).toBe(false);
   });
 
   const spellings = ['pod', 'deployment', 'cluster'].includes(kind) ? [] : SPELLINGS.slice(1);
   const chosen = kind === 'standalone' ? spellings : spellings.filter((_, index) => index === defects.length % 3);
-  test.each(chosen)('the spelling %s gets the same findings and decisions', async (spelling) => {
+  test.each(chosen)('the same settings in the %s form give the same findings and fixes', async (spelling) => {
     const of = ({ findings }: DeploymentCheck) =>
       findings.map(({ id, severity, first, mend }) => [id, severity, first, mend?.change, mend?.decision?.kind]);
     expect(of(await check(kind, defects, {}, spelling))).toEqual(of(await check(kind, defects)));

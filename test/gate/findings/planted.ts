@@ -1,8 +1,11 @@
-/** Sound deployments with planted defects, in several spellings. Removing a defect is a fix that needs no editor. */
+/**
+ * Builds otherwise sound deployments with injected defects, in several equivalent file forms. Building one without a
+ * defect gives the fixed deployment without using `--fix`.
+ */
 import { stringify } from 'yaml';
 import { ScenarioError } from '../../../engine/core/errors.ts';
 
-/** Each defect, and how a finding describes its fix. */
+/** For each defect, a pattern that matches the description of its fix in a finding. */
 export const FIXES = {
   noAof: /appendonly yes/,
   noSnapshots: /\bsave /,
@@ -109,7 +112,7 @@ exec redis-sentinel /tmp/sentinel.conf`;
   return { files: [{ file: 'compose.yaml', text }], read };
 };
 
-/** `strategy`: that of a Deployment; null for a StatefulSet. */
+/** Builds the manifest of a Deployment with this update `strategy`, or of a StatefulSet if it is null. */
 const podFile = (command: string[], hasVolume: boolean, strategy: string | null) => ({
   file: 'store.yaml',
   text: stringify({

@@ -1,4 +1,7 @@
-/** The logs of a run as people bring them: through a collector, with wrong clocks, without some nodes or beginnings. */
+/**
+ * Converts a run's logs to the forms in which users supply them: in a log collector's format, with skewed clocks, or
+ * with nodes or lines missing.
+ */
 import seedrandom from 'seedrandom';
 import { limitsText, reportText } from '../../../scenarios/cli/explain/explainText.ts';
 import { styleFor } from '../../../scenarios/node/io/tables.ts';
@@ -9,9 +12,9 @@ import type { Recording } from './recording.ts';
 export interface Line {
   readonly server: string;
   readonly text: string;
-  /** On its server's clock. */
+  /** The time of the line on its server's clock, in Unix milliseconds. */
   readonly ms: number;
-  /** In the simulation. */
+  /** The simulated time at which the line was written. */
   readonly atMs?: number;
 }
 
@@ -39,7 +42,7 @@ const merged =
 const inContainer = ({ text }: Line) =>
   text.replace(/^\d+:([MSX]|signal-handler) /, '1:$1 ').replace(/^\d+:C (.*(?:is starting|just started))/, '1:C $1');
 
-/** `lines` are in the order of their true times. */
+/** Functions that format lines as each log collector does. `lines` must be sorted by their true time. */
 export const COLLECTORS: Record<string, (lines: readonly Line[]) => Files> = {
   files: separate(({ text }) => text),
   compose: merged((line) => `\x1b[36m${line.server.padEnd(20)} | \x1b[0m${inContainer(line)}`),
@@ -78,12 +81,12 @@ export const COLLECTORS: Record<string, (lines: readonly Line[]) => Files> = {
 export interface Damage {
   readonly isSkewed?: boolean;
   readonly lacksNodes?: boolean;
-  /** Each log begins and ends at any line. */
+  /** Whether each log is cut to a random range of lines. */
   readonly isCut?: boolean;
-  /** Each log lacks up to three stretches of lines. */
+  /** Whether up to three random ranges of lines are removed from each log. */
   readonly hasGaps?: boolean;
   readonly lacksConfiguration?: boolean;
-  /** Only these lines of one log are given. */
+  /** Restricts the input to this range of lines from one server's log. */
   readonly window?: { readonly server: string; readonly from: number; readonly to: number };
 }
 
@@ -116,7 +119,7 @@ export const linesOf = ({ logs }: Recording, damage: Damage, seed: string) => {
         (_, index) => index >= from && index <= to && !gaps.some(([at, length]) => index >= at && index < at + length),
       )
       .map(({ text: whole, atMs }) => {
-        // A collector keeps what Valkey writes to standard error apart.
+        // Remove the `monotonic:` notice that Valkey writes to standard error, which a collector would keep separate.
         const text = whole.replace(/^monotonic: .*?present|[\r\n]/g, '');
         const ms = (Date.parse(`${CORE.exec(text)?.[3]} UTC`) || Math.floor(START_MS + atMs)) + skewMs;
         const shifted = text
@@ -147,6 +150,6 @@ export const analysed = (files: Files) => {
   return analyseLogs(collector);
 };
 
-/** The short report, as in a pipe. */
+/** Returns the non-verbose report as plain text, as it is printed to a pipe. */
 export const printed = (report: LogReport): string =>
   `${reportText(styleFor({}), report, false)}\n\n${limitsText(styleFor({}), report, [])}`;

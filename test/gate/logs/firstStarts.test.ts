@@ -1,4 +1,4 @@
-/** The first start of a real server, with the warnings of this machine, raises no alarm. */
+/** `explain` must find no incident in the log of a real server's first start, despite this machine's warnings. */
 import { writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { simulatedTest } from '../../support/machine/simulatedTest.ts';
@@ -13,10 +13,11 @@ const expectNoAlarm = async (server: Subject): Promise<void> => {
 };
 
 requireVersions(() =>
-  describe.each(REAL_VERSIONS)('%s', (version) => {
-    // It then takes port 6379, so it runs in the simulation, which refuses the script that starts Valkey 8.1.
+  describe.each(REAL_VERSIONS)('the first start of %s', (version) => {
+    // Without arguments the server uses port 6379, so it runs in the simulation. That excludes Valkey 8.1, which is
+    // started by a script.
     if (version !== 'valkey-8.1')
-      simulatedTest('without arguments', async () => {
+      simulatedTest('no incident is reported for a server started without arguments', async () => {
         const server = new Subject(version, 6379);
         server.launch([]);
         await expectNoAlarm(server);
@@ -30,7 +31,7 @@ requireVersions(() =>
         'the file of a sentinel',
         'sentinel monitor orders 127.0.0.1 PORT 2\nsentinel down-after-milliseconds orders 999999',
       ],
-    ])('with %s', async (_, file) => {
+    ])('no incident is reported for a server started with %s', async (_, file) => {
       const server = new Subject(version, await machine().freePort());
       const path = `${server.directory}/server.conf`;
       const isSentinel = file?.startsWith('sentinel') === true;
