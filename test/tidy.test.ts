@@ -1,7 +1,6 @@
 /**
- * The conventions that a machine can check in every source file: names that would break determinism, module state,
- * headers, and where the protocol's old words may appear. `layout.test.ts` checks imports. Every complaint
- * names file and line.
+ * Checks the conventions of every source file: no non-deterministic APIs, no module state, a file header, and where
+ * `master` and `slave` may appear. `layout.test.ts` checks imports. Every error names the file and line.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { MARKS } from '../engine/core/marks.ts';
 import { ROOT, type Source, complaintsOf, findAll, needsNode, sources } from './support/sources.ts';
 
-/** Files where the wire's words `master` and `slave` may stand in a string, and why. */
+/** The files whose strings may contain the protocol terms `master` and `slave`, each with the reason. */
 const WIRE_FILES: Readonly<Record<string, string>> = {
   'engine/protocol/wireNames.ts': 'the one place for them',
   'engine/protocol/sentinelNames.ts': "the same for Sentinel's events, replies and directives",
@@ -47,14 +46,14 @@ const WIRE_FILES: Readonly<Record<string, string>> = {
 /** Names of Redis's configuration parameters, which have no other spelling. */
 const WIRE_PARAMETERS: readonly string[] = ['masterauth', 'masteruser'];
 
-/** Vite's configurations. */
+/** Matches the paths of Vite's configuration files. */
 const BUILD_CONFIG = /^viz\/bundling\/\w+\.config\.ts$/;
 
 const isPure = ({ path }: Source): boolean => !path.startsWith('viz/') && !needsNode(path);
 
 const LUA_MODULES = 'engine/scripting/luaModules.ts';
 
-/** Types may come from anywhere: they are gone when the program runs. */
+/** Reports imports of fengari outside `LUA_MODULES`. Type imports are allowed, since they do not exist at run time. */
 const checkLuaModules = (source: Source): readonly string[] =>
   source.path === LUA_MODULES
     ? []
@@ -78,7 +77,7 @@ const MATH_ALLOWED: readonly string[] = [
   'sqrt',
 ];
 
-/** Names that make a run depend on the machine, the browser or the moment. */
+/** APIs that would make a run depend on the machine, the browser or the real time. */
 const BANNED: readonly (readonly [RegExp, string])[] = [
   [/(?<![.\w])Date\b(?=[.(\s)])/g, 'Date: clocks come from the Host'],
   [/\b(?:setTimeout|setInterval|setImmediate|queueMicrotask)\b/g, 'timers come from the Host'],
@@ -97,7 +96,7 @@ const checkBanned = (source: Source): readonly string[] => {
   const math = findAll(source, source.code, /\bMath\.(\w+)/g, ([, name = '']) =>
     MATH_ALLOWED.includes(name) ? null : `Math.${name} may differ between machines; see engine/core/math.ts`,
   );
-  // Powers of bigints are exact.
+  // Allow `**` on bigint literals, whose powers are exact.
   const powers = findAll(source, source.code, /(\w*)\s*\*\*/g, ([, base = '']) =>
     /^\d+n$/.test(base) ? null : '** may differ between machines',
   );
@@ -114,7 +113,7 @@ const checkCallbacks = (source: Source): readonly string[] => {
   );
 };
 
-/** Statements at the outermost level, which live as long as the module. */
+/** Returns the code with everything inside brackets blanked out, which leaves the module-level statements. */
 const topLevel = (code: string): string => {
   let depth = 0;
   return [...code]
@@ -149,7 +148,7 @@ const checkModuleState = (source: Source): readonly string[] => {
   return [...variables, ...collections, ...statics];
 };
 
-/** A story reads recorded facts, so that rewording a message cannot change it. */
+/** Reports code in `sim/story` that inspects messages. It must read recorded facts, so that rewording has no effect. */
 const checkStory = (source: Source): readonly string[] =>
   source.path.startsWith('sim/story/')
     ? findAll(
@@ -168,7 +167,10 @@ const checkExports = (source: Source): readonly string[] =>
     ? []
     : findAll(source, source.code, /\bexport default\b/g, () => 'default export: exports have names');
 
-/** Words that go over the wire. Sentences are Redis's log lines and error texts, which tools match as they are. */
+/**
+ * Reports single-word strings with `master` or `slave` outside `WIRE_FILES`. Longer strings are allowed: they are
+ * Redis's log lines and errors, which tools match exactly.
+ */
 const checkWireWords = (source: Source): readonly string[] => {
   if (Object.hasOwn(WIRE_FILES, source.path)) return [];
   return source.strings
@@ -181,7 +183,7 @@ const checkWireWords = (source: Source): readonly string[] => {
 
 const CATALOGUE = 'engine/core/marks.ts';
 
-/** Each mark of the catalogue is made somewhere in the room that it names, and none is made past it. */
+/** Checks that each coverage point in `MARKS` is emitted in its declared module, and that none bypasses `mark()`. */
 const checkMarks = (): readonly string[] => {
   const makers = sources.filter(({ path }) => path !== CATALOGUE && /^(?:engine|sim\/client)\//.test(path));
   const missing = Object.entries(MARKS)
@@ -203,13 +205,16 @@ const checkMarks = (): readonly string[] => {
 
 const COMMAND_FILE = 'sim/text/command.ts';
 
-/** `--help` and its Korean name the command alone, as its reader has just run it. */
+/** The files of `--help` and its translation. They may print a bare `faultline`, since the reader has just run it. */
 const HELP =
   /^(?:scenarios\/cli\/(?:helpExamples|program|liveCommands|runFlags|commandLine)|engine\/node\/(?:commandLine|serverMain)|scenarios\/locale\/ko\/(?:help|live))\.ts$/;
-/** The Korean of stored texts. */
+/** Matches the file with the Korean translations of retired messages, which stored files still contain. */
 const STORED = /^scenarios\/locale\/ko\/retired\.ts$/;
 
-/** The package is not on anybody's PATH, and plain npx would fetch a stranger's where it is not installed. */
+/**
+ * Reports printed commands that do not use `FAULTLINE`. The command is not on the user's PATH, and plain npx would
+ * fetch an unrelated package if this one is not installed.
+ */
 const checkTypedCommands = (source: Source): readonly string[] =>
   source.path === COMMAND_FILE
     ? []
@@ -225,7 +230,7 @@ const checkTypedCommands = (source: Source): readonly string[] =>
 
 const LOCKS: readonly string[] = ['package-lock.json', 'test/installed/commonjs/package-lock.json'];
 
-/** Whoever installs by a lock file has a registry of his own. */
+/** Reports lock file entries that resolve outside the public npm registry, since users configure their own registry. */
 const checkRegistries = (): readonly string[] =>
   LOCKS.flatMap((path) =>
     [
@@ -233,7 +238,7 @@ const checkRegistries = (): readonly string[] =>
     ].map(([, from = '']) => `${path}: ${from}`),
   );
 
-/** npm ci refuses a lock file that lacks a package which another names, if only for another platform. */
+/** Reports dependencies that the lock file lacks. `npm ci` rejects these even if they are for another platform. */
 const checkLock = (): readonly string[] => {
   const { packages } = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8')) as {
     readonly packages: Readonly<
@@ -249,20 +254,25 @@ const checkLock = (): readonly string[] => {
 };
 
 describe('conventions', () => {
-  test('there is something to check', () => expect(sources.length).toBeGreaterThan(20));
-  test('one file loads Lua', () => expect(complaintsOf(checkLuaModules)).toEqual([]));
-  test('nothing depends on the machine or the moment', () => expect(complaintsOf(checkBanned)).toEqual([]));
-  test('engine and sim use callbacks', () => expect(complaintsOf(checkCallbacks)).toEqual([]));
-  test('no module holds state', () => expect(complaintsOf(checkModuleState)).toEqual([]));
-  test('every file says what it is for', () => expect(complaintsOf(checkHeader)).toEqual([]));
-  test('no story branches on a message', () => expect(complaintsOf(checkStory)).toEqual([]));
-  test('exports have names', () => expect(complaintsOf(checkExports)).toEqual([]));
-  test('every mark of the catalogue is made somewhere', () => {
+  test('the convention checks find the source files', () => expect(sources.length).toBeGreaterThan(20));
+  test('only luaModules.ts imports fengari at run time', () => expect(complaintsOf(checkLuaModules)).toEqual([]));
+  test('simulation code uses no API that depends on the machine or the real time', () =>
+    expect(complaintsOf(checkBanned)).toEqual([]));
+  test('engine and sim use callbacks, not promises or async functions', () =>
+    expect(complaintsOf(checkCallbacks)).toEqual([]));
+  test('simulation code has no mutable module-level state', () => expect(complaintsOf(checkModuleState)).toEqual([]));
+  test('every source file starts with a header comment', () => expect(complaintsOf(checkHeader)).toEqual([]));
+  test('the code in sim/story never branches on the code or text of a message', () =>
+    expect(complaintsOf(checkStory)).toEqual([]));
+  test('source files have no default exports', () => expect(complaintsOf(checkExports)).toEqual([]));
+  test('every declared coverage point is emitted somewhere in the sources', () => {
     expect(Object.keys(MARKS).length).toBeGreaterThan(40);
     expect(checkMarks()).toEqual([]);
   });
   test('npm ci finds all that it needs in the lock file', () => expect(checkLock()).toEqual([]));
-  test('lock files name no registry but the public one', () => expect(checkRegistries()).toEqual([]));
-  test('no printed command can fetch a package', () => expect(complaintsOf(checkTypedCommands)).toEqual([]));
-  test("the wire's old words stand in one place", () => expect(complaintsOf(checkWireWords)).toEqual([]));
+  test('lock files refer only to the public npm registry', () => expect(checkRegistries()).toEqual([]));
+  test('no command that Faultline prints can make npx download a package', () =>
+    expect(complaintsOf(checkTypedCommands)).toEqual([]));
+  test('the protocol terms master and slave appear only in the allowed files', () =>
+    expect(complaintsOf(checkWireWords)).toEqual([]));
 });

@@ -1,10 +1,8 @@
 /**
- * The same deployment twice, apart from each other: real servers watched by a real redis-sentinel, and real servers
- * watched by ours. What is said to both names ports and identities by words in braces, so that the answers can be
- * compared.
+ * Starts two separate copies ("sides") of a deployment of real servers: one with a real redis-sentinel, and one with
+ * Faultline's. Ports and IDs are written as `{name}` placeholders, so that the replies can be compared.
  *
- * Always holds: the two sides share nothing, so neither sentinel hears from the other what it should have understood
- * itself.
+ * Invariant: the sides share nothing, so neither sentinel can learn from the other what it should detect itself.
  */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { encodeCommand } from '../../engine/protocol/encode.ts';
@@ -17,28 +15,28 @@ import { type SentinelProcess, startSentinelProcess } from './sentinelProcess.ts
 export const BOTH_KINDS: readonly ServerKind[] = ['redis', 'faultline'];
 
 /**
- * More than the second that passes between two PINGs and between two attempts to connect: with less, whether an
- * instance that cut its clients off is down for a moment is a matter of milliseconds, for either kind.
+ * The sentinels' down-after-milliseconds, well above the 1 s between PINGs and between reconnects. With less, timing
+ * would decide whether a server that disconnects its clients is briefly marked down.
  */
 const DOWN_AFTER_MS = 2500;
 
 export interface SidesPlan {
-  /** Replicas of each side's primary. */
+  /** The number of replicas on each side. */
   readonly replicas?: number;
   /** Directives of each server (`--name value …`). */
   readonly directives?: readonly string[];
   /** Commands that each server is given before the sentinels start. */
   readonly settings?: readonly (readonly string[])[];
-  /** Further lines of each sentinel's file, with words in braces. */
+  /** Extra lines for each sentinel's configuration file. They may contain `{name}` placeholders. */
   readonly lines?: readonly string[];
   readonly host?: string;
-  /** Further words in braces, and what they stand for on one side. */
+  /** Returns extra placeholders and their values for one side. */
   readonly words?: (kind: ServerKind) => Readonly<Record<string, string>>;
-  /** Until when a sentinel is taken to be ready; null: until it answers. */
+  /** Returns whether a side's sentinel is ready. If null, the sentinel is ready as soon as it replies. */
   readonly isReady?: ((side: Side) => boolean) | null;
 }
 
-/** A connection whose answers are kept as they came over the wire. */
+/** A client that returns replies as raw RESP text. */
 export class WireClient {
   private readonly socket: Wire;
   private text = '';
@@ -55,7 +53,7 @@ export class WireClient {
     return new WireClient(await openWire(port));
   }
 
-  /** All that arrives until a PING behind the command is answered; what had arrived before included. */
+  /** Sends a command followed by a PING. Returns all unread bytes that precede the reply to the PING. */
   async ask(words: readonly string[]): Promise<string> {
     const mark = `mark ${this.asked++}`;
     this.socket.write(
@@ -88,7 +86,7 @@ export class WireClient {
 
 export class Side {
   readonly kind: ServerKind;
-  /** The first is the primary. */
+  /** The data nodes of this side. The first is the primary. */
   readonly servers: ServerProcess[] = [];
   private watcher: SentinelProcess | null = null;
   private words: Readonly<Record<string, string>> = {};
@@ -120,7 +118,7 @@ export class Side {
     return found;
   }
 
-  /** Words in braces become what they stand for on this side. */
+  /** Replaces `{name}` placeholders with their values on this side. */
   filled(text: string): string {
     return text.replace(/\{(\w+)\}/g, (all, name: string) => {
       switch (name) {
@@ -141,7 +139,8 @@ export class Side {
   }
 
   /**
-   * The other way round, so that both sides' texts can be compared. Identities made of one digit are the test's own.
+   * Replaces this side's ports, paths and IDs with placeholders, so that both sides' texts can be compared. An ID of
+   * one repeated digit comes from the test, and is kept.
    */
   plain(text: string): string {
     const names = ['primary', 'replica', 'second'];
@@ -184,8 +183,7 @@ export class Side {
       () => isReady(this),
       (ready) => ready,
     );
-    // What it published meanwhile was sent before these answers: it is heard before anything that the test makes it
-    // publish.
+    // Two round trips ensure that the sentinel's start-up events have arrived before any that the test causes.
     const client = await WireClient.open(this.sentinel.port);
     for (let round = 0; round < 2; round++) await client.ask(['PING']);
     client.close();
@@ -201,12 +199,12 @@ export class Side {
     );
   }
 
-  /** What it has published since its event number `from`, in braces. */
+  /** Returns the sentinel's events from index `from` on, with placeholders for ports, paths and IDs. */
   published(from = 0): readonly string[] {
     return this.sentinel.events.slice(from).map(({ event, text }) => this.plain(`${event} ${text}`));
   }
 
-  /** Until it has published all of these, by the beginning of the event's text. */
+  /** Waits until the sentinel has published an event that starts with each of the given prefixes. */
   async hasPublished(events: readonly string[], from = 0, withinMs?: number): Promise<void> {
     await eventually(
       () => this.published(from),
@@ -221,7 +219,7 @@ export class Side {
   }
 }
 
-/** Both sides, stopped however `use` ends. */
+/** Starts both deployments and calls `use`. Stops them afterwards, even if `use` throws. */
 export const withSides = async (
   plan: SidesPlan,
   use: (sides: readonly [Side, Side]) => Promise<void>,

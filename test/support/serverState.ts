@@ -1,4 +1,4 @@
-/** What servers are asked to see whether they agree, without holding up this process: fields of INFO, digests. */
+/** Asynchronous queries of INFO fields and data digests, for checking that servers agree. */
 import type { Reply, Status } from '../../engine/protocol/reply.ts';
 import { machine, sleep } from './machine/testMachine.ts';
 import { RawClient } from './rawClient.ts';
@@ -11,7 +11,7 @@ interface Listening {
 const WITHIN_MS = 20_000;
 const AGAIN_MS = 20;
 
-/** Asks again until the answer is right; the last answer is in the error when it never is. */
+/** Polls `ask` until `isRight` accepts its result. On timeout, throws an error that includes the last result. */
 export const until = async <Value>(ask: () => Promise<Value>, isRight: (value: Value) => boolean): Promise<Value> => {
   const end = machine().nowMs() + WITHIN_MS;
   for (;;) {
@@ -31,7 +31,7 @@ const asking = async <Value>(server: Listening, ask: (client: RawClient) => Prom
   }
 };
 
-/** Fields of INFO, in the order of their names; empty where there is none. */
+/** Returns the values of the named INFO fields, in order. A missing field yields an empty string. */
 export const fields = (server: Listening, ...names: readonly string[]): Promise<readonly string[]> =>
   asking(server, async (client) => {
     const info = String(await client.run('INFO', 'everything'));
@@ -42,7 +42,9 @@ export const field = async (server: Listening, name: string): Promise<string> =>
 
 export const count = async (server: Listening, name: string): Promise<number> => Number(await field(server, name));
 
-/** True when no key is there whose time has come: KEYS leaves those out, DBSIZE does not, and neither deletes. */
+/**
+ * Returns whether all expired keys have been deleted. KEYS omits them, DBSIZE counts them, and neither deletes them.
+ */
 export const areExpiredGone = async (client: RawClient): Promise<boolean> => {
   const asked: Promise<Reply>[] = [];
   for (let database = 0; database < DATABASES; database++) {
@@ -54,7 +56,7 @@ export const areExpiredGone = async (client: RawClient): Promise<boolean> => {
   return replies.every((reply, place) => !Array.isArray(reply) || reply.length === replies[place + 1]);
 };
 
-/** Waits until the data of a primary that takes no writes stay as they are: nothing short-lived is left. */
+/** Waits until all short-lived keys on an idle primary have expired and been deleted, so that its data is stable. */
 export const untilNothingRunsOut = async (server: Listening): Promise<void> => {
   await sleep(SHORT_LIFE_MS + 2);
   await until(
@@ -63,7 +65,7 @@ export const untilNothingRunsOut = async (server: Listening): Promise<void> => {
   );
 };
 
-/** DEBUG DIGEST: the same in both kinds for equal data. */
+/** Returns the DEBUG DIGEST of a server. Redis and Faultline give the same digest for equal data. */
 export const digest = (server: Listening): Promise<string> =>
   asking(server, async (client) => ((await client.run('DEBUG', 'DIGEST')) as Status).text);
 
@@ -73,7 +75,9 @@ export const untilLinked = (replica: Listening): Promise<string> =>
     (status) => status === 'up',
   );
 
-/** Waits until every link is up and every replica stands where the first server does, which takes no writes now. */
+/**
+ * Waits until every replica's link is up and its offset equals the primary's. The primary must get no writes meanwhile.
+ */
 export const untilInStep = async (primary: Listening, replicas: readonly Listening[]): Promise<void> => {
   await untilNothingRunsOut(primary);
   for (const replica of replicas) {

@@ -1,4 +1,4 @@
-/** What the servers of a run report, and what their disks hold, at one instant. It uses nothing of the web UI. */
+/** Reads the servers' replies and disk contents at one instant of a run, independently of the web UI's code. */
 import { type Bytes, bytes } from '../../engine/index.ts';
 import { partition } from '../../scenarios/authoring/plan.ts';
 import { topologyOf } from '../../scenarios/authoring/topologies.ts';
@@ -9,7 +9,7 @@ import { Visit, ask } from '../../sim/run/visit.ts';
 import type { ExpandedScenario } from '../../sim/scenario.ts';
 import { passwordOf } from '../../sim/topology/topology.ts';
 
-/** A server that is paused or busy does not reply in this time. */
+/** How long to wait for a reply. A paused or busy server does not reply in this time. */
 const REPLY_MICROS = 20_000;
 
 const fieldsOf = (reply: unknown): Record<string, string> =>
@@ -51,7 +51,7 @@ export interface ServerTruth {
   readonly nodes: readonly { name: string; flags: string[]; busPort: number; epoch: number; slots: string[] }[];
 }
 
-/** All links are cut after `at`, so that no message on its way changes the replies. */
+/** Returns each server's state at the time `at`. All links are then cut, so that no message in transit changes it. */
 export const truthAt = (scenario: ExpandedScenario, seed: number, at: number): ServerTruth[] => {
   const { topology, workload, plan } = scenario;
   const everyone = [...topology.machines, ...workload.clients, ...workload.probes, ...(workload.outside ?? [])];

@@ -1,17 +1,16 @@
 /**
- * Source text split into what a simple rule can be held against: the code with comments and the contents of strings
- * blanked out (lines and columns stay where they are), and the strings by themselves. A tokeniser, not a parser: it
- * knows comments, quotes, templates and regular expressions.
+ * Splits source text for simple lint rules: into code with comments and string contents blanked out (positions are
+ * preserved), and a list of the strings. It only tokenises comments, quotes, templates and regular expressions.
  */
 export interface SourceText {
-  /** Comments blank, strings and regular expressions without their contents. */
+  /** The source with comments and the contents of strings and regular expressions blanked out. */
   readonly code: string;
-  /** Comments blank, strings left in. */
+  /** The source with only the comments blanked out. */
   readonly withStrings: string;
   readonly strings: readonly { readonly line: number; readonly text: string }[];
 }
 
-/** A slash after one of these begins a regular expression, not a division. */
+/** Matches the code after which a slash begins a regular expression, not a division. */
 const BEFORE_REGEX = /(?:^|[=([{,;:!&|?+\-*%<>~^]|=>|\b(?:return|typeof|case|in|of|void|delete|throw|new|do|else))\s*$/;
 
 export const readSource = (text: string): SourceText => new Tokeniser(text).run();
@@ -82,7 +81,7 @@ class Tokeniser {
     this.at = end + 1;
   }
 
-  /** From behind a backquote or the brace that closes `${…}`, up to the next `${` or the end. */
+  /** Scans a template literal from after a backquote or a closing `}`, up to the next `${` or the literal's end. */
   private template(from: number): void {
     let end = from;
     while (end < this.text.length && this.text.charAt(end) !== '`' && this.text.slice(end, end + 2) !== '${') {
@@ -121,7 +120,7 @@ class Tokeniser {
   }
 }
 
-/** Line of an offset, from 1. */
+/** Returns the 1-based line number of an offset. */
 export const lineAt = (text: string, offset: number): number => {
   let line = 1;
   for (let index = text.indexOf('\n'); index >= 0 && index < offset; index = text.indexOf('\n', index + 1)) line += 1;

@@ -14,7 +14,7 @@ import { LiveNodes } from './liveNodes.ts';
 
 const micros = (ms: number): number => Math.round(ms * 1000);
 
-/** What was seen before the instant of a fact: one microsecond, unless the fact says when. */
+/** The state observed before a fact's instant: one microsecond earlier, unless the fact specifies a time. */
 interface Before {
   readonly held: readonly Operation[];
   readonly errors: number;
@@ -39,7 +39,7 @@ const isPrimary = (nodes: LiveNodes, node: string): boolean => {
 const follows = (nodes: LiveNodes, node: string, other: string | null): boolean => {
   const primary = nodes.server(node)?.replicaSide.primary ?? null;
   if (primary === null || other === null) return nodes.server(node) !== null && !isPrimary(nodes, node);
-  // An open link outlasts a change of the name.
+  // Prefer the connection's address: an open replication link survives a DNS change.
   const linked = nodes.server(node)?.replicaSide.client?.connection.remoteAddress;
   return nodes.isAt(other, linked ?? primary.host, primary.port);
 };
@@ -54,13 +54,16 @@ const has = (nodes: LiveNodes, node: string, { key, token }: Operation): boolean
   return value instanceof SetValue ? value.has(token) : value === token;
 };
 
-/** Only a member of a set shows whether a node has a write: a later write replaces the value of a register. */
+/**
+ * Returns whether `writes` is a plausible count. Only set members prove that a node has a write, because a register's
+ * value is overwritten.
+ */
 const isCount = (writes: number, sure: readonly Operation[], lost: readonly Operation[]): boolean => {
   const members = sure.filter(({ kind }) => kind === 'setAdd').length;
   return writes > 0 && members <= writes && writes <= members + lost.filter(({ kind }) => kind !== 'setAdd').length;
 };
 
-/** The voters' own logs show the votes. A candidate may not have received them all. */
+/** Checks an election's tally against the votes in the voters' logs. The candidate may not have received them all. */
 const isTally = (
   { is, node, votes, known, needed }: StepFact & { is: 'elected' | 'notElected' },
   { nodes }: Seen,
@@ -94,7 +97,8 @@ const isOutage = (
   const acknowledgements = probes.map(({ acknowledged }) => acknowledged.completedAt);
   const isServed = (times: readonly number[]): boolean =>
     times.some((at) => at > micros(fromMs + 1000) && at < micros((toMs ?? Infinity) - 1000));
-  // The probes of a cluster, one for each shard, can fail in turns. A loop's next outage may lie beyond the run.
+  // A cluster has one probe per shard, and they can fail in turn. A sync or restart loop's next outage may come after
+  // the run.
   const isLoop = toMs === null && (report.outcome?.size?.loops.length ?? 0) > 0;
   const isInterrupted = probes.length !== 1 || isLoop || group.discarded.length > 0 || !acknowledgements.some(isServed);
   const isOver =
@@ -321,10 +325,10 @@ const CHECKS: Checks = {
     lost === (seen.report.outcome?.data.measured === true ? seen.report.outcome.data.value.writes : NaN),
 };
 
-/** Values that quote the plan or the report, and assert nothing of their own. */
+/** The names of step values that only quote the plan or the report, and so need no supporting fact. */
 const QUOTED: readonly string[] = ['what', 'outcome', 'command', 'detail', 'excuse', 'rule', 'amount', 'limit'];
 
-/** The names and numbers that a sentence shows, but that none of its facts has. */
+/** Returns the names and numbers that appear in a step's sentence, but in none of its facts. */
 const unbacked = ({ code, values, facts }: ExplanationStep): readonly string[] => {
   const templates: Readonly<Record<string, string>> = STEPS;
   const template = `${templates[`story.${code}`]} ${templates[`story.${code}.why`]}`;

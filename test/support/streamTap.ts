@@ -1,7 +1,6 @@
 /**
- * A replica that applies nothing: it introduces itself, skips the snapshot, acknowledges, and keeps the stream as it
- * came, byte for byte. The server is to have `repl-diskless-sync no`, since a snapshot of unknown length is not asked
- * for.
+ * A passive replica: it performs the handshake, skips the snapshot, sends ACKs and records the raw replication stream.
+ * The server must have `repl-diskless-sync no`, because the tap does not accept a snapshot of unknown length.
  */
 import { type Wire, machine } from './machine/testMachine.ts';
 
@@ -11,9 +10,9 @@ const HEAD = /^\+FULLRESYNC [0-9a-f]{40} ([0-9]+)\r\n\n*\$([0-9]+)\r\n/;
 export class StreamTap {
   private readonly socket: Wire;
   private isOnline = false;
-  /** Lines of the handshake that were answered. */
+  /** The number of handshake commands that have been replied to. */
   private answered = 0;
-  /** What came and was not taken: the handshake and the snapshot at first, then the stream. */
+  /** The received bytes that are not yet consumed: first the handshake and the snapshot, then the stream. */
   private text = '';
   private offset = 0;
   private ended: Error | null = null;
@@ -28,14 +27,16 @@ export class StreamTap {
     socket.write(`${HANDSHAKE[0]}\r\n`);
   }
 
-  /** Resolves once the snapshot is through. */
+  /** Connects to the primary, and resolves once the snapshot has arrived. */
   static async open(port: number): Promise<StreamTap> {
     const tap = new StreamTap(machine().connect(port));
     while (!tap.isOnline) await tap.more();
     return tap;
   }
 
-  /** The stream up to and without `end`, which is taken too, and acknowledged. Throws when the stream breaks off. */
+  /**
+   * Returns the stream before `end`, and consumes and acknowledges it including `end`. Throws if the connection closes.
+   */
   async takeUntil(end: string): Promise<string> {
     for (let from = 0; ;) {
       const at = this.text.indexOf(end, from);
@@ -51,7 +52,7 @@ export class StreamTap {
     }
   }
 
-  /** Says to have applied so much, true or not. */
+  /** Sends REPLCONF ACK with any offset, correct or not. */
   acknowledge(offset: number): void {
     this.socket.write(`REPLCONF ACK ${offset}\r\n`);
   }
@@ -74,7 +75,7 @@ export class StreamTap {
     if (this.isOnline) this.arrived();
   }
 
-  /** One line after the other: PSYNC is refused while an answer is on its way. */
+  /** Sends the next handshake command once the previous has a reply. PSYNC is rejected while a reply is pending. */
   private introduce(): void {
     if (!this.text.endsWith('\r\n')) return;
     if (!this.text.startsWith('+')) return this.end(new Error(`${HANDSHAKE[this.answered]}: ${this.text}`));

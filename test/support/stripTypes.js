@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 import { transformSync } from 'rolldown/utils';
 
-/** `npm ci` empties it, so it never holds the output of another version of the compiler. */
+/** The cache folder for transformed sources. `npm ci` empties it, so it never has another compiler version's output. */
 const CACHE = new URL('../../node_modules/.cache/strip-types/', import.meta.url);
 const OPTIONS = { sourcemap: true, tsconfig: false, typescript: { onlyRemoveTypeImports: true } };
 
@@ -34,7 +34,7 @@ const transformCached = (file) => {
   );
   if (existsSync(cached)) return readFileSync(cached, 'utf8');
   const source = transform(file, text);
-  // Another worker must never read half a file.
+  // Write to a temporary file and rename it, so that another worker never reads a partial file.
   const unfinished = new URL(randomUUID(), CACHE);
   mkdirSync(CACHE, { recursive: true });
   writeFileSync(unfinished, source);
@@ -48,6 +48,6 @@ export const load = (url, context, next) =>
     ? { format: 'module', shortCircuit: true, source: transformCached(fileURLToPath(url)) }
     : next(url, context);
 
-// Node 26 deprecates `register`, which loads this file once more, as the hooks, on a thread of its own.
+// Prefer `registerHooks`. Node 26 deprecates `register`, which loads this file again on a separate hooks thread.
 if ('registerHooks' in module && typeof module.registerHooks === 'function') module.registerHooks({ load });
 else if (isMainThread) module.register(import.meta.url);

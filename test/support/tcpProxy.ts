@@ -1,7 +1,4 @@
-/**
- * A link between two servers that a test can cut, or disturb: bytes pass as they are, on demand others come between, or
- * both ends are reset.
- */
+/** A TCP proxy between two servers. It forwards bytes unchanged, and lets a test inject bytes or reset connections. */
 import { type Wire, machine } from './machine/testMachine.ts';
 
 export class TcpProxy {
@@ -16,14 +13,14 @@ export class TcpProxy {
     return Object.assign(proxy, { port, stopListening: close });
   }
 
-  /** Cuts every connection that passes here, in the middle of whatever they carry; new ones may come. */
+  /** Resets all current connections, even mid-message, and returns their number. New connections are still accepted. */
   cut(): number {
     const cut = this.sockets.size / 2;
     for (const socket of this.sockets) socket.resetAndDestroy();
     return cut;
   }
 
-  /** Sends `text` to whoever called, as if the server behind had said it. */
+  /** Sends `text` to every connected client, as if it came from the target server. */
   say(text: string): void {
     for (const caller of this.callers) caller.write(text, 'latin1');
   }

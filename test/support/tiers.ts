@@ -9,7 +9,7 @@ if (tier !== '' && tier !== 'nightly') throw new Error(`FAULTLINE_TESTS: expecte
 
 export const IS_NIGHTLY: boolean = tier === 'nightly';
 
-/** The definition of the tag, for Vitest's configurations. */
+/** The definition of the `nightly` tag, for Vitest's configurations. */
 export const NIGHTLY_TAG: TestTagDefinition = {
   name: 'nightly',
   description: 'Too slow for CI, or dependent on the speed of the machine',
@@ -19,7 +19,7 @@ export const NIGHTLY_TAG: TestTagDefinition = {
 
 /** The number of cases: `all` in the nightly run, and `inCi` otherwise. */
 export function fewerInCi(all: number, inCi: number): number;
-/** All cases in the nightly run. Otherwise the first `inCi` of them, or every n-th from the first on. */
+/** Returns all cases in the nightly run. Otherwise returns the first `inCi`, or every n-th starting with the first. */
 export function fewerInCi<Item>(all: readonly Item[], inCi?: number | { readonly every: number }): readonly Item[];
 export function fewerInCi(all: number | readonly unknown[], inCi: number | { readonly every: number } = 1): unknown {
   if (IS_NIGHTLY) return all;

@@ -1,4 +1,4 @@
-/** Programs that the project is compared with, and that are not its own. */
+/** External programs that tests use or compare Faultline with. */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
@@ -25,7 +25,7 @@ const TOOLS: readonly Tool[] = [
   'unshare',
 ];
 
-/** Debian installs daemons outside the PATH of ordinary users. */
+/** Finds a tool on the PATH or in /usr/sbin, where Debian installs daemons. */
 export const pathOf = (tool: Tool): string | undefined =>
   [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin']
     .map((directory) => join(directory, tool))
@@ -35,6 +35,6 @@ const isInstalled = (tool: Tool): boolean => pathOf(tool) !== undefined;
 
 export const missingTools: readonly Tool[] = TOOLS.filter((tool) => !isInstalled(tool));
 
-/** Debian's packages are called like the programs, except for two. */
+/** Returns the apt-get command that installs the tools. All but two packages are named after their program. */
 export const toInstall = (tools: readonly Tool[]): string =>
   `sudo apt-get install ${tools.join(' ').replace('envsubst', 'gettext-base').replace('unshare', 'util-linux')}`;

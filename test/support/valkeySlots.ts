@@ -1,4 +1,6 @@
-/** Open slots in a cluster of Valkey and ours, on either machine. */
+/**
+ * Helpers for testing migrating slots in a mixed cluster of Valkey and Faultline, on the real or a simulated machine.
+ */
 import { expect } from 'vitest';
 import { type ClusterProcess, follow, lineOf, makeCluster, untilServing, withNodes } from './clusterNodes.ts';
 import { eventually } from './redisServer.ts';
@@ -26,7 +28,7 @@ export const pairs = (version: 'valkey-8' | 'valkey-8.1' | 'valkey-9') =>
     [`our ${version}`, `real ${version}`],
   ] as const;
 
-/** An open slot of a primary of the first kind reaches its replica of the second kind, and survives a failover. */
+/** Asserts that a slot's migration state on a `first` primary reaches its `second` replica, and survives a failover. */
 export const keepOpenSlot = (first: VersionedKind, second: VersionedKind): Promise<void> =>
   withNodes([first, first, second, second], async (nodes) => {
     const [source, target, third, replica] = nodes as Four;

@@ -1,6 +1,6 @@
 /**
- * How a server or sentinel of a kind is started: a real one, or ours, also as another version. `.ci/install` puts the real
- * ones into `build/servers`.
+ * Finds the executable for a real or Faultline server or sentinel of each version. `.ci/install` puts the real servers
+ * into `build/servers`.
  */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -9,7 +9,7 @@ import { SENTINEL, SERVER } from './programs.ts';
 import { requireRedis } from './requireRedis.ts';
 import { reportMissing } from './requireTool.ts';
 
-/** `redis` is redis-server 7.0; `faultline` is ours as it is unless told otherwise. */
+/** A server implementation: `redis` is redis-server 7.0, and `faultline` is the engine at its default version. */
 export type ServerKind = 'redis' | 'faultline';
 export type VersionedKind = ServerKind | `real ${VersionName}` | `our ${VersionName}`;
 
@@ -27,14 +27,14 @@ export const serverOf = (version: VersionName): string =>
 const OPTIONAL: VersionName = 'redis-8.2';
 const hasOptional = existsSync(serverOf(OPTIONAL));
 
-/** `versions` without the optional one if its server is missing. `versions.test.ts` then reports a skipped test. */
+/** Returns `versions` without `OPTIONAL` if that server is missing. `versions.test.ts` then reports a skipped test. */
 export const supplied = (versions: readonly VersionName[]): readonly VersionName[] =>
   versions.filter((version) => hasOptional || version !== OPTIONAL);
 
-/** The real servers that tests can have; 7.0 is the one on the path. */
+/** The versions of the real servers available to tests. Redis 7.0 is taken from the PATH. */
 export const REAL_VERSIONS = supplied(VERSION_NAMES);
 
-/** The oldest available server with what Redis 8 introduced. */
+/** The oldest available version that has the features of Redis 8. */
 export const REDIS_8: VersionName = hasOptional ? OPTIONAL : 'redis-8.8';
 
 interface Program {
@@ -53,7 +53,7 @@ export const programOf = (kind: VersionedKind, role: 'server' | 'sentinel'): Pro
   };
 };
 
-/** The gate in front of tests that need real servers of all versions. */
+/** Registers tests that need real servers of all versions, or reports the missing versions. */
 export const requireVersions = (tests: () => void): void =>
   requireRedis(() => {
     const missing = REAL_VERSIONS.filter((name) => name !== 'redis-7.0' && !existsSync(serverOf(name)));

@@ -1,4 +1,4 @@
-/** What a server answers, byte for byte: for answers that no client of ours would read. */
+/** Reads a server's replies as raw bytes, for replies that the project's clients cannot parse. */
 import type { Bytes } from '../../engine/core/bytes.ts';
 import { encodeCommand } from '../../engine/protocol/encode.ts';
 import { machine } from './machine/testMachine.ts';
@@ -6,7 +6,7 @@ import { machine } from './machine/testMachine.ts';
 const MARKER = 'the answer ends here';
 const END = `$${MARKER.length}\r\n${MARKER}\r\n`;
 
-/** Runs commands over one connection of its own. Throws when the server closes it. */
+/** Sends the commands on a new connection, and returns the raw replies. Throws if the server closes the connection. */
 export const wireText = (port: number, ...commands: readonly (readonly string[])[]): Promise<string> =>
   new Promise((resolve, reject) => {
     const socket = machine().connect(port);

@@ -16,7 +16,7 @@ type Mode = (typeof MODES)[number];
 interface Result {
   readonly output: string;
   readonly hasFailed: boolean;
-  /** The server's arguments; null: none is started. */
+  /** The arguments of the server that the script started, or null if it started none. */
   readonly server: readonly string[] | null;
   readonly files: Readonly<Record<string, string>>;
 }
@@ -71,7 +71,7 @@ export class RealShells {
   }
 }
 
-/** A text is the omission or the refusal. */
+/** Runs a script in the interpreter. Returns its result, or a message if it is unsupported or rejected. */
 const interpreted = (shell: ShellName, script: string, mode: Mode): Result | string => {
   const rehearsal = new Rehearsal({ address: '10.0.0.1', lookUp: () => [], serverAt: () => null }, () => null);
   const run = new ShellRun({
@@ -89,7 +89,7 @@ const interpreted = (shell: ShellName, script: string, mode: Mode): Result | str
     const words = ['sh', '-c', '"$@" > /out', 'sh', shell, '-c', script];
     const { files, status, server, skipped } = finished(run.follow(words));
     const omissions = mode === 'importer' ? skipped.map(({ construct }) => construct) : rehearsal.omissions.map(String);
-    // A server that reads an unknown text is refused.
+    // A file with unknown contents counts as reported, because a server that reads it is rejected.
     const [report] = [...omissions, ...[...files.values()].flatMap(({ unknown }) => unknown ?? [])];
     const own = [...files].filter(([path]) => path.startsWith('/data/') && !path.endsWith('/.faultline-directory'));
     return (

@@ -1,7 +1,7 @@
 /**
  * Random scripts in the grammar that the interpreter supports.
  *
- * Always holds: a script ends, never appends a file to itself, and stays in its working directory. The names of its commands and the paths that it
+ * Invariant: a script ends, never appends a file to itself, and stays in its working directory. The names of its commands and the paths that it
  * changes are constants, and no value is an absolute path or contains `..`.
  */
 import fc from 'fast-check';
@@ -9,7 +9,7 @@ import fc from 'fast-check';
 type Text = fc.Arbitrary<string>;
 
 const one = (...texts: readonly string[]): Text => fc.constantFrom(...texts);
-/** Choices with ` ¦ ` or line ends between them. `%{` stands for `${`. */
+/** A template tag that generates one of the choices, separated by ` ¦ ` or line breaks. Write `%{` for `${`. */
 const among = ({ raw }: TemplateStringsArray): Text =>
   one(
     ...raw
@@ -146,7 +146,7 @@ const simpleOf = (word: Text, isBash: boolean): Text => {
   );
 };
 
-/** `isBash`: with Bash's extensions. `hasArray`: it begins by assigning an array, which only Bash can read. */
+/** Generates scripts. `isBash` allows Bash extensions. `hasArray` starts each with a Bash-only array assignment. */
 export const generatedScripts = (isBash: boolean, hasArray: boolean = isBash): Text => {
   const word = wordOf(isBash);
   const [simple, condition] = [simpleOf(word, isBash), conditionOf(word, isBash)];

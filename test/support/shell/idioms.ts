@@ -1,4 +1,6 @@
-/** What start scripts commonly do. The interpreter must give the result of the real shell, and report nothing. */
+/**
+ * Common idioms of start scripts. The interpreter must match the real shell on them, and report nothing as unsupported.
+ */
 
 const linesOf = (text: string): readonly string[] =>
   text
@@ -6,7 +8,7 @@ const linesOf = (text: string): readonly string[] =>
     .split('\n')
     .map((line) => line.replaceAll('@@', '\n').replaceAll('%{', '${'));
 
-/** In Bash, dash and ash, whose results may differ. `%{` stands for `${`, and `@@` for a line end. */
+/** Scripts that run in Bash, dash and ash, possibly with different results. `%{` means `${`, and `@@` a line break. */
 export const PORTABLE_IDIOMS: readonly string[] = linesOf(String.raw`
 exec redis-server --maxmemory $((1<<30)) --port $((6379 + %{HOSTNAME##*-})) --hz $((0x10 | 010))
 mkdir d; echo 'port 1' > d/a.conf; echo 'hz 2' > d/b.conf; for f in d/*.conf; do [ -f "$f" ] && cat "$f" >> r.conf; done; redis-server r.conf

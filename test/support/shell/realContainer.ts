@@ -1,4 +1,7 @@
-/** Runs a command as process 1 of a new PID namespace, with a mock of the server, and stops it or kills that server. */
+/**
+ * Runs a start script as PID 1 of a new PID namespace, with a mock server. Then stops the container or kills the
+ * server.
+ */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -16,8 +19,8 @@ export interface Start {
 }
 
 /**
- * As the server, it saves after SIGTERM, but only once SIGUSR1 allows it: the script must really wait. As `init`, it
- * passes SIGTERM to its child and exits with it, like tini.
+ * The C source of the mock. As the server, it saves only after SIGTERM and then SIGUSR1, so the script must really
+ * wait. As `init`, it forwards SIGTERM to its child and exits with it, like tini.
  */
 const MOCK = `
 #include <fcntl.h>
@@ -51,7 +54,7 @@ export const commandOf = ({ shell, script, form }: Start): readonly string[] => 
   return form === 'file' ? [name, 'start.sh'] : [name, '-c', form === 'inline' ? script : `${name} start.sh`];
 };
 
-/** Empty if the process is gone. */
+/** Reads a process's file in /proc. Returns an empty string if the process is gone. */
 const about = (pid: number, file: string): string => {
   try {
     return readFileSync(`/proc/${pid}/${file}`, 'utf8');
@@ -79,7 +82,7 @@ export class RealContainers {
     writeFileSync(join(root, 'bin/docker-entrypoint.sh'), '#!/bin/sh\nexec "$@"\n', { mode: 0o755 });
   }
 
-  /** `leaves`: the container exits by itself. */
+  /** Starts the container and returns its reaction to `event`, or `leaves` if it exits before the event. */
   async run(start: Start, event: keyof Wrapper): Promise<Wrapper[keyof Wrapper] | 'leaves'> {
     const cwd = mkdtempSync(join(this.root, 'data-'));
     writeFileSync(join(cwd, 'start.sh'), start.script);
@@ -90,7 +93,7 @@ export class RealContainers {
     const { pid } = child;
     if (pid === undefined) throw new Error('unshare did not start');
     const isOver = (): boolean => child.exitCode !== null || child.signalCode !== null;
-    /** Waits until the container has exited, or all its processes sleep and none has run since the last look. */
+    /** Waits until the container has exited, or all its processes sleep and none has run since the last poll. */
     const settled = async (): Promise<void> => {
       for (let before = ''; !isOver(); await delay(2)) {
         const now = family(pid)

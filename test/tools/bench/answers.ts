@@ -1,4 +1,4 @@
-/** How soon the everyday commands answer, against 0.10.0. The two sides of each ratio run in turn. */
+/** Benchmarks common CLI commands against release 0.10.0. The two versions run alternately. */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../engine/node/packageRoot.ts';
@@ -10,7 +10,7 @@ import type { BenchRow } from './server.ts';
 const ROOT = packageRoot();
 const RELEASE = '07b7139e';
 const SAMPLES = ['sentinel.compose.yaml', 'cluster.compose.yaml', 'kubernetes.values.yaml'];
-/** Each with how many times as fast it should be. The first is `npm start`. */
+/** The command lines to measure, each with its target speed-up. The first is that of `npm start`. */
 const RUNS = [
   ['run sentinel/primary-isolated --why', 1.5],
   ['run sentinel/primary-killed', 1.25],
@@ -19,7 +19,7 @@ const RUNS = [
 ] as const;
 const PAIRS = 5;
 
-/** The ratio is `against / value`: higher is better. */
+/** Runs the benchmark. Each row's ratio is `against / value`, so higher is better. */
 export const answersBench = (onProgress: Progress): readonly BenchRow[] => {
   const old = release(RELEASE);
   const row = (name: string, target: number, value: number, against: number, unit = 'CPU s'): BenchRow => {
@@ -45,7 +45,7 @@ export const answersBench = (onProgress: Progress): readonly BenchRow[] => {
   return [...runs, ...checks];
 };
 
-/** `node build/test/tools/bench/answers.js`: these figures alone. */
+/** Runs only this benchmark when started as `node build/test/tools/bench/answers.js`. */
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   for (const { name, ratio, target } of answersBench((line) => process.stderr.write(`${line}\n`)))
     process.stdout.write(`${name}: ratio ${ratio.toFixed(2)} (target ${target})\n`);

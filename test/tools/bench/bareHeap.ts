@@ -1,6 +1,6 @@
 /**
- * The frozen yardstick: an array binary heap of `{time, seq, fn}` that is popped and pushed. Every simulation target is
- * scaled by its rate in the same run, so this file never changes.
+ * The baseline benchmark: pops and pushes on an array-based binary heap of `{time, seq, fn}`. Every simulation target
+ * is scaled by its rate in the same run, so this code must not change.
  */
 export interface BareEntry {
   time: number;
@@ -49,7 +49,7 @@ class BareHeap {
 
 const PENDING = 256;
 
-/** Events a second with 256 pending: pop the next, run it, push a new one. Times come from a small LCG. */
+/** Measures events per second with 256 pending: pop one, run it, push a new one. Delays come from a small LCG. */
 export const bareHeapRate = (events: number): number => {
   const heap = new BareHeap();
   let state = 12345;

@@ -1,4 +1,7 @@
-/** Six real servers in the simulation, against the engine. CPU time is that of the whole machine, so it must be idle. */
+/**
+ * Benchmarks six real servers in the simulation against the engine. It measures the whole machine's CPU time, so the
+ * machine must be idle.
+ */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { runScenario } from '../../../scenarios/api/runScenario.ts';
@@ -10,7 +13,7 @@ const SEEDS = 7;
 const TICKS_PER_SECOND = 100;
 const TARGET = 50;
 
-/** All but idle time and time waiting for a disk. */
+/** Returns the machine's total CPU time in seconds, excluding idle time and I/O wait. */
 const busySeconds = (): number => {
   const [user = 0, nice = 0, system = 0, , , interrupts = 0, soft = 0] = readFileSync('/proc/stat', 'utf8')
     .split(/\s+/)

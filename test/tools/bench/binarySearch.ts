@@ -1,6 +1,7 @@
 /**
- * Runs per CPU hour of `explore --binary`, against 3fd339ea. Both versions run the same plans, in turn, on one
- * core, as a search that keeps all cores busy has one for each worker. The CPU time is that of the command with its start, of the launcher, and of the servers with their children.
+ * Benchmarks the runs per CPU hour of `explore --binary` against commit 3fd339ea. Both versions run the same plans in
+ * turn on one core, as each worker of a full search does. The CPU time includes the command and its start-up, the
+ * launcher, and the servers with their children.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -17,7 +18,7 @@ const TARGET = 3;
 const RUNS = 64;
 const MS_PER_HOUR = 3_600_000;
 
-/** `perf` also counts the processes that nobody waits for. It needs permission. */
+/** Returns whether `perf` is installed and permitted. It is needed to count processes that no parent waits for. */
 export const hasPerf = (): boolean => spawnSync('perf', ['stat', '-e', 'task-clock', 'true']).status === 0;
 
 const runsPerCpuHour = (folder: string, scenario: string): number => {
@@ -29,7 +30,7 @@ const runsPerCpuHour = (folder: string, scenario: string): number => {
   const { status, stderr } = spawnSync('perf', words, { encoding: 'utf8', env: { ...process.env, LC_ALL: 'C' } });
   rmSync(out, { recursive: true });
   const cpuMs = Number(/^([\d.]+),msec,task-clock/m.exec(stderr)?.[1]);
-  // A search that finds a failure has made its runs too.
+  // Accept status 1: a search that finds a failure has also completed its runs.
   if ((status !== 0 && status !== 1) || !(cpuMs > 0)) throw new Error(`failed in ${folder}: ${stderr}`);
   return (RUNS * MS_PER_HOUR) / cpuMs;
 };
@@ -42,7 +43,7 @@ export const binarySearchBench = (progress: Progress): readonly BenchRow[] =>
     return { name, unit: 'runs/CPU h', value, against, ratio: value / against, target: TARGET };
   });
 
-/** `node build/test/tools/bench/binarySearch.js`: these figures alone. */
+/** Runs only this benchmark when started as `node build/test/tools/bench/binarySearch.js`. */
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   for (const { name, ratio, target } of binarySearchBench((line) => process.stderr.write(`${line}\n`)))
     process.stdout.write(`${name}: ratio ${ratio.toFixed(2)} (target ${target})\n`);

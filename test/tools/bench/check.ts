@@ -1,6 +1,6 @@
 /**
- * The CPU time of the command, against released versions and against itself on a smaller cluster. The two sides of each
- * ratio run in turn.
+ * Benchmarks the CLI's CPU time against released versions, and on a large cluster against a small one. The compared
+ * commands run alternately.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import { commandTimes } from './commandTimes.ts';
 
 const ROOT = packageRoot();
 const GROWTH_MAX = 10;
-/** Each with the release that it must not be slower than. */
+/** The scenarios to measure, each with the commit of the release that it must not be slower than. */
 const CAMPAIGNS = [
   ['cluster/primary-killed', '7248f32'],
   ['replication/primary-power-loss', 'fa176cb'],
@@ -38,7 +38,7 @@ const clusterFile = (nodes: number): string => {
   return file;
 };
 
-/** The ratio is `against / value`: higher is better. */
+/** Runs the benchmark. Each row's ratio is `against / value`, so higher is better. */
 export const checkBench = (onProgress: Progress): readonly BenchRow[] => {
   const row = (
     name: string,
@@ -71,7 +71,7 @@ export const checkBench = (onProgress: Progress): readonly BenchRow[] => {
   ];
 };
 
-/** `node build/test/tools/bench/check.js`: these figures alone. */
+/** Runs only this benchmark when started as `node build/test/tools/bench/check.js`. */
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   for (const { name, ratio, target } of checkBench((line) => process.stderr.write(`${line}\n`)))
     process.stdout.write(`${name}: ratio ${ratio.toFixed(2)} (target ${target})\n`);

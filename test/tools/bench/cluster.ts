@@ -1,10 +1,10 @@
 /**
- * The speed of clusters in the virtual world: 60 seconds of the deployment that users bring, a hundred nodes, and what
- * one message of the bus costs among a hundred nodes against among six.
+ * Benchmarks simulated clusters: 60 seconds of a typical deployment, a cluster of 100 nodes, and the cost of one bus
+ * message with 100 nodes compared with six.
  *
- * Always holds: in the worlds that are compared every node hears about as many messages a second (the node timeouts
- * differ for that), so that timers weigh the same in both; their nodes are primaries without clients, so that every
- * segment is a message of the bus.
+ * Invariant: in the compared clusters, each node receives about the same number of messages per second (the node
+ * timeouts are tuned for this), so timers cost the same in both. The nodes are primaries without clients, so every TCP
+ * segment is a bus message.
  */
 import { hundredNodes } from '../../../scenarios/catalog/cluster/hundredNodes.ts';
 import { clusterClients } from '../../../scenarios/catalog/cluster/deployment.ts';
@@ -20,7 +20,7 @@ import type { BenchRow } from './server.ts';
 
 const CLUSTER_MS = 60_000;
 const CLIENTS = 3;
-/** A hundred nodes must be faster than time. */
+/** The target for 100 nodes: the simulation must be faster than real time. */
 const HUNDRED_TARGET = 1;
 
 const deployment: Scenario = {
@@ -34,7 +34,7 @@ const deployment: Scenario = {
   expects: { verdicts: {} },
 };
 
-/** Three clients at 10 operations a second, and a probe for each range of slots. */
+/** Benchmarks a cluster with three clients at 10 operations per second, and a probe for each slot range. */
 export const clusterBench = (onProgress: Progress): ScenarioRow => {
   const { topology } = resolve(deployment, readerIn(null));
   const { clients, probes } = clusterClients(topology);
@@ -49,18 +49,18 @@ export const hundredNodesBench = (onProgress: Progress): ScenarioRow => ({
 
 const FEW = 6;
 const MANY = 100;
-/** With these every node hears 20 to 25 messages a second. */
+/** Node timeouts for the small and the large cluster, at which each node receives 20 to 25 messages per second. */
 const FEW_TIMEOUT_MS = 800;
 const MANY_TIMEOUT_MS = 6000;
 const UNTIL_MADE_MS = 30_000;
 const FEW_MS = 200_000;
 const MANY_MS = 10_000;
 const REPETITIONS = 3;
-/** A message may cost this much more among many than among few. */
+/** The maximum cost of a bus message in the large cluster, relative to the small one. */
 const MESSAGE_TARGET = 1.5;
 const MICROS_PER_MS = 1000;
 
-/** Microseconds of this machine for a message. */
+/** Returns the real time that simulating one bus message takes, in microseconds. */
 const messageCost = (primaries: number, nodeTimeoutMs: number, durationMs: number, seed: number): number => {
   const scenario: ResolvedScenario = {
     name: 'bench/bus',
@@ -83,7 +83,7 @@ const messageCost = (primaries: number, nodeTimeoutMs: number, durationMs: numbe
   return (spentMs * 1000) / messages;
 };
 
-/** `value` is what a message costs among six, `against` the same among a hundred, scaled by what is permitted. */
+/** Compares the cost of a bus message with six nodes, times `MESSAGE_TARGET` (`value`), and with 100 (`against`). */
 export const busMessageBench = (onProgress: Progress): BenchRow => {
   const repetitions = [];
   for (let repetition = 0; repetition <= REPETITIONS; repetition++) {

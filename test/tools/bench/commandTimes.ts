@@ -7,16 +7,16 @@ import { packageRoot } from '../../../engine/node/packageRoot.ts';
 const ROOT = packageRoot();
 const CACHE = join(ROOT, 'build/bench-cache');
 
-/** In seconds. */
+/** The times that a command took, in seconds. */
 export interface CommandTimes {
-  /** Of all threads. */
+  /** The CPU time of all threads. */
   readonly cpu: number;
   readonly elapsed: number;
-  /** Until a check showed its first row. */
+  /** The time until `check` printed its first row. */
   readonly firstRow?: number;
 }
 
-/** Makes standard error pass for a terminal, and prints the times to descriptor 3. */
+/** A preloaded module that makes stderr look like a terminal, and writes the times to file descriptor 3. */
 const REPORTER = `data:text/javascript,${encodeURIComponent(`
   import { writeSync } from 'node:fs';
   import { isMainThread } from 'node:worker_threads';

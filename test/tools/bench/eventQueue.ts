@@ -1,6 +1,6 @@
 /**
- * The event queue, and the whole kernel, at the same work as the bare heap: 256 pending. Target: the queue keeps 60 %
- * of the bare heap's rate of the same run.
+ * Benchmarks the event queue and the whole kernel on the workload of `bareHeap.ts`, with 256 pending events. The
+ * queue's target is 60% of the bare heap's rate in the same run.
  */
 import { micros } from '../../../engine/core/units.ts';
 import { EventQueue } from '../../../sim/time/eventQueue.ts';
@@ -46,7 +46,7 @@ class KernelTick extends SimEvent {
   }
 }
 
-/** Events a second through the queue alone: pop, run, push a new event. */
+/** Measures the events per second of the queue alone: pop an event, run it and push a new one. */
 export const eventQueueRate = (events: number): number => {
   const queue = new EventQueue();
   const delays = new Delays();
@@ -67,7 +67,7 @@ export const eventQueueRate = (events: number): number => {
   return events / ((performance.now() - started) / 1000);
 };
 
-/** Events a second through the kernel: numbering, causes and hash included. */
+/** Measures the events per second of the kernel, including event numbering, cause tracking and the trace hash. */
 export const kernelRate = (events: number): number => {
   const kernel = new Kernel(1);
   const delays = new Delays();
