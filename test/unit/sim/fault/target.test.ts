@@ -1,4 +1,4 @@
-/** Roles and names, resolved by what the simulator knows at the moment. */
+/** Tests how fault targets, given as roles or names, are resolved from the current state of the simulation. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError, bytes } from '../../../../engine/index.ts';
 import { NodeView } from '../../../../sim/verify/views/nodeView.ts';
@@ -59,22 +59,24 @@ describe('targets', () => {
     ['the least advanced replica', 'a'],
     ['e', 'e'],
     ['c-machine', 'c'],
-  ])('%s', (target, name) => expect(resolveProcess(parts(nodes), target)?.name).toBe(name));
+  ])('the target "%s" resolves to the matching process', (target, name) =>
+    expect(resolveProcess(parts(nodes), target)?.name).toBe(name),
+  );
 
-  test.each(['replica 4', 'the primary as C9 believes'])('%s is nobody', (target) => {
+  test.each(['replica 4', 'the primary as C9 believes'])('the target "%s" matches no process or machine', (target) => {
     expect(resolveProcess(parts(nodes), target)).toBeNull();
     expect(resolveMachine(parts(nodes), target)).toBeNull();
   });
 
-  test('the dead have no role', () => {
+  test('a dead process matches no role target', () => {
     const dead = parts([{ name: 'a', role: 'primary', state: 'dead' }]);
     for (const target of ['the primary', 'a replica', 'the most advanced replica'])
       expect(resolveProcess(dead, target)).toBeNull();
-    // But a name is a name.
+    // A dead process can still be targeted by name.
     expect(resolveProcess(dead, 'a')?.name).toBe('a');
   });
 
-  test('a paused process still has its role; of two primaries the first by name is taken', () => {
+  test('a paused process keeps its role, and "the primary" is the first by name if there are two', () => {
     expect(
       resolveProcess(
         parts([
@@ -86,20 +88,20 @@ describe('targets', () => {
     ).toBe('a');
   });
 
-  test('whom a client believes to be the primary, right or wrong', () => {
+  test('a target can select the node that a client sees as the primary, even if the client is wrong', () => {
     const world = parts(nodes, { C1: '10.0.0.3:6379', C2: '10.0.0.99:6379' });
     expect(resolveProcess(world, 'the primary as C1 believes')?.name).toBe('c');
     expect(resolveProcess(world, 'the primary as C2 believes')).toBeNull();
   });
 
-  test('machines: by their own name, or by what runs on them', () => {
+  test('a machine can be targeted by its name or by the role of a process on it', () => {
     const world = parts(nodes);
     expect(resolveMachine(world, 'b-machine')).toBe(world.machines.get('b-machine'));
     expect(resolveMachine(world, 'the primary')?.name).toBe('b-machine');
   });
 
   test.each(['nobody', 'replica 0', 'replica 1000', 'The primary', 'the primary as  believes '])(
-    '%j is no target',
+    '%j is rejected as an invalid target',
     (target) => {
       expect(() => resolveProcess(parts(nodes), target)).toThrow(ScenarioError);
       expect(bytes(target)).toBe(target);
@@ -108,7 +110,9 @@ describe('targets', () => {
 });
 
 describe('sentinels as targets', () => {
-  /** s1, s2, … each on a machine of its own; the leader is the one of that name. */
+  /**
+   * Returns a world with sentinels s1, s2, … in the given states, each on its own machine. `leader` names the leader.
+   */
   const watched = (states: readonly SimProcess['state'][], leader: string | null = null): WorldParts => {
     const sentinels = states.map((state, index) => {
       const name = `s${index + 1}`;
@@ -137,13 +141,13 @@ describe('sentinels as targets', () => {
     [3, ['s1'], ['s2', 's3']],
     [4, ['s1'], ['s2', 's3', 's4']],
     [5, ['s1', 's2'], ['s3', 's4', 's5']],
-  ])('of %i a minority and a majority, which never overlap', (count, minority, majority) => {
+  ])('%i sentinels split into a minority and a majority that do not overlap', (count, minority, majority) => {
     expect(names(watched(all(count)), 'a minority of the sentinels')).toEqual(minority);
     expect(names(watched(all(count)), 'a majority of the sentinels')).toEqual(majority);
     expect(names(watched(all(count)), 'the sentinels')).toHaveLength(count);
   });
 
-  test('they are counted as deployed: who is dead is not struck, and nobody else in its place', () => {
+  test('a dead sentinel is dropped from its minority or majority, and no other takes its place', () => {
     const world = watched(['dead', 'running', 'running', 'paused', 'dead']);
     expect(names(world, 'a minority of the sentinels')).toEqual(['s2']);
     expect(names(world, 'a majority of the sentinels')).toEqual(['s3', 's4']);
@@ -158,13 +162,13 @@ describe('sentinels as targets', () => {
     ]);
   });
 
-  test('the leader, while there is one and it lives', () => {
+  test('the target "the sentinel leader" matches only while a live leader exists', () => {
     expect(names(watched(all(3), 's2'), 'the sentinel leader')).toEqual(['s2']);
     expect(names(watched(all(3)), 'the sentinel leader')).toEqual([]);
     expect(names(watched(['running', 'dead', 'running'], 's2'), 'the sentinel leader')).toEqual([]);
   });
 
-  test('none are deployed: nobody', () => {
+  test('sentinel targets match nothing in a deployment without sentinels', () => {
     for (const target of ['a sentinel', 'a minority of the sentinels', 'the sentinel leader'])
       expect(names(parts(nodes), target)).toEqual([]);
     expect(() => resolveProcesses(parts(nodes), 'all sentinels')).toThrow(ScenarioError);

@@ -1,4 +1,7 @@
-/** A deployment is said to be unable to start only if nothing that the importer lacks could make it start. */
+/**
+ * Tests that a deployment is reported as unable to start only if no information that the importer lacks could change
+ * that.
+ */
 import { expect, test } from 'vitest';
 import { ScenarioError } from '../../../../engine/core/errors.ts';
 import { CannotStartError } from '../../../../sim/importers/cannotStart.ts';
@@ -41,7 +44,7 @@ test.each([
   service('image: redis, command: sh -c "render-it; exec redis-server /etc/redis.conf"'),
   { 'redis.conf': 'maxmemory {{ memory }}\n' },
   { 'nginx.conf': 'events {\n}\n' },
-])('%j is only unreadable', (given) => {
+])('%j is reported as impossible to import, not as unable to start', (given) => {
   const error = errorOf(given);
   expect(error).toBeInstanceOf(ScenarioError);
   expect(error).not.toBeInstanceOf(CannotStartError);

@@ -1,4 +1,4 @@
-/** The Compose importer: the spellings found in the wild, and one clear line for everything else. */
+/** Tests the Compose importer: it accepts the forms found in real files, and gives a one-line error for the rest. */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -30,16 +30,15 @@ const load = (text: string): Topology => importDeployment([{ file: 'a.yaml', tex
 
 const messageOf = (text: string): string => refusalOf(() => load(text));
 
-/** The image turns it on. */
-/** As the image has it by itself. */
+/** The default persistence settings of the Bitnami image. */
 const SAVED = [
   ['appendonly', 'yes'],
   ['save', ''],
 ];
 const AOF = ['appendonly', 'yes'];
 
-describe('a Compose file', () => {
-  test('the seed of the main job: one primary, two replicas, the host inferred with a warning', () => {
+describe('the Compose importer', () => {
+  test('the replication example imports as a primary and two replicas, warning of the inferred host', () => {
     const topology = importDeployment(
       [{ file: 'replication.compose.yaml', text: seed('replication.compose.yaml') }],
       noOtherFiles,
@@ -62,7 +61,7 @@ describe('a Compose file', () => {
     ]);
   });
 
-  test('a lone node', () => {
+  test('the standalone example imports as a single node', () => {
     const topology = importDeployment(
       [{ file: 'standalone.compose.yaml', text: seed('standalone.compose.yaml') }],
       noOtherFiles,
@@ -70,18 +69,18 @@ describe('a Compose file', () => {
     expect(topology.processes.map(({ name }) => name)).toEqual(['redis']);
   });
 
-  test.each(['main', 'master', 'Master', 'primary'])('%s is a primary', (mode) => {
+  test.each(['main', 'master', 'Master', 'primary'])('REDIS_REPLICATION_MODE=%s imports as a primary', (mode) => {
     expect(load(compose(redis('a', [], [`REDIS_REPLICATION_MODE=${mode}`]))).processes[0]?.directives).toEqual([
       ...SAVED,
     ]);
   });
 
-  test.each(['Secondary', 'slave', 'replica', 'SLAVE'])('%s is a replica', (mode) => {
+  test.each(['Secondary', 'slave', 'replica', 'SLAVE'])('REDIS_REPLICATION_MODE=%s imports as a replica', (mode) => {
     const topology = load(compose(MAIN, redis('b', [], [`REDIS_REPLICATION_MODE=${mode}`])));
     expect(topology.processes[1]?.directives).toEqual([...SAVED, ['replicaof', 'redis-main', '6379']]);
   });
 
-  test('environment as a map, the image as valkey, a port, a zone, a volume and a restart policy', () => {
+  test('a Valkey service is imported with its environment map, port, zone, volume and restart policy', () => {
     const topology = load(`
 services:
   a:
@@ -117,7 +116,7 @@ volumes: { data: }
     ]);
   });
 
-  test('anchors and merge keys', () => {
+  test('the Compose importer resolves YAML anchors and merge keys', () => {
     const topology = load(`
 x-redis: &redis
   image: bitnami/redis:7.2
@@ -131,7 +130,7 @@ services:
     expect(topology.processes[1]?.directives).toEqual([...SAVED, ['replicaof', 'a', '6379']]);
   });
 
-  test('passwords, save points and what is announced', () => {
+  test('Bitnami variables for passwords, save points and announced addresses become directives', () => {
     const topology = load(
       compose(
         redis(
@@ -169,14 +168,14 @@ services:
     expect(topology.processes.map(passwordOf)).toEqual(['geheim', 'other']);
   });
 
-  test('what the entrypoints do at a restart: a replica waits for its primary, both set what the environment says', () => {
+  test('Bitnami entrypoints reapply the environment on restart, and a replica waits for its primary', () => {
     const [main, replica] = load(compose(MAIN, REPLICA)).processes;
     expect(main).toMatchObject({ configFile: 'set' });
     expect(main).not.toHaveProperty('entrypoint');
     expect(replica).toMatchObject({ configFile: 'set', entrypoint: { ask: null, waitForPrimaryMs: 30_000 } });
   });
 
-  test('unknown keys are named once', () => {
+  test('an unknown service key gets exactly one warning', () => {
     const topology = load(compose(redis('a', ['frobnicate: 1', 'healthcheck: {}', 'mem_swappiness: 2'])));
     expect(topology.warnings.filter((warning) => warning.includes('ignored'))).toEqual([
       'a.yaml:4: services.a.frobnicate: is ignored',
@@ -310,14 +309,14 @@ services:
     ['deep brackets', '['.repeat(100_000), /brackets are nested more than 128 deep$/],
     ['deep indicators', '- '.repeat(100_000), /is indented beyond column/],
     ['a huge file', 'a'.repeat(1_048_577), /larger than/],
-  ])('refuses %s in one line with file, line and key', (_name, text, message) => {
+  ])('invalid Compose input gives a one-line error with file, line and key: %s', (_name, text, message) => {
     const said = messageOf(text);
     expect(said).toMatch(message);
     expect(said).toMatch(/^a\.yaml:\d+: \S.*: \S/);
     expect(said).not.toContain('\n');
   });
 
-  test('refuses a bomb of aliases soon', () => {
+  test('a YAML alias bomb is rejected at 50000 expanded values', () => {
     const levels = 'abcdefgh'.split('').map(
       (name, index) =>
         `${name}: &${name} [${Array(9)
@@ -327,14 +326,14 @@ services:
     expect(messageOf(levels.join('\n'))).toMatch(/more than 50000 values once aliases are expanded$/);
   });
 
-  test('a replica may follow a replica', () => {
+  test('an imported replica can replicate from another replica', () => {
     const topology = load(
       compose(MAIN, REPLICA, redis('b', [], ['REDIS_REPLICATION_MODE=slave', 'REDIS_MASTER_HOST=redis-replica'])),
     );
     expect(topology.processes[2]?.directives).toEqual([...SAVED, ['replicaof', 'redis-replica', '6379']]);
   });
 
-  test('whatever the text, a topology or a ScenarioError of one line', () => {
+  test('a randomly corrupted Compose file gives either a topology or a one-line ScenarioError', () => {
     const lines = compose(MAIN, REPLICA).split('\n');
     fc.assert(
       fc.property(fc.nat(lines.length - 1), fc.nat(40), fc.string({ maxLength: 12 }), (line, column, insert) => {

@@ -1,4 +1,7 @@
-/** Services that are built from sources: what their Dockerfiles make of a known image, and where nobody can tell. */
+/**
+ * Tests services built from source: how a Dockerfile changes a known image, and builds that the importer cannot
+ * interpret.
+ */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import { type BuiltImage, readDockerfile } from '../../../../../sim/importers/compose/dockerfile.ts';
@@ -18,7 +21,7 @@ const read = (text: string, target = ''): BuiltImage | null =>
   readDockerfile(text, (name) => ({ VERSION: '7.0' })[name], target);
 
 describe('readDockerfile', () => {
-  test('what the last stage adds to its image', () => {
+  test('readDockerfile returns the base image, variables, files and command of the last stage', () => {
     expect(
       read(`# syntax=docker/dockerfile:1
 ARG VERSION=6.2
@@ -58,12 +61,12 @@ CMD ["redis-server", "/etc/redis/one.conf"]
     });
   });
 
-  test('a pattern copies the files of its folder', () =>
+  test('a COPY with a wildcard is treated as a copy of the whole folder', () =>
     expect(read('FROM redis\nCOPY scripts/*.sh /usr/local/bin/')?.copies).toEqual([
       { source: 'scripts/', target: '/usr/local/bin' },
     ]));
 
-  test('the stage that is wanted; what an entrypoint does away with; a line for a shell', () => {
+  test('readDockerfile handles a target stage, a shell-form CMD, and an ENTRYPOINT that resets CMD', () => {
     expect(read('FROM redis AS a\nCMD redis-server --port $PORT\nFROM node AS b\n', 'a')).toMatchObject({
       from: 'redis',
       entrypoint: null,
@@ -77,7 +80,7 @@ CMD ["redis-server", "/etc/redis/one.conf"]
   });
 
   test.each(['RUN sed -i s/a/b/ /etc/redis/redis.conf', 'RUN echo x >> /r.conf', 'COPY r /etc/r\nRUN tr a b /etc/r'])(
-    'a file that changes while it is built: %s',
+    'readDockerfile returns null if the build modifies a configuration file: %s',
     (line) => {
       expect(read(`FROM redis\n${line}\n`)).toBeNull();
     },
@@ -93,7 +96,7 @@ services:
     environment: [QUORUM=1]
     scale: 3
 `;
-/** As it is copied from one project to the next. */
+/** The files of a custom sentinel image, in a form that is commonly copied between projects. */
 const SENTINEL: Files = {
   'sentinel/Dockerfile':
     'FROM redis:5\nEXPOSE 26379\nADD sentinel.conf /etc/redis/sentinel.conf\nRUN chown redis:redis /etc/redis/sentinel.conf\n' +
@@ -105,8 +108,8 @@ const SENTINEL: Files = {
     'exec docker-entrypoint.sh redis-server /etc/redis/sentinel.conf --sentinel\n',
 };
 
-describe('a service that is built', () => {
-  test('from Redis is one of the deployment', () => {
+describe('a service built from a Dockerfile', () => {
+  test('a service built from a Redis base image is imported as part of the deployment', () => {
     const topology = load(COMPOSE, SENTINEL);
     expect(topology.leftOut).toBeUndefined();
     expect(topology.warnings).toEqual([]);
@@ -127,7 +130,7 @@ describe('a service that is built', () => {
     });
   });
 
-  test("the service's own words win", () => {
+  test("a service's command and volumes override those of its Dockerfile", () => {
     const text =
       'services:\n  a: { build: ., image: mine/redis:1, command: redis-server /r.conf --port 7001, volumes: [./own.conf:/r.conf] }\n';
     expect(
@@ -141,7 +144,7 @@ describe('a service that is built', () => {
     ]);
   });
 
-  test('in a way that nobody can follow is left out, and the reason is told', () => {
+  test('a built service with an unsupported start script is ignored, and a warning gives the reason', () => {
     const { leftOut, warnings } = load(COMPOSE, {
       ...SENTINEL,
       'sentinel/start.sh': 'wget -O /etc/redis/sentinel.conf example.com\n',

@@ -1,4 +1,7 @@
-/** Compose files with a cluster: the image's variables, and what the creator is told. */
+/**
+ * Tests Compose files with a Bitnami cluster: the image's variables, and the settings of the node that creates the
+ * cluster.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { scenarioFor } from '../../../../../scenarios/index.ts';
@@ -21,16 +24,18 @@ const service = (name: string, environment: readonly string[]): string =>
     ...environment.map((line) => `      - ${line}`),
   ].join('\n');
 
-/** Three nodes, the last of which creates the cluster. */
+/**
+ * Returns a Compose file with three nodes. `last` is the environment of the third, which usually creates the cluster.
+ */
 const three = (last: readonly string[], others: readonly string[] = [NODES]): string =>
   `services:\n${[service('a', others), service('b', others), service('c', last)].join('\n')}\n`;
 
 const load = (text: string): Topology => importDeployment([{ file: 'c.yaml', text }], noOtherFiles);
 
-describe('a cluster of a Compose file', () => {
+describe('a cluster in a Compose file', () => {
   const seed = readFileSync(new URL('../../../../../scenarios/seeds/cluster.compose.yaml', import.meta.url), 'utf8');
 
-  test('the seed: six nodes, created with a replica each', () => {
+  test('the cluster example imports as six nodes, with one replica per primary', () => {
     const topology = load(seed);
     expect(topology.warnings).toEqual([]);
     expect(topology.cluster).toEqual({
@@ -50,7 +55,7 @@ describe('a cluster of a Compose file', () => {
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
   });
 
-  test('the seed gets a plan that anybody may send on', () => {
+  test('the cluster example gets a default power-loss scenario that survives a JSON round trip', () => {
     const scenario = scenarioFor(load(seed));
     expect(expandScenario(scenario, 1).plan.map((entry) => [entry.do, entry.target])).toEqual([
       ['power', 'redis-node-0'],
@@ -59,7 +64,7 @@ describe('a cluster of a Compose file', () => {
     expect(validateScenario(JSON.parse(JSON.stringify(scenario)), 'x')).toEqual(scenario);
   });
 
-  test('what the environment says becomes directives', () => {
+  test('the environment variables of the cluster image become directives', () => {
     const said = [
       NODES,
       'REDIS_PORT_NUMBER=7000',
@@ -80,7 +85,7 @@ describe('a cluster of a Compose file', () => {
         ['cluster-node-timeout', '2000'],
       ],
     );
-    // Whoever allows an empty password gets none for other nodes, even if there is one.
+    // With ALLOW_EMPTY_PASSWORD, the image sets no `masterauth`, even if there is a password.
     expect(load(text).processes[0]?.directives).toEqual([
       ['port', '7000'],
       ['cluster-enabled', 'yes'],
@@ -90,7 +95,7 @@ describe('a cluster of a Compose file', () => {
     ]);
   });
 
-  test('a file of one’s own is used as it is; the port stands before it, passwords behind it', () => {
+  test("a mounted cluster redis.conf overrides the image's port, but not its password variables", () => {
     const mounted = (file: string, environment: string): Topology =>
       importDeployment(
         [
@@ -127,7 +132,7 @@ describe('a cluster of a Compose file', () => {
     );
   });
 
-  test('each start looks for the names of all nodes, unless addresses are fixed', () => {
+  test('a cluster node resolves the names of all nodes at each start, unless addresses are fixed', () => {
     expect(load(three(['REDIS_NODES=a:6379,b;c', 'REDIS_DNS_RETRIES=7', ...CREATOR])).processes[2]?.entrypoint).toEqual(
       { ask: null, waitForPrimaryMs: 0, nodes: { names: NAMES, tries: 7, pauseMs: 5000, whileRunning: true } },
     );
@@ -137,7 +142,7 @@ describe('a cluster of a Compose file', () => {
     expect(load(text).processes[0]?.entrypoint).toBeUndefined();
   });
 
-  test('replicas that could not log in to their primaries are told of', () => {
+  test('a cluster whose replicas could not authenticate to their primaries is rejected', () => {
     const six = ['a', 'b', 'c', 'd', 'e', 'f'];
     const said = [`REDIS_NODES=${six.join(' ')}`, 'REDIS_PASSWORD=pw'];
     const text = `services:\n${six.map((name) => service(name, name === 'f' ? [...said, 'REDIS_CLUSTER_CREATOR=yes'] : said)).join('\n')}\n`;
@@ -146,7 +151,7 @@ describe('a cluster of a Compose file', () => {
     );
   });
 
-  test('names may be parted by commas and have ports', () => {
+  test('names in REDIS_NODES may have ports, and be separated by commas or semicolons', () => {
     expect(load(three(['REDIS_NODES=a:6379,b;c', ...CREATOR])).cluster?.create).toEqual(NAMES);
   });
 
@@ -176,7 +181,7 @@ describe('a cluster of a Compose file', () => {
       three([NODES, 'REDIS_CLUSTER_DYNAMIC_IPS=no', ...CREATOR]),
       /REDIS_CLUSTER_ANNOUNCE_IP: is missing/,
     ],
-  ])('%s: one line says so', (_what, text, message) => {
+  ])('an invalid Compose cluster is rejected with a specific error: %s', (_what, text, message) => {
     expect(() => load(text)).toThrow(message);
   });
 });

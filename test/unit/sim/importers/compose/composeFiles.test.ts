@@ -1,4 +1,4 @@
-/** What Compose itself can say around the images: files beside the file, other services, where containers run. */
+/** Tests Compose features beyond the images: referenced files, non-Redis services and the placement of containers. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import { suspectsOf } from '../../../../../scenarios/check/findings/findingRules.ts';
@@ -18,8 +18,8 @@ const load = (text: string, files: Files = {}, file = 'c.yaml'): Topology =>
 
 const messageOf = (text: string, files: Files = {}): string => refusalOf(() => load(text, files));
 
-describe('files beside a Compose file', () => {
-  test('.env gives variables their values, in the directory of the file', () => {
+describe('files that a Compose file refers to', () => {
+  test('variables get their values from the .env file in the directory of the Compose file', () => {
     const text =
       'services:\n  a:\n    image: redis:${TAG:-7.4}\n    command: redis-server --requirepass "${PASS}" --port ${PORT:?needed}\n';
     const topology = load(
@@ -33,7 +33,7 @@ describe('files beside a Compose file', () => {
     expect(messageOf(text)).toMatch(/^c\.yaml:4: services\.a\.command: variable PORT is not set/);
   });
 
-  test('env_file, and environment, which wins; a name alone has the value of .env', () => {
+  test('environment overrides env_file, and a bare variable name gets its value from .env', () => {
     const topology = load(
       `
 services:
@@ -56,7 +56,7 @@ services:
     expect(wrong).toBe("a.env:3: REDIS_PORT_NUMBER: must be an integer from 1 to 65535, not 'x'");
   });
 
-  test('a default within a default, and an env_file whose values refer to others', () => {
+  test('nested defaults and variable references inside an env_file are resolved', () => {
     const topology = load(
       `
 services:
@@ -78,7 +78,7 @@ services:
     ]);
   });
 
-  test('a variable without a value matters where somebody reads it', () => {
+  test('an unset variable is an error if the server needs its value, and otherwise a warning', () => {
     const text =
       "services:\n  a:\n    image: bitnami/redis:7.0\n    labels: ['route=${DOMAIN}']\n    environment: { ALLOW_EMPTY_PASSWORD: yes, TZ: '${TZ}' }\n";
     expect(load(text).warnings).toEqual([
@@ -90,7 +90,7 @@ services:
     );
   });
 
-  test('a .env that is there and cannot be read is told', () => {
+  test('a .env file that exists but cannot be read gives a warning', () => {
     const topology = importDeployment(
       [{ file: 'c.yaml', text: 'services:\n  a: { image: "redis:${TAG:-7.0}" }\n' }],
       (name) => {
@@ -100,7 +100,7 @@ services:
     expect(topology.warnings).toContain('.env: permission denied; its variables are not set');
   });
 
-  test('passwords in secrets', () => {
+  test('a password is read from a Compose secret', () => {
     const topology = load(
       `
 services:
@@ -115,7 +115,7 @@ secrets: { redis: { file: ./secret.txt } }
     expect(topology.processes.map(passwordOf)).toEqual(['geheim']);
   });
 
-  test("a configuration of one's own in Bitnami's image, whole or in part", () => {
+  test("a mounted overrides.conf extends Bitnami's configuration, and a mounted redis.conf replaces it", () => {
     const environment = 'environment: { ALLOW_EMPTY_PASSWORD: "yes", REDIS_DISABLE_COMMANDS: "FLUSHALL,CONFIG" }';
     const load1 = (name: string, command = ''): Topology =>
       load(
@@ -152,7 +152,7 @@ services:
     });
   });
 
-  test('extends, from this file and another', () => {
+  test('extends inherits from a service in the same file or in another file', () => {
     const text = `
 services:
   base: { image: bitnami/redis:7.0, environment: [ALLOW_EMPTY_PASSWORD=yes, REDIS_AOF_ENABLED=no] }
@@ -177,13 +177,13 @@ services:
         ],
       ],
     ]);
-    // What is wrong in the other file is said of the line that asked for it.
+    // An error in the extended file is reported at the line of the `extends` key.
     expect(messageOf(text, { 'more/other.yaml': other.replace('slave', 'wave') })).toMatch(
       /^c\.yaml:6: services\.b\.environment\.REDIS_REPLICATION_MODE: 'wave' is neither/,
     );
   });
 
-  test('include: what other files declare, with their paths, and with what is merged over them', () => {
+  test('include imports the services of other files, with their relative paths and overrides', () => {
     const files = {
       'cache/compose.yaml': `
 include: [deeper/replica.yaml]
@@ -208,7 +208,7 @@ services:
     expect(processes[0]?.directives).toContainEqual(['replicaof', 'main', '7000']);
   });
 
-  test('what a service says itself takes the place of what it inherits', () => {
+  test("a service's own settings override those that it inherits through extends", () => {
     const directives = (own: string): unknown =>
       load(
         `
@@ -234,7 +234,7 @@ services:
           'own.conf': 'appendonly yes\n',
         },
       ).processes[0]?.directives.slice(1);
-    // Paths of another file begin where that lies.
+    // Paths in the extended file are relative to that file's directory.
     expect(directives('restart: always')).toEqual([['appendonly', 'no']]);
     expect(directives('volumes: [./own.conf:/etc/redis.conf/]')).toEqual([['appendonly', 'yes']]);
     expect(directives("env_file: [own.env]\nports: ['6379:6379']\nnetworks: { default: { aliases: [b] } }")).toEqual([
@@ -244,7 +244,7 @@ services:
     expect(directives('volumes: !reset []\ncommand: redis-server --appendonly yes')).toEqual([['appendonly', 'yes']]);
   });
 
-  test('paths as Windows has them, and a variable that is given twice', () => {
+  test('Windows paths are accepted, and a variable that is set twice gives a warning', () => {
     const topology = load(
       "services:\n  a:\n    image: redis:7.0\n    command: redis-server /r.conf\n    environment: [A=1, A=2]\n    volumes: ['.\\conf\\redis.conf:/r.conf:ro', 'C:\\data:/data']\n",
       { 'conf/redis.conf': 'appendonly yes\n' },
@@ -304,13 +304,13 @@ services:
       {},
       /services\.a\.command: starts its own server after the image's setup/,
     ],
-  ])('refuses %s', (_what, text, files, message) => {
+  ])('the Compose importer rejects this input with a specific error: %s', (_what, text, files, message) => {
     expect(messageOf(text, files)).toMatch(message);
   });
 });
 
-describe('services besides Redis', () => {
-  test('are left out with one note each, those of profiles too', () => {
+describe('services other than Redis', () => {
+  test('non-Redis services and services of inactive profiles are ignored with one warning each', () => {
     const topology = load(`
 services:
   app: { build: ., depends_on: [cache] }
@@ -328,7 +328,7 @@ services:
     ]);
   });
 
-  test('of them nothing needs to be understood', () => {
+  test('unset variables and unsupported keys in an ignored service cause no error', () => {
     const topology = load(`
 services:
   app:
@@ -370,21 +370,24 @@ services:
     ],
     ['none of ours', 'app: { build: . }', {}, null],
     ['a dashboard', 'sentinel-dashboard: { build: . }', {}, null],
-  ])('what is built may be a part of it: %s', (_what, service, files, kind) => {
-    const topology = load(
-      `services:\n  main: { image: redis:7.0 }\n  replica: { image: redis:7.0, command: redis-server --replicaof main 6379 }\n  ${service}\n`,
-      files,
-    );
-    expect(topology.leftOut?.map((one) => one.kind) ?? []).toEqual(kind === null ? [] : [kind]);
-    expect(topology.warnings[0]).toMatch(
-      kind === null
-        ? /is ignored$/
-        : /is ignored; it may be a (?:sentinel|Redis server), and the results apply to the deployment without it/,
-    );
-    expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
-    // Nobody can say that it has none.
-    expect(suspectsOf(topology).some(({ id }) => id === 'no-sentinels')).toBe(kind !== 'sentinel');
-  });
+  ])(
+    'an ignored built service is flagged only if it may be a Redis server or sentinel: %s',
+    (_what, service, files, kind) => {
+      const topology = load(
+        `services:\n  main: { image: redis:7.0 }\n  replica: { image: redis:7.0, command: redis-server --replicaof main 6379 }\n  ${service}\n`,
+        files,
+      );
+      expect(topology.leftOut?.map((one) => one.kind) ?? []).toEqual(kind === null ? [] : [kind]);
+      expect(topology.warnings[0]).toMatch(
+        kind === null
+          ? /is ignored$/
+          : /is ignored; it may be a (?:sentinel|Redis server), and the results apply to the deployment without it/,
+      );
+      expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
+      // The no-sentinels finding is not considered if an ignored service may be a sentinel.
+      expect(suspectsOf(topology).some(({ id }) => id === 'no-sentinels')).toBe(kind !== 'sentinel');
+    },
+  );
 
   test.each([
     'docker.dragonflydb.io/dragonflydb/dragonfly',
@@ -392,13 +395,13 @@ services:
     'apache/kvrocks',
     'grokzen/redis-cluster:7.0',
     'quay.io/opstree/redis',
-  ])('%s would have to be modelled, and is refused', (image) => {
+  ])('the Redis-like image %s is rejected because it is not modelled', (image) => {
     expect(messageOf(`services:\n  a: { image: ${image} }\n`)).toContain(
       `c.yaml:2: services.a.image: unknown image '${image}'; supported images are redis, valkey/valkey`,
     );
   });
 
-  test('every spelling of an image that is known', () => {
+  test('a known image is recognised with any registry, tag or digest', () => {
     const images = [
       'redis',
       'library/redis:7',
@@ -414,18 +417,18 @@ services:
   });
 });
 
-describe('addresses that are announced', () => {
+describe('announced addresses', () => {
   const announcing = (flags: string, more = ''): string =>
     `services:\n  a: { image: redis, command: redis-server ${flags}${more} }\n`;
 
-  test("the host's address is the container's here", () => {
+  test("an announced IP address becomes the address of the container's machine", () => {
     expect(load(announcing('--replica-announce-ip 192.168.1.5 --replica-announce-port 6379')).machines).toEqual([
       { name: 'a', zone: 'zone-a', address: '192.168.1.5' },
     ]);
     expect(load(announcing('--replica-announce-ip a.example')).machines[0]?.address).toBe('10.0.0.1');
   });
 
-  test('who announces the same address is on one host, at the ports that this publishes', () => {
+  test('containers that announce the same address share a machine, and use their published ports', () => {
     const host = '192.168.1.10';
     const server = (name: string, port: number, more = ''): string =>
       `  ${name}: { image: redis:7.0, ports: ['${port}:6379'], command: redis-server --replica-announce-ip ${host} --replica-announce-port ${port}${more} }\n`;
@@ -451,7 +454,7 @@ describe('addresses that are announced', () => {
     expect(topology.processes[2]?.directives).toEqual([['sentinel', 'monitor', 'm', host, '7001', '1']]);
   });
 
-  test('a cluster on one host is one that can be saved', () => {
+  test('a cluster on one host imports as a topology that survives a JSON round trip', () => {
     const nodes = (where: (port: number) => string): Topology =>
       load(
         `services:\n${[7001, 7002, 7003].map((port) => `  n${port}: { image: redis:7.0, ${where(port)} }\n`).join('')}`,
@@ -472,14 +475,14 @@ describe('addresses that are announced', () => {
     }
   });
 
-  test('the loopback is another machine to everybody', () => {
+  test('containers that announce 127.0.0.1 stay on separate machines', () => {
     const topology = load(
       `services:\n${[1, 2].map((node) => `  n${node}: { image: redis:7.0, command: redis-server --port 700${node} --replica-announce-ip 127.0.0.1 }\n`).join('')}`,
     );
     expect(topology.machines.map(({ address }) => address)).toEqual(['10.0.0.1', '10.0.0.2']);
   });
 
-  test('is the same to containers that share a network', () => {
+  test('containers that share a network namespace also share 127.0.0.1', () => {
     const topology = load(
       `services:
   main: { image: redis:7.0 }
@@ -516,11 +519,13 @@ describe('addresses that are announced', () => {
       { 's.conf': `sentinel resolve-hostnames yes\nsentinel myid ${'a'.repeat(40)}\nsentinel monitor m a 6379 2\n` },
       /^s\.conf:2: sentinel: 'sentinel myid a+' would be shared by 3 sentinels/,
     ],
-  ])('%s', (_what, text, files, message) => expect(messageOf(text, files)).toMatch(message));
+  ])('an unknown or conflicting address, port or ID is rejected: %s', (_what, text, files, message) =>
+    expect(messageOf(text, files)).toMatch(message),
+  );
 });
 
 describe("Bitnami's images for Valkey", () => {
-  test('with sentinels', () => {
+  test("Bitnami's Valkey and Valkey Sentinel images import as a deployment with sentinels", () => {
     const topology = load(`
 x-base: &base { ALLOW_EMPTY_PASSWORD: "yes" }
 services:
@@ -538,7 +543,7 @@ services:
     expect(topology.warnings).toEqual([]);
   });
 
-  test('as a cluster', () => {
+  test("Bitnami's valkey-cluster image imports as a cluster", () => {
     const node = (name: string, more = ''): string =>
       `  ${name}: { image: bitnami/valkey-cluster:8.0, environment: { ALLOW_EMPTY_PASSWORD: "yes", VALKEY_NODES: "a b c"${more} } }\n`;
     expect(
@@ -549,7 +554,7 @@ services:
   });
 });
 
-describe('where containers run', () => {
+describe('placement of containers', () => {
   const file = (main: string, sentinel: string): string => `
 services:
   main: { image: redis, ${main} }
@@ -564,7 +569,7 @@ services:
       'deploy: { placement: { constraints: ["node.hostname == m1", "node.labels.zone==z1"] } }',
       'deploy: { placement: { constraints: ["node.hostname==m1"] } }',
     ],
-  ])('%s', (_what, main, sentinel) => {
+  ])("a container's host and zone are read from %s", (_what, main, sentinel) => {
     const topology = load(file(main, sentinel), conf);
     expect(topology.machines).toEqual([
       { name: 'main', zone: 'z1', address: '10.0.0.1', host: 'm1' },
@@ -573,12 +578,12 @@ services:
     expect(topology.notes?.some((note) => note.includes('each container fails independently'))).toBe(false);
   });
 
-  test('beside the service whose network it has', () => {
+  test("a container that uses another service's network runs on that service's machine", () => {
     const topology = load(file('labels: {}', 'network_mode: "service:main"'), conf);
     expect(topology.processes.map(({ machine }) => machine)).toEqual(['main', 'main']);
   });
 
-  test('nothing said: each container a machine, and the assumption is told', () => {
+  test('without placement, each container gets its own machine, and a note states that assumption', () => {
     const topology = load(file('restart: always', 'restart: always'), conf);
     expect(topology.machines.map(({ name }) => name)).toEqual(['main', 'sentinel']);
     expect(topology.notes).toContainEqual(
@@ -609,7 +614,7 @@ services:
       /'nobody' is not a deployed service in this file$/,
     ],
     ['no network', 'network_mode: none', 'labels: {}', /services\.main\.network_mode: 'none' is not supported yet$/],
-  ])('refuses %s', (_what, main, sentinel, message) => {
+  ])('an invalid container placement is rejected: %s', (_what, main, sentinel, message) => {
     const port = /--port (\d+)/.exec(main)?.[1] ?? '6379';
     expect(messageOf(file(main, sentinel), { 's.conf': conf['s.conf'].replace('6379', port) })).toMatch(message);
   });

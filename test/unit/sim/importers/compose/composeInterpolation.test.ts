@@ -1,4 +1,4 @@
-/** Variables in Compose values: which of value, default and nothing is taken. */
+/** Tests variable interpolation in Compose files: when the value, the default or an empty string is used. */
 import { describe, expect, test } from 'vitest';
 import { interpolate } from '../../../../../sim/importers/shell/interpolation.ts';
 
@@ -15,18 +15,18 @@ describe('interpolate', () => {
     ['${SET:-${NONE}}', 'value', []],
     ['${SET:?must be given} $$SET $${SET}', 'value $SET ${SET}', []],
     ['5$ $1 ${ ${SET', '5$ $1 ${ ${SET', []],
-  ])('%s is %s', (template, text, defaulted) => {
+  ])('interpolate expands %s to %s', (template, text, defaulted) => {
     expect(interpolate(template, valueOf)).toEqual({ text, defaulted, missing: null });
   });
 
   test.each(['$NONE', '${NONE}', '${NONE:?must be given}', '${OTHER:-${NONE}}', '${EMPTY:-${NONE}}'])(
-    '%s has no value',
+    'interpolate reports a missing variable in %s',
     (template) => {
       expect(interpolate(template, valueOf)).toMatchObject({ text: '', missing: 'NONE' });
     },
   );
 
-  test('defaults without end', () => {
+  test('interpolate copes with 100,000 nested, unterminated defaults', () => {
     expect(interpolate('${A:-'.repeat(100_000), valueOf).missing).toBeNull();
   });
 });

@@ -1,4 +1,4 @@
-/** Who restarts a container: Docker by the service's policy, and a swarm by default. */
+/** Tests restart policies: Docker follows the service's policy, and Swarm restarts containers by default. */
 import { expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 
@@ -15,9 +15,12 @@ test.each([
   ['deploy: {restart_policy: {condition: none}}', PLACED, 'no', 5000, false],
   ['deploy: {restart_policy: {delay: 20s}}', PLACED, 'always', 20_000, false],
   ['restart: always, deploy: {restart_policy: {condition: none}}', '', 'no', undefined, false],
-])('a server with {%s} next to a service with {%s} restarts: %s', (own, other, restart, delayMs, isAssumed) => {
-  const text = `services:\n  db: {image: "redis:7.2", ${own}}\n  web: {image: "node:22", ${other}}\n`;
-  const { processes, warnings } = importDeployment([{ file: 'a.yaml', text }], noOtherFiles);
-  expect(processes.map((one) => [one.restart, one.restartDelays?.firstMs])).toEqual([[restart, delayMs]]);
-  expect(warnings.some((warning) => warning.includes('assuming a swarm'))).toBe(isAssumed);
-});
+])(
+  'a server with {%s} next to a service with {%s} gets the restart policy %s',
+  (own, other, restart, delayMs, isAssumed) => {
+    const text = `services:\n  db: {image: "redis:7.2", ${own}}\n  web: {image: "node:22", ${other}}\n`;
+    const { processes, warnings } = importDeployment([{ file: 'a.yaml', text }], noOtherFiles);
+    expect(processes.map((one) => [one.restart, one.restartDelays?.firstMs])).toEqual([[restart, delayMs]]);
+    expect(warnings.some((warning) => warning.includes('assuming a swarm'))).toBe(isAssumed);
+  },
+);

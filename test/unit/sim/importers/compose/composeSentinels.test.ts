@@ -1,4 +1,4 @@
-/** Compose files with sentinels: the image's variables and defaults, and what its services must agree on. */
+/** Tests Compose files with Bitnami sentinels: the image's variables and defaults, and consistency between services. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
@@ -37,8 +37,8 @@ const processOf = (topology: Topology, name: string): ProcessSpec => {
   return found;
 };
 
-describe('sentinels of a Compose file', () => {
-  test('the seed: one primary, two replicas, three sentinels', () => {
+describe('sentinels in a Compose file', () => {
+  test('the sentinel example imports as one primary, two replicas and three sentinels', () => {
     const text = readFileSync(new URL('../../../../../scenarios/seeds/sentinel.compose.yaml', import.meta.url), 'utf8');
     const topology = importDeployment([{ file: 'sentinel.compose.yaml', text }], noOtherFiles);
     expect(topology.processes.map(({ name, kind, port, configFile }) => [name, kind, port, configFile])).toEqual([
@@ -70,7 +70,7 @@ describe('sentinels of a Compose file', () => {
     ]);
   });
 
-  test("the image's own defaults, and the only primary inferred", () => {
+  test("a sentinel without variables gets the image's defaults and monitors the only primary", () => {
     const topology = load(compose(MAIN, sentinel([])));
     expect(processOf(topology, 'redis-sentinel-1').directives).toEqual([
       ['port', '26379'],
@@ -85,7 +85,7 @@ describe('sentinels of a Compose file', () => {
     ]);
   });
 
-  test("the host that the image watches by default is 'redis'", () => {
+  test('the sentinel image monitors the host named redis by default', () => {
     const other = service('redis', 'redis', ['ALLOW_EMPTY_PASSWORD=yes', 'REDIS_REPLICATION_MODE=master']);
     const topology = load(compose(MAIN, other, sentinel([])));
     expect(processOf(topology, 'redis-sentinel-1').directives).toContainEqual([
@@ -99,7 +99,7 @@ describe('sentinels of a Compose file', () => {
     expect(topology.warnings).toEqual([]);
   });
 
-  test('every variable that changes a sentinel', () => {
+  test('the variables of the sentinel image become directives, and unused variables give a warning', () => {
     const topology = load(
       `${compose(
         service('redis-main', 'redis', ['REDIS_PASSWORD=geheim', 'REDIS_PORT_NUMBER=7000', 'REDIS_REPLICA_PORT=7000']),
@@ -150,7 +150,7 @@ describe('sentinels of a Compose file', () => {
     ]);
   });
 
-  test('a replica that asks the sentinels: first the primary that they watch, then whom they name', () => {
+  test('a replica with REDIS_SENTINEL_HOST starts with the given primary, and later asks the sentinels', () => {
     const topology = load(
       compose(
         MAIN,
@@ -187,7 +187,7 @@ describe('sentinels of a Compose file', () => {
     ]);
   });
 
-  test('a quorum that can never be reached is a warning: one may want to see it fail', () => {
+  test('an unreachable quorum gives a warning, not an error, so that it can be simulated', () => {
     const warnings = (environment: readonly string[], replicas: number): readonly string[] =>
       load(compose(MAIN, sentinel([HOST, ...environment], replicas))).warnings;
     expect(warnings(['REDIS_SENTINEL_QUORUM=4'], 3)).toEqual([
@@ -198,7 +198,7 @@ describe('sentinels of a Compose file', () => {
     expect(warnings(['REDIS_SENTINEL_QUORUM=3'], 3)).toEqual([]);
   });
 
-  test('sentinels of two services count together, and may differ in quorum with a warning', () => {
+  test('sentinels of two services form one group, with a warning if their quorums differ', () => {
     const topology = load(
       compose(MAIN, sentinel([HOST], 1, 'one'), sentinel([HOST, 'REDIS_SENTINEL_QUORUM=1'], 1, 'two')),
     );
@@ -351,7 +351,7 @@ describe('sentinels of a Compose file', () => {
       ),
       /requires a password, but the image queries it without one$/,
     ],
-  ])('refuses %s in one line with file, line and key', (_name, text, message) => {
+  ])('an invalid sentinel setup gives a one-line error with file, line and key: %s', (_name, text, message) => {
     let said: unknown;
     try {
       load(text);
@@ -379,7 +379,7 @@ describe('published ports', () => {
   const said = (text: string): boolean =>
     (load(text).notes ?? []).some((note) => note.includes('no address is announced'));
 
-  test('where sentinels tell clients addresses, what nobody announces is said', () => {
+  test('a deployment with sentinels gets a note if it publishes ports but announces no address', () => {
     expect(said(published())).toBe(true);
     expect(said(published(['REDIS_REPLICA_IP=192.0.2.1']))).toBe(false);
     expect(said(compose(MAIN, REPLICA, sentinel([HOST])))).toBe(false);

@@ -1,4 +1,4 @@
-/** Files of variables as people write them, and as Compose reads them. */
+/** Tests that env files are parsed as Compose parses them. */
 import { describe, expect, test } from 'vitest';
 import { readEnvFile } from '../../../../../sim/importers/compose/envFile.ts';
 
@@ -25,7 +25,7 @@ const read = (
 };
 
 describe('readEnvFile', () => {
-  test('values plain, in quotes and over several lines', () => {
+  test('readEnvFile reads unquoted, quoted and multi-line values', () => {
     const text = [
       '# ours',
       '',
@@ -59,7 +59,7 @@ describe('readEnvFile', () => {
     });
   });
 
-  test('values that refer to others: what is outside wins, then what stands above', () => {
+  test('references in an env file resolve to the outer environment first, then to earlier lines', () => {
     const { values, warnings } = read(
       [
         'PORT=1',
@@ -92,7 +92,7 @@ describe('readEnvFile', () => {
     ]);
   });
 
-  test('a line that is no variable is told, and not what it says', () => {
+  test('a line that is not an assignment gives a warning that does not reveal its content', () => {
     expect(read('MY PASSWORD=geheim\nA=1')).toEqual({
       values: { A: '1' },
       lines: [2],

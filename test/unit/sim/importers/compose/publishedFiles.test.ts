@@ -1,4 +1,4 @@
-/** Compose files as people publish them, a small one for each kind: what they come to. */
+/** Tests the import of small Compose files, one for each pattern found in published projects. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import { importDeployment } from '../../../../../sim/importers/deployment/importDeployment.ts';
@@ -14,7 +14,7 @@ const load = (services: string, files: Files = {}): Topology =>
     return text;
   });
 
-/** Each process with what its files say of it. */
+/** Returns a line for each process, with its name and directives, except `protected-mode`. */
 const nodesOf = ({ processes }: Topology): readonly string[] =>
   processes.map(({ name, kind, directives }) =>
     [
@@ -28,7 +28,7 @@ const nodesOf = ({ processes }: Topology): readonly string[] =>
 
 const REDIS = 'redis: { image: "redis:7.0" }';
 
-describe('services that are no Redis', () => {
+describe('services that do not run Redis', () => {
   test.each<[string, string, string]>([
     [
       'an override without image',
@@ -48,13 +48,13 @@ describe('services that are no Redis', () => {
     ...['oliver006/redis_exporter', 'rediscommander/redis-commander', 'acme/redis-consumer', 'acme/my-redis-app'].map(
       (image): [string, string, string] => [image, `x: { image: ${image} }`, `runs ${image} and is ignored`],
     ),
-  ])('%s', (_what, service, warning) => {
+  ])('a non-Redis service is ignored with a warning: %s', (_what, service, warning) => {
     const topology = load(`${service}\n${REDIS}`);
     expect(nodesOf(topology)).toEqual(['redis']);
     expect(topology.warnings.map(String)).toEqual([expect.stringContaining(warning)]);
   });
 
-  test('dozens of them have one line, and cost nothing', () => {
+  test('dozens of non-Redis services are ignored with a single warning', () => {
     const topology = load(
       `${Array.from({ length: 40 }, (_, index) => `s${index}: { image: "acme/s${index}", depends_on: [redis] }`).join('\n')}\n${REDIS}`,
     );
@@ -64,7 +64,7 @@ describe('services that are no Redis', () => {
     ]);
   });
 
-  test('a name that is like Redis may be one, and is told', () => {
+  test('a Redis-like service is listed as ignored if it has no image, and rejected for an unknown image', () => {
     expect(load(`redis-2: { command: redis-server }\n${REDIS}`).leftOut).toEqual([
       { name: 'services.redis-2', kind: 'redis' },
     ]);
@@ -72,7 +72,7 @@ describe('services that are no Redis', () => {
   });
 });
 
-describe('small things that are no reason to refuse a file', () => {
+describe('minor problems that do not prevent an import', () => {
   const withSentinel = `${REDIS}\nsentinel: { image: "redis:7.0", command: redis-sentinel /c/s.conf, volumes: ["./c:/c"] }`;
 
   test.each<[string, string, Files, readonly string[], string | null]>([
@@ -121,13 +121,13 @@ describe('small things that are no reason to refuse a file', () => {
       ['redis | save 60 1 | appendonly yes'],
       null,
     ],
-  ])('%s', (_what, services, files, nodes, warning) => {
+  ])('a Compose file is still imported when it has %s', (_what, services, files, nodes, warning) => {
     const topology = load(services, files);
     expect(nodesOf(topology)).toEqual(nodes);
     expect(topology.warnings.map(String)).toEqual(warning === null ? [] : [warning]);
   });
 
-  test('a nodes.conf from before ports of the bus were written', () => {
+  test('an old nodes.conf without cluster bus ports is imported', () => {
     const nodes = [1, 2, 3].map(
       (number) =>
         `${String(number).repeat(40)} 10.0.0.${number}:7000 ${number === 1 ? 'myself,' : ''}master - 0 0 ${number} connected ${
@@ -140,7 +140,7 @@ describe('small things that are no reason to refuse a file', () => {
   });
 });
 
-describe('several files', () => {
+describe('several Compose files', () => {
   const BASE = {
     file: 'compose.yaml',
     text: 'services:\n  redis: { image: "redis:${V}", command: redis-server --port 7001 }\n  web: { image: acme/web }\n',
@@ -149,7 +149,7 @@ describe('several files', () => {
     throw new ScenarioError('no such file');
   };
 
-  test('a later one changes what the first says; messages name the right file', () => {
+  test('a later Compose file overrides an earlier file, and messages name the correct file', () => {
     const change = {
       file: 'compose.override.yaml',
       text: 'services:\n  redis: { command: redis-server --appendonly yes }\n\n  r: { image: "redis:${V}", profiles: [more], command: redis-server --replicaof redis 6379 --nothing }\n',
@@ -175,7 +175,7 @@ describe('several files', () => {
     ]);
   });
 
-  test('a file for each machine: they find each other by the addresses that they name', () => {
+  test('with one Compose file per machine, servers are linked by the addresses that they refer to', () => {
     const onHost = (lines: string): string => `services:\n${lines.replace(/^/gm, '  ')}\n`;
     const redis = (more: string): string =>
       `redis: { image: "redis:7.0", network_mode: host, restart: always, command: redis-server --protected-mode no${more} }`;

@@ -7,11 +7,14 @@ test.each([
   ['data:/data', 'data:/data', '--dbfilename copy.rdb', []],
   ['./a:/data', './b:/data', '', []],
   ['/data', '/data', '', []],
-])('servers that mount %s and %s, with the options "%s", have the omissions %j', (first, second, more, omitted) => {
-  const text = `services:
+])(
+  'for servers that mount %s and %s, with the options "%s", the unmodelled features are %j',
+  (first, second, more, omitted) => {
+    const text = `services:
   main: { image: 'redis:7.2', volumes: ['${first}'] }
   copy: { image: 'redis:7.2', volumes: ['${second}'], command: '--replicaof main 6379 ${more}' }
 volumes: { data: {} }`;
-  const { omissions = [] } = importDeployment([{ file: 'compose.yaml', text }], noOtherFiles);
-  expect(omissions.map(({ name }) => name)).toEqual(omitted);
-});
+    const { omissions = [] } = importDeployment([{ file: 'compose.yaml', text }], noOtherFiles);
+    expect(omissions.map(({ name }) => name)).toEqual(omitted);
+  },
+);

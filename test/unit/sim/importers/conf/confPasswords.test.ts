@@ -1,4 +1,4 @@
-/** Passwords that a server's users say, rather than `requirepass`. */
+/** Tests passwords that are set through ACL users rather than `requirepass`. */
 import { describe, expect, test } from 'vitest';
 import { suspectsOf } from '../../../../../scenarios/check/findings/findingRules.ts';
 import { scenarioFor } from '../../../../../scenarios/index.ts';
@@ -19,7 +19,7 @@ const loadOne = (text: string): Topology => load({ 'redis.conf': text });
 const HASH = 'addb0f5e7826c857d7376d1bd9bc33c0c544790a2eac96144a8af22b1298c940';
 
 describe('the default user', () => {
-  test('has a password: clients say it, and no finding says that there is none', () => {
+  test("clients use the default user's password, and no empty-password finding is suspected", () => {
     const topology = loadOne('appendonly yes\nuser default on >secret ~* &* +@all\n');
     expect(topology.processes.map(passwordOf)).toEqual(['secret']);
     expect(suspectsOf(topology).map(({ id }) => id)).not.toContain('empty-password');
@@ -35,9 +35,11 @@ describe('the default user', () => {
     ['user default on nopass >secret +@all ~*', 'secret'],
     [`masterauth geheim\nuser default on #${HASH} ~* +@all`, 'geheim'],
     ['requirepass other\nuser app on >secret ~* +@all', 'other'],
-  ])('%s', (text, password) => expect(loadOne(text).processes.map(passwordOf)).toEqual([password]));
+  ])('the importer derives the client password from the configuration %s', (text, password) =>
+    expect(loadOne(text).processes.map(passwordOf)).toEqual([password]),
+  );
 
-  test('a hash of a password that nobody says elsewhere', () => {
+  test('a password hash whose plain text appears nowhere is replaced by a placeholder, with a warning', () => {
     const topology = loadOne(`user default on #${HASH} ~* +@all`);
     expect(topology.processes.map(passwordOf)).toEqual(['given-as-a-hash']);
     expect(topology.warnings).toEqual([
@@ -45,14 +47,17 @@ describe('the default user', () => {
     ]);
   });
 
-  test.each(['user default off', 'user default >secret ~* +@all'])('is off: %s', (text) => {
-    expect(refusalOf(() => loadOne(text))).toBe(
-      'redis.conf:1: user: disables the default user; clients that authenticate as another user are not supported yet',
-    );
-  });
+  test.each(['user default off', 'user default >secret ~* +@all'])(
+    'a configuration that disables the default user is rejected: %s',
+    (text) => {
+      expect(refusalOf(() => loadOne(text))).toBe(
+        'redis.conf:1: user: disables the default user; clients that authenticate as another user are not supported yet',
+      );
+    },
+  );
 });
 
-test('what replicas and sentinels say is held against it, unless they log in as another user', () => {
+test("replicas and sentinels need the default user's password, unless they log in as another user", () => {
   const files = (replica: string, sentinel: string): Readonly<Record<string, string>> => ({
     'main.conf': 'user default on >secret ~* &* +@all\nuser copy on >other +psync +replconf +ping\n',
     'replica.conf': `port 6380\nreplicaof 127.0.0.1 6379\nrequirepass secret\n${replica}\n`,

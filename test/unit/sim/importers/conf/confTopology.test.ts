@@ -1,4 +1,4 @@
-/** redis.conf and sentinel.conf files that together make a deployment, and what keeps them from it. */
+/** Tests how redis.conf and sentinel.conf files combine into a deployment, and which files are rejected. */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { sentinelServices } from '../../../../../sim/topology/sentinelService.ts';
@@ -22,7 +22,7 @@ const places = ({ processes, machines }: Topology): readonly string[] =>
   );
 
 describe('configuration files that belong together', () => {
-  test('three servers and three sentinels that say where they are', () => {
+  test('three servers and three sentinels are assigned to machines by their bind addresses', () => {
     const server = (address: string, more = ''): string =>
       `bind ${address} 127.0.0.1\nrequirepass geheim\nmasterauth geheim\nappendonly yes\n${more}`;
     const sentinel = (address: string): string =>
@@ -56,7 +56,7 @@ describe('configuration files that belong together', () => {
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
   });
 
-  test('all at the loopback: one machine', () => {
+  test('servers that all use loopback addresses are placed on one machine', () => {
     const topology = load({
       'redis.conf': '# nothing\n',
       'replica1.conf': 'port 6380\nbind 127.0.0.1 -::1\nreplicaof 127.0.0.1 6379\n',
@@ -76,7 +76,7 @@ describe('configuration files that belong together', () => {
     );
   });
 
-  test('an address that no file says is taken for the only one that can be meant', () => {
+  test('an address that no file declares is assumed to belong to the only possible server', () => {
     const topology = load({
       'redis.conf': 'protected-mode no\n',
       'replica.conf': 'replicaof 10.1.2.3 6379\nprotected-mode no\n',
@@ -94,7 +94,7 @@ describe('configuration files that belong together', () => {
     expect(named.processes[0]?.aliases).toEqual(['cache.example']);
   });
 
-  test("include is followed, and with TLS alone its port is the server's", () => {
+  test('include directives are followed, and a TLS-only server uses tls-port as its port', () => {
     const topology = load(
       { 'redis.conf': 'include common.conf\nport 0\nunixsocket /tmp/s\ntls-port 6380\n' },
       { 'common.conf': 'appendonly yes\nuser bob on nopass ~* +@all\n' },
@@ -109,7 +109,7 @@ describe('configuration files that belong together', () => {
     expect(topology.processes[0]?.port).toBe(6380);
   });
 
-  test('a file of users is read where it is named', () => {
+  test('the users of an aclfile are inserted at its directive, and a missing file gives a warning', () => {
     const topology = load(
       { 'redis.conf': 'aclfile users.acl\nport 6379\n' },
       { 'users.acl': 'user default on >x ~* &* +@all\nuser bob on +get\n' },
@@ -124,7 +124,7 @@ describe('configuration files that belong together', () => {
     ]);
   });
 
-  test('nodes of a cluster without a nodes.conf', () => {
+  test('cluster nodes without a nodes.conf are formed into a new cluster, if there are enough', () => {
     const files = Object.fromEntries(
       [1, 2, 3, 4, 5, 6].map((node) => [
         `n${node}.conf`,
@@ -231,11 +231,11 @@ describe('configuration files that belong together', () => {
       /^a\.conf:1: file: starts with a byte-order mark/,
     ],
     ['a huge file', { 'a.conf': '#'.repeat(1_048_577) }, /^a\.conf:1: file: larger than 1048576 characters$/],
-  ])('refuses %s', (_what, files, message) => {
+  ])('the importer of configuration files rejects %s', (_what, files, message) => {
     expect(messageOf(files)).toMatch(message);
   });
 
-  test('two servers that would write the same file are told', () => {
+  test('two servers that would write the same RDB file give a warning', () => {
     const { warnings } = load({
       'a.conf': 'dir /var/lib/redis\n',
       'b.conf': 'port 7000\ndir /var/lib/redis/\nreplicaof 127.0.0.1 6379\n',
@@ -245,7 +245,7 @@ describe('configuration files that belong together', () => {
     ]);
   });
 
-  test('a quorum that is never reached is a warning', () => {
+  test('a quorum that can never be reached gives a warning', () => {
     const { warnings } = load({ 'a.conf': 'port 6379\n', 's.conf': 'sentinel monitor m 127.0.0.1 6379 2\n' });
     expect(warnings).toEqual([
       's.conf:1: sentinel: the quorum is 2, but only 1 sentinel monitors m, so it can never be reached',

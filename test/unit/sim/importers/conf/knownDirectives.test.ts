@@ -1,4 +1,6 @@
-/** A deployment keeps the directives that its version has, and reports those that it lacks or that are not modelled. */
+/**
+ * Tests that the importer keeps the directives of the server's version, and reports unknown or unmodelled directives.
+ */
 import { expect, test } from 'vitest';
 import { checkDeployment } from '../../../../../scenarios/api/libraryCheck.ts';
 import { importDeployment } from '../../../../../sim/importers/deployment/importDeployment.ts';
@@ -23,7 +25,7 @@ test.each([
   ['valkey/valkey:8.0', 'cluster-blacklist-ttl 60'],
   ['redis:8.8', 'maxmemory-policy allkeys-lrm'],
   ['redis:6.2', 'hash-max-ziplist-entries 100'],
-])('%s keeps %s without a warning', (image, line) => {
+])('importing %s keeps the directive %s without a warning', (image, line) => {
   const topology = imported(image, `--${line}`);
   expect(linesOf(topology)).toContain(line);
   expect([topology.warnings, topology.omissions]).toEqual([[], undefined]);
@@ -34,24 +36,27 @@ test.each([
   ['redis:6.0', 'locale-collate', 'C', []],
   ['redis:6.0', 'shutdown-timeout', '20', ['setting']],
   ['redis:8.12', 'setting-of-the-future', 'yes', ['setting']],
-])('%s, which may differ from the simulated version, drops %s with one warning', (image, name, value, omissions) => {
-  const topology = imported(image, `--${name} ${value}`);
-  expect(linesOf(topology).join()).not.toContain(name);
-  expect(topology.warnings).toEqual([expect.stringContaining(`${name} is ignored`)]);
-  expect((topology.omissions ?? []).map((one) => one.name)).toEqual(omissions);
-});
+])(
+  'importing %s, which may differ from the simulated version, drops %s with one warning',
+  (image, name, value, omissions) => {
+    const topology = imported(image, `--${name} ${value}`);
+    expect(linesOf(topology).join()).not.toContain(name);
+    expect(topology.warnings).toEqual([expect.stringContaining(`${name} is ignored`)]);
+    expect((topology.omissions ?? []).map((one) => one.name)).toEqual(omissions);
+  },
+);
 
-test('a value that no version accepts is an error with the reason of one that has the setting', () => {
+test('a value that no version accepts is rejected with the error of a version that has the setting', () => {
   expect(() => imported('valkey/valkey:9', '--import-mode maybe')).toThrow(/c\.yaml:2.*must be 'yes' or 'no'/);
 });
 
-test('another version drops what it does not have', () => {
+test('switching to another version drops the directives that it lacks, with a warning', () => {
   const topology = withKnownDirectives(imported('valkey/valkey:9', '--availability-zone a'), 'redis-7.0');
   expect(linesOf(topology).join()).not.toContain('availability-zone');
   expect(topology.warnings).toEqual([expect.stringContaining('availability-zone is ignored')]);
 });
 
-test('a setting that is not modelled is kept, and is in the scope of a check', async () => {
+test('a setting that is not modelled gives a warning, and is listed in the scope of the check', async () => {
   const files = filesOf('valkey/valkey:9', '--import-mode yes');
   const { topology, report } = await checkDeployment(files, { only: 'db/kill', seeds: 1, findings: false, workers: 1 });
   expect(topology.warnings).toEqual([expect.stringContaining('import-mode is not modelled')]);

@@ -1,6 +1,6 @@
 /**
- * nodes.conf files: the same slots in the same hands, and one clear line for the rest. The first is what redis-server
- * 7.0.15 wrote.
+ * Tests the import of nodes.conf files: slots keep their owners, and invalid files give a one-line error. The first
+ * fixture was written by redis-server 7.0.15.
  */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
@@ -28,7 +28,7 @@ const load = (...texts: readonly (readonly [string, string])[]): Topology =>
   );
 
 describe('a nodes.conf', () => {
-  test('alone: slots and replicas as they are', () => {
+  test('a nodes.conf alone is imported with its slot owners and replicas', () => {
     const topology = load(['nodes.conf', NODES]);
     expect(topology.processes.map(({ name, machine, port }) => `${name} ${machine} ${port}`)).toEqual([
       'localhost-7001 localhost 7001',
@@ -60,7 +60,7 @@ describe('a nodes.conf', () => {
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
   });
 
-  test('with one redis.conf for all, or one for each', () => {
+  test('a nodes.conf can be combined with one shared redis.conf, or with one for each node', () => {
     const shared = load(
       ['nodes.conf', NODES],
       ['redis.conf', 'port 7001\ncluster-enabled yes\ncluster-announce-ip 1.2.3.4\nappendonly yes\n'],
@@ -132,7 +132,7 @@ describe('a nodes.conf', () => {
       /^redis\.conf:1: cluster-enabled: is not yes, but n lists/,
     ],
     ['a node twice', [['n', `${NODES}\n${NODES.split('\n')[0]}`]], /^n:8: aaaaaaaaaaaa: is listed twice$/],
-  ])('refuses %s', (_what, files, message) => {
+  ])('the nodes.conf importer rejects %s', (_what, files, message) => {
     let said: unknown;
     try {
       load(...files);

@@ -7,7 +7,7 @@ test.each([
   ['--cluster-config-file state/nodes-6379.conf', []],
   ['--dir /var/lib --cluster-config-file /var/lib/nodes.conf', []],
   ['--cluster-config-file /tmp/nodes.conf', []],
-])('a cluster with %s is created; not modelled: %j', (options, omissions) => {
+])('a cluster with %s serves writes, and its list of unmodelled features is %j', (options, omissions) => {
   const node = { image: 'redis:7.0', command: `redis-server --cluster-enabled yes ${options}` };
   const text = JSON.stringify({ services: { one: node, two: node, three: node } });
   const topology = importDeployment([{ file: 'compose.yaml', text }], noOtherFiles);
