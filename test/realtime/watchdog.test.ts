@@ -1,4 +1,4 @@
-/** Programs that never yield, or that leak. */
+/** Tests the watchdog that stops applications which never yield or which leak memory. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -30,22 +30,22 @@ test.each(
     ],
     { every: 2 },
   ),
-)('a program that never yields is stopped: %s', async (loop) => {
+)('the watchdog stops an application that never yields: %s', async (loop) => {
   const stopped = run(`setTimeout(() => { ${loop} }, 1500);`, LIMIT);
   await expect(stopped).rejects.toThrow(ApplicationError);
   await expect(stopped).rejects.toThrow(/^app: stopped at 1\.500 s of simulated time: it ran for 0\.5 s of CPU time/);
   expect(linesOf(await run('console.log("next")'))).toEqual(['next']);
 });
 
-test('the error has the stack', async () => {
+test("the watchdog's error has the stack of the code that was spinning", async () => {
   await expect(run('\nconst spin = () => { for (;;); };\nspin();', { watchdogMs: 1500 })).rejects.toMatchObject({
     stack: expect.stringMatching(/at spin \(.*app\.cjs:2:\d+\)\n.*app\.cjs:3:1/),
   });
 });
 
-test('a leak is stopped, and garbage is not', async () => {
+test('the watchdog stops an application that leaks memory, but not one that only creates garbage', async () => {
   const text = (keep: string): string => `const all = []; setInterval(() => ${keep}(Buffer.alloc(2 ** 20)), 20);`;
-  // Growth counts from the start of the run, so the garbage of earlier tests would hide the leak.
+  // Collect garbage first. Growth is measured from the run's start, so earlier tests' garbage would hide the leak.
   liveBytes();
   await expect(run(text('all.push'), { watchdogMemoryMb: 100 })).rejects.toThrow(
     /^app: stopped at [\d.]+ s of simulated time: .* more than 100 MB/,
@@ -53,15 +53,15 @@ test('a leak is stopped, and garbage is not', async () => {
   expect(linesOf(await run(text('void'), { watchdogMemoryMb: 100 }))).toEqual([]);
 });
 
-// The watchdog notices growth by the size of the process, and earlier tests leave this one with free memory.
-test('a loop that allocates is stopped', () => {
+// Use a new process: the watchdog measures the process size, and earlier tests leave free memory in this one.
+test('the watchdog stops an endless loop that allocates memory', () => {
   const file = write('grows.js', 'const all = []; for (;;) all.push({});');
   const { status, errors } = faultline('run', 'sentinel/primary-killed', '--app', file, '--watchdog-memory', '30');
   expect([status, errors]).toEqual([2, expect.stringMatching(/one callback allocated more than 30 MB/)]);
 });
 
-test('it changes no trace, and is off under a debugger', async () => {
-  // Each callback outlasts a slice.
+test('the watchdog does not change the trace hash, and is disabled under a debugger', async () => {
+  // Each callback runs for longer than one of the watchdog's time slices.
   const slow =
     'setInterval(() => console.log(Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 150)), 2500);';
   const { traceHash } = await run(slow, { watchdogMs: 0 });
@@ -82,7 +82,7 @@ test.each(
     ['explore', 'sentinel/primary-killed', '--out', 'found'],
     ['shrink', 'sentinel/primary-killed', '--seed', '1', '--out', 'found'],
   ]),
-)('it is an error of the command, and nothing is saved: %s %s %s', (...words) => {
+)('a watchdog stop exits with status 2 and saves no run: faultline %s %s %s', (...words) => {
   const cwd = dirname(write('loop.js', 'for (;;);'));
   const argv = [join(packageRoot(), 'bin/faultline'), ...words, '--app', 'loop.js', '--watchdog', '300ms'];
   const { status, stderr } = spawnSync(process.execPath, argv, { cwd, encoding: 'utf8', timeout: 240_000 });
@@ -90,7 +90,7 @@ test.each(
   expect([status, existsSync(join(cwd, 'found'))]).toEqual([2, false]);
 });
 
-test('the library rejects, whether the seeds run in its thread or in others', { tags: 'nightly' }, async () => {
+test('explore() rejects when the watchdog fires, with one worker or several', { tags: 'nightly' }, async () => {
   const workloads = [app(write('spin.js', 'for (;;);'), { watchdogMs: 300 })];
   for (const workers of [1, 2])
     await expect(explore({ scenario: 'sentinel/primary-killed', seeds: 2, workers, workloads })).rejects.toThrow(
@@ -98,28 +98,32 @@ test('the library rejects, whether the seeds run in its thread or in others', { 
     );
 });
 
-test('a callback that blocks forever is stopped', async () => {
+test('the watchdog stops a callback that blocks forever', async () => {
   await expect(run('Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);', { watchdogMs: 1 })).rejects.toThrow(
     /^app: stopped at 0\.000 s of simulated time/,
   );
 });
 
-test('a process that is suspended for longer than the limit continues', { tags: 'nightly' }, async () => {
-  const cwd = dirname(write('waits.js', 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2500);'));
-  write('alone.json', JSON.stringify({ ...scenario, durationMs: 1000 }));
-  const words = ['run', 'alone.json', '--app', 'waits.js', '--watchdog', '1s'];
-  const child = spawn(process.execPath, [join(packageRoot(), 'bin/faultline'), ...words], { cwd });
-  const ended = Promise.all([textOf(child.stdout), textOf(child.stderr), once(child, 'exit')]);
-  await sleep(1000);
-  child.kill('SIGSTOP');
-  await sleep(1500);
-  child.kill('SIGCONT');
-  const [stdout, stderr] = await ended;
-  expect(stderr).toBe('');
-  expect(stdout).toContain('no command from waits ever succeeded');
-});
+test(
+  'the watchdog does not fire when the process is suspended for longer than its limit',
+  { tags: 'nightly' },
+  async () => {
+    const cwd = dirname(write('waits.js', 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2500);'));
+    write('alone.json', JSON.stringify({ ...scenario, durationMs: 1000 }));
+    const words = ['run', 'alone.json', '--app', 'waits.js', '--watchdog', '1s'];
+    const child = spawn(process.execPath, [join(packageRoot(), 'bin/faultline'), ...words], { cwd });
+    const ended = Promise.all([textOf(child.stdout), textOf(child.stderr), once(child, 'exit')]);
+    await sleep(1000);
+    child.kill('SIGSTOP');
+    await sleep(1500);
+    child.kill('SIGCONT');
+    const [stdout, stderr] = await ended;
+    expect(stderr).toBe('');
+    expect(stdout).toContain('no command from waits ever succeeded');
+  },
+);
 
-test('limits are checked', async () => {
+test('invalid watchdog options are rejected', async () => {
   await expect(appsOf({ watchdog: '1s' })).rejects.toThrow('--watchdog: requires --app');
   await expect(appsOf({ app: ['a.js'], watchdog: '5' })).rejects.toThrow(/--watchdog: expected off or a duration/);
   await expect(run('', { watchdogMs: -1 })).rejects.toThrow(/watchdogMs must be an integer from 0 to/);

@@ -1,4 +1,4 @@
-/** What fails a script, and what its error says. */
+/** Tests which conditions make `simulate` fail, and the contents of its error. */
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-test("the error is the test's own, then the seed, the account and the recording, which replays", async () => {
+test("simulate adds the seed, a summary and a replayable recording to the test's own error", async () => {
   const error = await failureOf(
     async (sim) => {
       const redis = new Redis(sim.sentinel);
@@ -80,25 +80,25 @@ test.each<[string, RegExp, Body]>([
       for (const start = Date.now(); Date.now() === start;);
     },
   ],
-])('%s fails the test', async (_, message, body) =>
+])('%s makes simulate fail', async (_, message, body) =>
   expect((await failureOf(body, { limitMs: 5000 })).message).toMatch(message),
 );
 
-test('an endless chain of promises fails the test', { tags: 'nightly' }, async () => {
+test('an endless chain of promises makes simulate fail', { tags: 'nightly' }, async () => {
   const { message } = await failureOf(async () => {
     for (;;) await Promise.reject(new Error('offline')).catch(ignore);
   });
   expect(message).toContain('never lets simulated time pass');
 });
 
-test('a sometimes needs only one seed, and none if FAULTLINE_SEED repeats one', async () => {
+test('sim.sometimes must hold in only one seed, and is not enforced when FAULTLINE_SEED is set', async () => {
   const body: Body = (sim) => sim.sometimes('second', sim.seed === 2);
   await expect(run(body, { seeds: 3 })).resolves.toBe(undefined);
   vi.stubEnv('FAULTLINE_SEED', '1');
   await expect(run(body, { seeds: 3 })).resolves.toBe(undefined);
 });
 
-test('a violated built-in invariant fails a body that asserts nothing', async () => {
+test('a violated built-in invariant fails a test that has no assertions', async () => {
   const body: Body = async (sim) => {
     for (let count = 0; count < 100; count++) await sim.node('n1').call('INCR', 'n');
   };
@@ -107,12 +107,12 @@ test('a violated built-in invariant fails a body that asserts nothing', async ()
   expect(message).toMatch(/: violated.*violates a built-in invariant/s);
 });
 
-test("a body that ends before its scenario's plan fails", async () =>
+test("a test that ends before its scenario's plan has finished fails", async () =>
   expect((await failureOf(ignore, { deployment: 'sentinel/primary-killed' })).message).toContain(
     'must outlast that plan',
   ));
 
-test('state outside the body is reported, with the first command that differs', async () => {
+test('nondeterminism from state outside the test body is reported with the first differing command', async () => {
   let id = 0;
   const { message } = await failureOf(async (sim) => {
     await sim.node('n1').call('SET', 'k', ++id);
@@ -123,12 +123,12 @@ test('state outside the body is reported, with the first command that differs', 
   );
 });
 
-test('a failure that does not repeat still fails the test', async () => {
+test('a failure that does not reproduce on the rerun still fails the test', async () => {
   let runs = 0;
   expect((await failureOf(() => expect(++runs).toBe(2))).message).toMatch(/not deterministic.*the test passes/s);
 });
 
-test('a failure that needs a pause of each of two tasks shrinks to those two faults', async () => {
+test('a failure that needs two tasks to be paused shrinks to those two faults', async () => {
   const { message } = await failureOf(
     async (sim) => {
       const late = new Set();
@@ -148,7 +148,7 @@ test('a failure that needs a pause of each of two tasks shrinks to those two fau
   expect(message).toMatch(/It needs 2 of the \d+ random faults.*\n.* pause [ab].*\n.* pause [ab]/);
 });
 
-test('the faults of a failure include the restarts by chaos', async () => {
+test('a shrunk failure lists the restart that sim.chaos performs after a power loss', async () => {
   const { message } = await failureOf(async (sim) => {
     await sim.node('n1').call('SET', 'k', 'v');
     await sim.chaos(3, { kinds: ['power'] });
@@ -157,7 +157,7 @@ test('the faults of a failure include the restarts by chaos', async () => {
   expect(message).toMatch(/It needs 1 of the 3 .*\n.* power n1, forMs: \d+\n.* start n1\n/);
 });
 
-test('neither a password nor a secret variable is in the recording', async () => {
+test('a saved recording contains neither passwords nor secret environment variables', async () => {
   const [password, token] = ['hunter2-Xk29-long', 'tok-91ac03be77d2'];
   vi.stubEnv('SHOP_TOKEN', token);
   const { message } = await failureOf(
@@ -175,7 +175,7 @@ test('neither a password nor a secret variable is in the recording', async () =>
   expect(saved + added.join()).not.toMatch(/hunter|tok-/);
 });
 
-test('two tests keep their own recordings, and a repetition adds none', async () => {
+test('different failures save separate recordings, and a repeated failure saves no duplicate', async () => {
   for (const key of ['x', 'y', 'x', 'y']) await failureOf((sim) => sim.node('n1').call('NO', key), { saveTo });
   expect(readdirSync(saveTo)).toHaveLength(2);
 });

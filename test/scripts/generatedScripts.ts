@@ -1,4 +1,4 @@
-/** Random scripts that use clients, timers, clocks, randomness, files, modules, tasks and faults. */
+/** Generates random `simulate` tests that use clients, timers, clocks, randomness, files, modules, tasks and faults. */
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import { createReadStream } from 'node:fs';
@@ -16,13 +16,13 @@ interface Scope {
   readonly sim: Simulation;
   readonly client: Client | undefined;
   readonly n: number;
-  /** A place where a failure can be planted. It logs the value. */
+  /** Logs the value, and marks a point in the script where a test can inject a failure. */
   readonly point: (value?: unknown) => void;
 }
 
 const FILE = new URL('clients.ts', import.meta.url);
 const target = (n: number): string => ['primary', 'n1', 'a', 'b'][n % 4] ?? '';
-/** A fault may leave a command without a reply. */
+/** Waits at most two seconds for `work`, because a fault may leave a command without a reply. */
 const bounded = (work: Promise<unknown> | undefined): Promise<unknown> =>
   Promise.race([work?.catch(String), sleep(2000)]);
 
@@ -59,7 +59,7 @@ const OPERATIONS = {
   heal: ({ sim }) => sim.heal(),
 } satisfies Record<string, (scope: Scope) => unknown>;
 
-/** The ways to fail at a point. */
+/** The ways to inject a failure into a script: an exception, an unhandled rejection or an `error` event. */
 export const FAILURES: Readonly<Record<string, (error: Error) => void>> = {
   throw: (error) => {
     throw error;
@@ -99,11 +99,11 @@ export const generateScripts = (seed: number, numRuns: number): readonly Generat
 export interface Observed {
   readonly result: ScriptResult;
   readonly points: number;
-  /** Of the trace, the recording, and all that the script has seen. */
+  /** A hash of the trace, the recording and every value that the script observed. */
   readonly digest: string;
 }
 
-/** `atPoint` is called with the number of each point that the script reaches. */
+/** Runs a generated script. Calls `atPoint` with the index of each failure injection point that the script reaches. */
 export const runGenerated = async (
   script: GeneratedScript,
   atPoint: (number: number) => void = ignore,

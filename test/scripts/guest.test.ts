@@ -1,4 +1,4 @@
-/** `simulate` beside other code of the process. `noNetwork.ts` has put a mock in place of real sockets and resolvers. */
+/** Tests how `simulate` coexists with other code in the process. `noNetwork.ts` mocks real sockets and resolvers. */
 import { execFile, execFileSync } from 'node:child_process';
 import { pbkdf2Sync, subtle } from 'node:crypto';
 import dns from 'node:dns';
@@ -17,7 +17,7 @@ import { ignore } from './clients.ts';
 import { type Body, failureOf, run } from './helpers.ts';
 import { reached } from './noNetwork.ts';
 
-/** A function as a library has it that was loaded before Faultline. */
+/** Returns the function from before Faultline replaced it, as held by a library that was loaded earlier. */
 const original = <Call extends object>(call: Call): Call =>
   (Reflect.get(call, Symbol.for('faultline.replacement')) as { original: Call }).original;
 
@@ -25,7 +25,7 @@ afterEach(() => void vi.useRealTimers().unstubAllGlobals());
 
 const FILE = new URL(import.meta.url);
 
-test('other code keeps the real clock, timers and network while a body runs', async () => {
+test('code outside simulate keeps the real clock, timers and network while a simulation runs', async () => {
   const before = Date.now();
   let year = 0;
   const running = run(async (sim) => {
@@ -41,7 +41,7 @@ test('other code keeps the real clock, timers and network while a body runs', as
   await running;
 });
 
-test('modules, files and compression take no simulated time, and shift no random value', async () => {
+test('imports, file reads and compression take no simulated time and do not affect random values', async () => {
   const values = new Set();
   await run(
     async () => {
@@ -68,11 +68,11 @@ test('modules, files and compression take no simulated time, and shift no random
   expect(values.size).toBe(2);
 });
 
-test('a top-level await of a timer is an error', { tags: 'nightly' }, async () =>
+test('importing a module that awaits a timer at its top level fails the test', { tags: 'nightly' }, async () =>
   expect((await failureOf(() => import(`./modules/${'sleeps'}.mjs`))).message).toContain('move it into a function'),
 );
 
-test('a socket from the constructor, TLS and localhost lead to the simulated server', () =>
+test('connections through new Socket(), TLS and localhost reach the simulated server', () =>
   run(async () => {
     const socket = new net.Socket().setTimeout(1000).setEncoding('utf8').connect(6379, 'n1');
     socket.write('PING\r\n');
@@ -95,7 +95,7 @@ test.each<[string, boolean, () => NodeJS.EventEmitter]>([
   ],
   ['the option keepAlive', true, () => net.connect({ port: 6379, keepAlive: true, keepAliveInitialDelay: 5000 })],
   ['the option timeout', true, () => net.connect({ port: 6379, timeout: 5000 })],
-])('with %s, whether a client notices a power loss is %s', (_, expected, connect) =>
+])("a client with %s notices the server's power loss: %s", (_, expected, connect) =>
   run(async (sim) => {
     let hasNoticed = false;
     const client = connect();
@@ -122,19 +122,22 @@ test.each<[RegExp, Body]>([
   [/^zlib: /, () => createGzip().end('x').toArray()],
   [/^set\w+: .*real timer.*sim.until/, () => vi.waitUntil(() => false, { timeout: 1 })],
   [/fake timers are active/, () => vi.useFakeTimers()],
-])('real work fails the test with %s, even if the error is caught', async (message, body) => {
-  // Work on a thread is noticed when it calls back, so the limit must outlast a busy machine.
-  const error = await failureOf((sim) => Promise.resolve(sim).then(body).catch(ignore), { limitMs: 36_000_000 });
-  expect(error.message).toMatch(message);
-});
+])(
+  'an operation that cannot be simulated fails the test with %s, even if the error is caught',
+  async (message, body) => {
+    // Thread pool work is detected only when it calls back, so the time limit must allow for a busy machine.
+    const error = await failureOf((sim) => Promise.resolve(sim).then(body).catch(ignore), { limitMs: 36_000_000 });
+    expect(error.message).toMatch(message);
+  },
+);
 
-test("the test's own mock of fetch is called", async () => {
+test('simulate lets a test call its own mock of fetch', async () => {
   vi.stubGlobal('fetch', async () => Response.json(7));
   await run(async () => expect(await (await fetch('http://127.0.0.1:1/')).json()).toBe(7));
 });
 
 test.each([() => vi.useFakeTimers(), () => vi.setSystemTime(0)])(
-  'fake timers are an error until they end: %#',
+  'simulate rejects fake timers, and works again once real timers are restored (case %#)',
   async (fake) => {
     fake();
     await expect(run(ignore)).rejects.toThrow(/fake timers are active.*useRealTimers/);

@@ -1,4 +1,4 @@
-/** Short ways to run a body on a single server, with the machines `a` and `b`. */
+/** Helpers that run a `simulate` test on a standalone server, with the client machines `a` and `b`. */
 import { expect } from 'vitest';
 import { type SimulateOptions, type Simulation, simulate } from '../../scenarios/api/test.ts';
 

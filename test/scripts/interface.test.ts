@@ -15,7 +15,7 @@ afterEach(() => void vi.unstubAllEnvs());
 
 const SENTINEL = { deployment: 'sentinel' } as const;
 
-describe.each(SHAPES)('on %s', (deployment) => {
+describe.each(SHAPES)('client libraries on a %s deployment', (deployment) => {
   const options = { deployment, settings: { appendonly: true } };
 
   test.each(LIBRARIES)('%s reads its key after the primary has been killed', (library) =>
@@ -54,8 +54,8 @@ describe.each(SHAPES)('on %s', (deployment) => {
   });
 });
 
-describe('options', () => {
-  test('version and settings reach the servers and the sentinels', () =>
+describe('the options of simulate', () => {
+  test('the version and settings options apply to the servers and the sentinels', () =>
     run(
       async ({ node }) => {
         expect(await node('n2').call('INFO', 'server')).toContain('valkey_version:9');
@@ -92,26 +92,30 @@ describe('options', () => {
     [{ settings: { quorum: 1 } }, /has no sentinels/],
     [{ settings: { 'min-replicas-to-write': 1 } }, /accepts no writes before the body starts/],
     [{ machines: ['n1'] }, /duplicate machine/],
-  ])('%j is an error', (options, message) => expect(run(ignore, options as SimulateOptions)).rejects.toThrow(message));
+  ])('simulate rejects the options %j', (options, message) =>
+    expect(run(ignore, options as SimulateOptions)).rejects.toThrow(message),
+  );
 
-  test.each(['sentinel.compose.yaml', 'kubernetes.values.yaml'])('%s fails over', (file) =>
-    run(
-      async (sim) => {
-        const redis = new Redis({ ...sim.sentinel, failoverDetector: true }).on('error', ignore);
-        await redis.set('k', 'v');
-        await redis.wait(2, 1000);
-        await sim.partition('primary');
-        await sim.wait('failover', { timeoutMs: 200_000 });
-        expect(await redis.get('k')).toBe('v');
-        expect(await new Redis(sim.node('primary').url).get('k')).toBe('v');
-      },
-      { deployment: `scenarios/seeds/${file}` },
-    ),
+  test.each(['sentinel.compose.yaml', 'kubernetes.values.yaml'])(
+    'a client keeps its data through a failover of the deployment imported from %s',
+    (file) =>
+      run(
+        async (sim) => {
+          const redis = new Redis({ ...sim.sentinel, failoverDetector: true }).on('error', ignore);
+          await redis.set('k', 'v');
+          await redis.wait(2, 1000);
+          await sim.partition('primary');
+          await sim.wait('failover', { timeoutMs: 200_000 });
+          expect(await redis.get('k')).toBe('v');
+          expect(await new Redis(sim.node('primary').url).get('k')).toBe('v');
+        },
+        { deployment: `scenarios/seeds/${file}` },
+      ),
   );
 
   requireTool('gcc', () =>
     requireVersions(() =>
-      test('a real binary fails over, and its report has the lost write, but no verdict on those of scripts', () =>
+      test('with a real binary, the report counts a write lost in a failover, but cannot track EVAL writes', () =>
         run(
           async (sim) => {
             await sim.partition(['primary', 'test']);
@@ -134,8 +138,8 @@ describe('options', () => {
   );
 });
 
-describe('faults', () => {
-  test('each fault of the scenario language is a method', async () => {
+describe('fault injection through sim', () => {
+  test('sim has a method for each fault of the scenario language', async () => {
     const names = KINDS.filter(({ isFault }) => isFault).map(({ name }) =>
       name === 'reset' ? 'resetConnections' : name,
     );
@@ -143,7 +147,7 @@ describe('faults', () => {
   });
 
   test.each(['sentinel', 'cluster'] as const)(
-    "on %s, 'primary' is the promoted replica while the old one runs",
+    "on %s, the target 'primary' is the promoted replica even while the old primary still runs",
     (deployment) =>
       run(
         async (sim) => {
@@ -156,7 +160,7 @@ describe('faults', () => {
       ),
   );
 
-  test('an action resolves when it is complete', () =>
+  test('sim.inject resolves only when the action is complete', () =>
     run(
       async (sim) => {
         await sim.node('n1').call('SET', 'b', 'v');
@@ -180,14 +184,14 @@ describe('faults', () => {
     [/has no sentinels; use sim.url/, (sim) => sim.sentinel],
     [/machines: \['c'\]/, (sim) => sim.spawn('c', ignore)],
     [/put 'test' on its side/, (sim) => sim.partition('n1').then(() => sim.node('n1').call('PING'))],
-  ])('an error matches %s, and points to the test', async (message, body) => {
+  ])('misusing sim throws an error that matches %s, with the test in its stack', async (message, body) => {
     const error = await failureOf(body);
     expect(error.message).toMatch(message);
     expect(error.stack).toContain('interface.test.ts');
   });
 });
 
-test('replies keep their structure, and a blocked call does not delay others', () =>
+test('node.call returns structured replies, and a blocked call does not delay other calls', () =>
   run(async (sim) => {
     const { call } = sim.node('n1');
     await call('XADD', 's', '1-1', 'f', '한');
@@ -199,7 +203,7 @@ test('replies keep their structure, and a blocked call does not delay others', (
     expect(await Promise.all([call('BLPOP', 'l', 0), call('RPUSH', 'l', 5)])).toEqual([['l', '5'], 1]);
   }));
 
-test('the report has the loss and the downtime that the script counts itself', () =>
+test('sim.report has the same lost writes and downtime as the test measures itself', () =>
   run(
     async (sim) => {
       const redis = new Redis(sim.sentinel).on('error', ignore);
@@ -223,8 +227,8 @@ test('the report has the loss and the downtime that the script counts itself', (
     { ...SENTINEL, progress: 'INCR n' },
   ));
 
-describe('tasks', () => {
-  test('a paused task gets its timers, replies and events only afterwards', () =>
+describe('tasks started with sim.spawn', () => {
+  test('a paused task receives its timers, replies and events only after it resumes', () =>
     run(async (sim) => {
       const start = Date.now();
       const waits = [
@@ -258,7 +262,7 @@ describe('tasks', () => {
       }),
   );
 
-  test('each machine has its own clock and links', () =>
+  test('a clock jump or partition of one client machine does not affect the others', () =>
     run(async (sim) => {
       await sim.clockJump('a', { byMs: 60_000 });
       expect(await sim.spawn('a', Date.now)).toBe(Date.now() + 60_000);
@@ -268,7 +272,7 @@ describe('tasks', () => {
     }));
 
   test.each([false, true])(
-    'with killTasks: %s, chaos pauses tasks, kills them on request, and ends healthy',
+    'sim.chaos pauses tasks, kills them only with killTasks (%s), and ends healthy',
     (killTasks) =>
       run(async (sim) => {
         await sim.chaos(30, { kinds: ['kill', 'pause', 'power'], killTasks });

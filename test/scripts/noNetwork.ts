@@ -1,6 +1,6 @@
 /**
- * Replaces the lowest layer of connections and lookups by a mock that records the attempt and throws. It is loaded before
- * every test of this folder, so a leak fails a test and reaches nothing.
+ * Replaces Node.js's TCP and DNS bindings with a mock that records each attempt and throws. It is loaded before every
+ * test in this folder, so a call that escapes the simulation fails the test and never reaches the network.
  */
 const { binding } = process as unknown as { binding(name: string): Record<string, { prototype: object }> };
 const [resolver, tcp] = [binding('cares_wrap'), binding('tcp_wrap')];

@@ -1,4 +1,7 @@
-/** The oracle of `simulate`: generated scripts are deterministic, their recordings replay, and no planted failure passes. */
+/**
+ * Tests `simulate` with generated scripts: they are deterministic, their recordings replay, and every injected failure
+ * is reported.
+ */
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -14,7 +17,7 @@ const scripts = generateScripts(SEED, COUNT).map((script, index) => ({ ...script
 const digests: string[] = [];
 
 test.for(scripts)(
-  'script $index, with $library on $shape, replays, and fails if a failure is planted',
+  'generated script $index ($library on $shape) replays, and reports an injected failure',
   async (script) => {
     const { result, points, digest } = await runGenerated(script);
     digests[script.index] = digest;
@@ -32,16 +35,20 @@ test.for(scripts)(
   },
 );
 
-test('another process gets the same traces, in reverse order and concurrently', { timeout: 3_600_000 }, async () => {
-  const loader = new URL('../support/stripTypes.js', import.meta.url).href;
-  const worker = fileURLToPath(new URL('worker.ts', import.meta.url));
-  const { stdout } = await promisify(execFile)(process.execPath, ['--import', loader, worker, `${SEED}`, `${COUNT}`]);
-  expect(JSON.parse(stdout)).toEqual(digests);
-  expect(new Set(digests).size).toBe(COUNT);
-});
+test(
+  'generated scripts have the same traces when another process runs them concurrently in reverse',
+  { timeout: 3_600_000 },
+  async () => {
+    const loader = new URL('../support/stripTypes.js', import.meta.url).href;
+    const worker = fileURLToPath(new URL('worker.ts', import.meta.url));
+    const { stdout } = await promisify(execFile)(process.execPath, ['--import', loader, worker, `${SEED}`, `${COUNT}`]);
+    expect(JSON.parse(stdout)).toEqual(digests);
+    expect(new Set(digests).size).toBe(COUNT);
+  },
+);
 
 test.for(fewerInCi(scripts.slice(0, 10)))(
-  'script $index fails at each of its points, on a single server',
+  'a failure injected at any point of generated script $index is reported',
   async (given) => {
     const script = { ...given, shape: 'standalone', chaos: 0 } as const;
     const { points } = await runGenerated(script);

@@ -1,4 +1,4 @@
-/** Fails any test of this folder that has reached the mock of the network. */
+/** Fails any test in this folder that tried to use the real network, as recorded by `noNetwork.ts`. */
 import { afterEach, expect } from 'vitest';
 import { reached } from './noNetwork.ts';
 

@@ -29,7 +29,7 @@ const VERSIONS = ['redis-7.4', 'redis-7.0', 'redis-7.2', 'redis-8.8', 'valkey-8'
 requireTool('gcc', () =>
   requireVersions(() =>
     test.each(fewerInCi(VERSIONS))(
-      'a replica of %s that changes shards tells its subscribers the same',
+      'subscribers on a replica that changes shards receive the same messages as on a real %s',
       async (version) =>
         expect(await heardOnMovedReplica({ version })).toBe(await heardOnMovedReplica({ binary: serverOf(version) })),
     ),

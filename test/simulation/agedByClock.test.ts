@@ -15,7 +15,7 @@ test.for([
   [60_000, 4000, false],
   [5000, 8200, false],
 ] as const)(
-  'a jump of %i ms at %i ms does not fail the run, and makes the data too old: %s',
+  "a replica's clock jump of %i ms at %i ms does not fail the run (data too old to fail over: %s)",
   ([byMs, atMs, isTooOld]) => {
     const file = {
       name: 'aged by its clock',

@@ -1,9 +1,12 @@
-/** A server that restarts with `appendonly yes` ignores its snapshot. `test/realtime/rolloutSteps.test.ts` shows it on real Redis. */
+/**
+ * A server that restarts with `appendonly yes` ignores its snapshot. `test/realtime/rolloutSteps.test.ts` confirms this
+ * on real Redis.
+ */
 import { expect, test } from 'vitest';
 import { resolve } from '../../scenarios/index.ts';
 import { runScenario, validateScenario } from '../../sim/index.ts';
 
-test('the loss of a snapshot that the next start ignores is expected, and has that cause', () => {
+test('restarting with appendonly newly enabled loses the dataset, and the ignored snapshot is blamed', () => {
   const written = {
     name: 'aof-switched-on',
     topology: { processes: [{ name: 'n1', next: { directives: [['appendonly', 'yes']] } }] },

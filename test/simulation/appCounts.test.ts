@@ -1,4 +1,6 @@
-/** The report of an application equals the count that the application keeps itself, whatever it uses and whatever fails. */
+/**
+ * Checks that the counts in an application's report equal the application's own, for each library, pattern and fault.
+ */
 import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -14,13 +16,13 @@ import { fewerInCi } from '../support/tiers.ts';
 const FILE = fileURLToPath(new URL('../support/apps/ownCount.cjs', import.meta.url));
 const RUNS = fewerInCi(20, 2);
 
-/** Replies are slow, so that some are in flight when a fault is injected. */
+/** A plan step that delays replies, so that some are in flight when a fault is injected. */
 const SLOW: PlanEntry = { when: at(900), do: 'clog', with: { from: 'redis', to: 'ownCount', delayMs: 120 } };
 const FAULTS = {
   reset: (atMs: number): PlanEntry[] =>
     [atMs, atMs + 2500].map((ms) => ({ when: at(ms), do: 'reset', with: { from: 'ownCount', to: 'redis' } })),
   pause: (atMs: number): PlanEntry[] => [{ when: at(atMs), do: 'pause', target: 'redis', forMs: 3500 }],
-  // The server comes back empty.
+  // The server restarts with no data.
   restart: (atMs: number): PlanEntry[] => [{ when: at(atMs), do: 'kill', target: 'redis', forMs: 1500 }],
 };
 
@@ -39,9 +41,9 @@ type Case = typeof cases extends fc.Arbitrary<infer One> ? One : never;
 type Count = 'calls' | 'failed' | 'acknowledged' | 'received' | 'receivedTwice' | 'missed' | 'conflicts';
 type Own = Readonly<Record<Count | 'stored' | 'storedTwice' | 'longestGapMs', number>>;
 
-/** The reply to a call arrives after its timeout. */
+/** A case in which the reply to a call arrives after the call has timed out. */
 const LATE_REPLY: Case = { payload: 'unique', fault: 'pause', atMs: 2900, queue: 'yes', timeoutMs: '1000', seed: 1 };
-/** The library refuses calls while it has no connection. */
+/** A case in which the library rejects calls while it is disconnected, so that they are never sent. */
 const NEVER_SENT: Case = { payload: 'unique', fault: 'restart', atMs: 2000, queue: 'no', timeoutMs: '0', seed: 1 };
 
 const holds = (
@@ -75,17 +77,19 @@ const holds = (
 
 const failedCalls = ({ calls }: AppReport) => calls && Object.values(calls.errors).reduce((sum, one) => sum + one, 0);
 
-describe.each(['ioredis', 'iovalkey', 'redis'])('%s', (library) => {
-  test.each(['command', 'script', 'transaction'])('failed calls, duplicates and downtime of a %s', (pattern) =>
-    holds(library, pattern, (app, own, { payload, fault }) => {
-      expect(failedCalls(app)).toBe(own.failed);
-      if (payload !== 'equal') expect(app.executedTwice).toBe(own.storedTwice);
-      else if (fault !== 'restart' && own.failed === 0) expect(app.executedTwice).toBe(own.stored - own.calls);
-      if (fault !== 'reset') expect(Math.abs(app.outageMs - own.longestGapMs)).toBeLessThan(500);
-    }),
+describe.each(['ioredis', 'iovalkey', 'redis'])('an application that uses %s', (library) => {
+  test.each(['command', 'script', 'transaction'])(
+    "the reported failed calls, duplicates and downtime of a %s match the application's counts",
+    (pattern) =>
+      holds(library, pattern, (app, own, { payload, fault }) => {
+        expect(failedCalls(app)).toBe(own.failed);
+        if (payload !== 'equal') expect(app.executedTwice).toBe(own.storedTwice);
+        else if (fault !== 'restart' && own.failed === 0) expect(app.executedTwice).toBe(own.stored - own.calls);
+        if (fault !== 'reset') expect(Math.abs(app.outageMs - own.longestGapMs)).toBeLessThan(500);
+      }),
   );
 
-  test('jobs on a list', () =>
+  test("the reported jobs of a list-based queue match the application's counts", () =>
     holds(
       library,
       'list',
@@ -97,7 +101,7 @@ describe.each(['ioredis', 'iovalkey', 'redis'])('%s', (library) => {
       [LATE_REPLY],
     ));
 
-  test('entries of a consumer group', () =>
+  test("the reported entries of a consumer group match the application's counts", () =>
     holds(library, 'stream', (app, own, { payload }) => {
       expect(failedCalls(app)).toBe(own.failed);
       expect(app.streams).toMatchObject({ added: own.acknowledged, processed: own.received });
@@ -105,13 +109,13 @@ describe.each(['ioredis', 'iovalkey', 'redis'])('%s', (library) => {
         expect(app.streams).toMatchObject({ processedTwice: own.receivedTwice, neverProcessed: own.missed });
     }));
 
-  test('messages', () =>
+  test("the reported Pub/Sub messages match the application's counts", () =>
     holds(library, 'pubsub', (app, own, { payload }) => {
       expect(app.messages).toMatchObject({ published: own.acknowledged, received: own.received, disconnected: 0 });
       if (payload !== 'equal') expect(app.messages?.missed).toBe(own.missed);
     }));
 
-  test('locks', () =>
+  test("the reported lock acquisitions and conflicts match the application's counts", () =>
     holds(
       library,
       'lock',
@@ -121,21 +125,21 @@ describe.each(['ioredis', 'iovalkey', 'redis'])('%s', (library) => {
         expect(conflicts).toBeGreaterThanOrEqual(own.conflicts);
         expect(atLeast?.conflicts ?? conflicts).toBeLessThanOrEqual(own.conflicts);
         expect([own.conflicts, null]).toContain(harmsOf([app])['lock-conflicts']);
-        // Only a release that never appears leaves a doubt.
+        // The number of conflicts is uncertain only if a lock release was never sent.
         if (own.failed === 0 || given.queue === 'yes') expect(atLeast).toBeUndefined();
       },
       [LATE_REPLY, NEVER_SENT, { ...NEVER_SENT, atMs: 2001, queue: 'yes', seed: 8 }],
     ));
 });
 
-test.each(['bull', 'bullmq'])('jobs of %s', (library) =>
+test.each(['bull', 'bullmq'])("the reported jobs of %s match the application's counts", (library) =>
   holds(library, '', (app, own, { payload }) => {
     expect(app.jobs).toMatchObject({ added: own.acknowledged, run: own.received });
     if (payload !== 'equal') expect(app.jobs).toMatchObject({ runTwice: own.receivedTwice, neverRun: own.missed });
   }),
 );
 
-test('a job of Bull that is lost between its ID and its data is lost, although the worker is called', async () => {
+test('a Bull job whose data vanishes after its ID is fetched counts as lost, although the worker runs', async () => {
   const env = { LIBRARY: 'bull', PATTERN: '', PAYLOAD: 'unique', TIMES: '1000,5000,44900' };
   const plan: PlanEntry[] = [{ ...SLOW, with: { ...SLOW.with, delayMs: 8 } }, ...FAULTS.restart(2005)];
   const { apps = [] } = runScenario({ ...scenario, plan, durationMs: 45_000 }, 1, {
@@ -165,17 +169,17 @@ describe.each(['ioredis', 'redis'])('an outage that outlasts the run, with %s', 
     return { figure: APP_FIGURES[0]?.of(app), downtime: outcome?.availability.downtime };
   };
 
-  test('has never recovered if calls keep failing', async () => {
+  test('an application is reported as never recovered if its calls keep failing', async () => {
     expect(await downtimeOf(20_000)).toMatchObject({
       figure: expect.closeTo(12_000, -3),
       downtime: { value: { recovery: 'never', sinceMs: expect.closeTo(3000, -2) } },
     });
   });
 
-  test('is not measured if the program stops sending', async () => {
+  test('downtime is not measured if the application stops sending during the outage', async () => {
     expect(await downtimeOf(5000)).toMatchObject({
       figure: UNKNOWN,
-      // node-redis rejects the calls itself, so its regular work is also overdue.
+      // The reason differs for node-redis: it rejects calls without sending them, so regular work is also overdue.
       downtime: {
         measured: false,
         reason: { phrase: { code: library === 'redis' ? 'unmeasured.undeclared' : 'unmeasured.appGaveUp' } },
@@ -192,13 +196,13 @@ describe('a paused primary that is replaced', () => {
     return { app: own, printed: Number(own.output.at(-1)?.text), data: report.outcome?.data };
   };
 
-  test('loses the writes of the time that the program measures', async () => {
+  test('the reported RPO matches the period of lost writes that the application measures', async () => {
     const { printed, data } = await run('writes');
     expect(printed).toBeGreaterThan(10);
     expect(data).toMatchObject({ value: { rpoMs: expect.closeTo(printed * 1000, -3) } });
   });
 
-  test("fails none of a worker's calls, although BullMQ gives up its own wait", async () => {
+  test('no call of a BullMQ worker counts as failed when BullMQ abandons its own blocking wait', async () => {
     const { app, printed } = await run('jobs');
     expect([printed, failedCalls(app)]).toEqual([0, 0]);
   });

@@ -25,7 +25,7 @@ const SEEDS = fewerInCi([1, 2, 3, 4, 5, 6, 7, 8], 2);
 const MOVE_MS = 5000;
 const move = (atMs: number, from = 'n1', to = 'n2'): PlanEntry =>
   moveSlots(at(atMs), from, to, '1000-3000', { atomic: true });
-/** Each message between the two takes long enough for writes and faults to fall between the states. */
+/** Latency between source and target, so that writes and faults can occur between the migration's states. */
 const SLOW = [clog(at(4000), 'n1', 'n2', 150), clog(at(4000), 'n2', 'n1', 150)];
 const preventPause = (atMs: number, value: '0' | '1'): PlanEntry =>
   command(at(atMs), 'n1', 'DEBUG', 'SLOTMIGRATION', 'PREVENT-PAUSE', value);
@@ -46,13 +46,13 @@ const run = (seed: number, plan: readonly PlanEntry[], durationMs = 9000, ...mor
 const outcomes = ({ strikes }: RunReport): readonly string[] =>
   strikes.filter(({ entry }) => entry.do === 'moveSlots').map(({ outcome }) => outcome);
 
-/** Two of the clients write only to one of the migrating slots. */
+/** Returns whether the lost write was to the migrating slot, which two of the clients use exclusively. */
 const isMigrating = ({ operation }: LostWrite): boolean => operation.includes(`{${MOVED_TAG}}`);
 
 const MIGRATED = '2,001 slots migrated atomically';
 
-describe.each(SEEDS)('seed %i', (seed) => {
-  test('there and back: clients get MOVED, never ASK or TRYAGAIN, and lose nothing', () => {
+describe.each(SEEDS)('atomic slot migration with seed %i', (seed) => {
+  test('migrating slots and back again gives clients MOVED, never ASK or TRYAGAIN, and loses no write', () => {
     const report = run(seed, [...SLOW, move(MOVE_MS), move(8000, 'n2', 'n1')], 11_000);
     expect(outcomes(report)).toEqual([MIGRATED, MIGRATED]);
     expect(report.ledger).toMatchObject({ lost: 0, unknown: 0 });
@@ -63,7 +63,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(marks.filter((name) => /Ask|TryAgain/.test(name))).toEqual([]);
   });
 
-  test("the target's replica has the keys", () => {
+  test("the target's replica has the migrated keys when it is promoted", () => {
     const report = run(seed, [move(MOVE_MS), command(at(6000), 'n6', 'CLUSTER', 'FAILOVER')]);
     expect(report.nodes.find(({ name }) => name === 'n6')?.role).toBe('primary');
     expect(report.ledger).toMatchObject({ lost: 0, unknown: 0 });
@@ -73,7 +73,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     ['a cancel', command(at(6000), 'n1', 'CLUSTER', 'CANCELSLOTMIGRATIONS'), /is cancelled/],
     ['a failover of the source', command(at(6000), 'n5', 'CLUSTER', 'FAILOVER'), /no longer owned|Connection lost/],
     ['a failover of the target', command(at(6000), 'n6', 'CLUSTER', 'FAILOVER'), /Connection lost to target/],
-  ])('%s ends it without loss, and it can be repeated', (_name, fault, message) => {
+  ])('%s aborts an atomic migration without loss, and a retry succeeds', (_name, fault, message) => {
     const again = moveSlots(at(8000), 'the primary of slot 0', 'the primary of slot 6000', '1000-3000', {
       atomic: true,
     });
@@ -82,7 +82,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(report.ledger).toMatchObject({ lost: 0, unknown: 0 });
   });
 
-  test('a flush of the target loses only what the target owned', () => {
+  test('FLUSHALL on the migration target loses only keys in slots that the target already owned', () => {
     const report = run(seed, [...HELD, command(at(6000), 'n2', 'FLUSHALL')]);
     expect(outcomes(report)[0]).toMatch(/Connection lost to target/);
     expect(causesOf(report)).toEqual(['removed by FLUSHALL, sent by the plan']);
@@ -94,22 +94,22 @@ describe.each(SEEDS)('seed %i', (seed) => {
     ['n1', 'failover-granted'],
     ['n2', 'replicating'],
     ['n2', 'failover-granted'],
-  ])('%s is killed when the source is in the state %s', (victim, state) => {
+  ])('the cluster recovers if %s is killed while the migration source is in the state %s', (victim, state) => {
     const report = run(seed, [...SLOW, move(MOVE_MS), kill(afterStep(state, 1, 50), victim)], 18_000);
     expect(outcomes(report)[0]).not.toBe(MIGRATED);
     expect(report.ledger.unknown).toBe(0);
-    // Only what the victim had not replicated yet, as in any failover.
+    // Only writes that the killed node had not yet replicated may be lost, as in any failover.
     expect(report.ledger.lost).toBeLessThan(3);
     expect(verdictOf(report, 'service-restored')?.verdict).toBe('holds');
   });
 
-  test('a target that restarts from its AOF deletes what it had imported', () => {
+  test('a target that restarts from its AOF aborts the migration, and no write is lost', () => {
     const report = run(seed, [...HELD, kill(at(6000), 'n2'), start(at(6200), 'n2')], 9000, ['appendonly', 'yes']);
     expect(outcomes(report)[0]).toMatch(/Connection lost to target/);
     expect(report.ledger).toMatchObject({ lost: 0, unknown: 0 });
   });
 
-  test('the handover does not wait for replicas: a target that then dies loses the keys', () => {
+  test('migrated keys are lost if the target dies before its replica has received them', () => {
     const report = run(
       seed,
       [move(MOVE_MS), partition(afterStep('waiting-to-snapshot'), [['n2'], ['n6']]), power(at(5300), 'n2')],
@@ -120,7 +120,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(report.ledger.lostWrites.some(isMigrating)).toBe(true);
   });
 
-  test('a claim that arrives after the pause has timed out loses the writes since then', () => {
+  test("writes after the source's pause times out are lost if the target's slot claim arrives late", () => {
     const report = run(
       seed,
       [...SLOW, move(MOVE_MS), pause(afterStep('failover-granted', 1, 50), 'n2', 3000)],
@@ -133,13 +133,13 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(Math.min(...report.ledger.lostWrites.map(({ acknowledgedMs }) => acknowledgedMs))).toBeGreaterThan(7500);
   });
 
-  test("the target's replica may be elected in the epoch that the target takes for the slots", () => {
+  test("slots keep one owner per epoch if the target's replica is elected during the handover", () => {
     const failover = command(afterStep('failover-granted', 1, 150), 'n6', 'CLUSTER', 'FAILOVER', 'FORCE');
     const report = run(seed, [...SLOW, clog(at(4000), 'n2', 'n6', 50), move(MOVE_MS), failover], 12_000);
     expect(verdictOf(report, 'one-owner-per-slot-and-epoch')?.verdict).toBe('holds');
   });
 
-  test('a partition between the two ends it after repl-timeout', () => {
+  test('a partition between source and target aborts the migration after repl-timeout', () => {
     const report = run(
       seed,
       [...HELD, partition(at(6000), [['n1'], ['n2']], 5000)],

@@ -1,6 +1,6 @@
 /**
- * Chaos over a few seeds of each deployment: nothing is violated, every stall is excused, every story is true; and a bug that only liveness
- * shows is caught.
+ * Runs chaos plans with a few seeds on each deployment. No invariant may be violated, every outage must be expected,
+ * and every explanation must be true. Also checks that an injected liveness bug is caught.
  */
 import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
@@ -14,7 +14,7 @@ const PLANS = fewerInCi(
   3,
 );
 
-/** Found by earlier searches: each was a fault of a check, or of what explains losses. */
+/** Regression seeds, each of which exposed a bug in an invariant or in the explanation of lost writes. */
 const FOUND: readonly (readonly [string, number, string])[] = [
   ['replication/chaos', 1037, 'appendonly that was switched on in memory alone is not read at the next start'],
   ['replication/chaos', 5088, 'a diskless snapshot waits for a clock that went back'],
@@ -23,13 +23,16 @@ const FOUND: readonly (readonly [string, number, string])[] = [
   ['cluster/chaos', 373, 'gossip carries the times of a clock that is wrong'],
 ];
 
-describe.each(['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'])('%s', (name) => {
-  test.each(PLANS)('seed %i', (seed) => {
-    const report = runScenario(resolvedScenario(name), seed);
-    expect([...report.failures, ...safetyProblems(report)], report.replay).toEqual([]);
-    expectTrueStory(resolvedScenario(name), report);
-  });
-});
+describe.each(['replication/chaos', 'persistence/chaos', 'sentinel/chaos', 'cluster/chaos'])(
+  'the scenario %s',
+  (name) => {
+    test.each(PLANS)('chaos with seed %i violates no invariant and is explained correctly', (seed) => {
+      const report = runScenario(resolvedScenario(name), seed);
+      expect([...report.failures, ...safetyProblems(report)], report.replay).toEqual([]);
+      expectTrueStory(resolvedScenario(name), report);
+    });
+  },
+);
 
 test.each(
   fewerInCi(
@@ -41,7 +44,7 @@ test.each(
         ] as const,
     ),
   ),
-)('%s on %s', (name, version) => {
+)('%s violates no invariant on %s', (name, version) => {
   for (const seed of SEEDS) {
     const scenario = resolvedScenario(name);
     const processes = scenario.topology.processes.map((process) => ({ ...process, version }));
@@ -54,13 +57,13 @@ test.each(
   }
 });
 
-test.each(FOUND)('%s seed %i: %s', (name, seed) => {
+test.each(FOUND)('%s passes with regression seed %i: %s', (name, seed) => {
   const report = runScenario(resolvedScenario(name), seed);
   expect({ replay: report.replay, failures: report.failures }).toEqual({ replay: report.replay, failures: [] });
 });
 
 describe('a sentinel that never begins a failover', () => {
-  test('is caught by chaos: a stall that nothing excuses', () => {
+  test('chaos detects a sentinel that never fails over as an unexpected outage', () => {
     const stops = { ...resolvedScenario('sentinel/chaos'), plan: { generate: 'chaos', kinds: ['stop'] } } as const;
     const seeds = Array.from({ length: 12 }, (_, seed) => seed);
     const caught = seeds.filter((seed) =>

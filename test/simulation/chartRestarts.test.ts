@@ -1,11 +1,11 @@
-/** Pods of the chart with sentinels, after all of them were down at once. */
+/** Tests the Helm chart with sentinels after all of its pods were down simultaneously. */
 import { expect, test } from 'vitest';
 import { scenarioFor } from '../../scenarios/check/importedScenario.ts';
 import { type PlanEntry, importDeployment, noOtherFiles, runScenario } from '../../sim/index.ts';
 
 const VALUES = 'sentinel: { enabled: true }\nreplica: { replicaCount: 3 }\nauth: { enabled: false }\n';
 
-test('they find the primary of their earlier life in the file of their own sentinel', () => {
+test("after all pods lose power, each finds the previous primary in its sentinel's configuration file", () => {
   const topology = importDeployment([{ file: 'values.yaml', text: VALUES }], noOtherFiles);
   const plan = topology.machines.map(({ name }): PlanEntry => ({
     when: { atMs: 30_000 },

@@ -1,6 +1,6 @@
 /**
- * `docs/reference/clients.md`: it is made of what was measured, what it recommends is what the rows show, and a share of the rows
- * comes out again.
+ * Checks `docs/reference/clients.md`: it is generated from the stored measurements, they support its recommendations,
+ * and a sample of them reproduces.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,7 +35,7 @@ const cellOf = (world: MeasuredCell['world'], cell: ClientCell): MeasuredCell =>
 const named = (name: string): ClientCell =>
   CELLS.find((cell) => nameOf(cell) === name) ?? expect.fail(`${name} is no row`);
 
-test('the page is made of what was measured, with the packages that are installed', () => {
+test('clients.md matches the stored measurements and the installed package versions', () => {
   expect(`${recordText(cells)}\n`).toBe(RECORD);
   const page = `${clientsPage(cells, pageFacts())}\n`;
   if (process.env['FAULTLINE_GOLDEN'] === 'write')
@@ -46,7 +46,7 @@ test('the page is made of what was measured, with the packages that are installe
     expect(cellOf('real', named(name)).runs.length, name).toBeGreaterThanOrEqual(2);
 });
 
-describe('what it recommends, and what not', () => {
+describe('the recommendations in clients.md', () => {
   const change = (
     { because: _because, better: _better, worse: _worse, ...setting }: Advice,
     { failure, figure }: Shown,
@@ -54,7 +54,7 @@ describe('what it recommends, and what not', () => {
     medianOf(cellOf('virtual', { ...setting, failure }).runs, figure) -
     medianOf(cellOf('virtual', { ...setting, settings: '', failure }).runs, figure);
 
-  test.each([...TAKE, ...LEAVE])('$library: $settings', (advice) => {
+  test.each([...TAKE, ...LEAVE])('the measurements support the advice on $library with $settings', (advice) => {
     for (const one of advice.better) expect(change(advice, one), `${one.figure} in ${one.failure}`).toBeLessThan(0);
     for (const one of advice.worse) expect(change(advice, one), `${one.figure} in ${one.failure}`).toBeGreaterThan(0);
   });
@@ -83,14 +83,14 @@ const SHARE = [
   'bullmq defaults cluster-failover',
 ];
 
-test.each(fewerInCi(SHARE))('again: %s', async (name) => {
+test.each(fewerInCi(SHARE))('a new run reproduces the stored client measurement: %s', async (name) => {
   const cell = named(name);
   const [job] = await jobsOf([cell]);
   if (job === undefined) expect.fail('one job for one row');
   const { apps: [app] = [] } = runScenario(job.scenario, 1, { workloads: appWorkloads(job.app) });
   const again = JSON.parse(app?.output.at(-1)?.text ?? '') as ClientFigures;
   expect(differencesOf(cellOf('virtual', cell).runs.slice(0, 1), [again])).toEqual([]);
-  // The report, which reads the program's calls and connections, has counted the same.
+  // The report, which is derived from the application's calls and connections, must agree with its counts.
   expect(app?.calls).toMatchObject({ neverSettled: again.neverSettled });
   expect(Object.values(app?.calls?.errors ?? {}).reduce((sum, times) => sum + times, 0)).toBeGreaterThanOrEqual(
     again.failed,

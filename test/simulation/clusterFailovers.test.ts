@@ -1,6 +1,6 @@
 /**
- * What a run says of a cluster's failovers: who took whose slots, with which votes, and the chain of causes back to
- * what struck; that WAIT works there; and that a node which takes old claims for new is caught while it happens.
+ * Tests the reporting of cluster failovers: the new owner, slots, votes and chain of causes back to the fault. Also
+ * tests WAIT in a cluster, and that a node which accepts stale slot claims is caught.
  */
 import { describe, expect, test } from 'vitest';
 import { type PlanEntry, type ResolvedScenario, type RunReport, runScenario } from '../../sim/index.ts';
@@ -12,7 +12,7 @@ const at = (atMs: number): PlanEntry['when'] => ({ atMs });
 const verdictOf = (report: RunReport, name: string): string | undefined =>
   report.verdicts.find((one) => one.name === name)?.verdict;
 
-/** Each client asks WAIT 1 after each write. */
+/** Returns the scenario with every client sending WAIT 1 after each write. */
 const waiting = (scenario: ResolvedScenario): ResolvedScenario => ({
   ...scenario,
   workload: {
@@ -21,7 +21,7 @@ const waiting = (scenario: ResolvedScenario): ResolvedScenario => ({
   },
 });
 
-describe('a primary is killed, and another replaced by hand', () => {
+describe('a cluster with one killed primary and one manual failover', () => {
   const plan: readonly PlanEntry[] = [
     { when: at(12_000), do: 'kill', target: 'the primary of slot 0' },
     { when: at(24_000), do: 'command', target: 'a replica of slot 16383', with: { argv: ['CLUSTER', 'FAILOVER'] } },
@@ -30,7 +30,7 @@ describe('a primary is killed, and another replaced by hand', () => {
   const report = runScenario({ ...scenario, expects: { verdicts: {}, failovers: { min: 3 } } }, 1);
   const [first, second, ...more] = clusterFailovers(report);
 
-  test('both are reported: slots, epoch, votes, times', () => {
+  test('automatic and manual failovers are reported with their slots, epoch, votes and times', () => {
     expect(safetyProblems(report)).toEqual([]);
     expect(more).toEqual([]);
     expect(report.strikes.map(({ resolved }) => resolved)).toEqual(['n1', 'n4']);
@@ -58,7 +58,7 @@ describe('a primary is killed, and another replaced by hand', () => {
     expect(gapMs).toBeCloseTo(Number(switchedMs) - Number(silentMs));
   });
 
-  test('why: from the request for votes to the kill, and to the command', () => {
+  test("a failover's causes lead from the vote request back to the kill or the manual command", () => {
     const chain = first?.because ?? [];
     expect(chain[0]).toMatch(/^at \S+ s n5 requested votes in epoch 7 to replace n1, rank 0 /);
     expect(chain.join('\n')).toMatch(/n[2-6] marked n1 FAIL: 2 of 3 primaries agree/);
@@ -69,11 +69,11 @@ describe('a primary is killed, and another replaced by hand', () => {
     expect(second?.because[1]).toMatch(/^because at 24\.000 s command: n4/);
   });
 
-  test('expected bounds count them', () => {
+  test('cluster failovers count towards expects.failovers', () => {
     expect(report.failures).toEqual(['failovers: 2, expected 3 to any']);
   });
 
-  test('WAIT is answered by the node that took the write', () => {
+  test('WAIT confirms most writes in a cluster, and no confirmed write is lost', () => {
     const { waited, acknowledged, bugs } = report.ledger;
     expect(bugs).toBe(0);
     expect(waited.lost).toBe(0);
@@ -86,17 +86,20 @@ describe('a node that takes slots over without a greater epoch', () => {
   const shorter = plan.map((entry): PlanEntry => ({ ...entry, when: at(10_000), forMs: 12_000 }));
   const scenario = withPlan('cluster/minority-partition', shorter, 24_000, 6000);
 
-  test.each(fewerInCi([1, 2]))('is caught by safety, seed %i', (seed) => {
-    const report = runScenario(scenario, seed, { bugs: ['staleSlotMap'] });
-    expect(verdictOf(report, 'slot-epochs-never-go-back')).toBe('violated');
-    expect(report.failures.join('\n')).toMatch(
-      /slot-epochs-never-go-back: violated \(n[0-9] sees [0-9a-f]{8} as the owner of slot [0-9]+ with epoch/,
-    );
-    expect(verdictOf(runScenario(scenario, seed), 'slot-epochs-never-go-back')).toBe('holds');
-  });
+  test.each(fewerInCi([1, 2]))(
+    'the injected bug staleSlotMap violates slot-epochs-never-go-back with seed %i',
+    (seed) => {
+      const report = runScenario(scenario, seed, { bugs: ['staleSlotMap'] });
+      expect(verdictOf(report, 'slot-epochs-never-go-back')).toBe('violated');
+      expect(report.failures.join('\n')).toMatch(
+        /slot-epochs-never-go-back: violated \(n[0-9] sees [0-9a-f]{8} as the owner of slot [0-9]+ with epoch/,
+      );
+      expect(verdictOf(runScenario(scenario, seed), 'slot-epochs-never-go-back')).toBe('holds');
+    },
+  );
 });
 
-test('a role that no slot can have is refused before anything runs', () => {
+test('a target with an invalid slot, or a cluster target without a cluster, is rejected', () => {
   const run = (name: string, target: string): unknown =>
     runScenario({ ...resolvedScenario(name), plan: [{ when: at(1000), do: 'kill', target }] }, 1);
   expect(() => run('cluster/primary-killed', 'the primary of slot 16384')).toThrow(
@@ -108,10 +111,10 @@ test('a role that no slot can have is refused before anything runs', () => {
 });
 
 /**
- * Once in thirty seeds of cluster/manual-failover the period of ten seconds ended in the instant of the pause, and the
- * handover timed out.
+ * A replication PING during the pause would change the offset and make the manual failover time out. The 10 s PING
+ * period coincides with the pause in about one of thirty seeds of cluster/manual-failover.
  */
-test('the stream of a primary that hands over stands still: it sends no pings to its replicas', () => {
+test('a primary sends no replication PINGs while it is paused for a manual failover', () => {
   const base = listedScenario('cluster/manual-failover');
   const processes = base.topology.processes.map((process) => ({
     ...process,
@@ -143,7 +146,7 @@ test('the stream of a primary that hands over stands still: it sends no pings to
     report.strikes.map(({ outcome }) => outcome),
     report.replay,
   ).toEqual(['1,500 ms of extra latency between n5 and n1', 'OK']);
-  // Longer than a period, or this would show nothing.
+  // The pause must be longer than one PING period, or the test would prove nothing.
   expect(handedOverAt - pausedAt).toBeGreaterThan(1_200_000);
   expect(handedOverAt).toBeLessThan(20_000_000);
   expect(pings.filter((time) => time < pausedAt).length).toBeGreaterThan(3);

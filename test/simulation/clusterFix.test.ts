@@ -1,10 +1,12 @@
-/** A node dies for good, and nobody has a copy of its slots: the operator gives them to the others, empty. */
+/**
+ * Tests `redis-cli --cluster fix` after a primary without replicas dies permanently: other nodes get its slots, empty.
+ */
 import { expect, test } from 'vitest';
 import { at, fixSlots, kill } from '../../scenarios/authoring/plan.ts';
 import { runScenario } from '../../sim/index.ts';
 import { listedScenario, safetyProblems, withPlan } from './resolved.ts';
 
-test('fix covers the slots of a dead shard, once it is told that nobody will come back', () => {
+test('fixSlots reassigns the slots of a dead shard only when withUnreachable is set', () => {
   // n7 joins, and gets 101 slots.
   const [joins, moves] = listedScenario('cluster/adding-a-node').plan;
   const plan = [
@@ -21,7 +23,7 @@ test('fix covers the slots of a dead shard, once it is told that nobody will com
   ]);
   expect(report.verdicts.find(({ name }) => name === 'service-restored')?.verdict).toBe('holds');
   expect(report.ledger.lost).toBeGreaterThan(0);
-  // From the kill to the second fix, which takes a second.
+  // Writes are unavailable from the kill until the second fix, which takes a second.
   expect(report.zones[0]?.writeMs).toBeGreaterThan(9500);
   expect(report.zones[0]?.writeMs).toBeLessThan(15_000);
 });

@@ -1,6 +1,6 @@
 /**
- * A primary restarts: it keeps its slots where it has its data before the others have missed it, else its replica has
- * taken them.
+ * Tests a cluster primary that restarts. It keeps its slots if it loads its data within the node timeout, and is
+ * otherwise replaced by its replica.
  */
 import { expect, test } from 'vitest';
 import { MOVED_TAG, clusterClients, threeAndThree } from '../../scenarios/catalog/cluster/deployment.ts';
@@ -9,7 +9,7 @@ import { type PlanEntry, type RunReport, runScenario } from '../../sim/index.ts'
 import { clusterFailovers } from '../../sim/report.ts';
 import { listedScenario, resolvedScenario, safetyProblems } from './resolved.ts';
 
-/** n1 is away for a second, and then loads; each of its keys takes so long. */
+/** Runs a scenario in which n1 is down for one second, and then takes `microsEach` to load each key. */
 const restarted = (microsEach: number): RunReport => {
   const base = listedScenario('cluster/primary-killed');
   const processes = base.topology.processes.map((process) => ({
@@ -26,16 +26,16 @@ const restarted = (microsEach: number): RunReport => {
 
 const rolesOf = (report: RunReport): readonly string[] => report.nodes.map(({ name, role }) => `${name} ${role}`);
 
-test('a primary that is back soon goes on', () => {
+test('a cluster primary that restarts quickly keeps its role', () => {
   const report = restarted(0);
   expect(safetyProblems(report), report.replay).toEqual([]);
   expect(clusterFailovers(report)).toEqual([]);
   expect(rolesOf(report)).toContain('n1 primary');
-  // A second away, and two in which a started primary takes no writes.
+  // The node is down for one second, and a restarted primary refuses writes for two more.
   expect(report.zones[0]?.writeMs).toBeLessThan(4000);
 });
 
-test('one that loads for longer than the node timeout is replaced, and follows its replacement', () => {
+test('a primary that loads for longer than the node timeout is replaced and becomes a replica', () => {
   const report = restarted(1_500_000);
   expect(safetyProblems(report), report.replay).toEqual([]);
   expect(clusterFailovers(report)).toMatchObject([{ name: 'n1', replica: 'n5', isByHand: false, outcome: 'serves' }]);
@@ -43,7 +43,7 @@ test('one that loads for longer than the node timeout is replaced, and follows i
   expect(report.zones[0]?.writeMs).toBeLessThan(11_000);
 });
 
-test('a replica that hears of another primary while it loads a snapshot follows that one afterwards', () => {
+test('a replica that learns of a new primary while loading a snapshot switches to it afterwards', () => {
   const base = resolvedScenario('cluster/chaos');
   const plain = threeAndThree({
     replicasEach: 2,
@@ -61,7 +61,7 @@ test('a replica that hears of another primary while it loads a snapshot follows 
     process.name === 'n5' ? { ...process, directives: [...process.directives, ...slowly] } : process,
   );
   const topology = { ...plain, processes };
-  // n5 and n6 follow n1. What n5 misses is more than the backlog holds, and takes five seconds to load.
+  // n5 and n6 replicate from n1. The data that n5 misses exceeds the backlog, and takes five seconds to load.
   const fill = "for i = 1, 100 do redis.call('SET', KEYS[1] .. i, string.rep('x', 500)) end";
   const plan = [
     kill(at(8000), 'n5'),

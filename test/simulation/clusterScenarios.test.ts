@@ -1,4 +1,4 @@
-/** The scenarios of Cluster: each meets its expectations; and what they say of Redis. */
+/** Checks that each built-in cluster scenario meets its expectations and shows the behaviour that it describes. */
 import { describe, expect, test } from 'vitest';
 import { loaded } from '../gate/causes/search.ts';
 import { readFileSync } from 'node:fs';
@@ -20,10 +20,10 @@ const verdictOf = (report: RunReport, name: string): string =>
   report.verdicts.find((one) => one.name === name)?.verdict ?? 'no such check';
 
 const run = rememberedRuns();
-/** Those about slots that move are in `reshardingScenarios.test.ts`. */
+/** Scenarios that move slots are tested in `reshardingScenarios.test.ts` instead. */
 testEveryScenario(/^cluster\/(?!chaos|hundred-nodes|resharding|adding-|removing-)/, SEEDS, run);
 
-test('a hundred nodes replace a dead primary', { tags: 'nightly' }, () => {
+test('a cluster of a hundred nodes replaces a dead primary', { tags: 'nightly' }, () => {
   const name = 'cluster/hundred-nodes';
   const report = run(name, 1);
   expect([...report.failures, ...safetyProblems(report)], report.replay).toEqual([]);
@@ -31,7 +31,7 @@ test('a hundred nodes replace a dead primary', { tags: 'nightly' }, () => {
   expectTrueStory(resolvedScenario(name), report);
 });
 
-/** What nodes noted in the run of a scenario. */
+/** Runs the scenario and returns the instrumentation events of its nodes. */
 const notesOf = (
   scenario: ResolvedScenario,
   seed: number,
@@ -48,8 +48,8 @@ const notesOf = (
   return notes;
 };
 
-describe('what the scenarios say happens does happen', () => {
-  test('an epoch is claimed twice, and one of the two takes another', () => {
+describe('the behaviour that the cluster scenarios describe', () => {
+  test('when two nodes claim the same config epoch, exactly one of them moves to the next epoch', () => {
     const claims = notesOf(resolvedScenario('cluster/epoch-collision'), 2).flatMap(({ node, note }) =>
       note.kind === 'epoch' && note.config > 6 ? [`${node} ${note.config}`] : [],
     );
@@ -57,14 +57,14 @@ describe('what the scenarios say happens does happen', () => {
     expect(claims.filter((claim) => claim.endsWith(' 8'))).toHaveLength(1);
   });
 
-  test('each of two deaf primaries suspects the other, and nobody is found to have failed', () => {
+  test('in a one-way partition two primaries mark each other PFAIL, but no node is marked FAIL', () => {
     const decided = notesOf(resolvedScenario('cluster/one-way-partition'), 2).flatMap(({ node, note }) =>
       note.kind === 'cluster' && (note.event === 'pfail' || note.event === 'fail') ? [`${node} ${note.event}`] : [],
     );
     expect(new Set(decided)).toEqual(new Set(['n1 pfail', 'n2 pfail']));
   });
 
-  test('without migration the orphan dies with its slots', () => {
+  test('without replica migration, the slots of a dead primary with no replica stay unavailable', () => {
     const scenario = resolvedScenario('cluster/replica-migration');
     const processes = scenario.topology.processes.map((process) => ({
       ...process,
@@ -77,7 +77,7 @@ describe('what the scenarios say happens does happen', () => {
     expect(verdictOf(report, 'service-restored')).toBe('violated');
   });
 
-  test('one range is not served without its primary', () => {
+  test("with partial coverage, only the dead primary's slot range has a long outage", () => {
     for (const seed of SEEDS)
       expect(run('cluster/partial-coverage', seed).zones.map(({ writeMs }) => writeMs > 25_000)).toEqual([
         true,
@@ -87,13 +87,13 @@ describe('what the scenarios say happens does happen', () => {
   });
 });
 
-test('the Compose file of a cluster survives the power loss of a primary', () => {
+test('the example Compose cluster survives the power loss of a primary', () => {
   const text = readFileSync(new URL('../../scenarios/seeds/cluster.compose.yaml', import.meta.url), 'utf8');
   const report = runScenario(scenarioFor(importDeployment([{ file: 'cluster.compose.yaml', text }], noOtherFiles)), 1);
   expect(report.failures).toEqual([]);
 });
 
-test('without full coverage the other ranges are served on', () => {
+test('with cluster-require-full-coverage no, the other slots stay available after a primary dies', () => {
   const topology = clusterTopology({
     primaries: 3,
     replicasEach: 0,
@@ -113,19 +113,19 @@ test('without full coverage the other ranges are served on', () => {
   const report = runScenario(scenario, 1);
   expect(safetyProblems(report)).toEqual([]);
   expect(verdictOf(report, 'service-restored')).toBe('violated');
-  // The fate of what the dead range held is not known; the rest is there.
+  // The outcome of writes to the dead primary's slots is unknown. No other write is lost.
   expect(report.ledger.unknown).toBeGreaterThan(0);
   expect(report.ledger.survived + report.ledger.superseded).toBeGreaterThan(2 * report.ledger.unknown);
   expect(report.ledger.lost).toBe(0);
 });
 
-test('a slot map that takes older claims ends in slots that nobody has', () => {
+test('the injected bug staleSlotMap leaves slots without an owner and violates slot-maps-agree', () => {
   const report = runScenario(resolvedScenario('cluster/minority-partition'), 1, { bugs: ['staleSlotMap'] });
-  // The old owner and the new one give the slots up to each other, and nobody has them in the end.
+  // The old and the new owner each yield the slots to the other, so no node owns them in the end.
   expect(verdictOf(report, 'slot-maps-agree')).toBe('violated');
 });
 
-test('one FLUSHALL is one loss, although two primaries had acknowledged its writes', () => {
+test('a FLUSHALL counts as one loss, although two successive primaries acknowledged the writes', () => {
   const send = (atMs: number, ...argv: string[]) => ({ when: { atMs }, do: 'command', target: 'n4', with: { argv } });
   const scenario = loaded({
     name: 'flushed',

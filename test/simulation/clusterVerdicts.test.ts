@@ -1,6 +1,6 @@
 /**
- * What Redis Cluster really does is no violation: a target that ignores claims for the slot it imports, and a replica
- * that reuses its votes.
+ * Checks that two real behaviours of Redis Cluster are not reported as violations: a migration target ignores claims
+ * for the slot that it imports, and a replica reuses the votes of its last election.
  */
 import { describe, expect, test } from 'vitest';
 import { clusterFailoverText } from '../../scenarios/cli/output/clusterReport.ts';
@@ -15,8 +15,8 @@ const VARIANTS = fewerInCi([
   { seed: 3, version: 'redis-7.2' },
 ]);
 
-describe('the source of a slot move dies', () => {
-  test.each(VARIANTS)('the loss is permitted, and the stall is explained: %j', (variant) => {
+describe('a slot migration whose source dies', () => {
+  test.each(VARIANTS)('the loss and outage after a migration source dies are reported as expected: %j', (variant) => {
     const report = runCase('move-source-dies-redis', variant);
     expect(report.failures).toEqual([]);
     expect(verdictOf(report, 'newest-claim-stays')?.verdict).toBe('holds');
@@ -32,7 +32,7 @@ describe('the source of a slot move dies', () => {
   test.each([
     ['stays down', { do: 'stop' }],
     ['returns as a replica', { do: 'kill', forMs: 9000 }],
-  ])('the same for a slot that is opened manually, if the source %s', (_, fault) => {
+  ])('an outage caused by a manual SETSLOT IMPORTING is expected if the source %s', (_, fault) => {
     const report = runCase('move-source-dies-redis', {
       with: { plan: [importing, { when: { atMs: 13_000 }, target: 'n1', ...fault }], settlingMs: 5000, expects },
     });
@@ -40,7 +40,7 @@ describe('the source of a slot move dies', () => {
     expect(verdictOf(report, 'stall-is-excusable')?.detail).toMatch(/^n3 is still importing slot 3300/);
   });
 
-  test('the target learns of the new owner when the slot is closed', () => {
+  test("an importing node accepts the slot's new owner after SETSLOT STABLE", () => {
     const plan = [
       importing,
       { when: { atMs: 13_000 }, do: 'stop', target: 'n1' },
@@ -52,8 +52,8 @@ describe('the source of a slot move dies', () => {
   });
 });
 
-describe('a replica wins again with the votes of its last election', () => {
-  test.each(VARIANTS)('the third manual failover is listed, with what Redis does: %j', (variant) => {
+describe('a replica that wins again with the votes of its last election', () => {
+  test.each(VARIANTS)('a third manual failover is reported as reusing earlier votes, as Redis does: %j', (variant) => {
     const report = runCase('failover-thrice-redis', variant);
     expect(report.failures).toEqual([]);
     const [first, second, third] = clusterFailovers(report);
@@ -73,7 +73,7 @@ describe('a replica wins again with the votes of its last election', () => {
   test.each([
     ['is forced', command(21_000, 'n4', 'CLUSTER', 'FAILOVER', 'FORCE'), true],
     ['is automatic', { when: { atMs: 16_000 }, do: 'stop', target: 'n1' }, false],
-  ])('also if the third failover %s', (_, third, isByHand) => {
+  ])('a replica also reuses its earlier votes if the third failover %s', (_, third, isByHand) => {
     const report = runCase('failover-thrice-redis', { with: { plan: [...twice, third], settlingMs: 45_000 } });
     expect(report.failures).toEqual([]);
     expect(clusterFailovers(report)[2]).toMatchObject({ reusesVotes: true, isByHand });

@@ -1,6 +1,6 @@
 /**
- * What CONFIG REWRITE wrote, after a restart: it depends on what the deployment does with the file, and decides who
- * comes back as what. Also under power loss, and with a file that was damaged.
+ * Tests whether CONFIG REWRITE survives a restart or a power loss. That depends on how the deployment keeps the
+ * configuration file, and decides each node's role after the restart.
  */
 import { describe, expect, test } from 'vitest';
 import { at } from '../../scenarios/authoring/plan.ts';
@@ -41,7 +41,7 @@ const command = (atMs: number, target: string, ...argv: readonly string[]): Plan
   with: { argv },
 });
 
-/** The roles are exchanged by hand, which both nodes write down; then both go and come back. */
+/** Returns a scenario in which two nodes swap roles manually, run CONFIG REWRITE, and are restarted by `ending`. */
 const exchanged = (configFile: ConfigFileKeeping, ending: readonly PlanEntry[]): ResolvedScenario => ({
   ...resolvedScenario('replication/primary-power-loss'),
   name: `configuration file: ${configFile}`,
@@ -80,20 +80,22 @@ const rolesAfter = (scenario: ResolvedScenario, seed: number): string[] =>
 const AS_AT_FIRST = ['redis-main: primary', 'redis-replica-1: replica'];
 const EXCHANGED = ['redis-main: replica', 'redis-replica-1: primary'];
 
-describe('who comes back as what after CONFIG REWRITE', () => {
+describe('roles after CONFIG REWRITE and a restart', () => {
   test.each<[ConfigFileKeeping, readonly string[]]>([
     ['none', AS_AT_FIRST],
     ['rewritten', AS_AT_FIRST],
     ['kept', EXCHANGED],
     // The entrypoint finds no replicaof to set in the file of a node that was promoted.
     ['set', EXCHANGED],
-  ])('%s, killed', (configFile, roles) => expect(rolesAfter(exchanged(configFile, KILLED), 1)).toEqual(roles));
+  ])('killed nodes restart with the expected roles when configFile is %s', (configFile, roles) =>
+    expect(rolesAfter(exchanged(configFile, KILLED), 1)).toEqual(roles),
+  );
 
-  test.each([1, 2, 3, 4, 5, 6])('a rewritten file is durable at once: power loss, seed %i', (seed) => {
+  test.each([1, 2, 3, 4, 5, 6])('CONFIG REWRITE survives an immediate power loss with seed %i', (seed) => {
     expect(rolesAfter(exchanged('kept', WITHOUT_POWER), seed)).toEqual(EXCHANGED);
   });
 
-  test('without a file it is refused', () => {
+  test('CONFIG REWRITE is refused on a server without a configuration file', () => {
     const report = runScenario(exchanged('none', KILLED), 1);
     const outcomes = report.strikes
       .filter(({ entry }) => JSON.stringify(entry).includes('REWRITE'))
@@ -103,14 +105,14 @@ describe('who comes back as what after CONFIG REWRITE', () => {
     );
   });
 
-  test('the run is the same every time', () => {
+  test('a run with CONFIG REWRITE has the same trace hash each time', () => {
     const [first, second] = [1, 1].map((seed) => runScenario(exchanged('set', KILLED), seed).traceHash);
     expect(second).toBe(first);
   });
 });
 
 test.each(['none', 'rewritten', 'kept'] as const)(
-  'appendonly that is switched on in memory alone does not help the next start, and the report says so: %s',
+  'CONFIG SET appendonly without CONFIG REWRITE loses writes at a restart (configFile %s)',
   (configFile) => {
     const made = topology(configFile);
     const report = runScenario(

@@ -1,2 +1,2 @@
-/** Waits for a timer while it is loaded. */
+/** A test module that awaits a timer at its top level. */
 export const value = await new Promise((resolve) => setTimeout(resolve, 10));
