@@ -1,4 +1,4 @@
-/** Declared sizes and saved INFO output, and the errors for sizes that cannot be. */
+/** Tests dataset sizes that are declared or read from saved INFO output, and the errors for impossible sizes. */
 import { describe, expect, test } from 'vitest';
 import { clusterTopology, sentinelTopology } from '../../../../../scenarios/authoring/topologies.ts';
 import { type SizeChoice, applySize } from '../../../../../sim/importers/deployment/applySize.ts';
@@ -37,7 +37,7 @@ test.each([
   ['1.5 GiB', '80Mbit/s', 1.5 * GB, 10_000_000],
   ['512Mi', '8mbps', 512 * MB, 1_000_000],
   ['2g', '100k', 2 * GB, 102_400],
-])('%s at %s', (data, writeRate, ...expected) => {
+])('applySize parses the dataset size %s and the write rate %s', (data, writeRate, ...expected) => {
   expect(Object.values(applySize(plain(), { size: { data, writeRate } }).size ?? {})).toEqual(expected);
 });
 
@@ -56,16 +56,16 @@ test.each<[SizeChoice, string]>([
   ],
   [{ info: [{ file: 'info.txt', text: 'NOAUTH Authentication required.' }] }, 'info.txt: has no used_memory'],
   [{ info: [info({ used_memory: GB })] }, 'info.txt: has no write rate'],
-])('%j is refused', (choice, message) => {
+])('applySize rejects %j', (choice, message) => {
   expect(() => applySize(plain(['maxmemory', '4gb']), choice)).toThrow(message);
 });
 
-test('a size whose sync would take days is refused', () => {
+test('a dataset so large that its full sync would take days is rejected', () => {
   expect(() => applySize(plain(), { size: { data: '100TB' } })).toThrow('too long to simulate');
 });
 
-describe('INFO', () => {
-  test('gives the data without buffers, the stream of one replica, and measured speeds', () => {
+describe('dataset size from INFO output', () => {
+  test('INFO output gives the dataset size without buffers, the write rate and measured speeds', () => {
     expect(applySize(plain(), { info: [info(PRIMARY)] }).size).toEqual({
       data: 10 * GB,
       writeRate: MB,
@@ -74,13 +74,13 @@ describe('INFO', () => {
     });
   });
 
-  test('twice gives the growth of the offset, in two files or in one', () => {
+  test('two INFO outputs, in one file or two, give the write rate from the growth of the offset', () => {
     const both = [info(PRIMARY), info({ ...PRIMARY, uptime_in_seconds: 160, master_repl_offset: 1000 + 420 * MB })];
     for (const files of [both, [{ file: 'both.txt', text: both.map(({ text }) => text).join('') }]])
       expect(applySize(plain(), { info: files }).size?.writeRate).toBe(7 * MB);
   });
 
-  test('of one shard stands for all, and declared values take precedence', () => {
+  test('the INFO output of one shard is scaled to the cluster, and declared values take precedence', () => {
     const cluster = clusterTopology({ primaries: 3, replicasEach: 1 });
     expect(applySize(cluster, { info: [info(PRIMARY)] }).size).toMatchObject({ data: 30 * GB, writeRate: 3 * MB });
     expect(

@@ -1,4 +1,4 @@
-/** The container of a user's own program, as Compose files and Helm values describe it. */
+/** Tests the import of an application's container settings from Compose files, Helm values and manifests. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import { importApplication } from '../../../../../sim/importers/deployment/importApplication.ts';
@@ -34,8 +34,8 @@ const beside: ReadText = (file) => {
 };
 const compose = (service: string, text = COMPOSE) => importApplication([{ file: 'c.yaml', text }], service, beside);
 
-describe('a service of a Compose file', () => {
-  test('has what Compose would give it', () => {
+describe('an application imported from a Compose service', () => {
+  test("an application gets its Compose service's environment, replicas, restart policy and placement", () => {
     expect(compose('worker')).toEqual({
       environment: {
         NODE_OPTIONS: '--no-warnings',
@@ -53,7 +53,7 @@ describe('a service of a Compose file', () => {
     expect(compose('front')).toEqual({ environment: { A: '1' }, replicas: 1, restart: 'no', zone: null, host: null });
   });
 
-  test('is not looked at as a server', () => {
+  test('a service that is selected as an application is not imported as a Redis server', () => {
     const topology = importDeployment(
       [{ file: 'c.yaml', text: COMPOSE.replace('build: ./worker', 'image: my-redis') }],
       beside,
@@ -68,11 +68,11 @@ describe('a service of a Compose file', () => {
     ['x', "no service 'x' in c.yaml; available services: main, base, worker, front, idle"],
     ['main', 'c.yaml:3: services.main: runs redis:7.0, so it cannot be replaced by an application'],
     ['idle', 'c.yaml:14: services.idle: has no replicas, so the application would not run'],
-  ])('%s is refused', (service, message) => {
+  ])('the Compose service name %s cannot be used for an application', (service, message) => {
     expect(refusalOf(() => compose(service))).toBe(message);
   });
 
-  test('must share a network with Redis', () => {
+  test("an application's service must share a network with Redis", () => {
     expect(refusalOf(() => importDeployment([{ file: 'c.yaml', text: COMPOSE }], beside, ['front']))).toBe(
       'c.yaml:13: services.front.networks: shares no network with main',
     );
@@ -90,8 +90,8 @@ web: { replicas: none }
 `;
 const values = (service: string, text = VALUES) => importApplication([{ file: 'v.yaml', text }], service, beside);
 
-describe('values of a chart beside those of Redis', () => {
-  test('say the same of a pod', () => {
+describe('an application imported from Helm values', () => {
+  test('an application gets its environment, replica count and zone from its Helm values', () => {
     expect(values('worker')).toEqual({
       environment: { QUEUE: 'mails', LIMIT: '5', REDIS: 'redis' },
       replicas: 2,
@@ -106,18 +106,18 @@ describe('values of a chart beside those of Redis', () => {
     ['redis', VALUES, "no service 'redis' in v.yaml; available services: worker, web"],
     ['web', VALUES, 'v.yaml:8: web.replicas: must be an integer from 1 to 100'],
     ['replica', 'architecture: replication\nreplica: { replicaCount: 3 }\n', "no service 'replica' in v.yaml"],
-  ])('%s is refused', (service, text, message) => {
+  ])('the Helm values key %s cannot be used for an application', (service, text, message) => {
     expect(refusalOf(() => values(service, text))).toBe(message);
   });
 });
 
-test('a redis.conf has no services', () => {
+test('importing an application from a redis.conf fails, because it has no services', () => {
   expect(refusalOf(() => importApplication([{ file: 'redis.conf', text: 'port 6379' }], 'worker', beside))).toMatch(
     /^no service 'worker' in redis\.conf: this kind of file has no services/,
   );
 });
 
-describe('a Deployment', () => {
+describe('an application imported from a Kubernetes Deployment', () => {
   const MANIFESTS = `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: worker }
@@ -144,21 +144,24 @@ spec: { template: { spec: { containers: [{ name: redis, image: "redis:7.0" }] } 
 `;
   const manifests = (service: string) => importApplication([{ file: 'k.yaml', text: MANIFESTS }], service, beside);
 
-  test.each(['worker', 'jobs'])('has what its manifest gives it, by the name %s', (name) => {
-    expect(manifests(name)).toEqual({
-      environment: { HOST: 'cache', REDIS_URL: 'redis://cache:6379', POD: 'worker-0' },
-      replicas: 2,
-      restart: 'always',
-      zone: 'zone-b',
-      host: null,
-    });
-    expect(importDeployment([{ file: 'k.yaml', text: MANIFESTS }], beside, [name]).warnings).toEqual([]);
-  });
+  test.each(['worker', 'jobs'])(
+    'an application selected by the name %s gets the settings of its Deployment',
+    (name) => {
+      expect(manifests(name)).toEqual({
+        environment: { HOST: 'cache', REDIS_URL: 'redis://cache:6379', POD: 'worker-0' },
+        replicas: 2,
+        restart: 'always',
+        zone: 'zone-b',
+        host: null,
+      });
+      expect(importDeployment([{ file: 'k.yaml', text: MANIFESTS }], beside, [name]).warnings).toEqual([]);
+    },
+  );
 
   test.each([
     ['x', "no service 'x' in k.yaml; available services: worker, cache"],
     ['cache', 'k.yaml:23: containers.redis: runs redis:7.0, so it cannot be replaced by an application'],
-  ])('%s is refused', (service, message) => {
+  ])('the Deployment name %s cannot be used for an application', (service, message) => {
     expect(refusalOf(() => manifests(service))).toBe(message);
   });
 });

@@ -1,4 +1,7 @@
-/** The door of all importers: which kind a file is of, what goes together, and bad input of every sort in one line. */
+/**
+ * Tests the entry point of all importers: detecting each file's format, which files can be combined, and one-line
+ * errors for bad input.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
@@ -20,7 +23,7 @@ const readSeed = (name: string): string =>
   readFileSync(new URL(`../../../../../scenarios/seeds/${name}`, import.meta.url), 'utf8');
 
 describe('importDeployment', () => {
-  test.each(SEEDS)('%s imports', (name) => {
+  test.each(SEEDS)('the example deployment %s is imported as Redis 7.2', (name) => {
     const topology = importDeployment([{ file: name, text: readSeed(name) }], noOtherFiles);
     expect(topology.processes.length).toBeGreaterThan(0);
     expect(topology.notes?.[0]).toBe('the images correspond to Redis 7.2');
@@ -37,7 +40,9 @@ describe('importDeployment', () => {
     ['x.conf', '', 'conf'],
     ['x', 'rename-command A "b: c"', 'conf'],
     ['x', '"services": {}', 'yaml'],
-  ])('%s with %j is %s', (file, text, kind) => expect(deploymentKind({ file, text })).toBe(kind));
+  ])('a file named %s that contains %j is detected as the format %s', (file, text, kind) =>
+    expect(deploymentKind({ file, text })).toBe(kind),
+  );
 
   test.each<[string, readonly (readonly [string, string])[], RegExp]>([
     ['no file', [], /^no deployment file was given$/],
@@ -97,7 +102,7 @@ describe('importDeployment', () => {
       [['a.yaml', `services: {}\n#${' '.repeat(1_048_577)}`]],
       /^a\.yaml:1: file: larger than 1048576 characters$/,
     ],
-  ])('refuses %s in one line', (_what, files, message) => {
+  ])('importDeployment gives a specific error for invalid input: %s', (_what, files, message) => {
     const act = (): unknown =>
       importDeployment(
         files.map(([file, text]) => ({ file, text })),
@@ -108,7 +113,7 @@ describe('importDeployment', () => {
   });
 });
 
-describe('what importers share', () => {
+describe('helpers shared by the importers', () => {
   test.each([
     ['a/b.yaml', './c.conf', 'a/c.conf'],
     ['b.yaml', '../c', '../c'],
@@ -116,16 +121,16 @@ describe('what importers share', () => {
     ['/x/c.yaml', 'd/e', '/x/d/e'],
     ['c.yaml', '/etc/x', '/etc/x'],
     ['../a/c.yaml', '../d', '../d'],
-  ])('beside %s, %s is %s', (file, path, found) => {
+  ])('relative to the file %s, the path %s resolves to %s', (file, path, found) => {
     expect(besideFile(file, path)).toBe(found);
   });
 
-  test('words of a shell', () => {
+  test('splitShellWords handles quotes and escapes, and returns null for an unclosed quote', () => {
     expect(splitShellWords(`a 'b c' "d \\"e" f\\ g ""`)).toEqual(['a', 'b c', 'd "e', 'f g', '']);
     expect(splitShellWords('a "b')).toBeNull();
   });
 
-  test('each version once, and what a tag does not say', () => {
+  test('versionNotes mentions each version once, and flags image tags that name no version', () => {
     const redis = (tag: string): { product: 'redis'; tag: string } => ({ product: 'redis', tag });
     const named = (...tags: string[]): string[] =>
       versionNotes(tags.map(redis))

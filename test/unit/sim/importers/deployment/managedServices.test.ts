@@ -1,4 +1,7 @@
-/** Managed services in files of Terraform: one line that says what stands near them. */
+/**
+ * Tests managed services in Terraform files, which give a one-line error that suggests a similar deployment to
+ * simulate.
+ */
 import { expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { refusalOf } from '../../topology/refusalOf.ts';
@@ -32,7 +35,7 @@ test.each<[string, string, string]>([
     'resource "aws_elasticache_cluster" "m" {\n  engine = "memcached"\n}\n',
     'main.tf:1: file: is a Terraform file with no recognised Redis resource',
   ],
-])('%s', (_what, text, message) =>
+])('a Terraform file is rejected with a message specific to its resources: %s', (_what, text, message) =>
   expect(refusalOf(() => importDeployment([{ file: 'main.tf', text }], noOtherFiles))).toBe(message),
 );
 
@@ -66,14 +69,14 @@ test.each([
     'sku_name = "Premium";shard_count = 3',
     'a Redis cluster with 3 primaries and 1 replica per primary',
   ],
-])('%s with %s is like %s', (kind, lines, deployment) => {
+])('for the Terraform resource %s with %s, the error suggests %s', (kind, lines, deployment) => {
   const text = `resource "${kind}" "a" {\r\n  ${lines.replaceAll(';', '\r\n  ')}\r\n}\r\n`;
   expect(refusalOf(() => importDeployment([{ file: 'main.tf', text }], noOtherFiles))).toContain(
     deployment === MANAGED ? MANAGED : `${WHY} ${deployment} instead`,
   );
 });
 
-test('other files are none, whatever stands in them', () => {
+test('other formats are not mistaken for Terraform, even if they contain a resource block', () => {
   const script =
     'apiVersion: v1\nkind: Secret\ndata: { a: "" }\n---\napiVersion: v1\nkind: ConfigMap\ndata:\n  a.sh: |\n    NAME= x\n    resource "a" "b" {\n';
   expect(refusalOf(() => importDeployment([{ file: 'a.yaml', text: script }], noOtherFiles))).toBe(

@@ -1,4 +1,6 @@
-/** Files that Docker, Redis or Argo CD accept are read, and the others are refused with their cause. */
+/**
+ * Tests that files which Docker, Redis or Argo CD accept are imported, and that other files are rejected with a reason.
+ */
 import { describe, expect, test } from 'vitest';
 import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
 import type { Topology } from '../../../../../sim/topology/topology.ts';
@@ -15,7 +17,7 @@ describe('a Bitnami image', () => {
   const OPEN = `${IMAGE}, environment: [ALLOW_EMPTY_PASSWORD=yes]`;
   const SCRIPTS = '/opt/bitnami/scripts/redis';
 
-  test('runs its own command as given, without the setup', () => {
+  test("a Bitnami image with a custom command runs it as given, without the image's setup", () => {
     const topology = one(
       `${IMAGE}, environment: [REDIS_PASSWORD=unused], command: redis-server --protected-mode no --dir /bitnami/redis/data`,
     );
@@ -25,7 +27,7 @@ describe('a Bitnami image', () => {
     ]);
   });
 
-  test('keeps its data only on a volume, and cannot save to its working directory', () => {
+  test('a Bitnami server keeps its data only on a volume, and is flagged if its command sets no dir', () => {
     const saving = `${IMAGE}, command: redis-server --dir /bitnami/redis/data`;
     expect(processNamed(one(saving), 'store').persistentData).toBe(false);
     expect(processNamed(one(`${saving}, volumes: ["./d:/bitnami"]`), 'store').persistentData).toBe(true);
@@ -41,14 +43,14 @@ describe('a Bitnami image', () => {
     ],
     ['a shell around run.sh', `command: [sh, -c, "sleep 5 && exec ${SCRIPTS}/run.sh --maxmemory 1gb"]`],
     ['a mounted script that calls the entrypoint', 'entrypoint: /start.sh, volumes: ["./start.sh:/start.sh"]'],
-  ])('is set up with %s', (_what, start) => {
+  ])('a Bitnami image still runs its setup when started with %s', (_what, start) => {
     const script = `export REDIS_EXTRA_FLAGS="--maxmemory 1gb"\nexec ${SCRIPTS}/entrypoint.sh ${SCRIPTS}/run.sh\n`;
     expect(whatRuns(one(`${OPEN}, ${start}`, { 'start.sh': script }))).toEqual(
       whatRuns(one(`${OPEN}, command: /run.sh --maxmemory 1gb`)),
     );
   });
 
-  test('sees an exported variable only if the setup runs after it', () => {
+  test('a Bitnami image sees an exported variable only if its setup runs after the export', () => {
     const script = `export REDIS_AOF_ENABLED=no; ${SCRIPTS}/entrypoint.sh /run.sh`;
     expect(linesOf(one(`${OPEN}, entrypoint: [sh, -c, "${script}"]`), 'store')).not.toContain('appendonly yes');
     expect(linesOf(one(`${OPEN}, command: [sh, -c, "export REDIS_AOF_ENABLED=no; /run.sh"]`), 'store')).toContain(
@@ -56,11 +58,11 @@ describe('a Bitnami image', () => {
     );
   });
 
-  test('listens on the loopback if run.sh is its entrypoint', () => {
+  test('a Bitnami image binds to 127.0.0.1 if run.sh is its entrypoint', () => {
     expect(linesOf(one(`${OPEN}, entrypoint: ${SCRIPTS}/run.sh`), 'store')).toContain('bind 127.0.0.1');
   });
 
-  test('runs a sentinel from a mounted file', () => {
+  test('a Bitnami sentinel image can run from a mounted configuration file', () => {
     const text = compose(
       `main: { ${OPEN} }`,
       'watch: { image: bitnami/redis-sentinel:7.2, command: redis-sentinel /conf/s.conf, volumes: ["./conf:/conf"] }',
@@ -75,27 +77,30 @@ describe('a Bitnami image', () => {
 
 describe('extra_hosts', () => {
   test.each(['["backup.example:192.0.2.7"]', '["host.docker.internal=host-gateway"]', '{ backup: "::1" }'])(
-    '%s changes no directive if Redis does not use the name',
+    'extra_hosts %s changes no directive if Redis does not use the name',
     (hosts) =>
       expect(linesOf(one(`image: redis:7.0, extra_hosts: ${hosts}`), 'store')).toEqual(
         linesOf(one('image: redis:7.0'), 'store'),
       ),
   );
 
-  test.each(['["db:172.30.0.10"]', '["db=172.30.0.10"]', '{ db: 172.30.0.10 }'])('%s resolves the primary', (hosts) => {
-    const watch = `sh -c "printf 'sentinel resolve-hostnames yes\\nsentinel monitor m db 6379 1' > /tmp/s; redis-sentinel /tmp/s"`;
-    const topology = loadTexts({
-      'c.yaml': compose(
-        'main: { image: redis:7.0, networks: { default: { ipv4_address: 172.30.0.10 } } }',
-        `copy: { image: redis:7.0, command: --replicaof db 6379, extra_hosts: ${hosts} }`,
-        `watch: { image: redis:7.0, command: ${JSON.stringify(watch)}, extra_hosts: ${hosts} }`,
-      ),
-    });
-    expect(linesOf(topology, 'copy')).toContain('replicaof 172.30.0.10 6379');
-    expect(linesOf(topology, 'watch')).toContain('sentinel monitor m 172.30.0.10 6379 1');
-  });
+  test.each(['["db:172.30.0.10"]', '["db=172.30.0.10"]', '{ db: 172.30.0.10 }'])(
+    "extra_hosts %s resolves the primary's name for replicas and sentinels",
+    (hosts) => {
+      const watch = `sh -c "printf 'sentinel resolve-hostnames yes\\nsentinel monitor m db 6379 1' > /tmp/s; redis-sentinel /tmp/s"`;
+      const topology = loadTexts({
+        'c.yaml': compose(
+          'main: { image: redis:7.0, networks: { default: { ipv4_address: 172.30.0.10 } } }',
+          `copy: { image: redis:7.0, command: --replicaof db 6379, extra_hosts: ${hosts} }`,
+          `watch: { image: redis:7.0, command: ${JSON.stringify(watch)}, extra_hosts: ${hosts} }`,
+        ),
+      });
+      expect(linesOf(topology, 'copy')).toContain('replicaof 172.30.0.10 6379');
+      expect(linesOf(topology, 'watch')).toContain('sentinel monitor m 172.30.0.10 6379 1');
+    },
+  );
 
-  test('an entry without an address is an error', () => {
+  test('an extra_hosts entry without an address is an error', () => {
     expect(refusalOf(() => one('image: redis, extra_hosts: [db]'))).toBe(
       "c.yaml:2: services.store.extra_hosts: 'db' is not in NAME=ADDRESS form",
     );
@@ -111,7 +116,7 @@ describe('Compose projects', () => {
     ['its name', '{ name: shop }', '{ external: true, name: shop }'],
     ['the prefix of its project', '{}', '{ external: { name: a_shop } }'],
     ['neither project, as both use it', '{ external: true }', '{ external: true, name: shop }'],
-  ])('on a network with %s are containers of one host', (_what, own, other) => {
+  ])('Compose projects that share a network run on one host (network named by %s)', (_what, own, other) => {
     const topology = loadTexts(
       { 'a/compose.yaml': `${MAIN}networks: { shop: ${own} }\n`, 'b/compose.yaml': copy(other) },
       { 'b/.env': 'SIZE=2mb' },
@@ -121,7 +126,7 @@ describe('Compose projects', () => {
     expect(processNamed(topology, 'copy').origin).toBe('b/compose.yaml: services.copy');
   });
 
-  test('do not share their default networks', () => {
+  test('separate Compose projects do not share their default networks', () => {
     const first = `${compose('main: { image: redis:7.0, networks: [shop] }', 'lone: { image: redis:7.0 }')}networks: { shop: { name: shop } }\n`;
     const second = `${compose('copy: { image: redis:7.0, command: --replicaof lone 6379 }')}networks: { shop: { external: true } }\n`;
     expect(refusalOf(() => loadTexts({ 'a.yaml': first, 'b.yaml': second }))).toMatch(
@@ -129,7 +134,7 @@ describe('Compose projects', () => {
     );
   });
 
-  test('with the same services are separate hosts, whatever their networks are called', () => {
+  test('Compose projects with the same services are separate hosts, even with the same network name', () => {
     const text = `${MAIN}networks: { shop: { name: shop } }\n`;
     expect(loadTexts({ 'a.yaml': text, 'b.yaml': text }).machines.map(({ name }) => name)).toEqual(['a', 'b']);
   });
@@ -150,7 +155,7 @@ spec:
       ?.at(-1);
   const BASE = 'sentinel: { enabled: true, quorum: 1 }\n';
 
-  test('merges its values files in its own order, before its own values', () => {
+  test('an Argo CD Application merges its valueFiles in the listed order, then its inline values', () => {
     const files = 'valueFiles: [$ours/base/values.yaml, $ours/prod/values.yaml]';
     const values = { 'x/prod/values.yaml': 'sentinel: { quorum: 3 }\n', 'x/base/values.yaml': BASE };
     expect(quorumOf(loadTexts({ ...values, 'app.yaml': application(files) }))).toBe('3');
@@ -161,7 +166,7 @@ spec:
     ).toBe('2');
   });
 
-  test('finds a file above its own folder, and names it', () => {
+  test("an Argo CD values file is found above the Application's folder, and a warning gives its path", () => {
     const topology = loadTexts(
       { 'apps/app.yaml': application('valueFiles: [$ours/redis/values.yaml]') },
       { 'redis/values.yaml': BASE },
@@ -170,13 +175,13 @@ spec:
     expect(topology.warnings).toContain('apps/app.yaml:7: valueFiles: read from redis/values.yaml');
   });
 
-  test('refuses values that it does not name', () => {
+  test('a values file that the Argo CD Application does not list is rejected', () => {
     expect(refusalOf(() => loadTexts({ 'app.yaml': application(''), 'v.yaml': BASE }))).toMatch(
       /^v\.yaml:1: file: cannot be combined/,
     );
   });
 
-  test('is fixed in its values file', () => {
+  test('a fix for an Argo CD Application edits its values file', () => {
     const files = [
       { file: 'app.yaml', text: application('valueFiles: [$ours/v.yaml]') },
       { file: 'v.yaml', text: BASE },
@@ -188,7 +193,7 @@ spec:
   });
 });
 
-test('a module is left out with a warning', () => {
+test('a Redis module is ignored with a warning', () => {
   const topology = one(
     'image: redis/redis-stack-server:7.2.0-v10, command: redis-server --loadmodule /m.so a --m.size 1',
   );
@@ -203,15 +208,15 @@ test.each([
   ['redis:8.8.0', []],
   ['redis:8', ['redis:8 may be a newer release than Redis 8.8, which is simulated; pin its minor version']],
   ['valkey/valkey:8.0', []],
-])('%s has a note only if it may run as another version', (image, notes) =>
+])('the image %s gets a version note only if the simulated version may differ', (image, notes) =>
   expect(one(`image: "${image}"`).notes?.slice(1)).toEqual(notes),
 );
 
-test('carriage returns end the lines of YAML', () => {
+test('a YAML file may use bare carriage returns as line endings', () => {
   expect(loadTexts({ 'c.yaml': '# ours\rservices:\r  store: { image: redis }\r' })).toEqual(one('image: redis'));
 });
 
-test('an empty configuration file is reported', () => {
+test('an empty configuration file gives a warning', () => {
   expect(loadTexts({ 'r.conf': '\n' }).warnings).toEqual(['r.conf: is empty; using the Redis defaults']);
 });
 
@@ -228,11 +233,11 @@ test.each([
   ['c.yaml', '```yaml\nservices: {}\n```\n', /^c\.yaml:1: YAML: is a Markdown code fence/],
   ['r.conf', 'port 6379\rappendonly yes\r', /^r\.conf:1: file: ends its lines with carriage returns only/],
   ['pod.yaml', 'apiVersion: v1\nmetadata: { name: a }\n', /^pod\.yaml:1: kind: is missing$/],
-])('%s is refused with its cause', (file, text, message) =>
+])('the unsupported or malformed file %s is rejected with a specific reason', (file, text, message) =>
   expect(refusalOf(() => loadTexts({ [file]: text }))).toMatch(message),
 );
 
-describe('an aclfile that is not among the files', () => {
+describe('an aclfile that was not provided', () => {
   const pod = (secret: string, mount: string = 'mountPath: /acl'): string =>
     `apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec:\n  containers: [{ name: r, image: redis, args: [--aclfile, /acl/users.acl], volumeMounts: [{ name: u, ${mount} }] }]\n  volumes: [{ name: u, secret: { secretName: elsewhere${secret} } }]\n`;
 
@@ -244,18 +249,18 @@ describe('an aclfile that is not among the files', () => {
     ['pod.yaml', pod('')],
     ['pod.yaml', pod('', 'mountPath: /acl/users.acl, subPath: users')],
     ['pod.yaml', pod(', items: [{ key: users, path: users.acl }]')],
-  ])('is a warning in %s: %j', (file, text) => {
+  ])('an unavailable aclfile gives only a warning in %s: %j', (file, text) => {
     expect(loadTexts({ [file]: text }).warnings).toContainEqual(
       expect.stringContaining("the users in '/acl/users.acl' are not loaded"),
     );
   });
 
-  test('is an error if nothing can provide it to a container', () => {
+  test('a missing aclfile is an error if no mount could provide it to the container', () => {
     expect(refusalOf(() => one('image: redis, command: --aclfile /acl/users.acl'))).toContain('Error loading ACLs');
   });
 });
 
-test('the sentinels of redis-ha may bind to every address, and to nothing less', () => {
+test('the redis-ha value sentinel.bind is supported only if it binds to all addresses', () => {
   const bound = (bind: string): unknown =>
     whatRuns(loadTexts({ 'v.yaml': `hardAntiAffinity: true\nreplicas: 3\nsentinel: { bind: ${bind} }\n` }));
   for (const bind of ['0.0.0.0', '"* -::*"', '"0.0.0.0 ::"']) expect(bound(bind)).toEqual(bound('null'));
@@ -263,14 +268,14 @@ test('the sentinels of redis-ha may bind to every address, and to nothing less',
 });
 
 test.each(['primarySet: store', 'primaryService: { enabled: false }'])(
-  "sentinel's %s identifies Bitnami's valkey",
+  "the value sentinel.%s identifies Bitnami's valkey chart",
   (key) => {
     const { chart, warnings } = loadTexts({ 'v.yaml': `sentinel: { enabled: true, ${key} }\n` });
     expect([chart, warnings.filter((warning) => warning.includes('ignored'))]).toEqual(['bitnami/valkey', []]);
   },
 );
 
-describe('a chart in the repository of a release', () => {
+describe('a chart stored in the Git repository of a release', () => {
   const argo = (helm: string): string =>
     `apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: { name: q }\nspec:\n  source: { repoURL: "https://git.example", path: charts/cache${helm} }\n`;
   const FLUX =
@@ -301,7 +306,7 @@ describe('a chart in the repository of a release', () => {
       { 'a.yaml': FLUX },
       { 'charts/cache/Chart.yaml': WRAPPER, 'charts/cache/values.yaml': `store:\n  ${ALONE}` },
     ],
-  ])('is identified by its Chart.yaml: %s', (_what, given, others) => {
+  ])("a chart in the release's repository is identified by its Chart.yaml: %s", (_what, given, others) => {
     const { chart, chartVersion, processes } = loadTexts(given, others);
     expect([chart, chartVersion, processes.length]).toEqual(['bitnami/redis', '18.6.4', 1]);
   });
@@ -309,7 +314,7 @@ describe('a chart in the repository of a release', () => {
   test.each([
     ['of another maker', { 'charts/cache/Chart.yaml': 'name: redis\nversion: 0.1.0\n' }],
     ['switched off', { 'charts/cache/Chart.yaml': WRAPPER, 'charts/cache/values.yaml': 'store: { enabled: false }\n' }],
-  ])('is refused if it is %s', (_what, others) => {
+  ])("a chart in the release's repository is rejected if it is %s", (_what, others) => {
     expect(refusalOf(() => loadTexts({ 'a.yaml': FLUX }, others))).toContain('no supported Redis chart');
   });
 });

@@ -1,4 +1,7 @@
-/** Logs, INFO and unknown formats are named as such, and prompts around pasted output are skipped. */
+/**
+ * Tests that errors identify logs, INFO output and unknown formats, and that shell prompts around pasted text are
+ * skipped.
+ */
 import { describe, expect, test } from 'vitest';
 import { readInfoSize } from '../../../../../sim/importers/deployment/infoSize.ts';
 import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
@@ -19,7 +22,7 @@ describe.each([
   '\u001b[36mredis_1  |\u001b[0m 2025-03-02T10:00:05.010203040Z ',
   '[pod/redis-node-0/sentinel] ',
   'Mar 02 10:00:05 db1 docker[812]: ',
-])('behind the prefix %j', (prefix) => {
+])('log lines with the prefix %j', (prefix) => {
   test.each([
     '[7] 02 Mar 10:00:05.010 * DB saved on disk',
     '7:S 02 Mar 10:00:05.010 * Connecting to MASTER 10.1.0.1:6379',
@@ -30,7 +33,7 @@ describe.each([
     '\u001b[38;5;6mredis \u001b[38;5;5m10:00:05.01 \u001b[0mINFO  ==> Starting Redis',
     'redis-sentinel[7]: Sentinel ID is 0123',
     '+switch-master store 10.1.0.1 6379 10.1.0.2 6379',
-  ])('%j is a log', (line) => {
+  ])('a file with the line %j is rejected as a log', (line) => {
     for (const file of ['a.log', 'redis.conf', 'a.yaml'])
       expect(refusal(file, `${prefix}${line}\n${prefix}${line}\n`)).toBe(
         `${file}:1: file: is a log of Redis or Sentinel, which does not describe the deployment; ${FORMATS}`,
@@ -38,13 +41,13 @@ describe.each([
   });
 });
 
-test('a log is recognised among the lines of other services, and beside a deployment', () => {
+test("a Redis log is recognised among other services' lines, even when passed with a deployment", () => {
   const log = 'app-1 | listening\nredis-1 | 1:M 02 Mar 2025 10:00:05.010 * Ready to accept connections tcp\n';
   expect(refusalOf(() => loadTexts({ 'c.yaml': COMPOSE, 'up.txt': log }))).toMatch(/^up\.txt:2: file: is a log/);
 });
 
 test.each([INFO, `10.1.0.1:6379> info\n${INFO}`, JSON.stringify(INFO), '# Keyspace\ndb0:keys=1,expires=0\n'])(
-  '%j is output of INFO',
+  '%j is recognised as INFO output, and the error suggests --info',
   (text) => {
     expect(refusal('info.txt', text)).toMatch(/^info\.txt:\d: file: is output of INFO, .* with --info /);
   },
@@ -55,7 +58,7 @@ test.each([
   ['Dockerfile', 'FROM redis:7.4\nCMD ["redis-server"]\n'],
   ['.env', 'REDIS_PORT=6379\n'],
   ['notes.txt', 'Our Redis went down on Monday.\n'],
-])('%s is in no supported format', (file, text) => {
+])('the file %s is rejected as an unsupported format', (file, text) => {
   expect(refusal(file, text)).toBe(`${file}:1: file: is not in a supported format; ${FORMATS}`);
 });
 
@@ -63,7 +66,7 @@ test.each([
   ['c.yaml', 'volumes: { data: }\n', 'c.yaml:1: services: is missing'],
   ['redis.conf', 'prot 6379\n', 'Bad directive'],
   ['server', 'port 6379\n# 1:M 02 Mar 2025 10:00:05.010 * Ready\nprot 6379\n', 'Bad directive'],
-])('a mistake in %s keeps its own error', (file, text, error) => {
+])('a mistake in the file %s gives its specific error, not an unsupported-format error', (file, text, error) => {
   expect(refusal(file, text)).toContain(error);
 });
 
@@ -95,11 +98,11 @@ describe.each([
     COMPOSE,
     'port 7000\n',
     'apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [{ name: r, image: redis }] }\n',
-  ])('is skipped around %j', (text) => {
+  ])('shell prompts are skipped around the pasted text %j', (text) => {
     expect(whatRuns(loadTexts({ pasted: pasted(text) }))).toEqual(whatRuns(loadTexts({ pasted: text })));
   });
 
-  test('counts for line numbers, survives a fix, and does not disturb --info', () => {
+  test('a skipped prompt counts for line numbers, is kept by a fix, and does not affect --info', () => {
     expect(refusal('a.conf', pasted('prot 1\n'))).toMatch(/^a\.conf:3: /);
     expect(editFiles([{ file: 'c.yaml', text: pasted(COMPOSE) }], { kind: 'restart' })?.[0]?.text).toBe(
       pasted(`${COMPOSE}    restart: unless-stopped\n`),
@@ -108,13 +111,16 @@ describe.each([
   });
 });
 
-test.each(['\r\n', '\r'])('a prompt ends at %j, and a prompt alone is no empty redis.conf', (ending) => {
-  expect(loadTexts({ a: `127.0.0.1:6379> cluster nodes\n${NODES}`.replaceAll('\n', ending) }).processes).toHaveLength(
-    3,
-  );
-  expect(refusal('a', `127.0.0.1:6379> cluster nodes${ending}`)).toContain('is not in a supported format');
-});
+test.each(['\r\n', '\r'])(
+  'a prompt line can end with %j, and a prompt alone is not read as an empty redis.conf',
+  (ending) => {
+    expect(loadTexts({ a: `127.0.0.1:6379> cluster nodes\n${NODES}`.replaceAll('\n', ending) }).processes).toHaveLength(
+      3,
+    );
+    expect(refusal('a', `127.0.0.1:6379> cluster nodes${ending}`)).toContain('is not in a supported format');
+  },
+);
 
-test('a prompt between two files is not skipped, since they may be of different servers', () => {
+test('a prompt between two pasted files is an error, since they may belong to different servers', () => {
   expect(refusal('all.conf', '$ cat a.conf\nport 1\n$ cat b.conf\nport 2\n')).toMatch(/^all\.conf:3: /);
 });

@@ -1,4 +1,4 @@
-/** Placement files: who runs where, in which zone, and what that would break. */
+/** Tests placement files, which assign processes to hosts and hosts to zones, and their validation. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import { sentinelTopology } from '../../../../../scenarios/authoring/topologies.ts';
@@ -15,8 +15,8 @@ machines:
 zones: { zone-a: [m1], zone-b: [m2, m3], zone-c: s3 }
 `;
 
-describe('a placement', () => {
-  test('puts processes on computers and these into zones; the others stay, and so do all addresses', () => {
+describe('a placement file', () => {
+  test('a placement assigns hosts and zones, and leaves addresses and process settings unchanged', () => {
     const placed = applyPlacement(topology, PLACE, 'p.yaml');
     expect(placed.machines.map(({ name, host = '-', zone, address }) => `${name} ${host} ${zone} ${address}`)).toEqual([
       'n1 m1 zone-a 10.0.0.1',
@@ -30,7 +30,7 @@ describe('a placement', () => {
     expect(validateTopology(JSON.parse(JSON.stringify(placed)), 'topology')).toEqual(placed);
   });
 
-  test('who shares a pod stays together', () => {
+  test('a placement cannot separate processes that share a pod', () => {
     const pods = sentinelTopology({ replicas: 2, sentinels: 3, quorum: 2, placement: 'beside' });
     const [first, second] = pods.processes
       .filter(({ machine }) => machine === pods.machines[0]?.name)
@@ -55,7 +55,7 @@ describe('a placement', () => {
     ['another word', 'racks: {}', /^p\.yaml:1: racks: unknown key; a placement file has machines and zones$/],
     ['a list', '- a', /^p\.yaml:1: file: must be a map/],
     ['a name that is none', 'machines: { "a b": [n1] }', /^p\.yaml:1: machines\.a b: 'a b' is not a valid name$/],
-  ])('refuses %s', (_what, text, message) => {
+  ])('an invalid placement file is rejected with its line and key: %s', (_what, text, message) => {
     expect(() => applyPlacement(topology, text, 'p.yaml')).toThrow(ScenarioError);
     expect(() => applyPlacement(topology, text, 'p.yaml')).toThrow(message);
   });

@@ -1,7 +1,7 @@
-/** Deployments in every format that fixes can edit. Many set `appendfsync no` or a sentinel's timeouts themselves. */
+/** Sample deployments in every format that fixes can edit. Many already set `appendfsync no` or sentinel timeouts. */
 export interface Sample {
   readonly files: Readonly<Record<string, string>>;
-  /** Files that they refer to, and that the user does not pass. */
+  /** Files that the deployment refers to, but that the user does not pass. */
   readonly beside?: Readonly<Record<string, string>>;
   readonly chart?: string;
 }

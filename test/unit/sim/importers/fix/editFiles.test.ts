@@ -30,8 +30,8 @@ services:
       - REDIS_SENTINEL_QUORUM=1
 `;
 
-describe('mends in a compose file', () => {
-  test('change the lines that say it, and no others', () => {
+describe('fixes in a Compose file', () => {
+  test('a quorum fix changes only the line of the Compose file that sets the quorum', () => {
     const after = edited('c.yaml', COMPOSE, { kind: 'quorum', quorum: 2 });
     expect(after).toBe(COMPOSE.replace('QUORUM=1', 'QUORUM=2'));
     expect(editsOf([{ file: 'c.yaml', text: COMPOSE }], [{ file: 'c.yaml', text: after ?? '' }])).toEqual([
@@ -39,28 +39,28 @@ describe('mends in a compose file', () => {
     ]);
   });
 
-  test('lines that only stand further left or right are none', () => {
+  test('a line whose indentation alone changed is not reported as an edit', () => {
     const before = 'a:\n  b:\n      c: 1\n      d: 2\n';
     expect(
       editsOf([{ file: 'c.yaml', text: before }], [{ file: 'c.yaml', text: 'a:\n  b:\n    c: 1\n    d: 3\n' }]),
     ).toEqual([{ file: 'c.yaml', line: 4, text: 'd: 3', indent: 4 }]);
   });
 
-  test('reach variables in lists and in maps', () => {
+  test('a fix adds environment variables in both list and map syntax', () => {
     const after = edited('c.yaml', COMPOSE, { kind: 'directive', words: ['min-replicas-to-write', '1'] });
     expect(after).toContain('      - REDIS_EXTRA_FLAGS=--min-replicas-to-write 1\n');
     expect(after).toContain('      REDIS_EXTRA_FLAGS: --min-replicas-to-write 1\n');
     expect(after).toContain('image: docker.io/bitnami/redis:7.2 # as in production\n');
   });
 
-  test('a password goes to everybody who needs it, and the permission to have none goes', () => {
+  test('a password fix updates every service that needs it, and removes ALLOW_EMPTY_PASSWORD', () => {
     const after = edited('c.yaml', COMPOSE, { kind: 'password', password: 'secret' }) ?? '';
     expect(after).not.toContain('ALLOW_EMPTY_PASSWORD');
     expect(after.match(/REDIS_PASSWORD[=:] ?\$\{REDIS_PASSWORD:\?\}/g)).toHaveLength(2);
     expect(after.match(/REDIS_MASTER_PASSWORD[=:] ?\$\{REDIS_PASSWORD:\?\}/g)).toHaveLength(2);
   });
 
-  test('sentinels are multiplied, or added where there are none', () => {
+  test('a sentinel fix scales up the sentinel service, or adds one if there is none', () => {
     expect(edited('c.yaml', COMPOSE, { kind: 'sentinels', count: 3, quorum: 2 })).toContain(
       '    deploy:\n      replicas: 3\n',
     );
@@ -70,7 +70,7 @@ describe('mends in a compose file', () => {
     expect(after).toContain('- REDIS_MASTER_HOST=main\n');
   });
 
-  test('the official image gets its directives on the command line', () => {
+  test('a fix for the official image adds its directives to the command line', () => {
     const text = 'services:\n  cache:\n    image: redis:7.0\n    command: redis-server --save ""\n';
     expect(edited('c.yaml', text, { kind: 'appendOnly' })).toContain(
       'command: redis-server --save "" --appendonly yes\n',
@@ -80,14 +80,14 @@ describe('mends in a compose file', () => {
     );
   });
 
-  test('words are quoted as those beside them are', () => {
+  test('arguments added by a fix are quoted like the existing arguments', () => {
     const text = 'services:\n  cache:\n    image: redis:7.0\n    command: ["redis-server", "--save", ""]\n';
     expect(edited('c.yaml', text, { kind: 'directive', words: ['min-replicas-to-write', '1'] })).toContain(
       '["redis-server", "--save", "", "--min-replicas-to-write", "1"]\n',
     );
   });
 
-  test('redis-cli gets what a client needs, and what a shell is told is left alone', () => {
+  test('a password fix adds -a to redis-cli, and does not edit commands that run in a shell', () => {
     const node = 'services:\n  node:\n    image: redis:7.0\n    command: redis-server --cluster-enabled yes\n';
     const password: Fix = { kind: 'password', password: 'secret' };
     const after = edited(
@@ -107,7 +107,7 @@ describe('mends in a compose file', () => {
     );
   });
 
-  test("spacing and empty lines are nobody else's business", () => {
+  test('a fix preserves the spacing and blank lines of the rest of the file', () => {
     const text = COMPOSE.replace('# ours\n', '# ours\n\n\nx-web:   {image: web, ports: [ 80 ]}   # spaced as it is\n')
       .replace('REDIS_MASTER_HOST: main', 'REDIS_MASTER_HOST:    main')
       .concat('\n\nnetworks: { a: {}, b: {} }\n\n');
@@ -121,44 +121,44 @@ describe('mends in a compose file', () => {
     ).toBe(text);
   });
 
-  test('containers of one service share no volume', () => {
+  test('a volume fix skips a scaled service, whose containers would share the volume', () => {
     const after = edited('c.yaml', COMPOSE, { kind: 'volume' }) ?? '';
     expect(after).toContain('- main-data:/bitnami/redis/data');
     expect(after).not.toContain('replica-data');
     expect(after).toContain('volumes:\n  main-data: {}\n');
   });
 
-  test('what it cannot say is left to others', () => {
+  test('editFiles returns null for a fix that the Compose file cannot express', () => {
     expect(edited('c.yaml', COMPOSE, { kind: 'place', machines: {}, zones: {} })).toBeNull();
     expect(edited('c.yaml', 'services:\n  app:\n    image: nginx\n', { kind: 'quorum', quorum: 2 })).toBeNull();
   });
 });
 
-describe('mends in Helm values', () => {
+describe('fixes in Helm values', () => {
   const VALUES =
     'cache:\n  # three of them\n  replica:\n    replicaCount: 3\n  commonConfiguration: |-\n    save ""\n  sentinel:\n    enabled: true\n    quorum: 1\n';
 
-  test('under the key of the subchart', () => {
+  test('a fix of Helm values is written under the key of the subchart', () => {
     expect(edited('v.yaml', VALUES, { kind: 'quorum', quorum: 2 })).toBe(VALUES.replace('quorum: 1', 'quorum: 2'));
     expect(edited('v.yaml', VALUES, { kind: 'downAfter', ms: 5000 })).toContain('    downAfterMilliseconds: 5000\n');
     expect(edited('v.yaml', VALUES, { kind: 'failoverTimeout', ms: 20_000 })).toContain('    failoverTimeout: 20000\n');
   });
 
-  test('directives join those that are there', () => {
+  test('a directive fix is appended to an existing commonConfiguration', () => {
     expect(edited('v.yaml', VALUES, { kind: 'directive', words: ['min-replicas-to-write', '1'] })).toMatch(
       /commonConfiguration: \|-\n {4}save ""\n {4}min-replicas-to-write 1\n/,
     );
   });
 });
 
-describe('mends in Helm values that say little', () => {
-  test('a directive keeps the lines that the chart has by itself', () => {
+describe('fixes in minimal Helm values', () => {
+  test("a directive fix does not overwrite the chart's default configuration", () => {
     expect(
       edited('v.yaml', 'sentinel:\n  enabled: true\n', { kind: 'directive', words: ['min-replicas-to-write', '1'] }),
     ).toBe('sentinel:\n  enabled: true\nreplica:\n  configuration: |\n    min-replicas-to-write 1\n');
   });
 
-  test('a volume is for the pods that there are, by the names of their chart', () => {
+  test("a volume fix enables persistence only for deployed pods, using the chart's key names", () => {
     expect(edited('v.yaml', 'sentinel:\n  enabled: true\n', { kind: 'volume' })).not.toContain('master');
     expect(edited('v.yaml', 'replica:\n  replicaCount: 2\n', { kind: 'volume' })).toContain(
       'master:\n  persistence:\n    enabled: true\n',
@@ -169,7 +169,7 @@ describe('mends in Helm values that say little', () => {
   });
 });
 
-describe('mends in the values of other charts', () => {
+describe('fixes in the values of other charts', () => {
   test.each<[string, string, Fix, string]>([
     [
       'redis-ha',
@@ -196,9 +196,11 @@ describe('mends in the values of other charts', () => {
       { kind: 'sentinels', count: 3, quorum: 2 },
       'slaveCount: 3\n',
     ],
-  ])('%s', (_what, text, fix, expected) => expect(edited('v.yaml', text, fix)).toContain(expected));
+  ])('a fix uses the value keys of the chart: %s', (_what, text, fix, expected) =>
+    expect(edited('v.yaml', text, fix)).toContain(expected),
+  );
 
-  test('of several files the one that has the last word', () => {
+  test('with several values files, a fix edits the last file that sets the value', () => {
     const files = [
       { file: 'a.yaml', text: 'sentinel:\n  enabled: true\n  quorum: 1\n' },
       { file: 'b.yaml', text: 'sentinel:\n  quorum: 1\n' },
@@ -212,15 +214,15 @@ describe('mends in the values of other charts', () => {
   });
 });
 
-describe('mends in configuration files', () => {
-  test('the last line of a directive is changed, or one is added', () => {
+describe('fixes in configuration files', () => {
+  test('a fix in redis.conf replaces the existing line of a directive, or appends a line', () => {
     expect(edited('redis.conf', 'port 6379\nAppendOnly no\n', { kind: 'appendOnly' })).toBe(
       'port 6379\nappendonly yes\n',
     );
     expect(edited('redis.conf', 'port 6379', { kind: 'appendOnly' })).toBe('port 6379\nappendonly yes');
   });
 
-  test('of a sentinel: for every primary that it watches', () => {
+  test('a fix in sentinel.conf applies to every monitored primary', () => {
     const text =
       'sentinel monitor a 10.0.0.1 6379 1\nsentinel monitor b 10.0.0.2 6379 1\nsentinel down-after-milliseconds a 100\n';
     expect(edited('sentinel.conf', text, { kind: 'quorum', quorum: 2 })).toBe(text.replaceAll('6379 1', '6379 2'));
@@ -234,6 +236,6 @@ describe('mends in configuration files', () => {
   });
 });
 
-test('a placement is a file of its own', () => {
+test('a placement fix is rendered as a separate placement file', () => {
   expect(placementText({ kind: 'place', machines: { m1: ['a', 'b'] }, zones: {} })).toBe('machines:\n  m1: [a, b]\n');
 });

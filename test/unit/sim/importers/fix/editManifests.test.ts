@@ -1,4 +1,4 @@
-/** Fixes in manifests change the lines that say it, wherever these stand, and no others. */
+/** Tests that fixes in Kubernetes manifests change only the relevant lines, wherever those lines are. */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
@@ -40,7 +40,7 @@ spec:
   volumes: [{ name: c, configMap: { name: cache } }, { name: web, configMap: { name: web } }]
 `;
 
-test('in pods', () => {
+test('fixes for a pod edit its mounted configuration, start script and volumes', () => {
   expect(edited(PODS, { kind: 'directive', words: ['min-replicas-to-write', '1'] })).toBe(
     PODS.replace('appendonly yes\n', 'appendonly yes\n    min-replicas-to-write 1\n'),
   );
@@ -49,7 +49,7 @@ test('in pods', () => {
   expect(edited(PODS, { kind: 'volume' })).toContain('persistentVolumeClaim: { claimName: cache-data }');
 });
 
-describe('in a set of pods with a sentinel each', () => {
+describe('fixes in a StatefulSet with a sentinel in each pod', () => {
   const SET = `apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -85,12 +85,12 @@ spec:
   const podOf = (text: string | null): Pod | undefined =>
     importDeployment([{ file: 'a.yaml', text: text ?? '' }], noOtherFiles).machines[0]?.pod;
 
-  test('each gets a node of its own', () => {
+  test('an anti-affinity fix puts each pod on a separate Kubernetes node', () => {
     expect(podOf(SET)).toEqual({ set: 'jobs', graceMs: 30_000, mayShare: true, isOrdered: true });
     expect(podOf(edited(SET, { kind: 'apart' }))).toEqual({ set: 'jobs', graceMs: 30_000, isOrdered: true });
   });
 
-  test('anti-affinity joins the rules that are there, and moves no other line', () => {
+  test('an anti-affinity fix appends to the existing rules and changes no other line', () => {
     const zones = SET.replace(
       '      containers:',
       `      affinity:
@@ -111,7 +111,7 @@ spec:
     );
   });
 
-  test('a budget is changed, or written', () => {
+  test('a budget fix edits the PodDisruptionBudget, or adds one', () => {
     expect(edited(SET, { kind: 'budget', away: 1 })).toBe(`${SET}---\n${BUDGET}`);
     const wide = `${BUDGET.replace('maxUnavailable: 1', 'minAvailable: 1')}---\n${SET}`;
     expect(podOf(wide)?.awayMax).toBe(2);
@@ -119,13 +119,13 @@ spec:
     expect(edited(wide, { kind: 'budget', away: 1 })).not.toContain('minAvailable');
   });
 
-  test('a probe has more patience', () => {
+  test('a liveness fix raises the failureThreshold of the probe', () => {
     expect(edited(SET, { kind: 'liveness', failures: 11 })).toBe(
       SET.replace('failureThreshold: 2', 'failureThreshold: 11'),
     );
   });
 
-  test('sentinels are told the password', () => {
+  test('a password fix in a StatefulSet also adds auth-pass for the sentinels', () => {
     expect(edited(SET, { kind: 'password', password: 'x' })).toBe(
       SET.replace('6379 2\n', '6379 2\n              sentinel auth-pass jobs x\n').replace(
         'ip, jobs]',
@@ -135,11 +135,11 @@ spec:
   });
 });
 
-describe('in resources of operators', () => {
+describe('fixes in custom resources of operators', () => {
   const resource = (group: string, kind: string, spec: string): string =>
     `apiVersion: ${group}/v1\nkind: ${kind}\nmetadata: { name: jobs }\nspec:\n${spec}`;
 
-  test('a RedisFailover keeps what counted before', () => {
+  test('a fix in a RedisFailover keeps the other settings in effect, including operator defaults', () => {
     const text = resource(
       'databases.spotahome.com',
       'RedisFailover',
@@ -154,7 +154,7 @@ describe('in resources of operators', () => {
     );
   });
 
-  test('a RedisSentinel beside its RedisReplication', () => {
+  test('fixes edit a RedisSentinel or its RedisReplication, whichever holds the setting', () => {
     const replication = resource('redis.redis.opstreelabs.in', 'RedisReplication', '  clusterSize: 3\n');
     const sentinel = resource(
       'redis.redis.opstreelabs.in',

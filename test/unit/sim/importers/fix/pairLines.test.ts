@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { pairLines } from '../../../../../sim/importers/fix/pairLines.ts';
 
-describe('lines of a changed text', () => {
-  test('are those before, but for what is new', () => {
+describe('pairLines', () => {
+  test('pairLines maps each unchanged line to its old index, and each new line to -1', () => {
     expect(pairLines(['a', 'x: 1', 'b', 'x: 2'], ['a', 'x: 2', 'b', 'x: 2'])).toEqual([0, -1, 2, 3]);
     expect(pairLines([], ['a'])).toEqual([-1]);
     expect(pairLines(['a', 'b', 'c'], ['c'])).toEqual([2]);
   });
 
-  test('are paired at both ends where thousands differ', () => {
+  test('pairLines still pairs the common start and end when thousands of lines differ', () => {
     const many = (word: string) => Array.from({ length: 3000 }, (_, index) => `${word} ${index}`);
     expect(pairLines(['a', ...many('old'), 'z'], ['a', 'b', ...many('new'), 'z'])).toEqual([
       0,
@@ -19,7 +19,7 @@ describe('lines of a changed text', () => {
     ]);
   });
 
-  test('are paired in order, with equals, and all where nothing changed or something was only added', () => {
+  test('pairLines pairs equal lines in order, and pairs all old lines if lines were only appended', () => {
     const lines = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 12 });
     fc.assert(
       fc.property(lines, lines, lines, (before, after, added) => {

@@ -12,4 +12,4 @@ test.each([
   ['redis-server | tee log', null],
   ['while true; do redis-server; done', null],
   ['redis-server "', null],
-])('%j becomes %j', (script, edited) => expect(withExec(script)).toBe(edited));
+])('withExec of the start script %j returns %j', (script, edited) => expect(withExec(script)).toBe(edited));

@@ -1,4 +1,4 @@
-/** Which chart and version an import uses, what it reports as assumed, and what it refuses. */
+/** Tests which Helm chart and version an import selects, which assumptions it reports, and which values it rejects. */
 import { describe, expect, test } from 'vitest';
 import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
 import type { Fix } from '../../../../../sim/importers/fix/fix.ts';
@@ -38,7 +38,9 @@ test.each([
   [release('redis', '0.20.1', 'oci://ghcr.io/cloudpirates-io/helm-charts'), 'cloudpirates/redis 0.20.1 undefined'],
   [release('valkey', '1.0.2', 'https://valkey.io/valkey-helm'), 'valkey/valkey 1.0.2 undefined'],
   [release('redis', '20.1.0', 'https://mirror.example'), 'bitnami/redis 20.1.0 chart'],
-])('%j is read as %s', (text, expected) => expect(named(load(text))).toBe(expected));
+])('importing %j gives this chart, version and assumed part: %s', (text, expected) =>
+  expect(named(load(text))).toBe(expected),
+);
 
 test.each([
   ['redis', '18.6.3', 'redis-7.2'],
@@ -49,24 +51,24 @@ test.each([
   ['redis-cluster', '~11.0', 'redis-7.4'],
   ['redis-ha', '4.26.6', 'redis-7.2'],
   ['valkey', '2.4.0', 'valkey-8'],
-])('%s %s installs %s', (chart, version, expected) => {
+])('the chart %s at version %s installs %s', (chart, version, expected) => {
   expect(load(release(chart, version, 'bitnami')).processes[0]?.version).toBe(expected);
 });
 
-test('a tag in the values overrides that of the version, and older versions have no memory limit', () => {
+test("an image tag overrides the chart version's default, and older charts set no memory limit", () => {
   const older = load(release('redis', '18.6.3', 'bitnami', 'image: { tag: 7.4.1 }')).processes[0];
   expect([older?.version, older?.memoryBytesMax]).toEqual(['redis-7.4', undefined]);
   expect(load(release('redis', '19.0.0', 'bitnami')).processes[0]?.memoryBytesMax).toBe(192 * 2 ** 20);
 });
 
-test("Bitnami's valkey has its own name for the primary", () => {
+test("Bitnami's valkey chart names the monitored primary myprimary", () => {
   expect(linesOf(load('sentinel: { enabled: true }', 'bitnami/valkey'), 'valkey-node-0-sentinel')).toContain(
     'sentinel parallel-syncs myprimary 1',
   );
 });
 
 describe('--chart', () => {
-  test('is suggested for ambiguous values, and selects the other chart', () => {
+  test('--chart is suggested for ambiguous values, and selects the other chart', () => {
     expect(load(AMBIGUOUS).notes?.at(-1)).toMatch(/ignores persistence, .* pass --chart cloudpirates\/redis$/);
     const topology = load(AMBIGUOUS, 'cloudpirates/redis');
     expect(named(topology)).toBe('cloudpirates/redis 0.34.18 version');
@@ -75,7 +77,7 @@ describe('--chart', () => {
     expect(processNamed(topology, 'redis-0').persistentData).toBe(false);
   });
 
-  test('applies to a subchart and to a release, and takes a version', () => {
+  test('--chart applies to a subchart and to a release, and accepts a version', () => {
     expect(
       named(load('web: { replicaCount: 2 }\nredis: { architecture: replication }', 'cloudpirates/redis@0.16.0')),
     ).toBe('cloudpirates/redis 0.16.0 undefined');
@@ -88,7 +90,9 @@ describe('--chart', () => {
     ['{}', 'bitnami/rediss', /^--chart: no chart named 'bitnami\/rediss'.*bitnami\/redis/],
     ['{}', 'bitnami/redis@new', /^--chart: 'new' is not a version/],
     ['services: { a: { image: redis } }', 'bitnami/redis', /^--chart: v\.yaml has no Helm values$/],
-  ])('refuses %s as %s', (text, chart, message) => expect(refusalOf(() => load(text, chart))).toMatch(message));
+  ])('importing %s with --chart %s is rejected', (text, chart, message) =>
+    expect(refusalOf(() => load(text, chart))).toMatch(message),
+  );
 });
 
 test.each([
@@ -97,13 +101,13 @@ test.each([
   'image: { repository: redis }\ncontroller: { kind: Deployment }',
   'auth: {}\nstorage: {}\nbackup: {}\nworkload: {}',
   'haMode: { enabled: true }',
-])('%j is refused, with the command that renders it', (text) => {
+])('the unsupported values %j are rejected with a hint to use helm template', (text) => {
   expect(refusalOf(() => load(text))).toMatch(
     /^v\.yaml:\d: .* helm template RELEASE CHART -f v\.yaml \| npx --no -- faultline check -$/,
   );
 });
 
-test("the Valkey project's sentinels have their own pods, and version 1.0 counts the primary", () => {
+test("the Valkey project's chart 1.0 has separate sentinel pods, and its replicas include the primary", () => {
   const topology = load(VALKEY);
   expect(topology.machines.map(({ pod }) => pod?.set)).toEqual([
     'valkey',
@@ -125,14 +129,14 @@ test.each<[string, string, Fix, string, string]>([
   ['{}', 'cloudpirates/redis', { kind: 'replicas', count: 2 }, 'redis-2', 'port 6379'],
   [VALKEY, 'valkey/valkey', { kind: 'appendOnly' }, 'valkey-1', 'appendonly yes'],
   [VALKEY, 'valkey/valkey', { kind: 'replicas', count: 2 }, 'valkey-2', 'port 6379'],
-])('a fix of %j uses the keys of %s: %j', (text, chart, fix, process, line) => {
+])('a fix of the values %j uses the keys of the chart %s: %j', (text, chart, fix, process, line) => {
   const [edited] = editFiles([{ file: 'v.yaml', text }], fix, chartChoiceOf(load(text, chart))) ?? [];
   const topology = load(edited?.text ?? '', chart);
   expect(linesOf(topology, process)).toContain(line);
   expect(topology.warnings.filter((warning) => warning.includes('ignored'))).toEqual([]);
 });
 
-describe('rendered manifests give the same deployment as the values', () => {
+describe('rendered manifests compared with values', () => {
   const object = (chart: string, kind: string, name: string, rest: object): string =>
     `---\napiVersion: v1\nkind: ${kind}\nmetadata: { name: ${name}, labels: { helm.sh/chart: ${chart} } }\n${Object.entries(
       rest,
@@ -147,7 +151,7 @@ describe('rendered manifests give the same deployment as the values', () => {
     'sentinel monitor shop ${HOST} 6379 ${AGREE}\nsentinel down-after-milliseconds shop 700\nsentinel failover-timeout shop 9000\nsentinel parallel-syncs shop 1\nAGREE="3"\n';
   const SETTINGS = `enabled: true, quorum: 3, downAfterMilliseconds: 700, failoverTimeout: 9000, ${OFF}`;
 
-  test("CloudPirates' redis", () => {
+  test("rendered manifests of CloudPirates' redis chart give the same deployment as its values", () => {
     const chart = 'redis-0.34.18';
     const pod = {
       initContainers: [
@@ -172,7 +176,7 @@ describe('rendered manifests give the same deployment as the values', () => {
     expect(refusalOf(() => load(rendered))).toMatch(/ConfigMap mine is not in these files/);
   });
 
-  test("the Valkey project's chart with Sentinel", () => {
+  test("rendered manifests of the Valkey project's chart with Sentinel match its values", () => {
     const chart = 'valkey-1.0.0';
     const pod = { containers: [{ name: 'valkey', image: 'valkey/valkey:9.1' }] };
     const rendered = (script: string): string =>

@@ -1,6 +1,6 @@
 /**
- * Values of the Bitnami chart: pods of a data node and a sentinel, the chart's defaults, and one clear line for the
- * rest.
+ * Tests the import of Bitnami chart values: pods with a data node and a sentinel, the chart's defaults, and one-line
+ * errors.
  */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
@@ -30,7 +30,7 @@ const processOf = (topology: Topology, name: string): ProcessSpec => {
 const hostOf = (pod: number): string => `redis-node-${pod}.redis-headless.default.svc.cluster.local`;
 
 describe('importHelmValues', () => {
-  test('the seed, a subchart: three pods, each a machine with a data node and a sentinel', () => {
+  test('the example Helm values import as three pods, each with a data node and a sentinel', () => {
     const topology = importHelmValues([{ file: 'kubernetes.values.yaml', text: SEED }], new ImageVersions(null));
     expect(topology.machines).toEqual(
       [0, 1, 2].map((pod) => ({
@@ -71,7 +71,7 @@ describe('importHelmValues', () => {
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
   });
 
-  test("the seed's sentinels: the chart's defaults, everybody known, names announced", () => {
+  test("sentinels of the Helm example use the chart's defaults, know all peers and announce host names", () => {
     const topology = importHelmValues([{ file: 'kubernetes.values.yaml', text: SEED }], new ImageVersions(null));
     const { directives } = processOf(topology, 'redis-node-1-sentinel');
     expect(directives.filter((words) => words[1] !== 'known-sentinel')).toEqual([
@@ -90,7 +90,7 @@ describe('importHelmValues', () => {
       ['sentinel', 'known-replica', 'mymaster', hostOf(1), '6379'],
       ['sentinel', 'known-replica', 'mymaster', hostOf(2), '6379'],
     ]);
-    // The two that it knows go by the IDs that they have themselves.
+    // Each `known-sentinel` line has the `myid` of the sentinel that it refers to.
     const known = directives.filter((words) => words[1] === 'known-sentinel');
     expect(known.map((words) => words.slice(2, 5))).toEqual([0, 2].map((pod) => ['mymaster', hostOf(pod), '26379']));
     expect(known.map((words) => words[5])).toEqual(
@@ -103,7 +103,7 @@ describe('importHelmValues', () => {
     ]);
   });
 
-  test('at a later start every container asks the sentinels of the other pods', () => {
+  test("on a restart, each container of the chart asks the other pods' sentinels for the primary", () => {
     const topology = importHelmValues([{ file: 'kubernetes.values.yaml', text: SEED }], new ImageVersions(null));
     const entrypoint = {
       ask: {
@@ -121,7 +121,7 @@ describe('importHelmValues', () => {
     expect(processOf(topology, 'redis-node-0-sentinel').entrypoint).toEqual(entrypoint);
   });
 
-  test('five pods, quorum 3, and every other value that decides what runs; at the top of the file', () => {
+  test('top-level Helm values set the pod count, quorum, ports, timeouts and directives', () => {
     const topology = load(`
 fullnameOverride: cache
 clusterDomain: example
@@ -179,7 +179,7 @@ sentinel:
     expect(directives.filter((words) => words[1] === 'known-sentinel')).toHaveLength(4);
   });
 
-  test('addresses instead of names, and no password', () => {
+  test('with useHostnames and auth disabled, the chart uses IP addresses and no password', () => {
     const topology = load(`${MINIMAL}useHostnames: false\n`);
     expect(processOf(topology, 'redis-node-1').directives).toEqual([
       ['port', '6379'],
@@ -195,7 +195,7 @@ sentinel:
     expect(directives.some((words) => /hostnames|auth-pass/.test(words[1] ?? ''))).toBe(false);
   });
 
-  test('one pod asks nobody, and its quorum of two is a warning', () => {
+  test('a single pod queries no sentinels at start, and its quorum of 2 gives a warning', () => {
     const topology = load(`${MINIMAL}replica: { replicaCount: 1 }\n`);
     expect(topology.processes.map(({ entrypoint }) => entrypoint)).toEqual([undefined, undefined]);
     expect(topology.warnings).toEqual([
@@ -203,7 +203,7 @@ sentinel:
     ]);
   });
 
-  test('a password that the chart draws or finds elsewhere is stood in for', () => {
+  test('a password that the chart generates or reads from a Secret gets a placeholder and a warning', () => {
     const drawn = load('sentinel: { enabled: true }\n');
     expect(processOf(drawn, 'redis-node-0').directives).toContainEqual(['requirepass', 'drawn-by-the-chart']);
     expect(drawn.warnings[0]).toBe('v.yaml:1: auth.password: is empty, so the chart generates a random password');
@@ -211,7 +211,7 @@ sentinel:
     expect(secret.warnings[0]).toMatch(/^v\.yaml:1: auth\.existingSecret: names a Secret that is not read; /);
   });
 
-  test('what is ignored or not modelled is said once, with its place', () => {
+  test('each ignored or unmodelled Helm value gives one warning with its location', () => {
     const { warnings } = load(
       `${MINIMAL}
 frobnicate: 1
@@ -331,7 +331,7 @@ metrics: { enabled: true }
       'auth: { password: ge heim }\nsentinel: { enabled: true }',
       /auth\.password: must not contain spaces/,
     ],
-  ])('refuses %s in one line with file, line and key', (_name, text, message) => {
+  ])('invalid Helm values give a one-line error with file, line and key: %s', (_name, text, message) => {
     let said: unknown;
     try {
       load(text);
@@ -343,7 +343,7 @@ metrics: { enabled: true }
     expect((said as ScenarioError).message).toMatch(/^v\.yaml:\d+: \S.*: \S[^\n]*$/);
   });
 
-  test('whatever the text, a topology that a saved run can hold or a ScenarioError of one line', () => {
+  test('randomly corrupted Helm values give either a valid topology or a one-line ScenarioError', () => {
     const lines = SEED.split('\n');
     fc.assert(
       fc.property(fc.nat(lines.length - 1), fc.nat(40), fc.string({ maxLength: 12 }), (line, column, insert) => {
@@ -366,14 +366,14 @@ metrics: { enabled: true }
 const importOne = (text: string, file: string): Topology => importDeployment([{ file, text }], noOtherFiles);
 
 describe('importDeployment', () => {
-  test('tells values of a chart from Docker Compose by what is in the file', () => {
+  test('importDeployment distinguishes Helm values from Compose files by their content', () => {
     expect(importOne(SEED, 'a.yaml').machines[0]?.name).toBe('redis-node-0');
     expect(importOne(readSeed('sentinel.compose.yaml'), 'b.yaml').machines[0]?.name).toBe('redis-main');
     expect(isHelmValues([{ file: 'c.yaml', text: 'services: {}\nsentinel: {}\n' }])).toBe(false);
     expect(() => importOne('some: thing\n', 'd.yaml')).toThrow(/^d\.yaml:1: file: is not in a supported format/);
   });
 
-  test('of a subchart `enabled` is a condition, and nothing that is not said is warned of', () => {
+  test('a subchart with enabled: false is imported with a warning, and absent keys give no warnings', () => {
     const { warnings } = load(
       `cache:\n  enabled: false\n  sentinel: { enabled: true }\n  replica: { persistence: { enabled: false } }\n`,
     );

@@ -1,4 +1,4 @@
-/** Which chart a file of values is for, however little it says. */
+/** Tests the detection of the chart that a values file belongs to, even if the file sets very few values. */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import type { Topology } from '../../../../../sim/topology/topology.ts';
@@ -6,7 +6,7 @@ import { refusalOf } from '../../topology/refusalOf.ts';
 
 const load = (text: string): Topology => importDeployment([{ file: 'v.yaml', text }], noOtherFiles);
 
-describe('values that say little', () => {
+describe('minimal Helm values', () => {
   test.each<[string, string, string, number]>([
     ['nothing', '{}\n', 'redis-master-0', 4],
     ['a subchart that is wanted', 'redis: { enabled: true }\n', 'redis-master-0', 4],
@@ -24,21 +24,21 @@ describe('values that say little', () => {
     ['HAProxy, as redis-ha has it', 'haproxy: { enabled: true }\n', 'redis-ha-server-0', 6],
     ['a password, as Bitnami had it before version 14', 'redis: { password: x }\n', 'redis-master-0', 3],
     ['a name alone', 'valkey: { enabled: true }\n', 'valkey-primary-0', 4],
-  ])('%s', (_what, text, first, count) => {
+  ])('the chart is inferred from minimal values: %s', (_what, text, first, count) => {
     const { processes } = load(text);
     expect([processes[0]?.name, processes.length]).toEqual([first, count]);
   });
 
-  test('what was guessed is said', () => {
+  test('the importer warns only when it has to guess the chart', () => {
     expect(load('{}').warnings).toContain("v.yaml:1: file: does not identify its chart; assuming Bitnami's redis");
     expect(load('redis-cluster: {}\n').warnings.filter((warning) => warning.includes('assuming'))).toEqual([]);
   });
 
-  test("the image's start script, as older versions of the chart name it", () => {
+  test("the command /run.sh, as older chart versions set it, is accepted as the image's start script", () => {
     expect(load('master: { command: /run.sh }\nreplica: { command: ["/run.sh"] }\n').processes).toHaveLength(4);
   });
 
-  test("a probe or a hook of their own takes the place of the chart's, as far as it is understood", () => {
+  test("a custom probe or hook replaces the chart's, or is dropped with a warning if unsupported", () => {
     const own = (text: string): Topology => load(`auth: { password: x }\n${text}`);
     const replica = ({ processes }: Topology): unknown => processes.find(({ name }) => name === 'redis-replicas-0');
     expect(
@@ -59,7 +59,7 @@ describe('values that say little', () => {
   });
 });
 
-describe('what is not for these charts', () => {
+describe('values that no supported chart accepts', () => {
   test.each<[string, string, RegExp]>([
     [
       'where an application finds its Redis',
@@ -87,5 +87,7 @@ describe('what is not for these charts', () => {
       'redis: { enabled: true }\nredis-cluster:\n  enabled: true\n',
       /^v\.yaml:3: redis-cluster: is one of several deployments in this file \(redis is another\); /,
     ],
-  ])('%s', (_what, text, message) => expect(refusalOf(() => load(text))).toMatch(message));
+  ])('values that do not install exactly one supported chart are rejected: %s', (_what, text, message) =>
+    expect(refusalOf(() => load(text))).toMatch(message),
+  );
 });

@@ -1,6 +1,5 @@
 /**
- * Values of the charts besides `redis` with sentinels: without them, as a cluster, for Valkey, under any name, and
- * spread.
+ * Tests Bitnami chart values for Redis without sentinels, Redis Cluster, Valkey, renamed subcharts and pod placement.
  */
 import { describe, expect, test } from 'vitest';
 import { ImageVersions } from '../../../../../sim/importers/imageVersions.ts';
@@ -19,8 +18,8 @@ const one = (topology: Topology, name: string): ProcessSpec => {
 
 const HOST = 'redis-master-0.redis-headless.default.svc.cluster.local';
 
-describe('the chart redis without sentinels', () => {
-  test('its own defaults: one primary, three replicas, the append-only file, a password that is drawn', () => {
+describe('the redis chart without sentinels', () => {
+  test('the redis chart defaults to one primary, three replicas, AOF and a generated password', () => {
     const topology = load('architecture: replication\n');
     expect(topology.processes.map(({ name }) => name)).toEqual([
       'redis-master-0',
@@ -48,7 +47,7 @@ describe('the chart redis without sentinels', () => {
     expect(validateTopology(JSON.parse(JSON.stringify(topology)), 'topology')).toEqual(topology);
   });
 
-  test('each part has its own values', () => {
+  test('the master and replica sections of the redis chart configure their own pods', () => {
     const topology = load(`
 fullnameOverride: cache
 auth: { enabled: false }
@@ -69,13 +68,13 @@ replica: { replicaCount: 1, extraFlags: ["--maxmemory-policy volatile-ttl"], con
     ]);
   });
 
-  test('alone', () => {
+  test('the standalone architecture of the redis chart gives a single server', () => {
     expect(load('architecture: standalone\n').processes.map(({ name }) => name)).toEqual(['redis-master-0']);
   });
 });
 
-describe('the chart redis-cluster', () => {
-  test('its own defaults: six nodes, made a cluster with one replica each', () => {
+describe('the redis-cluster chart', () => {
+  test('the redis-cluster chart creates a six-node cluster with one replica per primary by default', () => {
     const topology = load('cluster:\n  nodes: 6\n');
     expect(topology.cluster).toEqual({ create: [0, 1, 2, 3, 4, 5].map((pod) => `redis-cluster-${pod}`), replicas: 1 });
     expect(one(topology, 'redis-cluster-4')).toMatchObject({
@@ -93,7 +92,7 @@ describe('the chart redis-cluster', () => {
     expect(topology.warnings).toEqual(['v.yaml:1: password: is empty, so the chart generates a random password']);
   });
 
-  test('as a subchart under another name, with its own settings', () => {
+  test('the redis-cluster chart is imported with its settings as a subchart under another name', () => {
     const topology = load(`
 global: { redis: { password: geheim } }
 redis-shards:
@@ -135,11 +134,13 @@ redis-shards:
       'cluster: { nodes: 6 }\nredis:\n  configmap: |\n    appendfsync always\n    appendfsync sometimes\n',
       /^v\.yaml:5: redis\.configmap: the server rejects 'appendfsync sometimes': argument\(s\) must be one of the following: /,
     ],
-  ])('refuses %s', (_what, text, message) => expect(() => load(text)).toThrow(message));
+  ])('invalid redis-cluster values are rejected with their line and key: %s', (_what, text, message) =>
+    expect(() => load(text)).toThrow(message),
+  );
 });
 
 describe('the charts for Valkey', () => {
-  test('with sentinels, by its own names', () => {
+  test('the valkey chart with sentinels uses its own pod names and the key primarySet', () => {
     const topology = load(`
 valkey:
   image: { tag: 8.0.1 }
@@ -165,7 +166,7 @@ valkey:
     expect(topology.notes?.[0]).toBe('the images correspond to Valkey 8');
   });
 
-  test('without', () => {
+  test('the valkey chart without sentinels configures its primary from the key primary', () => {
     const topology = load(
       'architecture: replication\nprimary: { extraFlags: [--repl-timeout 30], containerPorts: { valkey: 7000 } }\nauth: { password: x }\n',
     );
@@ -180,7 +181,7 @@ valkey:
   });
 });
 
-describe('where pods run', () => {
+describe('placement of pods', () => {
   const zonesOf = (replica: string): readonly string[] =>
     load(`auth: { enabled: false }\nsentinel: { enabled: true }\nreplica:\n${replica}`).machines.map(
       ({ zone }) => zone,
@@ -204,5 +205,7 @@ describe('where pods run', () => {
       ['zone-a', 'zone-b', 'zone-c'],
     ],
     ['a zone for all', '  nodeSelector: { topology.kubernetes.io/zone: eu-1 }\n', ['eu-1', 'eu-1', 'eu-1']],
-  ])('%s', (_what, replica, zones) => expect(zonesOf(replica)).toEqual(zones));
+  ])('the zones of pods follow their scheduling constraints: %s', (_what, replica, zones) =>
+    expect(zonesOf(replica)).toEqual(zones),
+  );
 });
