@@ -1,4 +1,4 @@
-/** Changes of a deployment or of the options that must not make a verdict better, or must not change it at all. */
+/** Metamorphic tests of `check`: changes to a deployment or its options that must not improve or change a verdict. */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -56,7 +56,7 @@ test('on a single server, removing persistence never turns a failed loss require
   expect(failed).toBeGreaterThan(0);
 });
 
-describe.each(['standalone', 'replication'] as const)('of a %s deployment', (kind) => {
+describe.each(['standalone', 'replication'] as const)('the budget of a check of a %s deployment', (kind) => {
   test('a smaller budget never turns a failure into a pass', async () => {
     await fc.assert(
       fc.asyncProperty(anySettings(kind), async (settings) => {
@@ -84,7 +84,7 @@ describe.each(['standalone', 'replication'] as const)('of a %s deployment', (kin
   });
 });
 
-/** They sort in another order than the original names, and say the opposite of what the services are. */
+/** Returns a service name that sorts differently from the original and suggests the wrong role. */
 const misleading = (name: string): string =>
   name
     .replace('main', 'z-replica')
@@ -92,7 +92,7 @@ const misleading = (name: string): string =>
     .replace('watch', 'app')
     .replace(/node(\d)/, (_, digit: string) => `n${9 - Number(digit)}`);
 
-describe.each(['replication', 'sentinel', 'cluster'] as const)('in a %s deployment', (kind) => {
+describe.each(['replication', 'sentinel', 'cluster'] as const)('service names in a %s deployment', (kind) => {
   test('renaming and reordering the services changes no verdict on which all seeds agree', async () => {
     const faults = fc.constantFrom('kill', 'pause', 'restart', 'replace', 'power', 'partition-with-clients');
     const order = fc.shuffledSubarray([0, 1, 2, 3, 4, 5, 6], { minLength: 7 });
@@ -101,7 +101,7 @@ describe.each(['replication', 'sentinel', 'cluster'] as const)('in a %s deployme
       fc.asyncProperty(anySettings(kind), faults, order, async (settings, fault, places) => {
         const made = new Runs();
         const primary = kind === 'cluster' ? 'node1' : 'main';
-        /** For each requirement its verdict, or null if the seeds disagree. */
+        /** Returns whether each requirement is met, or null where the seeds disagree. */
         const verdictsOf = async (file: DeploymentFile, name: string): Promise<readonly (boolean | null)[]> => {
           const verdicts: (boolean | null)[] = [];
           for (const require of ROBUST_REQUIREMENTS) {
@@ -129,14 +129,14 @@ describe.each(['replication', 'sentinel', 'cluster'] as const)('in a %s deployme
   });
 });
 
-/** Two seeds can agree by chance on whether one write is lost, but not on these. */
+/** Requirements that do not depend on the loss of a single write, on which two seeds could agree by chance. */
 const ROBUST_REQUIREMENTS = ['survives=1failure', 'rto<=1500ms', 'rto<=19s', 'rpo<=15s', 'lost<=50%'];
 
 describe.each([
   ['one-host.compose.yaml', 'main/partition-with', 'isolated'],
   ['unknown-writes.compose.yaml', 'kill', 'dataset'],
-])('%s', (name, only, extent) => {
-  test('what is lost does not depend on how long the fault lasts', async () => {
+])('data loss in %s', (name, only, extent) => {
+  test('the reported extent of data loss does not depend on how long the fault lasts', async () => {
     const file = { file: name, text: readFileSync(`test/gate/cases/${name}`, 'utf8') };
     for (const withinMs of [20_000, 120_000]) {
       const { ok, report } = await new Runs().check(file, { only, withinMs, require: 'rpo<=60s' });

@@ -1,18 +1,18 @@
 /**
- * For each kind of inferred statement: whether its conclusion is true of the run. For each assumption: whether it held.
- * An inference is false if all its assumptions held and its conclusion does not.
+ * Checks the statements that `explain` infers from logs, and their assumptions, against the simulated run. An inference
+ * counts as false if all its assumptions held but its conclusion does not.
  */
 import type { Assumption, InferredKind, UnknownKind } from '../../../sim/logs/incidents/finding.ts';
 import { type Check, SHOWN, happened } from './shownChecks.ts';
 import { type Claim, NETWORK, TOLERANCE_MS } from './truth.ts';
 
-/** Faults that keep clients waiting, and of which the server logs nothing. */
+/** Matches the faults that make clients wait but leave nothing in the server's log. */
 const UNLOGGED = /^(?:pause|stuckDisk|slowDisk)$|"PAUSE"/;
 
 const spanOf = ({ incident: { outage, fromMs, toMs }, earliest, latest }: Claim) =>
   [earliest(Math.min(fromMs, outage?.began.earliestMs ?? outage?.began.latestMs ?? fromMs)), latest(toMs)] as const;
 
-/** The times of day in a statement, on the report's clock. */
+/** Returns the times of day in a statement's text, as milliseconds on the report's clock. */
 const timesIn = ({ text, incident }: Claim): number[] =>
   [...text.matchAll(/\d\d:\d\d:\d\d\.\d/g)].map(([time]) =>
     Date.parse(`${new Date(incident.fromMs).toISOString().slice(0, 11)}${time}Z`),
@@ -21,7 +21,7 @@ const timesIn = ({ text, incident }: Claim): number[] =>
 const stepIn = (claim: Claim, what: RegExp, nodes: readonly string[] | null, earlierMs = 0): boolean =>
   claim.truth.steps(what, nodes, spanOf(claim)[0] - earlierMs, spanOf(claim)[1]).length > 0;
 
-/** The servers that the incident makes the primary of its shard, each from the line that says so. */
+/** Returns the servers that the incident treats as primary of its shard, and the time when the successor took over. */
 const tenuresOf = (claim: Claim) => {
   const { truth, incident, primary, successor } = claim;
   const changes = incident.statements
@@ -39,29 +39,32 @@ const tenuresOf = (claim: Claim) => {
   return { replacedMs, all: [...primary, ...successor, ...changes.flatMap(({ nodes }) => nodes)] };
 };
 
-/** Whether an outage is dated on the stated assumption that a machine stayed up, and that did not. */
+/** Returns whether an outage's times rely on the assumption that no machine rebooted, although one did. */
 export const isHiddenReboot: Check = (claim) =>
   claim.incident.statements.some(({ kind, assumes }) => kind === 'outage' && assumes?.includes('noReboot')) &&
   !ASSUMED.noReboot(claim);
 
-/** In an excerpt, what a replica calls its primary may be a replica too. */
+/** Returns whether the supposed primary is really a replica, which an excerpt of its replica's log cannot show. */
 const isHiddenReplica: Check = ({ truth, primary, lines: [first] }) =>
   !truth.isWhole &&
   !primary.includes(first?.server ?? '') &&
   truth.events(['role'], primary, 0, first?.atMs ?? 0).at(-1)?.isPrimary === false;
 
-/** What no other assumption excuses: the primary ran at the earliest beginning, and one ran by the latest end. */
+/**
+ * Checks an outage's outer bounds, which must be right even if assumptions fail: the primary was running at the
+ * earliest start, and some primary was running by the latest end.
+ */
 const hasTrueLimits: Check = (claim) => {
   const { truth, incident, primary, earliest, latest } = claim;
   const { began, ended } = incident.outage ?? { began: null, ended: null };
   if (began === null || began.latestMs === null) return false;
   if (claim.statement.assumes?.includes('used') && isHiddenReplica(claim)) return true;
-  // An excerpt need not name the successor.
+  // A log excerpt may not name the successor, so accept any server that was promoted during the incident.
   const unnamed = truth.isWhole
     ? []
     : truth.events(['role'], null, ...spanOf(claim)).filter(({ change }) => change === 'promoted');
   const all = [...tenuresOf(claim).all, ...unnamed.map(({ node }) => node)];
-  // Nor need it show that the cluster was down already, against the stated assumption.
+  // A log excerpt may not show that the cluster was already down, contrary to the stated assumption.
   const isHiddenState =
     !truth.isWhole && truth.run.scenario.topology.cluster !== undefined && claim.statement.assumes?.includes('served');
   const [sinceMs, endMs] = [isHiddenReboot(claim) || isHiddenState ? null : began.earliestMs, ended?.latestMs ?? null];
@@ -73,7 +76,10 @@ const hasTrueLimits: Check = (claim) => {
   );
 };
 
-/** No write was acknowledged from its latest beginning to its earliest end, and no pause had begun sooner. */
+/**
+ * Checks that no write was acknowledged between an outage's latest start and earliest end, and that the primary was not
+ * already paused before it.
+ */
 const outage: Check = (claim) => {
   const { truth, incident, primary, successor, earliest, latest } = claim;
   const { began, ended } = incident.outage ?? {};
@@ -104,13 +110,13 @@ const minority: Check = (claim) =>
   stepIn(claim, /^(?:kill|stop|power|pause|terminate|recreate|\w+Disk|ioError)$/, null, 10_000) ||
   stepIn(claim, NETWORK, null, 10_000);
 
-/** A report says nothing of the time before its first line. */
+/** Checks that no write was lost during the incident. The time before the first log line is not covered. */
 const nothingLost: Check = (claim) => {
   const [fromMs, toMs] = spanOf(claim);
   return claim.truth.lost(claim.primary, Math.max(fromMs, claim.truth.lines[0]?.atMs ?? 0), toMs).length === 0;
 };
 
-/** No write is shorter than 30 bytes. */
+/** Checks a stated upper bound on the lost bytes, given that every write takes at least 30 bytes. */
 const atMost: Check = (claim) => {
   const bytes = Number(/most ([\d,]+) bytes/.exec(claim.text)?.[1]?.replaceAll(',', ''));
   const lastMs = claim.statement.kind === 'lagging' ? (claim.lines[0]?.atMs ?? 0) : Infinity;
@@ -130,10 +136,10 @@ const atMost: Check = (claim) => {
   );
 };
 
-/** The ledger counts each write of the primary in that time as lost, unless it could not read the data back. */
+/** Returns whether the ledger counts all the primary's writes in the interval as lost, or could not read them back. */
 const allLost = ({ truth, primary }: Claim, fromMs: number, toMs: number): boolean => {
   const { lostWrites, unknown, superseded } = truth.run.report.ledger;
-  // Without offsets, it cannot tell a lost write of a register from an overwritten one.
+  // Without replication offsets, the ledger cannot distinguish a lost write to a register from an overwritten one.
   const unseen = lostWrites.some(({ position }) => position === null) ? superseded : 0;
   const lost = lostWrites.filter(
     ({ node, acknowledgedMs }) => primary.includes(node ?? '') && acknowledgedMs >= fromMs,
@@ -144,13 +150,13 @@ const allLost = ({ truth, primary }: Claim, fromMs: number, toMs: number): boole
   );
 };
 
-/** The start that a statement cites last, and the end before it. */
+/** Returns the last server start that a statement cites, and that server's preceding exit. */
 const restartOf = ({ truth, lines }: Claim) => {
   const ready = lines.findLast(({ text }) => /Ready to accept/.test(text));
   return { ready, end: truth.events(['ended'], [ready?.server ?? ''], 0, ready?.atMs ?? 0).at(-1) };
 };
 
-/** The clients' writes to its shard, before the loss. */
+/** Counts the client writes to the incident's shard before the first line that the statement cites. */
 const writesBefore = ({ truth, primary, lines }: Claim) => {
   const shard = truth.run.scenario.topology.cluster === undefined ? Object.keys(truth.run.logs) : primary;
   const untilMs = lines[0]?.atMs ?? 0;
@@ -161,11 +167,11 @@ const everything: Check = (claim) => {
   const { lostWrites, unknown } = claim.truth.run.report.ledger;
   const { shard, untilMs, count } = writesBefore(claim);
   const lost = lostWrites.filter(({ node, acknowledgedMs }) => shard.includes(node ?? '') && acknowledgedMs <= untilMs);
-  // Registers that were overwritten before count as superseded, and the plan may have deleted keys.
+  // Half is enough, because overwritten registers count as superseded and the plan may have deleted keys.
   return unknown > 0 || (count > 0 && lost.length >= count / 2);
 };
 
-/** The part of a kind's claim that must be true whatever it assumes. */
+/** For each kind of inference, a check of the part that must be true even if its assumptions fail. */
 export const CERTAIN: Partial<Record<InferredKind, Check>> = {
   outage: hasTrueLimits,
   cutOff: (claim) =>
@@ -319,7 +325,7 @@ const isOtherPromoted = (claim: Claim): boolean =>
     .events(['role'], null, spanOf(claim)[0], Infinity)
     .some(({ change, wasPrimary, isPrimary }) => isPrimary && (change === 'promoted' || wasPrimary === false));
 
-/** In an excerpt, the missing log of a promoted server that then ended is a gap. */
+/** Returns whether a promoted server later exited. An excerpt without that server's log is then incomplete. */
 const hasSuccessorEnded = (claim: Claim): boolean =>
   claim.truth
     .events(['role'], null, 0, spanOf(claim)[1])
@@ -331,7 +337,7 @@ const hasSuccessorEnded = (claim: Claim): boolean =>
 export const ASSUMED: Record<Assumption, Check> = {
   complete: (claim) =>
     !claim.truth.hasWrongClock && (claim.truth.isWhole || (claim.truth.isUnbroken && !hasSuccessorEnded(claim))),
-  // An excerpt may not show that its server is in a cluster, where one without slots serves nothing.
+  // An excerpt may not show that its server is in a cluster, where a primary without slots serves no writes.
   served: (claim) =>
     !stepIn(claim, UNLOGGED, claim.primary) &&
     (claim.truth.isWhole || claim.truth.run.scenario.topology.cluster === undefined || ASSUMED.slots(claim)),
@@ -381,7 +387,7 @@ export const ASSUMED: Record<Assumption, Check> = {
     !claim.truth.wasPrimary(claim.primary, claim.truth.run.endMs, claim.truth.run.endMs),
 };
 
-/** The given logs of those servers have no such line in the time of the incident. */
+/** Creates a check that the supplied logs of the selected servers have no matching line during the incident. */
 const noLine =
   (words: RegExp, serversOf: (claim: Claim) => readonly string[]): Check =>
   (claim) =>
@@ -395,7 +401,7 @@ const noLine =
 
 const ENDING = /ready to exit|crashed by signal|Guru Meditation/;
 const primaryOf = ({ primary }: Claim) => primary;
-/** Of the lines that came before the first one of a statement. */
+/** Limits a claim's time span to the time before the first line that it cites. */
 const before = (claim: Claim): Claim => ({ ...claim, latest: () => claim.lines[0]?.atMs ?? 0 });
 
 const noFailover: Check = (claim) =>
@@ -406,7 +412,7 @@ const noFailover: Check = (claim) =>
       claim.lines[0]?.atMs ?? 0,
       (claim.truth.lines.at(-1)?.atMs ?? 0) - 1,
     )
-    // CLUSTER RESET makes a removed replica an empty primary, which is no promotion.
+    // CLUSTER RESET turns a removed replica into an empty primary, which does not count as a promotion.
     .filter(({ node, atMs }) => claim.truth.steps(/^removeNode$/, [node], 0, atMs).length === 0)
     .every(
       ({ change, former }) =>
@@ -414,7 +420,7 @@ const noFailover: Check = (claim) =>
     );
 const noEnding: Check = (claim) => noLine(ENDING, primaryOf)(before(claim));
 
-/** For each kind of statement that the logs do not tell something: that they do not. */
+/** For each kind of statement that calls something unknown, a check that the logs really do not show it. */
 export const UNKNOWN: Record<UnknownKind, Check> = {
   disputed: noEnding,
   onlyReplicas: noEnding,

@@ -1,4 +1,7 @@
-/** Compares all that `explain` says of a run's logs with what the simulator knows of that run. There is no default. */
+/**
+ * Compares every statement of `explain` about a run's logs with the simulator's record of that run. Every kind of
+ * statement needs its own check.
+ */
 import type {
   Incident,
   InferredKind,
@@ -14,18 +17,18 @@ import type { Recording } from './recording.ts';
 import { SHOWN } from './shownChecks.ts';
 import { type Claim, TOLERANCE_MS, type TrueLine, Truth } from './truth.ts';
 
-/** `conditional`: its conclusion is wrong, and so is an assumption that it names. */
+/** The verdict on a statement. `conditional` means that the conclusion is wrong, but so is a stated assumption. */
 export type Verdict = 'true' | 'false' | 'conditional';
 
-/** Lines that a report must cite or list, in this test's own words. */
+/** Matches the log lines that a report must cite or list. It is independent of the patterns in `explain`. */
 const NOTABLE =
   / MODE enabled|election won|REPLICAOF \S+ enabled|Reconfiguring myself|\+sdown|\+switch-master|-failover-abort|\+tilt |as failing|Error |Failed |Timeout |is now ready to exit|Truncating|Guru|timedout|overcoming/;
 
-/** Faults that leave a trace of their kind, if they hit a primary. */
+/** Matches the faults that can be identified from the logs when they hit a primary. */
 const TRACED =
   /^(?:kill|stop|recreate|terminate|deletePod|upgrade|fullDisk|slowDisk|stuckDisk|command|promote|partition)$/;
 
-/** These are told only where they end something. */
+/** The kinds of recovery statement, which a report includes only if they end a problem. */
 const RECOVERIES = ['inSync', 'cleared', 'replicaBack', 'clusterUp', 'diskRecovered'];
 
 const OWN_FAULTS = ['shutdown', 'stopped', 'crashed', 'diskError', 'demoted', 'ownReplica'];
@@ -80,7 +83,7 @@ export class Judge {
     if (basis === 'advice')
       return incident.statements.some((one) => one.kind === kind && one.basis !== 'advice') ? 'true' : 'false';
     if (basis === 'shown') return SHOWN[kind as ShownKind](claim) ? 'true' : 'false';
-    // Every report says that it assumes that no clock jumped.
+    // Every report states the assumption that no clock jumped, so a wrong clock makes the verdict conditional.
     if (basis === 'unknown')
       return UNKNOWN[kind as UnknownKind](claim) ? 'true' : truth.hasWrongClock ? 'conditional' : 'false';
     if (ASSUMED.complete(claim) && CERTAIN[kind as InferredKind]?.(claim) === false) return 'false';
@@ -88,14 +91,14 @@ export class Judge {
     return assumes.every((name) => ASSUMED[name](claim)) ? 'false' : 'conditional';
   }
 
-  /** Of all statements if the logs are unbroken, and else of the shown ones. */
+  /** Returns the false statements. For damaged logs, only the statements with the basis `shown` are checked. */
   falseClaims(): Claim[] {
     return this.claims().filter(
       (one) => (this.truth.isUnbroken || one.statement.basis === 'shown') && this.verdictOf(one) === 'false',
     );
   }
 
-  /** For each incident of a primary that a fault with a trace caused: whether its cause is named. */
+  /** Returns whether the report names a cause, for each incident in which an identifiable fault hit a primary. */
   causes(): boolean[] {
     return this.report.incidents.flatMap((incident) => {
       const { truth, latest, primary } = this.truth.claim(
@@ -114,10 +117,10 @@ export class Judge {
     });
   }
 
-  /** False statements, wrong names, overlapping outages, and lines that are neither told nor listed. */
+  /** Returns the report's errors: false statements, wrong names, overlapping outages and ignored notable lines. */
   faults(): string[] {
     const { truth, report } = this;
-    // In a container, a log whose clock goes back cannot be told from those of two servers.
+    // In a container, a log whose clock jumps back looks the same as the logs of two servers.
     const isSteady =
       truth.isWhole && !(truth.hasWrongClock && report.nodes.length > Object.keys(truth.run.logs).length);
     return [
@@ -139,7 +142,7 @@ export class Judge {
     ];
   }
 
-  /** Its lengths are those of the outage, which has a check of its own. */
+  /** Returns the incident summaries that are false. Their durations are covered by the check of the outage. */
   private falseSummaries(): string[] {
     return this.report.incidents.flatMap((incident) => {
       const claim = this.truth.claim(this.report, incident, incident.statements[0] as LogStatement);
@@ -151,7 +154,7 @@ export class Judge {
       const isReplaced = successor.length === 0 || truth.wasPrimaryUnderName(successor, toMs);
       const isTold = (words: RegExp, ...kinds: string[]) =>
         !words.test(text) || incident.statements.some(({ kind }) => kinds.includes(kind));
-      // The primary logs these faults itself, so one of its events must be at that time.
+      // The primary logs these faults itself, so one of its events must support the time in the summary.
       const [, time] = /(?:shut down|fatal error|its data|a replica) (?:at|by) ([\d:]{8})/.exec(text) ?? [];
       const statedMs = Date.parse(`${new Date(incident.fromMs).toISOString().slice(0, 11)}${time}Z`);
       const isTimely =
@@ -174,7 +177,9 @@ export class Judge {
     });
   }
 
-  /** The sentence about the loss is judged by its own words and lines, as the statement of that kind is. */
+  /**
+   * Checks the headline's sentence about data loss, by applying the matching statement's check to its text and lines.
+   */
   private falseHeadlines(): string[] {
     const [summary, loss] = headlineOf(this.report);
     const incident = this.report.incidents.find((one) => one.summary === summary);
@@ -186,7 +191,7 @@ export class Judge {
         : ['nothing', 'saved'];
     const proof = incident.statements.find(({ kind, topic }) => topic === 'loss' && kinds.includes(kind));
     const verdict = proof && this.verdictOf(this.truth.claim(this.report, incident, { ...proof, ...loss }));
-    // It names no assumption, so only "likely" excuses one that failed.
+    // A headline lists no assumptions, so it may rely on a failed assumption only if it contains "likely".
     const isTrue = verdict === 'true' || (verdict === 'conditional' && loss.text.includes('likely'));
     const isDenial =
       loss.text.startsWith('No') && this.report.incidents.some((one) => (one.loss?.extent ?? 'none') !== 'none');
@@ -216,7 +221,9 @@ export class Judge {
     );
   }
 
-  /** The lines of the events that a report shows, and that one of more logs neither cites nor lists. */
+  /**
+   * Returns the event lines that this report shows, but that the report on more complete logs neither cites nor lists.
+   */
   droppedBy(fuller: Judge): string[] {
     const keyOf = ({ server, text }: TrueLine) => `${server} ${shapeOf(text)}`;
     const kept = new Set(fuller.accounted().map(keyOf));
@@ -229,14 +236,17 @@ export class Judge {
       .filter((key) => !kept.has(key));
   }
 
-  /** The lines that statements cite, and those that are listed as not explained. */
+  /** Returns the log lines that the report cites in a statement or lists as unexplained. */
   accounted(): TrueLine[] {
     const { incidents, unexplained } = this.report;
     const places = incidents.flatMap(({ statements }) => statements.flatMap(({ lines }) => lines));
     return [...places, ...unexplained].flatMap((place) => this.truth.lineAt(place) ?? []);
   }
 
-  /** A line is accounted for with its repeats, and with the lines of the same moment. A first sync may fail harmlessly. */
+  /**
+   * Returns the notable lines that the report ignores. A cited line also covers its repeats and the lines logged at the
+   * same time. Errors during a first sync are treated as harmless.
+   */
   private unaccounted(): TrueLine[] {
     const cited = this.accounted();
     const shapes = new Set(cited.map(({ server, text }) => `${server} ${shapeOf(text)}`));

@@ -1,4 +1,4 @@
-/** The oracle of `explain`: real binaries write logs in the simulation, which knows what happened. */
+/** Tests `explain` on logs that real binaries write in the simulation, where the true events are known. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { requireTool } from '../../support/requireTool.ts';
@@ -14,12 +14,12 @@ import { FIRST_SEED, fixedRuns, healthyRun, nameOf, randomRun } from './runs.ts'
 import { IS_NIGHTLY, fewerInCi } from '../../support/tiers.ts';
 
 const TIMEOUT = { timeout: 900_000 };
-/** In the first, a replica is refused hundreds of times a second. */
+/** Runs that are too slow for CI. In the first, a replica is refused hundreds of times a second. */
 const SLOW = ['the old primary has no masterauth', 'cluster/hundred-nodes'];
 
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, index) => FIRST_SEED + index);
 
-/** What the runs have shown so far. */
+/** Accumulates verdicts, named causes and reported outages and losses across runs. */
 class Tally {
   readonly verdicts: Record<string, number> = {};
   readonly causes: boolean[] = [];
@@ -50,16 +50,21 @@ const expectTrue = (run: Recording, name: string, turn: number, tally?: Tally): 
 };
 
 const oracle = (): void => {
-  test.for(REGRESSIONS)('the regression $file', ({ file, name, version, seed }) => {
-    const scenario = JSON.parse(readFileSync(new URL(`regressions/${file}.json`, import.meta.url), 'utf8'));
-    expectTrue(recorded(scenario, seed, version), name, seed);
-  });
+  test.for(REGRESSIONS)(
+    'explain is correct for the logs of the regression case $file',
+    ({ file, name, version, seed }) => {
+      const scenario = JSON.parse(readFileSync(new URL(`regressions/${file}.json`, import.meta.url), 'utf8'));
+      expectTrue(recorded(scenario, seed, version), name, seed);
+    },
+  );
 
   describe('random plans', () => {
     const tally = new Tally();
 
-    test.for(seeds(fewerInCi(200, 9)).map((seed) => [nameOf(seed), seed] as const))('%s', TIMEOUT, ([name, seed]) =>
-      expectTrue(randomRun(seed), name, seed, tally),
+    test.for(seeds(fewerInCi(200, 9)).map((seed) => [nameOf(seed), seed] as const))(
+      'explain is correct for the logs of %s',
+      TIMEOUT,
+      ([name, seed]) => expectTrue(randomRun(seed), name, seed, tally),
     );
 
     test('outages and total losses are reported, and few conclusions rest on a wrong assumption', () => {
@@ -96,7 +101,7 @@ const oracle = (): void => {
     });
   });
 
-  test('a primary that restarts empty is noticed in its own log', TIMEOUT, () => {
+  test("explain detects a primary that restarted empty from that primary's log alone", TIMEOUT, () => {
     const [name, , run] =
       fixedRuns().find(([one]) => one === 'persistence/unpersisted-restart') ?? expect.fail('no run');
     const judge = new Judge(run(), {}, name);
@@ -108,22 +113,24 @@ const oracle = (): void => {
     const tally = new Tally();
 
     for (const [index, [name, version, run]] of fewerInCi([...fixedRuns().entries()], { every: 19 })) {
-      test(`${name} on ${version}`, SLOW.includes(name) ? { tags: 'nightly' } : TIMEOUT, () =>
-        expectTrue(run(), name, index, tally),
+      test(
+        `explain is correct for the logs of ${name} on ${version}`,
+        SLOW.includes(name) ? { tags: 'nightly' } : TIMEOUT,
+        () => expectTrue(run(), name, index, tally),
       );
     }
 
-    test('the cause is named for the faults that leave a trace', () => {
+    test('explain names the cause of faults that can be identified from the logs', () => {
       const { causes } = tally;
       if (IS_NIGHTLY) expectAtLeast(0.8, causes);
       else expect(`${causes.filter(Boolean).length} of ${causes.length}`).toMatchInlineSnapshot(`"11 of 11"`);
     });
   });
 
-  test('runs without a fault give no incident, and nothing that is not explained', { timeout: 3_600_000 }, () => {
+  test('the logs of runs without faults give no incidents and no unexplained lines', { timeout: 3_600_000 }, () => {
     const wanted = fewerInCi(50, 2);
     const clean: string[] = [];
-    // Some workloads crash an old server by themselves, and a new cluster may move a replica.
+    // Skip runs in which the workload alone crashes an old server, or a new cluster migrates a replica.
     const isEventful = ({ events, logs }: Recording) =>
       events.some(({ kind }) => kind === 'ended') ||
       Object.values(logs).some((lines) => lines.some(({ text }) => text.includes('Migrating to orphaned')));

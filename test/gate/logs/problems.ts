@@ -1,4 +1,7 @@
-/** What `explain` gets wrong about the logs of one run: whole as files, through one collector, with each kind of damage, and in excerpts. */
+/**
+ * Finds the errors of `explain` for one run's logs: as complete files, in one log collector's format, with each kind of
+ * damage, and as excerpts.
+ */
 import { COLLECTORS, type Damage, analysed, linesOf, printed } from './collectors.ts';
 import { Judge } from './judgement.ts';
 import { windowProblems } from './windows.ts';
@@ -13,7 +16,7 @@ const DAMAGES: Readonly<Record<string, Damage>> = {
 const FORMATS = Object.entries(COLLECTORS);
 const COLUMNS_MAX = 100;
 const LINES_MAX = 40;
-/** The meaning of one message is shown even if long host names have filled the report. */
+/** Extra lines allowed for one message's explanation, which is shown even if long host names fill the report. */
 const MESSAGE_LINES = 10;
 
 const layoutProblems = ({ report }: Judge): readonly string[] => {
@@ -25,7 +28,10 @@ const layoutProblems = ({ report }: Judge): readonly string[] => {
   ];
 };
 
-/** A replaced container has only the log of its last start. Alone, that must not clear a primary that emptied its replicas. */
+/**
+ * Finds primaries that emptied their replicas, but whose log from the restart on gives a clean report. A replaced
+ * container has only that part of its log.
+ */
 export const falseAllClears = ({ report, truth }: Judge): readonly string[] =>
   report.incidents
     .flatMap(({ statements }) => statements)
@@ -37,7 +43,10 @@ export const falseAllClears = ({ report, truth }: Judge): readonly string[] =>
     })
     .map(({ file, line }) => `all clear: ${file} from line ${line}`);
 
-/** Each problem begins with its kind and a colon. `name` seeds the damage, and `turn` selects the collector. */
+/**
+ * Returns all errors of `explain` for a run, each prefixed with its kind and a colon. `name` seeds the damage to the
+ * logs, and `turn` selects the log collector.
+ */
 export const problemsOf = (whole: Judge, name: string, turn: number): readonly string[] => {
   const { run } = whole.truth;
   const [format, collect] = FORMATS[turn % FORMATS.length] ?? [];

@@ -1,10 +1,10 @@
-/** What a report must not be silent about: the outages that outlast the detection timeout, and the total losses. */
+/** Measures whether `explain` mentions every total data loss and every outage longer than the detection timeout. */
 import type { Judge } from './judgement.ts';
 import type { Truth } from './truth.ts';
 
 export type Mention = 'reported' | 'listed' | 'missed';
 
-/** Without sentinels or a cluster, only replicas detect anything. */
+/** Returns the failure detection timeout. Without sentinels or a cluster, that is the replicas' `repl-timeout`. */
 const detectionMsOf = ({ run }: Truth): number => {
   const text = JSON.stringify(run.scenario.topology);
   const [, ms] = /(?:down-after-milliseconds","[^"]+|cluster-node-timeout)","(\d+)/.exec(text) ?? [];
@@ -12,8 +12,8 @@ const detectionMsOf = ({ run }: Truth): number => {
 };
 
 /**
- * The times in which a probe's writes failed because its shard had no serving primary: the server that it had used
- * last was down, paused, a replica, refusing writes or cut off. A client that is slow to follow is no outage.
+ * Returns the periods in which a probe's writes failed because its shard had no serving primary: it was down, paused, a
+ * replica, refusing writes or partitioned. A client that is slow to find the new primary does not count.
  */
 const outagesOf = (truth: Truth): { fromMs: number; toMs: number }[] => {
   const { failing, served, states } = truth.run;
@@ -30,7 +30,7 @@ const outagesOf = (truth: Truth): { fromMs: number; toMs: number }[] => {
     for (let ms = fromMs; ms < toMs; ms += 100) if (!shard.some((node) => serves(node, ms))) lengthMs += 100;
     return shard.length > 0 && lengthMs > detectionMsOf(truth) ? { fromMs, toMs } : [];
   });
-  // In a cluster, several probes notice one outage.
+  // Remove overlapping periods, because several probes of a cluster can see the same outage.
   return all.filter(
     (one, index) => !all.slice(0, index).some((other) => other.fromMs < one.toMs && one.fromMs < other.toMs),
   );
@@ -42,7 +42,10 @@ const isListed = ({ report, truth }: Judge, fromMs: number, toMs: number): boole
     return atMs >= fromMs && atMs <= toMs;
   });
 
-/** An outage is reported if a stated one overlaps it, and listed if an incident of a primary, a timeout or an unexplained line does. */
+/**
+ * Classifies each true outage: `reported` if it overlaps an outage in the report, `listed` if it overlaps a primary's
+ * incident, a timeout or an unexplained line, and otherwise `missed`.
+ */
 export const outageMentions = (judge: Judge): Mention[] =>
   outagesOf(judge.truth).map(({ fromMs, toMs }) => {
     const isReported = judge
@@ -69,7 +72,7 @@ export const totalLossMentions = (judge: Judge): Mention[] => {
   const data = judge.truth.run.report.outcome?.data;
   if (data?.measured !== true || !['dataset', 'shard'].includes(data.value.extent)) return [];
   const extents = judge.report.incidents.map(({ loss }) => loss?.extent);
-  // A snapshot may be older than all the data.
+  // A loss "since the last snapshot" counts as reported, because the snapshot may be older than all the data.
   const isSinceSnapshot = judge.claims().some(({ statement }) => statement.kind === 'snapshot');
   if (extents.includes('everything') || isSinceSnapshot) return ['reported'];
   return [

@@ -1,4 +1,4 @@
-/** A run's logs together with its truth, which the simulator has recorded with true names and times. */
+/** Records a run's server logs together with what really happened, using the simulator's node names and times. */
 import { realServers } from '../../../scenarios/node/binary/realServers.ts';
 import { testedBinaries } from '../../../scenarios/node/binary/selfTest.ts';
 import type { VersionName } from '../../../engine/versions.ts';
@@ -16,22 +16,22 @@ export interface Served {
   readonly node: string;
   readonly fromMs: number;
   readonly toMs: number;
-  /** The probe that sent it; absent for a client. */
+  /** The availability probe that sent the write. Absent if a workload client sent it. */
   readonly probe?: string;
 }
 
 export interface Recording {
   readonly scenario: ExpandedScenario;
-  /** By server: each line, and the simulated time at which it was written. */
+  /** The log lines of each server, with the simulated time at which each was written. */
   readonly logs: Record<string, { readonly text: string; readonly atMs: number }[]>;
   readonly events: readonly DomainEvent[];
   /** The servers that have had each address, host name or ID. */
   readonly owners: Record<string, string[]>;
   readonly states: readonly NodeHistory[];
-  /** How many slots a node of a cluster takes to be its own, from each time on. */
+  /** The number of slots that each cluster node considers its own, from `atMs` on. */
   readonly slots: readonly { readonly node: string; readonly atMs: number; readonly count: number }[];
   readonly served: readonly Served[];
-  /** The times in which the writes of each probe failed. */
+  /** The periods in which each availability probe's writes failed. */
   readonly failing: readonly { readonly probe: string; readonly fromMs: number; readonly toMs: number }[];
   readonly endMs: number;
   readonly report: Pick<RunReport, 'strikes' | 'ledger' | 'outcome' | 'operator'>;
@@ -62,7 +62,7 @@ const failingIn = ({ probes, kernel }: World): Recording['failing'] =>
     })),
   );
 
-/** `version`: that of the real binary; null for the engine. */
+/** Runs the scenario and records it. `version` selects the real binary, or the engine if it is null. */
 export const recorded = (given: ResolvedScenario, seed: number, version: VersionName | null): Recording => {
   const [logs, owners]: [Recording['logs'], Recording['owners']] = [{}, {}];
   const [events, slots]: [DomainEvent[], Recording['slots'][number][]] = [[], []];

@@ -1,8 +1,10 @@
-/** Runs whose logs have misled `explain`. CI judges them like any other. */
+/** Regression cases for `explain`: runs whose logs are easy to misread. They get the same checks as other runs. */
 import type { VersionName } from '../../../engine/versions.ts';
 
 interface Regression {
-  /** Its scenario is `regressions/FILE.json`, so that it stays the same when the generator changes. */
+  /**
+   * The name of the scenario file, `regressions/FILE.json`. It is stored so that generator changes do not affect it.
+   */
   readonly file: string;
   /** The name of the original run, which seeds the damage to its logs. */
   readonly name: string;

@@ -1,4 +1,4 @@
-/** The runs whose logs the oracle reads, on real binaries of seven versions. */
+/** The runs that produce logs for the tests of `explain`, on real binaries of seven versions. */
 import type { VersionName } from '../../../engine/versions.ts';
 import { withVersions } from '../../../scenarios/authoring/topologies.ts';
 import { scenarios } from '../../../scenarios/index.ts';
@@ -23,7 +23,7 @@ const VERSIONS: readonly VersionName[] = [
 ];
 const FAMILIES = ['sentinel', 'cluster', 'replication', 'persistence'];
 
-/** Each seed of the tests has a thousand of its own. */
+/** The first run seed. Each value of the test seed gets its own range of 1,000 run seeds. */
 export const FIRST_SEED: number = (SEED % 1_000_000) * 1000;
 
 const drawn = (seed: number) => {
@@ -40,26 +40,31 @@ const drawn = (seed: number) => {
 
 export const nameOf = (seed: number): string => `${drawn(seed).name} on ${drawn(seed).version}, seed ${seed}`;
 
-/** The seed also selects the family and the version. */
+/** Records a run with a random plan. The seed also selects the scenario family and the server version. */
 export const randomRun = (seed: number): Recording => recorded(drawn(seed).scenario, seed, drawn(seed).version);
 
-/** The same deployment and clients without any step. */
+/** Records a run with the same deployment and clients as `randomRun`, but with an empty plan. */
 export const healthyRun = (seed: number): Recording =>
   recorded({ ...expandScenario(drawn(seed).scenario, seed), plan: [] }, seed, drawn(seed).version);
 
-/** One binary cannot run an upgrade, nor a directive that only the engine has. */
+/**
+ * Returns whether a fixed scenario can run on a single real binary, which rules out upgrades and engine-only settings.
+ */
 const isRunnable = (scenario: ResolvedScenario): boolean =>
   !scenario.name.endsWith('/random') &&
   unsupportedIn(expandScenario(scenario, 1)) === null &&
   !/"upgrade"|end-overtaken-failovers/.test(JSON.stringify(scenario));
 
-/** In turn, but Redis 6.2 rejects the directives about listpacks. */
+/** Picks versions in rotation, but replaces Redis 6.2 if the scenario has listpack directives, which it rejects. */
 const versionFor = (scenario: ResolvedScenario, index: number): VersionName => {
   const version = VERSIONS[index % VERSIONS.length] as VersionName;
   return version === 'redis-6.2' && JSON.stringify(scenario).includes('listpack') ? 'redis-7.0' : version;
 };
 
-/** The built-in scenarios and the injected defects of `--why`, which have what random plans lack: scripts, passwords and limits. */
+/**
+ * Returns runs of the built-in scenarios and of the `--why` test defects. Unlike random plans, they include scripts,
+ * passwords and limits.
+ */
 export const fixedRuns = () =>
   [
     ...scenarios.map(({ name }) => [name, resolvedScenario(name)] as const),

@@ -1,4 +1,7 @@
-/** For each kind of shown statement: whether the simulator saw what it says, or else whether it quotes its lines. */
+/**
+ * Checks the statements that `explain` takes directly from log lines. Each must match an event that the simulator
+ * recorded, or else the text of the lines that it cites.
+ */
 import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
 import type { ShownKind } from '../../../sim/logs/incidents/finding.ts';
 import { type Claim, TOLERANCE_MS } from './truth.ts';
@@ -8,7 +11,10 @@ export type Check = (claim: Claim) => boolean;
 const namesOnly = ({ truth, text }: Claim, servers: readonly string[]): boolean =>
   truth.namedIn(text).every((owners) => owners.some((one) => servers.includes(one)));
 
-/** Each cited line has these words. The sentence names only its writer, and servers that it names. */
+/**
+ * Creates a check that every cited line matches the pattern, and that the statement names only servers that wrote those
+ * lines or appear in them.
+ */
 const quotes =
   (words: RegExp): Check =>
   (claim) => {
@@ -20,7 +26,10 @@ const quotes =
     return lines.length > 0 && lines.every(({ text }) => words.test(text)) && namesOnly(claim, named);
   };
 
-/** The writer of each cited line did this at that time. The sentence names only it and the servers concerned. */
+/**
+ * Creates a check that the server of each cited line had one of these events at that time, and that the statement names
+ * only the servers involved.
+ */
 export const happened =
   (
     kinds: readonly DomainEvent['kind'][],
@@ -49,7 +58,7 @@ const both =
   (claim) =>
     checks.every((check) => check(claim));
 
-/** What follows its colon is in a cited line. */
+/** Checks that the text after the statement's colon appears in a cited line. */
 const repeats: Check = ({ text, statement }) => {
   const words = /: (.*?)\.?$/.exec(text)?.[1] ?? '';
   return statement.lines.some(
@@ -57,7 +66,7 @@ const repeats: Check = ({ text, statement }) => {
   );
 };
 
-/** It blames a client only where a step, an operator or a script sends commands. */
+/** Checks that a statement blames a client only if a plan step, an operator or a script sent commands. */
 const isOrderTrue: Check = ({ truth, text, lines: [first] }) => {
   const { report, scenario } = truth.run;
   const atMs = first?.atMs ?? 0;
@@ -65,7 +74,7 @@ const isOrderTrue: Check = ({ truth, text, lines: [first] }) => {
     !/a client/.test(text) ||
     report.operator !== undefined ||
     scenario.topology.processes.some(({ preStop, entrypoint }) => (preStop ?? entrypoint) !== undefined) ||
-    // A paused server reads a command late.
+    // Any earlier step counts, because a paused server may read its command much later.
     report.strikes.some(
       ({ entry, atMs: sentMs }) =>
         /^(?:command|promote|follow|\w+(?:Node|Replica))$/.test(entry.do) &&
@@ -80,7 +89,7 @@ const setIn =
   (setting: RegExp): Check =>
   ({ truth, statement }) =>
     statement.lines.every(({ file, line }) => setting.test(truth.files[file]?.split('\n')[line - 1] ?? ''));
-/** Its count is that of such lines, from the first that it cites. */
+/** Creates a check that the logs have at least the stated number of matching lines, from the first cited line on. */
 const counts =
   (words: RegExp): Check =>
   ({ truth, text, lines }) =>
@@ -169,7 +178,7 @@ export const SHOWN: Record<ShownKind, Check> = {
   failed: quotes(/Marking node .* as failing|FAIL message received/),
   cleared: quotes(/-sdown (?:master|sentinel)|Clear FAIL state/),
   replicaBack: happened(['cleared'], isAbout(/^-sdown slave/)),
-  // During a failover, the simulator's event has the address of the promoted replica.
+  // Skip the check of names, because during a failover the simulator's event has the promoted replica's address.
   agreed: both(quotes(/\+odown master/), (claim) => happened(['agreed'])({ ...claim, text: '' })),
   requested: both(quotes(/FAILOVER|[Ff]ailover (?:user )?request|Taking over|paused/), isOrderTrue),
   attempted: happened(['candidate']),

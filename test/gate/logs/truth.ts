@@ -1,4 +1,4 @@
-/** Answers from a recording what a report of its logs may claim. Times are simulated, unless they are a report's. */
+/** Queries on a recorded run, for checking a report of its logs. Times are simulated unless named as report times. */
 import type { DomainEvent } from '../../../sim/events/domainEvent.ts';
 import type { Citation, Incident, LogStatement } from '../../../sim/logs/incidents/finding.ts';
 import type { LogReport } from '../../../sim/logs/logReport.ts';
@@ -14,18 +14,21 @@ export interface TrueLine extends Line {
   readonly atMs: number;
 }
 
-/** A statement, with all that a check needs. */
+/** A statement of the report, with the context needed to check it. */
 export interface Claim {
   readonly truth: Truth;
   readonly incident: Incident;
   readonly statement: LogStatement;
   readonly text: string;
-  /** The lines of servers that it cites. */
+  /** The server log lines that the statement cites. */
   readonly lines: readonly TrueLine[];
-  /** The servers that the incident's primary and its successor can be. */
+  /** The servers to which the name of the incident's primary may refer. `successor` does the same for its successor. */
   readonly primary: readonly string[];
   readonly successor: readonly string[];
-  /** The simulated times that a time of the report can be, given the errors of the clocks. */
+  /**
+   * Converts a report time to the earliest possible simulated time, given the clock errors. `latest` is the other
+   * bound.
+   */
   readonly earliest: (reportMs: number) => number;
   readonly latest: (reportMs: number) => number;
 }
@@ -35,7 +38,7 @@ export class Truth {
   readonly lines: readonly TrueLine[];
   readonly files: Files;
   readonly isWhole: boolean;
-  /** Whether the logs are whole, or one unbroken excerpt. Conclusions are judged only then. */
+  /** Whether the logs are complete or one contiguous excerpt. Inferences are checked only in that case. */
   readonly isUnbroken: boolean;
   /** Whether a step moved a clock by more than the tolerance. */
   readonly hasWrongClock: boolean;
@@ -51,7 +54,7 @@ export class Truth {
     });
   }
 
-  /** Undefined for a line of a configuration file. */
+  /** Returns the log line that a citation refers to, or undefined if it cites a configuration file. */
   lineAt({ file, line }: Pick<Citation, 'file' | 'line'>): TrueLine | undefined {
     if (file.startsWith('conf/')) return undefined;
     if (file !== 'all.log') return this.lines.filter(({ server }) => file === `logs/${server}.log`)[line - 1];
@@ -61,7 +64,7 @@ export class Truth {
     return this.lines.at(isOldestFirst ? line - 1 : -line);
   }
 
-  /** The time that a report should give a line. */
+  /** Returns the time that the report should show for a log line, after its correction for clock skew. */
   reportMs({ server, ms }: TrueLine, { nodes }: LogReport): number {
     const own = nodes.filter(({ name }) => this.ownersOf(name).includes(server));
     const aheadMs =
@@ -84,7 +87,7 @@ export class Truth {
     };
   }
 
-  /** The servers that have had a name, an address, an ID or its beginning. */
+  /** Returns the servers that have had this name, address, ID or eight-character ID prefix. */
   ownersOf(alias: string): readonly string[] {
     const { logs, owners } = this.run;
     const [server = ''] = alias.split(/[[#]|\..*\.local:6379/);
@@ -94,7 +97,10 @@ export class Truth {
       : (owners[alias] ?? []);
   }
 
-  /** Whether one of these servers, or one that a wrong DNS answer gave its name to, had become a primary by then. */
+  /**
+   * Returns whether any of the servers had been a primary by `byMs`, including servers reached through wrong DNS
+   * answers.
+   */
   wasPrimaryUnderName(servers: readonly string[] | null, byMs: number): boolean {
     const misnamed = this.steps(/^wrongName$/, null, 0, byMs)
       .filter(({ entry }) => servers?.includes(String(entry.with?.['name'])) === true)
@@ -102,7 +108,7 @@ export class Truth {
     return this.events(['role'], servers && [...servers, ...misnamed], 0, byMs).some(({ isPrimary }) => isPrimary);
   }
 
-  /** For each server that a text names: those that it can be. */
+  /** Returns, for each server name or address in the text, the servers to which it may refer. */
   namedIn(text: string): readonly (readonly string[])[] {
     return (text.replace(/\(likely [^)]*\)/, '').match(NAME) ?? [])
       .map((word) => this.ownersOf(word))
@@ -124,7 +130,7 @@ export class Truth {
     );
   }
 
-  /** The steps that were in effect at some moment, and that hit one of those servers. */
+  /** Returns the matching plan steps that affected one of `nodes` at some time in the interval. */
   steps(what: RegExp, nodes: readonly string[] | null, fromMs: number, toMs: number) {
     return this.run.report.strikes.filter(
       ({ entry, atMs, endedMs, targets, resolved }) =>
@@ -145,7 +151,10 @@ export class Truth {
     return this.run.scenario.topology.processes.find(({ name }) => name === node)?.machine;
   }
 
-  /** Whether a server was a running, loaded primary at some moment, and in a cluster found that up. */
+  /**
+   * Returns whether one of `nodes` was a running, loaded primary during the interval, with cluster state ok if
+   * clustered.
+   */
   wasPrimary(nodes: readonly string[], fromMs: number, toMs: number): boolean {
     return nodes.some((node) => {
       let [isPrimary, isUp] = [false, this.run.scenario.topology.cluster === undefined];
@@ -159,12 +168,12 @@ export class Truth {
     });
   }
 
-  /** The acknowledged writes that one of those servers executed wholly within a time. */
+  /** Returns the writes that one of `nodes` executed and acknowledged within the interval. */
   served(nodes: readonly string[], fromMs: number, toMs: number) {
     return this.run.served.filter((one) => nodes.includes(one.node) && one.fromMs >= fromMs && one.toMs <= toMs);
   }
 
-  /** The writes of those servers whose last copy on one of them went within a time. */
+  /** Returns the lost writes of `nodes` whose last copy on those nodes disappeared within the interval. */
   lost(nodes: readonly string[], fromMs: number, toMs: number) {
     return this.run.report.ledger.lostWrites.filter(
       ({ node, chain }) =>

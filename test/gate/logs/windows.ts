@@ -1,4 +1,4 @@
-/** Excerpts of 5 to 20 lines of one log, around the events about which no report may be silent. */
+/** Tests `explain` on excerpts of 5 to 20 lines of one log, around events that every report must mention. */
 import seedrandom from 'seedrandom';
 import { groupBy } from '../../../sim/groupBy.ts';
 import { type Damage, printed } from './collectors.ts';
@@ -6,7 +6,7 @@ import { Judge } from './judgement.ts';
 import type { Recording } from './recording.ts';
 import { TOLERANCE_MS } from './truth.ts';
 
-/** Each matches the end of the text of a window's lines, up to the one that shows the event. */
+/** The events that a report must mention. Each pattern matches text that ends with the event's log line. */
 const EVENTS = {
   vote: /(?:\+vote-for-leader|\w{40} voted for|Failover auth granted).*$/,
   'start with data': /(?:DB loaded from|Reading RDB (?:base|preamble)|Server initialized\n.*Loading RDB).*$/,
@@ -17,12 +17,12 @@ const EVENTS = {
   promotion: /(?:MODE enabled|election won|\+promoted-slave|\+switch-master).*$/,
 };
 const DENIAL = /No incident|no line shows (?:that a primary|a warning)/i;
-/** Of each kind in one run. */
+/** The maximum number of events of each kind that are tested per run. */
 const EVENTS_MAX = 4;
 
 type Window = NonNullable<Damage['window']> & { readonly event: keyof typeof EVENTS; readonly index: number };
 
-/** An event is the first line of one window, the last of another, and anywhere in a third. */
+/** Returns three excerpts for each sampled event: with the event first, last and at a random position. */
 const windowsOf = ({ logs }: Recording, seed: string): readonly Window[] => {
   const random = seedrandom(seed);
   const found = Object.entries(logs).flatMap(([server, lines]) =>
@@ -46,11 +46,11 @@ const windowsOf = ({ logs }: Recording, seed: string): readonly Window[] => {
 const silences = (judge: Judge, { event, index, from }: Window): readonly string[] => {
   const upToEvent = judge.truth.lines.slice(0, index - from + 1);
   const [text, line] = [upToEvent.map((one) => one.text).join('\n'), upToEvent.at(-1)];
-  // A node without a cluster configuration is new, and gets its role and its replicas in these ways.
+  // These lines are normal when a new node without a cluster configuration gets its role or its replicas.
   const isSetup =
     text.includes('No cluster configuration found') && /Connecting to|mismatch|Full resync/.test(line?.text ?? '');
   if (!EVENTS[event].test(text) || isSetup) return [];
-  // The last line of a load stands for the earlier ones.
+  // Citing the final "DB loaded" line also covers the earlier lines of that load.
   const isAccounted = judge.accounted().some(({ atMs, text: words }) => {
     const laterMs = atMs - (line?.atMs ?? NaN);
     const isRepeat = words.slice(-30) === line?.text.slice(-30);
@@ -66,7 +66,7 @@ const silences = (judge: Judge, { event, index, from }: Window): readonly string
   ];
 };
 
-/** `more`: further checks of each window's report. */
+/** Returns the errors in the reports on all excerpts of a run's logs. `more` adds further checks for each report. */
 export const windowProblems = (run: Recording, name: string, more: (judge: Judge) => readonly string[]): string[] =>
   windowsOf(run, name).flatMap((window) => {
     const judge = new Judge(run, { window, lacksConfiguration: true }, name);

@@ -1,4 +1,4 @@
-/** Real binaries write each message about Cluster, and behave as its row says. */
+/** Makes real binaries log each Cluster message, and checks that they behave as the message table describes. */
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { CLUSTER_MESSAGES } from '../../../../sim/logs/messages/clusterMessages.ts';
@@ -20,7 +20,7 @@ const QUICK = ['--cluster-node-timeout', '2000', '--hz', '10', '--repl-ping-repl
 
 const shortId = ({ name }: ClusterProcess): string => name.slice(0, 8);
 
-/** Three primaries, and a replica of the first. Redis 6.2 has no ADDSLOTSRANGE, which `makeCluster` uses. */
+/** Starts three primaries and a replica of the first. `makeCluster` needs ADDSLOTSRANGE, which Redis 6.2 lacks. */
 const deploy = async (kind: VersionedKind) => {
   const start = (): Promise<ClusterProcess> => startNode(kind, QUICK);
   const [primary, voter, other, replica] = [await start(), await start(), await start(), await start()];
@@ -107,7 +107,7 @@ const CASES: readonly RowCase[] = [
     rows: ['cluster-file-locked'],
     needsRealMachine: true,
     run: async (kind, logged) => {
-      // Later versions save by replacing the file, which leaves the new file unlocked.
+      // Use 6.2 to hold the lock. Later versions save nodes.conf by replacing it, which leaves the new file unlocked.
       await withServers([startNode('real redis-6.2')], async ({ directory }) => {
         const second = await launchNode(kind, directory);
         try {

@@ -1,4 +1,4 @@
-/** Real binaries write the messages about snapshots and the AOF, and do what the rows say. */
+/** Makes real binaries log each RDB and AOF message, and checks that they behave as the message table describes. */
 import { chmodSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { explanationOf, rowOf } from '../../../../sim/logs/messages/messageTable.ts';
@@ -28,7 +28,7 @@ const restartOn = async (
   server.launch(server.words(`${mode} ${directives}`));
 };
 
-/** The child sleeps for two minutes after its first key, so the signal finds it. */
+/** Starts a background save or rewrite and signals its child, which sleeps for two minutes after its first key. */
 const signalChild = async (server: Subject, command: string, signal: NodeJS.Signals): Promise<void> => {
   await server.start('--appendonly yes --rdb-key-save-delay 120000000 --crash-log-enabled no');
   server.cli('SET k v');
@@ -313,6 +313,6 @@ test.each([
   expect(row && inWords(explanationOf(row, message, '').next)).toContain(advice);
 });
 
-test.each(['saving', 'AOF rewrite'])('a background %s that is cancelled is not a problem', (job) => {
+test.each(['saving', 'AOF rewrite'])('a cancelled background %s is not reported as a problem', (job) => {
   expect(rowOf(`Background ${job} terminated by signal 10`, 'primary')).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-/** Tests rows of the table of messages with cases in which a real binary writes them. */
+/** Helpers that test rows of the log message table by making a single real server log each message. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -16,14 +16,14 @@ import { eventually } from '../../../support/redisServer.ts';
 import { fewerInCi } from '../../../support/tiers.ts';
 import { REAL_VERSIONS, requireVersions, serverOf } from '../../../support/versionPrograms.ts';
 
-/** Valkey 8.1 is installed behind a script, which the simulation does not run. */
+/** The versions to test. Valkey 8.1 is excluded because the simulation cannot run its wrapper script. */
 const VERSIONS = fewerInCi<VersionName>(
   [...new Set(['redis-7.0' as const, ...REAL_VERSIONS])].filter((name) => name !== 'valkey-8.1'),
 );
 const PREFIX = /^(?:\d+:[A-Z] .{20,24} [-.*#] |\d+:signal-handler \(\d+\) |\*\*\* )/;
 const HANG_MS = 120_000;
 
-/** Without its capabilities, root is bound by file permissions and limits like any other user. */
+/** A command prefix that drops root's capabilities, so that file permissions and limits apply to the server. */
 const UNPRIVILEGED = process.getuid?.() === 0 ? ['setpriv', '--bounding-set=-all', '--inh-caps=-all'] : [];
 
 export const simulatedDisk = (): Disk => {
@@ -32,12 +32,12 @@ export const simulatedDisk = (): Disk => {
   return files.disk;
 };
 
-/** One server, which can restart on its files. */
+/** A real server under test, which can be restarted on the same files. */
 export class Subject {
   readonly version: VersionName;
   readonly port: number;
   readonly directory: string = machine().files.temporary('messages');
-  /** The rows that `logs` has found. */
+  /** The IDs of the message table rows that `logs` has matched. */
   readonly found: Set<string> = new Set();
   private started: (Pick<Started, 'how' | 'signal'> & { stop(): Promise<unknown> }) | null = null;
   private log: () => string = () => '';
@@ -47,13 +47,13 @@ export class Subject {
     this.port = port;
   }
 
-  /** The usual arguments, followed by `directives`, whose words are separated by spaces. */
+  /** Returns the standard server arguments, followed by the space-separated `directives`. */
   words(directives = ''): readonly string[] {
     const debug = this.version === 'redis-6.2' ? '' : '--enable-debug-command yes';
     return `--port ${this.port} --bind 127.0.0.1 ${debug} ${directives}`.trim().split(/ +/);
   }
 
-  /** `wrapper`: a command that runs the server, on the real machine. */
+  /** Starts the server without waiting for it. `wrapper` is a command prefix, used only outside the simulation. */
   launch(words: readonly string[] = this.words(), wrapper: readonly string[] = []): void {
     const [{ directory, version }, { files }] = [this, machine()];
     if (files instanceof SimulatedFiles) {
@@ -104,7 +104,7 @@ export class Subject {
     return pattern.exec(await eventually(this.log, (log) => pattern.test(log), HANG_MS))?.[1] ?? '';
   }
 
-  /** Waits for a message that selects the row, and returns the meaning of the part that a report keeps. */
+  /** Waits for a log message that matches the table row `id`. Returns the explanation of the part that reports keep. */
   async logs(id: string, state: WriterState | null = 'primary'): Promise<string> {
     const selects = (message: string): boolean => rowOf(message, state)?.id === id;
     const messages = (): string[] =>
@@ -123,7 +123,7 @@ export class Subject {
     this.started?.signal(name);
   }
 
-  /** Waits for its exit status or signal. */
+  /** Waits until the server exits, and returns its exit status or signal. */
   end(): Promise<number | string | null> {
     return eventually(
       () => this.started?.how() ?? null,
@@ -140,14 +140,14 @@ export class Subject {
 export interface Case {
   readonly title: string;
   readonly rows: readonly string[];
-  /** For what the simulation lacks: permissions, limits, /proc and most signals. */
+  /** Whether the case runs outside the simulation, which lacks permissions, limits, /proc and most signals. */
   readonly isReal?: boolean;
-  /** A version that does not have the message. */
+  /** A version to skip because it does not log the message. */
   readonly except?: VersionName;
   readonly run: (server: Subject) => Promise<void>;
 }
 
-/** By row: why no case produces it, and the part of its example that the binary contains. */
+/** The table rows that no case can trigger, by ID, each with the reason and a string that the binary must contain. */
 type Unproduced = Readonly<Record<string, { readonly reason: string; readonly text: string }>>;
 
 const produce = async ({ rows, run }: Case, version: VersionName): Promise<void> => {
@@ -162,12 +162,12 @@ const produce = async ({ rows, run }: Case, version: VersionName): Promise<void>
 };
 
 export const testRows = (rows: readonly MessageRow[], cases: readonly Case[], unproduced: Unproduced): void => {
-  test('every row has a case, or a reason why not', () => {
+  test('every row of the message table has a test case or a reason for having none', () => {
     const covered = [...new Set(cases.flatMap((one) => one.rows)), ...Object.keys(unproduced)];
     expect(covered.sort()).toEqual(rows.map(({ id }) => id).sort());
   });
 
-  test('every example selects its row', () => {
+  test('every example message matches its own row of the message table', () => {
     expect(rows.map(({ example, states }) => rowOf(example, states?.[0] ?? null)?.id)).toEqual(
       rows.map(({ id }) => id),
     );
@@ -180,7 +180,7 @@ export const testRows = (rows: readonly MessageRow[], cases: readonly Case[], un
       expect(readFileSync(binary?.path ?? '').includes(text)).toBe(true);
     });
 
-    describe.each(VERSIONS)('%s', (version) => {
+    describe.each(VERSIONS)('log messages of %s', (version) => {
       for (const one of cases.filter(({ except }) => except !== version))
         (one.isReal === true ? test : simulatedTest)(one.title, () => produce(one, version));
     });

@@ -1,4 +1,6 @@
-/** Real binaries write the messages about processes and clients, and do what the rows say. */
+/**
+ * Makes real binaries log each process and client message, and checks that they behave as the message table describes.
+ */
 import { chmodSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { knownPart, rowOf } from '../../../../sim/logs/messages/messageTable.ts';
@@ -236,11 +238,11 @@ test.each([
   ],
   ['WARNING you have Transparent Huge Pages (THP) support enabled in your kernel.', 'transparent-huge-pages'],
   ['Guru Meditation: "Redis aborting for OUT OF MEMORY" #server.c:3852', 'out-of-memory'],
-])('the older wording "%s" selects %s', (message, id) => {
+])('the older log message "%s" is recognised as %s', (message, id) => {
   expect(rowOf(message, null)?.id).toBe(id);
 });
 
-test('a missing IPv6 address is not a problem', () => {
+test('a failure to bind the IPv6 loopback address is not reported as a problem', () => {
   const message =
     'Warning: Could not create server TCP listening socket ::1:6379: bind: Cannot assign requested address';
   expect(rowOf(message, 'starting')).toBeUndefined();
@@ -249,7 +251,7 @@ test('a missing IPv6 address is not a problem', () => {
 test.each([
   "Fatal error, can't open config file '/data/redis-server --requirepass hunter2': No such file or directory",
   'Closing client that reached max query buffer length: id=5 addr=10.0.0.9:50312 (qbuf initial bytes: "AUTH hunter2")',
-])('the password in "%s" is not kept', (message) => {
+])('the password is removed from the log message "%s"', (message) => {
   expect(knownPart(message)).not.toBe('');
   expect(knownPart(message)).not.toContain('hunter2');
 });

@@ -1,4 +1,4 @@
-/** Real binaries write each message about replication, and behave as its row says. */
+/** Makes real binaries log each replication message, and checks that they behave as the message table describes. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { rowOf } from '../../../../sim/logs/messages/messageTable.ts';
@@ -29,7 +29,7 @@ const pair = async (kind: VersionedKind, directives = ''): Promise<readonly [Ser
   return [primary, replica];
 };
 
-/** A primary that takes 30 s for its snapshot, and a replica that waits for it. */
+/** Starts a primary whose snapshot takes 30 s, and a replica that is waiting for that snapshot. */
 const syncingPair = async (kind: VersionedKind): Promise<readonly [ServerProcess, ServerProcess]> => {
   const primary = await start(kind, '--rdb-key-save-delay 500000');
   for (let key = 0; key < 60; key++) primary.cli('SET', String(key), 'value');
@@ -257,6 +257,6 @@ test.each([
   ['Unable to AUTH to MASTER: -ERR Client sent AUTH, but no password is set', 'primary-without-password'],
   ['Error condition on socket for SYNC: No route to host', 'primary-unreachable'],
   ['Error condition on socket for SYNC: Connection reset by peer', 'handshake-broken'],
-])('the wording "%s" selects %s', (message, id) => {
+])('the log message "%s" is recognised as %s', (message, id) => {
   expect(rowOf(message, 'replica')?.id).toBe(id);
 });

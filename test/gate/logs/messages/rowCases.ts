@@ -1,4 +1,4 @@
-/** Tests a section of the table of messages: each case makes real binaries write the messages of some rows. */
+/** Helpers that test a section of the log message table. Each case makes real binaries log some of its messages. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -15,14 +15,14 @@ import { REAL_VERSIONS, type VersionedKind, requireVersions, serverOf } from '..
 
 type Logging = Pick<ServerProcess, 'log'>;
 
-/** Waits for a line that selects the row, and returns the meaning of the first such line. */
+/** Waits for a log line that matches the table row `id`, and returns the explanation of the first match. */
 type Logged = (server: Logging, id: string) => Promise<string>;
 
 export interface RowCase {
   readonly title: string;
-  /** The rows for which `run` must wait, in that order. */
+  /** The IDs of the table rows whose messages `run` must wait for, in order. */
   readonly rows: readonly string[];
-  /** For what the simulated kernel lacks, such as file locks. */
+  /** Set if the case needs something that the simulated kernel lacks, such as file locks. */
   readonly needsRealMachine?: true;
   /** A version whose installed binary does not have the message. */
   readonly absentFrom?: VersionName;
@@ -32,12 +32,12 @@ export interface RowCase {
 interface Unproduced {
   readonly id: string;
   readonly reason: string;
-  /** The part of its example that the server's binary contains. */
+  /** A part of the row's example message that the server binary must contain. */
   readonly constant: string;
 }
 
 const CI_VERSION = 'redis-7.4';
-/** Valkey 8.1 is installed behind a script, which the simulation cannot run. */
+/** The other versions to test. Valkey 8.1 is excluded because the simulation cannot run its wrapper script. */
 const OTHERS = REAL_VERSIONS.filter((version) => version !== CI_VERSION && version !== 'valkey-8.1');
 const VERSIONS = fewerInCi<VersionName>([CI_VERSION, ...OTHERS]);
 const STATES: Readonly<Record<string, WriterState>> = { M: 'primary', S: 'replica', X: 'sentinel' };
@@ -50,7 +50,7 @@ const rowsIn = (log: string): readonly { row: MessageRow; message: string }[] =>
     return row === undefined ? [] : { row, message };
   });
 
-/** The messages of these servers whose rows are graver than a notice. */
+/** Returns the messages in these servers' logs that the message table rates as more severe than a notice. */
 export const alarmsOf = (servers: readonly Logging[]): readonly string[] =>
   servers.flatMap(({ log }) => rowsIn(log())).flatMap(({ row, message }) => (row.weight === 'notice' ? [] : message));
 
@@ -92,12 +92,12 @@ export const testRows = (
   cases: readonly RowCase[],
   unproduced: readonly Unproduced[] = [],
 ): void => {
-  test('each row has a case, or a reason why it has none', () => {
+  test('each row of the message table has a test case or a reason for having none', () => {
     const covered = new Set([...cases.flatMap(({ rows }) => rows), ...unproduced.map(({ id }) => id)]);
     expect([...covered].sort()).toEqual(section.map(({ id }) => id).sort());
   });
 
-  test('each example selects its own row', () => {
+  test('each example message matches its own row of the message table', () => {
     const selected = section.map(({ names, example }) => rowOf(names ? example : knownPart(example), null)?.id);
     expect(selected).toEqual(section.map(({ id }) => id));
   });
@@ -109,7 +109,7 @@ export const testRows = (
         expect(readFileSync(serverOf(CI_VERSION)).includes(constant)).toBe(true);
       });
 
-    describe.each(VERSIONS)('%s', (version) => {
+    describe.each(VERSIONS)('log messages of %s', (version) => {
       for (const { title, rows, needsRealMachine, run } of cases.filter(({ absentFrom }) => absentFrom !== version))
         (needsRealMachine ? test : simulatedTest)(title, async () => {
           const awaited: string[] = [];

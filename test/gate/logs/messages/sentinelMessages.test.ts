@@ -1,4 +1,4 @@
-/** Real binaries write each message about Sentinel, and behave as its row says. */
+/** Makes real binaries log each Sentinel message, and checks that they behave as the message table describes. */
 import { expect } from 'vitest';
 import { SENTINEL_MESSAGES } from '../../../../sim/logs/messages/sentinelMessages.ts';
 import { withDirectory } from '../../../support/clusterNodes.ts';
@@ -18,7 +18,7 @@ const monitor = (kind: VersionedKind, { port }: ServerProcess, ...lines: string[
     ...lines,
   ]);
 
-/** A primary, a replica with these directives, and a sentinel that knows both. */
+/** Starts a primary, a replica with these directives and a sentinel, and waits until the sentinel knows both. */
 const deploy = async (kind: VersionedKind, ...directives: string[]) => {
   const primary = await startServerProcess(kind, ['--repl-diskless-sync', 'no']);
   const replica = await startServerProcess(kind, ['--replicaof', '127.0.0.1', String(primary.port), ...directives]);
