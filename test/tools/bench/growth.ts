@@ -1,5 +1,5 @@
 /**
- * What 1, 10 and 100 times the usual size cost the command: processor time and memory of a process of its own for each.
+ * Measures the CLI's CPU time and memory on inputs of 1, 10 and 100 times the usual size, each in a new process.
  *
  *     npx tsc -b test && node build/test/tools/bench/growth.js
  */
@@ -19,7 +19,7 @@ const MINUTE_MS = 60_000;
 
 interface Case {
   readonly what: string;
-  /** The command's arguments for so many times the usual size; it may write files into `directory`. */
+  /** Returns the CLI arguments for an input of `times` the usual size. May write files into `directory`. */
   argumentsFor(times: number, directory: string): readonly string[];
 }
 
@@ -83,7 +83,7 @@ const CASES: readonly Case[] = [
   },
 ];
 
-/** Prints what the process has used when it ends. */
+/** A preloaded script that writes the process's CPU time and peak memory to `USAGE_FILE` on exit. */
 const METER =
   "process.on('exit', () => { const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage(); require('fs').writeFileSync(process.env.USAGE_FILE, JSON.stringify([(userCPUTime + systemCPUTime) / 1e6, maxRSS / 1024])); });\n";
 

@@ -1,7 +1,7 @@
 /**
- * The speed of the linearizability checker: 10,000 operations of five concurrent clients on 10 keys, in all one second
- * of a machine whose bare heap makes 4.5 million events a second. Registers whose values are unique need no search;
- * counters do, and are the slower ones, so half of the keys are these.
+ * Benchmarks the linearizability checker on 10,000 operations by five concurrent clients on 10 keys. The target is one
+ * second on a machine where `bareHeap.ts` handles 4.5 million events per second. Half of the keys are counters, which
+ * need a search and so are slower than registers with unique values.
  */
 import { judge } from '../../../sim/verify/consistency/linearizability.ts';
 import { counterModel, registerModel } from '../../../sim/verify/consistency/models.ts';
@@ -16,11 +16,12 @@ const CLIENTS = 5;
 const REPETITIONS = 7;
 const TARGET_BARE_HEAP_RATE = 4_500_000;
 const BARE_HEAP_EVENTS = 2_000_000;
-/** One of so many is never answered. */
+/** One operation in this many never gets a reply. */
 const OPEN_EVERY = 200;
 
 /**
- * Five clients, each asking again as soon as it is answered; every operation takes effect at some instant in between.
+ * Generates a linearizable history of five clients, each of which sends its next operation after a reply. Every
+ * operation takes effect between its call and its reply.
  */
 const history = (model: 'register' | 'counter', seed: number): readonly Call[] => {
   let state = seed;

@@ -1,4 +1,6 @@
-/** `faultline up sentinel` beside real redis-server processes of the same shape. Run this file to measure only that. */
+/**
+ * Benchmarks `faultline up sentinel` against real redis-server processes in the same topology. Can be run on its own.
+ */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -19,7 +21,7 @@ const THREE = ['redis', 'redis', 'redis'] as const;
 
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
 
-/** In microseconds. redis-benchmark's median has steps of 8. */
+/** Returns a command's median latency in microseconds. redis-benchmark reports it in steps of 8 µs. */
 const latencyOf = (port: number, command: string): number => {
   const words = ['-p', String(port), '-c', '1', '-n', '20000', '-t', command, '--csv'];
   const [, row = ''] = execFileSync('redis-benchmark', words, { encoding: 'utf8' }).trim().split('\n');
@@ -67,7 +69,7 @@ const round = async (): Promise<Record<string, number>> => {
   return figures;
 };
 
-/** The ratios are `against / value`: higher is better. */
+/** Runs the benchmark. Each row's ratio is `against / value`, so higher is better. */
 export const liveBench = async (onProgress: Progress): Promise<readonly BenchRow[]> => {
   const rounds: Record<string, number>[] = [];
   while (rounds.length < ROUNDS) {

@@ -1,6 +1,6 @@
 /**
- * What a million small keys take: the resident memory of our process against redis-server's, each filled by the same
- * requests and measured before and after. Target: at most four times Redis's.
+ * Compares the growth in resident memory of Faultline's server and of redis-server when the same requests store a
+ * million small keys. The target is at most four times Redis's.
  */
 import { readFileSync } from 'node:fs';
 import { ErrorReply } from '../../../engine/protocol/reply.ts';
@@ -9,9 +9,9 @@ import { type ServerKind, type ServerProcess, hasRedis, startServerProcess } fro
 import type { BenchRow } from './server.ts';
 
 const KEYS = 1_000_000;
-/** Keys of one MSET. */
+/** The number of keys in each MSET. */
 const BATCH = 100;
-/** Requests in flight. */
+/** The maximum number of requests in flight. */
 const WINDOW = 20;
 const TARGET = 1 / 4;
 const KIB = 1024;
@@ -42,7 +42,7 @@ const fill = async (client: RawClient): Promise<void> => {
   await Promise.all(flying);
 };
 
-/** Bytes of a key and its value, with all that belongs to them. */
+/** Measures the resident bytes per key, including its value and all overhead. */
 const bytesPerKey = async (kind: ServerKind): Promise<number> => {
   const server = await startServerProcess(kind);
   const client = await RawClient.open(server.port);
@@ -57,7 +57,7 @@ const bytesPerKey = async (kind: ServerKind): Promise<number> => {
   }
 };
 
-/** Null without a redis-server to compare with. */
+/** Runs the memory benchmark. Returns null if redis-server is not installed. */
 export const memoryBench = async (progress: (line: string) => void): Promise<BenchRow | null> => {
   if (!hasRedis) return null;
   const ours = await bytesPerKey('faultline');

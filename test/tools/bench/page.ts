@@ -1,4 +1,6 @@
-/** The web UI in Chromium: frames with a run of a million events, a second look at a node, and a fault in the sandbox. */
+/**
+ * Benchmarks the web UI in Chromium: frame times with a million events, repeated node inspection, and a sandbox fault.
+ */
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { launchChromium } from '../../support/inChromium.ts';
@@ -9,12 +11,10 @@ import { release } from './release.ts';
 
 const FRAMES = 60;
 const BASELINE = '07b7139e';
-/** The browser rounds the time of a frame to 0.1 ms. */
+/** The ratio that counts as equally fast. It is below 1 because the browser rounds frame times to 0.1 ms. */
 const SAME_SPEED = 0.99;
 
-/**
- * Frame times while a person does something: `zoom` wheel steps into the run first, then `gesture` before each frame.
- */
+/** A user interaction to measure: zoom in by `zoom` wheel steps, then perform `gesture` before each frame. */
 interface Gesture {
   readonly name: string;
   readonly zoom: number;
@@ -34,7 +34,7 @@ const GESTURES: readonly Gesture[] = [
   { name: 'in the order of steps, panned', zoom: 3, mode: 'steps', gesture: 'pan' },
 ];
 
-/** Runs in the page: milliseconds from frame to frame, sorted. */
+/** Runs in the browser. Performs a gesture, and returns the sorted frame times in milliseconds. */
 const frameTimes = async ({
   zoom,
   gesture,
@@ -94,7 +94,7 @@ const frameTimes = async ({
   return times.sort((left, right) => left - right);
 };
 
-/** Runs in the page: how long it takes until a node says what it is, after a click on its name. */
+/** Runs in the browser. Returns the time from a click on a node's name until its details are shown. */
 const lookMs = async (name: string): Promise<number> => {
   document.querySelector('#node')?.replaceChildren();
   const began = performance.now();
@@ -110,7 +110,7 @@ const lookMs = async (name: string): Promise<number> => {
 const median = (times: readonly number[]): number =>
   [...times].sort((left, right) => left - right)[times.length >> 1] as number;
 
-/** For a duration, less is better: the ratio is `against` over the value. */
+/** Builds the result row for a duration. Less is better, so the ratio is `against / value`. */
 const row = (name: string, value: number, against: number, target: number): BenchRow => ({
   name,
   unit: 'ms',
@@ -120,14 +120,16 @@ const row = (name: string, value: number, against: number, target: number): Benc
   target,
 });
 
-/** Runs in the page: the time from frame to frame while nothing happens. */
+/** Runs in the browser. Returns the mean frame time of an idle page. */
 const idleFrameMs = async (frames: number): Promise<number> => {
   const began = await new Promise<number>(requestAnimationFrame);
   for (let frame = 1; frame < frames; frame++) await new Promise(requestAnimationFrame);
   return ((await new Promise<number>(requestAnimationFrame)) - began) / frames;
 };
 
-/** The median time of a frame for each gesture. `enlarge`: the button that gives the timeline the most room. */
+/**
+ * Returns the median frame time of each gesture. `enlarge` is the selector of the button that maximises the timeline.
+ */
 const gestureMs = async (page: Page, address: string, enlarge: string): Promise<readonly number[]> => {
   await page.goto(address);
   await openLongRun(page);
@@ -156,7 +158,7 @@ const timelineRows = async (page: Page, address: string): Promise<readonly Bench
   if (strip === null) throw new Error('the page has no overview');
   await page.mouse.click(strip.x + strip.width * 0.4, strip.y + strip.height / 2);
   const first = await page.evaluate(lookMs, 'redis-replica-1');
-  // The worker prepares for the next look after it has replied.
+  // Give the worker time to prepare for the next inspection, which it does after replying.
   await page.waitForTimeout(first);
   return [
     ...rows,

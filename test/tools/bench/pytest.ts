@@ -1,4 +1,7 @@
-/** Ten failover tests with the pytest plugin, and on real processes that start anew for each. Run this file to measure only that. */
+/**
+ * Benchmarks ten failover tests with the pytest plugin against real processes restarted per test. Can be run on its
+ * own.
+ */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -31,7 +34,7 @@ const startReal = (): Promise<Started> =>
     ).catch(reject);
   });
 
-/** A control API whose reset replaces all processes. */
+/** Times the tests on real processes, through a mock control API whose reset replaces all processes. */
 const timedOnReal = async (): Promise<number> => {
   const started: Started[] = [];
   const forward = async (path: string, body: string): Promise<string> => {
@@ -53,7 +56,7 @@ const timedOnReal = async (): Promise<number> => {
   }
 };
 
-/** The ratio is `against / value`, of the round with the median ratio. */
+/** Runs the benchmark, and returns the round with the median ratio of `against / value`. */
 export const pytestBench = async (onProgress: Progress): Promise<BenchRow> => {
   const rows: BenchRow[] = [];
   while (rows.length < ROUNDS) {

@@ -1,6 +1,6 @@
 /**
- * Loading and saving an RDB file of a million keys, ours against redis-server: the time from the start of the process
- * until it answers PING with the file in its directory, and the time of SAVE. Target: a third of Redis's rate.
+ * Benchmarks loading and saving an RDB file of a million keys against redis-server. Loading is timed from the start of
+ * the process until it replies to PING, and saving by SAVE. The target is half of Redis's rate.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -20,11 +20,11 @@ import type { BenchRow } from './server.ts';
 
 const KEYS = 1_000_000;
 const REPETITIONS = 3;
-/** Twice Redis's time. */
+/** The target rate relative to Redis: at most twice its time. */
 const TARGET = 0.5;
 const MS_PER_SECOND = 1000;
 
-/** Of ten keys six are strings; the others are one list, set, hash and sorted set of four members each. */
+/** Returns the value of a key. Of every ten, six are strings, and the rest a list, set, hash and sorted set of four. */
 const valueAt = (index: number, limits: EncodingLimits): Value => {
   const members = [0, 1, 2, 3].map((member) => bytes(`member:${index}:${member}`));
   switch (index % 10) {
@@ -92,7 +92,7 @@ const row = (what: string, ours: readonly number[], theirs: readonly number[]): 
   return { name: `RDB ${what}, ${KEYS} keys`, value, unit: 'keys/s', target: TARGET, against, ratio: value / against };
 };
 
-/** One row for loading and one for saving. Null without a redis-server to compare with. */
+/** Returns one result row for loading and one for saving, or null if redis-server is not installed. */
 export const measure = async (progress: (line: string) => void = () => {}): Promise<readonly BenchRow[] | null> => {
   if (!hasRedis) return null;
   const directory = mkdtempSync(join(tmpdir(), 'faultline-rdb-'));
@@ -101,7 +101,7 @@ export const measure = async (progress: (line: string) => void = () => {}): Prom
     const ours: Times[] = [];
     const theirs: Times[] = [];
     for (let repetition = 0; repetition < REPETITIONS; repetition++) {
-      // Each loads what the other saved.
+      // Each server loads the file that the other saved.
       ours.push(await timesOf('faultline', directory));
       theirs.push(await timesOf('redis', directory));
       const [own, other] = [ours[repetition] as Times, theirs[repetition] as Times];

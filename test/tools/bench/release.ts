@@ -1,4 +1,4 @@
-/** An earlier version to compare with. It is built from the git history into `build/releases`, once. */
+/** Builds an earlier version from the git history into `build/releases`, for benchmarks to compare with. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { packageRoot } from '../../../engine/node/packageRoot.ts';
 
 const ROOT = packageRoot();
 
-/** Returns its folder. */
+/** Builds the given commit unless it is already built, and returns its folder. */
 export const release = (commit: string): string => {
   const folder = join(ROOT, 'build/releases', commit);
   if (existsSync(join(folder, 'dist'))) return folder;

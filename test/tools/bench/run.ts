@@ -1,6 +1,6 @@
 /**
- * `npm run bench`: every figure of speed that the project promises, each as a ratio to a yardstick measured in the same
- * run, medians of several repetitions. Progress goes to standard error; `--json` prints one document and nothing else.
+ * `npm run bench`: measures every performance target of the project, as the median ratio to a baseline measured in the
+ * same run. Progress goes to standard error. With `--json`, the output is a single JSON document.
  */
 import { compileLightly } from '../../../scenarios/cli/compiling.ts';
 import { styleFor, table } from '../../../scenarios/node/io/tables.ts';
@@ -34,7 +34,7 @@ const progress = (line: string): void => {
   process.stderr.write(`${line}\n`);
 };
 
-/** A rate against the bare heap, the two measured in turn. */
+/** Measures `rate` and the baseline heap alternately, and returns the repetition with the median ratio. */
 const againstBareHeap = (name: string, target: number, rate: (events: number) => number): BenchRow => {
   const repetitions = [];
   for (let repetition = 0; repetition <= REPETITIONS; repetition++) {
@@ -49,7 +49,7 @@ const againstBareHeap = (name: string, target: number, rate: (events: number) =>
 };
 
 const main = async (): Promise<void> => {
-  // As the command does.
+  // Use the same V8 compiler settings as the CLI.
   compileLightly();
   const scenarios = [
     replicationBench(progress),
@@ -62,7 +62,7 @@ const main = async (): Promise<void> => {
     ...answersBench(progress),
     ...checkBench(progress),
     againstBareHeap('event queue, 256 pending', 0.6, eventQueueRate),
-    // No target of its own: it shows what numbering, causes and the hash cost.
+    // This row has no target. It shows the cost of event numbering, cause tracking and the trace hash.
     againstBareHeap('kernel with causes and hash', 0, kernelRate),
     ...scenarios,
     ...scriptsBench(progress),

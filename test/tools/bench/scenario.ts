@@ -1,10 +1,10 @@
 /**
- * The speed of the whole virtual world: virtual seconds per wall second, on one core, with three clients at 10
- * operations a second, hash and online checks on: `replication/primary-power-loss` as it is, and 60 seconds of the
- * deployment with sentinels.
+ * Benchmarks whole simulations in virtual seconds per real second: `replication/primary-power-loss`, and 60 seconds of
+ * a Sentinel deployment. Each uses one core and three clients at 10 operations per second, with the trace hash and
+ * online invariants enabled.
  *
- * These rates have no target. Events per virtual second by kind are listed with them: the cheapest way to be fast is to
- * do less, and a drop there must be explained.
+ * These rates have no target. The events per virtual second are listed by kind too, to expose a speed-up that comes
+ * from simulating less.
  */
 import { fileURLToPath } from 'node:url';
 import { appWorkloads } from '../../../scenarios/node/app/js/appWorkload.ts';
@@ -18,7 +18,7 @@ import type { BenchRow } from './server.ts';
 
 const SENTINEL_MS = 60_000;
 const REPETITIONS = 7;
-/** A repetition runs seed after seed for at least this long: one run alone would measure the clock. */
+/** The minimum duration of a repetition, which runs successive seeds. A single run is too short to time accurately. */
 const REPETITION_MS_MIN = 1000;
 
 export interface ScenarioRow extends BenchRow {
@@ -35,7 +35,7 @@ export const sentinelBench = (onProgress: Progress): ScenarioRow =>
     onProgress,
   );
 
-/** 10 increments a second each. */
+/** Benchmarks a Sentinel deployment with three ioredis applications, each sending 10 increments per second. */
 export const appsBench = async (onProgress: Progress): Promise<ScenarioRow> => {
   const app = await loadApp(fileURLToPath(new URL('../../../../test/support/apps/counter.cjs', import.meta.url)), {
     instances: 3,
@@ -54,7 +54,7 @@ export const measure = (name: string, unresolved: Scenario, onProgress: Progress
   const scenario = resolve(unresolved, readerIn(null));
   const repetitions = [];
   let seed = 1;
-  // The first one warms up the compiler.
+  // The first repetition only warms up the JIT compiler.
   for (let repetition = 0; repetition <= REPETITIONS; repetition++) {
     const started = performance.now();
     let virtualMs = 0;

@@ -1,14 +1,14 @@
 /**
- * Our server on real TCP against redis-server on the same machine: every default test of redis-benchmark, 50
- * connections, without pipelining and with 16 commands in flight. The two take turns, test by test, so that what else
- * the machine does hits both alike. Targets: Redis's rate without pipelining, 0.6 of it with.
+ * Benchmarks Faultline's server against redis-server over real TCP, with every default test of redis-benchmark and 50
+ * connections. The servers alternate for each test, so that other load affects both alike. The targets are Redis's rate
+ * without pipelining, and 0.6 of it with a pipeline of 16.
  */
 import { execFile } from 'node:child_process';
 import { type ServerProcess, hasRedis, startServerProcess } from '../../support/redisServer.ts';
 
 export interface BenchRow {
   readonly name: string;
-  /** Requests per second of ours, and of Redis in `against`: medians. */
+  /** The measured value, such as the median requests per second. `against` is the baseline's value. */
   readonly value: number;
   readonly unit: string;
   /** The ratio to reach. */
@@ -18,9 +18,9 @@ export interface BenchRow {
 }
 
 const CLIENTS = 50;
-/** It waits without end for a server that is gone. */
+/** The timeout for redis-benchmark, which would wait forever for a server that has exited. */
 const BENCHMARK_MS_MAX = 60_000;
-/** As `-t` takes them. LRANGE brings the LPUSH that fills its list. */
+/** Test names for `redis-benchmark -t`. Each LRANGE test in `LONG` also runs the LPUSH that fills its list. */
 const SHORT: readonly string[] = [
   'ping_inline',
   'ping_mbulk',
@@ -51,10 +51,10 @@ const LOADS: readonly Load[] = [
   { pipeline: 1, requests: 20_000, target: 1 },
   { pipeline: 16, requests: 100_000, target: 0.6 },
 ];
-/** Answers of hundreds of elements: so many fewer of them. */
+/** The divisor of the request count for the LRANGE tests, whose replies have hundreds of elements. */
 const LONG_FEWER = 4;
 
-/** One row per command and load. Null without a redis-server to compare with. */
+/** Returns one result row per command and load, or null if redis-server is not installed. */
 export const serverBench = async (repetitions = 5): Promise<readonly BenchRow[] | null> => {
   if (!hasRedis) return null;
   const ours = await startServerProcess('faultline');
@@ -78,7 +78,7 @@ const compare = async (
   const rows: BenchRow[] = [];
   for (const test of TESTS) {
     const measured: { readonly value: number; readonly against: number; readonly ratio: number }[] = [];
-    // The first round warms both up. Each ratio is of one round: what disturbs a round disturbs both.
+    // The first round warms up both servers. Each ratio is taken within one round, so that noise affects both alike.
     for (let round = 0; round <= repetitions; round++) {
       const value = await rate(ours, load, test);
       const against = await rate(redis, load, test);
@@ -96,10 +96,10 @@ const compare = async (
   return rows;
 };
 
-/** Requests a second. */
+/** Runs one redis-benchmark test, and returns the requests per second. */
 const rate = async (server: ServerProcess, load: Load, test: string): Promise<number> => {
   const requests = LONG.includes(test) ? load.requests / LONG_FEWER : load.requests;
-  // LPUSH makes a list of as many as it has requests: it is to be the same for each LRANGE.
+  // LPUSH adds one element per request, so flush to give each LRANGE test a list of the same length.
   server.cli('FLUSHALL');
   const text = await output('redis-benchmark', [
     '-p',

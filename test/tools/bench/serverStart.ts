@@ -1,4 +1,4 @@
-/** The time until our server is ready, against that of Node.js alone. Unbundled, it would take about 7 times as long. */
+/** Benchmarks the server's start-up against that of bare Node.js. Unbundled, it would take about 7 times as long. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
@@ -23,7 +23,7 @@ const msUntilReady = async (argv: readonly string[]): Promise<number> => {
   }
 };
 
-/** The shortest of five starts. The ratio is `against / value`: higher is better. */
+/** Measures the fastest of five starts. The ratio is `against / value`, so higher is better. */
 export const serverStartBench = async (): Promise<BenchRow> => {
   const argv = [SERVER, '--port', String(await freePort()), '--bind', '127.0.0.1', '--save', ''];
   let [value, against] = [Infinity, Infinity];

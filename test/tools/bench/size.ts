@@ -1,4 +1,7 @@
-/** What a declared size costs: CPU time for each virtual second, and memory. Run this file to measure only that. */
+/**
+ * Benchmarks the CPU time per virtual second, and the memory, of runs with a declared dataset size. Can be run on its
+ * own.
+ */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { sentinelTopology } from '../../../scenarios/authoring/topologies.ts';
@@ -13,7 +16,7 @@ const RATIO_MAX = 2.5;
 const MEMORY_MB_MAX = 400;
 const SELF = fileURLToPath(import.meta.url);
 
-/** A replica is disconnected, and completes a full sync. `durationMs`: without a size, how long to run. */
+/** Times a run in which a disconnected replica completes a full sync. `durationMs` is for the run without a size. */
 const run = (gibibytes: number, durationMs?: number): { readonly virtualMs: number; readonly cpuMs: number } => {
   const directives = [['client-output-buffer-limit', 'replica', '0', '0', '0']];
   const plain = sentinelTopology({ replicas: 2, sentinels: 3, quorum: 2, placement: 'apart', directives });
@@ -30,7 +33,7 @@ const run = (gibibytes: number, durationMs?: number): { readonly virtualMs: numb
 const microsPerSecond = ({ cpuMs, virtualMs }: ReturnType<typeof run>): number => (cpuMs * 1e6) / virtualMs;
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
 
-/** The ratios are `against / value`: higher is better. */
+/** Runs the benchmark. Each row's ratio is `against / value`, so higher is better. */
 export const sizeBench = (onProgress: Progress): readonly BenchRow[] => {
   const { virtualMs } = run(20);
   const rounds = Array.from({ length: REPETITIONS }, () => {

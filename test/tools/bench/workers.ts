@@ -1,7 +1,6 @@
 /**
- * How a campaign scales: runs a second of `sentinel/chaos` with two workers over those with one, against what two bare
- * workers that do nothing but compute give over one, measured in turn. The target: nine tenths of that. A machine
- * without two free cores scales neither.
+ * Benchmarks the speed-up of a `sentinel/chaos` campaign from one worker to two. The target is 90% of the speed-up of a
+ * pure CPU loop, measured alternately. Neither speeds up without two free cores.
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
@@ -21,7 +20,7 @@ const REPETITIONS = 3;
 const TARGET = 0.9;
 const WORKERS = [1, 2] as const;
 
-/** A worker that counts, and answers when it is done. */
+/** The source of the baseline worker, which runs a CPU loop and replies when it is done. */
 const BARE_PROGRAM = `
   const { parentPort } = require('node:worker_threads');
   parentPort.on('message', (steps) => {
@@ -41,7 +40,7 @@ const poolOf = (workers: number): WorkerPool<ExploreJob, ExploreResult> => {
   );
 };
 
-/** Runs a second; the same seeds for each worker count, so that the work is the same. */
+/** Measures a pool's runs per second. Every pool gets the same seeds, so that the work is equal. */
 const campaignRate = async (pool: WorkerPool<ExploreJob, ExploreResult>): Promise<number> => {
   const jobs = Array.from({ length: RUNS_EACH }, (_, seed): ExploreJob => ({
     kind: 'run',
@@ -72,7 +71,7 @@ export const workersBench = async (onProgress: (line: string) => void): Promise<
   const bare = WORKERS.map((count) => Array.from({ length: count }, () => new Worker(BARE_PROGRAM, { eval: true })));
   const repetitions: Pick<BenchRow, 'value' | 'against' | 'ratio'>[] = [];
   try {
-    // The first one starts the workers and warms up their compilers.
+    // The first repetition only starts the workers and warms up their JIT compilers.
     for (let repetition = 0; repetition <= REPETITIONS; repetition++) {
       const [one, two] = [
         await campaignRate(pools[0] as (typeof pools)[number]),
@@ -94,7 +93,7 @@ export const workersBench = async (onProgress: (line: string) => void): Promise<
   return { name: 'two workers over one, a campaign', unit: '% of one', target: TARGET, ...median };
 };
 
-/** `node build/test/tools/bench/workers.js`: this figure alone. */
+/** Runs only this benchmark when started as `node build/test/tools/bench/workers.js`. */
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const { value, against, ratio } = await workersBench((line) => process.stderr.write(`${line}\n`));
   process.stdout.write(

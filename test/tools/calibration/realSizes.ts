@@ -1,4 +1,4 @@
-/** Real redis-server processes with gigabytes of data, and how long their work takes. */
+/** Measures how long real redis-server processes take to write, save, load and sync gigabytes of data. */
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { copyFileSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ServerProcess, startServerProcess } from '../../support/redisServer.ts';
 
-/** Values are slices of random hex digits, which LZF cannot shorten. */
+/** Random hex digits from which values are sliced, so that LZF cannot compress them. */
 const POOL = randomBytes(500_000).toString('hex');
 const BATCH_BYTES = 500_000;
 const POLL_MS = 50;
@@ -17,7 +17,7 @@ const DIRECTIVES = ['--repl-diskless-sync-delay', '0', '--enable-debug-command',
 const field = (server: ServerProcess, name: string): string =>
   new RegExp(`^${name}:(.*?)\\r?$`, 'm').exec(server.cli('INFO'))?.[1] ?? '';
 
-/** Returns the seconds that it took. */
+/** Polls until `isDone` returns true, and returns the elapsed seconds. */
 const until = async (isDone: () => boolean): Promise<number> => {
   const began = performance.now();
   while (!isDone()) {
@@ -32,7 +32,7 @@ const setOf = (key: number, valueBytes: number): string => {
   return `*3\r\n$3\r\nSET\r\n$9\r\n${String(key).padStart(9, '0')}\r\n$${valueBytes}\r\n${POOL.slice(from, from + valueBytes)}\r\n`;
 };
 
-/** Writes the keys in turn while `isWanted`, which gets the number of commands and the bytes so far. */
+/** Writes the keys cyclically while `isWanted` returns true for the numbers of commands and bytes sent so far. */
 const write = async (
   server: ServerProcess,
   { keys, valueBytes }: Shape,
@@ -55,7 +55,7 @@ export interface Shape {
   readonly valueBytes: number;
 }
 
-/** Times in seconds. `writeSeconds` is the CPU time of storing all keys. */
+/** The sizes and durations measured on real servers. `writeSeconds` is the CPU time of storing all keys. */
 export interface RealTimes {
   readonly dataBytes: number;
   readonly writtenBytes: number;

@@ -17,13 +17,13 @@ const MIB = 1024 * 1024;
 const SAMPLES = 5;
 const ERROR_MAX = 0.25;
 const WRITE_RATE = 10 * MIB;
-/** The real limits are this far below and above the predicted one. */
+/** The output buffer limits to try on real servers, as multiples of the predicted limit. */
 const SIDES = [0.7, 1.4];
 
-/** Keys of about 1 KB. */
+/** Returns the key count and value size for a dataset of this size, at about 1 KB per key. */
 const shapeOf = (gibibytes: number): Shape => ({ keys: Math.round(gibibytes * MIB), valueBytes: 880 });
 
-/** Loopback and the page cache are faster than the CPU, so they are no limit here. */
+/** Derives speeds from measured times. Network and disk are set high: loopback and the page cache outpace the CPU. */
 const speedsOf = (real: RealTimes): Speeds => ({
   network: 4096 * MIB,
   disk: 4096 * MIB,
@@ -79,7 +79,7 @@ const compare = (what: string, real: string, simulated: string, agrees: boolean,
 };
 
 const compareTimes = (label: string, real: RealTimes, speeds: Speeds): void => {
-  // Just enough writes to outrun the backlog.
+  // The write rate is just high enough to overflow the replication backlog.
   const topology = deployment(real.dataBytes, MIB / 2, speeds, 0);
   for (const [what, seconds, ms] of [
     ['full sync', real.syncSeconds, simulate(topology, resync).longestSyncMs],
@@ -106,7 +106,7 @@ const small = await withRealPair({ keys: 2 * MIB, valueBytes: 30 }, (real) => re
 process.stdout.write(
   `keys of ${Math.round(small.dataBytes / 2 / MIB)} bytes: --speeds ${speedsFlag(speedsOf(small))}\n`,
 );
-// These measurements last a second or two, so take the middle one of several.
+// Each measurement lasts only a second or two, so take the median of several.
 const samples: Speeds[] = [];
 while (samples.length < SAMPLES) samples.push(await withRealPair(shapeOf(0.2), speedsOf));
 const median = (name: keyof Speeds): number =>

@@ -1,11 +1,11 @@
 /**
- * What we would set, and what not: each with the figures that say so. The page takes the numbers from the rows, and a
- * test holds every one of them against the defaults.
+ * Recommended and discouraged client settings, each with the metrics that justify the advice. The manual page takes the
+ * numbers from the measurements, and a test compares each with the defaults.
  */
 import type { Count } from './clientFigures.ts';
 import type { ClientSetting } from './clientRows.ts';
 
-/** A figure of the setting, to be shown beside that of the defaults. */
+/** A metric under one fault, which is shown for both a setting and the defaults. */
 export interface Shown {
   readonly failure: string;
   readonly figure: Count;
@@ -13,9 +13,9 @@ export interface Shown {
 
 export interface Advice extends ClientSetting {
   readonly because: string;
-  /** Where it is better than the defaults. */
+  /** The metrics in which the setting is better than the defaults. */
   readonly better: readonly Shown[];
-  /** Where it is worse. */
+  /** The metrics in which the setting is worse than the defaults. */
   readonly worse: readonly Shown[];
 }
 

@@ -1,24 +1,26 @@
-/** What the programs of `scenarios/clients` say of their runs, and when two worlds say the same. */
+/**
+ * The metrics that the applications in `scenarios/clients` report, and the comparison of simulated and real results.
+ */
 import { isWithin } from '../../../scenarios/cli/compare/comparison.ts';
 import { CLIENT_SETTINGS, type ClientSetting, FAILURES } from './clientRows.ts';
 
-/** The last line of such a program. */
+/** The metrics that a measured application prints as its last line. */
 export interface ClientFigures {
-  /** Calls of the program. */
+  /** The number of calls that the application made. */
   readonly asked: number;
   readonly acknowledged: number;
-  /** For how long no call succeeded, all in all. */
+  /** The total time in which no call succeeded. */
   readonly outageMs: number;
   readonly longestMs: number;
-  /** Acknowledged, and not there in the end. */
+  /** The number of acknowledged writes that were missing at the end. */
   readonly lost: number;
-  /** There more than once, or begun more than once. */
+  /** The number of writes that were stored more than once, or jobs that were started more than once. */
   readonly twice: number;
-  /** Calls that ended with an error; of these, what was done all the same. */
+  /** The number of calls that failed. `failedAndDone` counts those that were applied anyway. */
   readonly failed: number;
   readonly failedAndDone: number;
   readonly neverSettled: number;
-  /** What calls failed with, and how often. */
+  /** The number of failed calls for each error message. */
   readonly errors: Readonly<Record<string, number>>;
 }
 
@@ -26,13 +28,13 @@ export type Count = Exclude<keyof ClientFigures, 'errors'>;
 
 export type ClientWorld = 'virtual' | 'real';
 
-/** A setting against a failure. */
+/** A combination of a client setting and a fault to measure. */
 export interface ClientCell extends ClientSetting {
-  /** The name of its file. */
+  /** The name of the fault's scenario file, without its extension. */
   readonly failure: string;
 }
 
-/** All runs of a cell; virtual ones by seed, from 1. */
+/** The results of all runs of one setting and fault. Simulated runs are in seed order, from seed 1. */
 export interface MeasuredCell extends ClientCell {
   readonly world: ClientWorld;
   readonly runs: readonly ClientFigures[];
@@ -58,10 +60,10 @@ export const medianOf = (runs: readonly ClientFigures[], figure: Count): number 
   return sorted[Math.floor((sorted.length - 1) / 2)] ?? NaN;
 };
 
-/** Of the calls that were made. */
+/** The metrics that are compared as a percentage of all calls. */
 const SHARES: readonly Count[] = ['lost', 'twice', 'failed', 'neverSettled'];
 
-/** The figures that differ, by the tolerance of `faultline compare`; none: both show the same. */
+/** Returns a line for each metric whose medians differ by more than the tolerance of `faultline compare`. */
 export const differencesOf = (left: readonly ClientFigures[], right: readonly ClientFigures[]): readonly string[] => {
   const percent = (runs: readonly ClientFigures[], figure: Count): number =>
     (medianOf(runs, figure) * 100) / medianOf(runs, 'asked');

@@ -1,14 +1,14 @@
 /**
- * What is measured of client libraries: each with its defaults and with settings, against each failure. Programs and
- * failures are files of `scenarios/clients`.
+ * Lists the client libraries, settings and faults to measure. The applications and fault scenarios are in
+ * `scenarios/clients`.
  */
 
 export type ClientLibrary = 'ioredis' | 'node-redis' | 'bullmq';
 
-/** How a program finds its Redis. */
+/** How an application connects to Redis: through Sentinel or to a cluster. */
 export type ClientWay = 'sentinels' | 'cluster';
 
-/** Files with the scenarios. */
+/** The names of the fault scenarios in `scenarios/clients`, for Sentinel and for Cluster. */
 export const FAILURES: Readonly<Record<ClientWay, readonly string[]>> = {
   sentinels: ['killed', 'power', 'paused', 'hiccups', 'isolated', 'failover', 'resets'],
   cluster: ['cluster-killed', 'cluster-failover'],
@@ -17,7 +17,7 @@ export const FAILURES: Readonly<Record<ClientWay, readonly string[]>> = {
 export interface ClientSetting {
   readonly library: ClientLibrary;
   readonly way: ClientWay;
-  /** As it stands in a program, beside the addresses; '': the defaults. */
+  /** The client options other than addresses, as source code. Empty for the defaults. */
   readonly settings: string;
 }
 
@@ -54,7 +54,7 @@ export const CLIENT_SETTINGS: readonly ClientSetting[] = [
   ...list('bullmq', 'cluster'),
 ];
 
-/** Measured on real Redis too, by `nameOf`. */
+/** The cases that are also measured on real Redis, in the format of `nameOf`. */
 export const CELLS_ON_REAL_REDIS: readonly string[] = [
   ...['killed', 'power', 'paused', 'isolated', 'failover', 'resets'].map((failure) => `ioredis defaults ${failure}`),
   'ioredis failoverDetector: true power',

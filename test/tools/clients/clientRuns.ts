@@ -1,6 +1,5 @@
 /**
- * Runs the programs of `scenarios/clients`: in the virtual world on worker threads, and as ordinary processes on real
- * Redis.
+ * Runs the applications in `scenarios/clients`, either simulated on worker threads or as processes against real Redis.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,20 +21,20 @@ import { readRecoveries } from './recoverySection.ts';
 import type { ClientJob } from './clientsWorker.ts';
 
 export interface ClientRunOptions {
-  /** Of each cell. */
+  /** The number of runs for each combination of setting and fault. */
   readonly runs: number;
-  /** At the same time. */
+  /** The number of simultaneous runs. */
   readonly parallel: number;
   onProgress(done: number): void;
 }
 
-/** A real run on a machine that was too busy is made again. */
+/** The maximum number of attempts at a real run, which is repeated if the machine was too busy. */
 const ATTEMPTS_MAX = 3;
 
 export const scenarioOf = (failure: string): ResolvedScenario =>
   loadInput(join(packageRoot(), 'scenarios', 'clients', `${failure}.json`)).scenario;
 
-/** What the page says besides figures. */
+/** Returns the other inputs of the manual page: library versions, fault descriptions and recovery times. */
 export const pageFacts = (): PageFacts => {
   const { devDependencies } = JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8')) as {
     readonly devDependencies: Readonly<Record<string, string>>;
@@ -51,7 +50,7 @@ export const pageFacts = (): PageFacts => {
   };
 };
 
-/** Each cell over the seeds from 1. Rejects with a `ScenarioError` for a program that did not come to its end. */
+/** Simulates each case with seeds from 1 up. Rejects with a `ScenarioError` if an application does not finish. */
 export const runVirtual = async (
   cells: readonly ClientCell[],
   { runs, parallel, onProgress }: ClientRunOptions,
@@ -71,7 +70,7 @@ export const runVirtual = async (
   }));
 };
 
-/** The same on real Redis. Rejects where there can be no real run. */
+/** Runs each case on real Redis. Rejects if this machine cannot make real runs. */
 export const runReal = async (
   cells: readonly ClientCell[],
   { runs, parallel, onProgress }: ClientRunOptions,

@@ -1,6 +1,6 @@
 /**
- * `npm run clients`: measures ioredis, node-redis and BullMQ through failovers, and writes `docs/reference/clients.md`. What is
- * not measured anew stays as it was.
+ * `npm run clients`: measures ioredis, node-redis and BullMQ during failovers, and writes `docs/reference/clients.md`.
+ * Earlier results are kept for cases that are not measured again.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -28,7 +28,7 @@ const RUNS_MAX = 1000;
 const PAGE: string = join(packageRoot(), 'docs/reference/clients.md');
 const RECORD: string = join(packageRoot(), 'test', 'measurements', 'clients.jsonl');
 
-/** Measured at once, and then written: whoever interrupts it keeps what there is. */
+/** The number of cases to measure before saving, so that an interruption keeps the results so far. */
 const BATCH = 6;
 
 const work = async ({ world, runs, parallel, only, page = false }: Flags): Promise<void> => {
@@ -65,7 +65,7 @@ const work = async ({ world, runs, parallel, only, page = false }: Flags): Promi
   }
 };
 
-/** What was not measured now stays, unless nobody wants it any more. */
+/** Merges new results into the record and regenerates the page. Drops results of cases that are no longer listed. */
 const write = (measured: readonly MeasuredCell[]): void => {
   const known = readRecord(readFileSync(RECORD, 'utf8'));
   const cells = (['virtual', 'real'] as const).flatMap((world) =>

@@ -1,4 +1,4 @@
-/** `docs/reference/clients.md` as text: made of the figures alone, so the same figures give the same bytes. */
+/** Renders `docs/reference/clients.md`. The same metrics always give the same text. */
 import { isWithin } from '../../../scenarios/cli/compare/comparison.ts';
 import { type Advice, LEAVE, type Shown, TAKE } from './clientAdvice.ts';
 import {
@@ -16,7 +16,7 @@ import { msAsSeconds } from '../../../engine/core/units.ts';
 export interface PageFacts {
   /** The packages that were measured, with their versions. */
   readonly versions: Readonly<Record<string, string>>;
-  /** What each failure is, by its name. */
+  /** The description of each fault, by its name. */
   readonly failures: Readonly<Record<string, string>>;
   readonly recoveries: Recoveries;
 }
@@ -116,7 +116,7 @@ const section = (page: Page, library: ClientLibrary, way: ClientWay): string => 
     .join('\n')}`;
 };
 
-/** The defaults, whatever differs from them, and the names of what does not. */
+/** Returns table rows: one for the defaults, one for each setting with other results, and one listing the rest. */
 const rows = (page: Page, cells: readonly MeasuredCell[]): readonly string[] => {
   const usual = cells.find(({ settings }) => settings === '');
   if (usual === undefined) return [];

@@ -1,4 +1,6 @@
-/** `test/measurements/clients.jsonl`: what was measured, a line for each setting, failure and world. */
+/**
+ * Reads and writes `test/measurements/clients.jsonl`: one line per setting, fault and environment (simulated or real).
+ */
 import type { MeasuredCell } from './clientFigures.ts';
 
 export const readRecord = (text: string): readonly MeasuredCell[] =>

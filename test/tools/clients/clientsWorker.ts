@@ -1,7 +1,4 @@
-/**
- * A worker thread that runs programs of `scenarios/clients`, and answers with what each said of itself in its last
- * line.
- */
+/** A worker thread that simulates an application of `scenarios/clients`, and replies with its last line of output. */
 import { parentPort } from 'node:worker_threads';
 import { runScenario } from '../../../sim/index.ts';
 import type { ResolvedScenario } from '../../../sim/scenario.ts';

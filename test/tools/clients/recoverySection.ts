@@ -12,7 +12,7 @@ const FAULTS = ['kill', 'pause'] as const;
 const WORLDS = ['up', 'real'] as const;
 
 const ALL_LIBRARIES = ['ioredis', 'node-redis', 'redis-py', 'go-redis', 'Lettuce'] as const;
-/** What the old primary of a managed service does: it closes its connections, goes silent, or replies READONLY. */
+/** The behaviours of a managed service's old primary: it closes its connections, goes silent, or replies READONLY. */
 const MANAGED_FAULTS = ['kill', 'power', 'readonly'] as const;
 
 export interface RecoveryCase {
@@ -23,10 +23,10 @@ export interface RecoveryCase {
   readonly world: (typeof WORLDS)[number];
 }
 
-/** The recovery time of each run in milliseconds, by the name of the case. Null: none within `RECOVERY_MS_MAX`. */
+/** Each run's recovery time in milliseconds, by case name. Null if it did not recover within `RECOVERY_MS_MAX`. */
 export type Recoveries = Readonly<Record<string, readonly (number | null)[]>>;
 
-/** Longer than the libraries' default timeouts and refresh intervals of a minute. */
+/** How long to wait for recovery. It exceeds the libraries' default timeouts and refresh intervals of a minute. */
 export const RECOVERY_MS_MAX = 75_000;
 export const RECOVERY_RECORD: string = join(packageRoot(), 'test', 'measurements', 'recovery.jsonl');
 
@@ -50,7 +50,7 @@ export const RECOVERY_CASES: readonly RecoveryCase[] = [
 export const caseName = ({ library, shape, settings, fault, world }: RecoveryCase): string =>
   [library, shape, settings, fault, world].join(' ');
 
-/** Reads the record, in which each line is a name and its times. */
+/** Reads `recovery.jsonl`, in which each line has a case name and its recovery times. */
 export const readRecoveries = (): Recoveries =>
   Object.fromEntries(
     readFileSync(RECOVERY_RECORD, 'utf8')
@@ -59,7 +59,7 @@ export const readRecoveries = (): Recoveries =>
       .map((line) => JSON.parse(line) as [string, Recoveries[string]]),
   );
 
-/** `lessMs` is subtracted from each time. */
+/** Formats the median and worst recovery time as a table cell, after subtracting `lessMs` from each. */
 const cellOf = (times: Recoveries[string] = [], lessMs = 0): string => {
   const sorted = times.map((time) => time ?? Infinity).sort((one, other) => Number(one > other) - Number(one < other));
   const [median, worst] = [sorted[Math.floor(sorted.length / 2)], sorted.at(-1)].map((time) => {
@@ -82,7 +82,7 @@ const managedRowOf = (recoveries: Recoveries, cases: readonly RecoveryCase[]): s
   return `| ${[cases[0]?.library, cases[0]?.settings, ...cells].join(' | ')} |`;
 };
 
-/** The sections as Markdown. */
+/** Renders the sections on other languages and managed services as Markdown. */
 export const recoverySection = (recoveries: Recoveries): string => `
 ## Python, Go and Java
 

@@ -1,6 +1,6 @@
 /**
- * `npm run determinism`: a thousand drawn worlds, each run twice, on all cores. Prints progress and a summary; exit
- * status 1 with the seed and the first event that differs where two runs of one seed are not the same.
+ * `npm run determinism`: runs each of 1,000 random scenarios twice, on all cores, and prints progress and a summary. If
+ * two runs differ, prints the seed and the first differing event, and exits with status 1.
  *
  *     npm run determinism -- [--runs N] [--first SEED] [--workers W]
  */

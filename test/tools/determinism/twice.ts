@@ -1,4 +1,6 @@
-/** One drawn world, run twice. A run that ends in an error of ours must end in the same one again. */
+/**
+ * Runs one random scenario twice. If the simulator throws in the first run, it must throw the same error in the second.
+ */
 import { runScenario } from '../../../sim/index.ts';
 import { drawnWorld } from './worlds.ts';
 

@@ -1,5 +1,5 @@
 /**
- * A worker thread of the determinism campaign: gets seeds one at a time, answers each with the hashes of its two runs.
+ * A worker thread of `npm run determinism`. It receives seeds, and replies with the trace hashes of two runs of each.
  */
 import { parentPort } from 'node:worker_threads';
 import { runTwice } from './twice.ts';

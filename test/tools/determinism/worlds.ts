@@ -1,6 +1,6 @@
 /**
- * The worlds of the determinism campaign: a deployment drawn from the seed, with the clients that fit it and a plan of
- * chaos. Pure, so that Node, Chromium and Firefox make the same of the same seed.
+ * Generates the scenarios of `npm run determinism`: a random deployment, matching clients and a chaos plan. The code is
+ * pure, so that a seed gives the same scenario in Node.js, Chromium and Firefox.
  */
 import { chaosOn } from '../../../scenarios/authoring/chaosOn.ts';
 import { clusterTopology, sentinelTopology, topologyOf } from '../../../scenarios/authoring/topologies.ts';

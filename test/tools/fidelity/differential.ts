@@ -14,7 +14,7 @@ const promotedIn = ({ orders }: Figures): string =>
     .toSorted()
     .join(', ') || 'nobody';
 
-/** A probe waits this long for a node that does not reply, so an outage is measured in such steps. */
+/** The availability probe's timeout, and therefore the resolution of measured downtime. */
 const PROBE_STEP_MS = 1000;
 
 const METRICS: readonly { name: string; unit: 'ms' | '%'; step?: number; of: (figures: Figures) => number | null }[] = [
@@ -24,8 +24,8 @@ const METRICS: readonly { name: string; unit: 'ms' | '%'; step?: number; of: (fi
 ];
 
 /**
- * What the real run did that no simulated run did, a line each. Each figure must be within `compare`'s tolerance of the
- * range of the simulated runs that promoted the same nodes.
+ * Returns a line for each result of the real run that the simulation did not reproduce. Each metric must be within
+ * `compare`'s tolerance of the range of the simulated runs that promoted the same nodes.
  */
 export const unexplained = (real: MeasuredRun, simulated: readonly MeasuredRun[]): readonly string[] => {
   if (real.notDone.length > 0) return real.notDone.map((step) => `not run on real servers: ${step}`);

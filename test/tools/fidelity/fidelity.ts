@@ -1,9 +1,9 @@
 /**
- * The campaign behind `docs/reference/fidelity-real-time.md`: many real runs of many scenarios, several at a time, each written down as
- * soon as it is over.
+ * Makes the real runs for `docs/reference/fidelity-real-time.md`: many runs of many scenarios, several at a time, each
+ * recorded as soon as it finishes.
  *
- * Always holds: the next run is one of the scenario and world that has the fewest, so that a campaign which is ended
- * early has about as many of each.
+ * Invariant: the next run goes to the scenario and server with the fewest runs, so an interrupted campaign has about as
+ * many of each.
  */
 import { loadavg } from 'node:os';
 import type { Input } from '../../../scenarios/cli/options/inputs.ts';
@@ -15,16 +15,16 @@ import { Interrupted, type RealRunner, runTogether } from '../../../scenarios/no
 import { MS_PER_SECOND } from '../../../engine/core/units.ts';
 import { FAULTLINE } from '../../../sim/text/command.ts';
 
-/** A run is made at most so many times for each that counts. */
+/** The maximum number of attempts for each valid run that is required. */
 const ATTEMPTS_PER_RUN = 2;
 
-/** A share of slow runs says little with fewer runs than this. */
+/** The minimum number of runs for a scenario whose percentage of slow runs is compared. */
 const SHARE_RUNS_MIN = 20;
 
 export interface FidelityWorld {
   readonly name: string;
   readonly programs: Programs;
-  /** Runs of each scenario. */
+  /** The number of runs of each scenario. */
   readonly runs: number;
 }
 
@@ -32,15 +32,15 @@ export interface CampaignOptions {
   readonly inputs: readonly Input[];
   readonly worlds: readonly FidelityWorld[];
   readonly state: FidelityState;
-  /** Runs at the same time. */
+  /** The number of simultaneous runs. */
   readonly parallel: number;
-  /** No run begins after this, by `performance.now`; null: all are made. */
+  /** The `performance.now` time after which no run starts, or null for no limit. */
   readonly beginUntilMs: number | null;
-  /** Seconds of runs that are over or under way. */
+  /** Called with the total seconds of the finished runs and of the progress of current ones. */
   onProgress(seconds: number): void;
 }
 
-/** The runs of one scenario in one world. */
+/** The runs of one scenario on one server implementation. */
 interface Series {
   readonly input: Input;
   readonly world: FidelityWorld;
@@ -48,7 +48,7 @@ interface Series {
   underWay: number;
 }
 
-/** Seconds that all runs together take. */
+/** Returns the total duration of all runs, in seconds. */
 export const campaignSeconds = (inputs: readonly Input[], worlds: readonly FidelityWorld[]): number =>
   inputs
     .flatMap((input) => worlds.map((world) => lengthSeconds(input) * runsWanted({ input, world })))
@@ -60,7 +60,7 @@ const runsWanted = ({ input, world: { runs } }: Pick<Series, 'input' | 'world'>)
 const lengthSeconds = ({ scenario: { durationMs, settlingMs } }: Input): number =>
   Math.ceil((durationMs + settlingMs) / MS_PER_SECOND);
 
-/** Rejects with `Interrupted` when the user ends it; what is over by then stands in the state. */
+/** Runs the campaign. Rejects with `Interrupted` if the user stops it; the finished runs are already in `state`. */
 export const runCampaign = async (options: CampaignOptions): Promise<void> => {
   const { inputs, worlds, state, parallel, beginUntilMs } = options;
   const series = inputs.flatMap((input) =>
@@ -97,7 +97,7 @@ export const runCampaign = async (options: CampaignOptions): Promise<void> => {
   });
 };
 
-/** One run, and its line in the state. Rejects only when the campaign is to end. */
+/** Makes one real run and adds its result to `state`. Rejects only if the campaign must stop. */
 const record = async (
   runner: RealRunner,
   { input, world, digest }: Series,

@@ -1,4 +1,7 @@
-/** What `docs/reference/fidelity-real-time.md` compares, and what it leaves out, with the reason. The order is that of the page. */
+/**
+ * The scenarios that `docs/reference/fidelity-real-time.md` compares, in page order, and those that it omits, with
+ * reasons.
+ */
 
 export const FIDELITY_SCENARIOS: readonly string[] = [
   'replication/primary-power-loss',
@@ -47,7 +50,7 @@ export const FIDELITY_SCENARIOS: readonly string[] = [
   'incidents/redis-7145',
 ];
 
-/** What is run on servers of other versions too. */
+/** The scenarios that are also run on servers of other versions. */
 export const VERSION_SCENARIOS: readonly string[] = [
   'replication/primary-power-loss',
   'replication/manual-failover',
@@ -62,7 +65,7 @@ export const VERSION_SCENARIOS: readonly string[] = [
   'cluster/interrupted-slot-move',
 ];
 
-/** Scenarios of the library that real processes cannot be put through, or not in bounded time. */
+/** Built-in scenarios that cannot run on real processes, or would take too long, with the reasons. */
 export const LEFT_OUT: readonly { readonly scenarios: string; readonly why: string }[] = [
   { scenarios: '`persistence/slow-disk-primary`', why: 'real disks cannot be slowed down here' },
   { scenarios: '`sentinel/clock-jump`', why: 'processes on the same kernel share one clock' },
