@@ -1,6 +1,6 @@
 /**
- * Workloads on shared keys, each way to a server, with all checks of consistency on; and the scenarios that show what
- * breaks them.
+ * Runs shared-key workloads with all consistency checks, for each way in which clients find a server. Also runs the
+ * scenarios that demonstrate violations of these checks.
  */
 import { describe, expect, test } from 'vitest';
 import { client } from '../../scenarios/authoring/plan.ts';
@@ -60,8 +60,8 @@ describe.each<[string, Topology, Locator]>([
   ['sentinel', sentinels, { sentinel: { ...service, listens: true } }],
   ['sentinelOnce', sentinels, { sentinelOnce: service }],
   ['cluster', cluster, { cluster: { nodes: ['n1:6379', 'n2:6379', 'n3:6379'] } }],
-])('%s', (_name, topology, locator) => {
-  test('every kind works, and all is in order where nothing happens', () => {
+])('clients that use the locator %s', (_name, topology, locator) => {
+  test('every workload kind passes the consistency checks in a run without faults', () => {
     const report = runScenario(quiet(topology, locator), 3);
     expect([...report.failures, ...safetyProblems(report)]).toEqual([]);
     expect(verdictOf(report, 'model-agrees')).toBe('holds');
@@ -77,8 +77,8 @@ describe.each([
   'sentinel/queue-loses-jobs',
   'sentinel/counter-goes-back',
   'sentinel/register-not-linearizable',
-])('%s', (name) => {
-  test('is as expected', () => {
+])('the scenario %s', (name) => {
+  test('the consistency scenario meets its expectations, and only violations have evidence', () => {
     const report = runScenario(resolvedScenario(name), 1);
     expect(report.failures, report.replay).toEqual([]);
     for (const { verdict, evidence } of report.verdicts) {
@@ -87,13 +87,13 @@ describe.each([
   });
 });
 
-test('the same seed gives the same bytes, and another seed other choices', () => {
+test('a shared-key workload has the same trace hash for the same seed, and another for another seed', () => {
   const scenario = resolvedScenario('replication/one-node-is-linearizable');
   expect(runScenario(scenario, 4).traceHash).toBe(runScenario(scenario, 4).traceHash);
   expect(runScenario(scenario, 5).traceHash).not.toBe(runScenario(scenario, 4).traceHash);
 });
 
-test('a check of consistency that no scenario names is not made', () => {
+test("a consistency check runs only if the scenario's expectations name it", () => {
   const scenario = resolvedScenario('replication/one-node-is-linearizable');
   const report = runScenario({ ...scenario, expects: { verdicts: {} } }, 1);
   expect(verdictOf(report, 'linearizable')).toBe('no such check');

@@ -1,6 +1,6 @@
 /**
- * Two moves of slots at once between the same two nodes, in opposite directions. Redis 7.0 ends as this does: slots
- * that no node claims, until somebody fixes that.
+ * Tests two simultaneous slot migrations in opposite directions between the same two nodes. As in Redis 7.0, they leave
+ * slots that no node claims until an operator fixes them.
  */
 import { expect, test } from 'vitest';
 import { at, fixSlots, moveSlots } from '../../scenarios/authoring/plan.ts';
@@ -25,7 +25,7 @@ const run = (seed: number, ...then: readonly PlanEntry[]): RunReport =>
   );
 
 test.each(fewerInCi([1, 2, 3, 4, 5, 6]))(
-  'seed %i: slots without an owner, for a known reason; fix gives them one',
+  'crossed slot moves leave unowned slots, which are explained and which fix repairs (seed %i)',
   { tags: 'nightly' },
   (seed) => {
     const left = run(seed);

@@ -1,6 +1,6 @@
 /**
- * The same scenario and seed give the same run, whoever watches; and taking one client away leaves the others' luck
- * alone.
+ * Checks that a scenario and seed give the same run with or without observers, and that removing one client does not
+ * change the other clients' random latencies.
  */
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
@@ -10,11 +10,11 @@ import { listedScenario, resolvedScenario } from './resolved.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
 const SEED = 7;
-/** Differs from the first only beyond 32 bits. */
+/** A seed that differs from `SEED` only above the lowest 32 bits. */
 const OTHER_SEED = 4_294_967_296 + SEED;
 /**
- * One of each room is repeated in every way; the others once, with a trace: what is asked beyond that does not depend
- * on the scenario.
+ * Scenarios from each family that are also run with a sink, in steps and with another seed. The others are repeated
+ * only with a trace, because the extra checks do not depend on the scenario.
  */
 const IN_EVERY_WAY: readonly string[] = [
   'replication/primary-power-loss',
@@ -24,7 +24,7 @@ const IN_EVERY_WAY: readonly string[] = [
   'sentinel/chaos',
 ];
 
-/** Every kind of deployment and of client. */
+/** The scenarios to repeat, which cover every kind of deployment and client. */
 const REPEATED: readonly string[] = fewerInCi(
   [
     'replication/primary-power-loss',
@@ -45,10 +45,10 @@ const REPEATED: readonly string[] = fewerInCi(
   4,
 );
 
-describe.each(REPEATED)('%s', (name) => {
+describe.each(REPEATED)('the scenario %s', (name) => {
   const scenario = resolvedScenario(name);
 
-  test('same seed, same report; with a sink or a trace, the same too', () => {
+  test('the same seed gives the same report, with or without a trace or a sink', () => {
     const report = runScenario(scenario, SEED);
     expect(report.failures, report.replay).toEqual([]);
     const records: TraceRecord[] = [];
@@ -74,12 +74,14 @@ test.each(
     scenarios.map(({ name }) => name).filter((name) => /^(?:incidents|lessons|claims)\//.test(name)),
     { every: 20 },
   ),
-)('%s is verified', (name) => expect(verifyScenario(resolvedScenario(name), SEED)).toMatchObject({ equal: true }));
+)('verifyScenario finds %s deterministic', (name) =>
+  expect(verifyScenario(resolvedScenario(name), SEED)).toMatchObject({ equal: true }),
+);
 
 describe('the trace', () => {
   const scenario = resolvedScenario('replication/primary-power-loss');
 
-  test('two runs write the same bytes; ids count up and parents come first', () => {
+  test('two runs write identical traces, with consecutive IDs and parents before their children', () => {
     const traces = [0, 1].map(() => {
       const lines: string[] = [];
       runScenario(scenario, 7, { writeTrace: (line) => void lines.push(line) });
@@ -98,15 +100,15 @@ describe('the trace', () => {
     });
   });
 
-  test('--verify agrees', () => {
+  test('verifyScenario reports equal runs, with the trace hash of an ordinary run', () => {
     expect(verifyScenario(scenario, 7)).toEqual({ equal: true, traceHash: runScenario(scenario, 7).traceHash });
   });
 });
 
-describe('a client more or less', () => {
+describe('removing a client', () => {
   const name = 'replication/link-cut';
 
-  /** When each segment from and to a client left and how long it took, by the client's name. */
+  /** Runs the scenario, optionally without one client, and returns the times of each node's network events. */
   const delays = (without: string | null): ReadonlyMap<string, readonly string[]> => {
     const scenario = listedScenario(name);
     const clients = scenario.workload.clients.filter((client) => client.name !== without);
@@ -129,7 +131,7 @@ describe('a client more or less', () => {
     return found;
   };
 
-  test('the latencies of the others stay as they were', () => {
+  test('removing one client does not change the latencies of the other clients', () => {
     const all = delays(null);
     const fewer = delays('C2');
     for (const client of ['C1', 'C3']) {
@@ -137,7 +139,7 @@ describe('a client more or less', () => {
       const after = fewer.get(client) as readonly string[];
       expect(before.length).toBeGreaterThan(500);
       expect(before.length).toBe(after.length);
-      // The primary may have been busy with C2 for some microseconds; the draws of the network are the same.
+      // Allow for the microseconds that the primary spent on C2. The random network delays are identical.
       const moved = before.filter(
         (line, index) => Math.abs(Number(line.split(' ')[0]) - Number(after[index]?.split(' ')[0])) > 200,
       );

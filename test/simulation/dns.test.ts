@@ -1,4 +1,4 @@
-/** DNS as platforms have it: the names of stopped containers, slow denials, and caches. */
+/** Tests the DNS behaviour of platforms: the names of stopped containers, slow NXDOMAIN responses and caching. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { readScenario } from '../../scenarios/authoring/resolve.ts';
@@ -21,7 +21,7 @@ interface Shape {
   readonly monitors?: string;
   readonly follows?: string;
   readonly replica?: string;
-  /** Further keys of the replica and the sentinels. */
+  /** Extra Compose keys for the replica and sentinel services. */
   readonly keys?: string;
   readonly network?: string;
 }
@@ -29,7 +29,7 @@ interface Shape {
 const ADDRESS = '172.20.0.10';
 const BY_ADDRESS: Shape = { monitors: ADDRESS, follows: ADDRESS };
 
-/** The official image, with a start script. */
+/** Returns a Compose file with the official image: a primary, two replicas, and sentinels with a start script. */
 const official = ({ monitors = 'main', follows = 'main', replica = '', keys = '', network = '' }: Shape): string => `
 services:
   main:
@@ -66,7 +66,7 @@ describe('the finding about slow DNS', () => {
     ['learn the name of a replica', official({ ...BY_ADDRESS, replica: '--replica-announce-ip one' })],
     ['monitor a container that restarts', official({}).replace('  main:\n', '  main:\n    restart: always\n')],
     ['have ndots, but a search domain', official({ keys: 'dns_opt: [ndots:1]' })],
-  ])('is proved and fixed for sentinels that %s', (_what, text) => {
+  ])('the slow DNS finding is demonstrated and fixed for sentinels that %s', (_what, text) => {
     const topology = load(text);
     const suspect = must(suspectIn(topology));
     expect(findingOf(suspect, [runFaultCase(suspect.proof.scenario, 1)])).toMatchObject({ isAdvisory: true });
@@ -85,9 +85,11 @@ describe('the finding about slow DNS', () => {
     ['an internal network', official({ network: 'internal: true' })],
     ['pod names', seed('kubernetes.values.yaml')],
     ['no sentinels', seed('replication.compose.yaml')],
-  ])('is not suspected with %s', (_what, text) => expect(suspectIn(load(text))).toBeUndefined());
+  ])('the slow DNS finding does not apply to a deployment with %s', (_what, text) =>
+    expect(suspectIn(load(text))).toBeUndefined(),
+  );
 
-  test('is not suspected of names in /etc/hosts, and a run agrees', () => {
+  test('the slow DNS finding does not apply to names in /etc/hosts, and the failover succeeds', () => {
     const topology = load(official({}));
     const processes = topology.processes.map((process) => ({ ...process, dockerDns: { hosts: ['main'] } }));
     const pinned = { ...topology, processes };
@@ -95,7 +97,7 @@ describe('the finding about slow DNS', () => {
     expect(runFaultCase(must(must(suspectIn(topology)).suspicion.proof(pinned)).scenario, 1).switches).toBe(1);
   });
 
-  test('has no fix for a name with a dot, which Docker forwards anyway', () => {
+  test('the slow DNS finding has no fix for a name with a dot, which Docker always forwards', () => {
     const text = official({ monitors: 'main.shop', keys: 'dns_opt: [ndots:1]\n    dns_search: .' });
     const suspect = must(suspectIn(load(text)));
     const runs = [runFaultCase(suspect.proof.scenario, 1)];
@@ -106,11 +108,14 @@ describe('the finding about slow DNS', () => {
   test.each([
     [3000, {}],
     [100, null],
-  ])('counts, or is dismissed, if the user says that DNS takes %i ms', (unknownNameMs, expected) => {
-    const suspect = must(suspectIn(load(official({}), { unknownNameMs })));
-    const finding = findingOf(suspect, [runFaultCase(suspect.proof.scenario, 1)]);
-    expect(finding && { isAdvisory: finding.isAdvisory }).toEqual(expected);
-  });
+  ])(
+    'a stated DNS delay of %i ms decides whether the slow DNS finding is confirmed or dismissed',
+    (unknownNameMs, expected) => {
+      const suspect = must(suspectIn(load(official({}), { unknownNameMs })));
+      const finding = findingOf(suspect, [runFaultCase(suspect.proof.scenario, 1)]);
+      expect(finding && { isAdvisory: finding.isAdvisory }).toEqual(expected);
+    },
+  );
 });
 
 const run = (scenario: object, text: string = ''): RunReport =>
@@ -123,7 +128,7 @@ test.each([
   ['kill', true],
   ['pause', false],
   ['power', false],
-])('after %s, the name of a container is gone: %s', (fault, isGone) => {
+])("after the fault %s, a container's name stops resolving: %s", (fault, isGone) => {
   const { failures } = run(
     {
       topology: { file: 'a.yaml' },
@@ -135,8 +140,10 @@ test.each([
   expect(failures).toEqual([]);
 });
 
-describe('a time to live', () => {
-  /** The client looks the name up at its start, and the server comes back elsewhere at 6 s. */
+describe('the DNS TTL', () => {
+  /**
+   * Returns the downtime of a client that resolves the name at startup, if the server returns at a new address at 6 s.
+   */
   const downtimeMs = (topology: object, text?: string): number =>
     run(
       {
@@ -150,19 +157,19 @@ describe('a time to live', () => {
       text,
     ).unavailableMs;
 
-  test('keeps clients at the old address until it expires', () => {
+  test("clients keep using a server's old address until the DNS TTL expires", () => {
     const processes = [{ name: 'db', restart: 'always' }];
     expect(downtimeMs({ processes })).toBeLessThan(4000);
     expect(downtimeMs({ processes, dns: { ttlMs: 30_000 } })).toBeGreaterThan(25_000);
     expect(downtimeMs({ processes, dns: { ttlMs: 30_000 } })).toBeLessThan(28_000);
   });
 
-  test('can be set next to a deployment file', () => {
+  test('the DNS TTL can be set for a topology that is imported from a file', () => {
     const text = 'services:\n  db: {image: "redis:7.2", restart: always}\n';
     expect(downtimeMs({ file: 'a.yaml', dns: { ttlMs: 30_000 } }, text)).toBeGreaterThan(25_000);
   });
 
-  test("applies to a pod's own names and not to its Services, and the summary names the assumption", () => {
+  test('the DNS TTL applies to pod names but not Services, and the summary says if no cache is assumed', () => {
     const topology = load(seed('kubernetes.values.yaml'));
     const [node] = topology.processes;
     const own = ownNamesOf(topology, must(node));

@@ -1,6 +1,6 @@
 /**
- * Chaos over deployments that are configured in many ways: whatever the settings, nothing is violated, and every stall
- * and loss has its reason.
+ * Runs chaos on deployments with random settings. No invariant may be violated, and every outage and lost write must
+ * have an explanation.
  */
 import { expect, test } from 'vitest';
 import { runScenario } from '../../sim/index.ts';
@@ -15,7 +15,7 @@ test.each(
     [6, 1].flatMap((seed) => CHAOS.map((name) => [name, seed] as const)),
     4,
   ),
-)('%s, seed %i', { tags: 'nightly' }, (name, seed) => {
+)('%s with random settings violates no invariant (seed %i)', { tags: 'nightly' }, (name, seed) => {
   const report = runScenario(withDrawnSettings(resolvedScenario(name), seed), seed);
   expect({ failures: report.failures, problems: safetyProblems(report) }).toEqual({ failures: [], problems: [] });
 });

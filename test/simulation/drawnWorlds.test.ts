@@ -1,5 +1,6 @@
 /**
- * A small share of `npm run determinism`: drawn worlds, each run twice, with equal hashes; and different seeds differ.
+ * A small sample of `npm run determinism`. Each random scenario runs twice with equal trace hashes, and different seeds
+ * give different hashes.
  */
 import { describe, expect, test } from 'vitest';
 import { runTwice } from '../tools/determinism/twice.ts';
@@ -10,17 +11,20 @@ const SEEDS: readonly number[] = fewerInCi(
   15,
 );
 
-describe('drawn worlds', () => {
+describe('randomly generated scenarios', () => {
   const seen = SEEDS.map((seed) => runTwice(seed));
 
-  test.each(seen)('seed $seed: $topology', ({ hashes: [once, again], events }) => {
-    expect(again).toBe(once);
-    // A run that ended in an error of ours would have a message here.
-    expect(once).toMatch(/^[0-9a-f]{16}$/);
-    expect(events).toBeGreaterThan(500);
-  });
+  test.each(seen)(
+    'the random scenario of seed $seed ($topology) has the same trace hash twice',
+    ({ hashes: [once, again], events }) => {
+      expect(again).toBe(once);
+      // After an internal error, this value would be the error message instead of a hash.
+      expect(once).toMatch(/^[0-9a-f]{16}$/);
+      expect(events).toBeGreaterThan(500);
+    },
+  );
 
-  test('are of several kinds, and no two are the same', () => {
+  test('the random scenarios cover several topologies, and all have different trace hashes', () => {
     expect(new Set(seen.map(({ hashes: [once] }) => once)).size).toBe(SEEDS.length);
     expect(new Set(seen.map(({ topology }) => topology)).size).toBeGreaterThan(3);
   });

@@ -22,13 +22,13 @@ const PRIMARY = server(
 const withReplica = (replica: object): object => ({ topology: { processes: [PRIMARY, replica] }, expects: {} });
 
 describe('dual-channel replication', () => {
-  test('one full sync suffices, as on Valkey 9.1.0', () => {
+  test('dual-channel replication needs only one full sync under load, as on Valkey 9.1.0', () => {
     const report = runCase('dual-channel');
     expect(report.failures).toEqual([]);
     expect(report.syncs).toMatchObject({ full: 1, partialOk: 0 });
   });
 
-  test('a replica without it starts again and again', () => {
+  test('a replica without dual-channel replication repeats its full sync under load', () => {
     expect(runCase('dual-channel', { with: withReplica(server('n2')) }).syncs.full).toBeGreaterThan(7);
   });
 });

@@ -1,4 +1,4 @@
-/** Replicas that remove their data before the new ones are there, and are promoted without any. */
+/** Tests replicas that flush their data before the new snapshot is loaded, and are then promoted while empty. */
 import { describe, expect, test } from 'vitest';
 import type { VersionName } from '../../engine/index.ts';
 import { at, client, command, partition, point, promote } from '../../scenarios/authoring/plan.ts';
@@ -9,8 +9,8 @@ const CAUSE = 'replicated, then flushed by a replica for a snapshot that it neve
 const PARTED = [['n1'], ['n2']];
 
 /**
- * The replica is cut off, and asks for everything at 22 s; then something happens to the snapshot, and the replica is
- * all that is left.
+ * Runs a scenario in which the replica is partitioned and requests a full sync at 22 s. `plan` makes that sync fail.
+ * The primary then stops, and the replica is promoted.
  */
 const promotedWithout = (
   version: VersionName,
@@ -60,14 +60,14 @@ const promotedWithout = (
   );
 };
 
-describe('what a replica has removed', () => {
+describe('data that a replica flushed for a full sync', () => {
   const expectAllLost = ({ failures, ledger }: RunReport): void => {
     expect(failures).toEqual([]);
     expect(ledger).toMatchObject({ survived: 0, bugs: 0 });
     expect(ledger.lostWrites.some(({ cause }) => cause === CAUSE)).toBe(true);
   };
 
-  test('for a snapshot that it loads as it arrives is lost if the primary dies meanwhile', () => {
+  test('with repl-diskless-load flushdb, all data is lost if the primary dies during the transfer', () => {
     const slow: PlanEntry = {
       when: { atMs: 15_000 },
       do: 'bandwidth',
@@ -79,7 +79,7 @@ describe('what a replica has removed', () => {
     );
   });
 
-  test('for a snapshot that the disk refuses at the end is lost too', () => {
+  test('all data is lost if a replica is promoted after a disk error at the end of its full sync', () => {
     const refused: PlanEntry = {
       when: { atMs: 16_000 },
       do: 'ioError',

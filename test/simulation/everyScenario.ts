@@ -1,4 +1,6 @@
-/** What the tests of a family share: each scenario runs once per seed, for all checkers and for any further test. */
+/**
+ * Shared helpers for testing a family of scenarios. Each scenario runs once per seed, and all tests reuse its report.
+ */
 import { expect, test } from 'vitest';
 import { scenarios } from '../../scenarios/index.ts';
 import { type RunReport, runScenario } from '../../sim/index.ts';
@@ -7,7 +9,7 @@ import { expectTrueStory } from './trueStory.ts';
 
 export type RunByName = (name: string, seed: number) => RunReport;
 
-/** Runs a scenario with a seed once, however many tests ask for it. */
+/** Returns a function that runs a scenario by name, and caches the report for each name and seed. */
 export const rememberedRuns = (): RunByName => {
   const reports = new Map<string, RunReport>();
   return (name, seed) => {
@@ -18,24 +20,33 @@ export const rememberedRuns = (): RunByName => {
   };
 };
 
-/** Then nobody can tell what became of the writes. A random plan may stop a shard for good, which is excused. */
+/**
+ * Returns whether the run is expected to end unavailable, which leaves the outcome of some writes unknown. A random
+ * plan may stop a shard permanently.
+ */
 const endsWithoutService = (name: string, { verdicts }: RunReport): boolean =>
   name.endsWith('/random')
     ? verdicts.some((one) => one.name === 'service-restored' && one.excuse !== undefined)
     : resolvedScenario(name).expects.verdicts['service-restored'] === 'violated';
 
-/** A test for each scenario whose name is meant: what it expects comes out, nothing else is violated, and its story is true. */
+/**
+ * Registers a test for each scenario whose name matches `isMeant`. The run must meet its expectations, violate nothing
+ * else, and have a correct explanation.
+ */
 export const testEveryScenario = (isMeant: RegExp, seeds: readonly number[], run: RunByName): void => {
-  test.each(scenarios.map(({ name }) => name).filter((name) => isMeant.test(name)))('%s is as expected', (name) => {
-    for (const seed of seeds) {
-      const report = run(name, seed);
-      expect({ replay: report.replay, failures: report.failures, problems: safetyProblems(report) }).toEqual({
-        replay: report.replay,
-        failures: [],
-        problems: [],
-      });
-      expect(report.ledger).toMatchObject(endsWithoutService(name, report) ? { bugs: 0 } : { bugs: 0, unknown: 0 });
-      expectTrueStory(resolvedScenario(name), report);
-    }
-  });
+  test.each(scenarios.map(({ name }) => name).filter((name) => isMeant.test(name)))(
+    'the scenario %s meets its expectations',
+    (name) => {
+      for (const seed of seeds) {
+        const report = run(name, seed);
+        expect({ replay: report.replay, failures: report.failures, problems: safetyProblems(report) }).toEqual({
+          replay: report.replay,
+          failures: [],
+          problems: [],
+        });
+        expect(report.ledger).toMatchObject(endsWithoutService(name, report) ? { bugs: 0 } : { bugs: 0, unknown: 0 });
+        expectTrueStory(resolvedScenario(name), report);
+      }
+    },
+  );
 };

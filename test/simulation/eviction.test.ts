@@ -1,6 +1,6 @@
 /**
- * Deployments whose data do not fit into `maxmemory`: what is evicted is lost, with the reason; what must then be
- * refused is excused.
+ * Tests deployments whose data exceeds `maxmemory`. Evicted writes are reported as lost to eviction, and refused writes
+ * as expected unavailability.
  */
 import { describe, expect, test } from 'vitest';
 import { type RunReport, runScenario } from '../../sim/index.ts';
@@ -10,7 +10,7 @@ import { fewerInCi } from '../support/tiers.ts';
 
 const EVICTED = 'evicted because its primary was out of memory';
 
-/** The scenario with so much memory for each data node, and one more client, whose values take 2.4 MB. */
+/** Runs the scenario with `directives` on each data node, and an extra client whose values total 2.4 MB. */
 const run = (
   name: string,
   seed: number,
@@ -41,7 +41,7 @@ const LRU = [
 
 describe('evicted keys', () => {
   test.each(fewerInCi(['cluster/chaos', 'sentinel/chaos', 'replication/chaos', 'persistence/chaos'], 2))(
-    '%s: are lost with a reason, whatever strikes',
+    'in %s, evicted writes are reported as lost to eviction',
     { tags: 'nightly' },
     (name) => {
       let evicted = 0;
@@ -59,7 +59,7 @@ describe('evicted keys', () => {
     },
   );
 
-  test('of a register only the last value is lost, and a reader who finds nothing is not told old data', () => {
+  test('evicting a register loses only its last write, and reading the missing key is not a stale read', () => {
     const clients = resolvedScenario('replication/chaos').workload.clients.slice(0, 1);
     const often = {
       ...clients[0],
@@ -90,7 +90,7 @@ describe('evicted keys', () => {
     expect(staleness).toMatchObject({ stale: 0 });
   });
 
-  test('of a replica alone are lost where it is promoted, and excuse that its data differ', () => {
+  test('keys that only a replica evicted are lost on its promotion, without a safety violation', () => {
     const report = run('sentinel/chaos', 1, [], {
       plan: [{ when: { atMs: 30_000 }, do: 'stop', target: 'n1' }],
       durationMs: 40_000,
@@ -112,7 +112,7 @@ const withMemory = (names: readonly string[], lines: readonly (readonly string[]
   };
 };
 
-/** The primary is cut off for a while, and a replica is promoted meanwhile. Nobody may evict anything. */
+/** Runs a scenario with `maxmemory` and no eviction, in which the primary is partitioned and a replica is promoted. */
 const full = (version: string): RunReport => {
   const { topology } = resolvedScenario('sentinel/chaos');
   const processes = topology.processes.map((process) => ({
@@ -127,11 +127,11 @@ const full = (version: string): RunReport => {
   });
 };
 
-describe('a primary that may evict nothing', () => {
+describe('a full primary with the noeviction policy', () => {
   const detail = (report: RunReport, name: string): string | undefined =>
     report.verdicts.find((verdict) => verdict.name === name)?.detail;
 
-  test('takes no writes, and stays a primary when another one was promoted: Redis before 7.4 refuses MULTI then', () => {
+  test('before Redis 7.4, a primary over maxmemory rejects writes and cannot be demoted by Sentinel', () => {
     const report = full('redis-7.0');
     expect(report.failures).toEqual([]);
     expect(detail(report, 'service-restored')).toContain(
@@ -142,7 +142,7 @@ describe('a primary that may evict nothing', () => {
     );
   });
 
-  test('becomes a replica from 7.4 on', () => {
+  test('from Redis 7.4, Sentinel can demote a primary that is over maxmemory', () => {
     const report = full('redis-7.4');
     expect(report.failures).toEqual([]);
     expect(detail(report, 'one-writable-primary')).not.toContain('out of memory');

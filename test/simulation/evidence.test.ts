@@ -1,4 +1,4 @@
-/** Evidence and decoded messages, held against the records of the trace, which neither is made from. */
+/** Checks the evidence of violations and the decoded messages against the trace records, as an independent source. */
 import { expect, test } from 'vitest';
 import type { Note } from '../../engine/index.ts';
 import { operationText } from '../../sim/client/operationText.ts';
@@ -20,7 +20,7 @@ const traced = (scenario: ResolvedScenario, seed: number, options: RunOptions = 
   return { records, report: runScenario(scenario, seed, { ...options, sink: { record } }) };
 };
 
-/** The note that a node makes when it does what the sentence says, and the values that both have. */
+/** For each evidence message code: the kind of instrumentation event that confirms it, then the fields to compare. */
 const NOTES: Readonly<Record<string, readonly string[]>> = {
   'seen.votes': ['vote', 'epoch'],
   'seen.wins': ['leader', 'epoch', 'votes', 'known'],
@@ -76,7 +76,7 @@ test.each([
     /OK from.*appendfsync \w+, and has (not )?reported.*(killed|power|exited).*starts again, without the write/,
   ],
   ['syncLost', /OK from.*lost power.*starts/],
-])('the evidence of %s has the end of the process and the start that lacks the write', (bug, sentences) => {
+])('the evidence for the bug %s shows the process ending and restarting without the write', (bug, sentences) => {
   const { scenario, seed, caughtBy } = MUTANTS.find((one) => one.bug === bug) ?? expect.fail();
   const { violation } =
     runScenario(scenario, seed, { bugs: [bug] }).verdicts.find(({ name }) => name === caughtBy) ?? {};
@@ -84,7 +84,7 @@ test.each([
 });
 
 test.each(fewerInCi(['sentinel/minority-primary', 'cluster/minority-partition', 'lessons/split-brain'], 1))(
-  'the lost writes of %s were copied to just the servers that received their commands',
+  'each lost write of %s lists exactly the servers that received its command',
   (name) => {
     const { records, report } = traced(resolvedScenario(name), 1);
     const receivers = new Map<string, Set<string>>();

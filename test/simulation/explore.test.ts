@@ -1,4 +1,4 @@
-/** Exploration for real: planted bugs are found by random plans, and shrunk to a few entries on few nodes. */
+/** Tests exploration end to end: random plans find injected bugs, and the failures shrink to a few steps and nodes. */
 import { describe, expect, test } from 'vitest';
 import { Campaign, type CampaignSetup, ROUND_RUNS, candidateOf } from '../../sim/explore/campaign.ts';
 import { expandedOf, scenarioOf } from '../../sim/explore/candidate.ts';
@@ -17,7 +17,7 @@ const chaosOf = (scenario: ResolvedScenario): ResolvedScenario => ({
   expects: { verdicts: {} },
 });
 
-/** The first failures of each way of failing, of the first runs. */
+/** Runs one campaign round with the injected bug. Returns the first run that violates `check`, or null. */
 const search = (
   scenario: ResolvedScenario,
   bug: string,
@@ -51,8 +51,8 @@ describe.each([
     scenario: chaosOf(sentinelScenario([])),
     runs: 10,
   },
-])('$bug', ({ bug, check, scenario, runs }) => {
-  test('is found by chaos, and shrunk to at most three entries that fail in the same way', () => {
+])('the injected bug $bug', ({ bug, check, scenario, runs }) => {
+  test('chaos finds the injected bug, and shrinking keeps the failure with at most three steps', () => {
     expect(runs).toBeLessThanOrEqual(ROUND_RUNS);
     const found = search(scenario, bug, check, runs);
     if (found === null) throw new Error(`${bug} was not found in ${runs} runs`);
@@ -63,7 +63,7 @@ describe.each([
     const shrunk = shrink(failing, found.seed, failure ?? null, run);
     expect(shrunk.scenario.plan.length).toBeLessThanOrEqual(3);
     expect(shrunk.scenario.topology.processes.length).toBeLessThan(scenario.topology.processes.length);
-    // What is written comes back through the checks for strangers, and fails in the same way, with the same events.
+    // The shrunk scenario must pass validation as a JSON file, and fail in the same way with the same trace.
     const written = validateScenario(JSON.parse(JSON.stringify(shrunk.scenario)), 'shrunk.json') as ResolvedScenario;
     const again = run(written, shrunk.seed);
     expect(again.traceHash).toBe(shrunk.traceHash);

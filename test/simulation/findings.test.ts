@@ -1,6 +1,6 @@
 /**
- * Every rule of `faultline check` on a deployment that it is about: a run shows it, and a run of the fixed files shows
- * it no more.
+ * Tests each rule of `faultline check` on a deployment with that problem. A run must show the problem, and a run of the
+ * fixed files must not.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -22,7 +22,7 @@ const seedFile = (file: string): string =>
 const SENTINELS = seedFile('sentinel.compose.yaml');
 const CLUSTER = seedFile('cluster.compose.yaml');
 const HELM = seedFile('kubernetes.values.yaml');
-/** Sentinels find each other within seconds all the same; failovers are quick. */
+/** Sets an environment variable in the Compose text. A missing variable is added after `REDIS_MASTER_SET`. */
 const variable = (text: string, name: string, value: string): string => {
   const known = new RegExp(`${name}=.*`);
   return known.test(text)
@@ -34,7 +34,7 @@ interface Fixture {
   readonly file: string;
   readonly text: string;
   readonly place?: string;
-  /** It has no fix that edits the files. */
+  /** Whether the finding has no fix that edits the files. */
   readonly isHopeless?: true;
 }
 
@@ -81,7 +81,7 @@ const FIXTURES: Readonly<Record<string, Fixture>> = {
     text: HELM.replace('replicaCount: 3', 'replicaCount: 3\n    nodeSelector: { kubernetes.io/hostname: node-1 }'),
     isHopeless: true,
   },
-  // This chart writes no budget by itself, and its hook comes too late: the sentinel beside it is gone.
+  // This chart creates no disruption budget by default, and its hook runs after the pod's sentinel has stopped.
   'disruption-budget-too-wide': { file: 'values.yaml', text: 'replicas: 3\nredis: { masterGroupName: mymaster }\n' },
   'probe-ends-slow-nodes': {
     file: 'values.yaml',
@@ -130,9 +130,9 @@ const FIXTURES: Readonly<Record<string, Fixture>> = {
   ),
 };
 
-/** Redis-cli makes no cluster of fewer than three primaries, and importers read what it makes. */
+/** Rules that no file can trigger: importers model redis-cli, which needs at least three primaries for a cluster. */
 const NO_FILE_SAYS_IT: readonly string[] = ['cluster-without-spare-majority'];
-/** These have no run of their own: see test/gate/findings. */
+/** Matches the rules that have no dedicated run. They are tested in test/gate/findings. */
 const OF_TABLE =
   /^(?:unexplained-|update-overlaps|aof-not-synced|max-lag-too-long|node-timeout-too-long|server-is-not-process-1)/;
 
@@ -142,9 +142,9 @@ const load = (files: readonly DeploymentFile[], place: string | null): Topology 
 };
 
 describe('findings', () => {
-  test('every rule has its deployment here', () => {
+  test('every finding rule that has a dedicated run has a fixture deployment', () => {
     expect(Object.keys(FIXTURES).sort()).toEqual(
-      // sizeFindings.test.ts has those that need a size.
+      // Rules that need a data size are tested in sizeFindings.test.ts.
       FINDING_RULES.filter(({ dependsOnSpeeds }) => dependsOnSpeeds !== true)
         .map(({ id }) => id)
         .filter((id) => !NO_FILE_SAYS_IT.includes(id) && !OF_TABLE.test(id))
@@ -152,28 +152,31 @@ describe('findings', () => {
     );
   });
 
-  test.each(Object.entries(FIXTURES))('%s', (id, { file, text, place = null, isHopeless }) => {
-    const files = [{ file, text }];
-    const suspect = suspectsOf(load(files, place)).find((one) => one.id === id);
-    if (suspect === undefined) throw new Error(`nothing suspects ${id}`);
-    const run = (scenario: typeof suspect.proof.scenario): readonly CaseOutcome[] => [runFaultCase(scenario, 1)];
-    const shown = run(suspect.proof.scenario);
-    expect(shown.flatMap(({ problems }) => problems)).toEqual([]);
-    expect(findingOf(suspect, shown), String(suspect.suspicion.shows(shown[0] as CaseOutcome))).not.toBeNull();
-    const { mend, proof } = suspect.suspicion;
-    expect(mend === null).toBe(isHopeless === true);
-    if (mend === null) return;
-    const fixedFiles = mend.kind === 'place' ? files : editFiles(files, mend);
-    const again =
-      fixedFiles === null ? null : proof(load(fixedFiles, mend.kind === 'place' ? placementText(mend) : place));
-    expect(again).not.toBeNull();
-    if (again === null) return;
-    const outcomes = run(again.scenario);
-    expect(outcomes.flatMap(({ problems }) => problems)).toEqual([]);
-    expect(verificationOf(suspect, shown, outcomes)).toMatchObject({ verified: true });
-  });
+  test.each(Object.entries(FIXTURES))(
+    'a run demonstrates the finding %s, and verifies its fix if it has one',
+    (id, { file, text, place = null, isHopeless }) => {
+      const files = [{ file, text }];
+      const suspect = suspectsOf(load(files, place)).find((one) => one.id === id);
+      if (suspect === undefined) throw new Error(`nothing suspects ${id}`);
+      const run = (scenario: typeof suspect.proof.scenario): readonly CaseOutcome[] => [runFaultCase(scenario, 1)];
+      const shown = run(suspect.proof.scenario);
+      expect(shown.flatMap(({ problems }) => problems)).toEqual([]);
+      expect(findingOf(suspect, shown), String(suspect.suspicion.shows(shown[0] as CaseOutcome))).not.toBeNull();
+      const { mend, proof } = suspect.suspicion;
+      expect(mend === null).toBe(isHopeless === true);
+      if (mend === null) return;
+      const fixedFiles = mend.kind === 'place' ? files : editFiles(files, mend);
+      const again =
+        fixedFiles === null ? null : proof(load(fixedFiles, mend.kind === 'place' ? placementText(mend) : place));
+      expect(again).not.toBeNull();
+      if (again === null) return;
+      const outcomes = run(again.scenario);
+      expect(outcomes.flatMap(({ problems }) => problems)).toEqual([]);
+      expect(verificationOf(suspect, shown, outcomes)).toMatchObject({ verified: true });
+    },
+  );
 
-  test('a long failover-timeout is not blamed for an outage that min-replicas-to-write makes', () => {
+  test('a long failover-timeout is not blamed for an outage that min-replicas-to-write causes', () => {
     const text = HELM.replace('quorum: 2', 'quorum: 2\n    downAfterMilliseconds: 5000').replace(
       'save ""',
       'save ""\n    min-replicas-to-write 1',

@@ -1,4 +1,4 @@
-/** Plans that drawn faults led to, cut down to what matters: each once made a run break a promise that Redis keeps. */
+/** Regression plans, shrunk from random runs in which the simulation violated a guarantee that Redis keeps. */
 import { expect, test } from 'vitest';
 import { at, clockJump, clog, command, pause, power } from '../../scenarios/authoring/plan.ts';
 import { runAs } from '../../scenarios/cli/options/versionFlag.ts';
@@ -9,7 +9,7 @@ const SEEDS = [1, 2, 3, 4];
 
 const reset = (atMs: number, target: string): PlanEntry => ({ when: at(atMs), do: 'reset', target });
 
-test('a replica that stands still while its link is reset has a stream without a hole', () => {
+test('a replica that is paused while its link is reset has no gap in its replication stream', () => {
   const plan = [
     clog(at(6000), 'redis-main', 'redis-replica-1', 100),
     pause(at(8000), 'redis-replica-1', 3000),
@@ -19,13 +19,13 @@ test('a replica that stands still while its link is reset has a stream without a
   for (const seed of SEEDS) expect(safetyProblems(runScenario(scenario, seed)), `seed ${seed}`).toEqual([]);
 });
 
-test('a node that slept reads old gossip and new: for a moment it holds two owners of a slot in one epoch, which nobody claims', () => {
+test('a resumed node that briefly sees two owners of a slot in stale gossip violates no invariant', () => {
   const plan = [pause(at(15_000), 'n6', 20_000), command(at(25_000), 'n5', 'CLUSTER', 'FAILOVER')];
   const scenario = withPlan('cluster/chaos', plan, 40_000, 10_000);
   for (const seed of [2, 7]) expect(safetyProblems(runScenario(scenario, seed)), `seed ${seed}`).toEqual([]);
 });
 
-test('a primary whose clock went back an hour holds the cluster to be down for an hour, which is no bug', () => {
+test("a cluster outage after a primary's clock jumps back an hour is reported as expected", () => {
   const plan = [clockJump(at(15_000), 'n2', -3_600_000), power(at(20_000), 'n1', 15_000)];
   const report = runScenario(
     { ...withPlan('cluster/chaos', plan, 40_000, 5000), expects: { verdicts: { 'stall-is-excusable': 'holds' } } },
@@ -37,7 +37,7 @@ test('a primary whose clock went back an hour holds the cluster to be down for a
   );
 });
 
-test('a replica that still waits for its first snapshot is listed by the primary, and may be promoted', () => {
+test('a replica that still waits for its first snapshot can be promoted by Sentinel', () => {
   const base = withPlan('sentinel/chaos', [power(at(3500), 'n1')], 20_000, 1000);
   const processes = base.topology.processes.map((process) =>
     process.kind === 'sentinel'

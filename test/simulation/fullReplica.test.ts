@@ -1,6 +1,5 @@
 /**
- * Replicas that refuse what their primary writes, for lack of memory: Redis behaves so, and the reports say what comes
- * of it.
+ * Tests replicas that refuse replicated writes because they are out of memory, as in Redis, and the reported effects.
  */
 import { describe, expect, test } from 'vitest';
 import type { VersionName } from '../../engine/index.ts';
@@ -9,7 +8,7 @@ import { type RunReport, runScenario } from '../../sim/index.ts';
 import { safetyProblems } from './resolved.ts';
 import { clientsFor, zonesOf } from '../../sim/client/usualClients.ts';
 
-/** The primary is killed; `full` replicas have so much memory. */
+/** Runs a scenario in which the primary is killed, and the replicas in `full` are limited to `maxmemory` bytes. */
 const run = (full: readonly string[], maxmemory: number, version?: VersionName): RunReport => {
   const lines = [
     ['maxmemory', String(maxmemory)],
@@ -48,7 +47,7 @@ const verdict = (report: RunReport, name: string): string | undefined =>
   report.verdicts.find((one) => one.name === name)?.verdict;
 
 describe('a replica whose memory is full', () => {
-  test('is promoted without what it had no memory for: lost, with the reason, and no bug', () => {
+  test('writes that a full replica skipped are reported as lost with that cause after its promotion', () => {
     const report = run(['n2', 'n3'], 1_100_000);
     expect(safetyProblems(report)).toEqual([]);
     expect(report.ledger.lost).toBeGreaterThan(0);
@@ -58,14 +57,14 @@ describe('a replica whose memory is full', () => {
     expect(verdict(report, 'convergence')).toBe('holds');
   });
 
-  test('refuses to be promoted, as Redis does before 7.4: the stall is excused', () => {
+  test('before Redis 7.4 a full replica refuses promotion, and the outage is reported as expected', () => {
     const report = run(['n2'], 950_000);
     expect(safetyProblems(report)).toEqual([]);
     expect(verdict(report, 'service-restored')).toBe('violated');
     expect(verdict(report, 'stall-is-excusable')).toBe('holds');
   });
 
-  test('can be promoted from 7.4 on', () => {
+  test('from Redis 7.4 a full replica can be promoted', () => {
     const report = run(['n2', 'n3'], 950_000, 'redis-7.4');
     expect(safetyProblems(report)).toEqual([]);
     expect(report.failovers?.[0]?.outcome).toBe('switched');

@@ -1,4 +1,4 @@
-/** A server shuts down while its disk hangs, and loses power before its last sync has ended. */
+/** Tests a server that shuts down while its disk hangs, and loses power before its last fsync completes. */
 import { expect, test } from 'vitest';
 import { readScenario } from '../../scenarios/authoring/resolve.ts';
 import { noOtherFiles } from '../../sim/importers/deployment/importDeployment.ts';
@@ -22,12 +22,12 @@ const lostWrites = (bugs: string[]) =>
     (seed) => runScenario(readScenario(file, 'file', noOtherFiles), seed, { bugs }).ledger.lostWrites,
   );
 
-test('the writes that only the hung sync covers may be lost', () => {
+test('losing writes that only a hung fsync covered is reported as expected', () => {
   const lost = lostWrites([]);
   expect(lost.length).toBeGreaterThan(0);
   expect(lost.filter(({ permitted }) => !permitted)).toEqual([]);
 });
 
-test('writes that were synced before it may not be lost', () => {
+test('losing writes that were synced before the disk hung is reported as a bug', () => {
   expect(lostWrites(['incrementNotLoaded']).filter(({ permitted }) => !permitted)).not.toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
- * Deployments of every kind that can be imported, run for twenty seconds: they form what their files say. Replicas
- * follow and have their primary's data, sentinels watch the same primary, clusters come up; and clients write.
+ * Runs every kind of importable deployment for twenty seconds. Replicas must have their primary's data, sentinels must
+ * monitor the same primary, clusters must form, and clients must be able to write.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -130,45 +130,48 @@ const DEPLOYMENTS: readonly (readonly [string, () => Topology])[] = [
   ['nodes.conf, four nodes on one machine', () => load({ 'nodes.conf': NODES })],
 ];
 
-describe('an imported deployment forms what its file says', () => {
-  test.each(DEPLOYMENTS)('%s', (_name, importIt) => {
-    const topology = importIt();
-    const report = runScenario(
-      {
-        name: 'test/imported',
-        teaches: 'nothing',
-        topology,
-        workload: clientsFor(topology, zonesOf(topology)),
-        plan: [],
-        durationMs: 20_000,
-        settlingMs: 4000,
-        expects: { verdicts: {} },
-      },
-      SEED,
-    );
-    const said = `seed ${SEED}\n${JSON.stringify({ nodes: report.nodes, sentinels: report.sentinels, verdicts: report.verdicts }, null, 1)}`;
-    expect(
-      report.nodes.every(({ state }) => state === 'running'),
-      said,
-    ).toBe(true);
-    const primaries = report.nodes.filter(({ role }) => role === 'primary');
-    const { cluster } = topology;
-    const expected =
-      cluster === undefined
-        ? 1
-        : (cluster.parts?.filter(({ kind }) => kind === 'primary').length ??
-          Math.floor(cluster.create.length / (cluster.replicas + 1)));
-    expect(primaries, said).toHaveLength(expected);
-    // Who replicates one history has the same data in the end.
-    const histories = new Map(report.nodes.map(({ replicationId, digest }) => [replicationId, digest]));
-    expect(histories.size, said).toBe(expected);
-    for (const { replicationId, digest } of report.nodes) expect(digest, said).toBe(histories.get(replicationId));
-    const watched = new Set(
-      (report.sentinels ?? []).flatMap((sentinel) => sentinel.watched.map(({ primary }) => primary)),
-    );
-    expect(watched.size, said).toBe(topology.processes.some(({ kind }) => kind === 'sentinel') ? 1 : 0);
-    expect(report.ledger.acknowledged, said).toBeGreaterThan(200);
-    expect(report.ledger.lost, said).toBe(0);
-    expect(report.failures, said).toEqual([]);
-  });
+describe('imported deployments', () => {
+  test.each(DEPLOYMENTS)(
+    'an imported deployment starts with the specified roles and accepts writes: %s',
+    (_name, importIt) => {
+      const topology = importIt();
+      const report = runScenario(
+        {
+          name: 'test/imported',
+          teaches: 'nothing',
+          topology,
+          workload: clientsFor(topology, zonesOf(topology)),
+          plan: [],
+          durationMs: 20_000,
+          settlingMs: 4000,
+          expects: { verdicts: {} },
+        },
+        SEED,
+      );
+      const said = `seed ${SEED}\n${JSON.stringify({ nodes: report.nodes, sentinels: report.sentinels, verdicts: report.verdicts }, null, 1)}`;
+      expect(
+        report.nodes.every(({ state }) => state === 'running'),
+        said,
+      ).toBe(true);
+      const primaries = report.nodes.filter(({ role }) => role === 'primary');
+      const { cluster } = topology;
+      const expected =
+        cluster === undefined
+          ? 1
+          : (cluster.parts?.filter(({ kind }) => kind === 'primary').length ??
+            Math.floor(cluster.create.length / (cluster.replicas + 1)));
+      expect(primaries, said).toHaveLength(expected);
+      // Nodes with the same replication ID must end with the same data.
+      const histories = new Map(report.nodes.map(({ replicationId, digest }) => [replicationId, digest]));
+      expect(histories.size, said).toBe(expected);
+      for (const { replicationId, digest } of report.nodes) expect(digest, said).toBe(histories.get(replicationId));
+      const watched = new Set(
+        (report.sentinels ?? []).flatMap((sentinel) => sentinel.watched.map(({ primary }) => primary)),
+      );
+      expect(watched.size, said).toBe(topology.processes.some(({ kind }) => kind === 'sentinel') ? 1 : 0);
+      expect(report.ledger.acknowledged, said).toBeGreaterThan(200);
+      expect(report.ledger.lost, said).toBe(0);
+      expect(report.failures, said).toEqual([]);
+    },
+  );
 });

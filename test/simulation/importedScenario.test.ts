@@ -1,4 +1,4 @@
-/** The main job on deployments of every kind, as people write them: it ends with service and says what was lost. */
+/** Runs the default scenario on typical user deployments. It must end with service restored, and report any loss. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { scenarioFor } from '../../scenarios/index.ts';
@@ -21,7 +21,7 @@ const services = (...lines: readonly string[]): string => `services:\n${lines.ma
 const planOf = (scenario: ResolvedScenario): readonly (readonly [string, string | undefined])[] =>
   expandScenario(scenario, SEED).plan.map((entry) => [entry.do, entry.target] as const);
 
-/** What is wrong with a run, in words. */
+/** Runs the scenario and returns the messages of its failures and safety violations. */
 const problemsOf = (scenario: ResolvedScenario): readonly string[] => {
   const report = runScenario(scenario, SEED);
   expect(report.ledger.acknowledged).toBeGreaterThan(500);
@@ -30,7 +30,7 @@ const problemsOf = (scenario: ResolvedScenario): readonly string[] => {
 
 const GUARDED = '--requirepass s --masterauth s';
 
-describe('the main job fits', () => {
+describe('the default scenario of an imported deployment', () => {
   test.each<[string, string, readonly string[]]>([
     [
       'replicas that want a password',
@@ -64,13 +64,13 @@ describe('the main job fits', () => {
       ),
       ['power', 'start'],
     ],
-  ])('%s', (_what, text, plan) => {
+  ])('the default scenario has a suitable plan and passes: %s', (_what, text, plan) => {
     const scenario = mainJob(text);
     expect(planOf(scenario).map(([kind]) => kind)).toEqual(plan);
     expect(problemsOf(scenario)).toEqual([]);
   });
 
-  test('a server alone: without its computer, then until somebody starts it, nothing is served', () => {
+  test('a standalone server is down during a power loss, and longer if it needs a manual start', () => {
     const text = readFileSync(new URL('../../scenarios/seeds/standalone.compose.yaml', import.meta.url), 'utf8');
     const outageOf = (report: RunReport): number => Math.round(report.unavailableMs / 1000);
     const scenario = mainJob(text);
@@ -90,7 +90,7 @@ describe('the main job fits', () => {
     expect(outageOf(restarted)).toBe(20);
   });
 
-  test('everything that shares the computer of the primary goes down with it', () => {
+  test("the default scenario cuts power to every server on the primary's machine", () => {
     const on = (machine: string): string => `labels: { faultline.machine: ${machine} }`;
     expect(
       planOf(
@@ -110,7 +110,7 @@ describe('the main job fits', () => {
     ]);
   });
 
-  test('of several services the largest, and the others are named', () => {
+  test('the default scenario covers the largest of several independent services, and names the others', () => {
     const { topology } = mainJob(
       services(
         'cache: { image: redis }',
@@ -127,7 +127,7 @@ describe('the main job fits', () => {
   });
 });
 
-describe('six nodes that never become a cluster: nothing was tested, and the report says why', () => {
+describe('six nodes that never form a cluster', () => {
   const six = (flags: (node: number) => string): string =>
     services(
       ...[1, 2, 3, 4, 5, 6].map(
@@ -143,14 +143,14 @@ describe('six nodes that never become a cluster: nothing was tested, and the rep
       six(() => '--cluster-announce-ip 127.0.0.1'),
       /n1 announces 127\.0\.0\.1 \(cluster-announce-ip\)/,
     ],
-  ])('%s', (_what, text, why) => {
+  ])('the report explains why the nodes never formed a cluster: %s', (_what, text, why) => {
     const [first] = untestedOf(runScenario(mainJob(text), SEED));
     expect(first).toMatch(/^NOTHING WAS TESTED: the cluster was never created: /);
     expect(first).toMatch(why);
   });
 });
 
-test('sentinels that elect nobody are no success', () => {
+test('the default scenario fails if the sentinels never perform a failover', () => {
   const scenario = mainJob(
     services(
       'main: { image: bitnami/redis, environment: [ALLOW_EMPTY_PASSWORD=yes] }',
@@ -170,4 +170,6 @@ test.each([
     ),
   ],
   ['a chart', 'auth: { password: géheim비밀 }\nsentinel: { enabled: true, downAfterMilliseconds: 2000 }\n'],
-])('a password that is not ASCII works in %s', (_what, text) => expect(problemsOf(mainJob(text))).toEqual([]));
+])('a non-ASCII password works in a deployment imported from %s', (_what, text) =>
+  expect(problemsOf(mainJob(text))).toEqual([]),
+);

@@ -14,7 +14,7 @@ describe('aof-data-matches', () => {
   const bugs = ['incrementNotLoaded'];
   const scenario = inspectedScenario({ steps: ['SET a 1', 'SET b 2'], hasReplica: true });
 
-  test('fails in a run that ends early, and still fails after shrinking', () => {
+  test('aof-data-matches detects an AOF bug in a run that ends early, and after shrinking', () => {
     const long = expandScenario({ ...scenario, settlingMs: 60_000 }, 1);
     expect(runUntilConverged(long, 1, { bugs }).virtualMs).toBeLessThan(30_000);
     const shrunk = shrink(long, 1, null, (one, seed) => runUntilConverged(one, seed, { bugs }), { runsMax: 8 });
@@ -23,14 +23,14 @@ describe('aof-data-matches', () => {
     ]);
   });
 
-  test('compares function libraries', () => {
+  test('aof-data-matches compares function libraries', () => {
     const later = ["FUNCTION LOAD #!lua_name=l\nredis.register_function('f',function()end)"];
     expect(runScenario(inspectedScenario({ steps: ['BGREWRITEAOF'], later }), 1, { bugs }).failures).toEqual([
       expect.stringContaining('the function libraries are not the same'),
     ]);
   });
 
-  test('changes neither the outcome, the story nor the ledger', () => {
+  test('enabling aof-data-matches does not change the outcome, the explanation or the ledger', () => {
     const plain = runScenario({ ...scenario, expects: { verdicts: { 'replica-data-matches': 'holds' } } }, 1);
     const report = runScenario(scenario, 1);
     expect(verdictNamed(plain, 'aof-data-matches')).toBeUndefined();
@@ -60,11 +60,14 @@ describe('no-stuck-clients', () => {
     ['SET k v ; WAITAOF 1 1 0', 'PING', 'serveReplicaWaits', 'enough AOFs'],
     ['SET k v ; WAIT 2 500', 'PING', 'expire', 'its timeout has passed'],
     ['SET k v', 'CLIENT PAUSE 500 WRITE', 'takePaused', 'clients are not paused'],
-  ] as const)('%s fails after %s only if the server skips %s', ([waits, later, method, reason]) => {
-    expect(verdictOf(waits, later)?.verdict).toBe('holds');
-    vi.spyOn(BlockedClients.prototype, method).mockReturnValue([]);
-    expect(verdictOf(waits, later)).toMatchObject({ verdict: 'violated', detail: expect.stringContaining(reason) });
-  });
+  ] as const)(
+    '%s followed by %s violates no-stuck-clients only if the server skips its %s handler',
+    ([waits, later, method, reason]) => {
+      expect(verdictOf(waits, later)?.verdict).toBe('holds');
+      vi.spyOn(BlockedClients.prototype, method).mockReturnValue([]);
+      expect(verdictOf(waits, later)).toMatchObject({ verdict: 'violated', detail: expect.stringContaining(reason) });
+    },
+  );
 
   test.for([
     ['SELECT 1 ; BLPOP q 0', 'RPUSH q v'],
@@ -73,7 +76,7 @@ describe('no-stuck-clients', () => {
     ['SET k v ; WAIT 2 0', 'PING'],
     ['SET k v ; WAITAOF 1 0 0', 'CONFIG SET appendfsync no'],
     ['SET k v', 'CLIENT PAUSE 600000 WRITE'],
-  ] as const)('%s may still wait after %s', ([waits, later]) => {
+  ] as const)('no-stuck-clients allows %s to remain blocked after %s', ([waits, later]) => {
     expect(verdictOf(waits, later)).toMatchObject({ verdict: 'holds', comparisons: 1 });
   });
 
@@ -93,7 +96,7 @@ describe('no-stuck-clients', () => {
     expect(verdict()?.detail).toContain('another node serves its key');
   });
 
-  test('a blocked client stays connected when the run ends early', () => {
+  test('no-stuck-clients also detects a stuck client in a run that ends early', () => {
     vi.spyOn(BlockedClients.prototype, 'touched').mockReturnValue();
     const report = runUntilConverged({ ...scenarioOf('BLPOP q 0', ['RPUSH q v']), settlingMs: 60_000 }, 1, {});
     expect(report.virtualMs).toBeLessThan(30_000);

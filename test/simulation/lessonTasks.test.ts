@@ -1,4 +1,4 @@
-/** The task of each lesson is open until the student acts, and can be solved with what the stage offers. */
+/** Checks that each lesson's task is unsolved until the student acts, and can be solved with the web UI's controls. */
 import { describe, expect, test } from 'vitest';
 import { LESSON_TASKS, type LessonTask } from '../../scenarios/catalog/lessons/tasks.ts';
 import { type Lesson, lessons, readScenario } from '../../scenarios/index.ts';
@@ -12,7 +12,10 @@ import { stagedScenario } from '../../scenarios/catalog/lessons/lesson.ts';
 import type { ResolvedScenario } from '../../sim/scenario.ts';
 import { fewerInCi } from '../support/tiers.ts';
 
-/** `ACTION NODE…` from a node's menu, or `NODE> COMMAND`. `leader` is the sentinel that has been elected. */
+/**
+ * The steps that solve each lesson's task: `ACTION NODE…` from a node's menu, or `NODE> COMMAND`. `leader` is the
+ * elected sentinel.
+ */
 const SOLUTIONS: Readonly<Record<string, readonly string[]>> = {
   'one-write': ['restart n1'],
   'one-replica': ['isolate n2'],
@@ -59,9 +62,9 @@ const attempt = (lesson: Lesson, lines: readonly string[]) => {
 };
 
 describe.each(fewerInCi(lessons, { every: 3 }).map((lesson) => [lesson.name, lesson] as const))(
-  '%s',
+  'the task of the lesson %s',
   (name, lesson) => {
-    test('misses its goal until the student acts', () => {
+    test("the lesson's task is unsolved at first, and the known solution solves it", () => {
       const { given, task, grade } = attempt(lesson, SOLUTIONS[name] ?? []);
       expect(given.report.failures).toEqual([]);
       expect(task.goal.every((claim) => claimHolds(given, claim))).toBe(false);
@@ -82,6 +85,6 @@ test.each([
   ['min-replicas', ['split n1 C1 C2'], 'missed'],
   ['slow-command', ['kill n1'], 'otherMeans'],
   ['slow-command', ['n1> DEBUG SLEEP 1'], 'missed'],
-])('%s is not solved by %j', (name, lines, grade) => {
+])('the task of the lesson %s is not solved by %j', (name, lines, grade) => {
   expect(attempt(lessons.find((one) => one.name === name) as Lesson, lines).grade).toBe(grade);
 });

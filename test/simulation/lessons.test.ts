@@ -1,7 +1,6 @@
 /**
- * Every lesson is true: its scenario runs as expected, its anchors are found in the order of its steps, the
- * prediction's answer is what the report proves, and with the one setting changed the same seed gives what the lesson
- * says of B.
+ * Checks each lesson against its runs. Its scenario (run A) meets its expectations, its steps match events in order,
+ * and the report proves its prediction's answer. Run B, with one setting changed, differs as the lesson states.
  */
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../scenarios/index.ts';
@@ -16,17 +15,17 @@ import { storyFlaws } from '../support/plainStory.ts';
 import { finished } from '../support/finished.ts';
 import { claimHolds } from '../../viz/model/lessonTask.ts';
 
-test('there are 23, with names of their own, and each is listed', () => {
+test('there are 23 lessons with unique names, and each scenario is named after its lesson', () => {
   expect(new Set(lessons.map(({ name }) => name)).size).toBe(23);
   for (const { name, scenario } of lessons) expect(scenario.name).toBe(`lessons/${name}`);
 });
 
-describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', (_name, lesson) => {
+describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('the lesson %s', (_name, lesson) => {
   const runStore = new RunStore();
   let a: RunView;
   let b: RunView;
 
-  test('A runs as expected, and B is A with one setting changed', () => {
+  test("the lesson's run meets its expectations, and changing its one setting gives a different run", () => {
     a = finished(runStore.open(stagedScenario(lesson) as ResolvedScenario, lesson.seed));
     expect([...a.report.failures, ...safetyProblems(a.report)], a.report.replay).toEqual([]);
     expect(a.report.ledger).toMatchObject({ bugs: 0, unknown: 0 });
@@ -39,7 +38,7 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', (_n
     }
   });
 
-  test('every step is tied to an event, one after the other', () => {
+  test('each step of the lesson matches an event of the run, in order', () => {
     const found = findAnchors(
       runStore.recording(a.id),
       lesson.steps.map(({ when }) => when),
@@ -53,7 +52,7 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', (_n
     for (const name of lesson.steps.flatMap(({ about = [] }) => about)) expect(lanes).toContain(name);
   });
 
-  test('the prediction is asked before its answer shows, and the report proves the answer', () => {
+  test('the lesson asks for its prediction before the last step, and the report proves the answer', () => {
     const { after, options, answer, proof } = lesson.prediction;
     expect(lesson.steps.findIndex(({ key }) => key === after)).toBeGreaterThanOrEqual(0);
     expect(lesson.steps.at(-1)?.key).not.toBe(after);
@@ -63,7 +62,7 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', (_n
       expect(claimHolds(a, claim), `${claim.figure} is ${figureOf(a, claim.figure)}`).toBe(true);
   });
 
-  test('the first row of downtime in the table shows what is told', () => {
+  test('the first downtime row of the comparison table is within the range that the lesson states', () => {
     const told = lesson.comparisons.find(({ figure }) => figure === 'unavailable');
     const [row] = compareDowntime(a.report, b.report);
     for (const [figure, claim] of [
@@ -75,7 +74,7 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))('%s', (_n
     }
   });
 
-  test('A and B differ as told', () => {
+  test('the metrics of the original and the changed run differ as the lesson states', () => {
     const told = lesson.comparisons.flatMap(({ figure, a: inA, b: inB }) => [
       { run: 'A', value: figureOf(a, figure), claim: { figure, ...inA }, holds: claimHolds(a, { figure, ...inA }) },
       { run: 'B', value: figureOf(b, figure), claim: { figure, ...inB }, holds: claimHolds(b, { figure, ...inB }) },

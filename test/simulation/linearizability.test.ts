@@ -1,6 +1,7 @@
 /**
- * The linearizability checker against the plainest one: every order tried. Random small histories of each kind, legal
- * ones made by running a model, broken ones by exchanging answers; and long ones that only have to be decided.
+ * Compares the linearizability checker with a brute-force search of all orders, on small random histories of each data
+ * model. Legal histories come from running the model, and illegal ones from swapping results. Long legal histories only
+ * have to be accepted.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -15,7 +16,9 @@ const MODELS: readonly Model[] = [registerModel, setModel, queueModel, counterMo
 const SMALL = 6;
 const RUNS = 1500;
 
-/** What a call asks, by a number; unique where workloads write unique values. */
+/**
+ * Returns the model's operation that the number `kind` selects. Arguments are unique wherever those of workloads are.
+ */
 const asked = (model: DataModel, kind: number, index: number): Pick<Line, 'what' | 'argument' | 'leaseMs'> => {
   const pick = <Item>(...items: readonly Item[]): Item => items[kind % items.length] as Item;
   switch (model) {
@@ -66,7 +69,7 @@ const draws = (size: number, span: number): fc.Arbitrary<readonly Draw[]> =>
     { minLength: 1, maxLength: size },
   );
 
-/** What a call answers in this state, such that the model agrees; null: it cannot be answered. */
+/** Finds a result that the model accepts for the call in this state. Returns it with the next state, or null. */
 const answers = (
   model: Model,
   state: string,
@@ -84,10 +87,7 @@ const answers = (
   return null;
 };
 
-/**
- * A history that has an order: each call takes effect when it is invoked plus a part of its length, and some answers go
- * missing.
- */
+/** Builds a linearizable history: each call takes effect at a point within its duration, and some get no reply. */
 const legal = (model: Model, drawn: readonly Draw[]): readonly Line[] => {
   const points = drawn
     .map(({ kind, from, length, fate }, index) => ({
@@ -102,14 +102,14 @@ const legal = (model: Model, drawn: readonly Draw[]): readonly Line[] => {
     const answered = answers(model, state, line, index);
     if (answered === null) return [];
     const isOpen = fate >= 8;
-    // The answer to an open call is not known, but for what a compare-and-set had read before.
+    // A call without a reply has no result, except that a compare-and-set keeps the value that it had read.
     const open = { ...line, to: null, result: line.what === 'cas' ? (answered.line.result ?? null) : null };
     if (!isOpen || fate === 8) ({ state } = answered);
     return [isOpen ? open : answered.line];
   });
 };
 
-/** The same with the answers of two calls of a kind exchanged. */
+/** Returns the history with the results of two calls of the same operation swapped. */
 const broken = (lines: readonly Line[], first: number, second: number): readonly Line[] => {
   const peersOf = (place: number): readonly number[] =>
     lines.flatMap((line, index) =>
@@ -127,7 +127,7 @@ const broken = (lines: readonly Line[], first: number, second: number): readonly
   const other = peers[second % Math.max(1, peers.length)] ?? one;
   return lines.map((line, index) => {
     const from = index === one ? lines[other] : index === other ? lines[one] : line;
-    // What a pop found is no answer to a read.
+    // Swap results only between completed calls of the same operation.
     return line.to === null || from?.to === null || from?.what !== line.what
       ? line
       : { ...line, result: from.result ?? null };
@@ -139,64 +139,67 @@ const shuffled = (calls: readonly Call[], by: number): readonly Call[] =>
     (left, right) => ((left.index * 7 + by) % 5) - ((right.index * 7 + by) % 5) || left.index - right.index,
   );
 
-describe.each(MODELS.map((model) => [model.name, model] as const))('%s', (_name, model) => {
-  test('small histories: as every order tried says, whatever the order they are given in', () => {
-    let illegal = 0;
-    fc.assert(
-      fc.property(draws(SMALL, 20), fc.nat({ max: 5 }), fc.nat({ max: 5 }), (drawn, first, second) => {
-        const calls = callsOf(broken(legal(model, drawn), first, second));
-        const wanted = isLinearizable(model, calls) ? 'ok' : 'illegal';
-        if (wanted === 'illegal') illegal++;
-        expect(search(model, calls).verdict).toBe(wanted);
-        const { verdict, refutation } = judge(model, calls);
-        expect(verdict).toBe(wanted);
-        expect(judge(model, shuffled(calls, second)).verdict).toBe(wanted);
-        if (wanted === 'illegal') {
-          expect(refutation.length).toBeGreaterThan(0);
-          expect(refutation.length).toBeLessThanOrEqual(calls.length);
-          // Nobody is left to have found what nobody made, as long as somebody had made it by then.
-          const end = Math.max(
-            ...refutation.map(({ outcome, completedAt }) => (outcome === 'ok' ? (completedAt ?? 0) : 0)),
-          );
-          const made = new Set(refutation.map(({ argument }) => argument));
-          const makers = new Map(
-            calls.filter(({ what }) => what === 'write' || what === 'cas').map((call) => [call.argument, call]),
-          );
-          for (const { model: kind, what, result } of refutation) {
-            const maker = kind === 'register' && what !== 'write' ? makers.get(result as never) : undefined;
-            if (maker !== undefined && maker.invokedAt <= end) expect(made).toContain(result);
+describe.each(MODELS.map((model) => [model.name, model] as const))(
+  'linearizability with the %s model',
+  (_name, model) => {
+    test('the checker agrees with brute force on small histories, in any input order', () => {
+      let illegal = 0;
+      fc.assert(
+        fc.property(draws(SMALL, 20), fc.nat({ max: 5 }), fc.nat({ max: 5 }), (drawn, first, second) => {
+          const calls = callsOf(broken(legal(model, drawn), first, second));
+          const wanted = isLinearizable(model, calls) ? 'ok' : 'illegal';
+          if (wanted === 'illegal') illegal++;
+          expect(search(model, calls).verdict).toBe(wanted);
+          const { verdict, refutation } = judge(model, calls);
+          expect(verdict).toBe(wanted);
+          expect(judge(model, shuffled(calls, second)).verdict).toBe(wanted);
+          if (wanted === 'illegal') {
+            expect(refutation.length).toBeGreaterThan(0);
+            expect(refutation.length).toBeLessThanOrEqual(calls.length);
+            // The counterexample must include the write of each value that it reads, if that write had begun by then.
+            const end = Math.max(
+              ...refutation.map(({ outcome, completedAt }) => (outcome === 'ok' ? (completedAt ?? 0) : 0)),
+            );
+            const made = new Set(refutation.map(({ argument }) => argument));
+            const makers = new Map(
+              calls.filter(({ what }) => what === 'write' || what === 'cas').map((call) => [call.argument, call]),
+            );
+            for (const { model: kind, what, result } of refutation) {
+              const maker = kind === 'register' && what !== 'write' ? makers.get(result as never) : undefined;
+              if (maker !== undefined && maker.invokedAt <= end) expect(made).toContain(result);
+            }
+            // The counterexample must itself be non-linearizable. A counter's is exempt: it shows only a value going
+            // back.
+            if (model.name !== 'counter') expect(isLinearizable(model, refutation)).toBe(false);
           }
-          // Open calls that explain nothing would only be in the way. A counter is refuted as one that must not go
-          // back.
-          if (model.name !== 'counter') expect(isLinearizable(model, refutation)).toBe(false);
-        }
-      }),
-      { numRuns: RUNS },
-    );
-    expect(illegal).toBeGreaterThan(RUNS / 50);
-  });
+        }),
+        { numRuns: RUNS },
+      );
+      expect(illegal).toBeGreaterThan(RUNS / 50);
+    });
 
-  test('long histories that have an order are accepted', () => {
-    fc.assert(
-      fc.property(draws(80, 300), (drawn) => {
-        expect(judge(model, callsOf(legal(model, drawn))).verdict).toBe('ok');
-      }),
-      { numRuns: 150 },
-    );
-  });
+    test('the checker accepts long linearizable histories', () => {
+      fc.assert(
+        fc.property(draws(80, 300), (drawn) => {
+          expect(judge(model, callsOf(legal(model, drawn))).verdict).toBe('ok');
+        }),
+        { numRuns: 150 },
+      );
+    });
 
-  test('leaving out what may be left out keeps a legal history legal', () => {
-    fc.assert(
-      fc.property(draws(SMALL, 20), fc.array(fc.nat({ max: SMALL }), { maxLength: 3 }), (drawn, places) => {
-        const calls = callsOf(legal(model, drawn));
-        expect(isLinearizable(model, calls)).toBe(true);
-        const victims = new Set(places.flatMap((place) => (calls[place] === undefined ? [] : [calls[place]])));
-        expect(isLinearizable(model, model.without(calls, victims))).toBe(true);
-        expect(isLinearizable(model, model.essential(calls))).toBe(true);
-        const weaker = model.weaker(calls);
-        if (weaker !== null) expect(isLinearizable(weaker, weaker.without(calls, victims))).toBe(true);
-      }),
-      { numRuns: RUNS },
-    );
-  });
-});
+    test("the model's reductions keep a linearizable history linearizable", () => {
+      fc.assert(
+        fc.property(draws(SMALL, 20), fc.array(fc.nat({ max: SMALL }), { maxLength: 3 }), (drawn, places) => {
+          const calls = callsOf(legal(model, drawn));
+          expect(isLinearizable(model, calls)).toBe(true);
+          const victims = new Set(places.flatMap((place) => (calls[place] === undefined ? [] : [calls[place]])));
+          expect(isLinearizable(model, model.without(calls, victims))).toBe(true);
+          expect(isLinearizable(model, model.essential(calls))).toBe(true);
+          const weaker = model.weaker(calls);
+          if (weaker !== null) expect(isLinearizable(weaker, weaker.without(calls, victims))).toBe(true);
+        }),
+        { numRuns: RUNS },
+      );
+    });
+  },
+);

@@ -1,4 +1,7 @@
-/** A managed service: its endpoint moves after the stated delay, and applications are measured beyond that. */
+/**
+ * Tests the model of a managed service: its endpoint moves after the stated delay, and an application's downtime beyond
+ * that delay is measured.
+ */
 import { describe, expect, test } from 'vitest';
 import { at, kill, partition, pause, power } from '../../scenarios/authoring/plan.ts';
 import { readScenario } from '../../scenarios/index.ts';
@@ -14,7 +17,7 @@ import { fewerInCi } from '../support/tiers.ts';
 const withPlan = (plan: readonly PlanEntry[]) => ({ ...resolvedScenario('managed/closes'), plan, durationMs: 50_000 });
 
 describe.each(['closes', 'silent', 'readonly', 'empty'])('managed/%s', (name) => {
-  test.each([2000, 30_000])('is interrupted for a delay of %i ms', (delayMs) => {
+  test.each([2000, 30_000])('a managed service is interrupted for its stated delay of %i ms', (delayMs) => {
     const scenario = withDelay(resolvedScenario(`managed/${name}`), `${delayMs}ms`);
     const report = runScenario(scenario, 1);
     const [{ fromMs = 0, toMs, primary } = {}, ...others] = report.managed?.interruptions ?? [];
@@ -26,7 +29,7 @@ describe.each(['closes', 'silent', 'readonly', 'empty'])('managed/%s', (name) =>
   });
 });
 
-test('the seed shifts the fault, and the steps of one fault together', () => {
+test("the seed varies the time of a managed service's fault, and keeps its steps simultaneous", () => {
   const plans = [1, 2, 3].map((seed) =>
     expandScenario(resolvedScenario('managed/empty'), seed).plan.map(({ when }) => when),
   );
@@ -42,7 +45,7 @@ test.each<[string, readonly PlanEntry[], readonly string[]]>([
   ['partitioned clients', [partition(at(10_000), [['the clients'], ['the others']], 20_000)], []],
   ['a killed replica', [kill(at(10_000), 'n2')], []],
   ['two failovers', [kill(at(10_000), 'n1'), power(at(30_000), 'n2', 10_000)], ['n2', 'n1']],
-])('after %s, one primary and its replica are left', (_, plan, primaries) => {
+])('a managed service ends with exactly one primary after %s', (_, plan, primaries) => {
   const scenario = withPlan(plan);
   const report = runScenario(scenario, 1);
   expect(report.managed?.interruptions.map(({ primary }) => primary)).toEqual(primaries);
@@ -58,8 +61,10 @@ test('writes that the replica had are not called unreplicated when both nodes fa
   expect(new Set(lostWrites.map(({ cause }) => cause))).toEqual(new Set(['held only by servers that went down']));
 });
 
-describe('an application', () => {
-  /** The report, and the longest gap between two acknowledgements by the program's own clock. */
+describe('an application on a managed service', () => {
+  /**
+   * Runs the application, and returns its reported downtime and the longest gap between writes that it measured itself.
+   */
   const run = async (name: string, settings: string) => {
     const app = await loadApp('test/support/endpointWriter.mjs', { watchdogMs: 0 });
     const workloads = appWorkloads({ ...app, env: { SETTINGS: settings } });
@@ -76,12 +81,15 @@ describe('an application', () => {
       ['readonly', 'reconnectOnError: () => true'],
       ['empty', 'retryStrategy: () => 2000'],
     ]),
-  )('adds to managed/%s what it measures itself, with %s', async (name, settings) => {
-    const { beyondMs, gapMs } = await run(name, settings);
-    expect(Math.abs(gapMs - 5000 - beyondMs)).toBeLessThan(200);
-  });
+  )(
+    "the downtime beyond the delay of managed/%s matches the application's measurement, with %s",
+    async (name, settings) => {
+      const { beyondMs, gapMs } = await run(name, settings);
+      expect(Math.abs(gapMs - 5000 - beyondMs)).toBeLessThan(200);
+    },
+  );
 
-  test('that stays connected to the old primary never recovers', async () => {
+  test('an application that stays connected to the old primary is reported as never recovering', async () => {
     expect(await run('readonly', '')).toMatchObject({ line: expect.stringMatching(/never/), row: null });
   });
 });
