@@ -25,12 +25,14 @@ test.each([
   ['valkey', '8.1-bookworm', 'valkey-8.1'],
   ['valkey', '9', 'valkey-9'],
   ['valkey', 'latest', 'valkey-9'],
-] as const)('%s:%s runs as %s', (product, tag, version) => expect(versionOf(product, tag)).toBe(version));
+] as const)('the image %s:%s is simulated as %s', (product, tag, version) =>
+  expect(versionOf(product, tag)).toBe(version),
+);
 
 const COMPOSE =
   'services:\n  a: { image: "redis:7.2" }\n  b: { image: "redis", command: redis-server --replicaof a 6379 }\n  c: { image: "redis:6.2", command: redis-server --replicaof a 6379 }\n';
 
-test('each server has the version of its image, and what that leaves open is told', () => {
+test('each server gets the version of its image, and a note reports an assumed version', () => {
   const { processes, notes } = importDeployment([{ file: 'a.yaml', text: COMPOSE }], noOtherFiles);
   expect(processes.map(({ version }) => version)).toEqual(['redis-7.2', 'redis-8.8', 'redis-6.2']);
   expect(notes?.slice(0, 2)).toEqual([
@@ -39,7 +41,7 @@ test('each server has the version of its image, and what that leaves open is tol
   ]);
 });
 
-test('one version for all', () => {
+test('--as sets one version for all servers, whatever their images', () => {
   const as = (version: 'redis-7.0' | 'valkey-9') =>
     importDeployment([{ file: 'a.yaml', text: COMPOSE }], noOtherFiles, [], { as: version });
   expect(as('valkey-9').processes.map(({ version }) => version)).toEqual(['valkey-9', 'valkey-9', 'valkey-9']);

@@ -1,4 +1,4 @@
-/** What importers report as not modelled, and which containers they leave unplaced. */
+/** Tests what the importers report as not modelled, and which containers get no explicit placement. */
 import { expect, test } from 'vitest';
 import { loadDeployment } from '../../../../scenarios/check/checkDeployment.ts';
 import { sharedHosts } from '../../../../scenarios/check/components.ts';
@@ -20,7 +20,7 @@ test.each([
   ['  web: {image: nginx, ports: ["80:80"]}', []],
   ['  db: {image: postgres}', []],
   [`  ${'long'.repeat(15)}: {image: "${'registry/'.repeat(30)}haproxy"}`, ['proxy']],
-])('%s', (service, names) => {
+])('an ignored service is flagged as unmodelled only if it may be a Redis proxy: %s', (service, names) => {
   expect(importDeployment(compose(service), noOtherFiles).omissions?.map(({ name }) => name) ?? []).toEqual(names);
 });
 
@@ -49,19 +49,22 @@ test.each([
   ['volumes: ["data:/data"]', 'volumes: {data: {driver_opts: {type: tmpfs, device: tmpfs}}}', 'storage', false],
   ['volumes: ["data:/data:ro"]', 'volumes: {data: {}}', 'setting', true],
   ['volumes: ["data:/data"]', 'volumes: {data: {}}', undefined, true],
-])('a data directory with %s %s', (mount, volumes, omission, persistentData) => {
-  const { omissions, processes } = importDeployment(
-    [{ file: 'c.yaml', text: `services: {r: {image: "redis:7.0", ${mount}}}\n${volumes}` }],
-    noOtherFiles,
-  );
-  expect([omissions?.[0]?.name, processes[0]?.persistentData]).toEqual([omission, persistentData]);
-});
+])(
+  'a data directory is flagged as unmodelled only if it is tmpfs or read-only: %s %s',
+  (mount, volumes, omission, persistentData) => {
+    const { omissions, processes } = importDeployment(
+      [{ file: 'c.yaml', text: `services: {r: {image: "redis:7.0", ${mount}}}\n${volumes}` }],
+      noOtherFiles,
+    );
+    expect([omissions?.[0]?.name, processes[0]?.persistentData]).toEqual([omission, persistentData]);
+  },
+);
 
 test.each([
   ['', '', undefined],
   ['volumeMounts: [{name: d, mountPath: /data}]', 'volumes: [{name: d, emptyDir: {medium: Memory}}]', 'storage'],
   ['volumeMounts: [{name: d, mountPath: /data}]', 'volumes: [{name: d, emptyDir: {}}]', undefined],
-])('a pod with %j %j does not keep its data', (mounts, volumes, omission) => {
+])('a pod with the mounts %j and the volumes %j does not keep its data', (mounts, volumes, omission) => {
   const text = `apiVersion: v1\nkind: Pod\nmetadata: {name: r}\nspec: {containers: [{name: r, image: "redis:7.0", ${mounts}}], ${volumes}}`;
   const { omissions, processes } = importDeployment([{ file: 'pod.yaml', text }], noOtherFiles);
   expect([omissions?.[0]?.name, processes[0]?.persistentData]).toEqual([omission, false]);

@@ -1,4 +1,4 @@
-/** What importers do differently for Redis 6.2. */
+/** Tests what the importers do differently for Redis 6.2. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import {
@@ -21,12 +21,12 @@ test.each([
   ['6.2.6-alpine', 'Redis 6.2.6 or older'],
   ['6.2.16', undefined],
   ['6', undefined],
-])('redis:%s has a note about %s', (tag, named) => {
+])('the image redis:%s gets a version note only if it differs from the simulated 6.2 (note: %s)', (tag, named) => {
   const notes = (imported(pair(tag)).notes ?? []).filter((note) => note.includes(' is simulated as '));
   expect(notes.map((note) => note.split(' is simulated as ')[0])).toEqual(named === undefined ? [] : [named]);
 });
 
-test('the versions of earlier releases remain available, for resuming their searches', () => {
+test('the image-to-version mapping of earlier releases is available, to resume their searches', () => {
   const choice = { without: ['redis-6.2', 'valkey-8.1'] } as const;
   const { processes, notes } = imported(pair('6.2'), choice);
   expect(processes.map(({ version }) => version)).toEqual([undefined, undefined]);
@@ -34,7 +34,7 @@ test('the versions of earlier releases remain available, for resuming their sear
   expect(imported('services:\n  a: { image: "valkey/valkey:8.1" }\n', choice).processes[0]?.version).toBe('valkey-8');
 });
 
-test('bind turns protected mode off only before 7.0', () => {
+test('a bind directive disables protected mode only before Redis 7.0', () => {
   const bound = '--protected-mode yes --bind 0.0.0.0';
   expect(imported(pair('6.2', bound)).processes).toHaveLength(2);
   expect(() => imported(pair('6.2', '--protected-mode yes'))).toThrow('protected mode');
@@ -47,7 +47,7 @@ test('bind turns protected mode off only before 7.0', () => {
   expect(() => importDeployment(files, noOtherFiles)).toThrow('is on by default');
 });
 
-test("an image's variable adds no directive of 7.0", () => {
+test('an image variable for a Redis 7.0 directive is ignored with a warning on 6.2', () => {
   const text = readFileSync(
     new URL('../../../../scenarios/seeds/sentinel.compose.yaml', import.meta.url),
     'utf8',

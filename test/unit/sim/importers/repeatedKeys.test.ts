@@ -1,4 +1,4 @@
-/** Helm and kubectl use the last value of a repeated key; Compose refuses the file. */
+/** Tests repeated YAML keys. Helm and kubectl use the last value, whereas Compose rejects the file. */
 import { expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../sim/importers/deployment/importDeployment.ts';
 import { secretValues } from '../../../../sim/importers/secrets/findSecrets.ts';
@@ -6,7 +6,7 @@ import { secretValues } from '../../../../sim/importers/secrets/findSecrets.ts';
 const load = (text: string): ReturnType<typeof importDeployment> =>
   importDeployment([{ file: 'a.yaml', text }], noOtherFiles);
 
-test('in Helm values, the last map replaces the first, with a warning', () => {
+test('a repeated key in Helm values replaces the earlier map, with a warning', () => {
   const { processes, warnings } = load(
     'architecture: replication\nreplica: { replicaCount: 5 }\nauth: { enabled: false }\nreplica: { kind: StatefulSet }',
   );
@@ -14,7 +14,7 @@ test('in Helm values, the last map replaces the first, with a warning', () => {
   expect(warnings).toContain('a.yaml:4: replica: is specified twice; the last value is used');
 });
 
-test('a replaced password is still a secret', () =>
+test('a password that a repeated key overrides is still treated as a secret', () =>
   expect(secretValues('kind: Secret\nstringData: { a: one, a: two }\nstringData: { a: three }')).toEqual([
     'one',
     'two',

@@ -1,4 +1,6 @@
-/** Charts with keys of their own: redis-ha, the Valkey project's, and Bitnami's before version 14. */
+/**
+ * Tests charts that use different value keys: redis-ha, the Valkey project's chart, and Bitnami's before version 14.
+ */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { type ProcessSpec, type Topology, passwordOf } from '../../../../../sim/topology/topology.ts';
@@ -34,7 +36,7 @@ redis:
 sentinel: { quorum: 3, config: { down-after-milliseconds: 5000 } }
 `;
 
-  test('as many pods as replicas, and its own defaults beside what is said', () => {
+  test('the redis-ha chart has one pod per replica, and merges its defaults with the given values', () => {
     const topology = load(VALUES);
     expect(topology.machines.map(({ name }) => name)).toEqual([0, 1, 2, 3, 4].map((pod) => `redis-ha-server-${pod}`));
     expect(linesOf(topology, 'redis-ha-server-1')).toEqual([
@@ -66,7 +68,7 @@ sentinel: { quorum: 3, config: { down-after-milliseconds: 5000 } }
     expect(topology.processes[0]?.sidecar).toEqual({ everyMs: 60_000, recheckMs: 10_000, resetAfter: 5 });
   });
 
-  test('an init container asks the sentinels, and goes back to the first pod where none answers', () => {
+  test('a redis-ha init container asks the sentinels for the primary, and falls back to the first pod', () => {
     const { entrypoint, configFile } = one(load(VALUES), 'redis-ha-server-0');
     expect(configFile).toBe('ofPod');
     expect(entrypoint?.ask).toMatchObject({
@@ -79,7 +81,7 @@ sentinel: { quorum: 3, config: { down-after-milliseconds: 5000 } }
     expect(entrypoint?.ask?.sentinels).toHaveLength(5);
   });
 
-  test('names in place of addresses, a replica that is never promoted, HAProxy on nodes of its own', () => {
+  test('redis-ha supports announced host names, non-promotable replicas and HAProxy on separate nodes', () => {
     const topology = load(
       'redis-ha:\n  ro_replicas: "2"\n  haproxy: { enabled: true }\n  sentinel: { resolveHostnames: true, announceHostnames: true }\n',
     );
@@ -93,7 +95,7 @@ sentinel: { quorum: 3, config: { down-after-milliseconds: 5000 } }
 });
 
 describe("the Valkey project's chart", () => {
-  test('alone: no append-only file, and data that go with the pod', () => {
+  test("the Valkey project's chart defaults to a single server without AOF or persistent storage", () => {
     const topology = load('image: { repository: valkey/valkey }\nvalkeyConfig: "maxmemory 100mb"\n');
     expect(topology.processes).toMatchObject([
       {
@@ -110,7 +112,7 @@ describe("the Valkey project's chart", () => {
     expect(load('dataStorage: { enabled: true, requestedSize: 5Gi }\n').processes[0]?.persistentData).toBe(true);
   });
 
-  test('replicas beside the primary, with the password of their user', () => {
+  test("the Valkey project's chart adds replicas that authenticate with their ACL user's password", () => {
     const topology = load(`valkey:
   replica: { enabled: true, replicas: 3, minReplicasToWrite: 1, persistence: { size: 5Gi } }
   auth: { enabled: true, aclUsers: { default: { permissions: "~* &* +@all", password: geheim } } }
@@ -133,7 +135,7 @@ describe("the Valkey project's chart", () => {
     expect(topology.warnings).toEqual([]);
   });
 
-  test('what the chart itself would refuse', () => {
+  test("values that would not work with the Valkey project's chart give a warning or an error", () => {
     expect(load('replica: { enabled: true }\n').warnings[0]).toMatch(
       /replica\.persistence\.size: is missing, and the chart does not install replicas without it$/,
     );
@@ -147,7 +149,7 @@ describe("the Valkey project's chart", () => {
 });
 
 describe("Bitnami's chart before version 14", () => {
-  test('without sentinels', () => {
+  test("Bitnami's chart before version 14 imports as a primary and replicas without sentinels", () => {
     const topology = load(
       'cluster: { enabled: true, slaveCount: 1 }\npassword: geheim\nredisPort: 7000\nmaster: { command: /run.sh }\nslave: { persistence: { enabled: false } }\n',
     );
@@ -166,7 +168,7 @@ describe("Bitnami's chart before version 14", () => {
     expect(load('cluster: { enabled: false }\nusePassword: false\n').processes).toHaveLength(1);
   });
 
-  test('with them: as many pods as slaveCount says, by addresses', () => {
+  test("with sentinels, Bitnami's chart before version 14 has slaveCount pods that use IP addresses", () => {
     const topology = load(
       'redis:\n  cluster: { slaveCount: 3 }\n  usePassword: false\n  sentinel: { enabled: true, quorum: 2 }\n',
     );
@@ -189,7 +191,7 @@ describe("Bitnami's chart before version 14", () => {
 test.each([
   ['dandydev/redis-ha', 'Redis 8.8'],
   ['valkey/valkey', 'Valkey 9'],
-])('values of %s without an image get the default of the assumed chart version', (chart, title) => {
+])('values of %s that set no image get the default image of the assumed chart version', (chart, title) => {
   const notesOf = (text: string): unknown =>
     importDeployment([{ file: 'values.yaml', text }], noOtherFiles, [], { chart }).notes;
   expect(notesOf('resources: {}\n')).toEqual([`the images correspond to ${title}`]);

@@ -1,4 +1,4 @@
-/** The error for a chart that is not supported has the command for that chart. */
+/** Tests that the error for an unsupported chart includes the `helm template` command that renders it. */
 import { expect, test } from 'vitest';
 import { type Texts, loadTexts } from '../../../../support/deploymentTexts.ts';
 
@@ -16,6 +16,6 @@ test.each([
   ['own/templates/pod.yaml', 'store ./own'],
   ['own/stages/live.yaml', 'store ./own -f own/stages/live.yaml'],
   ['my shop/Chart.yaml', "shop './my shop' --dependency-update"],
-])('%s is rendered with the arguments %s', (file, words) => {
+])('the error for %s suggests running helm template %s', (file, words) => {
   expect(() => loadTexts({ [file]: FILES[file] ?? '' }, FILES)).toThrow(`helm template ${words} | npx`);
 });

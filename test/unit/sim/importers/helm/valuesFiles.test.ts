@@ -1,4 +1,4 @@
-/** Several files of values, merged as Helm merges them, and where in which file something stands. */
+/** Tests that several values files are merged as Helm merges them, and that messages name the correct file and line. */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import type { Topology } from '../../../../../sim/topology/topology.ts';
@@ -19,8 +19,8 @@ commonConfiguration: appendonly no
 const directives = ({ processes }: Topology, name: string): readonly string[] =>
   (processes.find((process) => process.name === name)?.directives ?? []).map((words) => words.join(' '));
 
-describe('several files of values', () => {
-  test('maps are merged, the last word wins', () => {
+describe('several values files', () => {
+  test('maps in values files are merged, and later files take precedence', () => {
     const topology = load(BASE, 'sentinel: { quorum: 3 }\n', 'replica: { replicaCount: 5 }\nsentinel: { quorum: 4 }\n');
     expect(topology.name).toBe('a.yaml');
     expect(topology.machines).toHaveLength(5);
@@ -28,12 +28,12 @@ describe('several files of values', () => {
     expect(directives(topology, 'redis-node-4-sentinel').find((line) => line.includes('monitor'))).toMatch(/ 4$/);
   });
 
-  test('null takes a value away, and the chart’s own too', () => {
+  test("null in a values file removes both the earlier value and the chart's default", () => {
     const lines = directives(load(BASE, 'commonConfiguration: null\nreplica: { persistence: null }\n'), 'redis-node-0');
     expect(lines.some((line) => /^(?:appendonly|save)/.test(line))).toBe(false);
   });
 
-  test('a file alone may say little: the other one tells the chart', () => {
+  test('the chart is identified from the merged values, not from each file separately', () => {
     expect(load('image: { tag: "7.2" }\n', BASE).machines).toHaveLength(3);
     expect(
       load(
@@ -43,7 +43,7 @@ describe('several files of values', () => {
     ).toBe('redis-master-0');
   });
 
-  test('messages name the file in which it stands', () => {
+  test('an error or warning about a merged value names the file that set it', () => {
     expect(refusalOf(() => load(BASE, '\nsentinel:\n  quorum: many\n'))).toMatch(
       /^b\.yaml:3: sentinel\.quorum: must be an integer/,
     );

@@ -1,4 +1,4 @@
-/** Whether the data of a Compose service outlives its container. */
+/** Tests whether the data of a Compose service outlives its container. */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import type { VersionName } from '../../../../../engine/index.ts';
@@ -22,9 +22,9 @@ const isWarned = ({ warnings }: Topology): boolean => warnings.some((text) => te
 
 const DIGEST = `@sha256:${'0'.repeat(64)}`;
 
-describe('without a mount', () => {
+describe('the data directory without a mount', () => {
   test.each(['redis:6.2', 'redis:7', 'redis:7-alpine', 'redis:7.4.2', `mirror.example/library/redis:7.4${DIGEST}`])(
-    '%s has an anonymous volume',
+    'the image %s keeps its data in an anonymous volume',
     (image) => {
       expect([keeps(`image: "${image}"`), isWarned(load(`image: "${image}"`))]).toEqual([true, false]);
     },
@@ -41,20 +41,20 @@ describe('without a mount', () => {
     'valkey/valkey',
     'valkey/valkey:7.2',
     'valkey/valkey:9.0',
-  ])('%s is assumed to have none, with a warning', (image) => {
+  ])('the image %s is assumed to declare no volume, and gives a warning unless /data is mounted', (image) => {
     expect([keeps(`image: "${image}"`), isWarned(load(`image: "${image}"`))]).toEqual([false, true]);
     const mounted = load(`image: "${image}", volumes: ["data:/data"]`);
     expect([mounted.processes[0]?.persistentData, isWarned(mounted)]).toEqual([true, false]);
   });
 
   test.each(['redis/redis-stack-server:7.4.0-v1', 'redis/redis-stack:6.2.6-v9', 'bitnami/redis:7.2'])(
-    '%s has none',
+    'the image %s does not keep its data without a mount',
     (image) => {
       expect(keeps(`image: "${image}", environment: [ALLOW_EMPTY_PASSWORD=yes]`)).toBe(false);
     },
   );
 
-  test('--as changes the server, not the image', () => {
+  test('--as does not change whether an image declares a volume', () => {
     expect([keeps('image: "redis:7.4"', '', 'valkey-9'), keeps('image: "redis:8"', '', 'redis-7.0')]).toEqual([
       true,
       false,
@@ -74,7 +74,7 @@ test.each([
   ['FROM redis:7.4\nWORKDIR /app', false],
   ['FROM redis:8\nWORKDIR /app\nVOLUME /app', true],
   ['FROM bitnami/redis:7.2\nENV ALLOW_EMPTY_PASSWORD=yes\nVOLUME /bitnami/redis/data', true],
-])('the Dockerfile %j keeps data: %s', (dockerfile, expected) => {
+])('for a service built from the Dockerfile %j, persistentData is %s', (dockerfile, expected) => {
   expect(keeps('build: .', dockerfile)).toBe(expected);
 });
 
@@ -92,6 +92,6 @@ test.each([
   [SWARM, false],
   [`${SWARM}, volumes: [/data]`, false],
   [`${SWARM}, volumes: ["data:/data"]`, true],
-])('%s keeps data: %s', (service, expected) => {
+])('for a service with %s, persistentData is %s', (service, expected) => {
   expect(keeps(service)).toBe(expected);
 });

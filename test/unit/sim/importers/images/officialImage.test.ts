@@ -1,4 +1,7 @@
-/** Compose files with the official images: what their command and their mounted configuration come to. */
+/**
+ * Tests Compose files with the official images: the directives that result from their command and mounted
+ * configuration.
+ */
 import { describe, expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import { importDeployment } from '../../../../../sim/importers/deployment/importDeployment.ts';
@@ -29,11 +32,11 @@ const one = (topology: Topology, name: string): ProcessSpec => {
 
 const service = (lines: string): string => `services:\n  a:\n    image: redis:7.0\n${lines.replace(/^/gm, '    ')}\n`;
 
-/** The image's own: protected mode is off in the program. */
+/** The directive that the importer adds because the official image is built with protected mode off. */
 const OPEN = ['protected-mode', 'no'];
 
 describe('the official image', () => {
-  test('alone: no configuration file, /data is a volume', () => {
+  test('the official image has no configuration file by default, and keeps /data on a volume', () => {
     const topology = load(service('restart: unless-stopped'));
     expect(topology.processes).toEqual([
       {
@@ -106,11 +109,11 @@ describe('the official image', () => {
       ],
     ],
     ['the old spellings', 'command: redis-server --slave-priority 10', [['replica-priority', '10']]],
-  ])('a command as %s', (_what, lines, directives) => {
+  ])("the official image's command is converted to directives when given as %s", (_what, lines, directives) => {
     expect(load(service(lines)).processes[0]?.directives).toEqual([OPEN, ...directives]);
   });
 
-  test('a primary with a mounted file, replicas by their command, sentinels with files in a directory', () => {
+  test('official images can be configured by mounted files, command options and mounted directories', () => {
     const topology = load(
       `
 services:
@@ -164,7 +167,7 @@ volumes: { data: }
     expect(topology.notes?.[0]).toBe('the images correspond to Redis 7.2');
   });
 
-  test('files that options name are read like those of a file', () => {
+  test('files named by --aclfile and --include are read as if a configuration file named them', () => {
     const lines =
       'command: redis-server --aclfile users.acl --include /more.conf --appendonly no\nvolumes: ["./users.acl:/data/users.acl", "./more.conf:/more.conf"]';
     expect(
@@ -176,7 +179,7 @@ volumes: { data: }
     );
   });
 
-  test('a sentinel whose file is copied at each start, or mounted by itself, forgets', () => {
+  test('a sentinel loses its state if its file is copied at each start or mounted as a single file', () => {
     const conf = { 's.conf': 'sentinel resolve-hostnames yes\nsentinel monitor main a 6379 1\n' };
     const withSentinel = (lines: string): string =>
       `${service('')}  s:\n    image: redis\n${lines.replace(/^/gm, '    ')}\n`;
@@ -197,7 +200,7 @@ volumes: { data: }
     );
   });
 
-  test('a configuration that stands in the file itself has its own lines', () => {
+  test('a configuration inlined in the Compose file is read, and its errors give the Compose line', () => {
     const text = `${service('command: redis-server /redis.conf\nconfigs:\n  - source: mine\n    target: /redis.conf')}configs:\n  mine:\n    content: |\n      appendonly yes\n      tls-port 0\n`;
     const topology = load(text);
     expect(topology.processes[0]?.directives).toEqual([OPEN, ['appendonly', 'yes'], ['tls-port', '0']]);
@@ -207,7 +210,7 @@ volumes: { data: }
     );
   });
 
-  test('valkey: its own programs, and the flags that its image reads', () => {
+  test('the official Valkey image supports valkey-server and VALKEY_EXTRA_FLAGS', () => {
     const topology = load(`
 services:
   a: { image: 'valkey/valkey:8.0', environment: { VALKEY_EXTRA_FLAGS: '--appendonly yes' } }
@@ -220,7 +223,7 @@ services:
     expect(topology.processes.map(({ version }) => version)).toEqual(['valkey-8', 'valkey-8.1']);
   });
 
-  test('a cluster that a service creates with redis-cli, at fixed addresses', () => {
+  test('a cluster that a service creates with redis-cli is imported with its fixed addresses', () => {
     const nodes = [1, 2, 3, 4, 5, 6]
       .map(
         (number) => `
@@ -249,7 +252,7 @@ services:
     ]);
   });
 
-  test('on the host: one machine, found at the loopback', () => {
+  test('services with network_mode host share one machine and reach each other at 127.0.0.1', () => {
     const topology = load(`
 services:
   main: { image: redis, network_mode: host, command: redis-server --port 7001 }
@@ -323,7 +326,7 @@ services:
       {},
       /'localhost' is the container itself$/,
     ],
-  ])('refuses %s in one line', (_what, lines, files, message) => {
+  ])('an invalid service with the official image gives a specific error: %s', (_what, lines, files, message) => {
     expect(messageOf(service(lines), files)).toMatch(message);
   });
 
@@ -344,7 +347,7 @@ services:
       /^c\.yaml:4: services\.a\.command: a is in protected mode without a password, so b could not connect to it$/,
     ],
     ['another port', '--port 7000', /^c\.yaml:7: services\.b\.command: is 6379, but a listens on 7000$/],
-  ])('refuses %s between primary and replica', (_what, flags, message) => {
+  ])('a deployment is rejected if %s prevents the replica from connecting to its primary', (_what, flags, message) => {
     expect(
       messageOf(
         `${service(`command: redis-server ${flags}`)}  b:\n    image: redis\n    command: redis-server --replicaof a 6379\n`,

@@ -4,8 +4,10 @@ import { directiveOf } from '../../../../../sim/topology/topology.ts';
 
 const ITEMS = 'downwardAPI: { items: [{ path: name, fieldRef: { fieldPath: metadata.name } }] }';
 
-test.each([ITEMS, `projected: { sources: [{ ${ITEMS} }] }`])('a start script reads its name from %s', (volume) => {
-  const text = `apiVersion: v1
+test.each([ITEMS, `projected: { sources: [{ ${ITEMS} }] }`])(
+  "a start script can read its pod's name from the volume %s",
+  (volume) => {
+    const text = `apiVersion: v1
 kind: Service
 metadata: { name: db }
 spec: { clusterIP: None, selector: { app: db } }
@@ -28,6 +30,7 @@ spec:
             - if [ "$(cat /pod/name)" = db-0 ]; then exec redis-server; else exec redis-server --replicaof db-0.db 6379; fi
           volumeMounts: [{ name: pod, mountPath: /pod }]
       volumes: [{ name: pod, ${volume} }]`;
-  const { processes } = importDeployment([{ file: 'a.yaml', text }], noOtherFiles);
-  expect(processes.map((process) => directiveOf(process, 'replicaof') !== null)).toEqual([false, true]);
-});
+    const { processes } = importDeployment([{ file: 'a.yaml', text }], noOtherFiles);
+    expect(processes.map((process) => directiveOf(process, 'replicaof') !== null)).toEqual([false, true]);
+  },
+);

@@ -1,4 +1,4 @@
-/** A kustomization stands for its resources, and for what it makes of files. */
+/** Tests that a kustomization is imported as its resources, plus the ConfigMaps and Secrets that it generates. */
 import { expect, test } from 'vitest';
 import { ScenarioError } from '../../../../../engine/core/errors.ts';
 import { importDeployment } from '../../../../../sim/importers/deployment/importDeployment.ts';
@@ -34,7 +34,7 @@ const load = (text: string, files: Readonly<Record<string, string>> = FILES): To
     return found;
   });
 
-test('resources of resources, with the files beside them', () => {
+test('a kustomization imports nested bases and their generated ConfigMaps and Secrets', () => {
   const topology = load(TOP);
   const [process] = topology.processes;
   expect(process?.name).toBe('cache-0');
@@ -45,7 +45,7 @@ test('resources of resources, with the files beside them', () => {
   expect(topology.warnings).toEqual([]);
 });
 
-test('what is wrong in them is told at its place', () => {
+test("an error in a kustomization's resources is reported with its file and line", () => {
   expect(refusalOf(() => load(TOP, { ...FILES, 'base/conf/own.conf': '# ours\nmaxmemory lots\n' }))).toMatch(
     /^base\/conf\/own\.conf:2: /,
   );
@@ -78,17 +78,17 @@ test.each([
   ['replacements: [{ targets: [{ select: { name: cache } }] }]', 'StatefulSet cache'],
   ['components: [part]', 'StatefulSet cache'],
   ['namePrefix: prod-', 'StatefulSet cache'],
-])('%s is refused, with the command that applies it', (change, what) => {
+])('a kustomization with %s is rejected with a hint to use kubectl kustomize', (change, what) => {
   expect(refusalOf(() => both(change))).toContain(
     `is not applied, but affects ${what}; check the result instead: kubectl kustomize prod | npx --no -- faultline check -`,
   );
 });
 
-test('a Redis chart needs --enable-helm', () => {
+test('the hint for a kustomization with a Redis chart includes --enable-helm', () => {
   expect(refusalOf(() => both('helmCharts: [{ name: redis }]'))).toContain('kubectl kustomize --enable-helm prod |');
 });
 
-test('a patch of another workload is no omission, but one of an unknown object is', () => {
+test('a patch of an unknown object is flagged as unmodelled, but a patch of a non-Redis workload is not', () => {
   const other = both('patches: [{ target: { name: web }, patch: "[]" }]');
   expect([other.warnings[0], other.omissions]).toEqual([
     'prod/kustomization.yaml:3: patches: is not applied; it affects only Deployment web',
@@ -99,7 +99,7 @@ test('a patch of another workload is no omission, but one of an unknown object i
   ]);
 });
 
-test('images and replicas are applied', () => {
+test('the images and replicas overrides of a kustomization are applied', () => {
   const { processes } = both('images: [{ name: redis, newTag: "7.4" }]\nreplicas: [{ name: cache, count: 2 }]');
   expect(processes.map(({ name, version }) => `${name} ${version}`)).toEqual([
     'cache-0 redis-7.4',

@@ -26,7 +26,7 @@ test.each([
   ['a readiness probe without a Service', [setOf(PROBED)], true],
   ['a readiness probe with its Service', [setOf(PROBED), SERVICE], false],
   ['neither', [setOf({})], false],
-])('%s', (_, manifests, isMissing) => {
+])('a missing Service is reported only if the pods have a readiness probe: %s', (_, manifests, isMissing) => {
   const text = manifests.map((one) => JSON.stringify(one)).join('\n---\n');
   const { omissions = [] } = importDeployment([{ file: 'store.yaml', text }], noOtherFiles);
   expect(omissions.some(({ name }) => name === 'file')).toBe(isMissing);

@@ -1,4 +1,4 @@
-/** Custom resources of the two common operators for Redis, as these deploy them. */
+/** Tests the import of custom resources of the spotahome and OT-CONTAINER-KIT Redis operators. */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { serviceWay } from '../../../../../sim/topology/serviceWay.ts';
@@ -28,7 +28,7 @@ const watchOf = (process: ProcessSpec): readonly string[] =>
     .map((words) => words.slice(3).join(' '));
 
 describe('RedisFailover', () => {
-  test('data nodes forget their primary when they start again', () => {
+  test('the data nodes of a RedisFailover forget their primary when they restart', () => {
     const topology = load(failover('redis: { replicas: 2 }\nsentinel: { replicas: 5 }\n'));
     expect(topology.processes.map(({ name }) => name)).toEqual([
       'rfr-jobs-0',
@@ -61,7 +61,7 @@ describe('RedisFailover', () => {
     expect(topology.omissions).toBeUndefined();
   });
 
-  test('its own probes, hook and tolerations replace those of the operator', () => {
+  test("custom probes, shutdown hook and tolerations of a RedisFailover replace the operator's", () => {
     const topology = load(
       failover(`redis:
   shutdownConfigMap: mine
@@ -77,7 +77,7 @@ sentinel: { tolerations: [{ operator: Exists }] }
     expect([0, 3].map((index) => topology.machines[index]?.pod?.toleratesMs)).toEqual([10_000, 86_400_000]);
   });
 
-  test('what its own configuration leaves out has the defaults of Sentinel', () => {
+  test("settings missing from a RedisFailover's sentinel customConfig get Sentinel's own defaults", () => {
     const spec =
       'redis: { port: 7000, customConfig: ["maxmemory 1gb"], storage: { persistentVolumeClaim: {} } }\nsentinel: { customConfig: ["failover-timeout 3000"] }\nauth: { secretPath: word }\n';
     const topology = load(
@@ -96,7 +96,7 @@ sentinel: { tolerations: [{ operator: Exists }] }
 describe("OT-CONTAINER-KIT's operator", () => {
   const replication = opstree('RedisReplication', 'jobs', 'clusterSize: 3\nstorage: {}\n');
 
-  test('RedisReplication alone is reached through the Service of its primary', () => {
+  test('a RedisReplication without sentinels is reached through the Service of its primary', () => {
     const topology = load(replication);
     expect(
       topology.processes.map((process) => [directiveOf(process, 'replicaof'), process.entrypoint?.follows]),
@@ -110,7 +110,7 @@ describe("OT-CONTAINER-KIT's operator", () => {
     expect(of(topology, 'jobs-0').preStop).toBeUndefined();
   });
 
-  test('a probe without a handler sets the timing of PING', () => {
+  test("a probe without a handler only sets the timing of the operator's PING probe", () => {
     const topology = load(opstree('Redis', 'one', 'livenessProbe: { failureThreshold: 9, timeoutSeconds: 0 }\n'));
     expect(topology.operator).toBeUndefined();
     expect(of(topology, 'one-0').probes).toMatchObject({
@@ -119,7 +119,7 @@ describe("OT-CONTAINER-KIT's operator", () => {
     });
   });
 
-  test('RedisSentinel watches it, and nodes that start again are primaries until it sees them', () => {
+  test('a RedisSentinel monitors its RedisReplication, whose nodes restart as primaries', () => {
     const topology = load(
       `${opstree('RedisSentinel', 'watch', 'clusterSize: 3\nredisSentinelConfig: { redisReplicationName: jobs, quorum: "3" }\n')}---\n${replication}`,
     );
@@ -137,7 +137,7 @@ describe("OT-CONTAINER-KIT's operator", () => {
     expect([own.processes.length, watchOf(of(own, 'jobs-s-0'))[0]]).toEqual([7, '10.0.0.1 6379 3']);
   });
 
-  test('RedisCluster has followers for each leader', () => {
+  test('a RedisCluster distributes its followers evenly among its leaders', () => {
     const topology = load(
       opstree(
         'RedisCluster',
@@ -155,7 +155,7 @@ describe("OT-CONTAINER-KIT's operator", () => {
   });
 });
 
-describe('what is refused, at its place', () => {
+describe('invalid custom resources', () => {
   const password = 'kubernetesConfig: { redisSecret: { name: word, key: word } }\n';
   test.each<[string, string, string]>([
     [
@@ -188,7 +188,9 @@ describe('what is refused, at its place', () => {
       resource('kubedb.com/v1', 'Redis', 'jobs', 'replicas: 3\n'),
       'a.yaml:2: kind: Redis from kubedb.com is not supported yet; the resources of the spotahome and OT-CONTAINER-KIT redis-operators are supported',
     ],
-  ])('%s', (_what, text, message) => expect(refusalOf(() => load(text))).toBe(message));
+  ])('an invalid or unsupported custom resource is rejected with its line and key: %s', (_what, text, message) =>
+    expect(refusalOf(() => load(text))).toBe(message),
+  );
 });
 
 test('a RedisCluster without a volume for nodes.conf loses that file at each restart, and keeps its data', () => {
@@ -200,7 +202,7 @@ test('a RedisCluster without a volume for nodes.conf loses that file at each res
 test.each([
   ['redis:7.2.4', ['setting']],
   ['quay.io/opstree/redis:v7.2.3', []],
-])("under OT-CONTAINER-KIT's operator, %s has the omissions %j", (image, names) => {
+])("under OT-CONTAINER-KIT's operator, the unmodelled features of the image %s are %j", (image, names) => {
   const { omissions = [] } = load(opstree('RedisReplication', 'jobs', `kubernetesConfig: { image: '${image}' }\n`));
   expect(omissions.map(({ name }) => name)).toEqual(names);
 });

@@ -1,6 +1,6 @@
 /**
- * Pods of StatefulSets and Deployments: their names, files and variables, what their scripts find out, and what the
- * platform does with them.
+ * Tests pods of StatefulSets and Deployments: their names, files, variables and start scripts, and the Kubernetes
+ * settings that apply to them.
  */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
@@ -24,7 +24,10 @@ const namesOf = ({ processes }: Topology): readonly string[] => processes.map(({
 
 const indented = (text: string, by: number): string => text.replace(/^(?=.)/gm, ' '.repeat(by));
 
-/** `pod`: what else is in the description of its pods. */
+/**
+ * Returns a StatefulSet manifest. `container`, `pod` and `spec` are extra YAML for its container, pod spec and own
+ * spec.
+ */
 const set = (
   name: string,
   replicas: number,
@@ -56,7 +59,7 @@ const config = (name: string, files: Readonly<Record<string, string>>): string =
 const together = (...documents: readonly string[]): string => documents.join('---\n');
 
 describe('a StatefulSet', () => {
-  test('has pods by their ordinals, whose script tells them apart', () => {
+  test('StatefulSet pods are named by ordinal, and a start script can choose a role by pod name', () => {
     const command =
       'command: [sh, -c]\nargs:\n  - |\n    if [ "$POD" = cache-0 ]; then exec redis-server --port 7000; fi\n    exec redis-server --port 7000 --replicaof cache-0.cache 7000\nenv: [{ name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }]\n';
     const topology = load(together(set('cache', 3, command), service('cache')));
@@ -76,7 +79,7 @@ describe('a StatefulSet', () => {
     expect(topology.machines[1]).toMatchObject({ name: 'cache-1', pod: { set: 'cache', graceMs: 30_000 } });
   });
 
-  test('keeps its data on claims alone', () => {
+  test('a StatefulSet keeps its data on a persistent volume claim, but not on an emptyDir', () => {
     const mounted = (volumes: string, spec: string = ''): boolean | undefined =>
       load(set('cache', 1, 'volumeMounts: [{ name: data, mountPath: /data }]\n', volumes, spec)).processes[0]
         ?.persistentData;
@@ -85,7 +88,7 @@ describe('a StatefulSet', () => {
     expect(mounted('volumes: [{ name: data, emptyDir: {} }]\n')).toBe(false);
   });
 
-  test('has configuration and passwords from other objects, in other files too', () => {
+  test('a StatefulSet reads its configuration and password from objects in other files', () => {
     const container = `args: [/etc/redis/redis.conf, --requirepass, $(PASSWORD)]
 env: [{ name: PASSWORD, valueFrom: { secretKeyRef: { name: cache, key: word } } }]
 volumeMounts: [{ name: config, mountPath: /etc/redis }]
@@ -142,7 +145,7 @@ volumes: [{ name: etc, emptyDir: {} }, { name: config, configMap: { name: script
     ),
   );
 
-  test('write the configuration as in a new deployment', () => {
+  test('init containers write the configuration that they would write in a new deployment', () => {
     expect(namesOf(topology)).toEqual(['cache-0', 'cache-1', 'watch-0', 'watch-1', 'watch-2']);
     expect(directiveOf(of(topology, 'cache-0'), 'replicaof')).toBeNull();
     expect(directiveOf(of(topology, 'cache-1'), 'replicaof')).toEqual([
@@ -159,7 +162,7 @@ volumes: [{ name: etc, emptyDir: {} }, { name: config, configMap: { name: script
     ]);
   });
 
-  test('are kept for later pods, with the files that they read', () => {
+  test('init containers and the files that they read are kept, to run again in replacement pods', () => {
     const [init] = of(topology, 'cache-0').entrypoint?.script?.init ?? [];
     expect(init?.command).toEqual(['sh', '/config/prepare.sh']);
     expect(init?.files).toEqual([
@@ -172,8 +175,8 @@ volumes: [{ name: etc, emptyDir: {} }, { name: config, configMap: { name: script
   });
 });
 
-describe('the platform', () => {
-  test('probes, hooks, grace and budgets', () => {
+describe('Kubernetes settings of pods', () => {
+  test('probes, preStop hooks, grace periods and disruption budgets are imported', () => {
     const container = `livenessProbe: { exec: { command: [redis-cli, ping] }, periodSeconds: 5 }
 readinessProbe: { exec: { command: [sh, -c, "redis-cli -a x ping | grep PONG"] }, timeoutSeconds: 2 }
 startupProbe: { tcpSocket: { port: 6379 } }
@@ -212,12 +215,12 @@ lifecycle: { preStop: { exec: { command: [sh, -c, "sleep 15"] } } }
     ],
     ['a rule', required('kubernetes.io/hostname'), null],
     ['a rule for others', required('kubernetes.io/hostname').replace('[cache]', '[web]'), /nothing keeps/],
-  ])('two pods may share a node: %s', (_what, pod, warning) => {
+  ])('the importer warns that pods may share a node unless anti-affinity forbids it: %s', (_what, pod, warning) => {
     const warnings = load(set('cache', 6, cluster, pod)).warnings.filter((one) => one.includes('share'));
     expect(warnings).toEqual(warning === null ? [] : [expect.stringMatching(warning)]);
   });
 
-  test('names of services that lead to ready pods only', () => {
+  test("a Service's DNS names depend on pod readiness unless publishNotReadyAddresses is set", () => {
     const servicesOf = (more: string): readonly string[] => [
       ...(load(together(set('cache', 2, ''), service('cache').replace('{ clusterIP', `{ ${more}clusterIP`)))
         .processes[1]?.services ?? []),
@@ -228,7 +231,7 @@ lifecycle: { preStop: { exec: { command: [sh, -c, "sleep 15"] } } }
     expect(servicesOf('publishNotReadyAddresses: true, ')).toEqual([]);
   });
 
-  test('zones', () => {
+  test('zone anti-affinity spreads pods over zones, and a nodeSelector pins them to one zone', () => {
     expect(
       load(set('cache', 4, cluster, required('topology.kubernetes.io/zone'))).machines.map(({ zone }) => zone),
     ).toEqual(['zone-a', 'zone-b', 'zone-c', 'zone-a']);
@@ -238,7 +241,7 @@ lifecycle: { preStop: { exec: { command: [sh, -c, "sleep 15"] } } }
   });
 });
 
-test('containers of a pod share its machine, and others are left out', () => {
+test('the Redis containers of a pod share one machine, and other containers are ignored', () => {
   const more = `        - name: sentinel
           image: redis:7.0
           command: [sh, -c, "printf 'sentinel resolve-hostnames yes\\nsentinel monitor jobs cache-0.cache 6379 1\\n' > /tmp/s.conf; exec redis-sentinel /tmp/s.conf"]
@@ -252,7 +255,7 @@ test('containers of a pod share its machine, and others are left out', () => {
   expect(topology.warnings).toContain('a.yaml:16: containers.metrics: runs oliver006/redis_exporter and is ignored');
 });
 
-test('a copy of the official image, and a primary by the address of its pod', () => {
+test("a mirrored redis image is treated as official, and a replica may use its primary's pod IP", () => {
   const container =
     'command: [sh, -c, "[ $HOSTNAME = cache-0 ] && exec redis-server; exec redis-server --replicaof 10.0.0.1 6379"]\n';
   const topology = load(set('cache', 2, container).replace('redis:7.0-alpine', 'registry.shop.example/base/redis:7.2'));
@@ -262,7 +265,7 @@ test('a copy of the official image, and a primary by the address of its pod', ()
   );
 });
 
-describe('what is refused, at its place', () => {
+describe('invalid manifests', () => {
   const follows = (host: string): string =>
     `command: [sh, -c, "[ $HOSTNAME = cache-0 ] && exec redis-server; exec redis-server --replicaof ${host} 6379"]\n`;
   test.each<[string, readonly string[], string]>([
@@ -320,10 +323,12 @@ describe('what is refused, at its place', () => {
       ],
       'b.yaml:4: data.k: is not valid Base64 text',
     ],
-  ])('%s', (_what, texts, message) => expect(refusalOf(() => load(...texts))).toBe(message));
+  ])('an invalid manifest is rejected with its line and key: %s', (_what, texts, message) =>
+    expect(refusalOf(() => load(...texts))).toBe(message),
+  );
 });
 
-test('Base64', () => {
+test('fromBase64 decodes padded or unpadded text, and returns null for invalid Base64 or UTF-8', () => {
   expect(['', 'YQ==', 'YQ', 'YWI=', 'YWJj\n', '7ZWc', '/w==', 'a', '*'].map(fromBase64)).toEqual([
     '',
     'a',

@@ -1,4 +1,7 @@
-/** Releases of charts in manifests of Flux, Argo CD and K3s: the chart that they name gets the values that count. */
+/**
+ * Tests Helm releases in Flux, Argo CD and K3s manifests: the named chart is imported with the release's effective
+ * values.
+ */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import { editFiles } from '../../../../../sim/importers/fix/editFiles.ts';
@@ -47,7 +50,7 @@ const monitored = ({ processes }: Topology): readonly string[] | undefined => {
 };
 
 describe('Flux', () => {
-  test('the chart that it names gets its values, among other documents', () => {
+  test('a Flux HelmRelease among other documents is imported with its chart and values', () => {
     const topology = load(
       `${REPOSITORY}---\n${flux('redis', 'auth: { enabled: false }\nsentinel: { enabled: true, quorum: 3 }\nreplica: { replicaCount: 5 }\n')}---\n`,
     );
@@ -69,12 +72,12 @@ describe('Flux', () => {
     ['redis-cluster', 'shop-redis-cluster-0', 6],
     ['valkey', 'shop-valkey-primary-0', 4],
     ['redis-ha', 'shop-redis-ha-server-0', 6],
-  ])('%s without any values', (chart, first, count) => {
+  ])("a Flux HelmRelease of %s without values gets the chart's defaults", (chart, first, count) => {
     const { processes } = load(flux(chart, ''), REPOSITORY);
     expect([processes[0]?.name, processes.length]).toEqual([first, count]);
   });
 
-  test('values of a ConfigMap count less than its own', () => {
+  test('the inline values of a HelmRelease override those from valuesFrom', () => {
     const from =
       '  valuesFrom: [{ kind: ConfigMap, name: common }, { kind: Secret, name: secret, valuesKey: password, targetPath: auth.password }]\n';
     const others = `apiVersion: v1
@@ -101,7 +104,7 @@ stringData: { password: open }
     );
   });
 
-  test('an application with a Redis below it, and one without', () => {
+  test('a release with a Redis subchart is imported, and a release without one is ignored', () => {
     const topology = load(
       flux('shop', 'replicaCount: 3\nredis:\n  enabled: true\n  architecture: standalone\n'),
       flux('podinfo', 'replicaCount: 2\n'),
@@ -112,7 +115,7 @@ stringData: { password: open }
 });
 
 describe('Argo CD', () => {
-  test('values as a map take the place of those in a text', () => {
+  test('valuesObject in an Argo CD Application replaces the values string, with a warning', () => {
     const topology = load(
       argo('chart: redis-ha', 'values: "replicas: 5"\nvaluesObject: { sentinel: { quorum: 3 } }\n'),
     );
@@ -120,7 +123,7 @@ describe('Argo CD', () => {
     expect(topology.warnings).toContain('a.yaml:10: values: is not used: valuesObject overrides it');
   });
 
-  test('values as a text, and alone', () => {
+  test('an Argo CD values string is read, and parameters override it', () => {
     const helm =
       'releaseName: cache\nvalues: |\n  replicas: 5\n  persistentVolume: { enabled: true }\n  sentinel: { quorum: 3 }\nparameters:\n  - { name: persistentVolume.enabled, value: "false" }\n';
     const topology = load(argo('chart: redis-ha', helm));
@@ -129,7 +132,7 @@ describe('Argo CD', () => {
     expect(monitored(topology)?.at(-1)).toBe('3');
   });
 
-  test('a version before 14 has the older keys', () => {
+  test("a release of Bitnami's chart before version 14 uses the older value keys", () => {
     const text = argo('chart: redis', 'values: |\n  usePassword: false\n').replace('20.1.0', '12.7.0');
     expect(load(text).processes.map(({ name }) => name)).toEqual([
       'shop-redis-master-0',
@@ -138,14 +141,14 @@ describe('Argo CD', () => {
     ]);
   });
 
-  test('files of values beside it are missed', () => {
+  test('Argo CD valueFiles that cannot be found give a warning', () => {
     expect(
       load(argo('chart: redis', 'valueFiles: [prod.yaml]\nvalues: "architecture: standalone"\n')).warnings,
     ).toContain('a.yaml:10: valueFiles: the values in prod.yaml are missing: only the values in this file are read');
   });
 });
 
-test('K3s', () => {
+test('a K3s HelmChart is imported with the values in its set field', () => {
   const topology = load(`apiVersion: helm.cattle.io/v1
 kind: HelmChart
 metadata: { name: redis }
@@ -156,7 +159,7 @@ spec:
   expect(topology.processes.map(({ name, port }) => [name, port])).toEqual([['redis-master-0', 7001]]);
 });
 
-describe('what is refused, at its place', () => {
+describe('invalid releases', () => {
   test.each<[string, readonly string[], string]>([
     [
       'a wrong value',
@@ -199,10 +202,12 @@ describe('what is refused, at its place', () => {
       "a.yaml:4: file: is a chart template; pass the chart's values, or check its manifests instead: helm template RELEASE CHART -f VALUES | npx --no -- faultline check -",
     ],
     ['values that are none', [flux('redis', '- 1\n')], 'a.yaml:7: values: must be a map of values'],
-  ])('%s', (_what, texts, message) => expect(refusalOf(() => load(...texts))).toBe(message));
+  ])('an invalid Helm release is rejected with its line and key: %s', (_what, texts, message) =>
+    expect(refusalOf(() => load(...texts))).toBe(message),
+  );
 });
 
-test('a change goes into the values where they stand', () => {
+test("a fix edits a release's values in place, whether they are a map or a string", () => {
   const text = `${REPOSITORY}---\n${flux('redis', 'sentinel:\n  enabled: true # always\n\n  quorum: 1\n')}---\n# end\n`;
   expect(editFiles([{ file: 'a.yaml', text }], { kind: 'quorum', quorum: 2 })).toEqual([
     { file: 'a.yaml', text: text.replace('quorum: 1', 'quorum: 2') },

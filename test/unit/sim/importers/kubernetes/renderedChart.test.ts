@@ -1,4 +1,4 @@
-/** What `helm template` makes of the known charts gives the deployment that the values themselves give. */
+/** Tests that the `helm template` output of a supported chart imports as the same deployment as its values. */
 import { describe, expect, test } from 'vitest';
 import { importDeployment, noOtherFiles } from '../../../../../sim/importers/deployment/importDeployment.ts';
 import type { Topology } from '../../../../../sim/topology/topology.ts';
@@ -18,7 +18,7 @@ const plain = ({ machines, processes, cluster }: Topology): unknown => ({
 const object = (kind: string, name: string, chart: string, rest: string): string =>
   `apiVersion: v1\nkind: ${kind}\nmetadata: { name: ${name}, labels: { ${chart.startsWith('redis-ha') ? 'chart' : 'helm.sh/chart'}: ${chart} } }\n${rest}`;
 
-/** `env`: of the first container. */
+/** Returns a rendered StatefulSet of `chart`. `env` holds the environment variables of its first container. */
 const set = (name: string, chart: string, replicas: number, image: string, env: string, more: string = ''): string =>
   object(
     'StatefulSet',
@@ -37,7 +37,7 @@ ${more}  volumeClaimTemplates: [{ metadata: { name: data } }]
 const secret = (name: string, chart: string, key: string): string =>
   object('Secret', name, chart, `data: { ${key}: b3Blbg== }\n`);
 
-/** These manifests have neither probes nor limits nor budgets nor affinity, so the values switch them off. */
+/** Values that disable probes and limits. The test manifests have no probes, limits, budgets or affinity. */
 const NO_PROBES =
   'startupProbe: { enabled: false }, livenessProbe: { enabled: false }, readinessProbe: { enabled: false }, resourcesPreset: none';
 const BARE = `{ podAntiAffinityPreset: "", pdb: { create: false }, ${NO_PROBES} }`;
@@ -65,7 +65,7 @@ describe("Bitnami's redis", () => {
 ${sentinel}`,
     );
 
-  test('with sentinels', () => {
+  test("rendered manifests of Bitnami's redis with sentinels import like the equivalent values", () => {
     const sentinel = '        - { name: sentinel, image: "bitnami/redis-sentinel:7.2.5" }\n';
     const manifests = [
       set('shop-node', CHART, 5, IMAGE, '{ name: ALLOW_EMPTY_PASSWORD, value: "no" }', sentinel),
@@ -84,18 +84,21 @@ ${sentinel}`,
   test.each([
     [1, []],
     [2, ['storage']],
-  ])('with one claim for %i replicas', (count, omissions) => {
-    const open = '{ name: ALLOW_EMPTY_PASSWORD, value: "yes" }';
-    const volumes = '      volumes: [{ name: own, persistentVolumeClaim: { claimName: x } }]\n';
-    const replicas = set('shop-replicas', CHART, count, IMAGE, open, volumes).replace(
-      'command:',
-      'volumeMounts: [{ name: own, mountPath: /data }], command:',
-    );
-    const topology = load(set('shop-master', CHART, 1, IMAGE, open), replicas, configuration(''));
-    expect((topology.omissions ?? []).map(({ name }) => name)).toEqual(omissions);
-  });
+  ])(
+    'a single volume claim is flagged as unmodelled only if several replicas share it (%i replicas)',
+    (count, omissions) => {
+      const open = '{ name: ALLOW_EMPTY_PASSWORD, value: "yes" }';
+      const volumes = '      volumes: [{ name: own, persistentVolumeClaim: { claimName: x } }]\n';
+      const replicas = set('shop-replicas', CHART, count, IMAGE, open, volumes).replace(
+        'command:',
+        'volumeMounts: [{ name: own, mountPath: /data }], command:',
+      );
+      const topology = load(set('shop-master', CHART, 1, IMAGE, open), replicas, configuration(''));
+      expect((topology.omissions ?? []).map(({ name }) => name)).toEqual(omissions);
+    },
+  );
 
-  test('without them, and without a password', () => {
+  test("rendered manifests of Bitnami's redis without sentinels or a password import like the values", () => {
     const open = '{ name: ALLOW_EMPTY_PASSWORD, value: "yes" }';
     const manifests = [
       set('shop-master', CHART, 1, IMAGE, open),
@@ -112,7 +115,7 @@ ${sentinel}`,
     );
   });
 
-  test('with the probes, the budget and the place of its pods', () => {
+  test('the probes, budget and zone in rendered Bitnami manifests import like the equivalent values', () => {
     const probe = (timeout: number, command: string): string =>
       `{ periodSeconds: 3, timeoutSeconds: ${timeout}, failureThreshold: 2, exec: { command: [bash, -ec, "/health/${command}"] } }`;
     const text = set('shop-master', CHART, 1, IMAGE, '{ name: ALLOW_EMPTY_PASSWORD, value: "yes" }')
@@ -144,7 +147,7 @@ master:
     );
   });
 
-  test('what is wrong in it is told at its place', () => {
+  test('an error in a rendered Bitnami configuration gives its line, and the TLS variable is read', () => {
     const text = configuration('').replace('maxmemory 100mb', 'maxmemory lots');
     expect(refusalOf(() => load(set('shop-master', CHART, 1, IMAGE, ''), text))).toMatch(
       /^b\.yaml:8: commonConfiguration: /,
@@ -155,7 +158,7 @@ master:
   });
 });
 
-test("Bitnami's redis-cluster", () => {
+test("rendered manifests of Bitnami's redis-cluster import like the equivalent values", () => {
   const chart = 'redis-cluster-11.0.0';
   const text = [
     set('shop', chart, 8, 'bitnami/redis-cluster:7.2', '{ name: REDIS_AOF_ENABLED, value: "no" }')
@@ -179,7 +182,7 @@ test("Bitnami's redis-cluster", () => {
   );
 });
 
-test('redis-ha', () => {
+test('rendered manifests of redis-ha are imported, including HAProxy and the sidecar', () => {
   const chart = 'redis-ha-4.39.0';
   const text = [
     set('shop-server', chart, 3, 'redis:8.0-alpine', ''),

@@ -1,4 +1,4 @@
-/** HAProxy in each kind of deployment file. */
+/** Tests the import of HAProxy from each kind of deployment file. */
 import { describe, expect, test } from 'vitest';
 import { serviceEnv } from '../../../../../scenarios/node/app/serviceEnv.ts';
 import { redactTopology } from '../../../../../sim/secrets/placeholders.ts';
@@ -20,27 +20,27 @@ const omissions = ({ omissions: all = [] }: Topology): readonly string[] =>
 const linesOf = ({ proxies }: Topology): readonly string[] =>
   proxies?.[0]?.directives.map((words) => words.join(' ')) ?? [];
 
-describe('in a Compose file', () => {
+describe('HAProxy in a Compose file', () => {
   test.each([
     ['mounted', MOUNTED, {}],
     ['in a mounted folder', 'image: haproxy, volumes: [".:/usr/local/etc/haproxy"]', {}],
     ['named by -f', 'image: haproxytech/haproxy-alpine, command: -f /c.cfg, volumes: ["./haproxy.cfg:/c.cfg"]', {}],
     ['built in', 'build: .', { Dockerfile: 'FROM haproxy:2.8\nCOPY haproxy.cfg /usr/local/etc/haproxy/' }],
-  ])('the configuration is %s', (_, lb, more) => {
+  ])('HAProxy is imported when its configuration is %s', (_, lb, more) => {
     const topology = compose(CONFIG, lb, more);
     expect([routes(topology), topology.warnings]).toEqual([['lb:6379 main,copy'], []]);
     expect(serviceEnv(topology)['REDIS_URL']).toBe('redis://lb:6379');
     expect(topology.unplaced).toEqual(['main', 'copy', 'lb']);
   });
 
-  test('replicas share the name of their service, and ports are published', () => {
+  test('HAProxy replicas share the name of their service, and published ports are resolved', () => {
     expect(routes(compose(CONFIG, `${MOUNTED}, scale: 2`))).toEqual(['lb-1:6379 main,copy', 'lb-2:6379 main,copy']);
     expect(serviceEnv(compose(CONFIG, `${MOUNTED}, scale: 2`))['REDIS_HOST']).toBe('lb');
     expect(compose(CONFIG, `${MOUNTED}, ports: ["9000:6379"]`).published).toContainEqual({ port: 9000, process: 'lb' });
     expect(routes(compose(haproxyCfg(['host.docker.internal:7001'])))).toEqual(['lb:6379 main']);
   });
 
-  test('writes go to the frontend that looks for the primary, and other sections are dropped', () => {
+  test('writes use the HAProxy frontend that checks for the primary, and non-Redis sections are dropped', () => {
     const reads = haproxyCfg(BOTH, ROLE_CHECK.replace('master', 'slave')).replace(
       'redis\n  bind :6379',
       'reads\n  bind :6380',
@@ -50,7 +50,7 @@ describe('in a Compose file', () => {
     expect(linesOf(topology).filter((line) => line.startsWith('listen'))).toEqual(['listen reads', 'listen redis']);
   });
 
-  test('the default balance is random from 3.3 on', () => {
+  test("HAProxy's default balance algorithm is random from version 3.3", () => {
     const isRandom = (tag: string) => linesOf(compose(CONFIG, MOUNTED.replace('2.8', tag))).includes('balance random');
     expect(['2.8', '3.2-alpine', '3.3.1', 'latest'].map(isRandom)).toEqual([false, false, true, true]);
   });
@@ -64,18 +64,18 @@ describe('in a Compose file', () => {
     [CONFIG, 'image: haproxy', /^proxy: compose.yaml:4: .*haproxy.cfg is neither mounted nor copied/],
     [CONFIG.replace('mode tcp', 'mode http'), MOUNTED, /^proxy: .*no TCP frontend leads to the primary/],
     ['listen "redis', MOUNTED, /^proxy: .*haproxy.cfg:1: line: unterminated quote/],
-  ])('case %# is an omission', (config, lb, omission) =>
+  ])('an HAProxy setup that cannot be fully simulated is flagged as unmodelled (case %#)', (config, lb, omission) =>
     expect(omissions(compose(config, lb))).toEqual([expect.stringMatching(omission)]),
   );
 
-  test('a proxy for something else is ignored', () => {
+  test('an HAProxy that does not lead to Redis is ignored with a warning', () => {
     const topology = compose(haproxyCfg(['db:5432']));
     expect([topology.proxies, omissions(topology)]).toEqual([undefined, []]);
     expect(topology.warnings).toEqual([expect.stringContaining('does not lead to Redis')]);
   });
 
   test.each([String.raw`"AUTH $PW"\r\n`, String.raw`AUTH\ hunter22\r\n`, 'AUTH\\ \n  tcp-check send hunter22\\r\\n'])(
-    'the password in %s gets the placeholder of the servers',
+    "the password in the HAProxy check %s is redacted to the same placeholder as the servers'",
     (sent) => {
       const topology = imported({
         'compose.yaml': composeWith(
@@ -93,7 +93,7 @@ describe('in a Compose file', () => {
   );
 });
 
-test('in pod manifests, clients use the Service, and HTTP probes are run', () => {
+test("clients reach HAProxy pods through their Service, and the pods' HTTP probes are imported", () => {
   const topology = imported({ 'pods.yaml': podsWith(haproxyCfg(['store:6379'])) });
   expect([routes(topology), omissions(topology)]).toEqual([['lb-0:6379 store-0', 'lb-1:6379 store-0'], []]);
   expect(serviceEnv(topology)['REDIS_HOST']).toBe('front');
@@ -104,7 +104,7 @@ test('in pod manifests, clients use the Service, and HTTP probes are run', () =>
   expect(JSON.stringify(topology)).not.toContain('hidden');
 });
 
-test('beside a chart, it is read too', () => {
+test('HAProxy manifests are also imported alongside a Helm release', () => {
   const release = `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
 metadata: {name: redis}
@@ -119,16 +119,16 @@ spec: {chart: {spec: {chart: redis, sourceRef: {name: bitnami}}}, values: {fulln
   expect(omissions(beside(['elsewhere:6379']))).toEqual([expect.stringMatching(/^proxy: /)]);
 });
 
-describe('with redis.conf files', () => {
+describe('HAProxy with redis.conf files', () => {
   const servers = { 'one.conf': 'protected-mode no\n', 'two.conf': 'protected-mode no\nreplicaof 192.0.2.1 6379\n' };
 
-  test('an address that no file claims is the remaining server', () => {
+  test('an HAProxy backend address that no file declares is assumed to be the remaining server', () => {
     const topology = imported({ ...servers, 'haproxy.cfg': haproxyCfg(['192.0.2.1:6379', '192.0.2.2:6379']) }, 3);
     expect([routes(topology), omissions(topology)]).toEqual([['haproxy:6379 one,two'], []]);
     expect(topology.warnings.at(-1)).toMatch(/^haproxy.cfg:10: server: assuming that 192.0.2.2:6379 is two/);
   });
 
-  test('on the loopback it shares their machine, and their ports', () => {
+  test('HAProxy with loopback backends runs on their machine, so it cannot use their ports', () => {
     const local = (port: number) => ({
       'one.conf': `protected-mode no\nport ${port}\n`,
       'two.conf': `protected-mode no\nport 7002\nreplicaof 127.0.0.1 ${port}\n`,
@@ -138,16 +138,16 @@ describe('with redis.conf files', () => {
     expect(() => imported(local(6379), 3)).toThrow('haproxy.cfg:1: file: haproxy cannot use localhost:6379');
   });
 
-  test('alone, it is refused', () =>
+  test("an haproxy.cfg without the servers' configuration files is rejected", () =>
     expect(() => imported({ 'haproxy.cfg': CONFIG })).toThrow('pass it with the redis.conf files of its servers'));
 });
 
-describe('in the chart redis-ha', () => {
+describe('HAProxy in the redis-ha chart', () => {
   const chart = (haproxy: string): Topology =>
     imported({ 'values.yaml': `hardAntiAffinity: true\nhaproxy: {enabled: true, ${haproxy}}\n` });
   const PODS = 'redis-ha-server-0,redis-ha-server-1,redis-ha-server-2';
 
-  test('three pods ask the servers and the sentinels', () => {
+  test('redis-ha runs three HAProxy pods that health-check both the servers and the sentinels', () => {
     const topology = chart('checkFall: 4, timeout: {check: 5s}, readOnly: {enabled: true}');
     expect([routes(topology), omissions(topology)]).toEqual([
       [0, 1, 2].map((pod) => `redis-ha-haproxy-${pod}:6379 ${PODS}`),
@@ -164,7 +164,7 @@ describe('in the chart redis-ha', () => {
     );
   });
 
-  test('a custom configuration is read, unless it is a template', () => {
+  test('a custom HAProxy configuration in redis-ha is read, unless it is a template', () => {
     const custom = (text: string): Topology =>
       chart(`replicas: 1, customConfig: ${JSON.stringify(`${text}listen h\n mode http\n bind :8888`)}`);
     expect(routes(custom(haproxyCfg(['mine-announce-0.prod.svc:6379'])))).toEqual([
