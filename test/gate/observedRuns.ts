@@ -1,4 +1,4 @@
-/** Runs with the oracle's clients in them: through `checkDeployment`, and through the command. */
+/** Adds the test oracle's clients to runs, both through `checkDeployment` and through the CLI. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { transformWithOxc } from 'vite';
@@ -17,13 +17,13 @@ import { type Truth, truthOf, withWriters } from './oracle.ts';
 import type { CheckRunner } from '../../scenarios/check/runs.ts';
 
 export interface ObservedCheck extends DeploymentCheck {
-  /** By the name of each fault. */
+  /** What the oracle observed, by fault case name. */
   readonly truths: ReadonlyMap<string, Truth>;
 }
 
 /**
- * Checks a deployment with one seed and no findings. The report and the truths are of the same runs: the first of each
- * fault, and for the loss the variant that its row shows.
+ * Checks a deployment with one seed and no findings, while the oracle observes the same runs. For each fault case it
+ * uses the first run, but takes the data loss from the variant that the report shows.
  */
 export const observedCheck = async (file: DeploymentFile, options: CheckDeploymentOptions): Promise<ObservedCheck> => {
   const runs: { readonly name: string; readonly data: unknown; readonly truth: Truth }[] = [];
@@ -41,7 +41,7 @@ export const observedCheck = async (file: DeploymentFile, options: CheckDeployme
           data: result.outcome.data,
           truth: truthOf(seen, writers, FAULT_MS, scenario.durationMs),
         });
-      // Vitest's worker must reply to its parent during a long check.
+      // Yield to the event loop, so that the Vitest worker can reply to its parent during a long check.
       await new Promise(setImmediate);
     }
   };
@@ -55,7 +55,10 @@ export const observedCheck = async (file: DeploymentFile, options: CheckDeployme
   return { ...checked, truths };
 };
 
-/** Calls the command with `words` and the oracle's witness as a module. `scenario` is what those words run. */
+/**
+ * Runs the CLI with `words`, loading the oracle's read-only client with `--module`. The scenario passed in must be the
+ * one that those arguments run.
+ */
 export const witnessedCommand = async (
   { write }: Programs,
   words: readonly string[],

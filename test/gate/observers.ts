@@ -1,7 +1,7 @@
 /**
- * The oracle's clients. Writers SET unique keys and record each reply. A reader asks every server for INFO replication
- * once a second, and reads all keys back at the end. They send raw commands, which the write ledger does not follow,
- * and they draw no conclusions.
+ * The clients of the test oracle. Writers SET unique keys and record each reply. A reader polls INFO replication on
+ * every server once a second, and reads all keys back at the end. They send raw commands, which the write ledger does
+ * not track, and only record what they see.
  *
  * This file imports only types, so that the command can load it with `--module`.
  */
@@ -9,10 +9,10 @@ import type { Host, Ms } from '../../engine/index.ts';
 import type { OwnAnswer, OwnClient, OwnClientOptions } from '../../sim/client/ownClient.ts';
 import type { WorkloadContext, WorkloadFactory } from '../../sim/run/own.ts';
 
-/** Between two writes of a writer to one shard. In the recovery phase it is `POLL_MS`. */
+/** The interval between a writer's writes to one shard. The recovery phase uses `POLL_MS` instead. */
 export const WRITE_MS = 100;
 export const POLL_MS = 1000;
-/** A write without a reply for this long is not service. */
+/** The time after which a write without a reply counts as failed. */
 export const TIMEOUT_MS = 1000;
 /** The final read begins this long before the run can end. */
 const READ_MS = 2000;
@@ -22,9 +22,9 @@ const TAGS = ['b', 'c', 'a'];
 export interface Writer {
   readonly name: string;
   readonly zone: string;
-  /** The built-in clients and probes whose place in the network it shares. */
+  /** The names of the built-in clients and probes in the same zone and on the same side of any partition. */
   readonly twins: readonly string[];
-  /** The plan puts it behind a partition. */
+  /** Whether the plan isolates this writer with a partition. */
   readonly isCutOff: boolean;
 }
 
@@ -43,20 +43,22 @@ export interface Poll {
   readonly servers: Record<string, Readonly<Record<string, string>>>;
 }
 
-/** The keys that exist, for each shard that replied. */
+/** The result of a final read: the keys that exist, for each shard that replied. */
 export type ReadBack = Record<string, readonly string[]>;
 
-/** All that the oracle knows of a run. */
+/** Everything that the oracle's clients recorded during a run. */
 export interface Observations {
   readonly writes: Write[];
   readonly polls: Poll[];
-  /** One at the end of the recovery phase; a second one if the run continued after that, with restarted servers. */
+  /**
+   * The final reads: one at the end of the recovery phase, and a second if the run continued with restarted servers.
+   */
   readonly reads: ReadBack[];
 }
 
 export const noObservations = (): Observations => ({ writes: [], polls: [], reads: [] });
 
-/** One workload for each writer, and one for the reader. */
+/** Returns one workload for each writer, and one for the reader. */
 export const observers = (writers: readonly Writer[], seen: Observations): readonly WorkloadFactory[] => [
   ...writers.map(({ name, zone }): WorkloadFactory => (context) => ({
     name,
@@ -76,8 +78,8 @@ export const observers = (writers: readonly Writer[], seen: Observations): reado
 ];
 
 /**
- * For a run that more writes would change. It writes nothing, and takes the replies to the SADDs of the built-in
- * clients from their history. It reads their sets back itself.
+ * Returns a read-only observer, for runs that extra writes would change. It takes the results of the built-in clients'
+ * SADDs from their history, and reads their sets back itself.
  */
 export const witness =
   (seen: Observations): WorkloadFactory =>
@@ -137,7 +139,10 @@ class Session {
     return this.now() >= this.context.scenario.durationMs;
   }
 
-  /** The simulator closes the clients of workloads in the recovery phase, so each request then gets a new one. */
+  /**
+   * Returns a function that sends commands. In the recovery phase it connects for each request, because the simulator
+   * then closes the clients of workloads.
+   */
   sender(options: OwnClientOptions = {}): Send {
     const connect = (): OwnClient => this.context.connect(this.host, { timeoutMs: TIMEOUT_MS, ...options });
     const lasting = connect();
@@ -161,13 +166,13 @@ const write = (session: Session, writer: string, { writes }: Observations): void
   }
 };
 
-/** A connection to each data server. */
+/** Opens a connection to each data server. */
 const serversOf = (session: Session): readonly { readonly name: string; readonly send: Send }[] => {
   const { processes, machines } = session.context.scenario.topology;
   return processes
     .filter(({ kind }) => kind === 'redis')
     .map(({ name, machine, port, directives }) => {
-      // A new pod has another address. A plan may point the name of any other server elsewhere.
+      // Reach pods by name, as a new pod has a new address. Reach other servers by address, as a plan may change DNS.
       const { address, pod } = machines.find((one) => one.name === machine) ?? {};
       const password = directives.findLast(([directive]) => directive === 'requirepass')?.[1];
       return {
@@ -206,7 +211,7 @@ const readBack = (session: Session, { writes, reads }: Observations): void => {
     session.sender()(['MGET', ...keys], ({ reply }) => {
       if (Array.isArray(reply)) read[shard] = keys.filter((_, index) => reply[index] !== null);
     });
-    // A cluster that is down refuses MGET, but its servers still list their keys. A shard that all of them lack is gone.
+    // A cluster that is down refuses MGET but still allows KEYS. If no server has a shard's keys, its data is lost.
     const servers = session.shards.length > 1 ? serversOf(session) : [];
     let lacking = 0;
     for (const { send } of servers)

@@ -1,6 +1,6 @@
 /**
- * Summaries, JSON and exit statuses agree with the naive oracle: over generated deployments and faults, and for a
- * scenario of the catalogue.
+ * Compares summaries, JSON and exit statuses with the independent test oracle, for generated deployments and faults and
+ * for one built-in scenario.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -28,7 +28,7 @@ import { type Truth, stepsOf, truthOf, withWriters } from './oracle.ts';
 import { faultline } from '../support/inProcess.ts';
 
 const KINDS: readonly Settings['kind'][] = ['standalone', 'replication', 'sentinel', 'cluster'];
-/** Long enough for a second election. */
+/** The time allowed for recovery, which is long enough for a second election. */
 const WITHIN_MS = 20_000;
 
 const scratch = programs();
@@ -40,7 +40,7 @@ interface Case {
   readonly seed: number;
 }
 
-/** Three of four faults hit a primary. */
+/** Generates a deployment, a fault case and a seed. At least three in four faults hit a primary. */
 const anyCase = (kind: Settings['kind']): fc.Arbitrary<Case> =>
   anySettings(kind).chain((settings) => {
     const file = composeFile(settings);
@@ -61,7 +61,7 @@ const anyCase = (kind: Settings['kind']): fc.Arbitrary<Case> =>
   });
 
 describe.each(KINDS)('a generated %s deployment', (kind) => {
-  test('has the outcome and the summary that the oracle sees in the same run', () => {
+  test('the outcome and the summary of a run match what the oracle observes in it', () => {
     fc.assert(
       fc.property(anyCase(kind), ({ topology, cell, seed }) => {
         const { scenario, writers } = withWriters(caseScenario(topology, cell, WITHIN_MS));
@@ -76,7 +76,7 @@ describe.each(KINDS)('a generated %s deployment', (kind) => {
 });
 
 describe.each(KINDS)('check of a generated %s deployment', (kind) => {
-  test('exits with 0 exactly if the oracle sees the requirement met', async () => {
+  test('check exits with status 0 exactly when the oracle finds the requirement met', async () => {
     await fc.assert(
       fc.asyncProperty(
         anyCase(kind),
@@ -90,7 +90,7 @@ describe.each(KINDS)('check of a generated %s deployment', (kind) => {
           });
           expect(checkDisagreements(observed)).toEqual([]);
           const verdicts = [...observed.truths.values()].map(isMet);
-          // A bound on downtime alone does not apply to the Docker host.
+          // Skip undecided cases, and Docker host faults under an RTO-only requirement, which does not apply to them.
           fc.pre(!verdicts.includes(null) && !(cell.name.startsWith('docker-host') && text.startsWith('rto')));
           const isOk = verdicts.every(Boolean);
           expect(observed.ok).toBe(isOk);
@@ -125,8 +125,9 @@ describe.each(KINDS)('check of a generated %s deployment', (kind) => {
 });
 
 /**
- * The command's runs do not contain the oracle's clients, so fsyncs and elections fall differently. The bounds are
- * therefore far from what these deployments reach. `isMet` returns null where chance still decides.
+ * Requirements, each with the oracle's verdict. The CLI's runs lack the oracle's clients, so fsyncs and elections
+ * happen at other times, and the limits must be far from the actual values. `isMet` returns null if randomness could
+ * still decide.
  */
 const REQUIREMENTS: readonly { readonly text: string; readonly isMet: (truth: Truth) => boolean | null }[] = [
   { text: 'rto<=19s', isMet: ({ service }) => service.recovery === 'recovered' },
@@ -148,7 +149,7 @@ describe('the report of a run', () => {
   const { when } = stepsOf(scenario).find((step) => step.do === 'power') ?? {};
   const faultMs = when !== undefined && 'atMs' in when ? when.atMs : NaN;
 
-  test('prints a summary that the oracle confirms', async () => {
+  test("the summary that run prints matches the oracle's observations", async () => {
     const { status, out, truth } = await witnessedCommand(scratch, words, scenario, faultMs);
     const plain = await faultline(...words);
     expect(runTextDisagreements(plain.out, truth)).toEqual([]);
@@ -161,7 +162,7 @@ describe('the report of a run', () => {
     expect([plain.status, status]).toEqual([0, 0]);
   });
 
-  test('has the same in its JSON', async () => {
+  test("the outcome in run --json matches the oracle's observations", async () => {
     const { out, truth } = await witnessedCommand(scratch, [...words, '--json'], scenario, faultMs);
     expect(runDisagreements((JSON.parse(out) as RunReport).outcome as RunOutcome, truth)).toEqual([]);
   });

@@ -1,27 +1,27 @@
 /**
- * A naive oracle: what a run did to data, service and redundancy, concluded only from what its own clients saw
- * (`observers.ts`) and from the time of the fault. It shares no code with the write ledger or `sim/outcome`.
+ * A deliberately simple test oracle. It derives a run's data loss, downtime and redundancy only from what its own
+ * clients saw (`observers.ts`) and the time of the fault. It shares no code with the write ledger or `sim/outcome`.
  */
 import type { PlanEntry, ResolvedScenario } from '../../sim/scenario.ts';
 import { type Observations, POLL_MS, type Poll, TIMEOUT_MS, WRITE_MS, type Write, type Writer } from './observers.ts';
 
 export interface Loss {
-  /** `tail`: the last writes before the fault. `discarded`: also writes that were acknowledged after it. */
+  /** The extent of the loss. `tail` is the last writes before the fault. `discarded` includes writes made after it. */
   readonly kind: 'none' | 'tail' | 'discarded' | 'shard' | 'dataset';
-  /** From the first lost write to the last. */
+  /** The time from the first lost write to the last. */
   readonly spanMs: number;
-  /** Writes were still being discarded when the fault ended. */
+  /** Whether writes were still being discarded when the fault ended. */
   readonly isOngoing: boolean;
 }
 
 export interface Service {
   readonly recovery: 'recovered' | 'afterRepair' | 'never';
-  /** The sum of all outages, and the start of the last one. */
+  /** The total duration of all outages. `sinceMs` is the start of the last outage. */
   readonly totalMs: number;
   readonly sinceMs: number;
   /**
-   * How far another client's downtime may differ: at each outage, a write interval at both ends and a failed attempt to
-   * connect.
+   * The allowed difference from another client's downtime: for each outage, one write interval at each end plus a
+   * failed connection attempt.
    */
   readonly toleranceMs: number;
 }
@@ -31,19 +31,19 @@ export type Replicas =
   | { readonly state: 'restored'; readonly atMs: number };
 
 export interface Truth {
-  /** Null: some keys could not be read back. */
+  /** The data loss, or null if some keys could not be read back. */
   readonly loss: Loss | null;
-  /** Of the most affected writer that is not cut off. */
+  /** The availability for the most affected writer that is not partitioned. */
   readonly service: Service;
   readonly writers: readonly (Writer & Service)[];
   readonly replicas: Replicas;
-  /** The keys could not be read back at the end of the recovery phase. */
+  /** Whether some keys could not be read back at the end of the recovery phase. */
   readonly needsRestart: boolean;
 }
 
 /**
- * The scenario with a writer for each place in which it has clients. A writer goes behind the same partitions as its
- * twins.
+ * Creates one oracle writer for each zone and partition side that has clients. Returns the writers, and the scenario
+ * with each writer added to the same partition groups as those clients.
  */
 export const withWriters = (
   scenario: ResolvedScenario,
@@ -75,7 +75,10 @@ export const stepsOf = ({ name, plan }: ResolvedScenario): readonly PlanEntry[] 
 const groupsOf = (step: PlanEntry): readonly (readonly string[])[] =>
   (step.with?.['groups'] ?? []) as readonly (readonly string[])[];
 
-/** `faultMs`: when the fault was injected. `repairMs`: when the recovery phase began. */
+/**
+ * Derives a run's outcome from the observations. `faultMs` is the time of the fault, and `repairMs` the start of the
+ * recovery phase.
+ */
 export const truthOf = (
   { writes, polls, reads }: Observations,
   writers: readonly Writer[],
@@ -89,7 +92,7 @@ export const truthOf = (
   const wiped = shards.filter((shard) =>
     writes.filter((one) => one.shard === shard && one.isAcknowledged && one.repliedMs < faultMs).every(isLost),
   );
-  // What a crash destroys was service until then. A shard that lost everything crashed after its last lost write.
+  // Writes that a later crash destroys do not count as downtime. A shard that lost everything crashed after them.
   const isDiscarded = (one: Write): boolean => isLost(one) && one.sentMs > faultMs && !wiped.includes(one.shard);
   const lost = writes.filter((one) => isLost(one) && one.sentMs < repairMs);
   const times = lost.map(({ repliedMs }) => repliedMs);
@@ -139,7 +142,7 @@ interface Outage {
   toMs: number;
 }
 
-/** `lanes`: the writes to each shard, in order. A writer has no service while any shard has none. */
+/** Returns a writer's availability. `lanes` has its writes to each shard in order. An outage of any shard counts. */
 const serviceOf = (
   lanes: readonly (readonly Write[])[],
   isService: (write: Write) => boolean,
@@ -154,7 +157,7 @@ const serviceOf = (
     if (previous !== undefined && outage.fromMs <= previous.toMs) previous.toMs = Math.max(previous.toMs, outage.toMs);
     else outages.push(outage);
   }
-  // An outage that begins in the recovery phase is caused by the repair, when the scenario's clients have stopped.
+  // Ignore temporary outages that begin in the recovery phase. The repair causes them, after the clients have stopped.
   const counted = outages.filter(({ fromMs, toMs }) => fromMs < repairMs || toMs === Infinity);
   const { fromMs = 0, toMs = 0 } = counted.at(-1) ?? {};
   const waitMs = Math.min(
@@ -166,7 +169,7 @@ const serviceOf = (
         .map(({ sentMs, repliedMs }) => repliedMs - sentMs),
     ),
   );
-  // A client of a cluster can wait for a dead node twice: for its slot map, and to write.
+  // A cluster client can wait for a dead node twice: once to fetch the slot map, and once to write.
   const attempts = lanes.length > 1 ? 2 : 1;
   return {
     recovery: toMs === Infinity ? 'never' : toMs > repairMs ? 'afterRepair' : 'recovered',
@@ -176,7 +179,7 @@ const serviceOf = (
   };
 };
 
-/** From each write that is not service to the reply to the next one that is. */
+/** Returns the outages, each from sending a failed write to the reply to the next successful write. */
 const outagesOf = (lane: readonly Write[], isService: (write: Write) => boolean): readonly Outage[] => {
   const outages: Outage[] = [];
   for (const write of lane) {
@@ -200,7 +203,10 @@ const replicasOf = (polls: readonly Poll[], shards: number, faultMs: number): Re
       : { state: 'restored', atMs: lastBad.atMs + POLL_MS / 2 };
 };
 
-/** All servers reply, each shard has one primary, and each replica has what its primary had at the previous poll. */
+/**
+ * Returns whether all servers replied, each shard has one primary, and each replica has reached its primary's offset of
+ * the previous poll.
+ */
 const isInSync = (poll: Poll, previous: Poll | undefined, servers: number, shards: number): boolean => {
   const infos = Object.entries(poll.servers);
   const primaries = infos.filter(([, info]) => info['role'] === 'master');

@@ -1,4 +1,4 @@
-/** Races are looked for on purpose. `npm run races` compares all generated deployments; this is a sample. */
+/** Tests that `check` actively searches for races, on a sample of deployments. `npm run races` covers all of them. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runFaultCase } from '../../scenarios/check/caseRun.ts';
@@ -15,7 +15,7 @@ import { fewerInCi } from '../support/tiers.ts';
 const ORDINAL = readFileSync(new URL('cases/ordinal-primary.yaml', import.meta.url), 'utf8');
 
 describe('a primary that returns empty at about the time of its failover', () => {
-  test('fails a requirement that its first three seeds meet', async () => {
+  test('a race fails a requirement even though the first three seeds meet it', async () => {
     const options = { only: 'rolling', findings: false, require: 'rpo<=2s' };
     const { topology, report, required } = await checkDeployment([{ file: 'pods.yaml', text: ORDINAL }], options);
     const scenario = scenarioCalled(topology, 'mem/rolling-update', report.withinMs);
@@ -24,7 +24,7 @@ describe('a primary that returns empty at about the time of its failover', () =>
     expect(report.faults.map(isEmptying)).toEqual([true]);
   });
 
-  test('is tried in variants, and the losing one can be shown again', async () => {
+  test('check tries timing variants of a race, and the variant that loses data can be replayed', async () => {
     const settings = { persistence: 'none', hasVolumes: false, restart: 'always', downAfterMs: 500 } as const;
     const options = { only: 'main/replace', findings: false, seeds: 1 };
     const result = await checkDeployment([composeFile({ kind: 'sentinel', ...settings })], options);
@@ -35,7 +35,7 @@ describe('a primary that returns empty at about the time of its failover', () =>
     expect(runFaultCase(again, row.seed, {}, true).outcome.data).toEqual(row.outcome.data);
   });
 
-  test('is no race if its data is on a volume, and a requirement says on how many runs it rests', async () => {
+  test('no race is reported if the data is on a volume, and the requirement states its run count', async () => {
     const file = composeFile({ kind: 'sentinel', persistence: 'always', hasVolumes: true, restart: 'always' });
     const { report, required } = await checkDeployment([file], {
       only: 'main/replace',
@@ -64,7 +64,7 @@ test.each(
     [3, 'main/restart'],
     [0, 'mem/rolling-update'],
   ] as const),
-)('the default agrees with --seeds 30, and with 30 plain seeds: deployment %i, %s', async (number, fault) => {
+)('for deployment %i and %s, the default check agrees with --seeds 30 and 30 plain runs', async (number, fault) => {
   const { file, faults } = deploymentNumber(number);
   expect(faults).toContain(fault);
   const { byDefault, bySeeds, plain } = await answersFor(file, fault);
@@ -73,7 +73,7 @@ test.each(
   expect(byDefault.losesAll || !plain.losesAll).toBe(true);
 });
 
-test('a requirement on a race about the failover gets the seeds that show a permanent outage', async () => {
+test('with a requirement, a failover race gets enough seeds to reveal a permanent outage', async () => {
   const options = { only: 'mem/rolling-update', findings: false, require: 'rto<=20s' };
   const { report, required } = await checkDeployment([deploymentNumber(42).file], options);
   expect(report.faults).toMatchObject([{ runs: 12, recovered: expect.toSatisfy((count: number) => count >= 3) }]);

@@ -1,4 +1,4 @@
-/** Fixes as they are applied to a running deployment: which are safe, by which steps, and which are written. */
+/** Tests the rollout of fixes to a running deployment: which are safe, their steps, and which `--fix` writes. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,13 +22,13 @@ const single = (command: string, more = ''): string =>
   `services:\n  db:\n    image: redis:7.2\n    restart: always\n    command: redis-server ${command}\n${more}    volumes: ["d:/data"]\nvolumes: {d: {}}\n`;
 
 describe('rollouts', () => {
-  test('a migration keeps the warnings of the other fixes in its patch', async () => {
+  test('a patch with a migration keeps the rollout warnings of its other fixes', async () => {
     const { fixed } = await check('compose.yaml', single('--save 900 1'), { fix: true, migrate: true });
     expect(fixed?.included).toEqual(['restarts-empty', 'empty-password']);
     expect(fixed?.rollout.steps[0]).toMatch(/^First deploy the fixes for restarts-empty alone/);
   });
 
-  test('a chart that disables CONFIG cannot enable the AOF at run time', async () => {
+  test('enabling the AOF needs a migration if the chart disables CONFIG', async () => {
     const values = 'architecture: standalone\ncommonConfiguration: |-\n  appendonly no\n  save 900 1\n';
     const { fixOf } = await check('values.yaml', `${values}master:\n  disableCommands: [FLUSHALL, CONFIG]\n`);
     expect(fixOf('restarts-empty').rollout).toMatchObject({
@@ -37,7 +37,7 @@ describe('rollouts', () => {
     });
   });
 
-  test('a lower maxmemory is set only once the dataset is known to fit, and a token beside it is not shown', async () => {
+  test('a maxmemory fix first asks to check used_memory, and its diff redacts a nearby token', async () => {
     const more = '    labels: [https://9f8e7d6c5b4a39281706@errors.example/1]\n    mem_limit: 1g\n';
     const { fixOf } = await check('compose.yaml', single('--appendonly yes --requirepass example', more));
     expect(fixOf('memory-limit-kills').rollout?.steps[0]).toMatch(/^Check that used_memory .* below 768mb/);
@@ -52,7 +52,7 @@ describe('rollouts', () => {
     ]);
   });
 
-  test('with a single replica, the unbounded loss is a finding too, and its fix adds a replica', async () => {
+  test('with a single replica, the fix for min-replicas-unset also adds a second replica', async () => {
     const { file, text } = composeFile({
       kind: 'sentinel',
       persistence: 'everysec',
@@ -63,7 +63,7 @@ describe('rollouts', () => {
     expect(fixOf('min-replicas-unset').change).toContain('min-replicas-to-write 1; 2 replicas');
   });
 
-  test('a restart with the AOF enabled loses the snapshot, so it is enabled at run time first', async () => {
+  test('the AOF is enabled with CONFIG SET first, because a restart would ignore the snapshot', async () => {
     const { fixOf, fixed } = await check('compose.yaml', AOF, { fix: true });
     expect(fixOf('restarts-empty').rollout).toMatchObject({
       safety: 'steps',
@@ -76,7 +76,7 @@ describe('rollouts', () => {
     expect(fixed?.included).toEqual(['restarts-empty']);
   });
 
-  test('a password locks clients out: their lines are listed, and it is written only on request', async () => {
+  test('a password fix lists the clients that it locks out, and is written only as a migration', async () => {
     const text = caseText('fix-password.compose.yaml');
     const { fixOf, fixed } = await check('compose.yaml', text, { fix: true });
     expect(fixOf('empty-password').rollout).toMatchObject({
@@ -90,7 +90,7 @@ describe('rollouts', () => {
     expect(asked.fixed?.rollout.safety).toBe('migration');
   });
 
-  test("a chart's sentinels need a migration, and what they bring up is part of their fix", async () => {
+  test('adding sentinels to a chart is a migration that also fixes the findings it would introduce', async () => {
     const { findings, fixOf } = await check('values.yaml', caseText('fix-sentinels.values.yaml'));
     expect(findings.map(({ id }) => id)).toEqual(['no-sentinels']);
     const { rollout, folded = [], diff } = fixOf('no-sentinels');
@@ -102,7 +102,7 @@ describe('rollouts', () => {
     expect(diff).toContain('+  downAfterMilliseconds: 5000');
   });
 
-  test('a new volume starts empty: sentinels allow a staged rollout, and without them a migration is needed', async () => {
+  test('adding a volume is a staged rollout with sentinels, and a migration without them', async () => {
     const staged = await check('compose.yaml', readSeed('sentinel.compose.yaml'), { fix: true });
     expect(staged.fixOf('no-volume').rollout).toMatchObject({
       safety: 'steps',
@@ -116,7 +116,7 @@ describe('rollouts', () => {
       'min-replicas-unset',
     ]);
     const plain = await check('compose.yaml', readSeed('replication.compose.yaml'), { fix: true });
-    // Even a restart policy replaces the container, and with it the data.
+    // Even adding a restart policy replaces the container, which loses its data.
     for (const id of ['no-volume', 'no-restart-policy']) expect(plain.fixOf(id).rollout?.safety, id).toBe('migration');
     expect(plain.fixed).toBeNull();
   });
@@ -127,14 +127,18 @@ describe('rollouts', () => {
     expect(fixOf('restarts-empty').diff?.match(/appendonly/g)).toHaveLength(1);
   });
 
-  test('a primary without masterauth gets its own password, which no output shows', { tags: 'nightly' }, async () => {
-    const text = caseText('no-masterauth.compose.yaml').replaceAll('example', 's3cret-Value');
-    const { findings, fixOf, fixed } = await check('compose.yaml', text, { only: 'main/kill', fix: true });
-    expect(fixOf('primary-cannot-rejoin').rollout).toMatchObject({ safety: 'direct', hazard: null });
-    expect(JSON.stringify(findings)).not.toContain('s3cret');
-    const primary = /^  main:\n.*\n +command: (.*)$/m.exec(fixed?.deployment.files[0]?.text ?? '')?.[1];
-    expect(primary).toContain('--masterauth s3cret-Value');
-  });
+  test(
+    "the fix for a missing masterauth uses the primary's password without showing it in findings",
+    { tags: 'nightly' },
+    async () => {
+      const text = caseText('no-masterauth.compose.yaml').replaceAll('example', 's3cret-Value');
+      const { findings, fixOf, fixed } = await check('compose.yaml', text, { only: 'main/kill', fix: true });
+      expect(fixOf('primary-cannot-rejoin').rollout).toMatchObject({ safety: 'direct', hazard: null });
+      expect(JSON.stringify(findings)).not.toContain('s3cret');
+      const primary = /^  main:\n.*\n +command: (.*)$/m.exec(fixed?.deployment.files[0]?.text ?? '')?.[1];
+      expect(primary).toContain('--masterauth s3cret-Value');
+    },
+  );
 
   test('a short password on a line of its own is redacted in the context of a diff', async () => {
     const words = ['redis-server', '--save', '""', '--requirepass', 'abc'].map((word) => `\n      - ${word}`).join('');
@@ -144,7 +148,7 @@ describe('rollouts', () => {
   });
 });
 
-describe('the patch', () => {
+describe('the patch that --fix writes', () => {
   const root = realpathSync(mkdtempSync(join(tmpdir(), 'faultline-patch-')));
   afterAll(() => rmSync(root, { recursive: true }));
 
@@ -167,7 +171,7 @@ describe('the patch', () => {
     ['no final newline, in a subfolder of the repository', 'compose.yaml', AOF.trimEnd(), 'deploy'],
     ['a space and Korean in its path', 'my 설정/compose.yaml', AOF, '.'],
     ['a path that leaves the current folder', '../deploy/compose.yaml', AOF, 'app'],
-  ])('applies, by the printed command, to a file with %s', async (_what, file, text, from) => {
+  ])('the printed command applies the patch to a file with %s', async (_what, file, text, from) => {
     const { cwd, path, stdout } = await fix(file, text, from);
     execFileSync('sh', ['-c', /Apply to your files: (.*)/.exec(stdout)?.[1] ?? expect.fail(stdout)], {
       cwd,
@@ -179,14 +183,14 @@ describe('the patch', () => {
     );
   });
 
-  test('is not written for a UTF-16 file, which gets a fixed copy', async () => {
+  test('a UTF-16 file gets a fixed copy instead of a patch', async () => {
     const { cwd, stderr } = await fix('compose.yaml', Buffer.from(`\uFEFF${AOF}`, 'utf16le'));
     expect(stderr).toContain('a patch cannot change compose.yaml; use compose.mended.yaml instead');
     expect(readdirSync(cwd).sort()).toEqual(['.git', 'compose.mended.yaml', 'compose.yaml']);
   });
 });
 
-test('a rollout says what it assumes, and an old image gets the directive under the name that it knows', async () => {
+test('a rollout lists its assumptions, and the fix for Redis 4.0 uses min-slaves-to-write', async () => {
   const { file, text } = composeFile({
     kind: 'sentinel',
     persistence: 'always',

@@ -8,13 +8,13 @@ import {
 import type { CheckRunner } from '../../scenarios/check/runs.ts';
 import type { DeploymentFile } from '../../sim/index.ts';
 
-/** Makes each run once, so that it can be judged many times. */
+/** Caches the outcome of each run, so that many checks can share it. */
 export class Runs {
   private readonly outcomes = new Map<string, CaseOutcome>();
-  /** How many runs the last check has asked for. */
+  /** The number of runs that the latest check requested. */
   asked = 0;
 
-  /** `budget`: how many runs are made; the others are left out, as when time is over. */
+  /** Checks the deployment with at most `budget` runs. The rest are skipped, as if the time had run out. */
   check(file: DeploymentFile, options: CheckDeploymentOptions, budget = Infinity): Promise<DeploymentCheck> {
     this.asked = 0;
     const runner: CheckRunner = (jobs, _phase, done) => {

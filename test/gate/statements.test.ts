@@ -1,4 +1,4 @@
-/** Statements of `check` that were once false, and the search for settings that meet a requirement. */
+/** Regression tests for statements of `check`, and tests of its search for settings that meet a requirement. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { NodeCheckOptions } from '../../scenarios/api/libraryCheck.ts';
@@ -32,8 +32,8 @@ const SENTINEL: Settings = {
   replicas: 2,
 };
 
-describe('the table', () => {
-  test('a snapshot on a volume bounds the loss, although the run is younger than its first snapshot', async () => {
+describe('the table of fault cases', () => {
+  test('snapshots on a volume bound the reported loss even if the fault precedes the first snapshot', async () => {
     const options = { only: 'power', findings: false, seeds: 1 };
     const file = caseFile('snapshot-power.values.yaml');
     const { report } = await check(file, options);
@@ -42,7 +42,7 @@ describe('the table', () => {
     expect(without.report.outcome.data).toMatchObject({ value: { extent: 'dataset' } });
   });
 
-  test('a snapshot on a shared volume bounds the loss of a surge update, with the overlap of the pods', async () => {
+  test("the RPO of a surge update on a shared volume is the save interval plus the pods' overlap", async () => {
     const container = `{ name: r, image: 'redis:7.4', args: [--save, '60', '1'], volumeMounts: [{ name: d, mountPath: /data }] }`;
     const pod = `{ metadata: { labels: { app: r } }, spec: { containers: [${container}], volumes: [{ name: d, persistentVolumeClaim: { claimName: d } }] } }`;
     const text = `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: r }\nspec: { template: ${pod} }\n---\napiVersion: v1\nkind: Service\nmetadata: { name: r }\nspec: { selector: { app: r }, ports: [{ port: 6379 }] }\n`;
@@ -55,12 +55,12 @@ describe('the table', () => {
   test.each([
     ['before version 14', 'cluster: { slaveCount: 1 }\nmaster: { readinessProbe: { initialDelaySeconds: 20 } }\n'],
     ['of today', 'architecture: replication\nreplica: { replicaCount: 1 }\n'],
-  ])("clients of Bitnami's chart %s wait for the readiness probe, and the report says so", async (_, text) => {
+  ])('the reported downtime of the Bitnami chart %s includes the wait for the readiness probe', async (_, text) => {
     const { said } = await check({ file: 'v.yaml', text }, { only: 'master-0/restart', findings: false, seeds: 1 });
     expect(said('downtime')).toMatch(/^Worst downtime: 2\d\.\d s.* [12]\d\.\d s of waiting for the readiness probe/);
   });
 
-  test('a second primary that its own sentinel advertises for good is no recovery', async () => {
+  test('a run does not count as recovered if a sentinel keeps advertising a second primary', async () => {
     const { said } = await check(caseFile('sentinel-forgets.manifests.yaml'), {
       only: 'mem-0/replace',
       findings: false,
@@ -78,7 +78,7 @@ describe('the table', () => {
     expect((await verdicts(open))[0]).toBe('down meanwhile');
   });
 
-  test('a script that tests for nodes.conf runs again, and may refuse every restart', async () => {
+  test('a start script runs again at each restart, so a test for nodes.conf can prevent recovery', async () => {
     const script = 'SEEN=/data/nodes.conf; [ ! -f $$SEEN ] || exit 1; exec redis-server --cluster-enabled yes';
     const node = { image: 'redis:7.0', restart: 'always', command: ['sh', '-c', script] };
     const services = Object.fromEntries([1, 2, 3].map((index) => [`node${index}`, node]));
@@ -93,7 +93,7 @@ describe('the table', () => {
     text: `fullnameOverride: store\ndeploymentStrategy: Recreate\nvalkeyConfig: appendonly yes\n${text}`,
   });
 
-  test('the only pod of the Valkey chart serves once it is ready', async () => {
+  test('the single pod of the Valkey chart serves clients only after its readiness probe passes', async () => {
     const file = valkey('readinessProbe: { enabled: true, initialDelaySeconds: 30 }');
     const {
       report: { faults },
@@ -104,7 +104,7 @@ describe('the table', () => {
   test.each([
     ['gp3', 'when repaired'],
     ['local-path', 'when repaired'],
-  ])("after the loss of its node, a Deployment's pod with a volume of the class %s: %s", async (name, expected) => {
+  ])('after its node fails, a Deployment with a %s volume has the availability "%s"', async (name, expected) => {
     const file = valkey(`dataStorage: { enabled: true, requestedSize: 1Gi, className: ${name} }`);
     const {
       report: { faults },
@@ -120,7 +120,7 @@ describe('the table', () => {
     expect(report.unserved).toMatch(/main was killed because it exceeded its memory limit .* while writing a snapshot/);
   });
 
-  test('data that a server is still loading is not lost', async () => {
+  test('data that a server is still loading is reported as not measured instead of lost', async () => {
     const file = composeFile({ kind: 'replication', persistence: 'everysec', hasVolumes: true, restart: 'always' });
     const text = file.text.replace(/^( +)restart:/gm, '$1mem_limit: 8g\n$&').replaceAll('--save "" ', '');
     const size = { data: '6GB', writeRate: '20MB/s' };
@@ -131,7 +131,7 @@ describe('the table', () => {
   });
 });
 
-describe('the causes in the opening', () => {
+describe('the causes named at the start of the report', () => {
   test.each([
     [
       SENTINEL,
@@ -163,10 +163,13 @@ describe('the causes in the opening', () => {
     [{ ...SENTINEL, restart: 'no' }, 'docker-host', 'downtime', /until someone steps in.* none has a restart policy/],
     [{ ...SENTINEL, kind: 'replication' }, 'main/pause', 'downtime', /as long as main\/pause lasts .* no sentinels/],
     [{ ...SENTINEL, sentinels: 1, kind: 'standalone' }, 'main/pause', 'downtime', /no replica to take over/],
-  ] as const)('%j, %s', async (settings, only, topic, cause) => {
-    const { said } = await check(composeFile(settings), { only, findings: false, seeds: 2 });
-    expect(said(topic)).toMatch(cause);
-  });
+  ] as const)(
+    'for the deployment %j, the report names the cause of the loss or downtime after %s',
+    async (settings, only, topic, cause) => {
+      const { said } = await check(composeFile(settings), { only, findings: false, seeds: 2 });
+      expect(said(topic)).toMatch(cause);
+    },
+  );
 });
 
 describe('findings and rollouts', () => {
@@ -192,21 +195,24 @@ describe('findings and rollouts', () => {
     expect(slowDns.suspect(topology) !== null).toBe(isSuspected);
   });
 
-  // Without the row, the rollout's own runs must find the race.
-  test.each(['rolling', 'mem-1/kill'])('a rolling update that loses data is no direct rollout: %s', async (only) => {
-    const { file, text } = caseFile('ordinal-primary.yaml');
-    const { finding } = await check({ file, text: text.replace('periodSeconds: 10', 'periodSeconds: 4') }, { only });
-    expect(finding('min-replicas-unset').mend?.rollout).toMatchObject({
-      safety: 'steps',
-      hazard: expect.stringMatching(/^acknowledged writes are lost/),
-      steps: [
-        expect.stringContaining('CONFIG SET min-replicas-to-write 1'),
-        expect.stringContaining('restart no server'),
-      ],
-    });
-  });
+  // With `mem-1/kill`, the table has no rolling update, so the rollout's own runs must find the race.
+  test.each(['rolling', 'mem-1/kill'])(
+    'a fix is not rolled out by a rolling update that would lose data (only: %s)',
+    async (only) => {
+      const { file, text } = caseFile('ordinal-primary.yaml');
+      const { finding } = await check({ file, text: text.replace('periodSeconds: 10', 'periodSeconds: 4') }, { only });
+      expect(finding('min-replicas-unset').mend?.rollout).toMatchObject({
+        safety: 'steps',
+        hazard: expect.stringMatching(/^acknowledged writes are lost/),
+        steps: [
+          expect.stringContaining('CONFIG SET min-replicas-to-write 1'),
+          expect.stringContaining('restart no server'),
+        ],
+      });
+    },
+  );
 
-  test('pods that hand over lose their data only together, and the finding names that fault', async () => {
+  test('no-volume names the deletion of all pods as its evidence if replacing one pod loses nothing', async () => {
     const options = { only: '0/replace', seeds: 1, findings: false };
     const { topology, report } = await check(caseFile('no-volume.values.yaml'), options);
     expect(report.faults).toMatchObject([{ verdict: 'recovers' }]);
@@ -219,7 +225,7 @@ describe('findings and rollouts', () => {
     );
   });
 
-  test('the fix of one finding names the faults that it makes worse', async () => {
+  test('the fix for a finding names the faults that it makes worse', async () => {
     const id = 'min-replicas-unset';
     const { finding } = await check(composeFile(SENTINEL), { only: 'main/re', finding: id });
     expect(finding(id).mend?.compared).toBe(2);
@@ -228,7 +234,7 @@ describe('findings and rollouts', () => {
     );
   });
 
-  test('a cache has no findings about loss, but its loss still counts', async () => {
+  test('a cache gets no findings about data loss, but the loss still counts for requirements', async () => {
     const file = composeFile({ kind: 'standalone', persistence: 'none', hasVolumes: false, restart: 'always' });
     const [plain, cache] = [
       await check(file, { only: 'kill', require: 'rpo<=1s' }),
@@ -254,7 +260,7 @@ describe('findings and rollouts', () => {
 
 describe('--fix with --require', () => {
   test(
-    'adds the lowest min-replicas-max-lag, and says that even it allows more than 2 s',
+    '--fix adds the lowest min-replicas-max-lag, and reports that an RPO of 2 s is still not met',
     { tags: 'nightly' },
     async () => {
       const settings = { ...SENTINEL, persistence: 'always', needsReplica: true } as const;
@@ -268,7 +274,7 @@ describe('--fix with --require', () => {
     },
   );
 
-  test('adds min-replicas-max-lag, with its cost', { tags: 'nightly' }, async () => {
+  test('--fix adds min-replicas-max-lag to meet an RPO, and states its cost', { tags: 'nightly' }, async () => {
     const options = { only: '0/partition-with', require: 'rpo<=3s', fix: true };
     const { fixed, requirementSearch } = await check(caseFile('gate.values.yaml'), options);
     expect(requirementSearch).toMatchObject({
@@ -276,7 +282,7 @@ describe('--fix with --require', () => {
       remaining: [],
     });
     expect(fixed?.required?.ok).toBe(true);
-    // The chart pauses the old primary, which holds a client that has no timeout.
+    // The chart pauses the old primary, which blocks any client that has no timeout.
     expect(fixed?.rollout.evidence).toMatch(
       /2\.\d s of downtime \(2\d\.\d s for a client without a timeout\); redis-node-0 may end as a replica/,
     );
@@ -285,7 +291,7 @@ describe('--fix with --require', () => {
     expect(again.required?.ok).toBe(true);
   });
 
-  test('shortens the failover, with the longest timeout that will do', { tags: 'nightly' }, async () => {
+  test('--fix picks the longest cluster-node-timeout that meets the RTO', { tags: 'nightly' }, async () => {
     const file = composeFile({ ...SENTINEL, kind: 'cluster', downAfterMs: 15_000 });
     const { fixed, requirementSearch } = await check(file, { only: 'node1/power', require: 'rto<=8s', fix: true });
     expect(fixed?.included).toContain('node-timeout-too-long');
@@ -293,7 +299,7 @@ describe('--fix with --require', () => {
     expect(fixed?.required?.ok).toBe(true);
   });
 
-  test('says which part no setting meets, and what it tried', async () => {
+  test('--fix reports a requirement that no setting can meet, and the settings that it tried', async () => {
     const file = composeFile({ ...SENTINEL, needsReplica: true });
     const { fixed, requirementSearch } = await check(file, { only: 'main/lag', require: 'rpo<=0s', fix: true });
     expect(fixed?.required?.ok ?? false).toBe(false);

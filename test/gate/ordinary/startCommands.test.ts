@@ -1,4 +1,4 @@
-/** What a check says about the commands that start servers: their shells, their arguments and their mistakes. */
+/** Tests what `check` reports about server start commands: their shells, arguments and mistakes. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,7 +32,7 @@ test.each([
     'compose.yaml --only store-a/kill --slow-dns 3s',
     /^(?!.*(?:TILT|end of the run))If store-a/,
   ],
-])('%s: check %s', async (folder, line, wanted) =>
+])('in the folder %s, check %s reports the effect of the start command', async (folder, line, wanted) =>
   expect(await check(fileURLToPath(new URL(folder, import.meta.url)), line)).toMatch(wanted),
 );
 
@@ -55,7 +55,7 @@ test.each([
   ['redis-server & wait', { restart: 'on-failure' }, KILLED, /^FAILED/],
   ['while true; do redis-server; done', {}, KILLED, /whether the container exits/],
   ['redis-server\n  --appendonly yes', {}, KILLED, /does not get --appendonly/],
-])('a container runs %j with %j', async (script, more, line, wanted) => {
+])('check gives the expected result for a container that runs %j with %j', async (script, more, line, wanted) => {
   const store = {
     image: 'redis:7.4',
     restart: 'always',
@@ -76,7 +76,7 @@ test.each([
     '--only kill --require rto<=70s',
     /^PASSED/,
   ],
-])('a pod runs %j with %j', async (script, more, line, wanted) => {
+])('check gives the expected result for a pod that runs %j with %j', async (script, more, line, wanted) => {
   const volumeMounts = [{ name: 'data', mountPath: '/data' }];
   const containers = [{ name: 'redis', image: 'redis:7.4', command: ['sh', '-c', script], volumeMounts, ...more }];
   const spec = { template: { spec: { containers } }, volumeClaimTemplates: [{ metadata: { name: 'data' } }] };

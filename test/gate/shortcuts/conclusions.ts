@@ -1,6 +1,6 @@
 import type { DeploymentCheck } from '../../../scenarios/check/checkDeployment.ts';
 
-/** What no shortcut may change: the verdicts, the findings with their decisions, and which fixes need caution. */
+/** Returns the results of a check that no optimisation may change: verdicts, findings, fixes and rollout safety. */
 export const conclusions = ({ report, findings, ok }: DeploymentCheck) => ({
   ok,
   verdicts: report.faults.map(({ cell, verdict, availability }) => [cell, verdict, availability]),

@@ -1,4 +1,7 @@
-/** Runs what the default check leaves out, and compares: the requests of calm clients, and the runs that it shares. */
+/**
+ * Checks that two optimisations of `check` do not change its results: skipping client requests in quiet periods, and
+ * sharing equivalent runs.
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type CaseOutcome, runFaultCase } from '../../../scenarios/check/caseRun.ts';
@@ -22,7 +25,7 @@ const runnerOf =
   async (jobs, _phase, done) => {
     for (const [index, job] of jobs.entries()) {
       done(index, run(job));
-      // Vitest's worker must reply to its parent.
+      // Yield to the event loop, so that the Vitest worker can reply to its parent.
       await new Promise(setImmediate);
     }
   };
@@ -53,7 +56,7 @@ const timesOf = ({ outcome, writeOutageMs, readOutageMs }: CaseOutcome) => [
   readOutageMs,
 ];
 
-/** Returns the number of runs that the default check shared. */
+/** Asserts that the optimised and the full check agree. Returns the number of runs that sharing saved. */
 const expectNothingMissed = async (file: DeploymentFile, only: string) => {
   const [thinned, full] = [remembering(true), remembering(false)];
   const check = (run: (job: CheckJob) => CaseOutcome) => checkDeployment([file], { only, runner: runnerOf(run) });
@@ -77,21 +80,24 @@ const expectNothingMissed = async (file: DeploymentFile, only: string) => {
   return thinned.known.size - exact.length;
 };
 
-describe('the default check agrees with one that leaves nothing out', { timeout: LONG_MS }, () => {
-  test('a Sentinel deployment, whose new volume matters to few faults', async () => {
+describe('the default check compared with a check that skips nothing', { timeout: LONG_MS }, () => {
+  test('skipped requests and shared runs do not change the results for a Sentinel deployment', async () => {
     const file = { file: 'compose.yaml', text: readSeed('sentinel.compose.yaml') };
     expect(await expectNothingMissed(file, IS_NIGHTLY ? '' : 'redis-main/')).toBeGreaterThan(5);
   });
 
-  describe.each(fewerInCi(['standalone', 'replication', 'sentinel', 'cluster'] as const))('generated %s', (kind) => {
-    test.each(fc.sample(anySettings(kind), sampled(`left out ${kind}`, 2, 1)))(
-      'deployment %#: %j',
-      async (settings) => void (await expectNothingMissed(composeFile(settings), '')),
-    );
-  });
+  describe.each(fewerInCi(['standalone', 'replication', 'sentinel', 'cluster'] as const))(
+    'generated %s deployments',
+    (kind) => {
+      test.each(fc.sample(anySettings(kind), sampled(`left out ${kind}`, 2, 1)))(
+        'skipped requests and shared runs do not change the results for deployment %#: %j',
+        async (settings) => void (await expectNothingMissed(composeFile(settings), '')),
+      );
+    },
+  );
 
   test.each(fc.sample(fc.nat(500), sampled('left out pods', 2, 1)))(
-    'generated Kubernetes deployment %i',
+    'skipped requests and shared runs do not change the results for Kubernetes deployment %i',
     { tags: 'nightly' },
     async (number) => void (await expectNothingMissed(deploymentNumber(2 * number).file, '')),
   );
@@ -103,14 +109,14 @@ describe('a primary whose shutdown waits a second for its replica with some seed
   const text = `services:\n${service('db', '')}${service('copy', '--replicaof db 6379 --masterauth example')}`;
   const files = [{ file: 'compose.yaml', text }];
 
-  test('has the downtime of the full run with each seed', () => {
+  test('skipping requests does not change the downtime of a shutdown for any tested seed', () => {
     const scenario = scenarioCalled(loadDeployment({ files, place: null }, {}), 'db/replace', 30_000);
     const times = (isThinned: boolean) =>
       [1, 2, 3, 17].map((seed) => runFaultCase(scenario, seed, {}, true, isThinned).writeOutageMs);
     expect(times(true)).toEqual(times(false));
   });
 
-  test('is judged on runs with all requests, and not by three lucky seeds', async () => {
+  test('a requirement is evaluated on runs with all requests, and on more than three seeds', async () => {
     const runner = runnerOf(({ scenario, seed, sendsAll }) => {
       expect(sendsAll).toBe(true);
       return { ...runFaultCase(scenario, seed <= 3 ? 1 : seed, {}, true, false), seed };
@@ -125,7 +131,7 @@ describe('a primary whose shutdown waits a second for its replica with some seed
   });
 });
 
-describe('the share of writes that a run leaves out', () => {
+describe('the fraction of writes that a shortened run skips', () => {
   const leftOut = (fault: string, flags = '', more: Partial<Settings> = {}, steps: PlanEntry[] = []) => {
     const settings = { kind: 'replication', persistence: 'everysec', hasVolumes: true, restart: 'always' } as const;
     const { file, text } = composeFile({ ...settings, ...more });
@@ -136,7 +142,8 @@ describe('the share of writes that a run leaves out', () => {
     return count / (count + run.report.ledger.acknowledged);
   };
 
-  test('is most of them if the fault does no harm', () => expect(leftOut('copy1/pause')).toBeGreaterThan(0.7));
+  test('a shortened run skips most writes if the fault is harmless', () =>
+    expect(leftOut('copy1/pause')).toBeGreaterThan(0.7));
 
   test.each([
     '--repl-backlog-size 16kb',
@@ -144,16 +151,19 @@ describe('the share of writes that a run leaves out', () => {
     '--auto-aof-rewrite-min-size 20kb',
     '--maxmemory 2mb',
     '--appendfsync always',
-  ])('is none with %s, which depends on their number', (flags) => expect(leftOut('copy1/pause', flags)).toBe(0));
+  ])('no writes are skipped with %s, whose effect depends on the number of writes', (flags) =>
+    expect(leftOut('copy1/pause', flags)).toBe(0),
+  );
 
-  test('is none if writes begin to fail unannounced', () => {
+  test('no writes are skipped if writes begin to fail unexpectedly', () => {
     const argv = ['CONFIG', 'SET', 'min-replicas-to-write', '1'];
     const steps = [{ when: { atMs: 10_000 }, do: 'command', target: 'main', with: { argv } }];
     expect(leftOut('copy1/pause', '', {}, steps)).toBe(0);
   });
 
-  test('is none if writes from a calm time are lost', () =>
+  test('no writes are skipped if writes from a quiet period are lost', () =>
     expect(leftOut('main/kill', '', { persistence: 'rdb' })).toBe(0));
 
-  test('is none if the data comes from a disk that lost power', () => expect(leftOut('main/power')).toBe(0));
+  test('no writes are skipped if the data is loaded from a disk that lost power', () =>
+    expect(leftOut('main/power')).toBe(0));
 });

@@ -1,4 +1,4 @@
-/** The default check against its oracle: the same check with every fault run in full, with all twelve seeds. */
+/** Compares the default check with a reference check that runs every fault case in full with all twelve seeds. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runFaultCase } from '../../../scenarios/check/caseRun.ts';
@@ -23,33 +23,36 @@ const expectAgreement = async (file: DeploymentFile, only = ''): Promise<void> =
   expect(conclusions(await checkDeployment([file], { only }))).toEqual(conclusions(oracle));
 };
 
-describe('the default has the verdicts and findings of --seeds 12', () => {
+describe('the default check compared with --seeds 12', () => {
   const samples = ['replication', 'sentinel', 'cluster'].map((name) => `${name}.compose.yaml`);
-  test('the whole table of a single server', { tags: 'nightly' }, () =>
+  test('the default check matches --seeds 12 for all fault cases of a single server', { tags: 'nightly' }, () =>
     expectAgreement(sample('standalone.compose.yaml')),
   );
   test.each([...samples, 'kubernetes.values.yaml', 'five-pods.values.yaml'])(
-    'the whole table of %s',
+    'the default check matches --seeds 12 for all fault cases of %s',
     { tags: 'nightly' },
     (file) => expectAgreement(sample(file)),
   );
 
-  describe.each(fewerInCi(['standalone', 'replication', 'sentinel', 'cluster'] as const))('generated %s', (kind) => {
-    test.each(fc.sample(anySettings(kind), sampled(`shortcuts ${kind}`, 3, 1)))(
-      'deployment %#: %j',
-      (settings) => expectAgreement(composeFile(settings), IS_NIGHTLY ? '' : '/kill'),
-      LONG_MS,
-    );
-  });
+  describe.each(fewerInCi(['standalone', 'replication', 'sentinel', 'cluster'] as const))(
+    'generated %s deployments',
+    (kind) => {
+      test.each(fc.sample(anySettings(kind), sampled(`shortcuts ${kind}`, 3, 1)))(
+        'the default check matches --seeds 12 for deployment %#: %j',
+        (settings) => expectAgreement(composeFile(settings), IS_NIGHTLY ? '' : '/kill'),
+        LONG_MS,
+      );
+    },
+  );
 
   const slow = fc.tuple(anySettings('cluster'), fc.integer({ min: 5, max: 30 }));
   test.each(fc.sample(slow, sampled('shortcuts of slow clusters', 3, 1)))(
-    'the primary of a cluster whose downtime varies: %j, with a node timeout of %i s',
+    'the default check matches --seeds 12 for a primary of the cluster %j with a %i s node timeout',
     { tags: 'nightly' },
     (settings, seconds) => expectAgreement(composeFile({ ...settings, downAfterMs: seconds * 1000 }), 'node1/'),
   );
 
-  test('a loss that one seed in twelve shows is found, because the downtime varies', async () => {
+  test('varying downtime triggers more seeds, which find a loss that only one seed in twelve shows', async () => {
     const { report } = await checkDeployment([sample('kubernetes.values.yaml')], {
       only: 'redis-node-0/pause',
       findings: false,
@@ -60,7 +63,7 @@ describe('the default has the verdicts and findings of --seeds 12', () => {
 
 describe('a run that ends early', () => {
   test.each(fewerInCi(['sentinel.compose.yaml', 'kubernetes.values.yaml', 'cluster.compose.yaml']))(
-    'has the outcome of the full run: %s',
+    'runs of %s that end early have the same outcome as full runs',
     async (file) => {
       const topology = loadDeployment({ files: [sample(file)], place: null }, {});
       const faultCases = singleFailures(topology);
@@ -72,13 +75,13 @@ describe('a run that ends early', () => {
         const acknowledged = full.lost === 0 ? expect.any(Number) : full.acknowledged;
         const { unused: _unused, ...early } = runFaultCase(scenario, 7, {}, true, false);
         expect(early, faultCase.name).toEqual({ ...full, acknowledged });
-        // Vitest's worker must reply to its parent.
+        // Yield to the event loop, so that the Vitest worker can reply to its parent.
         await new Promise(setImmediate);
       }
     },
   );
 
-  test('skips most of a harmless fault, and nothing while memory may fill up', () => {
+  test('a run with a harmless fault ends early, unless maxmemory could still be reached', () => {
     const virtualMs = (flags: string): number => {
       const text = `services:\n  store:\n    image: redis:7.2\n    restart: always\n    command: redis-server --appendonly yes ${flags}\n`;
       const topology = loadDeployment({ files: [{ file: 'compose.yaml', text }], place: null }, {});

@@ -1,4 +1,4 @@
-/** The fix `volume` gives pods a claim, and changes nothing else. */
+/** Tests that the `volume` fix gives pods a PersistentVolumeClaim and changes nothing else. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { editFiles } from '../../../sim/importers/fix/editFiles.ts';
@@ -11,7 +11,7 @@ const fixed = (text: string): string | undefined => {
   return editFiles([{ file: 'a.yaml', text }], { kind: 'volume', ...(directory && { directory }) })?.[0]?.text;
 };
 
-/** A start script has its own list of volumes. */
+/** Returns the imported topology without its storage fields, including the `volumes` list of a start script. */
 const besidesStorage = (text: string): unknown => {
   const { machines, processes, omissions } = load(text);
   return JSON.parse(JSON.stringify({ machines, processes, omissions }), (key, value: unknown) =>
@@ -35,7 +35,7 @@ const SERVERS = fc
     return { kind, start, options, places: { '/opt/store-data': other, [target]: place } };
   });
 
-test('edited manifests import with a lasting volume, and otherwise as before', () => {
+test('fixed manifests import with a persistent volume and are otherwise unchanged', () => {
   fc.assert(
     fc.property(SERVERS, fc.constantFrom('block', 'flow'), (servers, style) => {
       const before = manifestsOf(servers, style);
@@ -49,14 +49,14 @@ test('edited manifests import with a lasting volume, and otherwise as before', (
   );
 });
 
-test('other directories of an emptyDir stay temporary', () => {
+test('the volume fix leaves other mounts of the same emptyDir temporary', () => {
   const volumeMounts = ['data', 'tmp'].map((subPath) => ({ name: 'data', mountPath: `/${subPath}`, subPath }));
   const after = fixed(manifestsOf({ places: { '/data': 'emptyDir' }, container: { volumeMounts } })) ?? '';
   expect(load(after).processes[0]?.persistentData).toBe(true);
   expect(after).toMatch(/name: data\s+mountPath: \/tmp[^]*name: data\s+emptyDir/);
 });
 
-test('pods get no claim if they have one, or would have to share it', () => {
+test('the volume fix adds no claim if pods already have one or would have to share it', () => {
   expect(fixed(manifestsOf({ places: { '/data': 'claim' } }))).toBeUndefined();
   expect(fixed(manifestsOf({ kind: 'Deployment', replicas: 3, options: '--cluster-enabled yes' }))).toBeUndefined();
 });

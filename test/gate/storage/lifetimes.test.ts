@@ -1,4 +1,4 @@
-/** A server finds exactly those of its files again that its platform keeps. */
+/** Tests that a restarted server has exactly the files that Kubernetes would keep. */
 import { describe, expect, test } from 'vitest';
 import { wholeScenario } from '../../../scenarios/check/caseScenario.ts';
 import { type PlanEntry, type RunReport, type Topology, runScenario } from '../../../sim/index.ts';
@@ -27,20 +27,23 @@ const rulesOf = ({ ledger }: RunReport): readonly unknown[] => [
   ...new Set(ledger.lostWrites.flatMap(({ chain }) => chain.map(({ ruleId }) => ruleId))),
 ];
 
-describe('a single server that syncs each write', () => {
+describe('a single server with appendfsync always', () => {
   const cases = (['arguments', 'script', 'bitnami'] as const).flatMap((start) =>
     PLACES.flatMap((place) => FAULTS.map((fault) => ({ start, place, fault }))),
   );
 
-  test.each(fewerInCi(cases, { every: 3 }))('$start, data in $place, $fault', ({ start, place, fault }) => {
-    const topology = load(manifestsOf({ start, places: { [start === 'bitnami' ? '/bitnami' : '/data']: place } }));
-    const report = run(topology, [inject(fault)]);
-    expect(rulesOf(report)).toEqual(survives(place, fault) ? [] : ['rule.containerReplaced']);
-    expect(report.outcome?.data).toMatchObject({ value: { extent: survives(place, fault) ? 'none' : 'dataset' } });
-    expect(topology.omissions ?? []).toEqual([]);
-  });
+  test.each(fewerInCi(cases, { every: 3 }))(
+    'data in $place survives $fault exactly when it does in Kubernetes (start: $start)',
+    ({ start, place, fault }) => {
+      const topology = load(manifestsOf({ start, places: { [start === 'bitnami' ? '/bitnami' : '/data']: place } }));
+      const report = run(topology, [inject(fault)]);
+      expect(rulesOf(report)).toEqual(survives(place, fault) ? [] : ['rule.containerReplaced']);
+      expect(report.outcome?.data).toMatchObject({ value: { extent: survives(place, fault) ? 'none' : 'dataset' } });
+      expect(topology.omissions ?? []).toEqual([]);
+    },
+  );
 
-  test('keeps its data through a crash once a revision has given it a volume', () => {
+  test('a pod keeps its data through a crash once a new revision has given it a volume', () => {
     const topology = load(manifestsOf({}));
     const processes = topology.processes.map((one) => ({
       ...one,
@@ -58,7 +61,7 @@ describe('a node of a cluster', () => {
   );
 
   test.each(fewerInCi(cases, { every: 7 }))(
-    '$start, data in $data, nodes.conf in $nodes, $fault',
+    '$fault affects data in $data and nodes.conf in $nodes as in Kubernetes (start: $start)',
     ({ start, data, nodes, fault }) => {
       const options = '--cluster-enabled yes --cluster-config-file /run/state.conf';
       const topology = load(manifestsOf({ start, replicas: 3, options, places: { '/data': data, '/run': nodes } }));
@@ -74,7 +77,7 @@ describe('a node of a cluster', () => {
     .flatMap((one) => ['store-0', 'store-5'].map((target) => ({ ...one, target })));
 
   test.each(fewerInCi(replicated, { every: 11 }))(
-    'with replicas violates no invariant: data in $data, nodes.conf in $nodes, $fault of $target',
+    '$fault of $target violates no invariant with replicas, data in $data and nodes.conf in $nodes',
     ({ data, nodes, fault, target }) => {
       const options = '--cluster-enabled yes --cluster-node-timeout 5000 --cluster-config-file ../run/nodes.conf';
       const topology = load(manifestsOf({ replicas: 6, options, places: { '/data': data, '/run': nodes } }));

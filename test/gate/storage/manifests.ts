@@ -1,14 +1,14 @@
-/** Manifests of servers with each kind of storage, and what Kubernetes keeps of it. */
+/** Builds Kubernetes manifests with each kind of storage, and defines which faults each kind survives. */
 import { stringify } from 'yaml';
 
-/** `layer`: the container's own file system. */
+/** The kinds of storage. `layer` is the container's own file system. */
 export const PLACES = ['layer', 'emptyDir', 'claim'] as const;
 export type Place = (typeof PLACES)[number];
 
 export const FAULTS = ['kill', 'terminate', 'power', 'deletePod'] as const;
 export type Fault = (typeof FAULTS)[number];
 
-/** Source: Kubernetes, "Volumes". */
+/** Returns whether files in this storage survive the fault. Source: Kubernetes documentation, "Volumes". */
 export const survives = (place: Place, fault: Fault): boolean =>
   place === 'claim' || (place === 'emptyDir' && fault !== 'deletePod');
 
@@ -17,7 +17,7 @@ export interface Servers {
   readonly replicas?: number;
   readonly start?: 'arguments' | 'script' | 'bitnami';
   readonly options?: string;
-  /** By mount path. */
+  /** The kind of storage, or a volume definition, for each mount path. */
   readonly places?: Readonly<Record<string, Place | object>>;
   readonly container?: object;
   readonly spec?: object;

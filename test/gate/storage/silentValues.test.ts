@@ -1,4 +1,7 @@
-/** A value that changes what really happens is modelled or named as an omission. Its harmless counterpart is neither. */
+/**
+ * A value that affects real behaviour must be either modelled or reported as not modelled (an omission). A harmless
+ * value of the same key must not be reported.
+ */
 import { describe, expect, test } from 'vitest';
 import { load, opstree, run, step } from '../../unit/sim/operators/operatedRun.ts';
 import { type Servers, manifestsOf } from './manifests.ts';
@@ -10,7 +13,9 @@ const claim = (claimName: string): object => ({ persistentVolumeClaim: { claimNa
 
 describe('a primary and its replica', () => {
   const nfs = (path: string): object => ({ nfs: { server: 'files', path } });
-  /** `directory` names what the data really is in; null: a volume of the pod's own. */
+  /**
+   * Volumes with the same `directory` label refer to the same real directory. It is null for a pod's private volume.
+   */
   const volumes = [
     { volume: claim('one'), subPath: '', directory: 'a' },
     { volume: claim('one'), subPath: 'part', directory: 'b' },
@@ -27,7 +32,7 @@ describe('a primary and its replica', () => {
       container: { volumeMounts: [{ name: 'data', mountPath: '/data', subPath }] },
     });
 
-  test('have the omission storage exactly if they write to one directory', () => {
+  test('storage is reported as not modelled exactly when two servers share a data directory', () => {
     for (const one of volumes)
       for (const other of volumes) {
         const replica = on(other, '--replicaof FIRST 6379').replaceAll('store', 'copy').replace('FIRST', 'store');
@@ -96,7 +101,7 @@ test.each([
   ],
   ["the host's memory", 'storage', bound('/dev/shm/redis'), bound('/srv/dev/shm')],
   ["the host's runtime directory", 'storage', bound('/var/run/redis'), bound('/run/media/disk')],
-])('%s is the omission %s', (_, name, harmful = '', harmless = '') => {
+])('%s is reported as not modelled (%s), unlike its harmless variant', (_, name, harmful = '', harmless = '') => {
   expect(omissionsOf(harmful)).toEqual([name]);
   expect(omissionsOf(harmless)).toEqual([]);
 });
@@ -106,18 +111,21 @@ describe('podManagementPolicy', () => {
     [0, 1, 2].flatMap((down) => [0, 1, 2].filter((one) => one !== down).map((deleted) => ({ policy, down, deleted }))),
   );
 
-  test.each(cases)('$policy: pod $deleted is deleted while pod $down is not ready', ({ policy, down, deleted }) => {
-    const text = manifestsOf({ ...CLUSTER, places: { '/data': 'claim' }, spec: { podManagementPolicy: policy } });
-    const plan = [
-      step(8, 'stop', `store-${down}`),
-      step(10, 'deletePod', `store-${deleted}`),
-      step(20, 'start', `store-${down}`),
-    ];
-    const { states = [] } = run(text, plan, 30).nodeHistories?.[deleted] ?? {};
-    const dueMs = policy === undefined && down < deleted ? 22_000 : 12_000;
-    expect(Math.abs((states.at(-1)?.fromMs ?? 0) - dueMs)).toBeLessThan(1500);
-    expect(omissionsOf(text)).toEqual([]);
-  });
+  test.each(cases)(
+    'with the policy $policy, deleted pod $deleted waits for unready pod $down only if order requires it',
+    ({ policy, down, deleted }) => {
+      const text = manifestsOf({ ...CLUSTER, places: { '/data': 'claim' }, spec: { podManagementPolicy: policy } });
+      const plan = [
+        step(8, 'stop', `store-${down}`),
+        step(10, 'deletePod', `store-${deleted}`),
+        step(20, 'start', `store-${down}`),
+      ];
+      const { states = [] } = run(text, plan, 30).nodeHistories?.[deleted] ?? {};
+      const dueMs = policy === undefined && down < deleted ? 22_000 : 12_000;
+      expect(Math.abs((states.at(-1)?.fromMs ?? 0) - dueMs)).toBeLessThan(1500);
+      expect(omissionsOf(text)).toEqual([]);
+    },
+  );
 
   test.each([
     [chart(''), true],
@@ -125,7 +133,7 @@ describe('podManagementPolicy', () => {
     [chart('replica: { kind: Deployment }'), undefined],
     ['cluster: { nodes: 6, replicas: 1 }\nusePassword: false', undefined],
     [opstree('RedisReplication', 'a', 'clusterSize: 2'), true],
-  ])('is read from %j', (text, isOrdered) => {
+  ])('podManagementPolicy is derived correctly from %j', (text, isOrdered) => {
     expect(load(text).machines.findLast(({ name }) => name.endsWith('-1'))?.pod?.isOrdered).toBe(isOrdered);
   });
 });

@@ -1,4 +1,7 @@
-/** An account names the faults that did harm, and no others: on the catalogue, and on plans whose faults are known. */
+/**
+ * A run's explanation must name the faults that caused loss or downtime, and no others. Tested on built-in scenarios
+ * and on generated plans.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../../scenarios/index.ts';
@@ -13,7 +16,7 @@ import { fewerInCi } from '../../support/tiers.ts';
 
 const TIMEOUT = { timeout: 3_600_000 };
 
-/** The fraction of the runs in which a fault may go unnamed. */
+/** The maximum fraction of runs in which the explanation may fail to name the responsible fault. */
 const MISSED_MAX = HAS_FIXED_CASES ? 0 : 0.05;
 
 const generated = generatedScenarios(fewerInCi(300, 50), SEED);
@@ -27,7 +30,7 @@ const reportOf = (scenario: ExpandedScenario): RunReport => {
 
 const shown = ({ name, plan }: ExpandedScenario): string => `${name} ${JSON.stringify(plan)}`;
 
-describe('a harmless step changes neither the causes nor the consequences', () => {
+describe('explanations after adding a harmless plan step', () => {
   const catalogue = fewerInCi(scenarios, { every: 20 })
     .filter(({ name }) => name !== 'cluster/hundred-nodes')
     .map(({ name }) => expandScenario(resolvedScenario(name), SEED));
@@ -35,7 +38,7 @@ describe('a harmless step changes neither the causes nor the consequences', () =
   test.each([
     ['in the catalogue', catalogue],
     ['in generated plans', generated],
-  ])('%s', TIMEOUT, (_, all) => {
+  ])('a harmless extra step changes neither the reported causes nor the consequences %s', TIMEOUT, (_, all) => {
     const harmed = all.filter((one) => isHarmed(reportOf(one)) && reportOf(one).strikes.some(({ targets }) => targets));
     let compared = 0;
     for (const [index, scenario] of harmed.entries()) {
@@ -51,14 +54,14 @@ describe('a harmless step changes neither the causes nor the consequences', () =
   });
 });
 
-test('the only fault of a harmed run is named in at least 95 % of the runs', TIMEOUT, () => {
+test('a single fault that causes loss or downtime is named in at least 95 % of the runs', TIMEOUT, () => {
   const single = generated.filter((scenario) => scenario.plan.length === 1 && isHarmed(reportOf(scenario)));
   const missed = single.filter((scenario) => !namedIn(reportOf(scenario)).includes(0));
   expect(single.length).toBeGreaterThan(generated.length / 5);
   expect(missed.length, missed.map(shown).join('\n')).toBeLessThanOrEqual(single.length * MISSED_MAX);
 });
 
-test('of several faults, one without which there is no harm is named in at least 95 % of the runs', TIMEOUT, () => {
+test('among several faults, each one needed for the damage is named in at least 95 % of the cases', TIMEOUT, () => {
   const several = generated.filter((scenario) => scenario.plan.length > 1 && isHarmed(reportOf(scenario)));
   const needed = several.flatMap((scenario) =>
     [...scenario.plan.keys()]
@@ -73,47 +76,53 @@ test('of several faults, one without which there is no harm is named in at least
   ).toBeLessThanOrEqual(Math.ceil(needed.length * MISSED_MAX));
 });
 
-test.each(['loss', 'downtime'] as const)('the %s has a fault of its own in at least 19 of 20 runs', TIMEOUT, (harm) => {
-  // Without its plan, no generated scenario has any harm.
-  const harmed = generated.filter((scenario) => harmsIn(observe(reportOf(scenario))).some(({ kind }) => kind === harm));
-  const missed = harmed.filter((scenario) => reportOf(scenario).explanation?.account?.faults[harm].length === 0);
-  expect(harmed.length).toBeGreaterThan(generated.length / 10);
-  expect(missed.length, missed.map(shown).join('\n')).toBeLessThanOrEqual(Math.ceil(harmed.length * MISSED_MAX));
-});
+test.each(['loss', 'downtime'] as const)(
+  'the %s is attributed to a fault in at least 19 of 20 runs',
+  TIMEOUT,
+  (harm) => {
+    // Generated scenarios have no loss or downtime without their plan, so a fault is always responsible.
+    const harmed = generated.filter((scenario) =>
+      harmsIn(observe(reportOf(scenario))).some(({ kind }) => kind === harm),
+    );
+    const missed = harmed.filter((scenario) => reportOf(scenario).explanation?.account?.faults[harm].length === 0);
+    expect(harmed.length).toBeGreaterThan(generated.length / 10);
+    expect(missed.length, missed.map(shown).join('\n')).toBeLessThanOrEqual(Math.ceil(harmed.length * MISSED_MAX));
+  },
+);
 
-describe('the account', () => {
+describe('the explanation of a run', () => {
   const runOf = (name: string): RunReport =>
     runScenario(loaded(JSON.parse(readFileSync(`test/gate/story/cases/${name}.json`, 'utf8')) as object), 1);
   const summaryOf = ({ outcome }: RunReport): string => outcome?.summary.map(({ text }) => text).join('\n') ?? '';
 
-  test('names a pause, and not the clock drift just after it', () => {
+  test('the explanation blames a pause, and not the clock drift just after it', () => {
     const report = runOf('decoy');
     expect(report.explanation?.account?.headline[0]?.text).toBe('Writes failed for 4.0 s after n1 was paused.');
     expect(summaryOf(report)).toMatch(/^Cause of the downtime: n1 is paused\. (?!.*drift)/m);
   });
 
-  test('names the faults behind a downtime that begins with writes that are lost later', () => {
+  test('the headline splits downtime into failed writes and acknowledged writes that were lost', () => {
     expect(runOf('lag-then-kill').explanation?.account?.headline.at(-1)?.text).toBe(
       'Writes failed or were lost for 11.5 s (writes fail: 4.6 s; OK, but lost: 6.9 s).',
     );
   });
 
-  test('says that a primary without a snapshot loses all its data', () => {
+  test('the explanation states that a primary without a snapshot lost all its data', () => {
     expect(runOf('never-saved').explanation?.account?.headline[1]?.text).toBe(
       'The loss covers all data that n1 served.',
     );
   });
 
-  test('names damage to files only for a server that exits as it starts', () => {
+  test('the explanation blames file damage only if the server exits at start-up', () => {
     expect(namedIn(runOf('undone-rename'))).toEqual([0]);
     expect(namedIn(runOf('damaged-snapshot'))).toEqual([0, 1]);
   });
 
-  test('quotes the last of two values of a setting, as the sentinel uses it', () => {
+  test('the summary quotes the last value of a repeated setting, which is the one in effect', () => {
     expect(summaryOf(runOf('dup'))).toContain('back within down-after-milliseconds (2000)');
   });
 
-  test('gives a kill as the reason only of the writes that it lost', () => {
+  test('a kill is given as the cause only of the writes that it lost', () => {
     const shares = runOf('upgrade-reason').explanation?.accounts?.loss?.shares ?? [];
     expect(shares.map(({ writes, cause }) => [writes, cause.text])).toEqual([
       [600, 'replicated, then flushed by a replica for a snapshot that it never loaded'],

@@ -1,4 +1,4 @@
-/** With the table of `--why`, the report of each scenario in the catalogue stays within its limits. */
+/** The report of each built-in scenario must stay within its length limits, even with the table of `--why`. */
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../scenarios/index.ts';
 import { expandScenario } from '../../../sim/index.ts';
@@ -7,11 +7,15 @@ import { readingProblems } from '../../support/readableReport.ts';
 import { searched } from '../causes/search.ts';
 import { fewerInCi } from '../../support/tiers.ts';
 
-/** One run of this scenario takes longer than all reruns of most others. */
+/** The scenarios to test. One run of `cluster/hundred-nodes` takes longer than all experiments of most others. */
 const NAMES = scenarios.map(({ name }) => name).filter((name) => name !== 'cluster/hundred-nodes');
 
-test.each(fewerInCi(NAMES, { every: 90 }))('%s', { timeout: 900_000 }, (name) => {
-  const scenario = expandScenario(resolvedScenario(name), 1);
-  const { report, causes } = searched(scenario);
-  expect(readingProblems(scenario, { ...report, causes })).toEqual([]);
-});
+test.each(fewerInCi(NAMES, { every: 90 }))(
+  'the report of %s stays within its length limits with --why',
+  { timeout: 900_000 },
+  (name) => {
+    const scenario = expandScenario(resolvedScenario(name), 1);
+    const { report, causes } = searched(scenario);
+    expect(readingProblems(scenario, { ...report, causes })).toEqual([]);
+  },
+);
